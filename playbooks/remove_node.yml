@@ -50,9 +50,10 @@
     - name: Take its LangFlow out of traffic
       ansible.builtin.include_tasks: tasks/drain.yml
 
-# Each stops before the next one's turn, which could give its duties back to it.
+# Each stops before the next one's turn, which could give its duties back to it. By name: the group has them as they happened to answer.
 - name: "5a. Its duties go to others, and it stops"
   hosts: removal_alive
+  order: sorted
   become: true
   serial: 1
   any_errors_fatal: true

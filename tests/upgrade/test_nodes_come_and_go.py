@@ -131,7 +131,7 @@ def test_a_node_hands_over_before_it_stops_and_leaves_etcd_before_it_is_shut_out
 
 
 def test_nobody_hands_over_to_one_that_leaves_too_and_has_had_its_turn(site: Leaving) -> None:
-    site.leaving = ("n3", "n4")
+    site.leaving = ("n4", "n3")
     out = site.run("remove_node.yml", "-e", "removal_yes=blue")
     assert site.code == 0, out
     order = ["n3 valkey hand_over", "langflow-ha-runs stops", "n4 postgresql hand_over"]
