@@ -312,6 +312,7 @@ CAUSES: tuple[Cause, ...] = (
         (Expected("LangflowBackupDamaged", ends_s=120),),
         "backup_damaged",
         "all of postgresql",
+        after=("backups-gone",),
         made_up=True,
         left_out="rests while the backups cannot be read, which is tried here",
     ),
@@ -321,7 +322,7 @@ CAUSES: tuple[Cause, ...] = (
         (Expected("LangflowBackupUnknown"),),
         "backups_unknown",
         "all of postgresql",
-        after=("backup-damaged",),
+        after=("backups-gone", "backup-damaged"),
         left_out=_LONG.format("30 min"),
     ),
     # --- monitoring ---

@@ -37,6 +37,9 @@ def alerts(
             "--alert", help="Name of an alert (repeatable); default: all but the slowest."
         ),
     ] = None,
+    everything: Annotated[
+        bool, typer.Option("--all", help="The slowest too: more than an hour.")
+    ] = False,
     only_plan: Annotated[
         bool, typer.Option("--plan", help="Print what would be done now, and do nothing.")
     ] = False,
@@ -45,8 +48,9 @@ def alerts(
     yes_production: ProductionOption = "",
 ) -> None:
     """Bring about what alerts warn of, and see the messages arrive. People are told too."""
+    rules = judge.rules()
     try:
-        causes, left_out = chosen(alert or [])
+        causes, left_out = chosen(rules if everything else alert or [])
     except KeyError as error:
         raise typer.BadParameter(f"no alert is called {error}", param_hint="--alert") from error
     site = site_or_exit(name, inventory, vault_password_file)
@@ -55,7 +59,6 @@ def alerts(
             console.print(line, markup=False, soft_wrap=True)
         return
     confirm_production(site, yes_production)
-    rules = judge.rules()
     results = [
         judge.left_out(cause, expected.name, rules[expected.name], cause.left_out)
         for cause in left_out
