@@ -6,6 +6,8 @@ SHELL := /bin/sh
 export PATH := $(CURDIR)/.venv/bin:$(PATH)
 export ANSIBLE_CONFIG := $(CURDIR)/ansible.cfg
 export ANSIBLE_FORCE_COLOR ?= $(if $(MAKE_TERMOUT),1,0)
+# Many CI images set it. The environment is installed without bytecode, and every worker of Ansible would compile what it imports anew.
+unexport PYTHONDONTWRITEBYTECODE
 
 S ?= cluster
 LAB ?= demo
