@@ -29,7 +29,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     match arguments.verb:
         case "agent":
             if not arguments.check_config:
-                # Here: its server takes a fifth of the time of a report, which every node makes about once a minute.
+                # Here: a report, which every node makes about once a minute, needs nothing of it.
                 from langflow_ha.health import agent
 
                 agent.run(settings, _BOOT_ID.read_text(encoding="ascii").strip())

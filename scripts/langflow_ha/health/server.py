@@ -8,6 +8,7 @@ import time
 
 from langflow_ha.health.snapshot import Snapshot, metrics_text, peer_json, status_json
 from langflow_ha.node.clock import Clock
+from langflow_ha.node.listener import bound
 from langflow_ha.node.pages import JSON, TEXT, PageServer
 
 _PAGES = {
@@ -26,19 +27,15 @@ class Server(PageServer[Snapshot]):
 
     def start(self, address: str, http_port: int, agent_check_port: int) -> None:
         """Listen. Raises `OSError` when a port is taken."""
-        family = socket.AF_INET6 if ":" in address else socket.AF_INET
-        listener = socket.create_server((address, agent_check_port), family=family, backlog=64)
+        listener = bound(address, agent_check_port)
         self.agent_check_port = listener.getsockname()[1]
-        self.serve(address, http_port)
+        self.serve([address], http_port)
         threading.Thread(
             target=self._tell_balancers, args=(listener,), name="agent-check", daemon=True
         ).start()
 
     def _tell_balancers(self, listener: socket.socket) -> None:
-        """Answer agent checks, one after the other: nothing is read, so no client can hold up the next.
-
-        Every backend of every balancer asks each second. In `Listener` that cost four times as much.
-        """
+        """Answer agent checks, one after the other: nothing is read, so no client can hold up the next."""
         while True:
             try:
                 connection, _ = listener.accept()

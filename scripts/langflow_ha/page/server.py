@@ -7,7 +7,9 @@ import json
 import threading
 import traceback
 
-from langflow_ha.node.pages import JSON, TEXT, Listener, answer, read_request
+from langflow_ha.node.http import END_OF_HEAD, LONGEST_REQUEST, MOST_CONNECTIONS, answer, asked
+from langflow_ha.node.listener import bound
+from langflow_ha.node.pages import JSON, TEXT
 from langflow_ha.page import render
 from langflow_ha.page.assets import POLICY
 from langflow_ha.page.config import Config
@@ -26,11 +28,12 @@ _NOTHING = (PLAIN, b"there is no such page\n")
 _PAGE = "/ha/"
 
 
-class Server(Listener):
-    """Asks nobody before somebody asks it: at rest it costs nothing."""
+class Server:
+    """Asks nobody before somebody asks it: at rest it costs nothing. So its answers wait, in a loop of asyncio's."""
 
     def __init__(self, config: Config) -> None:
-        super().__init__(request_timeout=config.limits.answer + _SLACK_S)
+        self._loop = asyncio.new_event_loop()
+        self._connections = 0
         self._config = config
         self._report: Fresh[Answer] = Fresh(lambda: own_report(config))
         self._page: Fresh[Page] = Fresh(lambda: gather(config, self._report))
@@ -42,8 +45,15 @@ class Server(Listener):
 
     def start(self) -> None:
         """Listen. Raises `OSError` when the port is taken."""
-        self.port = self.listen(self._config.listen_address, self._config.port, self._http)
-        self.run()
+        door = bound(self._config.listen_address, self._config.port)
+        self.port = door.getsockname()[1]
+        serving = asyncio.start_server(self._converse, sock=door, limit=LONGEST_REQUEST)
+        self._loop.run_until_complete(serving)
+        threading.Thread(target=self._loop.run_forever, name="server", daemon=True).start()
+
+    def stop(self) -> None:
+        """Stop serving; for tests, the process' end does the same."""
+        self._loop.call_soon_threadsafe(self._loop.stop)
 
     def turns(self, timeout: float) -> bool:
         """Tell whether the loop that answers still turns."""
@@ -51,21 +61,35 @@ class Server(Listener):
         self._loop.call_soon_threadsafe(turned.set)
         return turned.wait(timeout)
 
-    async def _http(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        method, path = await read_request(reader)
+    async def _converse(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        """Bound a conversation in time, and all of them in number."""
+        if self._connections >= MOST_CONNECTIONS:
+            writer.transport.abort()
+            return
+        self._connections += 1
+        try:
+            async with asyncio.timeout(self._config.limits.answer + _SLACK_S):
+                writer.write(await self._respond(*asked(await reader.readuntil(END_OF_HEAD))))
+                await writer.drain()
+                writer.close()
+                await writer.wait_closed()
+        except (OSError, ValueError, EOFError, asyncio.LimitOverrunError):
+            writer.transport.abort()
+        finally:
+            self._connections -= 1
+
+    async def _respond(self, method: bytes, path: bytes) -> bytes:
         if method not in (b"GET", b"HEAD"):
             allow = ("Allow", "GET, HEAD")
-            answer(writer, "405 Method Not Allowed", PLAIN, b"GET or HEAD\n", (*_HEADERS, allow))
-            return
+            return answer("405 Method Not Allowed", PLAIN, b"GET or HEAD\n", (*_HEADERS, allow))
         try:
             found = await self._found(path.decode("ascii", "replace"))
         except Exception:  # whatever nobody foresaw must not leave a reader without a word
             traceback.print_exc()
-            answer(writer, "500 Internal Server Error", PLAIN, self._failed, _HEADERS)
-            return
+            return answer("500 Internal Server Error", PLAIN, self._failed, _HEADERS)
         status, (kind, body) = ("200 OK", found) if found else ("404 Not Found", _NOTHING)
         headers = (*_HEADERS, ("Content-Security-Policy", POLICY)) if kind == HTML else _HEADERS
-        answer(writer, status, kind, body, headers, with_body=method == b"GET")
+        return answer(status, kind, body, headers, with_body=method == b"GET")
 
     async def _found(self, path: str) -> tuple[str, bytes] | None:
         """Return a path's content type and body, None when there is nothing at it."""

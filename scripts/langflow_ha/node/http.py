@@ -1,0 +1,31 @@
+"""As much of HTTP/1.1 as the nodes' daemons speak: one request without a body, one answer, and the connection ends. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+END_OF_HEAD = b"\r\n\r\n"
+LONGEST_REQUEST = 8192
+"""Bytes."""
+MOST_CONNECTIONS = 64
+
+
+def asked(head: bytes) -> tuple[bytes, bytes]:
+    """Return a request's method and its path without the query; ValueError for what is none."""
+    method, path, _ = head.split(b"\r\n", 1)[0].split(b" ", 2)
+    return method, path.partition(b"?")[0]
+
+
+def answer(
+    status: str,
+    kind: str,
+    body: bytes,
+    headers: Sequence[tuple[str, str]] = (),
+    *,
+    with_body: bool = True,
+) -> bytes:
+    """Return a whole answer, further headers included; a HEAD's has no body."""
+    lines = [f"HTTP/1.1 {status}", f"Content-Type: {kind}", f"Content-Length: {len(body)}"]
+    lines += [f"{name}: {value}" for name, value in headers]
+    lines += ["Connection: close", "", ""]
+    return "\r\n".join(lines).encode("ascii") + (body if with_body else b"")

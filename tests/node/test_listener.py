@@ -1,0 +1,84 @@
+"""The daemons' HTTP: no client holds up another."""
+
+from __future__ import annotations
+
+import socket
+import time
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, suppress
+
+import pytest
+from langflow_ha.node import listener
+from langflow_ha.node.http import LONGEST_REQUEST, MOST_CONNECTIONS
+
+LARGE = bytes(range(256)) * 65536
+"""More than the buffers of a connection take."""
+PAGES = {b"/small": b"small", b"/large": LARGE}
+Say = Callable[[bytes], socket.socket]
+
+
+@pytest.fixture
+def say(monkeypatch: pytest.MonkeyPatch) -> Iterator[Say]:
+    """Connects to a listener that has more patience than its clients, and sends."""
+    monkeypatch.setattr(listener, "PATIENCE", 60.0)
+    server = listener.Listener(lambda _, path: PAGES[path])
+    port = server.listen("127.0.0.1", 0)
+    server.run()
+    with ExitStack() as links:
+
+        def connect(words: bytes) -> socket.socket:
+            link = links.enter_context(socket.create_connection(("127.0.0.1", port), 10))
+            link.sendall(words)
+            return link
+
+        yield connect
+    server.stop()
+
+
+def get(path: str) -> bytes:
+    return f"GET {path} HTTP/1.1\r\n\r\n".encode()
+
+
+def heard(link: socket.socket) -> bytes:
+    with suppress(ConnectionResetError), link.makefile("rb") as stream:
+        return stream.read()
+    return b""
+
+
+def test_a_request_may_come_in_pieces(say: Say) -> None:
+    link = say(get("/small?x=1")[:-1])
+    assert heard(say(get("/small"))) == b"small"
+    link.sendall(b"\n")
+    assert heard(link) == b"small"
+
+
+def test_who_reads_late_holds_up_nobody_and_gets_all(say: Say) -> None:
+    late = say(get("/large"))
+    assert heard(say(get("/small"))) == b"small"
+    assert heard(late) == LARGE
+
+
+def test_dawdlers_are_bounded_in_number_and_take_no_place_from_a_peer(say: Say) -> None:
+    for _ in range(MOST_CONNECTIONS):
+        say(b"GET")
+    assert heard(say(b"GET")) == b""
+    assert heard(say(get("/small"))) == b"small"
+
+
+def test_a_dawdler_is_bounded_in_time(say: Say, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(listener, "PATIENCE", 0.2)
+    began = time.monotonic()
+    assert heard(say(b"GET")) == b""
+    assert time.monotonic() - began >= 0.2
+
+
+def test_a_request_is_bounded_in_size(say: Say) -> None:
+    assert heard(say(b"x" * (LONGEST_REQUEST + 1))) == b""
+
+
+def test_a_page_with_a_bug_is_told_of_and_ends_no_other(
+    say: Say, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert heard(say(get("/bug"))) == b""
+    assert "KeyError" in capsys.readouterr().err
+    assert heard(say(get("/small"))) == b"small"
