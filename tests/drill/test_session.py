@@ -11,10 +11,12 @@ from pathlib import Path
 
 import httpx
 import pytest
+import typer
 from langflow_ha.drill import http, session
 from langflow_ha.drill.http import tls_context
 from langflow_ha.drill.load import Load
 from langflow_ha.drill.session import SessionError, logged_in, only_one
+from langflow_ha.drill.terminal import carry_out
 from langflow_ha.secrets.authority import authority_certificate, new_authority_key
 from langflow_ha.status.site import Node, Site
 
@@ -204,9 +206,9 @@ def test_a_closed_terminal_interrupts_once_and_what_is_undone_then_is_undone(
                 await asyncio.sleep(0.1)
                 undone.append("fault")
 
-    with pytest.raises(asyncio.CancelledError):
-        asyncio.run(drill())
-    assert undone == ["fault"]
+    with pytest.raises(typer.Exit) as ended:
+        carry_out(drill())
+    assert undone == ["fault"] and ended.value.exit_code == 130
 
 
 def test_nohup_is_respected(tmp_path: Path, hangup: Callable[[signal.Handlers], object]) -> None:

@@ -339,7 +339,7 @@ class Engine:
                 lost = await load.missing()
             except (httpx.HTTPError, ApiError, RemoteError, ValueError) as error:
                 if time.monotonic() > limit:
-                    return [], f"could not be verified: {error or type(error).__name__}"
+                    return [], f"could not be verified: {str(error) or type(error).__name__}"
                 await asyncio.sleep(POLL_S)
                 continue
             kept = [write for write in writes if write not in lost]

@@ -67,7 +67,7 @@ async def logged_in(site: Site) -> Api:
     except (httpx.HTTPError, ApiError, KeyError, ValueError, OSError) as error:
         await api.close()
         raise SessionError(
-            f"login at {site.url} failed: {error or type(error).__name__}"
+            f"login at {site.url} failed: {str(error) or type(error).__name__}"
         ) from error
     return api
 

@@ -48,14 +48,14 @@ Result = TypeVar("Result")
 def carry_out(work: Coroutine[Any, Any, Result]) -> Result:
     """Run drills, and return what they return.
 
-    A refusal ends the command with 2, Ctrl-C with 130: by then everything has been undone.
+    A refusal ends the command with 2, Ctrl-C or SIGTERM with 130: by then everything has been undone.
     """
     try:
         return asyncio.run(work)
     except SessionError as error:
         typer.secho(f"error: {error}", fg="red", err=True)
         raise typer.Exit(2) from error
-    except KeyboardInterrupt:
+    except (KeyboardInterrupt, asyncio.CancelledError):
         typer.secho("stopped; the fault has been undone", fg="yellow", err=True)
         raise typer.Exit(130) from None
 
