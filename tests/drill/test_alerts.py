@@ -84,6 +84,11 @@ def test_causes_name_what_there_is_and_wait_in_no_circle() -> None:
     assert {cause.traffic for cause in CAUSES} == {"", *TRAFFIC}
 
 
+def test_the_order_holds_without_the_causes_between() -> None:
+    (outage, queue), _ = chosen(["LangflowVipWithoutOwner", "LangflowQueueStuck"])
+    assert queue.id in outage.after
+
+
 def test_all_but_the_long_ones_are_tried_and_any_by_name() -> None:
     run, left = chosen([])
     assert SWITCH not in run
@@ -313,7 +318,16 @@ class World:
 @pytest.fixture
 def world(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> World:
     monkeypatch.setattr(alarms, "POLL_S", 0.01)
+    hasty = {name: replace(rule, lasts_s=0) for name, rule in judge.rules().items()}
+    monkeypatch.setattr(judge, "rules", lambda: hasty)
     return World(tmp_path)
+
+
+def test_an_alert_that_comes_sooner_than_its_rule_allows_is_not_passed(tmp_path: Path) -> None:
+    world = World(tmp_path)
+    asyncio.run(world.sound("LangflowUnitFailed"))
+    early = world.results["LangflowUnitFailed"]
+    assert early.outcome is Outcome.SKIPPED and "something else set it off" in early.reason
 
 
 def test_a_cause_is_injected_told_undone_and_its_end_told(world: World) -> None:
@@ -385,7 +399,8 @@ def test_an_interrupted_drill_mends_everything(world: World) -> None:
     assert world.remote.active == set()
 
 
-def test_a_plan_says_where_and_what_and_breaks_nothing(world: World) -> None:
+def test_a_plan_says_where_and_what_and_breaks_nothing(tmp_path: Path) -> None:
+    world = World(tmp_path)
     causes, _ = chosen(["LangflowUnitFailed", "LangflowNodeDown", "LangflowFlowFailing"])
     lines = asyncio.run(planned(world.site, world.remote, causes, commands=True))
     text = "\n".join(lines)

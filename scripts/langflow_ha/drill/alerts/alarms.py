@@ -188,6 +188,7 @@ class Alarms(Engine):
                     began=began,
                     limit_s=judge.limit_s(expected, self._rule(expected), self._pace(expected)),
                     end_limit_s=judge.end_limit_s(expected, self._pace(expected)),
+                    soonest_s=self._rule(expected).lasts_s,
                 )
             )
             for expected in alerts

@@ -1,7 +1,7 @@
 """What sets off which alert. Every alert of the rules is here once (a test sees to it).
 
-What users feel goes one after another, in the order of `after`: it would mask the rest, and two such faults at once are more
-than a cluster has to bear. Everything else lasts beside it.
+What users feel goes one after another, in the order of `after`: two such faults at once are more than a cluster has to bear. And it
+comes after the causes that it would mask, keep from being brought about, or whose alerts it sets off itself. All else lasts side by side.
 """
 
 from __future__ import annotations
@@ -29,6 +29,7 @@ CAUSES: tuple[Cause, ...] = (
         (Expected("LangflowHealthCheckFailing", seen_s=15),),
         "haproxy_frozen",
         "one of balancer",
+        after=("store", "replay", "queue", "exporter", "disk-full", "flow", "backups-gone"),
     ),
     Cause(
         "primary",
@@ -108,7 +109,6 @@ CAUSES: tuple[Cause, ...] = (
         ),
         "minio_lost",
         "store",
-        after=("node",),
     ),
     Cause(
         "replay",
@@ -116,7 +116,6 @@ CAUSES: tuple[Cause, ...] = (
         (Expected("LangflowReplicationLag"),),
         "replay_behind",
         "primary",
-        after=("node",),
         elsewhere=True,
     ),
     Cause(
@@ -128,7 +127,6 @@ CAUSES: tuple[Cause, ...] = (
             Expected("LangflowQueueStuck", seen_s=690, ends_s=120),
         ),
         traffic="queued_runs",
-        after=("primary",),
     ),
     Cause(
         "scrub",
@@ -144,7 +142,6 @@ CAUSES: tuple[Cause, ...] = (
         (Expected("LangflowTargetDown"),),
         "exporter_stopped",
         "one of postgresql",
-        after=("node",),
     ),
     Cause(
         "unit",
@@ -178,7 +175,6 @@ CAUSES: tuple[Cause, ...] = (
         (Expected("LangflowDiskFilling", seen_s=90, ends_s=120),),
         "disk_filled",
         "synchronous_standby",
-        after=("node",),
     ),
     Cause(
         "disk-busy",
@@ -304,7 +300,7 @@ CAUSES: tuple[Cause, ...] = (
         ),
         "backups_gone",
         "all of postgresql",
-        after=("primary", "proof-old"),
+        after=("proof-old",),
     ),
     Cause(
         "backup-damaged",
@@ -322,7 +318,7 @@ CAUSES: tuple[Cause, ...] = (
         (Expected("LangflowBackupUnknown"),),
         "backups_unknown",
         "all of postgresql",
-        after=("backups-gone", "backup-damaged"),
+        after=("backup-damaged",),
         left_out=_LONG.format("30 min"),
     ),
     # --- monitoring ---
@@ -359,6 +355,12 @@ CAUSES: tuple[Cause, ...] = (
 )
 
 
+def _before(cause: Cause) -> tuple[str, ...]:
+    """Return all that it comes after, by way of others too: these may be left out."""
+    further = (id_ for other in CAUSES if other.id in cause.after for id_ in _before(other))
+    return tuple(dict.fromkeys((*cause.after, *further)))
+
+
 def chosen(names: Collection[str]) -> tuple[list[Cause], list[Cause]]:
     """Return the causes that run, and those that are left out: by themselves, or where `names` are given not at all.
 
@@ -369,7 +371,7 @@ def chosen(names: Collection[str]) -> tuple[list[Cause], list[Cause]]:
         if name not in known:
             raise KeyError(name)
     wanted = [
-        replace(cause, alerts=mine)
+        replace(cause, alerts=mine, after=_before(cause))
         for cause in CAUSES
         if cause is not SWITCH
         and (mine := tuple(e for e in cause.alerts if not names or e.name in names))

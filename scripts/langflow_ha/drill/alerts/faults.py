@@ -54,21 +54,29 @@ if test -s {before}; then mv -f {before} {file}; elif test -e {before}; then rm 
     )
 
 
-def _working(id_: str, program: str, interpreter: str = "/bin/bash", undo: str = "true") -> Fault:
-    """Run a program in a unit of its own until the undo, with what others leave of the processors."""
+def _working(
+    id_: str,
+    program: str,
+    interpreter: str = "/bin/bash",
+    undo: str = "true",
+    *,
+    modest: bool = True,
+) -> Fault:
+    """Run a program in a unit of its own until the undo; `modest`: with what others leave of the processors."""
+    share = " --nice=19 --property=CPUWeight=1" if modest else ""
     unit, file = f"langflow-ha-drill-{id_.replace('_', '-')}", f"$DIRECTORY/{id_}.program"
     return Fault(
         id_,
         f"cat > {file} <<'PROGRAM'\n{program}\nPROGRAM\n"
-        f"systemd-run --quiet --collect --unit={unit} --nice=19 --property=CPUWeight=1"
+        f"systemd-run --quiet --collect --unit={unit}{share}"
         f" --property=OOMScoreAdjust=1000 {interpreter} {file}",
         f"systemctl stop {unit}.service 2>/dev/null || true\nrm -f {file}\n{undo}",
     )
 
 
-def _pressure(id_: str, what: str) -> Fault:
+def _pressure(id_: str, what: str, *, modest: bool) -> Fault:
     program = files("langflow_ha.drill.alerts").joinpath("node_pressure.py").read_text("utf-8")
-    return _working(id_, f"{program}\n{what}()", "python3")
+    return _working(id_, f"{program}\n{what}()", "python3", modest=modest)
 
 
 def _stopped(id_: str, *units: str) -> Fault:
@@ -245,8 +253,9 @@ FAULTS: dict[str, Fault] = faults.FAULTS | {
             "systemd-run --quiet --unit=langflow-ha-drill-fails /bin/false",
             "systemctl reset-failed langflow-ha-drill-fails.service 2>/dev/null || true",
         ),
-        _pressure("processors_busy", "processors"),
-        _pressure("memory_full", "memory"),
+        _pressure("processors_busy", "processors", modest=True),
+        # Beside busy processors it would not have filled the memory by the time that the alert is due.
+        _pressure("memory_full", "memory", modest=False),
         Fault("disk_filled", _DISK_FILLED, f"rm -f {FILLER}"),
         _working(
             "disk_busy",

@@ -68,7 +68,13 @@ def fires(heard: Sequence[Heard], name: str, nodes: Collection[str]) -> bool:
 
 
 def judged(result: Result) -> Result:
-    """Return the result with its outcome: told within its time, and its end too where that was waited for."""
+    """Return the result with its outcome: told within its time, and its end too where that was waited for.
+
+    One that is told sooner than its rule allows was on its way before the cause, and proves nothing about it.
+    """
+    if result.told_s is not None and result.told_s < result.soonest_s:
+        reason = f"something else set it off: told after {result.told_s:.0f} s"
+        return replace(result, outcome=Outcome.SKIPPED, reason=reason)
     if result.told_s is None:
         reason = f"not told within {result.limit_s:.0f} s"
     elif result.told_s > result.limit_s:

@@ -94,3 +94,5 @@ class Result:
     """From the undo to the message that it is over."""
     end_limit_s: float | None = None
     """None: its end was not waited for."""
+    soonest_s: float = 0.0
+    """Its rule's `for`."""

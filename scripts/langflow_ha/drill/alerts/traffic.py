@@ -57,7 +57,7 @@ async def failing_runs(api: Api, _: Site) -> AsyncIterator[None]:
 
 
 async def _submitted(api: Api, token: str, flow: str) -> str:
-    """Return the job of a new run. Other causes move the virtual IP meanwhile, so one refusal is none."""
+    """Return the job of a new run. Other causes keep the nodes busy meanwhile, so one refusal is none."""
     for attempt in range(TRIES):
         try:
             answer = await api.submit_background(token, flow)
@@ -65,7 +65,7 @@ async def _submitted(api: Api, token: str, flow: str) -> str:
                 return str(answer.json()["job_id"])
             text = f"a background run was refused: {answer.status_code} {answer.text[:200]}"
         except httpx.HTTPError as error:
-            text = f"a background run was not taken: {error or type(error).__name__}"
+            text = f"a background run was not taken: {str(error) or type(error).__name__}"
         await asyncio.sleep(attempt)
     raise ApiError(text)
 
