@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import re
 import ssl
 import time
@@ -12,8 +13,10 @@ import httpx
 import pytest
 import yaml
 from langflow_ha import ROOT
+from langflow_ha.drill.session import logged_in
 from langflow_ha.lab.engine import Engine
 from langflow_ha.lab.model import Lab, NodeSpec
+from langflow_ha.status.site import load_site
 
 JOBS = {
     "cluster": ("node", "agent", "probe_certificates"),
@@ -149,8 +152,24 @@ def test_the_alertmanagers_are_one_cluster(
         assert len(cluster["peers"]) == len(watching), cluster
 
 
-def test_runs_are_counted_by_flow(operator: httpx.Client, watching: list[NodeSpec]) -> None:
-    """Verification ran a flow; what is asked here is that the tables could be read."""
+@pytest.fixture(scope="module")
+def a_run(lab: Lab) -> None:
+    """Verification ran a flow too, but deletes it with its runs, mostly before an exporter looks."""
+
+    async def run() -> None:
+        api = await logged_in(load_site(lab=lab.name))
+        try:
+            (await api.run_echo("counted")).raise_for_status()
+        finally:
+            await api.close()
+
+    asyncio.run(run())
+
+
+def test_runs_are_counted_by_flow(
+    operator: httpx.Client, watching: list[NodeSpec], a_run: None
+) -> None:
+    assert _eventually(90, lambda: bool(_ask(operator, watching[0], "langflow_runs_total > 0")))
     assert _ask(operator, watching[0], "min(langflow_exporter_up)")[0]["value"][1] == "1"
     # The quickest look of each: a single one can meet a machine that starts three LangFlows at once.
     quickest = "max(min_over_time(langflow_exporter_look_seconds[10m]))"
@@ -168,7 +187,6 @@ def _excuses(lab: Lab) -> dict[str, bool]:
         "no object store": "minio" not in groups,
         "no backups": all(code != 0 for code, _ in looks),
         "no drill was run yet": not (lab.directory / "drills/drills.jsonl").exists(),
-        # Verification ran one.
         "no flow has run yet": False,
     }
 
@@ -178,7 +196,7 @@ DASHBOARDS = sorted((ROOT / "roles/grafana/files/dashboards").glob("*.yml"))
 
 @pytest.mark.parametrize("dashboard", DASHBOARDS, ids=lambda path: path.stem)
 def test_every_panel_of_a_dashboard_has_something_to_show(
-    operator: httpx.Client, lab: Lab, watching: list[NodeSpec], dashboard: Any
+    operator: httpx.Client, lab: Lab, watching: list[NodeSpec], dashboard: Any, a_run: None
 ) -> None:
     """Unless what it says when it is empty is true. The others are tried with made-up series: tests/grafana/test_marked_panels.py."""
     described = yaml.safe_load(dashboard.read_text("utf-8"))
