@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import re
+import shlex
 import ssl
 import time
 from collections.abc import Callable
@@ -14,6 +15,7 @@ import pytest
 import yaml
 from langflow_ha import ROOT
 from langflow_ha.drill.session import logged_in
+from langflow_ha.exporter.database import PENDING
 from langflow_ha.lab.engine import Engine
 from langflow_ha.lab.model import Lab, NodeSpec
 from langflow_ha.status.site import load_site
@@ -174,6 +176,16 @@ def test_runs_are_counted_by_flow(
     # The quickest look of each: a single one can meet a machine that starts three LangFlows at once.
     quickest = "max(min_over_time(langflow_exporter_look_seconds[10m]))"
     assert float(_ask(operator, watching[0], quickest)[0]["value"][1]) < 1
+
+
+@pytest.mark.parametrize(("metadata", "waits"), [("{}", False), ('{"request": {}}', True)])
+def test_only_a_background_run_waits(lab: Lab, metadata: str, waits: bool) -> None:
+    """Another, left `queued` by a failover, had LangflowQueueStuck fire for ever."""
+    job = f"""WITH job (flow_id, status, type, created_timestamp, job_metadata) AS
+    (VALUES (gen_random_uuid(), 'queued', 'workflow', now(), '{metadata}'))"""
+    node = next(node for node in lab.nodes if "postgresql" in node.groups)
+    told = _on(node, f"runuser -u postgres -- psql -XAt langflow -c {shlex.quote(job + PENDING)}")
+    assert ("|queued|1|" in told) == waits, told
 
 
 BACKUPS = "/var/lib/langflow-ha-backup/status.json"

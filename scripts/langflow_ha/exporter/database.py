@@ -23,12 +23,15 @@ FROM trace t LEFT JOIN flow f ON f.id = t.flow_id
 WHERE t.end_time >= to_timestamp(%s) AT TIME ZONE 'UTC'
 ORDER BY t.end_time LIMIT %s
 """  # noqa: S608 - constants
-_PENDING = f"""
+# Only a background run has its `request` in the row, and waits. Any other is `queued` for a moment; for ever, where the database
+# went away in that moment.
+PENDING = f"""
 SELECT j.flow_id::text, coalesce(left(f.name, {NAME}), ''),
   CASE j.status::text WHEN 'queued' THEN 'queued' ELSE 'running' END, count(*),
   extract(epoch FROM clock_timestamp() - min(j.created_timestamp))::float8
 FROM job j LEFT JOIN flow f ON f.id = j.flow_id
 WHERE j.status IN ('queued', 'in_progress') AND j.type = 'workflow'
+  AND (j.status <> 'queued' OR j.job_metadata::jsonb ? 'request')
 GROUP BY 1, 2, 3 ORDER BY 4 DESC LIMIT {MOST_PENDING}
 """  # noqa: S608 - constants
 _THERE = """
@@ -61,7 +64,7 @@ class Database:
                     cursor.execute(_RUNS, (question.since, self._most_runs))
                     runs = tuple(Run(*row) for row in cursor.fetchall())
                 if there:
-                    cursor.execute(_PENDING)
+                    cursor.execute(PENDING)
                     pending = tuple(Pending(*row) for row in cursor.fetchall())
         except ConnectionError as error:
             # Seconds of waiting, in which no database worked: they put no look off.
