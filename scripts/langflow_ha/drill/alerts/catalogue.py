@@ -215,6 +215,8 @@ CAUSES: tuple[Cause, ...] = (
         (Expected("LangflowRecycleWaits"),),
         "recycle_waits",
         "one of monitoring",
+        # Who has had all its restarts waits for none.
+        after=("recycled",),
         made_up=True,
         left_out=_LONG.format("30 min"),
     ),
