@@ -35,6 +35,12 @@ def test_a_metric_of_which_nothing_is_told_is_named_all_the_same() -> None:
     assert "| `x_count` |  |  |" in metrics(text)
 
 
+def test_a_counter_has_the_name_by_which_it_is_asked_for() -> None:
+    told = '{"target": {"job": "node"}, "metric": "x", "type": "counter", "help": "Exes."}'
+    text = f'{{"told": [{told}], "kept": [{{"job": "node", "__name__": "x_total"}}]}}'
+    assert "| `x_total` | counter | Exes. |" in metrics(text)
+
+
 @pytest.mark.parametrize("text", ["", "{}", '{"told": [{}], "kept": []}'])
 def test_something_else_is_refused(text: str) -> None:
     with pytest.raises(ValueError, match=r"not what|Expecting"):
@@ -52,7 +58,7 @@ def test_the_page_is_of_this_release() -> None:
     page = METRICS_FILE.read_text("utf-8")
     assert page.startswith(HEAD)
     written = dict(re.findall(r"^## (\w+)\n\nFrom (.+)\.$", page, re.M))
-    assert written and written.items() <= SOURCES.items()
+    assert written == SOURCES, "write it from a site that has everything, as the scenario alerts"
 
 
 class Node:

@@ -60,7 +60,9 @@ def metrics(known: str) -> str:
         names = [name.removesuffix(part) for part in _PARTS]
         family = next((one for one in names if (job, one) in families), name)
         if ":" not in name and not name.startswith(_ADDED):
-            found[job, family] = families.get((job, family), ("", ""))
+            kind, text = families.get((job, family), ("", ""))
+            # OpenMetrics tells of a counter without the `_total` by which it is asked for.
+            found[job, family if kind in ("histogram", "summary") else name] = kind, text
     if unknown := {job for job, _ in found} - SOURCES.keys():
         raise ValueError(f"say in metrics.SOURCES who answers for {', '.join(sorted(unknown))}")
     return HEAD + "".join(f"{line}\n" for job in SOURCES for line in _section(job, found))
