@@ -14,6 +14,8 @@ from langflow_ha.drill.session import logged_in
 from langflow_ha.status.site import Site
 
 CLASSES = ("ui", "api", "write", "run")
+SHARE = 0.2
+"""Of the drills' usual load, as in the other scenarios: the spare is installed by the processors that serve."""
 
 
 def during(
@@ -23,7 +25,7 @@ def during(
 
     async def send() -> list[Request]:
         api = await logged_in(site)
-        load = Load(site.url, tls_context(site.ca_file), api)
+        load = Load(site.url, tls_context(site.ca_file), api, SHARE)
         flow = await api.import_flow(f"{FLOW_PREFIX}scenario", document=document or flows.echo())
         load.start(CLASSES)
         try:
