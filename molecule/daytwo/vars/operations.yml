@@ -3,6 +3,8 @@
 load: "0.2"
 flows: "{{ project }}/.lab/{{ lab }}/flows"
 commit_flow: ["{{ ansible_playbook_python }}", "{{ playbook_dir }}/lib/commit_flow.py", "{{ flows }}"]
+packages: [haproxy, keepalived, postgresql-17, valkey-server]
+update_packages: [update_packages.yml, "--extra-vars={{ {'update_packages_only': packages} | to_json }}"]
 # Nothing here announces a pause, so no request may fail. `first` is done before, without clients; --mends: by its inventory the cluster is not
 # whole when it begins (a node that leaves may still have a duty). What may leave the cluster with a node less comes last.
 operations:
@@ -25,14 +27,17 @@ operations:
     run: [switchover.yml, --extra-vars=switchover_what=master]
   - name: "`switchover.yml`: the primary"
     run: [switchover.yml, --extra-vars=switchover_what=primary]
-  - name: "`update_packages.yml`: HAProxy and PostgreSQL"
+  - name: "`update_packages.yml`: HAProxy, Keepalived, PostgreSQL and Valkey"
     first:
       - - ansible
         - "--inventory={{ inventory }}"
         - --module-name=ansible.builtin.script
-        - "--args={{ playbook_dir }}/files/newer_packages.sh haproxy postgresql-17"
+        - "--args={{ playbook_dir }}/files/newer_packages.sh {{ packages | join(' ') }}"
         - cluster
-    run: [update_packages.yml, '--extra-vars={"update_packages_only": ["haproxy", "postgresql-17"]}']
+    run: "{{ update_packages }}"
+  - name: "`update_packages.yml`: a boot of every node"
+    first: [["{{ ansible_playbook_python }}", "{{ playbook_dir }}/lib/bootable.py", "{{ lab }}"]]
+    run: "{{ update_packages + ['--extra-vars=update_packages_reboot=always'] }}"
   - name: "`flows.yml`: a new flow"
     first: ["{{ commit_flow }}"]
     run: [flows.yml, "--extra-vars=flows_verb=push flows_repository={{ flows }}"]
