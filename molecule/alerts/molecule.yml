@@ -14,6 +14,7 @@ scenario:
     - prepare
     - converge
     - verify
-    - side_effect cost.yml
     - side_effect drills.yml
+    # After them: on slow processors it fails, which would leave the alerts untried.
+    - side_effect cost.yml
     - destroy

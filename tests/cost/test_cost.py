@@ -7,11 +7,15 @@ import json
 import subprocess
 import sys
 import time
+from pathlib import Path
+from queue import Queue
 from typing import Any
 
 import pytest
 from langflow_ha.cost import cli
 from langflow_ha.cost.decide import JOBS, Cost, Look, costs, group_of, parsed, watching
+from langflow_ha.cost.look import AGENT
+from langflow_ha.node.threads import start
 from langflow_ha.status.remote import Completed, RemoteError
 
 BEFORE = Look(
@@ -86,6 +90,22 @@ def test_all_that_watches_is_bounded(unit: str, group: str) -> None:
 def test_what_does_not_watch_is_not(unit: str, group: str) -> None:
     assert group_of(unit) == group
     assert not group or not watching([Cost("n1", group, unit, 0.01, 1)])
+
+
+def test_of_the_health_agent_all_is_bounded_but_what_only_steers() -> None:
+    threads = {"python3": 1, "langflow": 2, "unheard-of": 4, "peer:n2": 8, "haproxy": 16}
+    look = {"at": 100, "units": {AGENT: [31, 1024]}, "ended": 0, "threads": threads}
+    found = costs("n1", Look(0, {}, 0), parsed(json.dumps(look)))
+    assert watching(found)["health agent"] == pytest.approx((0.07, 1))
+    assert [cost.core for cost in found if cost.group == "failover"] == pytest.approx([0.24])
+
+
+def test_the_kernel_knows_the_names_of_threads() -> None:
+    told: Queue[str] = Queue()
+    start(
+        "peer:a-long-name-of-a-node", lambda: told.put(Path("/proc/thread-self/comm").read_text())
+    )
+    assert told.get(timeout=10) == "peer:a-long-nam\n"
 
 
 def test_a_look_can_be_parsed() -> None:

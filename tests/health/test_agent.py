@@ -324,7 +324,9 @@ def test_bad_requests_do_no_harm(server: Server, request_: bytes) -> None:
 
 def test_a_report_does_not_load_the_server() -> None:
     """Every node makes one about once a minute, and most of its cost is its start."""
-    code = "import sys, langflow_ha.health.cli; sys.exit('langflow_ha.health.server' in sys.modules)"
+    code = (
+        "import sys, langflow_ha.health.cli; sys.exit('langflow_ha.health.server' in sys.modules)"
+    )
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
 
 

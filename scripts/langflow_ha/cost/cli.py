@@ -29,8 +29,11 @@ def cost(
     vault_password_file: VaultOption = None,
     seconds: Annotated[
         float,
-        typer.Option(min=1, help="How long to look; 240 is twice around of all that is asked."),
-    ] = 240.0,
+        typer.Option(
+            min=1,
+            help="How long to look; 600 is once around of the timers that are due more than hourly.",
+        ),
+    ] = 600.0,
     most_core: Annotated[
         float, typer.Option(min=0, help="Percent of one core that watching may take.")
     ] = 5.0,

@@ -6,9 +6,16 @@ import json
 from dataclasses import dataclass
 from fnmatch import fnmatch
 
+from langflow_ha.cost.look import AGENT
+from langflow_ha.health.knowledge import HAPROXY, PEER, TIE_BREAKER, USABLE
+from langflow_ha.health.server import AGENT_CHECK
+
+STEERING = "(threads of the health agent)"
+STEERING_THREADS = (HAPROXY, USABLE, PEER, TIE_BREAKER, AGENT_CHECK)
+"""How the names of those begin that are there for the virtual IP and the balancers, and would be without any watching or healing."""
 GROUPS = {
-    # It heals, and it tells of the virtual IP; most of its work is the failover's, and counts all the same.
-    "health agent": ("langflow-ha-agent.service",),
+    # It heals, and it tells of the virtual IP. Its decisions and its answers are the failover's too, and count all the same.
+    "health agent": (AGENT,),
     "metrics": (
         "prometheus-*-exporter.service",
         "langflow-ha-exporter.service",
@@ -26,6 +33,7 @@ GROUPS = {
         "keepalived.service",
         "haproxy.service",
         "backend-proxy.service",
+        STEERING,
     ),
     # Counts too, so that nothing new escapes the bounds.
     "rest": ("langflow-ha-*.service",),
@@ -60,10 +68,15 @@ class Cost:
 
 
 def parsed(text: str) -> Look:
-    """Read what `look.py` printed. Raises ValueError for anything else."""
+    """Read what `look.py` printed, the agent's steering as a unit of its own. Raises ValueError for anything else."""
     try:
         found = json.loads(text)
         units = {name: (float(cpu), float(kib)) for name, (cpu, kib) in found["units"].items()}
+        if AGENT in units:
+            threads = found["threads"].items()
+            steering = sum(cpu for name, cpu in threads if name.startswith(STEERING_THREADS))
+            cpu, kib = units[AGENT]
+            units |= {AGENT: (cpu - steering, kib), STEERING: (steering, 0.0)}
         return Look(float(found["at"]), units, float(found["ended"]))
     except (KeyError, TypeError, AttributeError) as error:
         raise ValueError(f"not a look at a node: {text[:200]}") from error

@@ -11,6 +11,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import Protocol
 from urllib.parse import urlsplit
@@ -32,6 +33,7 @@ from langflow_ha.health.knowledge import (
 )
 from langflow_ha.health.model import Observation, Outcome, Owner, PeerView, Surroundings
 from langflow_ha.health.share import Writer
+from langflow_ha.node import threads
 from langflow_ha.node.clock import Clock
 from langflow_ha.node.members import Member
 
@@ -178,9 +180,7 @@ class Board:
 def start(all_probes: tuple[Probe, ...], board: Board, clock: Clock) -> None:
     """Start one daemon thread per probe; they end with the process."""
     for probe in all_probes:
-        threading.Thread(
-            target=_keep_asking, args=(probe, board, clock), name=probe.check, daemon=True
-        ).start()
+        threads.start(probe.check, partial(_keep_asking, probe, board, clock))
 
 
 def _keep_asking(probe: Probe, board: Board, clock: Clock) -> None:

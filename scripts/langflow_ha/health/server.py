@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import socket
-import threading
 import time
 
 from langflow_ha.health.snapshot import Snapshot, metrics_text, peer_json, status_json
+from langflow_ha.node import threads
 from langflow_ha.node.clock import Clock
 from langflow_ha.node.listener import bound
 from langflow_ha.node.pages import JSON, TEXT, PageServer
 
+AGENT_CHECK = "agent-check"
+"""Name of the thread that answers the balancers."""
 _PAGES = {
     b"/peer": (JSON, peer_json),
     b"/status": (JSON, status_json),
@@ -30,9 +32,7 @@ class Server(PageServer[Snapshot]):
         listener = bound(address, agent_check_port)
         self.agent_check_port = listener.getsockname()[1]
         self.serve([address], http_port)
-        threading.Thread(
-            target=self._tell_balancers, args=(listener,), name="agent-check", daemon=True
-        ).start()
+        threads.start(AGENT_CHECK, lambda: self._tell_balancers(listener))
 
     def _tell_balancers(self, listener: socket.socket) -> None:
         """Answer agent checks, one after the other: nothing is read, so no client can hold up the next."""

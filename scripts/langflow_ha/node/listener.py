@@ -8,12 +8,12 @@ from __future__ import annotations
 
 import selectors
 import socket
-import threading
 import time
 import traceback
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
+from langflow_ha.node import threads
 from langflow_ha.node.http import END_OF_HEAD, LONGEST_REQUEST, MOST_CONNECTIONS, asked
 
 PATIENCE = 1.0
@@ -54,7 +54,7 @@ class Listener:
 
     def run(self) -> None:
         """Run the thread."""
-        threading.Thread(target=self._serve, name="server", daemon=True).start()
+        threads.start("server", self._serve)
 
     def stop(self) -> None:
         """End the thread when it wakes next; for tests, the process' end does the same."""
