@@ -160,6 +160,8 @@ def a_run(lab: Lab) -> None:
 
     async def run() -> None:
         api = await logged_in(load_site(lab=lab.name))
+        # The first flow that a LangFlow runs is slow.
+        api.http.timeout = httpx.Timeout(120)
         try:
             (await api.run_echo("counted")).raise_for_status()
         finally:
