@@ -1,7 +1,6 @@
 """HTTP for answers that are at hand: one thread that waits for no client.
 
-Not asyncio's streams: peers ask a health agent eight times a second, and these took nearly half of all that it cost. Not a thread for
-each connection either, whose start is the larger part of such an answer.
+Not asyncio's streams: peers ask a health agent eight times a second, and with these it took a third more processor time.
 """
 
 from __future__ import annotations
