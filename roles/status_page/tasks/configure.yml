@@ -33,7 +33,7 @@
     mode: "0644"
   loop:
     - langflow-ha-report.socket
-    - langflow-ha-report@.service
+    - langflow-ha-report.service
   notify: Restart the wait for questions
 
 - name: Write the unit of the page

@@ -22,7 +22,7 @@ GROUPS = {
         "langflow-ha-gpu.service",
     ),
     "alerts": ("prometheus-alertmanager.service",),
-    "status page": ("langflow-ha-page.service", "langflow-ha-report@*.service"),
+    "status page": ("langflow-ha-page.service", "langflow-ha-report.service"),
     "dashboards": ("grafana-server.service",),
     "logs": ("langflow-ha-ship.service", "langflow-ha-log-*.service"),
     "traces": ("langflow-ha-traces.service",),

@@ -7,11 +7,13 @@ from __future__ import annotations
 
 import argparse
 import json
+import socket
+import sys
 from collections.abc import Sequence
 from dataclasses import asdict
 from pathlib import Path
 
-from langflow_ha.health import canary, check, config, gather, report
+from langflow_ha.health import canary, check, config, gather, report, reporter
 from langflow_ha.node.command import OK, USAGE
 from langflow_ha.node.strict import ConfigError
 
@@ -29,7 +31,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     match arguments.verb:
         case "agent":
             if not arguments.check_config:
-                # Here: a report, which every node makes about once a minute, needs nothing of it.
+                # Here: the other verbs need nothing of it, and some are called often.
                 from langflow_ha.health import agent
 
                 agent.run(settings, _BOOT_ID.read_text(encoding="ascii").strip())
@@ -38,6 +40,13 @@ def main(argv: Sequence[str] | None = None) -> int:
             return _check(settings, arguments.name, as_json=arguments.json)
         case "report":
             print(json.dumps(report.collect(settings), indent=None if arguments.json else 2))
+            return OK
+        case "reporter":
+            # The configuration is read for each: another role writes it, and restarts nothing here.
+            reporter.Reporter(
+                socket.socket(fileno=sys.stdin.fileno()),
+                lambda: report.collect(config.load(arguments.config)),
+            ).serve_forever(poll_interval=reporter.LONGEST_S)
             return OK
         case "canary":
             return _canary(settings, arguments.state, arguments.weight)
@@ -56,6 +65,7 @@ def _parser() -> argparse.ArgumentParser:
     single.add_argument("--json", action="store_true")
     facts = verbs.add_parser("report", help="this node's facts, as JSON")
     facts.add_argument("--json", action="store_true", help="on one line")
+    verbs.add_parser("reporter", help="give these facts to the status page (systemd does this)")
     maintenance = verbs.add_parser("maintenance", help="take LangFlow here out of rotation")
     maintenance.add_argument("state", choices=("on", "off", "show"))
     share = verbs.add_parser("canary", help="give LangFlow here less than a full share of traffic")

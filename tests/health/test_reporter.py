@@ -1,0 +1,49 @@
+"""The reporter as a process on a socket that it was handed, as by systemd."""
+
+from __future__ import annotations
+
+import socket
+import subprocess
+import sys
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import pytest
+
+PROGRAM = """
+import pathlib, socket, time
+from langflow_ha.health.reporter import Reporter
+Reporter(socket.socket(fileno=0), lambda: eval(pathlib.Path("report").read_text()), 2).serve_forever()
+"""
+Ask = Callable[[str], bytes]
+
+
+@pytest.fixture
+def ask(tmp_path: Path) -> Iterator[Ask]:
+    """Returns what the reporter answers when an expression is its report."""
+
+    def answer(expression: str) -> bytes:
+        (tmp_path / "report").write_text(expression)
+        with socket.socket(socket.AF_UNIX) as link:
+            link.settimeout(30)
+            link.connect(listening.getsockname())
+            with link.makefile("rb") as stream:
+                return stream.read()
+
+    with socket.socket(socket.AF_UNIX) as listening:
+        listening.bind("")
+        listening.listen()
+        command = [sys.executable, "-c", PROGRAM]
+        with subprocess.Popen(command, stdin=listening.fileno(), cwd=tmp_path) as reporter:
+            yield answer
+            reporter.kill()
+
+
+def test_every_question_gets_a_report_of_its_own(ask: Ask) -> None:
+    assert [ask(f"[{number}]") for number in range(9)] == [b"[%d]" % number for number in range(9)]
+
+
+@pytest.mark.parametrize("fault", ["time.sleep(20)", "1 / 0"])
+def test_a_report_that_hangs_or_fails_is_empty_and_the_next_is_whole(ask: Ask, fault: str) -> None:
+    assert ask(fault) == b""
+    assert ask("{}") == b"{}"
