@@ -15,7 +15,8 @@ LONGEST_RUN = 600
 def _run(command: Sequence[str], directory: Path) -> subprocess.CompletedProcess[str]:
     try:
         return subprocess.run(
-            command,
+            # It imports every component, for many seconds, beside a LangFlow that serves.
+            ["nice", "--adjustment=19", *command],
             cwd=directory,
             capture_output=True,
             text=True,
