@@ -2,11 +2,28 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 import offline
 import pytest
+from langflow_ha.lab import image
+from langflow_ha.lab.engine import Engine
 from langflow_ha.lab.model import Lab
 
 
 @pytest.fixture(scope="session")
 def site() -> Lab:
     return offline.lab()
+
+
+@pytest.fixture(scope="session")
+def outsider(site: Lab) -> Iterator[str]:
+    """Address of a machine in another network. One of the test's own: where a rule is missing, no packet goes to a stranger."""
+    engine, name, address = Engine(), f"{site.network}-outside", "198.18.63.2"
+    tag = image.ensure(engine, "debian13", print)
+    engine.run("network", "create", "--subnet=198.18.63.0/24", name)
+    place = (f"--name={name}", f"--network={name}", f"--ip={address}")
+    engine.run("run", "--detach", *place, tag, "sleep", "infinity")
+    yield address
+    engine.run("rm", "--force", name)
+    engine.run("network", "rm", name)

@@ -24,10 +24,10 @@ def _node(site: Lab, *command: str) -> tuple[int, str]:
 
 
 @pytest.mark.parametrize("chain", ["DOCKER-USER", "INPUT"])
-def test_nobody_has_a_way_out(site: Lab, chain: str) -> None:
+def test_nobody_has_a_way_out(site: Lab, outsider: str, chain: str) -> None:
     """A connection that comes about nowhere proves little: the rule must have seen it."""
-    # An address that is nobody's, beyond this machine; and this machine itself.
-    target = {"DOCKER-USER": "192.0.2.1", "INPUT": site.subnet.replace("0/24", "1")}[chain]
+    # Through this machine, and to it.
+    target = {"DOCKER-USER": outsider, "INPUT": site.subnet.replace("0/24", "1")}[chain]
     for name in offline.machines(site):
         before = offline.dropped(site, chain)
         connect = ("timeout", "3", "bash", "-c", f"exec 3<>/dev/tcp/{target}/22")
