@@ -2,10 +2,18 @@
 - name: Change a serving cluster
   hosts: localhost
   gather_facts: false
-  # As an operator does, without the scenarios' Mitogen: the figures are for operators.
-  environment: "{{ plain | combine({'ANSIBLE_STRATEGY': 'linear'}) }}"
+  environment: "{{ plain }}"
   vars_files: [../shared/vars/operator.yml, vars/operations.yml]
+  vars:
+    wanted: "{{ lookup('ansible.builtin.env', 'OPERATIONS') }}"
+    chosen: "{{ operations | selectattr('name', 'search', wanted) }}"
   tasks:
+    - name: Refuse to try nothing
+      ansible.builtin.assert:
+        that: chosen | length > 0
+        fail_msg: "OPERATIONS is '{{ wanted }}': give a regular expression that is in one of {{ operations | map(attribute='name') }}"
+        quiet: true
+
     - name: Begin a new table
       ansible.builtin.file:
         path: "{{ noticed }}"
@@ -13,7 +21,7 @@
 
     - name: Try every operation
       ansible.builtin.include_tasks: tasks/operation.yml
-      loop: "{{ operations }}"
+      loop: "{{ chosen }}"
       loop_control:
         loop_var: work
         label: "{{ work.name }}"

@@ -1,11 +1,7 @@
 ---
-# A fifth of the usual clients: all nodes share two cores.
-load: "0.2"
-flows: "{{ project }}/.lab/{{ lab }}/flows"
-commit_flow: ["{{ ansible_playbook_python }}", "{{ playbook_dir }}/lib/commit_flow.py", "{{ flows }}"]
 packages: [haproxy, keepalived, postgresql-17, valkey-server]
 update_packages: [update_packages.yml, "--extra-vars={{ {'update_packages_only': packages} | to_json }}"]
-# Nothing here announces a pause, so no request may fail. `first` is done before, without clients; --mends: by its inventory the cluster is not
+# Nothing here announces a pause, so no request may fail. --mends: by its inventory the cluster is not
 # whole when it begins (a node that leaves may still have a duty). What may leave the cluster with a node less comes last.
 operations:
   - name: "`site.yml`: other settings of HAProxy, PostgreSQL and LangFlow"
@@ -28,12 +24,7 @@ operations:
   - name: "`switchover.yml`: the primary"
     run: [switchover.yml, --extra-vars=switchover_what=primary]
   - name: "`update_packages.yml`: HAProxy, Keepalived, PostgreSQL and Valkey"
-    first:
-      - - ansible
-        - "--inventory={{ inventory }}"
-        - --module-name=ansible.builtin.script
-        - "--args={{ playbook_dir }}/files/newer_packages.sh {{ packages | join(' ') }}"
-        - cluster
+    first: ["{{ run_script + ['--args=' ~ playbook_dir ~ '/files/newer_packages.sh ' ~ packages | join(' '), 'cluster'] }}"]
     run: "{{ update_packages }}"
   - name: "`update_packages.yml`: a boot of every node"
     first: [["{{ ansible_playbook_python }}", "{{ playbook_dir }}/lib/bootable.py", "{{ lab }}"]]
@@ -47,7 +38,8 @@ operations:
   # Its canary makes the file that the flow itself then stumbles over.
   - name: "`flows.yml`: a flow that fails after its canary, and is put back"
     first: ["{{ commit_flow + ['open(\"/tmp/daytwo\", \"x\").close()'] }}"]
-    through: [sh, -c, '"$@" | tee /dev/stderr | grep "put back: "', put-back]
+    fails: true
+    says: "put back: "
     run: [flows.yml, "--extra-vars=flows_verb=push flows_repository={{ flows }}"]
   - name: "`flows.yml`: `drift`, which finds none"
     run: [flows.yml, "--extra-vars=flows_verb=drift flows_repository={{ flows }}"]

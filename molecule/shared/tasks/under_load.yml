@@ -1,11 +1,19 @@
 ---
-# Runs `work` under the drills' clients: its name, a playbook with arguments (`run`), options of `drill during`, and a command that the
-# playbook is handed to (`through`). What clients noticed is added to the table `noticed`.
+# Runs `work` under the drills' clients: its name, commands that come `first` and without clients, a playbook with arguments (`run`), options
+# of `drill during`, whether the playbook `fails` as it should, and what it `says`. What clients noticed is added to the table `noticed`.
+- name: Make ready
+  ansible.builtin.command:
+    argv: "{{ preparation }}"
+  loop: "{{ work.first | default([]) }}"
+  loop_control:
+    loop_var: preparation
+  changed_when: true
+
 - name: "Run under load: {{ work.name }}"
   ansible.builtin.command:
     argv: >-
       {{ ['langflow-ha', 'drill', 'during', '--lab', lab, '--load', load, '--title', work.name, '--table', noticed]
-         + work.options | default([]) + ['--'] + work.through | default([])
+         + work.options | default([]) + ['--'] + (['sh', '-c', '! "$@"', 'unless'] if work.fails | default(false) else [])
          + playbook + [project ~ '/playbooks/' ~ work.run[0]] + work.run[1:] }}
   register: worked
   changed_when: true
@@ -13,6 +21,13 @@
   until: worked.rc != 3
   retries: 20
   delay: 15
+
+- name: Refuse another ending
+  ansible.builtin.assert:
+    that: worked.stdout.split() | join(' ') is search(work.says)
+    fail_msg: "It did not say '{{ work.says }}': {{ worked.stdout_lines[-120:] | join('\n') }}"
+    quiet: true
+  when: work.says is defined
 
 - name: Show what clients noticed
   ansible.builtin.debug:

@@ -11,5 +11,10 @@ playbook:
   - ansible-playbook
   - "--inventory={{ inventory }}"
   - "--extra-vars=upgrade_yes={{ lab }} update_packages_yes={{ lab }} removal_yes={{ lab }} replacement_yes={{ lab }}"
+# A fifth of the drills' usual clients: all nodes share two cores.
+load: "0.2"
+flows: "{{ project }}/.lab/{{ lab }}/flows"
+commit_flow: ["{{ ansible_playbook_python }}", "{{ project }}/molecule/shared/lib/commit_flow.py", "{{ flows }}"]
+run_script: [ansible, "--inventory={{ inventory }}", --module-name=ansible.builtin.script]
 # What is read from the output of other commands must be plain.
 plain: {ANSIBLE_FORCE_COLOR: "0", ANSIBLE_NOCOLOR: "1"}

@@ -19,14 +19,9 @@
         work:
           name: "`upgrade.yml` to a release that cannot start, and back by itself"
           options: [--outage, "900"]
-          through: [sh, -c, '! "$@"', unless]
+          fails: true
+          says: The database is the one of the restore point
           run: [upgrade.yml, '--extra-vars={"langflow_extra_environment": {"LANGFLOW_CONFIG_DIR": "/proc/nowhere"}}']
-
-    - name: Refuse another ending
-      ansible.builtin.assert:
-        that: worked.stdout is search('The database is the one of the restore point')
-        fail_msg: "{{ worked.stdout_lines[-60:] | join('\n') }}"
-        quiet: true
 
     - name: Name the version that runs
       ansible.builtin.copy:

@@ -1,18 +1,29 @@
 ---
-# 1.12.7 to 1.12.8 and back, and there again by a canary's figures: no migration, so node by node. No request may fail once the release is on
-# the nodes; bringing it there takes every core that there is.
+# 1.12.7 to 1.12.8 and back, and there again by a canary's figures: no migration, so node by node, and no request may fail.
 - name: Upgrade node by node
   hosts: localhost
   gather_facts: false
   environment: "{{ plain }}"
   vars_files: [../../shared/vars/operator.yml, ../vars/steps.yml]
+  vars:
+    canary: [canary.yml, --extra-vars=canary_node=n3 canary_share=25 canary_minutes=2 canary_decide=true]
   tasks:
     - name: Roll
       ansible.builtin.include_tasks: ../tasks/roll_once.yml
       loop:
-        - {version: 1.12.8, run: [upgrade_prepare.yml], options: [--outage, "300"]}
+        - version: 1.12.8
+          first: ["{{ commit_flow }}"]
+          run: [upgrade_prepare.yml, "--extra-vars=flows_repository={{ flows }}"]
         - {version: 1.12.8, run: [upgrade.yml]}
         - {version: 1.12.7, run: [upgrade_undo.yml]}
-        - {version: 1.12.8, run: [canary.yml, "--extra-vars=canary_node=n3 canary_share=20 canary_minutes=5 canary_decide=true"]}
+        # What it has in flight ends with it.
+        - version: 1.12.8
+          name: "`canary.yml` to a release that crashes, and back by itself"
+          first: ["{{ run_script + ['--args=' ~ playbook_dir ~ '/../files/crash_once.sh 1.12.8', 'n3'] }}"]
+          options: [--outage, "30"]
+          fails: true
+          says: LangFlow crashed or hung
+          run: "{{ canary }}"
+        - {version: 1.12.8, run: "{{ canary }}"}
       loop_control:
         label: "{{ item.run | first }} to {{ item.version }}"

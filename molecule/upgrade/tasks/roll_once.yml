@@ -8,4 +8,4 @@
 - name: Roll under load
   ansible.builtin.include_tasks: "{{ project }}/molecule/shared/tasks/under_load.yml"
   vars:
-    work: "{{ item | combine({'name': '`' ~ item.run[0] ~ '` to ' ~ item.version}) }}"
+    work: "{{ {'name': '`' ~ item.run[0] ~ '` to ' ~ item.version} | combine(item) }}"

@@ -1,5 +1,3 @@
 ---
 # What every step of this scenario says, besides ../../shared/vars/operator.yml.
 version_file: "{{ inventory }}/group_vars/all/version.yml"
-# Share of the drills' usual clients.
-load: "0.5"
