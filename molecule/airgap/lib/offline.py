@@ -135,9 +135,10 @@ def start_controller(site: Lab) -> None:
 def prepare() -> None:
     """Make the archive, start the controller, and take from all what would need no archive."""
     site = lab()
-    make_archive(site)
     settings = site.inventory / "group_vars" / "all" / "scenario.yml"
-    settings.write_text("---\npackages_from_archive: true\n", "utf-8")
+    chosen = ("packages_from_archive", "central_logs", "traces_enabled")
+    settings.write_text("".join(f"{name}: true\n" for name in chosen), "utf-8")
+    make_archive(site)
     start_controller(site)
     for name in machines(site):
         code, said = Engine().execute(name, "sh", "-c", FORGET)

@@ -16,6 +16,8 @@ UNITS = (
     "haproxy",
     "keepalived",
     "prometheus",
+    "langflow-ha-log-store",
+    "langflow-ha-traces",
 )
 
 
