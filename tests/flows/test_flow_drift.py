@@ -5,6 +5,7 @@ A pull writes on the controller, and trusts the node with nothing but the text o
 from __future__ import annotations
 
 import getpass
+import gzip
 import json
 import re
 import subprocess
@@ -104,8 +105,12 @@ def site(tmp_path: Path) -> Iterator[Site]:
             }
             self.rfile.read(int(self.headers.get("Content-Length", 0)))
             self.send_response(200 if path in answers else 404)
+            body = json.dumps(answers.get(path)).encode()
+            if path == "/api/v1/flows/":  # as LangFlow 1.12 does, unasked
+                self.send_header("Content-Encoding", "gzip")
+                body = gzip.compress(body)
             self.end_headers()
-            self.wfile.write(json.dumps(answers.get(path)).encode())
+            self.wfile.write(body)
 
         def do_POST(self) -> None:
             self.do_GET()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gzip
 import http.client
 import json
 import ssl
@@ -82,6 +83,9 @@ class Langflow:
         try:
             with self._opener.open(request, timeout=timeout) as answer:
                 raw = answer.read()
+                # LangFlow 1.12 compresses its list of flows, whatever the client accepts.
+                if answer.headers["Content-Encoding"] == "gzip":
+                    raw = gzip.decompress(raw)
             return json.loads(raw) if raw else None
         except urllib.error.HTTPError as error:
             raise RefusedError(
