@@ -4,7 +4,6 @@
     database: passwd
     key: postgres
     fail_key: false
-  when: ansible_check_mode
 
 - name: Create the directories
   ansible.builtin.file:
@@ -22,18 +21,8 @@
     label: "{{ item.path }}"
   when: not ansible_check_mode or ansible_facts['getent_passwd']['postgres'] is not none
 
-- name: Create the directories in the target
-  ansible.builtin.file:
-    path: "{{ backup_target_directory }}/{{ item.name }}"
-    state: directory
-    owner: "{{ item.owner }}"
-    group: "{{ item.owner }}"
-    mode: "0750"
-  loop:
-    - {name: pgbackrest, owner: postgres}
-    - {name: restic, owner: root}
-  loop_control:
-    label: "{{ item.name }}"
+- name: Prepare a directory as the target
+  ansible.builtin.import_tasks: target.yml
   when:
     - backup_target_directory | length > 0
     - not ansible_check_mode or ansible_facts['getent_passwd']['postgres'] is not none

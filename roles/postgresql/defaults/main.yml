@@ -4,6 +4,8 @@
 
 postgresql_packages: [postgresql-17, postgresql-17-pgvector, patroni, python3-psycopg2, python3-etcd, python3-pythonjsonlogger, acl]
 postgresql_version: "17"
+# Debian counts up from 100 and down from 999. Of a user above that, logind would remove the shared memory.
+postgresql_user_id: 543
 
 postgresql_scope: langflow
 postgresql_namespace: /service/

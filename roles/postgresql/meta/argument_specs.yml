@@ -53,6 +53,10 @@ argument_specs:
         required: true
         no_log: true
         description: Password of the user of the REST API.
+      postgresql_user_id:
+        type: int
+        default: 543
+        description: Number of the user postgres on a new site. A node that joins takes that of the members; a user that exists keeps its own.
       postgresql_packages:
         type: list
         elements: str

@@ -40,6 +40,9 @@
   # In check mode the directory above may not be there yet.
   when: not ansible_check_mode or __postgresql_defaults_directory is not changed
 
+- name: Give its user the number that it has on the other members
+  ansible.builtin.import_tasks: user.yml
+
 - name: Install PostgreSQL and Patroni without starting them
   ansible.builtin.apt:
     name: "{{ postgresql_packages }}"

@@ -1,0 +1,29 @@
+---
+- name: See whose the database's backups are
+  ansible.builtin.stat:
+    path: "{{ backup_target_directory }}/pgbackrest"
+    follow: true
+  register: __backup_repository
+
+- name: Refuse to take them from the other nodes
+  ansible.builtin.assert:
+    that: __backup_repository.stat.uid in [0, ansible_facts['getent_passwd']['postgres'][1] | int]
+    fail_msg: >-
+      {{ backup_target_directory }}/pgbackrest belongs to user number {{ __backup_repository.stat.uid }}, and postgres has
+      {{ ansible_facts['getent_passwd']['postgres'][1] }} on {{ inventory_hostname }}, which could archive nothing as the primary. It needs
+      one number on all database nodes: docs/backup.md#one-number-for-postgres
+    quiet: true
+  when: __backup_repository.stat.exists
+
+# No group: its number may differ from node to node.
+- name: Create the directories in the target
+  ansible.builtin.file:
+    path: "{{ backup_target_directory }}/{{ item.name }}"
+    state: directory
+    owner: "{{ item.owner }}"
+    mode: "0750"
+  loop:
+    - {name: pgbackrest, owner: postgres}
+    - {name: restic, owner: root}
+  loop_control:
+    label: "{{ item.name }}"

@@ -1,0 +1,22 @@
+---
+# The package would take the next free number, which depends on what else the node has. A directory that members share, as for backups,
+# knows its owner by the number alone.
+- name: Read the users
+  ansible.builtin.getent:
+    database: passwd
+
+- name: Create the database's user before the package does
+  ansible.builtin.user:
+    name: postgres
+    uid: "{{ (__postgresql_usual + [postgresql_user_id | string]) | reject('in', __postgresql_taken) | first | default(omit) }}"
+    system: true
+    comment: PostgreSQL administrator
+    home: /var/lib/postgresql
+    create_home: false
+    shell: /bin/bash
+  vars:
+    __postgresql_taken: "{{ ansible_facts['getent_passwd'].values() | map(attribute=1) }}"
+    __postgresql_usual: >-
+      {{ ansible_play_hosts | map('extract', hostvars, ['ansible_facts', 'getent_passwd'])
+         | selectattr('postgres', 'defined') | map(attribute='postgres.1') }}
+  when: "'postgres' not in ansible_facts['getent_passwd']"
