@@ -1,4 +1,5 @@
 ---
+regroup: ["{{ ansible_playbook_python }}", "{{ playbook_dir }}/lib/regroup.py", "{{ inventory }}/hosts.yml"]
 packages: [haproxy, keepalived, postgresql-17, valkey-server]
 update_packages: [update_packages.yml, "--extra-vars={{ {'update_packages_only': packages} | to_json }}"]
 # Nothing here announces a pause, so no request may fail. --mends: by its inventory the cluster is not
@@ -49,12 +50,20 @@ operations:
     first: [[langflow-ha, lab, add, "--name={{ lab }}"]]
     options: [--mends]
     run: [site.yml]
-  - name: "`remove_node.yml`: that node"
-    first: [["{{ ansible_playbook_python }}", "{{ playbook_dir }}/lib/leave.py", "{{ inventory }}/hosts.yml", n4]]
+  - name: "`site.yml`: five members of etcd and Valkey instead of three"
+    first:
+      - [langflow-ha, lab, add, "--name={{ lab }}"]
+      - "{{ regroup + 'n4 cluster balancer langflow postgresql etcd valkey'.split() }}"
+      - "{{ regroup + 'n5 cluster etcd valkey'.split() }}"
+    options: [--mends]
+    run: [site.yml]
+  - name: "`remove_node.yml`: both new nodes"
+    first: ["{{ regroup + ['n4', 'removed'] }}", "{{ regroup + ['n5', 'removed'] }}"]
     options: [--mends]
     run: [remove_node.yml]
   - name: "`replace_node.yml`: the first node, lost with its disks"
     first:
+      - [langflow-ha, lab, remove, n5, "--name={{ lab }}"]
       - [langflow-ha, lab, remove, n4, "--name={{ lab }}"]
       - [langflow-ha, lab, replace, n1, "--name={{ lab }}"]
     options: [--mends]
