@@ -19,7 +19,7 @@ from langflow_ha.page.model import Alerting, Answer, Page
 _LONGEST_ANSWER = 4 * 1024 * 1024
 REPORT, LATE_REPORT = "/report", "/report/lately"
 _LATELY_S = 50.0
-"""A report costs half a second of a processor. Every Prometheus asks every page, and each page all nodes, once in two minutes: with
+"""A report costs a tenth of a second of a processor. Every Prometheus asks every page, and each page all nodes, once in two minutes: with
 this one answer of a node is enough for most of them, and an alert about the verdict comes as soon."""
 
 T = TypeVar("T")
