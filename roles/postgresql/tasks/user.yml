@@ -8,7 +8,7 @@
 - name: Create the database's user before the package does
   ansible.builtin.user:
     name: postgres
-    uid: "{{ (__postgresql_usual + [postgresql_user_id | string]) | reject('in', __postgresql_taken) | first | default(omit) }}"
+    uid: "{{ [__postgresql_usual, postgresql_user_id | string] | flatten | reject('in', __postgresql_taken) | first | default(omit) }}"
     system: true
     comment: PostgreSQL administrator
     home: /var/lib/postgresql
