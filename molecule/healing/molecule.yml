@@ -1,5 +1,5 @@
 ---
-# What a site does by itself: a spare joins when an alert fires, and two LangFlows that leak are restarted one after the other.
+# What a site does by itself: a spare joins when an alert fires, a timer finds flows that differ, two LangFlows that leak are restarted one after the other.
 # Half an hour, most of it the patience of the rules, so `make test` does not call it: `make molecule S=healing`.
 ansible:
   env:

@@ -85,7 +85,7 @@ def start(site: Lab) -> None:
         time.sleep(0.5)
 
 
-def play(site: Lab, playbook: str) -> str:
+def play(site: Lab, playbook: str, *options: str) -> str:
     """Run a playbook on the controller, as an operator there would."""
     variables = {
         "PATH": f"{ROOT}/.venv/bin:/usr/sbin:/usr/bin",
@@ -95,9 +95,8 @@ def play(site: Lab, playbook: str) -> str:
         "LC_ALL": "C.UTF-8",
     }
     given = [f"{name}={value}" for name, value in variables.items()]
-    return run(
-        site, "env", "-C", str(ROOT), *given, "ansible-playbook", f"-i{site.inventory}", playbook
-    )
+    command = ("ansible-playbook", f"-i{site.inventory}", playbook, *options)
+    return run(site, "env", "-C", str(ROOT), *given, *command)
 
 
 def main() -> None:
