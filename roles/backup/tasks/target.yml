@@ -3,17 +3,17 @@
   ansible.builtin.stat:
     path: "{{ backup_target_directory }}/pgbackrest"
     follow: true
-  register: __backup_repository
+  register: __backup_shared_directory
 
 - name: Refuse to take them from the other nodes
   ansible.builtin.assert:
-    that: __backup_repository.stat.uid in [0, ansible_facts['getent_passwd']['postgres'][1] | int]
+    that: __backup_shared_directory.stat.uid in [0, ansible_facts['getent_passwd']['postgres'][1] | int]
     fail_msg: >-
-      {{ backup_target_directory }}/pgbackrest belongs to user number {{ __backup_repository.stat.uid }}, and postgres has
+      {{ backup_target_directory }}/pgbackrest belongs to user number {{ __backup_shared_directory.stat.uid }}, and postgres has
       {{ ansible_facts['getent_passwd']['postgres'][1] }} on {{ inventory_hostname }}, which could archive nothing as the primary. It needs
       one number on all database nodes: docs/backup.md#one-number-for-postgres
     quiet: true
-  when: __backup_repository.stat.exists
+  when: __backup_shared_directory.stat.exists
 
 # No group: its number may differ from node to node.
 - name: Create the directories in the target
