@@ -1,0 +1,44 @@
+"""A LangFlow that cannot start is not waited for: an upgrade's way back begins only after that."""
+
+from __future__ import annotations
+
+import json
+import sys
+from pathlib import Path
+
+import pytest
+from playbook_helpers import run_playbook, said
+
+pytestmark = pytest.mark.playbooks
+
+PLAY = """
+- hosts: all
+  gather_facts: false
+  tasks:
+    - ansible.builtin.include_role: {name: langflow, tasks_from: start}
+"""
+TRIES_AGAIN = """#!/bin/sh
+case "$1" in
+  show) printf 'LoadState=loaded\\nActiveState=activating\\nSubState=auto-restart\\n' ;;
+  is-enabled) echo enabled ;;
+  start) echo 'Job for langflow.service failed' >&2; exit 1 ;;
+esac
+"""
+"""systemctl, between two starts of a unit that fails each time."""
+
+
+def test_a_unit_that_is_tried_again_is_not_taken_for_started(tmp_path: Path) -> None:
+    (tmp_path / "systemctl").write_text(TRIES_AGAIN)
+    (tmp_path / "systemctl").chmod(0o755)
+    (tmp_path / "play.yml").write_text(PLAY)
+    settings = {
+        "ansible_connection": "local",
+        "ansible_python_interpreter": sys.executable,
+        "langflow_address": "127.0.0.1",
+        "langflow_start_tries": 1,
+        "langflow_ready_timeout": 0,
+    }
+    done = run_playbook("-ihere,", "-e", json.dumps(settings), tmp_path / "play.yml", path=tmp_path)
+    assert done.returncode != 0
+    assert "Job for langflow.service failed" in said(done)
+    assert "Wait until LangFlow is ready" not in said(done)
