@@ -39,8 +39,7 @@ operations:
   # Its canary makes the file that the flow itself then stumbles over.
   - name: "`flows.yml`: a flow that fails after its canary, and is put back"
     first: ["{{ commit_flow + ['open(\"/tmp/daytwo\", \"x\").close()'] }}"]
-    fails: true
-    says: "put back: "
+    fails_with: "put back: "
     run: [flows.yml, "--extra-vars=flows_verb=push flows_repository={{ flows }}"]
   - name: "`flows.yml`: `drift`, which finds none"
     run: [flows.yml, "--extra-vars=flows_verb=drift flows_repository={{ flows }}"]

@@ -1,6 +1,6 @@
 ---
 # Runs `work` under the drills' clients: its name, commands that come `first` and without clients, a playbook with arguments (`run`), options
-# of `drill during`, whether the playbook `fails` as it should, and what it `says`. What clients noticed is added to the table `noticed`.
+# of `drill during`, and the words that it `fails_with` where it should. What clients noticed is added to the table `noticed`.
 - name: Make ready
   ansible.builtin.command:
     argv: "{{ preparation }}"
@@ -13,21 +13,16 @@
   ansible.builtin.command:
     argv: >-
       {{ ['langflow-ha', 'drill', 'during', '--lab', lab, '--load', load, '--title', work.name, '--table', noticed]
-         + work.options | default([]) + ['--'] + (['sh', '-c', '! "$@"', 'unless'] if work.fails | default(false) else [])
+         + work.options | default([]) + ['--'] + (must_fail if work.fails_with is defined else [])
          + playbook + [project ~ '/playbooks/' ~ work.run[0]] + work.run[1:] }}
+  vars:
+    must_fail: ["{{ ansible_playbook_python }}", "{{ project }}/molecule/shared/lib/fails_with.py", "{{ work.fails_with }}"]
   register: worked
   changed_when: true
   # 3: it did not begin, for the cluster has not settled, or its first backup is not made yet.
   until: worked.rc != 3
   retries: 20
   delay: 15
-
-- name: Refuse another ending
-  ansible.builtin.assert:
-    that: worked.stdout.split() | join(' ') is search(work.says)
-    fail_msg: "It did not say '{{ work.says }}': {{ worked.stdout_lines[-120:] | join('\n') }}"
-    quiet: true
-  when: work.says is defined
 
 - name: Show what clients noticed
   ansible.builtin.debug:

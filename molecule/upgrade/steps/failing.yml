@@ -19,8 +19,7 @@
         work:
           name: "`upgrade.yml` to a release that cannot start, and back by itself"
           options: [--outage, "900"]
-          fails: true
-          says: The database is the one of the restore point
+          fails_with: The database is the one of the restore point
           run: [upgrade.yml, '--extra-vars={"langflow_extra_environment": {"LANGFLOW_CONFIG_DIR": "/proc/nowhere"}}']
 
     - name: Name the version that runs

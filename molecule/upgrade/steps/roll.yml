@@ -21,8 +21,7 @@
           name: "`canary.yml` to a release that crashes, and back by itself"
           first: ["{{ run_script + ['--args=' ~ playbook_dir ~ '/../files/crash_once.sh 1.12.8', 'n3'] }}"]
           options: [--outage, "30"]
-          fails: true
-          says: LangFlow crashed or hung
+          fails_with: LangFlow crashed or hung
           run: "{{ canary }}"
         - {version: 1.12.8, run: "{{ canary }}"}
       loop_control:
