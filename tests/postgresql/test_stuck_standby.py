@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
+from langflow_ha import ROOT
 from postgresql_scripts import load
 
 NOW = 1_766_000_000.0
@@ -38,3 +41,9 @@ def test_only_a_standby_whose_history_parted_for_long_is_stuck(
     said: str, ago: range, stuck: bool
 ) -> None:
     assert script.is_stuck(journal(said, ago), NOW) is stuck
+
+
+def test_the_unit_starts_the_script_for_every_line_that_it_looks_for() -> None:
+    unit = ROOT / "roles/postgresql/templates/langflow-ha-stuck-standby.service.j2"
+    (word,) = re.findall(r"--grep=(\S+)", unit.read_text())
+    assert all(word in line for line in script.PARTED.pattern.split("|"))
