@@ -3,19 +3,25 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import datetime
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
-from langflow_ha.drill.model import ClassStats, Outcome, Record
+from langflow_ha.drill.measure import stats
+from langflow_ha.drill.model import ClassStats, Outcome, Record, Request
 from langflow_ha.drill.terminal import add_row, class_lines, span_line
 
 
-def test_what_failed_is_told_by_kind() -> None:
-    well = ClassStats(10, 0, 0.1, 1, 2)
-    unwell = ClassStats(20, 3, 4.0, 1, 2, {"HTTP 503": 2, "no answer in 5 s": 1})
-    result: Any = SimpleNamespace(classes={"ui": well, "run": unwell})
-    assert class_lines(result) == ["  run: 3 of 20 failed (2 HTTP 503, 1 no answer in 5 s)"]
+def test_what_failed_is_told_by_kind_and_with_its_time() -> None:
+    noon = datetime(2026, 1, 1, 12).astimezone().timestamp()
+    notes = ["", "HTTP 503", "no answer in 5 s", "HTTP 503", ""]
+    sent = [Request("run", noon + i, noon + 9, not note, note=note) for i, note in enumerate(notes)]
+    classes = {cls: stats(sent, cls, noon, noon + 9) for cls in ("ui", "run")}
+    result: Any = SimpleNamespace(classes=classes)
+    assert class_lines(result) == [
+        "  run: 3 of 5 failed (2 HTTP 503, 1 no answer in 5 s), sent from 12:00:01 to 12:00:03"
+    ]
 
 
 def test_planned_work_tells_its_time_and_the_longest_gaps() -> None:

@@ -182,13 +182,16 @@ def stats(requests: Sequence[Request], cls: str, since: float, until: float) -> 
     """Summarise one class between `since` and `until`."""
     chosen = [r for r in requests if r.cls == cls and r.end >= since]
     good = [1000 * (r.end - r.start) for r in chosen if r.ok]
+    failed = [r for r in chosen if not r.ok]
     return ClassStats(
         total=len(chosen),
-        failed=sum(not r.ok for r in chosen),
+        failed=len(failed),
         gap_s=round(longest_gap(requests, cls, since, until), 3),
         p50_ms=round(quantile(good, 0.5), 1) if good else 0.0,
         p99_ms=round(quantile(good, 0.99), 1) if good else 0.0,
-        notes=dict(Counter(r.note for r in chosen if not r.ok)),
+        notes=dict(Counter(r.note for r in failed)),
+        first_failed_at=min((r.start for r in failed), default=0.0),
+        last_failed_at=max((r.start for r in failed), default=0.0),
     )
 
 

@@ -237,6 +237,9 @@ class ClassStats:
     p99_ms: float
     notes: dict[str, int] = field(default_factory=dict)
     """How often each reason of failure was seen."""
+    first_failed_at: float = 0.0
+    last_failed_at: float = 0.0
+    """When the first and the last request that failed were sent, in Unix seconds; 0 when none did."""
 
 
 @dataclass(frozen=True, slots=True)

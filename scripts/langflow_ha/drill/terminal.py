@@ -95,10 +95,15 @@ def class_lines(result: Record) -> list[str]:
     return [
         f"  {cls}: {stats.failed} of {stats.total} failed ("
         + ", ".join(f"{count} {note}" for note, count in stats.notes.items())
-        + ")"
+        + f"), sent from {_clock(stats.first_failed_at)} to {_clock(stats.last_failed_at)}"
         for cls, stats in result.classes.items()
         if stats.failed
     ]
+
+
+def _clock(moment: float) -> str:
+    """In local time, which Ansible prints above each task."""
+    return time.strftime("%H:%M:%S", time.localtime(moment))
 
 
 def _gaps(result: Record) -> str:
