@@ -9,8 +9,6 @@ noticed: "{{ project }}/.lab/{{ lab }}-noticed.md"
 playbook:
   - nice
   - ansible-playbook
-  # A core for each node that is worked on, as on a site. When five systemds reloaded on two cores, pages took over three seconds.
-  - --forks=2
   - "--inventory={{ inventory }}"
   - "--extra-vars=upgrade_yes={{ lab }} update_packages_yes={{ lab }} removal_yes={{ lab }} replacement_yes={{ lab }}"
 # A fifth of the drills' usual clients: all nodes share two cores.
