@@ -49,10 +49,17 @@ operations:
     first: [[langflow-ha, lab, add, "--name={{ lab }}"]]
     options: [--mends]
     run: [site.yml]
-  - name: "`site.yml`: five members of etcd and Valkey instead of three"
+  - name: "`remove_node.yml`: that node"
+    first: ["{{ regroup + ['n4', 'removed'] }}"]
+    options: [--mends]
+    run: [remove_node.yml]
+  # Without a fourth LangFlow: with it, five nodes take more than half of two cores at rest.
+  - name: "`site.yml`: two nodes for five members of etcd and Valkey"
     first:
+      - [langflow-ha, lab, remove, n4, "--name={{ lab }}"]
       - [langflow-ha, lab, add, "--name={{ lab }}"]
-      - "{{ regroup + 'n4 cluster balancer langflow postgresql etcd valkey'.split() }}"
+      - [langflow-ha, lab, add, "--name={{ lab }}"]
+      - "{{ regroup + 'n4 cluster etcd valkey'.split() }}"
       - "{{ regroup + 'n5 cluster etcd valkey'.split() }}"
     options: [--mends]
     run: [site.yml]
