@@ -1,6 +1,6 @@
 ---
 - name: Start Alertmanager
-  ansible.builtin.systemd_service:
+  ansible.legacy.systemd_service:
     name: prometheus-alertmanager.service
     state: started
     enabled: true

@@ -1,6 +1,6 @@
 ---
 - name: Start the backend proxy, and at boot
-  ansible.builtin.systemd_service:
+  ansible.legacy.systemd_service:
     name: backend-proxy.service
     state: started
     enabled: true

@@ -39,7 +39,7 @@
       {{ peers | join(',') }}
 
 - name: Start the new member
-  ansible.builtin.systemd_service:
+  ansible.legacy.systemd_service:
     name: etcd.service
     state: restarted
     enabled: true

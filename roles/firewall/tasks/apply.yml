@@ -7,7 +7,7 @@
   changed_when: true
 
 - name: Load the rule set
-  ansible.builtin.systemd_service:
+  ansible.legacy.systemd_service:
     name: langflow-ha-firewall.service
     daemon_reload: true
     state: reloaded

@@ -1,6 +1,6 @@
 ---
 - name: Start Grafana
-  ansible.builtin.systemd_service:
+  ansible.legacy.systemd_service:
     name: grafana-server.service
     state: started
     enabled: true

@@ -1,6 +1,6 @@
 ---
 - name: Start haproxy
-  ansible.builtin.systemd_service:
+  ansible.legacy.systemd_service:
     name: haproxy.service
     state: started
     enabled: true

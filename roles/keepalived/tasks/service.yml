@@ -1,6 +1,6 @@
 ---
 - name: Start keepalived
-  ansible.builtin.systemd_service:
+  ansible.legacy.systemd_service:
     name: keepalived.service
     state: started
     enabled: true

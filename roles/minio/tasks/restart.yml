@@ -26,7 +26,7 @@
     - not ansible_check_mode
 
 - name: Restart MinIO
-  ansible.builtin.systemd_service:
+  ansible.legacy.systemd_service:
     name: minio.service
     state: restarted
     daemon_reload: true

@@ -1,6 +1,6 @@
 ---
 - name: Start Patroni
-  ansible.builtin.systemd_service:
+  ansible.legacy.systemd_service:
     name: patroni.service
     state: started
     enabled: true

@@ -1,6 +1,6 @@
 ---
 - name: Start Prometheus
-  ansible.builtin.systemd_service:
+  ansible.legacy.systemd_service:
     name: prometheus.service
     state: started
     enabled: true

@@ -7,7 +7,7 @@
   when: ansible_check_mode
 
 - name: Start the collector
-  ansible.builtin.systemd_service:
+  ansible.legacy.systemd_service:
     name: langflow-ha-traces.service
     enabled: true
     state: started
