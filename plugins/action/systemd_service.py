@@ -1,7 +1,9 @@
-"""`ansible.legacy.systemd_service`: Ansible's own module, whose `daemon_reload` is left out when no unit file has changed.
+"""`systemd_service`: Ansible's own module, whose `daemon_reload` is left out when no unit file has changed.
 
 Roles ask for the reload whether or not they wrote something, for a run may have been cut off between the two. That made 29 reloads
 of one run, a third of a second of a processor each and on all nodes at once: on full processors pages were late by seconds.
+
+Tasks call it by its short name, as the kit's other plugins; `ansible.builtin.systemd_service` goes past it.
 """
 
 from __future__ import annotations

@@ -8,7 +8,7 @@
 
 # The other members tell meanwhile: it is restarted at once.
 - name: Restart Alertmanager
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: prometheus-alertmanager.service
     state: restarted
     daemon_reload: true

@@ -1,6 +1,6 @@
 ---
 - name: Start Alertmanager
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: prometheus-alertmanager.service
     state: started
     enabled: true

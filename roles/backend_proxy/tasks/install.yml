@@ -32,7 +32,7 @@
         state: absent
 
 - name: Leave haproxy.service off at boot, for the role that wants it to switch on
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: haproxy.service
     enabled: false
     daemon_reload: true

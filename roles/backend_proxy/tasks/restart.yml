@@ -1,7 +1,7 @@
 ---
 # For a play with serial 1. Cuts this node's connections to database and queue: drain LangFlow first.
 - name: Restart the backend proxy
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: backend-proxy.service
     state: restarted
     daemon_reload: true

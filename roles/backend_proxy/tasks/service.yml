@@ -1,6 +1,6 @@
 ---
 - name: Start the backend proxy, and at boot
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: backend-proxy.service
     state: started
     enabled: true

@@ -39,7 +39,7 @@
       {{ peers | join(',') }}
 
 - name: Start the new member
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: etcd.service
     state: restarted
     enabled: true

@@ -15,7 +15,7 @@
 
 # On SIGTERM a leader hands over to another member by itself.
 - name: Restart etcd
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: etcd.service
     state: restarted
     daemon_reload: true

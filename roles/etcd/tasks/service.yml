@@ -88,7 +88,7 @@
 
 # The unit reports ready once there is quorum. Not to wait for that here is what lets the members start in any order.
 - name: Start etcd
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: etcd.service
     state: started
     enabled: true

@@ -1,7 +1,7 @@
 ---
 # No quorum and no traffic depends on the exporters, so they are restarted at once.
 - name: Restart the exporters
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: prometheus-{{ item }}-exporter.service
     state: restarted
     daemon_reload: true

@@ -1,6 +1,6 @@
 ---
 - name: Start the exporters
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: prometheus-{{ item }}-exporter.service
     state: started
     enabled: true

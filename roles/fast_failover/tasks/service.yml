@@ -8,7 +8,7 @@
   when: ansible_check_mode or not fast_failover_fence
 
 - name: Start the daemon
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-failover.service
     enabled: true
     state: started
@@ -16,7 +16,7 @@
   when: not ansible_check_mode or __fast_failover_unit_files.results[0].stat.exists
 
 - name: Wait for requests of a fence
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-fence.path
     enabled: true
     state: started

@@ -7,7 +7,7 @@
   changed_when: true
 
 - name: Load the rule set
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-firewall.service
     daemon_reload: true
     state: reloaded

@@ -1,7 +1,7 @@
 ---
 # Nothing depends on the daemon, and it remembers the cards: it is restarted at once.
 - name: Restart the metrics of GPUs
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-gpu.service
     state: restarted
     daemon_reload: true

@@ -1,7 +1,7 @@
 ---
 # A check of a first run has no unit yet.
 - name: Start the metrics of GPUs
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-gpu.service
     enabled: true
     state: started

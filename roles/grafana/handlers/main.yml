@@ -1,6 +1,6 @@
 ---
 - name: Restart Grafana
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: grafana-server.service
     state: restarted
     daemon_reload: true

@@ -1,6 +1,6 @@
 ---
 - name: Start Grafana
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: grafana-server.service
     state: started
     enabled: true

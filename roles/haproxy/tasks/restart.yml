@@ -2,7 +2,7 @@
 # A restart cuts this balancer's connections: restart the holder of the VIP last, after
 # the VIP has moved. A changed configuration needs no restart, only a reload.
 - name: Restart haproxy
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: haproxy.service
     state: restarted
     daemon_reload: true

@@ -1,6 +1,6 @@
 ---
 - name: Start haproxy
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: haproxy.service
     state: started
     enabled: true

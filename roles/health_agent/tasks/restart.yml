@@ -1,7 +1,7 @@
 ---
 # Does not move the VIP: the new agent goes on from the weight that the old one left.
 - name: Restart the agent and the wait for its requests
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: "{{ item }}"
     state: restarted
     daemon_reload: true

@@ -1,7 +1,7 @@
 ---
 # A restart of the owner hands the VIP over (about 0.1 s): restart the owner last.
 - name: Restart keepalived
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: keepalived.service
     state: restarted
     daemon_reload: true

@@ -1,6 +1,6 @@
 ---
 - name: Start keepalived
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: keepalived.service
     state: started
     enabled: true

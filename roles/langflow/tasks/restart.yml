@@ -1,7 +1,7 @@
 ---
 # Entry for later plays (serial: 1, drained before): finishes running work, starts, waits.
 - name: Restart LangFlow
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow.service
     state: restarted
     daemon_reload: true

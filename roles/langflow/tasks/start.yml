@@ -1,6 +1,6 @@
 ---
 - name: Have LangFlow start with the node
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow.service
     state: "{{ 'started' if ansible_check_mode else omit }}"
     enabled: true

@@ -7,7 +7,7 @@
   when: ansible_check_mode
 
 - name: Start the daemon
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-exporter.service
     enabled: true
     state: started

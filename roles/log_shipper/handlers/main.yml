@@ -15,7 +15,7 @@
   when: not ansible_check_mode
 
 - name: Restart the shipper
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-ship.service
     state: restarted
     daemon_reload: true

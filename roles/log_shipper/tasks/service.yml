@@ -7,7 +7,7 @@
   when: ansible_check_mode
 
 - name: Start the shipper
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-ship.service
     enabled: true
     state: started

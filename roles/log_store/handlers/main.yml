@@ -1,14 +1,14 @@
 ---
 # Nodes keep what they cannot deliver, so both are restarted at once.
 - name: Restart the log store
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-log-store.service
     state: restarted
     daemon_reload: true
   when: not ansible_check_mode
 
 - name: Restart the log gate
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-log-gate.service
     state: restarted
     daemon_reload: true

@@ -7,7 +7,7 @@
   when: ansible_check_mode
 
 - name: Start the store and its gate
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: "{{ item }}"
     enabled: true
     state: started

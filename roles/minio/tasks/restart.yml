@@ -26,7 +26,7 @@
     - not ansible_check_mode
 
 - name: Restart MinIO
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: minio.service
     state: restarted
     daemon_reload: true

@@ -1,7 +1,7 @@
 ---
 # The first member to start waits for others before it reports ready: do not wait for systemd here.
 - name: Start MinIO, and at boot
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: minio.service
     state: started
     enabled: true

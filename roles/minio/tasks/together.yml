@@ -1,6 +1,6 @@
 ---
 - name: Restart all members at once (no files for half a minute)
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: minio.service
     state: restarted
     daemon_reload: true

@@ -1,7 +1,7 @@
 ---
 # No quorum and no traffic depends on the exporter, so it is restarted at once.
 - name: Restart the node exporter
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: prometheus-node-exporter.service
     state: restarted
     daemon_reload: true

@@ -5,7 +5,7 @@
   register: __node_exporter_unit
 
 - name: Start the exporter
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: prometheus-node-exporter.service
     state: started
     enabled: true

@@ -1,7 +1,7 @@
 ---
 # A run that it began ends with it, and counts as failed: the message after the cooldown begins it anew.
 - name: Restart the receiver
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-overload.service
     state: restarted
     daemon_reload: true

@@ -5,7 +5,7 @@
   register: __overload_unit
 
 - name: Start or stop the receiver
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-overload.service
     enabled: "{{ overload_enabled }}"
     state: "{{ 'started' if overload_enabled | bool else 'stopped' }}"

@@ -30,7 +30,7 @@
     - __postgresql_member.json.pending_restart | default(false)
 
 - name: Restart Patroni
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: patroni.service
     state: restarted
     daemon_reload: true

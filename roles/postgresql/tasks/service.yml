@@ -1,6 +1,6 @@
 ---
 - name: Start Patroni
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: patroni.service
     state: started
     enabled: true

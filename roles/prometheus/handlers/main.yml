@@ -8,14 +8,14 @@
 
 # The other Prometheus scrapes meanwhile: it is restarted at once.
 - name: Restart Prometheus
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: prometheus.service
     state: restarted
     daemon_reload: true
   when: not ansible_check_mode
 
 - name: Restart the long memory
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: "{{ __prometheus_long_unit }}"
     state: restarted
     daemon_reload: true

@@ -26,7 +26,7 @@
   register: __prometheus_long
 
 - name: Run it, or not
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: "{{ __prometheus_long_unit }}"
     state: "{{ 'started' if prometheus_long_enabled else 'stopped' }}"
     enabled: "{{ prometheus_long_enabled }}"

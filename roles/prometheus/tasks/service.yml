@@ -1,6 +1,6 @@
 ---
 - name: Start Prometheus
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: prometheus.service
     state: started
     enabled: true

@@ -6,7 +6,7 @@
 
 # A running timer keeps the moment that it has calculated until it is started again.
 - name: Start or stop the timer
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: "{{ schedule_name }}.timer"
     enabled: "{{ schedule_enabled }}"
     state: "{{ 'stopped' if not schedule_enabled | bool else 'restarted' if __schedule_units is changed else 'started' }}"

@@ -1,14 +1,14 @@
 ---
 # Nothing depends on them, and the other balancers serve the page meanwhile: they are restarted at once.
 - name: Restart the wait for questions
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-report.socket
     state: restarted
     daemon_reload: true
   when: not ansible_check_mode
 
 - name: Restart the status page
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-page.service
     state: restarted
     daemon_reload: true

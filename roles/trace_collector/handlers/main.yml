@@ -1,7 +1,7 @@
 ---
 # What waits is on its disk, and LangFlow tries again: it is restarted at once.
 - name: Restart the collector
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-traces.service
     state: restarted
     daemon_reload: true

@@ -7,7 +7,7 @@
   when: ansible_check_mode
 
 - name: Start the collector
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: langflow-ha-traces.service
     enabled: true
     state: started

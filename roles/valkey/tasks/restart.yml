@@ -4,7 +4,7 @@
   ansible.builtin.import_tasks: hand_over.yml
 
 - name: Restart the server
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: "{{ __valkey_server_unit }}"
     state: restarted
     daemon_reload: true

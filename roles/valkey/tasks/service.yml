@@ -1,6 +1,6 @@
 ---
 - name: Start server and Sentinel, and at boot
-  ansible.legacy.systemd_service:
+  systemd_service:
     name: "{{ item }}"
     state: started
     enabled: true
