@@ -353,6 +353,13 @@ def test_the_end_of_an_alert_of_hours_is_waited_for(world: World) -> None:
     assert differ.ended_s is not None
 
 
+@pytest.mark.parametrize(("fades", "end"), [(True, 310), (False, None)])
+def test_an_end_before_the_undo_counts_only_for_what_fades(fades: bool, end: float | None) -> None:
+    messages = [Heard(10, True, {"alertname": "A"}), Heard(310, False, {"alertname": "A"})]
+    told = alarms.Told(Result("A", "c", "minutes", Outcome.FAILED), fades, messages[0])
+    assert judge.over(messages, "A", [], told.ends_from(undone=600)) == end
+
+
 def test_alerts_about_other_nodes_than_the_targets_are_heard(world: World) -> None:
     asyncio.run(world.sound("LangflowReplicationLag"))
     lag = world.results["LangflowReplicationLag"]

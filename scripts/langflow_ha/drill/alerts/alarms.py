@@ -48,12 +48,17 @@ class Told:
     """One alert on its way from the message that it fires to the one that it is over."""
 
     result: Result
+    fades: bool
     message: Heard | None = None
 
     @property
     def last_moment(self) -> float:
         """Until when the first message is waited for."""
         return self.result.began + self.result.limit_s + LATE_S
+
+    def ends_from(self, undone: float) -> float:
+        """Return the moment from which a message of its end counts."""
+        return self.message.at if self.fades and self.message else undone
 
     def awaits_end(self, undone: float) -> bool:
         """Whether the end is still to be told, and may be."""
@@ -189,7 +194,8 @@ class Alarms(Engine):
                     limit_s=judge.limit_s(expected, self._rule(expected), self._pace(expected)),
                     end_limit_s=judge.end_limit_s(expected, self._pace(expected)),
                     soonest_s=self._rule(expected).lasts_s,
-                )
+                ),
+                expected.fades,
             )
             for expected in alerts
         ]
@@ -211,9 +217,9 @@ class Alarms(Engine):
             if time.time() > undone + CLEAR_S:
                 self._over[cause.id].set()
             for one in open_:
-                about = cause.about(one.result.targets)
-                if at := judge.over(self.ears.heard, one.result.alert, about, undone):
-                    one.result = replace(one.result, ended_s=at - undone)
+                about, since = cause.about(one.result.targets), one.ends_from(undone)
+                if at := judge.over(self.ears.heard, one.result.alert, about, since):
+                    one.result = replace(one.result, ended_s=at - since)
         return [judge.judged(one.result) for one in found]
 
     async def _recent_view(self) -> ClusterView:

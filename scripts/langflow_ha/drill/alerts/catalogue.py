@@ -122,8 +122,8 @@ CAUSES: tuple[Cause, ...] = (
         "queue",
         "Background runs of half an hour, more than LangFlow executes at once",
         (
-            # Ends by itself when no more come.
-            Expected("LangflowQueueGrowing", seen_s=150, ends_s=None),
+            # Over when no more have come for ten minutes, five of which had passed when it was told.
+            Expected("LangflowQueueGrowing", seen_s=150, ends_s=420, fades=True),
             Expected("LangflowQueueStuck", seen_s=690, ends_s=120),
         ),
         traffic="queued_runs",

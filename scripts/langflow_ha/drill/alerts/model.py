@@ -17,6 +17,8 @@ class Expected:
     """How long after the cause its rule may take to see it: a scrape, a recorded series, the window of a rate."""
     ends_s: float | None = 90.0
     """The same after the undo; None: it never ends."""
+    fades: bool = False
+    """Whether it ends by itself while the cause lasts: its end then counts from its message, not from the undo."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +93,7 @@ class Result:
     """From the cause to the message."""
     limit_s: float = 0.0
     ended_s: float | None = None
-    """From the undo to the message that it is over."""
+    """From the undo to the message that it is over; from the first message, for an alert that fades."""
     end_limit_s: float | None = None
     """None: its end was not waited for."""
     soonest_s: float = 0.0
