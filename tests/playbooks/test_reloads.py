@@ -1,0 +1,33 @@
+"""Roles go through the kit's `systemd_service`: by Ansible's own, each would have systemd read all units again."""
+
+from __future__ import annotations
+
+import sys
+from pathlib import Path
+
+import pytest
+from playbook_helpers import run_playbook, said
+
+pytestmark = pytest.mark.playbooks
+
+PLAY = """
+- hosts: all
+  gather_facts: false
+  tasks:
+    - ansible.builtin.include_role: {name: node_exporter, tasks_from: restart}
+"""
+SYSTEMCTL = """echo "$1" >>"$0.asked"; printf 'LoadState=loaded\\nActiveState=active\\n'"""
+
+
+@pytest.mark.parametrize("newer", ["", "a.service"])
+def test_a_role_reloads_only_for_a_newer_unit(tmp_path: Path, newer: str) -> None:
+    for name, script in {"systemctl": SYSTEMCTL, "find": f"echo {newer}"}.items():
+        (tmp_path / name).write_text(f"#!/bin/sh\n{script}\n")
+        (tmp_path / name).chmod(0o755)
+    (tmp_path / "play.yml").write_text(PLAY)
+    python = f"ansible_python_interpreter={sys.executable}"
+    done = run_playbook("-ihere,", "-clocal", "-e", python, tmp_path / "play.yml", path=tmp_path)
+    assert done.returncode == 0, said(done)
+    asked = (tmp_path / "systemctl.asked").read_text().split()
+    assert "restart" in asked
+    assert ("daemon-reload" in asked) == bool(newer)
