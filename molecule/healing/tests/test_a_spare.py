@@ -72,7 +72,9 @@ def test_an_overload_adds_the_spare(
         journal()["overload_message"],
         journal()["overload_run_done"],
     )
-    served = [r.end for r in requests if r.ok and r.server == "n2"]
+    # Clients are not told who answers them; the balancer's log says it.
+    log = on("n1", "journalctl", "--unit=haproxy", "--output=cat", '--grep="status":200,')
+    served = [line["time"] for line in map(json.loads, log.splitlines()) if line["server"] == "n2"]
     assert served, "the new node answered nobody"
     figure("from the alert to the receiver", told - fired)
     figure("from the receiver to the first answer of the new node", min(served) - told)
