@@ -175,6 +175,7 @@ RESULT = Result(
         ({"told_s": None}, "not told within 10 s"),
         ({"told_s": 11.0}, "told too late: at most 10 s"),
         ({"ended_s": None}, "its end was not told within 20 s"),
+        ({"ended_s": 21}, "its end was not told within 20 s"),
     ],
 )
 def test_verdicts(changes: dict[str, Any], reason: str) -> None:

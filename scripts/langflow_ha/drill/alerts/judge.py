@@ -79,7 +79,9 @@ def judged(result: Result) -> Result:
         reason = f"not told within {result.limit_s:.0f} s"
     elif result.told_s > result.limit_s:
         reason = f"told too late: at most {result.limit_s:.0f} s"
-    elif result.end_limit_s is not None and result.ended_s is None:
+    elif result.end_limit_s is not None and (
+        result.ended_s is None or result.ended_s > result.end_limit_s
+    ):
         reason = f"its end was not told within {result.end_limit_s:.0f} s"
     else:
         return replace(result, outcome=Outcome.PASSED)
