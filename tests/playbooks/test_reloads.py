@@ -1,4 +1,4 @@
-"""Roles go through the kit's `systemd_service`: by Ansible's own, each would have systemd read all units again."""
+"""In a role the short name `systemd_service` finds the kit's plugin: Ansible's own module would reload every time."""
 
 from __future__ import annotations
 
