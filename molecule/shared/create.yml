@@ -35,8 +35,9 @@
             share: {interval: 1.0, timeout: 1.5, retry: 0.25, fall: 2, fall_timeout: 2, rise: 2}
             burden: {interval: 10.0, timeout: 4.0, retry: 5.0, fall: 2, fall_timeout: 2, rise: 1}
           prometheus_scrape_interval: 30s
-          # Elsewhere LangFlow gives way to what watches over it. Here three nodes' side work kept it from answering for seconds.
-          langflow_cpu_weight: 100
+          # Elsewhere LangFlow gives way to its database, Valkey and the store. Here whoever asks or changes all nodes at once fills both
+          # cores: with the tenth of one that was left to it, each flow kept it from answering for three seconds.
+          langflow_cpu_weight: 500
         dest: "{{ variables }}/checks.yml"
         mode: "0644"
 

@@ -17,3 +17,4 @@ base_sysctl:
   net.core.somaxconn: "4096"
   net.ipv4.tcp_retries2: "8"
   vm.overcommit_memory: "1"
+base_session_cpu_weight: 50

@@ -6,3 +6,7 @@
 - name: Reread the time servers
   ansible.builtin.command: chronyc reload sources
   changed_when: true
+
+- name: Reread the share of logins
+  systemd_service:
+    daemon_reload: true

@@ -86,3 +86,9 @@ argument_specs:
           net.core.somaxconn: "4096"
           net.ipv4.tcp_retries2: "8"
           vm.overcommit_memory: "1"
+      base_session_cpu_weight:
+        description: >-
+          CPU weight of all that comes by SSH: playbooks, drills, people. It counts on a busy node only. With systemd's 100,
+          a playbook takes half of such a node from all services together.
+        type: int
+        default: 50

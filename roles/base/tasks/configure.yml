@@ -22,6 +22,9 @@
   ansible.builtin.import_tasks: names.yml
   when: base_hosts | length > 0
 
+- name: Import the share of logins
+  ansible.builtin.import_tasks: sessions.yml
+
 - name: Set the kernel parameters
   ansible.posix.sysctl:
     name: "{{ item.key }}"

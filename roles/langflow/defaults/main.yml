@@ -96,7 +96,7 @@ langflow_worker_timeout: 300
 langflow_memory_max: 4G
 langflow_memory_high: 3G
 langflow_cpu_quota: ""
-langflow_cpu_weight: 20
+langflow_cpu_weight: 60
 langflow_tasks_max: 512
 langflow_restart_sec: 3
 langflow_start_timeout: 420

@@ -286,10 +286,10 @@ argument_specs:
         description: systemd's CPUQuota, such as 200%; empty is no limit.
       langflow_cpu_weight:
         type: int
-        default: 20
+        default: 60
         description: >-
           CPU weight of the unit; below 100 so that flows on a busy node do not starve what keeps the
-          cluster together.
+          cluster together, and above the 50 at most of Prometheus, Alertmanager, logs, traces and backups.
       langflow_tasks_max:
         type: int
         default: 512

@@ -1,0 +1,33 @@
+"""Who gets the processors of a busy node: what keeps the cluster together, then LangFlow, then what watches and saves."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+import yaml
+from langflow_ha import ROOT
+
+ROLES = ROOT / "roles"
+SYSTEMD_DEFAULT = 100
+"""Of units that name no weight: Valkey, Sentinel, MinIO. systemd.resource-control(5)."""
+GIVE_WAY = (
+    *("alertmanager", "backup", "exporters", "gpu_metrics", "grafana", "langflow_exporter"),
+    *("log_shipper", "log_store", "prometheus", "trace_collector"),
+)
+
+
+@pytest.mark.parametrize("role", GIVE_WAY)
+def test_langflow_comes_before_what_watches_and_after_its_state(role: str) -> None:
+    defaults = yaml.safe_load((ROLES / "langflow/defaults/main.yml").read_text("utf-8"))
+    units = "".join(file.read_text("utf-8") for file in (ROLES / role).glob("templates/*.j2"))
+    heaviest = max(map(int, re.findall(r"^CPUWeight=(\d+)$", units, re.MULTILINE)))
+    assert heaviest < defaults["langflow_cpu_weight"] < SYSTEMD_DEFAULT
+
+
+def test_langflow_comes_before_playbooks_and_logins() -> None:
+    base, langflow = (
+        yaml.safe_load((ROLES / role / "defaults/main.yml").read_text("utf-8"))
+        for role in ("base", "langflow")
+    )
+    assert base["base_session_cpu_weight"] < langflow["langflow_cpu_weight"]
