@@ -48,6 +48,13 @@ def test_the_share_is_that_of_the_time_between() -> None:
     }
 
 
+def test_what_ends_counts_from_the_first_look_on() -> None:
+    before = Look(100.0, {}, 10.0, {"7:100": 30.0, "8:100": 500.0})
+    # 7 has taken two seconds more, and its number is another's by now.
+    after = Look(200.0, {}, 42.0, {"7:900": 0.0, "8:100": 510.0})
+    assert costs("n1", before, after) == [Cost("n1", "rest", JOBS, 0.02, 0.0)]
+
+
 def test_a_unit_that_was_restarted_counts_what_the_new_one_took() -> None:
     after = Look(110.0, {"prometheus-node-exporter.service": (1.0, 1024)}, 10.0)
     (exporter, _) = costs("n1", BEFORE, after)
@@ -94,7 +101,7 @@ def test_what_does_not_watch_is_not(unit: str, group: str) -> None:
 
 def test_of_the_health_agent_all_is_bounded_but_what_only_steers() -> None:
     threads = {"python3": 1, "langflow": 2, "unheard-of": 4, "peer:n2": 8, "haproxy": 16}
-    look = {"at": 100, "units": {AGENT: [31, 1024]}, "ended": 0, "threads": threads}
+    look = {"at": 100, "units": {AGENT: [31, 1024]}, "ended": 0, "children": {}, "threads": threads}
     found = costs("n1", Look(0, {}, 0), parsed(json.dumps(look)))
     assert watching(found)["health agent"] == pytest.approx((0.07, 1))
     assert [cost.core for cost in found if cost.group == "failover"] == pytest.approx([0.24])
@@ -145,8 +152,9 @@ def test_a_node_that_does_not_answer_is_named() -> None:
 
 
 def test_two_looks_become_a_table() -> None:
+    page = "langflow-ha-page.service"
     looks = [
-        json.dumps({"at": at, "units": {"langflow-ha-page.service": [at / 100, 10240]}, "ended": 0})
+        json.dumps({"at": at, "units": {page: [at / 100, 10240]}, "ended": 0, "children": {}})
         for at in (10, 20)
     ]
     nodes: Any = Nodes(*(Completed(0, look, "") for look in looks))

@@ -55,7 +55,7 @@ SERIES = (
 """Each rises by one in a minute, but for those below."""
 STILL = {
     f"langflow_ha_gpu_up{{{CARD}}}": 0,
-    'node_systemd_unit_state{node="n1",name="x.service",state="failed"}': 1,
+    'node_systemd_unit_state{job="units",node="n1",name="x.service",state="failed"}': 1,
 }
 
 

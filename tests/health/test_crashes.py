@@ -130,3 +130,16 @@ def test_systemd_is_asked(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> No
     systemctl.chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
     assert burden.restarts("x.service", 5.0) == 4
+
+
+def test_systemd_is_not_asked_again_about_the_same_start(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    answers = iter(range(10))
+    monkeypatch.setattr(burden, "restarts", lambda _unit, _timeout: next(answers))
+    count, link = burden.RestartCount("x.service", tmp_path), tmp_path / "invocation:x.service"
+    assert [count.ask(1.0), count.ask(1.0)] == [0, 1], "nothing is known of one that does not run"
+    for invocation, told in (("first", 2), ("second", 3)):
+        link.unlink(missing_ok=True)
+        link.symlink_to(invocation)
+        assert [count.ask(1.0), count.ask(1.0)] == [told, told]

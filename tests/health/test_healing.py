@@ -49,6 +49,23 @@ def test_who_mended_it_is_told_when_it_has_lasted() -> None:
     assert len(hang(node, 300)) == 3, "and they count anew"
 
 
+@pytest.mark.parametrize(
+    ("outcome", "seconds", "forgiven"),
+    [(TIMED_OUT, 3, True), (TIMED_OUT, 25, False), (FAILED, 3, False)],
+    ids=["late answers", "a hang", "its end"],
+)
+def test_only_a_hang_or_an_end_has_the_window_begin_anew(
+    outcome: Outcome, seconds: int, forgiven: bool
+) -> None:
+    node = ready()
+    hang(node, 300)
+    well(node, 200)
+    node.rounds(seconds * 2, step=0.5, langflow=outcome)
+    assert node.state.checks["langflow"].up is False
+    well(node, 120)
+    assert node.state.healing.exhausted is not forgiven
+
+
 @pytest.mark.parametrize(("start", "serves"), [(45, 30), (230, 0), (230, 30)])
 def test_one_that_hangs_after_every_start_is_left_alone_for_good(start: int, serves: int) -> None:
     node, asked = ready(), 0

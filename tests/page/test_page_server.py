@@ -204,8 +204,12 @@ def test_a_neighbours_report_and_its_reason(unit: Unit) -> None:
     ]
     path = str(unit.server_address)
     for socket_of_other, reason in ((path, ""), ("/nonexistent", "its report cannot be had")):
-        other = serving(socket_of_other, node="n3", listen_address="127.0.0.2", nodes=nodes)
-        with other as neighbour, serving(path, nodes=nodes, port=neighbour.port) as server:
+        # Free on every address: one that is free on the neighbour's may be a client's on 127.0.0.1.
+        with socket.socket() as free:
+            free.bind(("", 0))
+            both = {"nodes": nodes, "port": free.getsockname()[1]}
+        other = serving(socket_of_other, node="n3", listen_address="127.0.0.2", **both)
+        with other, serving(path, **both) as server:
             told = json.loads(get(server.port, "/ha/status.json")[2])
         own, foreign = (node["error"] for node in told["nodes"])
         assert own == ""

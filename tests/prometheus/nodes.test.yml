@@ -27,7 +27,7 @@ tests:
   - name: LangflowUnitFailed (warning) fires
     interval: 15s
     input_series:
-      - {series: 'node_systemd_unit_state{job="node",node="n1",name="haproxy.service",state="failed"}', values: "1x60"}
+      - {series: 'node_systemd_unit_state{job="units",node="n1",name="haproxy.service",state="failed"}', values: "1x60"}
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="LangflowUnitFailed",severity="warning",alertstate="firing"})
         eval_time: 10m
@@ -35,8 +35,8 @@ tests:
   - name: LangflowUnitFailed (warning) does not
     interval: 15s
     input_series:
-      - {series: 'node_systemd_unit_state{job="node",node="n1",name="haproxy.service",state="failed"}', values: "0x60"}
-      - {series: 'node_systemd_unit_state{job="node",node="n1",name="langflow-ha-store-scrub.service",state="failed"}', values: "1x60"}
+      - {series: 'node_systemd_unit_state{job="units",node="n1",name="haproxy.service",state="failed"}', values: "0x60"}
+      - {series: 'node_systemd_unit_state{job="units",node="n1",name="langflow-ha-store-scrub.service",state="failed"}', values: "1x60"}
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="LangflowUnitFailed",severity="warning",alertstate="firing"})
         eval_time: 10m
@@ -45,7 +45,7 @@ tests:
   - name: LangflowCrashLoop (critical) fires
     interval: 15s
     input_series:
-      - {series: 'node_systemd_service_restart_total{job="node",node="n1",name="langflow.service"}', values: "0x20 1x10 2x10 3x10 4x20"}
+      - {series: 'node_systemd_service_restart_total{job="units",node="n1",name="langflow.service"}', values: "0x20 1x10 2x10 3x10 4x20"}
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="LangflowCrashLoop",severity="critical",alertstate="firing"})
         eval_time: 15m
@@ -54,7 +54,7 @@ tests:
   - name: LangflowCrashLoop (critical) fires
     interval: 15s
     input_series:
-      - {series: 'node_systemd_service_restart_total{job="node",node="n1",name="langflow.service"}', values: "0x18 1x18 2x18 3x5"}
+      - {series: 'node_systemd_service_restart_total{job="units",node="n1",name="langflow.service"}', values: "0x18 1x18 2x18 3x5"}
       - {series: 'langflow_ha_crash_loop{job="agent",node="n1"}', values: "0x55 1x5"}
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="LangflowCrashLoop",severity="critical",alertstate="firing"})
@@ -64,9 +64,9 @@ tests:
   - name: LangflowCrashLoop (critical) does not
     interval: 15s
     input_series:
-      - {series: 'node_systemd_service_restart_total{job="node",node="n1",name="langflow.service"}', values: "0x20 1x4 2x4 3x40"}
+      - {series: 'node_systemd_service_restart_total{job="units",node="n1",name="langflow.service"}', values: "0x20 1x4 2x4 3x40"}
       - {series: 'langflow_ha_crash_loop{job="agent",node="n1"}', values: "0x70"}
-      - {series: 'node_systemd_service_restart_total{job="node",node="n1",name="langflow-ha-page.service"}', values: "0+1x70"}
+      - {series: 'node_systemd_service_restart_total{job="units",node="n1",name="langflow-ha-page.service"}', values: "0+1x70"}
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="LangflowCrashLoop",severity="critical",alertstate="firing"})
         eval_time: 15m

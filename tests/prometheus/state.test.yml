@@ -161,7 +161,7 @@ tests:
   - name: LangflowStoreScrubFailed (critical) fires
     interval: 15s
     input_series:
-      - {series: 'node_systemd_unit_state{job="node",node="n1",name="langflow-ha-store-scrub.service",state="failed"}', values: "1x60"}
+      - {series: 'node_systemd_unit_state{job="units",node="n1",name="langflow-ha-store-scrub.service",state="failed"}', values: "1x60"}
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="LangflowStoreScrubFailed",severity="critical",alertstate="firing"})
         eval_time: 10m
@@ -169,8 +169,8 @@ tests:
   - name: LangflowStoreScrubFailed (critical) does not
     interval: 15s
     input_series:
-      - {series: 'node_systemd_unit_state{job="node",node="n1",name="langflow-ha-store-scrub.service",state="failed"}', values: "0x60"}
-      - {series: 'node_systemd_unit_state{job="node",node="n1",name="langflow-ha-store-scrub.service",state="inactive"}', values: "1x60"}
+      - {series: 'node_systemd_unit_state{job="units",node="n1",name="langflow-ha-store-scrub.service",state="failed"}', values: "0x60"}
+      - {series: 'node_systemd_unit_state{job="units",node="n1",name="langflow-ha-store-scrub.service",state="inactive"}', values: "1x60"}
     promql_expr_test:
       - expr: count by (severity) (ALERTS{alertname="LangflowStoreScrubFailed",severity="critical",alertstate="firing"})
         eval_time: 10m

@@ -21,7 +21,7 @@ from langflow_ha.lab.model import Lab, NodeSpec
 from langflow_ha.status.site import load_site
 
 JOBS = {
-    "cluster": ("node", "agent", "probe_certificates"),
+    "cluster": ("node", "units", "agent", "probe_certificates"),
     "balancer": ("haproxy",),
     "langflow": ("backend_proxy", "langflow", "runs"),
     "etcd": ("etcd", "failover"),

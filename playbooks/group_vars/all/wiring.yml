@@ -601,8 +601,18 @@ langflow_exporter_database_user: "{{ __database_login }}"
 langflow_exporter_database_password: "{{ secret_langflow_database_password }}"
 # The pages ask every node for its report, which costs each some tenths of a second: two of them, every two minutes.
 __status_pages: "{{ __members.balancer[:2] }}"
+# 30s: no alert of the level `seconds` reads them, and each answer costs processor time.
 __scrape_map:
-  - {name: node, members: "{{ __members.cluster }}", port: 9100, scheme: https, client_certificate: true}
+  - {name: node, members: "{{ __members.cluster }}", port: 9100, scheme: https, client_certificate: true, parameters: {"exclude[]": [systemd]}}
+  # To ask systemd is three quarters of a node exporter's work. That of Debian 12 excludes nothing: who reads units names this job.
+  - name: units
+    members: "{{ __members.cluster }}"
+    port: 9100
+    scheme: https
+    client_certificate: true
+    parameters: {"collect[]": [systemd]}
+    interval: 1m
+    timeout: 10s
   - {name: agent, members: "{{ __members.cluster }}", port: 7950, interval: 5s, timeout: 2s}
   - {name: status, members: "{{ __status_pages }}", port: 7954, interval: 2m, timeout: 15s}
   - {name: haproxy, members: "{{ __members.balancer }}", port: 8404}
@@ -613,14 +623,14 @@ __scrape_map:
   - {name: failover, members: "{{ __members.etcd if __fast_failover else [] }}", port: 7952}
   - {name: etcd, members: "{{ __members.etcd }}", port: 2381, scheme: https, client_certificate: true}
   - {name: patroni, members: "{{ __members.postgresql }}", port: 8008, scheme: https, interval: 5s, timeout: 4s}
-  - {name: postgresql, members: "{{ __members.postgresql }}", port: 9187, scheme: https, client_certificate: true}
-  - {name: valkey, members: "{{ __members.valkey }}", port: 9121, scheme: https, client_certificate: true}
+  - {name: postgresql, members: "{{ __members.postgresql }}", port: 9187, scheme: https, client_certificate: true, interval: 30s, timeout: 10s}
+  - {name: valkey, members: "{{ __members.valkey }}", port: 9121, scheme: https, client_certificate: true, interval: 30s, timeout: 10s}
   - {name: minio, members: "{{ __members.minio }}", port: 9000, scheme: https, path: /minio/v2/metrics/cluster, interval: 30s, timeout: 10s}
-  - {name: prometheus, members: "{{ __members.monitoring }}", port: 9090, scheme: https, password: true}
-  - {name: alertmanager, members: "{{ __members.monitoring }}", port: 9093, scheme: https, password: true}
-  - {name: ship, members: "{{ __members.cluster if __central_logs else [] }}", port: 7956}
-  - {name: traces, members: "{{ __trace_collectors }}", port: 7957}
-  - {name: logs, members: "{{ __members.monitoring if __central_logs else [] }}", port: 9428, scheme: https, password: true}
+  - {name: prometheus, members: "{{ __members.monitoring }}", port: 9090, scheme: https, password: true, interval: 30s, timeout: 10s}
+  - {name: alertmanager, members: "{{ __members.monitoring }}", port: 9093, scheme: https, password: true, interval: 30s, timeout: 10s}
+  - {name: ship, members: "{{ __members.cluster if __central_logs else [] }}", port: 7956, interval: 30s, timeout: 10s}
+  - {name: traces, members: "{{ __trace_collectors }}", port: 7957, interval: 30s, timeout: 10s}
+  - {name: logs, members: "{{ __members.monitoring if __central_logs else [] }}", port: 9428, scheme: https, password: true, interval: 30s, timeout: 10s}
   # A certificate that every node shows, and what browsers see.
   - {name: probe_certificates, members: "{{ __members.cluster }}", port: 9100, probe: certificate, interval: 5m, timeout: 10s}
 __probe_map:

@@ -133,7 +133,7 @@ argument_specs:
       health_agent_healing:
         description: >-
           When the agent asks for a restart of a hung LangFlow. Seconds, and how many (tries) before it is left to you. They count anew when
-          LangFlow has been ready without a break for so many seconds (window). One that crashes so often meanwhile gets no requests while
+          LangFlow has neither ended nor hung for so many seconds (window). One that crashes so often meanwhile gets no requests while
           another can have them. While no other LangFlow serves, start_grace stands for hung_after.
         type: dict
         default:

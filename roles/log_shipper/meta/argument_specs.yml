@@ -38,7 +38,7 @@ argument_specs:
         default:
           batch_lines: 1000
           batch_bytes: 1000000
-          gather: 1.0
+          gather: 10.0
           settle: 30.0
           timeout: 10.0
           longest_pause: 30.0

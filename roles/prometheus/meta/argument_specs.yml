@@ -42,6 +42,7 @@ argument_specs:
           name: {description: Name of the job., type: str, required: true}
           scheme: {description: http or https., type: str, choices: [http, https], default: http}
           path: {description: Path of the metrics., type: str, default: /metrics}
+          parameters: {description: "Query of the request: a list of values by name.", type: dict, default: {}}
           interval: {description: Time between two scrapes. Empty means prometheus_scrape_interval., type: str, default: ""}
           timeout: {description: Most time for one. Empty means the interval., type: str, default: ""}
           client_certificate: {description: Whether to show the node's certificate., type: bool, default: false}

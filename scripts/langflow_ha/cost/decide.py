@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from fnmatch import fnmatch
 
 from langflow_ha.cost.look import AGENT
@@ -52,6 +52,7 @@ class Look:
     units: dict[str, tuple[float, float]]
     """Unit -> seconds of processor time since it began, KiB."""
     ended: float
+    children: dict[str, float] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,7 +78,8 @@ def parsed(text: str) -> Look:
             steering = sum(cpu for name, cpu in threads if name.startswith(STEERING_THREADS))
             cpu, kib = units[AGENT]
             units |= {AGENT: (cpu - steering, kib), STEERING: (steering, 0.0)}
-        return Look(float(found["at"]), units, float(found["ended"]))
+        children = {name: float(cpu) for name, cpu in found["children"].items()}
+        return Look(float(found["at"]), units, float(found["ended"]), children)
     except (KeyError, TypeError, AttributeError) as error:
         raise ValueError(f"not a look at a node: {text[:200]}") from error
 
@@ -95,7 +97,10 @@ def costs(node: str, before: Look, after: Look) -> list[Cost]:
     A unit that was started in between counts from its start; one that was restarted counts what the new one took.
     """
     seconds = after.at - before.at
-    found = [Cost(node, "rest", JOBS, max(0.0, after.ended - before.ended) / seconds, 0.0)]
+    # systemd gets the whole life of a process when it ends: of a login or a backup also what was before the first look.
+    earlier = sum(cpu for name, cpu in before.children.items() if name not in after.children)
+    ended = max(0.0, after.ended - before.ended - earlier)
+    found = [Cost(node, "rest", JOBS, ended / seconds, 0.0)]
     for unit, (cpu, kib) in after.units.items():
         if group := group_of(unit):
             began = before.units.get(unit, (0.0, 0.0))[0]

@@ -59,6 +59,25 @@ def restarts(unit: str, timeout: float) -> int:
     return int(done.stdout)
 
 
+class RestartCount:
+    """`restarts` of one unit, asked anew only when systemd has started it since: the question costs a process."""
+
+    def __init__(self, unit: str, units: Path = Path("/run/systemd/units")) -> None:
+        self._unit = unit
+        self._link = units / f"invocation:{unit}"
+        self._known: tuple[Path | None, int] = (None, 0)
+
+    def ask(self, timeout: float) -> int:
+        """Return the count. Raises what `restarts` does."""
+        try:
+            invocation = self._link.readlink()
+        except OSError:  # it does not run
+            invocation = None
+        if invocation is None or invocation != self._known[0]:
+            self._known = invocation, restarts(self._unit, timeout)
+        return self._known[1]
+
+
 def _memory_cgroup(unit: str, proc: Path) -> tuple[str, Path]:
     """The version and the directory of the unit's cgroup, found by the agent's own: both are in system.slice.
 

@@ -7,19 +7,19 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from langflow_ha.node.files import write_atomically
+from langflow_ha.node.files import read_small, write_atomically
 
 LEAST, MOST = 1, 99
 """With 0 a canary could not stand in for the others when they fail; 100 is what every node has."""
 
 
-def weight(file: Path) -> int | None:
+def weight(file: str | Path) -> int | None:
     """Return the percentage, None for a node that is no canary. Never raises: the agent's loop looks here.
 
     A file that cannot be read proves a canary, but not how much it may have.
     """
     try:
-        return min(max(int(file.read_text(encoding="ascii")), LEAST), MOST)
+        return min(max(int(read_small(file)), LEAST), MOST)
     except FileNotFoundError:
         return None
     except (OSError, ValueError):

@@ -55,6 +55,7 @@ _NEXT_HANDOVER = 5.0
 the VIP: it is left to the priorities then, rather than tossed about."""
 _NEXT_KILL = 5.0
 """Seconds between two requests to kill Keepalived: systemd needs some for the restart."""
+_UNSEEN = CheckState()
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,8 +78,7 @@ def decide(
     if before.decided_at is not None and now - before.decided_at > config.limits.stall:
         state = _forget(before)
         observations = [o for o in observations if now - o.at <= config.limits.stall]
-    for observation in observations:
-        state = _note(config, state, observation)
+    state = _note(config, state, observations)
     state = replace(state, decided_at=now, held_since=_held_since(before, around, now))
     state = _settle_owners(config, state, now)
     state = _settle_blindness(config, state, now)
@@ -144,52 +144,43 @@ def _forget(state: State) -> State:
     )
 
 
-def _note(config: Config, state: State, observation: Observation) -> State:
-    name = observation.check
-    pace = pace_of(config, name)
-    check = _count(pace, state.checks.get(name, CheckState()), observation)
-    check = _count_reach(pace, check, observation)
-    peers = state.peers
-    if observation.peer is not None:
-        peers = {**peers, observation.peer.name: observation.peer}
-    return replace(state, checks={**state.checks, name: check}, peers=peers)
+def _note(config: Config, state: State, observations: Sequence[Observation]) -> State:
+    checks, peers = dict(state.checks), dict(state.peers)
+    for observation in observations:
+        name = observation.check
+        checks[name] = _count(pace_of(config, name), checks.get(name, _UNSEEN), observation)
+        if observation.peer is not None:
+            peers[observation.peer.name] = observation.peer
+    return replace(state, checks=checks, peers=peers)
 
 
 def _count(pace: Pace, before: CheckState, observation: Observation) -> CheckState:
-    """Rise and fall. The first observation is believed at once: there is nothing to flap from."""
-    ok, definite = observation.ok, observation.outcome is Outcome.FAILED
-    after = replace(
-        before,
-        successes=before.successes + 1 if ok else 0,
-        failures=0 if ok else before.failures + 1,
-        refusals=before.refusals + 1 if definite else 0,
+    """Rise and fall, of the check and of the host behind it."""
+    ok = observation.ok
+    successes, failures = (before.successes + 1, 0) if ok else (0, before.failures + 1)
+    refusals = before.refusals + 1 if observation.outcome is Outcome.FAILED else 0
+    fallen = refusals >= pace.fall or failures >= pace.fall_timeout
+    there = ok or observation.refused
+    answers, silences = (before.answers + 1, 0) if there else (0, before.silences + 1)
+    gone = silences >= pace.fall_timeout
+    return CheckState(
+        up=_believed(before.up, seen=ok, risen=successes >= pace.rise, fallen=fallen),
+        successes=successes,
+        failures=failures,
+        refusals=refusals,
+        reached=_believed(before.reached, seen=there, risen=answers >= pace.rise, fallen=gone),
+        answers=answers,
+        silences=silences,
         at=observation.at,
         detail=observation.detail,
     )
-    if before.up is None:
-        return replace(after, up=ok)
-    if before.up and (after.refusals >= pace.fall or after.failures >= pace.fall_timeout):
-        return replace(after, up=False)
-    if not before.up and after.successes >= pace.rise:
-        return replace(after, up=True)
-    return after
 
 
-def _count_reach(pace: Pace, before: CheckState, observation: Observation) -> CheckState:
-    """The same for the host behind the check."""
-    answers = observation.ok or observation.refused
-    after = replace(
-        before,
-        answers=before.answers + 1 if answers else 0,
-        silences=0 if answers else before.silences + 1,
-    )
-    if before.reached is None:
-        return replace(after, reached=answers)
-    if before.reached and after.silences >= pace.fall_timeout:
-        return replace(after, reached=False)
-    if not before.reached and after.answers >= pace.rise:
-        return replace(after, reached=True)
-    return after
+def _believed(before: bool | None, *, seen: bool, risen: bool, fallen: bool) -> bool:
+    """The first observation is believed at once: there is nothing to flap from."""
+    if before is None:
+        return seen
+    return not fallen if before else risen
 
 
 def _held_since(before: State, around: Surroundings, now: float) -> float | None:

@@ -7,6 +7,7 @@ overdue and reports a time-out in its name. A probe that hangs is a failed probe
 from __future__ import annotations
 
 import json
+import os
 import threading
 import time
 from collections.abc import Callable, Iterator
@@ -65,6 +66,7 @@ class Network:
 
     def __init__(self) -> None:
         self._writers: dict[str, Writer] = {}
+        self._restarts: dict[str, burden.RestartCount] = {}
 
     def http_get(self, url: str, timeout: float, *, want_body: bool = False) -> probes.Reply:
         return probes.http_get(url, timeout, want_body=want_body)
@@ -91,7 +93,9 @@ class Network:
         return burden.work_in_flight(port, runs_url, timeout)
 
     def restarts(self, unit: str, timeout: float) -> int:
-        return burden.restarts(unit, timeout)
+        if unit not in self._restarts:
+            self._restarts[unit] = burden.RestartCount(unit)
+        return self._restarts[unit].ask(timeout)
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,8 +139,8 @@ def look_around(config: Config, proc: Path = Path("/proc/self/net")) -> Surround
     """Look up what is cheap enough for every pass."""
     return Surroundings(
         vip_held=probes.address_present(config.vip_addresses, proc),
-        maintenance=Path(config.paths.maintenance_file).exists(),
-        canary_weight=canary.weight(Path(config.paths.canary_file)),
+        maintenance=os.access(config.paths.maintenance_file, os.F_OK),
+        canary_weight=canary.weight(config.paths.canary_file),
         starved=pressure.starved(),
     )
 
@@ -210,7 +214,7 @@ def _questions(config: Config, net: Transport) -> Iterator[tuple[str, Callable[[
         if config.haproxy.usable_url:
             yield USABLE, _http_ok(net, config.haproxy.usable_url, paces.usable.timeout)
         if config.haproxy.whole_url:
-            yield WHOLE, _http_ok(net, config.haproxy.whole_url, paces.usable.timeout)
+            yield WHOLE, _http_ok(net, config.haproxy.whole_url, paces.langflow.timeout)
     if config.langflow:
         yield LANGFLOW, _http_ok(net, config.langflow.ready_url, paces.langflow.timeout)
         yield MEMORY, _memory(net, config.langflow)

@@ -110,9 +110,12 @@ def _settle(rules: HealingRules, healing: Healing, ready: bool, now: float) -> H
 
     Not by the age of the tries: starts that take minutes would outlast it, and one that hangs again after each was
     killed for ever, also in the hands of somebody who wanted to know why.
+
+    Only an end or a hang breaks that time. On a busy machine every LangFlow answers late now and then, and the page never ended.
     """
     if not ready:
-        return replace(healing, ready_since=None)
+        hangs = healing.hung_since is not None and now - healing.hung_since >= rules.hung_after
+        return replace(healing, ready_since=None) if hangs or not healing.ready_before else healing
     since = now if healing.ready_since is None else healing.ready_since
     if now - since < rules.window:
         return replace(healing, ready_since=since)

@@ -54,7 +54,7 @@ def pace_of(config: Config, check: str) -> Pace:
     named = {
         HAPROXY: config.paces.haproxy,
         USABLE: config.paces.usable,
-        WHOLE: config.paces.usable,
+        WHOLE: config.paces.langflow,
         LANGFLOW: config.paces.langflow,
         SHARE: config.paces.share,
         MEMORY: config.paces.burden,

@@ -143,7 +143,7 @@ class Healing:
     alone_at: float = float("-inf")
     """When last no other LangFlow was ready and got requests."""
     ready_since: float | None = None
-    """Since when LangFlow has been ready without a break."""
+    """When LangFlow was first ready after its last start or hang."""
     attempts: tuple[float, ...] = ()
     """Restarts asked for since it was last well for long."""
     exhausted: bool = False

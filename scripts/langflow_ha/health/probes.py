@@ -16,6 +16,8 @@ from functools import cache
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from langflow_ha.node.files import read_small
+
 _LONGEST_ANSWER = 64 * 1024
 _parsed = cache(ipaddress.ip_address)
 
@@ -107,7 +109,7 @@ def address_present(addresses: tuple[str, ...], proc: Path = Path("/proc/self/ne
     """
     for address in map(_parsed, addresses):
         if address.version == 4:
-            table = _read(f"{proc}/fib_trie")
+            table = read_small(f"{proc}/fib_trie")
             leaves = table.split(f"|-- {address}\n")[1:]
             if any("/32 host LOCAL" in leaf.partition("|--")[0] for leaf in leaves):
                 return True
@@ -118,13 +120,7 @@ def address_present(addresses: tuple[str, ...], proc: Path = Path("/proc/self/ne
 
 def _has_ipv6(table: str, wanted: str) -> bool:
     try:
-        lines = _read(table).splitlines()
+        lines = read_small(table).splitlines()
     except FileNotFoundError:  # IPv6 is switched off
         return False
     return any(line.startswith(wanted + " ") for line in lines)
-
-
-def _read(table: str) -> str:
-    # At every pass of the loop: a `Path` would cost about as much as the kernel's work for it.
-    with open(table, encoding="ascii") as file:  # noqa: PTH123
-        return file.read()

@@ -82,7 +82,11 @@ def _sections(config: Config) -> Iterator[tuple[str, Section]]:
 
 
 def _run(*command: str) -> str:
-    done = subprocess.run(command, capture_output=True, text=True, timeout=_TIMEOUT, check=False)
+    # OpenSSL reads all of the system's authorities before anything else, which is three quarters of its work here.
+    environment = {**os.environ, "SSL_CERT_FILE": os.devnull}
+    done = subprocess.run(
+        command, capture_output=True, text=True, timeout=_TIMEOUT, check=False, env=environment
+    )
     return done.stdout
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import asdict, dataclass
+from functools import cached_property
 
 from langflow_ha.health.config import Config
 from langflow_ha.health.decide import Decision
@@ -14,7 +15,7 @@ from langflow_ha.node.pages import as_json
 from langflow_ha.node.prometheus import counter, family, gauge, page
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Snapshot:
     """One decision, ready to be shown. `weight` is what stands in the tracked file."""
 
@@ -28,33 +29,43 @@ class Snapshot:
     recycles: int
     journal_dropped: int
 
+    @cached_property
+    def timeless(self) -> bytes:
+        """What peers are told whenever they ask, as JSON. They ask several times for each decision."""
+        state, verdict = self.decision.state, self.decision.verdict
+        peers = {n.removeprefix(PEER): c for n, c in state.checks.items() if n.startswith(PEER)}
+        return as_json(
+            {
+                "name": self.config.node,
+                "fit": verdict.fit,
+                "isolated": verdict.standing is Standing.ISOLATED,
+                "checks": {
+                    name: check.up
+                    for name, check in state.checks.items()
+                    if check.up is not None and not name.startswith((PEER, TIE_BREAKER))
+                },
+                "sees": [name for name, check in peers.items() if check.up],
+                "boot_id": self.boot_id,
+                "seq": self.seq,
+                "recycling": state.recycling.stage,
+                "carries": not verdict.agent_word.startswith(("down", "up 0%")),
+                "steady": not in_crash_loop(self.config.healing, state.healing),
+            }
+        )
+
 
 def peer_json(snap: Snapshot, now: float) -> bytes:
     """The short view that peers poll."""
-    state, verdict = snap.decision.state, snap.decision.verdict
-    decided_at, held = state.decided_at or 0.0, state.held_since
-    peers = {n.removeprefix(PEER): c for n, c in state.checks.items() if n.startswith(PEER)}
-    return as_json(
-        {
-            "name": snap.config.node,
-            "fit": verdict.fit,
-            "isolated": verdict.standing is Standing.ISOLATED,
-            "vip_held_for": None if held is None else round(now - held, 3),
-            "checks": {
-                name: check.up
-                for name, check in state.checks.items()
-                if check.up is not None and not name.startswith((PEER, TIE_BREAKER))
-            },
-            "sees": [name for name, check in peers.items() if check.up],
-            "boot_id": snap.boot_id,
-            "seq": snap.seq,
-            "loop_age": round(now - decided_at, 3),
-            "recycling": state.recycling.stage,
-            "carries": not verdict.agent_word.startswith(("down", "up 0%")),
-            "steady": not in_crash_loop(snap.config.healing, state.healing),
-            "owners": [asdict(owner) for owner in owners_in_reach(snap.config, state, now)],
-        }
-    )
+    state = snap.decision.state
+    ages = {
+        "vip_held_for": None if state.held_since is None else round(now - state.held_since, 3),
+        "loop_age": round(now - (state.decided_at or 0.0), 3),
+        "owners": [
+            {"name": owner.name, "fit": owner.fit, "held_for": owner.held_for}
+            for owner in owners_in_reach(snap.config, state, now)
+        ],
+    }
+    return snap.timeless.removesuffix(b"}") + b", " + as_json(ages).removeprefix(b"{")
 
 
 def status_json(snap: Snapshot, now: float) -> bytes:

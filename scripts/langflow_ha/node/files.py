@@ -7,6 +7,18 @@ import tempfile
 from pathlib import Path
 
 
+def read_small(path: str | Path) -> str:
+    """Return the text of a small ASCII file, such as the kernel's tables. Raises `OSError`, and `ValueError` for other bytes.
+
+    For loops: Python's layers of buffers and codecs cost more than the kernel's work for it.
+    """
+    handle = os.open(path, os.O_RDONLY)
+    try:
+        return b"".join(iter(lambda: os.read(handle, 8192), b"")).decode("ascii")
+    finally:
+        os.close(handle)
+
+
 def write_atomically(path: Path, text: str, mode: int = 0o644) -> None:
     """Replace a file so that a reader sees the old or the new text, never half of one.
 

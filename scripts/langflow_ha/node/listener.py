@@ -114,6 +114,7 @@ class Listener:
         rest = memoryview(self._respond(*asked(head)))
         while rest:
             try:
-                rest = rest[link.send(rest) :]
+                # The end of the answer waits for the close, and is one packet with it.
+                rest = rest[link.send(rest, socket.MSG_MORE) :]
             except BlockingIOError:
                 yield selectors.EVENT_WRITE

@@ -15,6 +15,7 @@ those of [GPUs](../roles/gpu_metrics/README.md). Series with a colon in their na
 """
 SOURCES = {
     "node": "prometheus-node-exporter.service, and files that the kit's timers leave for it",
+    "units": "prometheus-node-exporter.service",
     "agent": "langflow-ha-agent.service",
     "status": "langflow-ha-page.service",
     "haproxy": "haproxy.service",

@@ -20,8 +20,6 @@ _PATIENCE = 1.0
 """Seconds that a step waits for an entry."""
 _BEGINS = 10.0
 """Seconds that journalctl may need for its first entry, or to fail: only then does its silence say that there is none."""
-_LOOK = 10.0
-"""Seconds from one look whether the store still lives to the next, at least."""
 
 
 class Deliver(Protocol):
@@ -139,7 +137,8 @@ class Courier:
     def _look(self) -> None:
         """Count what the store must have on its disk by now, if it is still the one that took it."""
         now, settle = self._clock(), self._limits.settle
-        if now - self._looked_at < _LOOK or not waits(self._progress, now, settle):
+        # Not for every batch: to say that it lives, the store renders all its metrics.
+        if now - self._looked_at < settle or not waits(self._progress, now, settle):
             return
         self._looked_at = now
         if self._store.life() != self._life:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import select
 import subprocess
 import time
@@ -11,6 +12,9 @@ from collections.abc import Sequence
 from langflow_ha.ship.entry import FIELDS
 
 _PIECE = 256 * 1024
+_TROUBLE = re.compile(rb'"PRIORITY":"[0-4]"')
+"""Warnings and worse, syslog(3). They may be a node's last words, so they wait only `_HURRY` seconds for others."""
+_HURRY = 1.0
 
 
 def command(cursor: str, first_hours: float) -> list[str]:
@@ -38,7 +42,7 @@ class Journal:
         self._lines: list[bytes] = []
 
     def batch(self, most: int, most_bytes: int, gather: float, patience: float) -> list[bytes]:
-        """Return entries: [] when none came for `patience` seconds; else those within `gather` of the first.
+        """Return entries: [] when none came for `patience` seconds; else those within `gather` of the first, or sooner after a warning.
 
         Raises `OSError` when journalctl has ended.
         """
@@ -51,6 +55,8 @@ class Journal:
                 size += len(taken[-1])
                 if len(taken) == 1:
                     end = time.monotonic() + gather
+                if _TROUBLE.search(taken[-1]):
+                    end = min(end, time.monotonic() + _HURRY)
             left = end - time.monotonic()
             if self._lines or left <= 0:
                 return taken

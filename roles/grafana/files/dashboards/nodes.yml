@@ -29,5 +29,5 @@ rows:
       - {title: Sent, unit: Bps, queries: {"{{node}}": 'sum by (node) (rate(node_network_transmit_bytes_total{device!="lo",node=~"$node"}[5m]))'}}
   - title: Units and clock
     panels:
-      - {title: Failed units, kind: table, empty: none has failed, queries: {failed: 'node_systemd_unit_state{state="failed",node=~"$node"} == 1'}}
+      - {title: Failed units, kind: table, empty: none has failed, queries: {failed: 'node_systemd_unit_state{job="units",state="failed",node=~"$node"} == 1'}}
       - {title: Clock off, unit: s, queries: {"{{node}}": 'abs(node_timex_offset_seconds{node=~"$node"})'}}

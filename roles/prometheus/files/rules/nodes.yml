@@ -12,7 +12,7 @@ groups:
           description: "The machine answers, this part of it does not."
           runbook_url: docs/runbooks/LangflowTargetDown.md
       - alert: LangflowUnitFailed
-        expr: node_systemd_unit_state{state="failed",name!="langflow-ha-store-scrub.service"} == 1
+        expr: node_systemd_unit_state{job="units",state="failed",name!="langflow-ha-store-scrub.service"} == 1
         for: 2m
         labels: {severity: warning, level: minutes}
         annotations:
@@ -24,7 +24,7 @@ groups:
       - alert: LangflowCrashLoop
         expr: >-
           max by (node) (langflow_ha_crash_loop) == 1
-          or max by (node) (increase(node_systemd_service_restart_total{name="langflow.service"}[15m])) >= 4
+          or max by (node) (increase(node_systemd_service_restart_total{job="units",name="langflow.service"}[15m])) >= 4
         labels: {severity: critical, level: minutes}
         annotations:
           summary: "LangFlow on {{ $labels.node }} ends again after every start"

@@ -58,7 +58,7 @@ groups:
           description: "It reads and writes; it may not when one more is lost."
           runbook_url: docs/runbooks/LangflowStoreDegraded.md
       - alert: LangflowStoreScrubFailed
-        expr: node_systemd_unit_state{name="langflow-ha-store-scrub.service",state="failed"} == 1
+        expr: node_systemd_unit_state{job="units",name="langflow-ha-store-scrub.service",state="failed"} == 1
         for: 1m
         labels: {severity: critical, level: minutes}
         annotations:

@@ -1,0 +1,19 @@
+"""When a batch of the journal's lines leaves."""
+
+from __future__ import annotations
+
+import time
+
+import pytest
+from langflow_ha.ship.journal import Journal
+
+
+@pytest.mark.parametrize(("priority", "hurries"), [(4, True), (5, False)])
+def test_a_warning_does_not_wait_for_others(priority: int, hurries: bool) -> None:
+    journal = Journal(["sh", "-c", f'echo \'{{"PRIORITY":"{priority}"}}\'; exec sleep 30'])
+    began = time.monotonic()
+    try:
+        assert len(journal.batch(100, 10_000, gather=4.0, patience=10.0)) == 1
+    finally:
+        journal.close()
+    assert (time.monotonic() - began < 4.0) is hurries
