@@ -468,6 +468,19 @@ def test_a_failed_injection_is_undone_and_fails(world: World) -> None:
     assert any("systemctl stop" in script for _, script in world.remote.scripts)
 
 
+async def ctrl_c(world: World, silent: str = "") -> None:
+    """Interrupt a drill while its fault lasts; the node `silent` answers no more by then."""
+    task = asyncio.create_task(world.drill(quick("haproxy-kill", hold_s=30, hold_max_s=30)))
+    while not any("systemd-run" in script for _, script in world.remote.scripts):
+        assert not task.done(), task.result().reason
+        await asyncio.sleep(0.05)
+    await asyncio.sleep(0.3)
+    world.remote.off.add(silent)
+    task.cancel()
+    with pytest.raises(asyncio.CancelledError):
+        await task
+
+
 @pytest.mark.parametrize("deaf", [False, True])
 def test_ctrl_c_undoes_the_fault_though_nobody_reads_on(world: World, deaf: bool) -> None:
     class Output(list[str]):
@@ -477,19 +490,13 @@ def test_ctrl_c_undoes_the_fault_though_nobody_reads_on(world: World, deaf: bool
             super().append(line)
 
     world.lines = Output()
-
-    async def interrupted() -> None:
-        task = asyncio.create_task(world.drill(quick("haproxy-kill", hold_s=30, hold_max_s=30)))
-        while not any("systemd-run" in script for _, script in world.remote.scripts):
-            assert not task.done(), task.result().reason
-            await asyncio.sleep(0.05)
-        await asyncio.sleep(0.3)
-        task.cancel()
-        with pytest.raises(asyncio.CancelledError):
-            await task
-
-    asyncio.run(interrupted())
+    asyncio.run(ctrl_c(world))
     assert any("systemctl stop" in script for name, script in world.remote.scripts if name == "n1")
+
+
+def test_what_could_not_be_undone_after_ctrl_c_is_told(world: World) -> None:
+    asyncio.run(ctrl_c(world, silent="n1"))
+    assert "undo on n1: n1: no answer" in world.lines[-1]
 
 
 def test_load_without_an_answer_is_no_base_for_a_drill(

@@ -10,7 +10,7 @@ from typing import Any
 
 from langflow_ha.drill.measure import stats
 from langflow_ha.drill.model import ClassStats, Outcome, Record, Request
-from langflow_ha.drill.terminal import add_row, class_lines, span_line
+from langflow_ha.drill.terminal import add_row, class_lines, failure_lines, span_line
 
 
 def test_what_failed_is_told_by_kind_and_with_its_time() -> None:
@@ -22,6 +22,14 @@ def test_what_failed_is_told_by_kind_and_with_its_time() -> None:
     assert class_lines(result) == [
         "  run: 3 of 5 failed (2 HTTP 503, 1 no answer in 5 s), sent from 12:00:01 to 12:00:03"
     ]
+
+
+def test_why_a_run_failed_is_told_again_at_the_end() -> None:
+    passed = Record("vip-power", "", 1, "blue", 0.0, Outcome.PASSED, budget_kind="gap", limit=1.5)
+    failed = replace(passed, outcome=Outcome.FAILED, repetition=2, reason="a second gap")
+    (line,) = failure_lines([passed, failed])
+    assert line.startswith("vip-power 2: FAILED")
+    assert line.endswith("; a second gap")
 
 
 def test_planned_work_tells_its_time_and_the_longest_gaps() -> None:

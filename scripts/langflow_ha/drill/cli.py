@@ -41,6 +41,7 @@ from langflow_ha.drill.terminal import (
     carry_out,
     class_lines,
     console,
+    failure_lines,
     fresh_seed,
     outcome_line,
     publish,
@@ -130,6 +131,8 @@ def run(
         if records:
             summaries = record.summarise(records)
             console.print(record.table(summaries))
+            for line in failure_lines(records):
+                console.print(line, markup=False, soft_wrap=True)
             if report:
                 report.parent.mkdir(parents=True, exist_ok=True)
                 report.write_text(record.markdown(summaries, site.name), "utf-8")

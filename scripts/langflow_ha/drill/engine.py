@@ -281,10 +281,14 @@ class Engine:
         finally:
             if not undo.done:
                 mending = asyncio.create_task(self._undo(undo))
-                # The reader of the output may be gone, for which rich ends the program.
-                with contextlib.suppress(Exception, SystemExit):
-                    self.say("undoing the fault")
-                await asyncio.shield(mending)
+                self._say_if_read("undoing the fault")
+                if trouble := await asyncio.shield(mending):
+                    self._say_if_read(f"NOT undone, and left to its timer: {trouble}")
+
+    def _say_if_read(self, text: str) -> None:
+        """The reader of the output may be gone, for which rich ends the program."""
+        with contextlib.suppress(Exception, SystemExit):
+            self.say(text)
 
     async def _undo(self, undo: Undo) -> str:
         """Mend what is broken; return what went wrong with that, "" if nothing did."""

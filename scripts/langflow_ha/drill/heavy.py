@@ -32,13 +32,7 @@ LARGE_BYTES = 1024 * 1024
 def judged(answer: httpx.Response, retries: int = 0) -> Answer:
     """Make an `Answer` of a response: 2xx is a success."""
     ok = 200 <= answer.status_code < 300
-    return Answer(
-        ok,
-        answer.status_code,
-        "" if ok else f"HTTP {answer.status_code}",
-        retries,
-        answer.headers.get("x-served-by", ""),
-    )
+    return Answer(ok, answer.status_code, "" if ok else f"HTTP {answer.status_code}", retries)
 
 
 class HeavyClients:
@@ -64,7 +58,7 @@ class HeavyClients:
         """Log in anew. 429 is an answer that only a working rate limiter gives, so it is none of the failures."""
         answer = await self.api.log_in_again()
         if answer.status_code == 429:
-            return Answer(True, 429, "limited", 0, answer.headers.get("x-served-by", ""))
+            return Answer(True, 429, "limited")
         return judged(answer)
 
     async def update(self) -> Answer:

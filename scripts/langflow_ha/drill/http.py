@@ -52,8 +52,8 @@ def tls_context(ca_file: Path | None) -> ssl.SSLContext:
     return context
 
 
-async def fetch_fresh(url: str, context: ssl.SSLContext | None) -> tuple[int, str]:
-    """GET `url` over a connection of its own, as a new user does; return status and `x-served-by`.
+async def fetch_fresh(url: str, context: ssl.SSLContext | None) -> int:
+    """GET `url` over a connection of its own, as a new user does; return the status.
 
     Written on bare streams: twenty TLS clients a second must not cost more than the cluster's own
     work on a small machine. Raises OSError (TimeoutError included) and ValueError.
@@ -80,11 +80,7 @@ async def fetch_fresh(url: str, context: ssl.SSLContext | None) -> tuple[int, st
             # The transport alone: waiting for the TLS farewell of a dead balancer takes 30 s.
             with contextlib.suppress(OSError, RuntimeError):
                 writer.transport.abort()
-    lines = head.decode("latin-1").split("\r\n")
-    headers = {
-        k.strip().lower(): v.strip() for k, _, v in (line.partition(":") for line in lines[1:])
-    }
-    return int(lines[0].split()[1]), headers.get("x-served-by", "")
+    return int(head.split()[1])
 
 
 def client(url: str, ca_file: Path | None) -> httpx.AsyncClient:

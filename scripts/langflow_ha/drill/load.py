@@ -189,20 +189,13 @@ class Load:
         finally:
             self.requests.append(
                 Request(
-                    cls,
-                    start,
-                    time.time(),
-                    answer.ok,
-                    answer.status,
-                    answer.note,
-                    answer.retries,
-                    answer.server,
+                    cls, start, time.time(), answer.ok, answer.status, answer.note, answer.retries
                 )
             )
 
     async def _ui(self) -> Answer:
-        status, server = await fetch_fresh(f"{self.url}{UI_PATH}", self.context)
-        return Answer(status == 200, status, "" if status == 200 else f"HTTP {status}", 0, server)
+        status = await fetch_fresh(f"{self.url}{UI_PATH}", self.context)
+        return Answer(status == 200, status, "" if status == 200 else f"HTTP {status}")
 
     async def _api(self) -> Answer:
         """List the projects; one more try on a fresh connection when the kept one proved dead.

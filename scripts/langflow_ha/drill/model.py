@@ -104,7 +104,7 @@ class Request:
     """Why it failed."""
     retries: int = 0
     server: str = ""
-    """The node that answered, when the balancer says so."""
+    """The node that took a commit; clients of LangFlow are not told who answers."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,7 +115,6 @@ class Answer:
     status: int
     note: str = ""
     retries: int = 0
-    server: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import secrets
 import time
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Iterable
 from pathlib import Path
 from typing import Annotated, Any, TypeVar
 
@@ -48,7 +48,7 @@ Result = TypeVar("Result")
 def carry_out(work: Coroutine[Any, Any, Result]) -> Result:
     """Run drills, and return what they return.
 
-    A refusal ends the command with 2, Ctrl-C or SIGTERM with 130: by then everything has been undone.
+    A refusal ends the command with 2, Ctrl-C or SIGTERM with 130: by then every undo has been tried.
     """
     try:
         return asyncio.run(work)
@@ -56,7 +56,7 @@ def carry_out(work: Coroutine[Any, Any, Result]) -> Result:
         typer.secho(f"error: {error}", fg="red", err=True)
         raise typer.Exit(2) from error
     except (KeyboardInterrupt, asyncio.CancelledError):
-        typer.secho("stopped; the fault has been undone", fg="yellow", err=True)
+        typer.secho("stopped; all is undone that is not named above", fg="yellow", err=True)
         raise typer.Exit(130) from None
 
 
@@ -99,6 +99,12 @@ def class_lines(result: Record) -> list[str]:
         for cls, stats in result.classes.items()
         if stats.failed
     ]
+
+
+def failure_lines(results: Iterable[Record]) -> list[str]:
+    """Return why runs failed, for the end of the output: their own lines are long out of sight by then."""
+    failed = (result for result in results if result.outcome is Outcome.FAILED)
+    return [line for result in failed for line in (outcome_line(result), *class_lines(result))]
 
 
 def _clock(moment: float) -> str:

@@ -131,7 +131,7 @@ CAUSES: tuple[Cause, ...] = (
     Cause(
         "scrub",
         "The scrub of the object store killed",
-        (Expected("LangflowStoreScrubFailed"),),
+        (Expected("LangflowStoreScrubFailed", seen_s=90, ends_s=120),),
         "scrub_killed",
         "store",
     ),
@@ -146,7 +146,7 @@ CAUSES: tuple[Cause, ...] = (
     Cause(
         "unit",
         "A unit that fails",
-        (Expected("LangflowUnitFailed"),),
+        (Expected("LangflowUnitFailed", seen_s=90, ends_s=120),),
         "unit_failed",
         "one of monitoring",
     ),
@@ -165,7 +165,8 @@ CAUSES: tuple[Cause, ...] = (
     Cause(
         "memory",
         "85 % of a node's memory in use",
-        (Expected("LangflowMemoryFull", seen_s=150, ends_s=120),),
+        # The filling is part of the time: 13 GiB took two and a half minutes beside busy processors.
+        (Expected("LangflowMemoryFull", seen_s=300, ends_s=120),),
         "memory_full",
         "one of monitoring",
     ),

@@ -103,9 +103,9 @@ RULES""",
 
 
 def _more_wal(segments: int) -> str:
-    """A segment that is hardly used counts as a whole one."""
-    switch = "-c \"select pg_logical_emit_message(false, 'drill', '')\" -c 'select pg_switch_wal()'"
-    return f"for _ in $(seq {segments}); do {_PSQL} {switch} </dev/null >/dev/null; done"
+    """A segment that is hardly used counts as a whole one. One psql: forty took more than a minute beside busy processors."""
+    switch = "select pg_logical_emit_message(false, 'drill', ''); select pg_switch_wal();"
+    return f'for _ in $(seq {segments}); do echo "{switch}"; done | {_PSQL} -v ON_ERROR_STOP=1 >/dev/null'
 
 
 def _looked(*pauses: int) -> str:
@@ -296,7 +296,7 @@ FAULTS: dict[str, Fault] = faults.FAULTS | {
         ),
         Fault("backup_damaged", _DAMAGED, _UNDAMAGED),
         Fault("backups_unknown", _UNTOLD, _TOLD_AGAIN),
-        Fault("backups_gone", _BACKUPS_GONE, _BACKUPS_BACK, inject_s=60),
+        Fault("backups_gone", _BACKUPS_GONE, _BACKUPS_BACK, inject_s=120),
         _filtered(
             "exporter_cut",
             "$(id -u langflow-ha-exporter >/dev/null 2>&1 &&"
