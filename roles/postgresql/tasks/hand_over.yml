@@ -14,25 +14,39 @@
     - name: Let another lead, where there is one
       when: __postgresql_cluster.json.members | length > 1
       block:
+        # Not the inventory's: it may have been rotated since the last run.
+        - name: Read the password of Patroni's API
+          ansible.builtin.slurp:
+            src: /etc/patroni/patronictl.yaml
+          register: __postgresql_ctl
+          no_log: "{{ postgresql_no_log }}"
+
         - name: Do what comes before it
           ansible.builtin.include_tasks: "{{ postgresql_before_hand_over }}"
           when: postgresql_before_hand_over | length > 0
 
+        # Not by patronictl: on a busy node its start alone took a third of the time that clients are made to wait.
         - name: Hand over to the synchronous standby
-          ansible.builtin.command:
-            argv:
-              - patronictl
-              - -c
-              - /etc/patroni/patronictl.yaml
-              - switchover
-              - "{{ postgresql_scope }}"
-              - --leader
-              - "{{ postgresql_node_name }}"
-              - --candidate
-              - >-
+          ansible.builtin.uri:
+            url: "{{ __postgresql_rest_url }}/switchover"
+            method: POST
+            body_format: json
+            body:
+              leader: "{{ postgresql_node_name }}"
+              candidate: >-
                 {{ postgresql_successor
                    or (__postgresql_cluster.json.members | selectattr('role', 'in', ['sync_standby', 'quorum_standby']) | first).name }}
-              - --force
+            url_username: "{{ login.username }}"
+            url_password: "{{ login.password }}"
+            force_basic_auth: true
+            ca_path: "{{ postgresql_tls_ca_file }}"
+            client_cert: "{{ postgresql_tls_certificate_file }}"
+            client_key: "{{ postgresql_tls_key_file }}"
+            return_content: true
+            # Patroni itself waits for the new leader for 20 s at least.
+            timeout: 90
+          vars:
+            login: "{{ (__postgresql_ctl.content | b64decode | from_yaml).restapi.authentication }}"
           changed_when: true
       always:
         - name: Do what comes after it
