@@ -1,6 +1,6 @@
 ---
 # All that watches, with logs and traces: what it costs at rest, and whether every alert is told in its time, and its end.
-# An hour and a half, most of it the patience of the rules, so `make test` does not call it: `make molecule S=alerts`.
+# Nearly two hours, most of it the patience of the rules, so `make test` does not call it: `make molecule S=alerts`.
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.28.0/24
@@ -14,7 +14,5 @@ scenario:
     - prepare
     - converge
     - verify
-    - side_effect drills.yml
-    # After them: on slow processors it fails, which would leave the alerts untried.
-    - side_effect cost.yml
+    - side_effect watching.yml
     - destroy

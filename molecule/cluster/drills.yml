@@ -1,11 +1,12 @@
 ---
+# Those that need neither minutes nor a quiet machine; `make drills` runs all of them.
 - name: Put the cluster under faults
   hosts: localhost
   gather_facts: false
+  # What is read from the output of other commands must be plain.
+  environment: {ANSIBLE_FORCE_COLOR: "0", ANSIBLE_NOCOLOR: "1"}
   vars:
     scenario: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
-    # Those that need neither minutes nor a quiet machine; `make drills` runs all of them.
-    drills: [vip-power, haproxy-kill, keepalived-kill, langflow-kill]
     # Two cores carry all three nodes: with all clients, the start of a killed LangFlow can take so much of a slow machine that
     # requests time out everywhere, and the drill measures the machine.
     load: 0.2
@@ -18,30 +19,34 @@
 
     - name: Wait until the cluster has settled after the playbooks
       ansible.builtin.command:
-        argv: [langflow-ha, status, --lab, "molecule-{{ scenario }}"]
+        argv: [langflow-ha, status, --lab, "molecule-{{ scenario }}", --json]
       register: settled
       changed_when: false
       until: settled.rc == 0
       retries: 30
       delay: 10
 
-    # What they leave behind is checked once for all of them: backup.yml proves a backup of it, with LangFlow's own check-integrity.
-    - name: Run each drill once
-      ansible.builtin.command:
-        argv: >-
-          {{ ['langflow-ha', 'drill', 'run', '--lab', 'molecule-' ~ scenario, '--repeat', '1', '--integrity', 'never']
-             + ['--load', load | string]
-             + (drills | map('regex_replace', '^', '--drill=') | list) }}
-      register: run
-      changed_when: true
-      # 1: one failed; 3: one was skipped, for the cluster was not well at that moment. Both are told below, in words.
-      failed_when: run.rc not in [0, 1, 3]
-      until: run.rc != 3
-      retries: 1
-      delay: 60
+    # A machine that boots takes nothing from the others. Here it took a third of both cores, and their clients saw a second gap.
+    - name: Cut the power of a node that gives way to the others
+      vars:
+        holder: "lfha-molecule-{{ scenario }}-{{ (settled.stdout | from_json).summary.vip_owners | first }}"
+      block:
+        - name: Make its share small
+          ansible.builtin.command:
+            argv: [docker, update, --cpu-shares=400, "{{ holder }}"]
+          changed_when: true
 
-    - name: Refuse a drill that failed or was skipped
-      ansible.builtin.assert:
-        that: run.rc == 0
-        fail_msg: "{{ run.stdout }}"
-        quiet: true
+        - name: Cut it
+          ansible.builtin.import_tasks: tasks/drill.yml
+          vars:
+            drills: [vip-power]
+      always:
+        - name: Give it its share again
+          ansible.builtin.command:
+            argv: [docker, update, --cpu-shares=1024, "{{ holder }}"]
+          changed_when: true
+
+    - name: Kill daemons
+      ansible.builtin.import_tasks: tasks/drill.yml
+      vars:
+        drills: [haproxy-kill, keepalived-kill, langflow-kill]

@@ -3,7 +3,7 @@
 # maintenance, switchovers, packages, flows, nodes. What they did notice is in .lab/molecule-daytwo-noticed.md afterwards, as a table for
 # docs/playbooks/index.md. About 90 minutes on two cores without other work, so not part of `make test`: `make molecule S=daytwo`.
 # Some of them, by a regular expression of their names: `OPERATIONS='flows|switchover' make molecule S=daytwo`.
-# Those of flows build on each other, and so do those of nodes: choose all of a kind.
+# Those of flows build on each other, and a removal on the addition before it: `OPERATIONS='one more|that node'`.
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.27.0/24
@@ -13,7 +13,7 @@ scenario:
     - destroy
     - create
     - converge
-    - side_effect operations.yml
+    - side_effect ../shared/operate.yml
     - side_effect ../shared/check_running.yml
     - verify
     - destroy

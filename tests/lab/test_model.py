@@ -3,7 +3,16 @@ from __future__ import annotations
 import json
 
 import pytest
-from langflow_ha.lab.model import CONTAINER, GROUPS, VM, Lab, LabError, from_info, plan
+from langflow_ha.lab.model import (
+    CONTAINER,
+    GROUPS,
+    VM,
+    Lab,
+    LabError,
+    from_info,
+    plan,
+    with_added_node,
+)
 
 
 def test_standard_lab_has_every_node_in_every_group() -> None:
@@ -65,6 +74,13 @@ def test_shared_has_a_directory_in_place_of_minio() -> None:
     assert all("minio" not in node.groups for node in lab.nodes)
     assert lab.shared_files == lab.directory / "files"
     assert plan("x").shared_files is None
+
+
+def test_unwatched_has_all_but_monitoring_and_can_grow() -> None:
+    lab = plan("x", "unwatched")
+    assert {node.groups for node in lab.nodes} == {plan("x").nodes[-1].groups}
+    assert all("monitoring" not in node.groups for node in lab.nodes)
+    assert with_added_node(lab).nodes[-1].name == "n4"
 
 
 def test_a_lab_from_before_there_were_kinds_has_containers() -> None:

@@ -1,12 +1,11 @@
 ---
-regroup: ["{{ ansible_playbook_python }}", "{{ playbook_dir }}/lib/regroup.py", "{{ inventory }}/hosts.yml"]
 packages: [haproxy, keepalived, postgresql-17, valkey-server]
 update_packages: [update_packages.yml, "--extra-vars={{ {'update_packages_only': packages} | to_json }}"]
 # Nothing here announces a pause, so no request may fail. --mends: by its inventory the cluster is not
 # whole when it begins (a node that leaves may still have a duty). What may leave the cluster with a node less comes last.
 operations:
   - name: "`site.yml`: other settings of HAProxy, PostgreSQL and LangFlow"
-    first: [[cp, "{{ playbook_dir }}/files/settings.yml", "{{ inventory }}/group_vars/all/"]]
+    first: [[cp, "{{ scenario_directory }}/files/settings.yml", "{{ inventory }}/group_vars/all/"]]
     run: [site.yml]
   - name: "`renew_certificates.yml`: all"
     run: [renew_certificates.yml, --extra-vars=tls_renew_before_days=400]
@@ -25,10 +24,10 @@ operations:
   - name: "`switchover.yml`: the primary"
     run: [switchover.yml, --extra-vars=switchover_what=primary]
   - name: "`update_packages.yml`: HAProxy, Keepalived, PostgreSQL and Valkey"
-    first: ["{{ run_script + ['--args=' ~ playbook_dir ~ '/files/newer_packages.sh ' ~ packages | join(' '), 'cluster'] }}"]
+    first: ["{{ run_script + ['--args=' ~ scenario_directory ~ '/files/newer_packages.sh ' ~ packages | join(' '), 'cluster'] }}"]
     run: "{{ update_packages }}"
   - name: "`update_packages.yml`: a boot of every node"
-    first: [["{{ ansible_playbook_python }}", "{{ playbook_dir }}/lib/bootable.py", "{{ lab }}"]]
+    first: [["{{ ansible_playbook_python }}", "{{ scenario_directory }}/lib/bootable.py", "{{ lab }}"]]
     run: "{{ update_packages + ['--extra-vars=update_packages_reboot=always'] }}"
   - name: "`flows.yml`: a new flow"
     first: ["{{ commit_flow }}"]
@@ -53,24 +52,8 @@ operations:
     first: ["{{ regroup + ['n4', 'removed'] }}"]
     options: [--mends]
     run: [remove_node.yml]
-  # Without a fourth LangFlow: with it, five nodes take more than half of two cores at rest.
-  - name: "`site.yml`: two nodes for five members of etcd and Valkey"
-    first:
-      - [langflow-ha, lab, remove, n4, "--name={{ lab }}"]
-      - [langflow-ha, lab, add, "--name={{ lab }}"]
-      - [langflow-ha, lab, add, "--name={{ lab }}"]
-      - "{{ regroup + 'n4 cluster etcd valkey'.split() }}"
-      - "{{ regroup + 'n5 cluster etcd valkey'.split() }}"
-    options: [--mends]
-    run: [site.yml]
-  - name: "`remove_node.yml`: both new nodes"
-    first: ["{{ regroup + ['n4', 'removed'] }}", "{{ regroup + ['n5', 'removed'] }}"]
-    options: [--mends]
-    run: [remove_node.yml]
+    then: [[langflow-ha, lab, remove, n4, "--name={{ lab }}"]]
   - name: "`replace_node.yml`: the first node, lost with its disks"
-    first:
-      - [langflow-ha, lab, remove, n5, "--name={{ lab }}"]
-      - [langflow-ha, lab, remove, n4, "--name={{ lab }}"]
-      - [langflow-ha, lab, replace, n1, "--name={{ lab }}"]
+    first: [[langflow-ha, lab, replace, n1, "--name={{ lab }}"]]
     options: [--mends]
     run: [replace_node.yml, --extra-vars=replacement_node=n1]

@@ -1,6 +1,6 @@
 ---
-# Runs `work` under the drills' clients: its name, commands that come `first` and without clients, a playbook with arguments (`run`), options
-# of `drill during`, and the words that it `fails_with` where it should. What clients noticed is added to the table `noticed`.
+# Runs `work` under the drills' clients: its name, a playbook with arguments (`run`), commands without clients that come `first` or `then`,
+# options of `drill during`, and the words that it `fails_with` where it should. What clients noticed is added to the table `noticed`.
 - name: Make ready
   ansible.builtin.command:
     argv: "{{ preparation }}"
@@ -27,3 +27,11 @@
 - name: Show what clients noticed
   ansible.builtin.debug:
     msg: "{{ worked.stdout_lines[-12:] }}"
+
+- name: Tidy up
+  ansible.builtin.command:
+    argv: "{{ tidying }}"
+  loop: "{{ work.then | default([]) }}"
+  loop_control:
+    loop_var: tidying
+  changed_when: true

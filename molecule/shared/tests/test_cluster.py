@@ -105,13 +105,19 @@ def test_superuser_can_log_in(client: httpx.Client, user: dict[str, str]) -> Non
     assert answer.status_code == 200 and answer.json()["is_superuser"]
 
 
+def _export_flows(primary: NodeSpec) -> None:
+    # Twice: the first may join an export that began before the flow was there.
+    for _ in range(2):
+        _on(primary, "systemctl", "start", "langflow-ha-backup-run@flows.service")
+
+
 def test_a_saved_flow_comes_back_by_langflows_own_upload(
     client: httpx.Client, user: dict[str, str], lab: Lab
 ) -> None:
     document = echo() | {"name": f"saved {uuid.uuid4()}"}
     made = client.post("/api/v1/flows/", headers=user, json=document).json()
     (primary,) = _primaries(lab)
-    _on(primary, "systemctl", "start", "langflow-ha-backup-run@flows.service")
+    _export_flows(primary)
     saved = _on(primary, "sh", "-c", f"cat {EXPORTS}/*/{made['id']}.json")
     assert client.delete(f"/api/v1/flows/{made['id']}", headers=user).status_code == 200
 
@@ -135,7 +141,7 @@ def test_a_deleted_flow_comes_back_from_the_backup(
     )
     flow = f"/api/v1/flows/{made.json()['id']}"
     (primary,) = _primaries(lab)
-    _on(primary, "systemctl", "start", "langflow-ha-backup-run@flows.service")
+    _export_flows(primary)
     assert client.delete(flow, headers=user).status_code == 200
     _on(primary, "langflow-ha-backup", "flow", made.json()["id"])
     try:

@@ -42,7 +42,7 @@ def up(
     topology: Annotated[
         str,
         typer.Option(
-            help="standard: every node in every group; tiers: db1, app1, app2; "
+            help="standard: every node in every group; unwatched: the same without monitoring; tiers: db1, app1, app2; "
             "shared: as standard, with files in a directory of this machine instead of MinIO; "
             "vms: virtual machines, with a kernel and a clock of their own; "
             "nfs: three of them, two clients and a server; "
@@ -52,7 +52,9 @@ def up(
     subnet: Annotated[str, typer.Option(help="IPv4 network; the IPv6 one follows from it.")] = (
         "198.18.10.0/24"
     ),
-    nodes: Annotated[int, typer.Option(help="Number of nodes (standard, shared, vms).")] = 3,
+    nodes: Annotated[
+        int, typer.Option(help="Number of nodes (standard, unwatched, shared, vms).")
+    ] = 3,
     os: Annotated[
         list[str] | None,
         typer.Option("--os", help="debian13 or debian12: once for all, or once for each node."),
@@ -149,7 +151,7 @@ def add(
         bool, typer.Option("--spare", help="A prepared machine for the overload hook instead.")
     ] = False,
 ) -> None:
-    """Put one more node into a lab of topology standard: a balancer with LangFlow and a database."""
+    """Put one more node into a lab of topology standard or unwatched: a balancer with LangFlow and a database."""
     with _errors():
         service.add(service.load(name), _say, spare=spare)
 

@@ -14,6 +14,7 @@ from langflow_ha.lab.model import (
     BACKUPS,
     CONTAINER,
     GROUPS,
+    GROWING,
     SHARE,
     SHARED_OWNER,
     SPARE,
@@ -101,7 +102,7 @@ def variables(lab: Lab, extra_cas: list[Path], proxy: tuple[str, list[str]]) -> 
         values |= {"backup_s3_endpoint": endpoint, "backup_s3_bucket": "langflow-backup"}
         extra_cas = [*extra_cas, lab.store_ca_file]
     skipped = []
-    if lab.topology not in ("standard", "shared") or len(_members(lab)) < LEAST_NODES:
+    if lab.topology not in (*GROWING, "shared") or len(_members(lab)) < LEAST_NODES:
         # One node for all state is enough to see tiers or a single part work, and databases without LangFlow to
         # see how they take a fault; no site may do that.
         skipped.append("sizes")

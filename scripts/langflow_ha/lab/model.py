@@ -22,7 +22,9 @@ MONITORS = 2
 SHARED_GROUPS = tuple(group for group in GROUPS if group != "minio")
 SHARED_OWNER = 860
 """Number of the user and of the group that the shared directory belongs to."""
-TOPOLOGIES = ("standard", "tiers", "shared", "vms", "nfs", "s3")
+GROWING = ("standard", "unwatched")
+"""Topologies that nodes can be added to."""
+TOPOLOGIES = (*GROWING, "tiers", "shared", "vms", "nfs", "s3")
 RELEASES = {"debian13": "trixie", "debian12": "bookworm"}
 SHARE = "/srv/langflow"
 FIRST_NODE = 11
@@ -280,9 +282,9 @@ def with_added_node(lab: Lab, *, spare: bool = False) -> Lab:
 
     It is of the groups that may grow, or a spare.
     """
-    if lab.topology != "standard":
+    if lab.topology not in GROWING:
         raise LabError(
-            f"lab {lab.name} is of topology {lab.topology!r}; nodes are added to 'standard'"
+            f"lab {lab.name} is of topology {lab.topology!r}; nodes are added to {' and '.join(GROWING)}"
         )
     index = len(lab.nodes)
     groups = (SPARE,) if spare else ADDED_GROUPS

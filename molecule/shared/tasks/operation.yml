@@ -2,7 +2,7 @@
 - name: Try it, and go on when it fails
   block:
     - name: Do it under load
-      ansible.builtin.include_tasks: "{{ project }}/molecule/shared/tasks/under_load.yml"
+      ansible.builtin.include_tasks: under_load.yml
   rescue:
     - name: Remember the failure
       ansible.builtin.set_fact:

@@ -1,9 +1,10 @@
 ---
+# Does what the scenario lists in its vars/operations.yml, each under the load of clients.
 - name: Change a serving cluster
   hosts: localhost
   gather_facts: false
   environment: "{{ plain }}"
-  vars_files: [../shared/vars/operator.yml, vars/operations.yml]
+  vars_files: [vars/operator.yml, "{{ scenario_directory }}/vars/operations.yml"]
   vars:
     wanted: "{{ lookup('ansible.builtin.env', 'OPERATIONS') }}"
     chosen: "{{ operations | selectattr('name', 'search', wanted) }}"

@@ -1,0 +1,32 @@
+"""`scripts/behind`, with two loops that want the same processor."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+import time
+from pathlib import Path
+
+import pytest
+from langflow_ha import ROOT
+
+SHARES = Path("/sys/fs/cgroup/cpu/cpu.shares")
+LOOP = """
+import os, sys, time
+os.setsid()
+os.sched_setaffinity(0, {int(sys.argv[1])})
+began = time.process_time()
+while time.time() < float(sys.argv[2]):
+    pass
+print(time.process_time() - began)
+"""
+"""As a worker of Ansible, it begins a session."""
+
+
+@pytest.mark.skipif(not os.access(SHARES, os.W_OK), reason="not root with control groups v1")
+def test_what_begins_a_session_stays_behind() -> None:
+    loop = [sys.executable, "-c", LOOP, str(min(os.sched_getaffinity(0))), str(time.time() + 3)]
+    with subprocess.Popen([ROOT / "scripts/behind", *loop], stdout=subprocess.PIPE) as behind:
+        before = subprocess.run(loop, capture_output=True, check=True).stdout
+        assert float(behind.communicate()[0]) < float(before) / 2
