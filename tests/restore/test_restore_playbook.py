@@ -233,7 +233,9 @@ class OfThree(Patroni):
         self.end_headers()
 
 
+# It reads its input as the real one does: Ansible fails when that pipe is closed before it has written.
 PROVES = """#!/bin/sh
+[ "$1" != prove ] || cat >/dev/null
 echo "$(basename $0) $1" >> {log}
 echo '{{"passed": true, "backup": "B1", "tables": 1, "rows": 1, "integrity": "clean", "bytes": 1, "seconds": 1, "differences": []}}'
 """
