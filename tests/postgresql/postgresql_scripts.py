@@ -1,4 +1,4 @@
-"""The role's scripts for nodes, as modules."""
+"""The role's scripts for nodes as modules, and parts of its templates as text."""
 
 from __future__ import annotations
 
@@ -6,6 +6,9 @@ from importlib.machinery import SourceFileLoader
 from importlib.util import module_from_spec, spec_from_loader
 from types import ModuleType
 
+import yaml
+from ansible.parsing.dataloader import DataLoader
+from ansible.template import Templar, trust_as_template
 from langflow_ha import ROOT
 
 
@@ -17,3 +20,12 @@ def load(name: str) -> ModuleType:
     module = module_from_spec(spec)
     spec.loader.exec_module(module)
     return module
+
+
+def rendered(role: str, template: str, **variables: object) -> str:
+    """Return `template` with the defaults and variables of `role`, and those that are given."""
+    known: dict[str, object] = {}
+    for part in ("defaults", "vars"):
+        texts = yaml.safe_load((ROOT / "roles" / role / part / "main.yml").read_text())
+        known |= {n: trust_as_template(v) if isinstance(v, str) else v for n, v in texts.items()}
+    return str(Templar(DataLoader(), known | variables).template(trust_as_template(template)))

@@ -39,6 +39,14 @@
   diff: "{{ not postgresql_no_log }}"
   no_log: "{{ postgresql_no_log }}"
 
+- name: List the members of etcd for a start at which this node's own does not answer
+  ansible.builtin.copy:
+    content: "{{ __postgresql_etcd_hosts | join('\n') }}\n"
+    dest: /etc/patroni/etcd-members
+    owner: root
+    group: postgres
+    mode: "0640"
+
 - name: Write patronictl's configuration for root
   ansible.builtin.template:
     src: patronictl.yaml.j2
