@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -67,6 +68,11 @@ def wait_until(path: Path) -> str:
     return f"while ! test -e {path}; do sleep 0.02; done"
 
 
+def after_the_lanes(out: str) -> str:
+    """The second lane has a sum of its own."""
+    return re.split(r"\d+ passed, \d+ failed\n", out)[-2]
+
+
 def test_the_lab_is_worked_with_beside_all_that_needs_none(checks: Checks, tmp_path: Path) -> None:
     # The last check of the lane waits for the scenario beside it, and so would time out if that came after.
     checks.does("molecule", f"touch {tmp_path}/scenario")
@@ -102,7 +108,7 @@ def test_a_failure_in_either_lane_is_shown_and_counted_once(checks: Checks) -> N
     checks.does("langflow-ha", "case $* in *langflow*) echo 'error: no wheel'; exit 1 ;; esac")
     code, out = checks.run()
     assert code == 1 and out.endswith("10 passed, 2 failed\n"), out
-    end = out[out.index("=== what failed in .cache/checks/bundle-of-LangFlow") :]
+    end = after_the_lanes(out)
     assert end.count("error: wrong") == 1 and end.count("error: no wheel") == 1
 
 
@@ -115,6 +121,14 @@ def test_the_message_of_a_failed_task_is_the_last_that_is_said_of_it(checks: Che
     _, out = checks.run()
     told = out[out.rindex("=== what failed in") :]
     assert "a table\n        the reason\n" in told and "it failed" not in told, told
+
+
+def test_the_failure_that_took_longest_is_told_last_and_none_at_any_length(checks: Checks) -> None:
+    checks.does("molecule", "sleep 3; echo 'error: no VIP'; exit 2")
+    checks.does("mypy", f"echo 'error: {'x' * 5000}'; exit 1")
+    _, out = checks.run()
+    told = after_the_lanes(out)
+    assert told.index("error: xxx") < told.index("error: no VIP") and len(told) < 2000, told
 
 
 def test_a_lane_that_does_not_get_to_its_end_is_a_failure(checks: Checks) -> None:
