@@ -7,9 +7,9 @@
   environment: {ANSIBLE_FORCE_COLOR: "0", ANSIBLE_NOCOLOR: "1"}
   vars:
     scenario: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
-    # Two cores carry all three nodes: with all clients, the start of a killed LangFlow can take so much of a slow machine that
-    # requests time out everywhere, and the drill measures the machine.
-    load: 0.2
+    # Two cores carry all three nodes, and one that starts gets what the others leave. With a fifth of the clients and a third of the
+    # processors' time taken away, it was not back in five minutes and requests timed out everywhere: the drill measured the machine.
+    load: 0.1
   tasks:
     # `make test` runs other checks beside the playbooks. They would take the processors from the nodes whose clients are timed.
     - name: Wait until no other check runs
