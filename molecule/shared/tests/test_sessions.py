@@ -158,7 +158,8 @@ def test_a_database_that_is_away_logs_nobody_out(browser: httpx.Client) -> None:
 
 
 def test_the_session_goes_on_afterwards(browser: httpx.Client) -> None:
-    limit = time.monotonic() + 5
+    # The proxy, the agent and the balancer notice it one after the other, each at the scenarios' slow pace: 2, 3 and 6 s.
+    limit = time.monotonic() + 15
     while browser.get(FOR_USERS).status_code != 200:
-        assert time.monotonic() < limit, "no answer 5 s after the database is back"
+        assert time.monotonic() < limit, "no answer 15 s after the database is back"
         time.sleep(0.1)
