@@ -34,6 +34,6 @@ def test_the_unit_may_write_beside_the_data_directory(
     own = {
         "/var/lib/postgresql",
         "/run/postgresql",
-        rendered("backup", "{{ backup_work_directory }}"),
+        rendered(role, "{{ backup_work_directory | default('') }}"),
     }
     assert paths - own == further
