@@ -86,7 +86,7 @@ def test_a_lock_says_how_it_was_made(tmp_path: Path, monkeypatch: pytest.MonkeyP
     )
     path = langflow.make_lock("debian12", "1.2.3", "2026-11-01", lambda _: None)
     head, command, pin, ran = path.read_text().splitlines()
-    assert "langflow-base[postgresql,pgvector]==1.2.3 for CPython 3.11" in head
+    assert "langflow[postgresql,pgvector]==1.2.3 for CPython 3.11" in head
     assert pin == f"langflow-base==1.2.3 --hash=sha256:{'a' * 64}"
     # What the file says is what was run.
     assert ran == f"{command.replace('# uv', '#')} --quiet --no-header -"

@@ -60,6 +60,8 @@ __langflow_environment_common:
   DO_NOT_TRACK: "true"
   LANGFLOW_DO_NOT_TRACK: "true"
   LANGFLOW_MODELS_DEV_REFRESH: "false"
+  # Otherwise LiteLLM downloads a price list at every start.
+  LITELLM_LOCAL_MODEL_COST_MAP: "True"
   # database
   LANGFLOW_DATABASE_URL: "postgresql://{{ __langflow_database_authority }}/{{ langflow_database_name }}?{{ __langflow_database_options }}"
   LANGFLOW_DATABASE_CONNECTION_RETRY: "true"

@@ -65,7 +65,7 @@ def make_lock(system: str, version: str, before: str, say: Say) -> Path:
     command = lock_command(system, before)
     target = lock_file(system, version)
     say(f"resolving {target.name} as of {before}")
-    wanted = f"langflow-base[{EXTRAS}]=={version}"
+    wanted = f"langflow[{EXTRAS}]=={version}"
     try:
         done = subprocess.run(
             [Path(sys.executable).with_name("uv"), *command[1:], "--quiet", "--no-header", "-"],
