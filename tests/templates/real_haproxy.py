@@ -8,18 +8,17 @@ import os
 import shutil
 import socket
 import subprocess
-import threading
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from types import ModuleType
 from typing import Any
 
 import httpx
 import yaml
+from fake_langflow import LangFlow
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from langflow_ha import ROOT
 
@@ -74,59 +73,25 @@ def free_port() -> int:
         return int(probe.getsockname()[1])
 
 
-class _Answers(BaseHTTPRequestHandler):
-    protocol_version = "HTTP/1.1"
-
-    def do_GET(self) -> None:
-        """Tell the headers; under one path there is no end to it, as with live feedback in an open browser tab."""
-        if self.path == ENDLESS:
-            self._beat()
-        body = json.dumps({name.lower(): value for name, value in self.headers.items()}).encode()
-        assert isinstance(self.server, LangFlow)
-        time.sleep(self.server.delay_s)
-        self.send_response(500 if self.path == "/health_check" and not self.server.ready else 200)
-        self.send_header("content-length", str(len(body)))
-        self.end_headers()
-        self.wfile.write(body)
-
-    def _beat(self) -> None:
-        self.send_response(200)
-        self.send_header("content-type", "text/event-stream")
-        self.end_headers()
-        while True:
-            self.wfile.write(b": heartbeat\n\n")
-            time.sleep(0.05)
-
-    def do_POST(self) -> None:
-        """Tell them too."""
-        self.rfile.read(int(self.headers.get("content-length") or 0))
-        self.do_GET()
-
-    def log_message(self, format: str, *args: Any) -> None:  # noqa: A002
-        """Say nothing."""
-
-
-class LangFlow(ThreadingHTTPServer):
-    """One that answers everything, and its readiness as it is told."""
-
-    ready = True
-    delay_s = 0.0
-
-    def handle_error(self, *_: Any) -> None:
-        """HAProxy's end cuts its checks off."""
-
-
 @dataclass
 class Edge:
     """A running HAProxy."""
 
     client: httpx.Client
     log: Path
-    langflow: LangFlow
+    nodes: list[LangFlow]
     command: ModuleType
     """What an operator drains servers with."""
     inner: str
     """Where the health agent asks."""
+
+    @property
+    def langflow(self) -> LangFlow:
+        return self.nodes[0]
+
+    def stats(self, backend: str, server: str = "n1") -> dict[str, str]:
+        """Return a row of `show stat`."""
+        return self.command.rows(self.command.ask("show stat"), server)[backend]
 
     def line_of(self, trace: str) -> dict[str, Any]:
         """Return the log's last line of a trace."""
@@ -157,7 +122,7 @@ def _certificate(directory: Path) -> Path:
 
 def configuration(directory: Path, **changes: Any) -> str:
     """Return what the role writes, with the paths and addresses of a test."""
-    (directory / "unavailable.map").write_text("person_503 none\n")
+    (directory / "unavailable.map").write_text("person_503 none\nprogram_503 {}\n")
     text = rendered(
         haproxy_certificate_file=str(_certificate(directory)),
         haproxy_bind_ipv6=False,
@@ -172,7 +137,7 @@ def configuration(directory: Path, **changes: Any) -> str:
         "/run/haproxy/admin.sock mode 0660 user root group haproxy": f"{directory}/admin.sock",
         "/etc/haproxy/pages/unavailable.map": f"{directory}/unavailable.map",
         "/var/lib/haproxy/state/servers": f"{directory}/servers",
-        "/etc/haproxy/hold.lua": f"{ROLE}/files/hold.lua",
+        "lua-load /etc/haproxy/": f"lua-load {ROLE}/files/",
     }.items():
         assert theirs in text, theirs
         text = text.replace(theirs, ours)
@@ -193,18 +158,8 @@ def checked(directory: Path, text: str) -> subprocess.CompletedProcess[str]:
 
 
 @contextmanager
-def edge(directory: Path, **changes: Any) -> Iterator[Edge]:
-    """Run the edge before one LangFlow of the test's own."""
-    server = LangFlow(("127.0.0.1", 0), _Answers)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    ports = {f"haproxy_{name}_port": free_port() for name in ("http", "https", "stats")}
-    text = configuration(
-        directory,
-        haproxy_servers=[{"name": "n1", "address": "127.0.0.1"}],
-        haproxy_server_port=server.server_port,
-        **ports,
-        **changes,
-    )
+def running(directory: Path, text: str) -> Iterator[Path]:
+    """Run HAProxy with a configuration; yield its log."""
     done = checked(directory, text)
     assert done.returncode == 0, done.stdout + done.stderr
     log = directory / "log"
@@ -216,19 +171,48 @@ def edge(directory: Path, **changes: Any) -> Iterator[Edge]:
             env=ENVIRONMENT,
         )
     try:
-        url = f"https://127.0.0.1:{ports['haproxy_https_port']}"
-        with httpx.Client(base_url=url, verify=False, trust_env=False, timeout=10) as client:
-            _wait(client, log)
-            command = servers_command(
-                SOCKET=f"{directory}/admin.sock", STATE_FILE=directory / "servers"
-            )
-            inner = f"http://127.0.0.1:{ports['haproxy_stats_port']}"
-            yield Edge(client, log, server, command, inner)
+        yield log
     finally:
         process.terminate()
         process.wait(10)
-        server.shutdown()
-        server.server_close()
+    assert "runtime error" not in log.read_text(), log.read_text()
+
+
+@contextmanager
+def edge(directory: Path, nodes: int = 1, **changes: Any) -> Iterator[Edge]:
+    """Run the edge in front of fake LangFlows n1, n2, ... on 127.0.0.1, 127.0.0.2, ..."""
+    port = free_port()
+    ports = {f"haproxy_{name}_port": free_port() for name in ("http", "https", "stats")}
+    servers = [{"name": f"n{n}", "address": f"127.0.0.{n}"} for n in range(1, nodes + 1)]
+    text = configuration(
+        directory,
+        haproxy_servers=servers,
+        haproxy_server_port=port,
+        **{"haproxy_database_probe_port": port, **ports, **changes},
+    )
+    with ExitStack() as stack:
+        fakes = [stack.enter_context(LangFlow(s["name"], (s["address"], port))) for s in servers]
+        log = stack.enter_context(running(directory, text))
+        client = httpx.Client(
+            base_url=f"https://127.0.0.1:{ports['haproxy_https_port']}",
+            verify=False,
+            trust_env=False,
+            timeout=30,
+            limits=httpx.Limits(max_connections=None),
+        )
+        _wait(stack.enter_context(client), log)
+        command = servers_command(
+            SOCKET=f"{directory}/admin.sock", STATE_FILE=directory / "servers"
+        )
+        yield Edge(client, log, fakes, command, f"http://127.0.0.1:{ports['haproxy_stats_port']}")
+
+
+def until(condition: Callable[[], object], what: str) -> None:
+    """Wait generously for a condition."""
+    end = time.monotonic() + 30
+    while not condition():
+        assert time.monotonic() < end, f"waited in vain until {what}"
+        time.sleep(0.02)
 
 
 def _wait(client: httpx.Client, log: Path) -> None:

@@ -6,7 +6,8 @@ from typing import Any
 
 from real_haproxy import rendered, servers_command
 
-BACKENDS = ("langflow", "langflow_sticky", "langflow_alive", "langflow_weighted")
+RUNS = ("langflow_runs", "langflow_runs_alive")
+BACKENDS = ("langflow", "langflow_sticky", "langflow_alive", "langflow_weighted", *RUNS)
 
 
 def sections(**changes: Any) -> dict[str, list[str]]:
@@ -35,12 +36,14 @@ def test_a_percentage_is_of_a_weight_that_has_percents() -> None:
     """Of HAProxy's default weight, 1, every percentage below 100 is 0: no traffic at all."""
     for backend in BACKENDS:
         (defaults,) = only(sections()[backend], "default-server weight")
-        assert defaults == "default-server weight 100 slowstart 10s"
+        assert defaults == "default-server weight 100" + (
+            "" if backend in RUNS else " slowstart 10s"
+        )
 
 
 def test_every_backend_asks_the_agents() -> None:
     found = sections()
-    agent = "agent-check agent-port 7951 agent-inter 1000ms"
+    agent = "agent-check agent-port 7951 agent-inter 1000ms id 3"
     assert only(found["langflow"], "server n3") == [f"server n3 192.0.2.13:7860 check {agent}"]
     for backend in ("langflow_sticky", "langflow_weighted"):  # `track` takes over no weight.
         assert only(found[backend], "server n3") == [
@@ -57,13 +60,16 @@ def test_while_a_node_has_a_part_of_its_share_requests_are_dealt_out_by_weight()
     ]
     # After the outage's backend, before all others.
     assert [line.split()[1] for line in only(found["edge"], "use_backend", "default_backend")] == [
+        "langflow_shed",
+        "langflow_runs_alive",
         "langflow_alive",
+        "langflow_runs",
         "langflow_weighted",
         "langflow_sticky",
         "langflow",
     ]
     balance = {name: only(found[name], "balance")[0].split()[1] for name in BACKENDS}
-    assert balance.pop("langflow_weighted") == "roundrobin"
+    assert {balance.pop(name) for name in ("langflow_weighted", *RUNS)} == {"roundrobin"}
     assert set(balance.values()) == {"leastconn"}
 
 
@@ -83,7 +89,7 @@ def test_a_request_that_names_its_node_gets_it_unless_that_is_drained() -> None:
             for n in ("n1", "n2", "n3")
         ]
     off = sections(haproxy_node_header="")
-    assert not [line for lines in off.values() for line in lines if "txn.node" in line]
+    assert not [line for lines in off.values() for line in lines if "x-langflow-node" in line]
 
 
 def test_a_drain_takes_a_server_out_of_every_backend() -> None:

@@ -178,6 +178,9 @@ langflow_secret_key: >-
 langflow_cache_signing_key: "{{ secret_langflow_cache_signing_key }}"
 langflow_database_user: "{{ __database_login }}"
 langflow_database_password: "{{ secret_langflow_database_password }}"
+# Longer than the local proxy lets a connection wait for a primary.
+langflow_database_connect_timeout: "{{ backend_proxy_database_wait_seconds | default(15) | int + 5 }}"
+langflow_max_upload_megabytes: "{{ [haproxy_max_body_bytes | default(268435456) | int // 1048576, 1] | max }}"
 langflow_job_queue: "{{ 'redis' if __members.valkey else 'asyncio' }}"
 langflow_valkey_password: "{{ secret_valkey_password }}"
 langflow_storage: "{{ 'nfs' if __storage == 'nfs' else 's3' }}"
@@ -319,7 +322,7 @@ health_agent_langflow_start_timeout: "{{ langflow_start_timeout | default(420) }
 health_agent_runs_url: "{{ 'http://127.0.0.1:7953/status' if __is.langflow else '' }}"
 health_agent_langflow_ready_url: "{{ 'http://' ~ __address ~ ':7860/health_check' if __is.langflow else '' }}"
 health_agent_backends: >-
-  {{ ([{'name': 'postgresql', 'kind': 'tcp', 'address': '127.0.0.1', 'port': 5432}]
+  {{ ([{'name': 'postgresql', 'kind': 'tcp', 'address': '127.0.0.1', 'port': backend_proxy_postgresql_probe_port | default(5431) | int}]
       + ([{'name': 'valkey', 'kind': 'resp', 'address': '127.0.0.1', 'port': 6379}] if __members.valkey else []))
      if __is.langflow else [] }}
 health_agent_share_directory: "{{ __share_directory if __is.langflow and __storage == 'nfs' else '' }}"

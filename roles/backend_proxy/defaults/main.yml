@@ -10,6 +10,10 @@ backend_proxy_valkey_members: []
 backend_proxy_minio_members: []
 
 backend_proxy_postgresql_port: 5432
+# The same primary for health checks, which must not wait for one.
+backend_proxy_postgresql_probe_port: 5431
+# How long after the loss of the primary new connections wait for the next one; 0 = they fail at once.
+backend_proxy_database_wait_seconds: 15
 backend_proxy_patroni_port: 8008
 backend_proxy_valkey_port: 6379
 backend_proxy_valkey_password: ""

@@ -61,6 +61,14 @@ argument_specs:
         type: int
         default: 5432
         description: Port of PostgreSQL, on the members and on loopback.
+      backend_proxy_postgresql_probe_port:
+        type: int
+        default: 5431
+        description: Loopback port to the primary for health checks. Connections to it never wait for a primary.
+      backend_proxy_database_wait_seconds:
+        type: int
+        default: 15
+        description: How long after the loss of the primary new connections wait for the next one. With 0 they fail at once.
       backend_proxy_patroni_port:
         type: int
         default: 8008

@@ -34,7 +34,6 @@ haproxy_trace_sample_percent: 0
 haproxy_trace_flows: []
 # Strict-Transport-Security; 0 = no header.
 haproxy_hsts_seconds: 31536000
-haproxy_max_body_bytes: 1073741824
 haproxy_maxconn: 4000
 # A frozen LangFlow is out after at most
 #   inter + check_timeout + (fall - 1) * (fastinter + check_timeout) = 3.0 s;
@@ -62,3 +61,24 @@ haproxy_hard_stop_seconds: 360
 # How long drain.yml waits for requests in flight.
 haproxy_drain_seconds: 330
 haproxy_no_log: true
+
+# Admission control; meta/argument_specs.yml describes each variable.
+haproxy_admission_control: true
+haproxy_admission_target_lag_ms: 150
+haproxy_admission_max_in_flight: 200
+haproxy_run_queue_timeout_ms: 1500
+
+# Database failover; meta/argument_specs.yml describes each variable.
+haproxy_database_wait_seconds: 15
+haproxy_max_waiting_requests: 1000
+haproxy_database_probe_port: 8405
+
+# Limits per request and per client; meta/argument_specs.yml describes each variable.
+haproxy_max_body_bytes: 268435456
+haproxy_small_body_bytes: 2097152
+haproxy_largest_bodies_at_once: 2
+haproxy_body_timeout_seconds: 10
+haproxy_min_body_bytes_per_second: 4096
+haproxy_connections_per_address: 1000
+haproxy_uploads_per_address: 50
+haproxy_unlimited_networks: []

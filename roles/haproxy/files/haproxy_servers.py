@@ -30,6 +30,8 @@ DRAINED = {
     "langflow_sticky": "maint",
     "langflow_alive": "drain",
     "langflow_weighted": "maint",
+    "langflow_runs": "maint",
+    "langflow_runs_alive": "maint",
 }
 # Flags of srv_admin_state that an operator sets (management guide, "show servers state"):
 # forced maintenance and forced drain.

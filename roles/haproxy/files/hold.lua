@@ -1,26 +1,73 @@
--- While a duty is handed over on purpose, requests to the API wait here for some seconds; without that they would fail
--- one after the other. HAProxy 3.0 has nothing of its own that waits and looks again (3.2 has "http-request pause").
+-- Requests to the API wait here while there is no database primary, and during a planned switchover. Without that they
+-- would fail one after the other. HAProxy 3.0 cannot wait and check again by itself (3.2 has "http-request pause").
 local STEP_MS = 50
 local MOST_SECONDS = 30
+local OUTAGE_SECONDS = tonumber(os.getenv("LANGFLOW_HA_DATABASE_WAIT_SECONDS"))
+local MOST_WAITING = tonumber(os.getenv("LANGFLOW_HA_MAX_WAITING"))
 local held_until = 0
--- No LangFlow was ready since the hold began: the hand-over shows. When one is again, it is over.
+-- No LangFlow was ready since the hold began, so the switchover is visible. It is over when one is ready again.
 local dipped = false
+local outage_began = nil
+-- Weak keys: a request that HAProxy ends while it waits is not counted for ever.
+local waiting = setmetatable({}, { __mode = "k" })
 
 local function now()
     local time = core.now()
     return time.sec + time.usec / 1e6
 end
 
-core.register_action("wait_while_held", { "http-req" }, function(txn)
-    while now() < held_until do
-        local ready = txn.f:nbsrv("langflow")
-        dipped = dipped or ready == 0
-        if dipped and ready > 0 then
-            held_until = 0
-        else
-            core.msleep(STEP_MS)
+local function in_switchover(txn)
+    if now() >= held_until then
+        return false
+    end
+    local ready = txn.f:nbsrv("langflow")
+    dipped = dipped or ready == 0
+    if dipped and ready > 0 then
+        held_until = 0
+    end
+    return held_until > 0
+end
+
+-- A proxy has to say so itself: a balancer that merely reaches none of them must go on serving.
+local function no_primary()
+    local database = core.backends.database
+    if not database or database:get_stats().act > 0 then
+        return false
+    end
+    for _, server in pairs(database.servers) do
+        if server:get_stats().check_code == 503 then
+            return true
         end
     end
+    return false
+end
+
+core.register_task(function()
+    while true do
+        outage_began = no_primary() and (outage_began or now()) or nil
+        core.msleep(2 * STEP_MS)
+    end
+end)
+
+local function too_many_waiting()
+    local count = 0
+    for _ in pairs(waiting) do
+        count = count + 1
+    end
+    return count >= MOST_WAITING
+end
+
+core.register_action("wait_while_held", { "http-req" }, function(txn)
+    local request = {}
+    while outage_began or in_switchover(txn) do
+        if (outage_began and now() >= outage_began + OUTAGE_SECONDS) or (not waiting[request] and too_many_waiting()) then
+            txn:set_var("txn.shed", true)
+            break
+        end
+        waiting[request] = true
+        core.msleep(STEP_MS)
+    end
+    waiting[request] = nil
 end)
 
 -- A command of the admin socket that holds for some seconds. What its caller forgot is over by itself.

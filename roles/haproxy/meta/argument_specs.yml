@@ -126,10 +126,67 @@ argument_specs:
         type: int
         default: 31536000
         description: Age in Strict-Transport-Security; 0 means no header.
+      haproxy_admission_control:
+        type: bool
+        default: true
+        description: Limit each LangFlow's requests in flight by the lag of its event loop; queue the rest briefly, then shed it with 503.
+      haproxy_admission_target_lag_ms:
+        type: int
+        default: 150
+        description: Latency of a LangFlow's /health above which its limit for runs falls. The rest of the API tolerates twice as much.
+      haproxy_admission_max_in_flight:
+        type: int
+        default: 200
+        description: Upper bound of a node's limit for runs, and of its limit for other requests.
+      haproxy_run_queue_timeout_ms:
+        type: int
+        default: 1500
+        description: How long a run waits for a free slot before it is shed.
+      haproxy_database_wait_seconds:
+        type: int
+        default: 15
+        description: How long after the loss of the primary API requests are queued; then they get 503 at once. 0 turns the queue off.
+      haproxy_max_waiting_requests:
+        type: int
+        default: 1000
+        description: Most API requests that wait for a primary or a switchover; further ones get 503.
+      haproxy_database_probe_port:
+        type: int
+        default: 8405
+        description: Port of the LangFlow nodes' local proxies, which tell whether they reach a primary.
       haproxy_max_body_bytes:
         type: int
-        default: 1073741824
-        description: Largest announced request body.
+        default: 268435456
+        description: Largest request body, with or without a Content-Length. LangFlow needs up to three times as much memory for it.
+      haproxy_small_body_bytes:
+        type: int
+        default: 2097152
+        description: Largest request body without a valid login or API key. Larger bodies count as large uploads.
+      haproxy_largest_bodies_at_once:
+        type: int
+        default: 2
+        description: Large uploads in flight may add up to this many times haproxy_max_body_bytes; further ones get 429.
+      haproxy_body_timeout_seconds:
+        type: int
+        default: 10
+        description: Time for a body's first 16 KB. After that, the client may be silent for three times as long.
+      haproxy_min_body_bytes_per_second:
+        type: int
+        default: 4096
+        description: A body that arrives more slowly is ended with 408.
+      haproxy_connections_per_address:
+        type: int
+        default: 1000
+        description: Open connections of one client address; further ones get 429.
+      haproxy_uploads_per_address:
+        type: int
+        default: 50
+        description: Bodies of more than 16 KB that one client address may be sending at once; further ones get 429.
+      haproxy_unlimited_networks:
+        type: list
+        elements: str
+        default: []
+        description: Networks without the limits per address, such as a reverse proxy in front of the virtual IP.
       haproxy_maxconn:
         type: int
         default: 4000

@@ -44,13 +44,14 @@
         mode: "0644"
       notify: Reload haproxy
 
-    - name: Write what lets requests wait, and clients go
+    - name: Install HAProxy's Lua scripts
       ansible.builtin.copy:
-        src: hold.lua
-        dest: /etc/haproxy/hold.lua
+        src: "{{ item }}"
+        dest: /etc/haproxy/{{ item }}
         owner: root
         group: root
         mode: "0644"
+      loop: [admission.lua, bodies.lua, hold.lua]
       notify: Reload haproxy
 
     - name: Install the command that drains servers and saves their state

@@ -47,6 +47,7 @@ langflow_database_pool_size: 10
 langflow_database_max_overflow: 20
 # Seconds a request waits for a free connection before it fails.
 langflow_database_pool_timeout: 10
+langflow_database_connect_timeout: 20
 
 # --- Queue and rate limits ---------------------------------------------------
 langflow_job_queue: redis
@@ -67,6 +68,7 @@ langflow_background_retention_days: 30
 
 # --- Files -------------------------------------------------------------------
 langflow_storage: s3
+langflow_max_upload_megabytes: 256
 langflow_s3_endpoint: https://127.0.0.1:9000
 langflow_s3_region: us-east-1
 langflow_s3_bucket: langflow

@@ -134,6 +134,14 @@ argument_specs:
         type: int
         default: 20
         description: Connections that one worker may open on top of them.
+      langflow_database_connect_timeout:
+        type: int
+        default: 20
+        description: Seconds that a new database connection may take, including the wait for a primary in the local proxy.
+      langflow_max_upload_megabytes:
+        type: int
+        default: 256
+        description: Largest upload that LangFlow accepts and that the editor offers, in MiB.
       langflow_database_pool_timeout:
         type: int
         default: 10

@@ -25,7 +25,8 @@ __langflow_turn_file: /etc/langflow/out-of-traffic
 __langflow_name_servers: "{{ (ansible_facts['dns'] | default({})).nameservers | default([]) }}"
 __langflow_denied: "{{ langflow_denied_addresses | reject('in', __langflow_name_servers) | list }}"
 __langflow_database_options: >-
-  connect_timeout=5&keepalives=1&keepalives_idle=10&keepalives_interval=5&keepalives_count=3&tcp_user_timeout=15000&sslmode={{
+  connect_timeout={{ langflow_database_connect_timeout
+  }}&keepalives=1&keepalives_idle=10&keepalives_interval=5&keepalives_count=3&tcp_user_timeout=15000&sslmode={{
   langflow_database_sslmode }}&sslrootcert={{ langflow_ca_file }}&fallback_application_name=langflow-{{ langflow_node_name }}
 __langflow_database_authority: >-
   {{ langflow_database_user }}:{{ langflow_database_password | urlencode | replace('/', '%2F') }}@{{
@@ -51,6 +52,7 @@ __langflow_environment_common:
   GUNICORN_CMD_ARGS: "--graceful-timeout={{ langflow_graceful_timeout }}"
   # Otherwise progress and preflight reach the journal only when the buffer is full.
   PYTHONUNBUFFERED: "1"
+  LANGFLOW_MAX_FILE_SIZE_UPLOAD: "{{ langflow_max_upload_megabytes }}"
   LANGFLOW_OPEN_BROWSER: "false"
   LANGFLOW_LOG_ENV: container
   LANGFLOW_LOG_LEVEL: "{{ langflow_log_level }}"

@@ -1,0 +1,190 @@
+-- Limits on request bodies. LangFlow reads a whole body into memory before it checks the login, and HAProxy's own rules
+-- see only the announced length and the first buffer.
+local function setting(name)
+    return tonumber(os.getenv("LANGFLOW_HA_" .. name))
+end
+
+local MAX_BYTES = setting("MAX_BODY_BYTES")
+local SMALL_BYTES = setting("SMALL_BODY_BYTES")
+local LARGE_TOTAL_BYTES = setting("LARGE_BODIES_BYTES")
+local MIN_RATE = setting("MIN_BODY_RATE")
+local MAX_SILENCE = setting("BODY_SILENCE_SECONDS")
+local MAX_SENDING = setting("BODIES_PER_ADDRESS")
+local MAX_LOGIN_CHECKS = 32
+local LOGIN_CHECK_SECONDS = 10
+local NOT_FORWARDED = { connection = true, expect = true, upgrade = true, ["content-length"] = true, ["transfer-encoding"] = true }
+
+-- Weak keys: an entry cannot outlive its request, even if HAProxy never calls end_analyze.
+local bodies = setmetatable({}, { __mode = "k" })
+local login_checks = setmetatable({}, { __mode = "k" })
+
+local function now()
+    local time = core.now()
+    return time.sec + time.usec / 1e6
+end
+
+local function sum(entries, weight)
+    local total = 0
+    for entry in pairs(entries) do
+        total = total + weight(entry)
+    end
+    return total
+end
+
+-- A filter can only fail a request as "400 Bad request" (its own reply would be cut off). haproxy.cfg turns that answer
+-- into this one.
+local function refuse(txn, status, detail)
+    txn:set_var("txn.refusal", status)
+    txn:set_var("txn.refusal_detail", detail)
+    return act.INVALID
+end
+
+-- A random LangFlow that is ready, or else one that is alive.
+local function some_langflow(txn)
+    for _, backend in ipairs({ "langflow_runs", "langflow_runs_alive" }) do
+        local up = {}
+        for name, server in pairs(core.backends[backend].servers) do
+            if txn.f:srv_is_up(backend .. "/" .. name) ~= 0 then
+                up[#up + 1] = server:get_addr()
+            end
+        end
+        if #up > 0 then
+            return up[math.random(#up)]
+        end
+    end
+end
+
+-- LangFlow's status for the request's credentials, or nil when it gives none.
+local function whoami(txn)
+    local lines = { "GET /api/v1/users/whoami?" .. (txn.f:query() or "") .. " HTTP/1.1", "connection: close" }
+    for name, values in pairs(txn.http:req_get_headers()) do
+        for _, value in pairs(NOT_FORWARDED[name] and {} or values) do
+            lines[#lines + 1] = name .. ": " .. value
+        end
+    end
+    local address, socket = some_langflow(txn), core.tcp()
+    socket:settimeout(LOGIN_CHECK_SECONDS)
+    local line = address and socket:connect(address) and socket:send(table.concat(lines, "\r\n") .. "\r\n\r\n") and socket:receive("*l")
+    socket:close()
+    return line and tonumber(line:match("^HTTP/1%.%d (%d+)"))
+end
+
+-- Runs for bodies that are, or may become, larger than SMALL_BYTES.
+core.register_action("check_login", { "http-req" }, function(txn)
+    if sum(login_checks, function() return 1 end) >= MAX_LOGIN_CHECKS then
+        return refuse(txn, 429, "Too many large requests at once. Try again in a few seconds.")
+    end
+    local check = {}
+    login_checks[check] = true
+    local status = whoami(txn) or whoami(txn)
+    login_checks[check] = nil
+    if status == 200 then
+        txn:set_var("txn.logged_in", true)
+    elseif status ~= 401 and status ~= 403 then
+        return refuse(txn, 503, "LangFlow is busy or not available right now. Try again in a few seconds.")
+    elseif status == 401 and (txn:get_var("txn.body_length") or 0) > SMALL_BYTES then
+        -- A browser renews an expired token only after a 401.
+        return refuse(txn, 401, "Could not validate credentials")
+    end
+end)
+
+local Body = { id = "LangFlow body limits", flags = filter.FLT_CFG_FL_HTX }
+Body.__index = Body
+
+function Body:new()
+    return setmetatable({ received = 0 }, Body)
+end
+
+-- Returns status and detail when the body, at `bytes`, is past a limit.
+function Body:resize(bytes)
+    if bytes > MAX_BYTES then
+        return 413, "The request body is larger than " .. MAX_BYTES .. " bytes."
+    elseif bytes <= SMALL_BYTES then
+        return
+    elseif not self.logged_in then
+        return 413, "A request body larger than " .. SMALL_BYTES .. " bytes needs a login or an API key."
+    elseif not self.large or bytes > self.large then
+        -- Reserved in steps, so that a body of unknown length does not add up all others at every buffer.
+        self.large = math.min(bytes + (self.announced and 0 or SMALL_BYTES), MAX_BYTES)
+        if sum(bodies, function(body) return body.large or 0 end) > LARGE_TOTAL_BYTES then
+            return 429, "Too many large uploads at once. Try again in a few seconds."
+        end
+    end
+end
+
+function Body:stop(txn, status, detail)
+    bodies[self] = nil
+    refuse(txn, status, detail)
+    return filter.ERROR
+end
+
+-- http_payload cannot fail a request, but http_end can. HAProxy calls it in the same pass, before anything more is sent,
+-- so LangFlow sees a broken connection and never a shortened body.
+function Body:interrupt(txn, message, status, detail)
+    self.result = self:stop(txn, status, detail)
+    message:set_eom()
+    return message:input()
+end
+
+function Body:http_end()
+    return self.result or filter.CONTINUE
+end
+
+function Body:http_headers(txn, message)
+    if message:is_resp() then
+        -- What follows a protocol switch is a WebSocket, not a body.
+        if txn.f:status() == 101 then
+            filter.unregister_data_filter(self, txn.req)
+            bodies[self] = nil
+        end
+        return
+    end
+    if message:eom() then
+        return
+    end
+    self.announced, self.logged_in = txn:get_var("txn.body_length"), txn:get_var("txn.logged_in")
+    self.sender = not txn:get_var("txn.unlimited") and txn.f:src() or nil
+    self.deadline = now() + MAX_SILENCE
+    bodies[self] = true
+    if self.sender and sum(bodies, function(body) return body.sender == self.sender and 1 or 0 end) > MAX_SENDING then
+        return self:stop(txn, 429, "Too many uploads from your address at once. Try again in a few seconds.")
+    end
+    local status, detail = self:resize(self.announced or 0)
+    if status then
+        return self:stop(txn, status, detail)
+    end
+    filter.register_data_filter(self, message.channel)
+end
+
+function Body:http_payload(txn, message)
+    local waiting = message:input()
+    -- HAProxy calls a filter on a timer only while it holds data back, so one byte stays until the body ends.
+    local passed = message:eom() and waiting or math.max(0, waiting - 1)
+    self.received = self.received + passed
+    -- HAProxy counts the end of a chunked body as one more byte.
+    local status, detail = self:resize(self.announced or self.received - 1)
+    if status then
+        return self:interrupt(txn, message, status, detail)
+    end
+    if message:eom() then
+        self.sender = nil
+        return passed
+    end
+    -- Each byte buys time at the minimum rate, up to the longest silence.
+    local time = now()
+    self.deadline = math.min(self.deadline + passed / MIN_RATE, time + MAX_SILENCE)
+    if time >= self.deadline then
+        return self:interrupt(txn, message, 408, "The request body arrived too slowly.")
+    end
+    filter.wake_time(math.ceil(1000 * (self.deadline - time)) + 1)
+    return passed
+end
+
+-- LangFlow holds a body until it has answered.
+function Body:end_analyze(_, channel)
+    if channel:is_resp() then
+        bodies[self] = nil
+    end
+end
+
+core.register_filter("body_limits", Body, function(class) return class end)

@@ -1,0 +1,60 @@
+"""Admission control, in a real HAProxy."""
+
+from __future__ import annotations
+
+from concurrent.futures import ThreadPoolExecutor
+
+from real_haproxy import edge, until
+
+RUN = "/api/v1/run/some-flow"
+# So high that a busy test machine does not look like a lagging LangFlow.
+TOLERANT = {"haproxy_admission_target_lag_ms": 5000, "haproxy_run_queue_timeout_ms": 25000}
+
+
+def limit(found):
+    return int(found.stats("langflow_runs")["slim"] or 0)
+
+
+def test_runs_that_only_wait_for_a_model_are_all_admitted(tmp_path):
+    with edge(tmp_path, **TOLERANT) as found, ThreadPoolExecutor(40) as pool:
+        until(lambda: limit(found) == 16, "an idle node has its first limit")
+        found.langflow.model_answers.clear()
+        runs = [pool.submit(found.client.post, RUN, json={}) for _ in range(40)]
+        until(lambda: found.langflow.seen[RUN] == 40, "the limit has followed the load")
+        found.langflow.model_answers.set()
+        assert {run.result().status_code for run in runs} == {200}
+
+
+def test_a_lagging_node_sheds_runs_serves_the_rest_and_recovers(tmp_path):
+    with edge(tmp_path, haproxy_run_queue_timeout_ms=200) as found, ThreadPoolExecutor() as pool:
+        found.langflow.model_answers.clear()
+        found.langflow.lag_s = 0.4
+        admitted = [pool.submit(found.client.post, RUN, json={}) for _ in range(2)]
+        until(lambda: found.langflow.seen[RUN] == 2 and limit(found) == 2, "the limit has fallen")
+
+        for path in (RUN, "/api/v2/workflows", "/api/v1/webhook/some-flow"):
+            shed = found.client.post(path, json={})
+            assert (shed.status_code, shed.headers["retry-after"]) == (503, "5"), path
+            assert shed.headers["content-type"] == "application/json"
+        assert found.langflow.seen[RUN] == 2
+        assert found.stats("langflow_runs", "BACKEND")["econ"] == "2"
+        assert found.stats("langflow_shed", "BACKEND")["econ"] == "1"
+        for path in ("/api/v1/login", "/api/v1/flows/", "/api/v2/workflows/stop"):
+            assert found.client.post(path, json={}).status_code == 200, path
+
+        found.langflow.lag_s = 0
+        found.langflow.model_answers.set()
+        assert {run.result().status_code for run in admitted} == {200}
+        until(lambda: limit(found) == 16, "the limit is back")
+        assert found.client.post("/api/v1/webhook/some-flow", json={}).status_code == 200
+
+
+def test_the_limit_has_an_upper_bound(tmp_path):
+    with edge(tmp_path, haproxy_admission_max_in_flight=5) as found:
+        until(lambda: limit(found) == 5, "the limit is the bound")
+
+
+def test_it_can_be_turned_off(tmp_path):
+    with edge(tmp_path, haproxy_admission_control=False) as found:
+        assert found.client.post("/api/v1/webhook/some-flow", json={}).status_code == 200
+        assert limit(found) == 0
