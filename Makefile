@@ -15,7 +15,7 @@ MINUTES ?= 30
 # 0: any.
 SEED ?= 0
 
-.PHONY: help setup setup-python setup-engine setup-browser setup-promtool setup-haproxy lint test-unit test-playbooks test-browser molecule test demo demo-down drills soak compare bundle docs lock
+.PHONY: help setup setup-python setup-engine setup-browser setup-promtool setup-haproxy lint test-unit test-playbooks test-browser molecule test demo demo-down drills bench soak compare bundle docs lock
 
 help: ## this list
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 14
@@ -63,6 +63,9 @@ demo-down: setup ## remove the demo's cluster
 
 drills: setup ## every drill against the running demo, with a report as HTML and Markdown
 	@langflow-ha drill run --lab $(LAB) --profile full --repeat 0 --report .lab/$(LAB)/drills/report.md
+
+bench: setup ## overload the running demo and compare the result with the targets
+	@langflow-ha bench --lab $(LAB)
 
 soak: setup ## random drills against the running demo for MINUTES, in the order of SEED
 	@langflow-ha drill soak --lab $(LAB) --minutes $(MINUTES) --seed $(SEED)

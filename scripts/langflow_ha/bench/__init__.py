@@ -1,0 +1,1 @@
+"""Benchmarks: speed targets, measured through the virtual IP."""

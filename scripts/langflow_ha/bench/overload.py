@@ -1,0 +1,90 @@
+"""Runs the overload benchmark: find the capacity, offer multiples of it, and watch the recovery."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections.abc import Callable
+
+import httpx
+
+from langflow_ha.bench.clients import Result, closed_loop, open_loop
+from langflow_ha.bench.targets import Measurement, Step
+from langflow_ha.drill import leftovers
+from langflow_ha.drill.engine import INVOCATION
+from langflow_ha.drill.http import Api
+from langflow_ha.drill.session import logged_in, only_one
+from langflow_ha.status.remote import Remote
+from langflow_ha.status.site import Site
+
+TIMEOUT_S = 10.0
+"""Clients give up after this long."""
+STEPS = ((0.5, 20.0), (1.0, 20.0), (1.5, 20.0), (3.0, 60.0))
+"""Multiples of the capacity, and for how many seconds each is offered."""
+RECOVERY_S = 5.0
+LOGIN_EVERY_S = 20.0
+"""LangFlow allows an address five logins a minute."""
+
+
+async def measure(site: Site, remote: Remote, say: Callable[[str], None]) -> Measurement:
+    """Run the whole benchmark, about four minutes. Raises SessionError and RemoteError."""
+    with only_one(site):
+        api = await logged_in(site)
+        try:
+            starts = await _starts(site, remote)
+            capacity = await _capacity(api, len(starts))
+            say(f"capacity: {capacity:.1f} echo runs a second")
+            steps = []
+            for factor, seconds in STEPS[:-1]:
+                steps.append(await _step(api, f"{factor:g} x", factor * capacity, seconds))
+            factor, seconds = STEPS[-1]
+            say(f"offering {factor * capacity:.1f} runs a second for {seconds:g} s")
+            overload, after = await asyncio.gather(
+                _step(api, f"{factor:g} x", factor * capacity, seconds),
+                _step(api, "after", steps[0].rate, 20.0, delay=seconds + RECOVERY_S),
+            )
+            waiting: list[Result] = []
+            now = await _starts(site, remote)
+            await leftovers.remove_own(api)
+        finally:
+            await api.close()
+    restarted = [name for name, start in starts.items() if now[name] != start]
+    return Measurement(capacity, [*steps, overload], after, restarted, waiting)
+
+
+async def _starts(site: Site, remote: Remote) -> dict[str, str]:
+    nodes = [node for node in site.nodes if "langflow" in node.groups]
+    return {node.name: (await remote.run(node, INVOCATION)).stdout for node in nodes}
+
+
+async def _echo(api: Api) -> httpx.Response:
+    answer = await api.run_echo("benchmark")
+    if answer.status_code == 200 and "benchmark" not in answer.text:
+        raise httpx.DecodingError("wrong answer")
+    return answer
+
+
+async def _capacity(api: Api, nodes: int) -> float:
+    """Return the best rate of one, two and four closed-loop clients per node, after a warm-up."""
+    await closed_loop(lambda: _echo(api), nodes, 10 * nodes, TIMEOUT_S)
+    rates = []
+    for clients in (nodes, 2 * nodes, 4 * nodes):
+        began = time.monotonic()
+        results = await closed_loop(lambda: _echo(api), clients, 40 * nodes, TIMEOUT_S)
+        rates.append(sum(result.ok for result in results) / (time.monotonic() - began))
+    if not max(rates):
+        raise httpx.HTTPError("no echo run succeeded; see langflow-ha status")
+    return max(rates)
+
+
+async def _step(api: Api, name: str, rate: float, seconds: float, delay: float = 0.0) -> Step:
+    await asyncio.sleep(delay)
+    runs, pages, projects, logins = await asyncio.gather(
+        open_loop(lambda: _echo(api), rate, seconds, TIMEOUT_S),
+        open_loop(lambda: api.http.get("/"), 2, seconds, TIMEOUT_S),
+        open_loop(
+            lambda: api.http.get("/api/v1/projects/", headers=api.bearer), 1, seconds, TIMEOUT_S
+        ),
+        open_loop(api.log_in_again, 1 / LOGIN_EVERY_S, seconds, TIMEOUT_S),
+    )
+    return Step(name, rate, seconds, runs, pages, projects, logins)
