@@ -48,6 +48,7 @@ RAW: dict[str, Any] = {
         "ready_url": "http://192.0.2.1:7860/health_check",
         "unit": "langflow.service",
         "runs_url": "",
+        "metrics_url": "http://127.0.0.1:9190/favicon.ico",
     },
     "backends": [
         {"name": "postgresql", "kind": "tcp", "address": "127.0.0.1", "port": 5432},
@@ -75,6 +76,7 @@ RAW: dict[str, Any] = {
     },
     "healing": {
         "hung_after": 20.0,
+        "busy_limit": 300.0,
         "start_grace": 240.0,
         "backoff": 10.0,
         "tries": 3,

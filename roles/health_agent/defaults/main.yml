@@ -9,6 +9,8 @@ health_agent_haproxy_live_url: ""
 health_agent_haproxy_usable_url: ""
 health_agent_haproxy_whole_url: ""
 health_agent_langflow_ready_url: ""
+health_agent_langflow_metrics_url: ""
+health_agent_langflow_worker_timeout: 300
 health_agent_langflow_unit: langflow.service
 health_agent_langflow_memory_high: 3G
 health_agent_langflow_graceful_timeout: 300

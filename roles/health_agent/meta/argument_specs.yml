@@ -64,6 +64,16 @@ argument_specs:
         description: Readiness of the local LangFlow; empty = no LangFlow here.
         type: str
         default: ""
+      health_agent_langflow_metrics_url:
+        description: >-
+          A URL on the local LangFlow's Prometheus port, requested only while the readiness check times out. Any answer shows that the
+          process is busy and not frozen. Empty = only its CPU use shows that.
+        type: str
+        default: ""
+      health_agent_langflow_worker_timeout:
+        description: Seconds that a LangFlow with a blocked event loop may stay busy before the agent has it killed.
+        type: int
+        default: 300
       health_agent_langflow_unit:
         description: The unit that is killed, and so restarted, when LangFlow hangs; in system.slice.
         type: str

@@ -54,9 +54,19 @@ def work_in_flight(
 
 def restarts(unit: str, timeout: float) -> int:
     """How often systemd has started the unit again by itself since somebody started it. Raises what `subprocess.run` does."""
-    command = ("systemctl", "show", "--property=NRestarts", "--value", unit)
+    return int(_unit_property(unit, "NRestarts", timeout))
+
+
+def cpu_seconds(unit: str, timeout: float) -> float | None:
+    """CPU time that the unit has used; None where systemd does not count it. Raises what `subprocess.run` does."""
+    nanoseconds = _unit_property(unit, "CPUUsageNSec", timeout)
+    return int(nanoseconds) / 1e9 if nanoseconds.isdigit() else None
+
+
+def _unit_property(unit: str, name: str, timeout: float) -> str:
+    command = ("systemctl", "show", f"--property={name}", "--value", unit)
     done = subprocess.run(command, capture_output=True, text=True, timeout=timeout, check=True)
-    return int(done.stdout)
+    return done.stdout.strip()
 
 
 class RestartCount:

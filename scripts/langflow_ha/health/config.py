@@ -51,6 +51,8 @@ class Langflow:
     unit: str
     runs_url: str
     """Where the daemon for background runs tells how many wait here; "" = there is none."""
+    metrics_url: str
+    """Served by a thread of the worker, so it answers while the event loop is blocked; "" = not asked."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,6 +136,8 @@ class HealingRules:
     """When the agent may ask for a restart of LangFlow, and how many it gets, asked for or not; seconds."""
 
     hung_after: float
+    busy_limit: float
+    """Replaces `hung_after` while the process is active: the time limit of a flow."""
     start_grace: float
     backoff: float
     tries: int
@@ -256,7 +260,7 @@ def _check_members(config: Config) -> None:
         raise ConfigError("vip_addresses", [], "a balancer must know its virtual addresses")
     backends = [b.name for b in config.backends]
     own = {"haproxy", "usable", "whole", "langflow", "share", "memory", "work", "restarts"}
-    reserved = own & set(backends)
+    reserved = {*own, "activity"} & set(backends)
     if reserved or len(set(backends)) != len(backends):
         raise ConfigError("backends", backends, "names must be unique and no check of the agent's")
 
@@ -282,7 +286,13 @@ def _check_urls(config: Config) -> None:
     if config.langflow:
         places += [("langflow.ready_url", config.langflow.ready_url)]
         places += [("langflow.runs_url", config.langflow.runs_url)]
-    optional = {"haproxy.usable_url", "haproxy.whole_url", "langflow.runs_url"}
+        places += [("langflow.metrics_url", config.langflow.metrics_url)]
+    optional = {
+        "haproxy.usable_url",
+        "haproxy.whole_url",
+        "langflow.runs_url",
+        "langflow.metrics_url",
+    }
     for key, url in places:
         if not url and key in optional:
             continue

@@ -73,6 +73,10 @@ def _of_langflow(config: Config, old: Decision | None, new: Decision) -> Iterato
         bad = word.startswith("down") and new.state.recycling.stage not in OUT
         level = WARNING if bad else INFO
         yield Event(level, "agent_word", word)
+    if new.state.healing.busy and not (old and old.state.healing.busy):
+        limit = config.healing.busy_limit
+        detail = f"its event loop is blocked, but the process is active; no restart for up to {limit:g} s"
+        yield Event(WARNING, "langflow_busy", detail)
     if new.verdict.restart_langflow:
         tries = len(new.state.healing.attempts)
         yield Event(WARNING, "langflow_restart_requested", f"hung; try {tries}")

@@ -11,6 +11,7 @@ import os
 import threading
 import time
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -20,6 +21,7 @@ from urllib.parse import urlsplit
 from langflow_ha.health import burden, canary, pressure, probes
 from langflow_ha.health.config import Backend, Config, Langflow, Pace, Share
 from langflow_ha.health.knowledge import (
+    ACTIVITY,
     HAPROXY,
     LANGFLOW,
     MEMORY,
@@ -32,7 +34,7 @@ from langflow_ha.health.knowledge import (
     WORK,
     pace_of,
 )
-from langflow_ha.health.model import Observation, Outcome, Owner, PeerView, Surroundings
+from langflow_ha.health.model import Activity, Observation, Outcome, Owner, PeerView, Surroundings
 from langflow_ha.health.share import Writer
 from langflow_ha.node import threads
 from langflow_ha.node.clock import Clock
@@ -59,6 +61,7 @@ class Transport(Protocol):
     def memory_held(self, unit: str) -> int: ...
     def work_in_flight(self, port: int, runs_url: str, timeout: float) -> int: ...
     def restarts(self, unit: str, timeout: float) -> int: ...
+    def cpu_seconds(self, unit: str, timeout: float) -> float | None: ...
 
 
 class Network:
@@ -96,6 +99,9 @@ class Network:
         if unit not in self._restarts:
             self._restarts[unit] = burden.RestartCount(unit)
         return self._restarts[unit].ask(timeout)
+
+    def cpu_seconds(self, unit: str, timeout: float) -> float | None:
+        return burden.cpu_seconds(unit, timeout)
 
 
 @dataclass(frozen=True, slots=True)
@@ -216,7 +222,9 @@ def _questions(config: Config, net: Transport) -> Iterator[tuple[str, Callable[[
         if config.haproxy.whole_url:
             yield WHOLE, _http_ok(net, config.haproxy.whole_url, paces.langflow.timeout)
     if config.langflow:
-        yield LANGFLOW, _http_ok(net, config.langflow.ready_url, paces.langflow.timeout)
+        langflow = _LangflowProbes(net, config.langflow, paces.langflow.timeout)
+        yield LANGFLOW, langflow.ready
+        yield ACTIVITY, langflow.activity
         yield MEMORY, _memory(net, config.langflow)
         bound = config.recycling.memory_bytes
         yield WORK, _work(net, config.langflow, bound, paces.burden.timeout)
@@ -231,6 +239,33 @@ def _questions(config: Config, net: Transport) -> Iterator[tuple[str, Callable[[
         for tie in config.tie_breakers:
             check = f"{TIE_BREAKER}{tie.address}:{tie.port}"
             yield check, _host(net, tie.address, tie.port, paces.peer.timeout)
+
+
+class _LangflowProbes:
+    """The readiness check, and the activity check that costs nothing until readiness times out."""
+
+    def __init__(self, net: Transport, langflow: Langflow, timeout: float) -> None:
+        self._net, self._langflow, self._timeout = net, langflow, timeout
+        self._ready = _http_ok(net, langflow.ready_url, timeout)
+        self._timing_out = False
+
+    def ready(self) -> None:
+        try:
+            self._ready()
+        except OSError as error:
+            self._timing_out = isinstance(error, TimeoutError)
+            raise
+        self._timing_out = False
+
+    def activity(self) -> Activity | None:
+        if not self._timing_out:
+            return None
+        if self._langflow.metrics_url:
+            with suppress(OSError):
+                self._net.http_get(self._langflow.metrics_url, self._timeout)
+                return Activity(answers=True)
+        # Native code that holds the GIL silences the metrics thread too.
+        return Activity(False, self._net.cpu_seconds(self._langflow.unit, self._timeout))
 
 
 def _http_ok(net: Transport, url: str, timeout: float) -> Callable[[], None]:

@@ -3,6 +3,9 @@
 Hung means: it accepts connections and answers none, without a break. A refused connection or an
 answer, even an error, proves that the process is gone, starting, or alive, and needs no help:
 systemd restarts what is dead, and what answers "not ready" knows why. How often it did is counted here.
+
+A flow that blocks the event loop looks the same from outside, but the process stays active: another thread answers,
+or it uses CPU. Such a LangFlow is busy, and gets the time limit of a flow, because a kill would end every run on it.
 """
 
 from __future__ import annotations
@@ -11,11 +14,13 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from langflow_ha.health.config import HealingRules
-from langflow_ha.health.knowledge import LANGFLOW, RESTARTS
-from langflow_ha.health.model import Healing, Observation, Outcome
+from langflow_ha.health.knowledge import ACTIVITY, LANGFLOW, RESTARTS
+from langflow_ha.health.model import Activity, Healing, Observation, Outcome
 
 _STARVED_GRACES = 4
 """A LangFlow without an answer for so many times the grace of a start hangs, however busy the machine is."""
+_ACTIVE_CPU_SHARE = 0.05
+"""Share of one core that counts as work; gunicorn's master uses far less beside a frozen worker."""
 
 
 def heal(
@@ -43,6 +48,8 @@ def heal(
             now_at = _note(now_at, observation)
         elif observation.check == RESTARTS and isinstance(observation.found, int):
             now_at = _note_restarts(now_at, observation.found, only_here=only_here)
+        elif observation.check == ACTIVITY and isinstance(observation.found, Activity):
+            now_at = _note_activity(now_at, observation.found, observation.at)
     now_at = _settle(rules, now_at, ready, now)
     if starved:
         now_at = replace(now_at, starved_at=now)
@@ -52,7 +59,8 @@ def heal(
         # Overload makes nodes miss their time in turns. Two of three were restarted in the same
         # second when a glimpse of a ready peer was enough, and the third got all the load.
         now_at = replace(now_at, hung_since=now)
-    if not _hung(rules, now_at, now):
+    now_at = replace(now_at, busy=_busy(rules, now_at, now))
+    if now_at.busy or not _hung(rules, now_at, now):
         return now_at, False
     if now < _next_try(rules, now_at):
         return now_at, False
@@ -87,6 +95,29 @@ def _note_restarts(healing: Healing, restarts: int, *, only_here: bool) -> Heali
         return replace(healing, restarts=restarts, crashes=0)
     more = restarts - before if only_here else 0
     return replace(healing, restarts=restarts, crashes=healing.crashes + more)
+
+
+def _note_activity(healing: Healing, activity: Activity, at: float) -> Healing:
+    active, sample = activity.answers, None
+    if activity.cpu_seconds is not None:
+        sample = at, activity.cpu_seconds
+        # An older sample would count the work that was done before a freeze.
+        before, since = healing.cpu_sample, healing.hung_since
+        if before and since is not None and before[0] >= since:
+            active = active or activity.cpu_seconds - before[1] > _ACTIVE_CPU_SHARE * (
+                at - before[0]
+            )
+    return replace(healing, active_at=at if active else healing.active_at, cpu_sample=sample)
+
+
+def _busy(rules: HealingRules, healing: Healing, now: float) -> bool:
+    since = healing.hung_since
+    if since is None or not healing.ready_before:
+        return False
+    return (
+        rules.hung_after <= now - since < rules.busy_limit
+        and now - healing.active_at < rules.hung_after
+    )
 
 
 def _hung(rules: HealingRules, healing: Healing, now: float) -> bool:

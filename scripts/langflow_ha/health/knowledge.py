@@ -7,6 +7,7 @@ from langflow_ha.health.model import Owner, PeerView, State
 
 HAPROXY, USABLE, LANGFLOW, SHARE = "haproxy", "usable", "langflow", "share"
 WHOLE, MEMORY, WORK, RESTARTS = "whole", "memory", "work", "restarts"
+ACTIVITY = "activity"
 PEER, TIE_BREAKER = "peer:", "tie:"
 
 
@@ -56,6 +57,7 @@ def pace_of(config: Config, check: str) -> Pace:
         USABLE: config.paces.usable,
         WHOLE: config.paces.langflow,
         LANGFLOW: config.paces.langflow,
+        ACTIVITY: config.paces.langflow,
         SHARE: config.paces.share,
         MEMORY: config.paces.burden,
         WORK: config.paces.burden,

@@ -132,12 +132,28 @@ class CheckState:
 
 
 @dataclass(frozen=True, slots=True)
+class Activity:
+    """Evidence that a LangFlow whose readiness check times out is still running."""
+
+    answers: bool
+    """Its metrics port answers."""
+    cpu_seconds: float | None = None
+    """CPU time of its unit so far; None when not read or not counted."""
+
+
+@dataclass(frozen=True, slots=True)
 class Healing:
     """Where the agent stands with its own LangFlow."""
 
     ready_before: bool = False
     hung_since: float | None = None
     """Begin of an unbroken row of time-outs."""
+    active_at: float = float("-inf")
+    """When it last answered on its metrics port or used CPU during a time-out."""
+    cpu_sample: tuple[float, float] | None = None
+    """The last reading of its CPU time: when, and seconds."""
+    busy: bool = False
+    """Its event loop is blocked by work that is within its time limit, so it is not restarted."""
     starved_at: float = float("-inf")
     """When the machine last had too few processors."""
     alone_at: float = float("-inf")

@@ -168,6 +168,8 @@ def node_status(
         problems.append(
             f"the object store does not say whether it can do without this node: {spare['error']}"
         )
+    if _section(agent, "healing").get("busy"):
+        problems.append("LangFlow's event loop is blocked by work that is within its time limit")
     share = _section(agent.get("checks", {}), "share")
     if share.get("up") is False:
         problems.append(f"shared files: {share.get('detail')}")
