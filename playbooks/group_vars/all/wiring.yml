@@ -321,6 +321,9 @@ health_agent_langflow_graceful_timeout: "{{ langflow_graceful_timeout | default(
 health_agent_langflow_start_timeout: "{{ langflow_start_timeout | default(420) }}"
 health_agent_runs_url: "{{ 'http://127.0.0.1:7953/status' if __is.langflow else '' }}"
 health_agent_langflow_ready_url: "{{ 'http://' ~ __address ~ ':7860/health_check' if __is.langflow else '' }}"
+# The Prometheus client answers this path without collecting metrics.
+health_agent_langflow_metrics_url: "{{ 'http://127.0.0.1:9190/favicon.ico' if __is.langflow else '' }}"
+health_agent_langflow_worker_timeout: "{{ langflow_worker_timeout | default(300) }}"
 health_agent_backends: >-
   {{ ([{'name': 'postgresql', 'kind': 'tcp', 'address': '127.0.0.1', 'port': backend_proxy_postgresql_probe_port | default(5431) | int}]
       + ([{'name': 'valkey', 'kind': 'resp', 'address': '127.0.0.1', 'port': 6379}] if __members.valkey else []))
