@@ -36,11 +36,12 @@ def test_requests_errors_and_times_of_each_server() -> None:
     lines = [
         line("n1"),
         line("n1", 404, 99),
-        line("n1", 500, 3),
+        line("n1", 500, 3, backend="langflow_runs"),
         line("n1", 504, -1, backend="langflow_sticky"),
         line("n1", 400, -1),
         line("n3", 200, 99, backend="langflow_weighted"),
         line("<NOSRV>", 503, -1),
+        line("<CACHE>", backend="langflow_static"),
         line("n1", backend="status_page"),
         "Server langflow/n3 is UP",
         "[1]",

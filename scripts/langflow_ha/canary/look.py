@@ -34,7 +34,8 @@ def count(lines: Iterable[str]) -> dict[str, dict[str, Any]]:
             waited = float(entry["ms_response"])
         except (ValueError, KeyError, TypeError):
             continue
-        if not backend.startswith("langflow") or server == "<NOSRV>":
+        # <NOSRV> and <CACHE>: HAProxy answered by itself.
+        if not backend.startswith("langflow") or server.startswith("<"):
             continue
         of_server = found.setdefault(server, {"requests": 0, "errors": 0, "times": {}})
         of_server["requests"] += 1

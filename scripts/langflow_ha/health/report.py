@@ -11,7 +11,7 @@ import os
 import socket
 import ssl
 import subprocess
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from pathlib import Path
@@ -73,6 +73,7 @@ def _sections(config: Config) -> Iterator[tuple[str, Section]]:
         yield "valkey", lambda: _valkey(report)
     if report.haproxy_socket:
         yield "haproxy", lambda: _haproxy_servers(report.haproxy_socket)
+        yield "admission", lambda: admission(_haproxy_stat(report.haproxy_socket))
     if report.backup_file:
         yield "backup", lambda: _backup(Path(report.backup_file))
     if report.data_directories:
@@ -232,16 +233,44 @@ def _resp(*words: str) -> bytes:
 
 
 def _haproxy_servers(path: str) -> list[dict[str, str]]:
-    """State of each server as HAProxy sees it, from its admin socket."""
+    """State of each server as HAProxy sees it."""
+    wanted = ("pxname", "svname", "status", "weight", "check_status", "agent_status", "scur")
+    servers = (row for row in _haproxy_stat(path) if row["svname"] != "BACKEND")
+    return [{key: row.get(key, "") for key in wanted} for row in servers]
+
+
+def admission(rows: list[dict[str, str]]) -> dict[str, Any] | None:
+    """Admission control by the rows of `show stat`; None where HAProxy's configuration has none."""
+    runs = [row for row in rows if row["pxname"] in ("langflow_runs", "langflow_runs_alive")]
+    if not runs:
+        return None
+    nodes = [
+        {
+            "name": server["svname"],
+            "in_flight": _total("scur", (row for row in runs if row["svname"] == server["svname"])),
+            "limit": int(server["slim"]) if server["slim"] else None,
+        }
+        for server in runs
+        if server["pxname"] == "langflow_runs" and server["svname"] != "BACKEND"
+    ]
+    backends = (r for r in rows if r["svname"] == "BACKEND" and r["pxname"].startswith("langflow"))
+    # A backend's queue does not include those of its servers; its error counter does.
+    return {"nodes": nodes, "queued": _total("qcur", runs), "shed": _total("econ", backends)}
+
+
+def _total(column: str, rows: Iterable[dict[str, str]]) -> int:
+    return sum(int(row[column] or 0) for row in rows)
+
+
+def _haproxy_stat(path: str) -> list[dict[str, str]]:
+    """The rows of backends and servers, from HAProxy's admin socket."""
     with socket.socket(socket.AF_UNIX) as link:
         link.settimeout(_TIMEOUT)
         link.connect(path)
-        link.sendall(b"show stat -1 4 -1\n")
+        link.sendall(b"show stat -1 6 -1\n")
         answer = b""
         while piece := link.recv(65536):
             answer += piece
     header, *rows = answer.decode("utf-8", "replace").strip().splitlines()
     names = header.lstrip("# ").split(",")
-    wanted = ("pxname", "svname", "status", "weight", "check_status", "agent_status", "scur")
-    records = (dict(zip(names, row.split(","), strict=False)) for row in rows if row)
-    return [{key: record.get(key, "") for key in wanted} for record in records]
+    return [dict(zip(names, row.split(","), strict=False)) for row in rows if row]

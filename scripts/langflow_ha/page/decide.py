@@ -35,9 +35,9 @@ from langflow_ha.status.decide import (
     silent,
     suspended,
 )
-from langflow_ha.status.model import ClusterView, NodeStatus
+from langflow_ha.status.model import Admission, ClusterView, NodeStatus
 from langflow_ha.status.report import cluster_view, drills, node_status, traffic
-from langflow_ha.status.words import age
+from langflow_ha.status.words import age, slots
 
 MOST_EVENTS = 30
 ALWAYS_FIRES = "LangflowDeadMansSwitch"
@@ -213,6 +213,9 @@ def layers(cluster: ClusterView) -> list[Layer]:
         Layer(title, note, tuple(_chip(n, say) for n in cluster.nodes if group in n.groups))
         for group, title, note, say in rows
     ]
+    if cluster.admission:
+        after_langflow = [layer.title for layer in found].index("LangFlow") + 1
+        found.insert(after_langflow, _admission(cluster.admission))
     if any(node.share is not None for node in cluster.nodes):
         sharing = [n for n in cluster.nodes if n.share is not None or (n.error and n.langflow)]
         chips = tuple(
@@ -222,6 +225,15 @@ def layers(cluster: ClusterView) -> list[Layer]:
     found.append(Layer("Certificates", "days left", tuple(_chip(n, _days) for n in cluster.nodes)))
     found.append(Layer("Backups", "newest", _backups(cluster)))
     return [layer for layer in found if layer.chips]
+
+
+def _admission(admission: Admission) -> Layer:
+    chips = (
+        *(Chip(n.name, slots(n.in_flight, n.limit), Level.OK) for n in admission.nodes),
+        Chip("queued", str(admission.queued), Level.WARN if admission.queued else Level.OK),
+        Chip("shed", f"{admission.shed} since HAProxy's last reload", Level.OK),
+    )
+    return Layer("Flow runs", "in flight/limit", chips)
 
 
 def _chip(node: NodeStatus, say: Callable[[NodeStatus], tuple[str, Level]]) -> Chip:

@@ -62,6 +62,26 @@ class DrillStatus:
 
 
 @dataclass(frozen=True, slots=True)
+class RunSlots:
+    """Flow runs in flight on one LangFlow node, and its current limit (None: unlimited)."""
+
+    name: str
+    in_flight: int
+    limit: int | None
+
+
+@dataclass(frozen=True, slots=True)
+class Admission:
+    """One balancer's admission control."""
+
+    nodes: tuple[RunSlots, ...]
+    queued: int
+    """Flow runs that wait for a slot."""
+    shed: int
+    """Requests that reached no LangFlow since HAProxy's last reload."""
+
+
+@dataclass(frozen=True, slots=True)
 class NodeStatus:
     """One node's report. None or "" means: not on this node, or not known."""
 
@@ -111,6 +131,7 @@ class NodeStatus:
     """Directories with data → how full the file system is that each is on, in percent."""
     problems: tuple[str, ...] = ()
     backup: BackupStatus | None = None
+    admission: Admission | None = None
 
     @property
     def reachable(self) -> bool:
@@ -162,6 +183,11 @@ class ClusterView:
         return max(found, key=lambda backup: backup.at, default=None)
 
     @property
+    def admission(self) -> Admission | None:
+        """Admission control on the VIP's holder, the only balancer with traffic."""
+        return next((n.admission for n in self.nodes if n.holds_vip), None)
+
+    @property
     def primaries(self) -> tuple[str, ...]:
         """Nodes whose PostgreSQL is a primary."""
         return tuple(n.name for n in self.nodes if n.postgresql == "primary")
@@ -208,5 +234,6 @@ def as_data(view: ClusterView) -> dict[str, Any]:
         "valkey_masters": view.valkey_masters,
         "langflow_ready": view.ready_langflows,
         "canaries": view.canaries,
+        "admission": asdict(view.admission) if view.admission else None,
     }
     return data

@@ -8,7 +8,7 @@ from rich.text import Text
 
 from langflow_ha import terminal
 from langflow_ha.status.model import ClusterView, NodeStatus
-from langflow_ha.status.words import age
+from langflow_ha.status.words import age, slots
 
 
 def _yes(value: bool | None) -> str:
@@ -68,6 +68,10 @@ def page(view: ClusterView) -> RenderableType:
         bad = not node.reachable or "BAD" in " ".join(_row(node))
         table.add_row(*_row(node), style="red" if bad else None)
     parts: list[RenderableType] = [table]
+    if admission := view.admission:
+        runs = ", ".join(f"{n.name} {slots(n.in_flight, n.limit)}" for n in admission.nodes)
+        parts.append(Text(f"runs in flight/limit: {runs}; queued: {admission.queued}"))
+        parts.append(Text(f"requests shed since HAProxy's last reload: {admission.shed}"))
     if view.versions:
         shown = ", ".join(f"{name} {' / '.join(found)}" for name, found in view.versions.items())
         parts.append(Text(f"versions: {shown}"))

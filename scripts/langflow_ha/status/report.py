@@ -11,7 +11,15 @@ from datetime import UTC, datetime
 from typing import Any
 
 from langflow_ha.status.decide import decide
-from langflow_ha.status.model import BackupStatus, ClusterView, DrillStatus, Kept, NodeStatus
+from langflow_ha.status.model import (
+    Admission,
+    BackupStatus,
+    ClusterView,
+    DrillStatus,
+    Kept,
+    NodeStatus,
+    RunSlots,
+)
 
 SENTINEL_UNITS = ("valkey-sentinel.service", "redis-sentinel.service")
 LANGFLOW_UNIT = "langflow.service"
@@ -80,6 +88,15 @@ def _backup(section: Mapping[str, Any]) -> BackupStatus | None:
         for state in section["states"]
     )
     return BackupStatus(float(section["at"]), kept, tuple(map(str, section["problems"])))
+
+
+def _admission(section: Mapping[str, Any]) -> Admission | None:
+    if not section:
+        return None
+    nodes = tuple(
+        RunSlots(str(n["name"]), int(n["in_flight"]), n["limit"]) for n in section["nodes"]
+    )
+    return Admission(nodes, int(section["queued"]), int(section["shed"]))
 
 
 def _complaint(unit: str, state: Mapping[str, Any]) -> str:
@@ -198,6 +215,7 @@ def node_status(
         disks=_disks(_section(report, "disks")),
         problems=tuple(problems),
         backup=_backup(_section(report, "backup")),
+        admission=_admission(_section(report, "admission")),
     )
 
 

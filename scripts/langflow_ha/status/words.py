@@ -16,6 +16,11 @@ def age(seconds: float) -> str:
     return f"{hours:.0f} h" if hours < 48 else f"{hours / 24:.0f} days"
 
 
+def slots(in_flight: int, limit: int | None) -> str:
+    """Return runs in flight and their limit: 3/8."""
+    return f"{in_flight}/{'unlimited' if limit is None else limit}"
+
+
 def figure(value: float, kind: str) -> str:
     """Return a drill's figure for people: seconds with two digits, counts plain, "-" for none."""
     if math.isnan(value):

@@ -23,13 +23,24 @@ rows:
     panels:
       - title: In use
         max: 1
-        queries: {"{{node}}: {{server}}": 'max by (node, server) (haproxy_server_status{job="haproxy",state="UP"})'}
+        queries: {"{{node}}: {{server}}": 'max by (node, server) (haproxy_server_status{job="haproxy",proxy=~"langflow.*",state="UP"})'}
       - title: Requests open now
-        queries: {"{{server}}": 'sum by (server) (haproxy_server_current_sessions{job="haproxy"})'}
+        queries: {"{{server}}": 'sum by (server) (haproxy_server_current_sessions{job="haproxy",proxy=~"langflow.*"})'}
       - title: Mean time of an answer, last 1024 requests
         unit: s
-        queries: {"{{server}}": 'max by (server) (haproxy_server_total_time_average_seconds{job="haproxy"})'}
+        queries: {"{{server}}": 'max by (server) (haproxy_server_total_time_average_seconds{job="haproxy",proxy=~"langflow.*"})'}
       - title: Retried and sent to another
         queries:
-          "{{server}} retried": 'sum by (server) (rate(haproxy_server_retry_warnings_total{job="haproxy"}[5m]))'
-          "{{server}} redispatched": 'sum by (server) (rate(haproxy_server_redispatch_warnings_total{job="haproxy"}[5m]))'
+          "{{server}} retried": 'sum by (server) (rate(haproxy_server_retry_warnings_total{job="haproxy",proxy=~"langflow.*"}[5m]))'
+          "{{server}} redispatched": 'sum by (server) (rate(haproxy_server_redispatch_warnings_total{job="haproxy",proxy=~"langflow.*"}[5m]))'
+  - title: Admission control
+    panels:
+      - title: Flow runs in flight, and their limit
+        queries:
+          "{{server}} in flight": 'sum by (server) (haproxy_server_current_sessions{job="haproxy",proxy=~"langflow_runs.*"})'
+          "{{server}} limit": langflow:run_limit:max
+      - title: Flow runs queued
+        queries: {queued: 'sum(haproxy_backend_current_queue{job="haproxy",proxy=~"langflow_runs.*"})'}
+      - title: Requests shed per second
+        unit: reqps
+        queries: {shed: "langflow:requests_shed:rate5m"}

@@ -39,15 +39,17 @@ groups:
           description: "For ten minutes."
           runbook_url: docs/runbooks/LangflowCpuBusy.md
       # On average: where one of them is idle, another node would be too.
+      # Runs that are shed while no LangFlow is ready are an outage, which another node does not fix.
       - alert: LangflowOverloaded
         expr: >-
           avg(node:cpu_busy:ratio_rate5m and on (node) up{job="langflow"}) > 0.9
           or avg(avg_over_time(langflow_ha_gpu_utilization_ratio[5m]) and on (node) up{job="langflow"}) > 0.9
+          or (langflow:runs_shed:ratio_rate2m > 0.05 and on () haproxy_backend_active_servers{job="haproxy",proxy="langflow"} > 0)
         for: 5m
         labels: {severity: warning, level: minutes, scale: out}
         annotations:
-          summary: "The LangFlow nodes use {{ $value | humanizePercentage }} of their processors or GPUs"
-          description: "All of them together, for five minutes: requests wait."
+          summary: "The LangFlow nodes are overloaded: CPU use, GPU use or shed runs at {{ $value | humanizePercentage }}"
+          description: "For five minutes, over 90 % of all their CPUs or GPUs are in use, or over 5 % of flow runs are shed."
           runbook_url: docs/runbooks/LangflowOverloaded.md
       - alert: LangflowMemoryFull
         expr: node:memory_used:ratio > 0.8

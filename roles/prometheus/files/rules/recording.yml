@@ -64,3 +64,17 @@ groups:
         expr: >-
           sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[6h]))
           / sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[6h]))
+  - name: langflow-admission
+    interval: 30s
+    rules:
+      - record: langflow:requests_shed:rate5m
+        expr: sum(rate(haproxy_backend_connection_errors_total{job="haproxy",proxy=~"langflow.*"}[5m]))
+      # A short window, so that one burst does not last as long as the alert's `for`.
+      - record: langflow:runs_shed:ratio_rate2m
+        expr: >-
+          sum(rate(haproxy_backend_connection_errors_total{job="haproxy",proxy=~"langflow_runs.*"}[2m]))
+          / sum(rate(haproxy_backend_sessions_total{job="haproxy",proxy=~"langflow_runs.*"}[2m])) >= 0
+      # Only the VIP's holder has traffic, so the limits of the other balancers mean nothing.
+      - record: langflow:run_limit:max
+        expr: >-
+          max by (server) (haproxy_server_limit_sessions{job="haproxy",proxy="langflow_runs"} and on (node) langflow_ha_vip_held == 1)
