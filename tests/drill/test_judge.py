@@ -5,11 +5,16 @@ from dataclasses import replace
 
 import pytest
 from langflow_ha.drill.catalogue import ALL, CATALOGUE, WIDE
+from langflow_ha.drill.engine import for_safety_only
 from langflow_ha.drill.faults import FAULTS
 from langflow_ha.drill.judge import Evidence, judge, skipped
+from langflow_ha.drill.measure import recovered
 from langflow_ha.drill.model import (
     Acknowledged,
     BackgroundRun,
+    Budget,
+    BudgetKind,
+    Check,
     ClassStats,
     Outcome,
     Request,
@@ -252,9 +257,9 @@ def test_a_fault_of_a_drawn_length_is_measured_beyond_its_end() -> None:
         # It began while the fault lasted, and was still there at the undo.
         ("patroni-kill", (107.0, 114.0), 7.0),
         ("vip-power", (109.0, 114.0), 5.0),
-        # Behind the undo it is the return's where that is judged, and the fault's elsewhere.
+        # One that begins after the undo counts too.
         ("patroni-kill", (112.0, 118.0), 6.0),
-        ("vip-power", (112.0, 113.0), 0.05),
+        ("vip-power", (112.0, 113.0), 1.0),
     ],
 )
 def test_an_outage_counts_to_its_end(drill: str, out: tuple[float, float], measured: float) -> None:
@@ -304,3 +309,84 @@ def test_one_move_is_enough(path: str, fine: bool) -> None:
 def test_without_balancers_nobody_has_to_own_the_vip() -> None:
     record = judge(evidence("etcd-slow", nodes=frozenset(), samples=(), without_power=frozenset()))
     assert not [check for check in record.checks if "VIP" in check.name]
+
+
+def share_check(drill: str, sent: list[Request], **changes: object) -> Check:
+    record = judge(evidence(drill, requests=sent, **changes))
+    (check,) = (check for check in record.checks if "outside the outage" in check.name)
+    return check
+
+
+def test_the_headline_gap_includes_the_return() -> None:
+    assert judge(evidence(requests=requests((112.0, 125.0)))).measured == pytest.approx(13, abs=0.1)
+
+
+@pytest.mark.parametrize("cls", ["ui", "run"])
+def test_many_failures_at_the_return_fail_without_any_long_gap(cls: str) -> None:
+    flapping = [
+        replace(r, ok=False) if r.cls == cls and r.start > UNDO + 1 and i % 2 else r
+        for i, r in enumerate(requests((100.0, 100.9)))
+    ]
+    record = judge(evidence(requests=flapping))
+    assert record.within_budget
+    assert record.outcome is Outcome.FAILED
+    assert f"outside the outage: {cls} 190 of 399 (48%)" in record.reason
+
+
+@pytest.mark.parametrize(
+    ("drill", "cls", "failing", "undo_at", "fine"),
+    [
+        ("vip-power", "write", (100, 115), 110, True),
+        ("vip-power", "write", (112, 112.2), 110, True),
+        ("vip-power", "write", (112, 118), 110, False),
+        ("store-kill", "run", (90, 128), 127, False),
+        ("postgres-majority", "write", (90, 128), 127, True),
+        ("valkey-all", "build", (90, 128), 127, True),
+    ],
+)
+def test_only_the_outage_of_the_fault_is_excused(
+    drill: str, cls: str, failing: tuple[float, float], undo_at: float, fine: bool
+) -> None:
+    sent = requests(failing, (cls,))
+    assert share_check(drill, sent, fault_at=90.0, undo_at=undo_at).ok is fine
+
+
+def test_a_site_without_a_model_is_judged_by_the_other_classes() -> None:
+    classes = ("ui", "model")
+    drill = replace(DRILLS["vip-power"], classes=classes, budget=Budget(BudgetKind.GAP, 1, classes))
+    sent = requests(cls=("ui",))
+    record = judge(evidence(drill=drill, requests=sent))
+    assert record.outcome is Outcome.PASSED
+    assert list(record.classes) == ["ui"]
+    assert recovered(sent, classes, UNDO)
+
+
+@pytest.mark.parametrize(("sent_at", "fine"), [(FAULT + 5, True), (FAULT + 16, False)])
+def test_requests_may_wait_while_they_are_queued_for_a_primary(sent_at: float, fine: bool) -> None:
+    waited = [Request("api", sent_at, sent_at + 10, False)]
+    assert ("in time" not in judge(evidence("postgres-freeze", requests=waited)).reason) is fine
+
+
+def test_safety_only_records_figures_without_judging_them() -> None:
+    slow = {"requests": requests((112.0, 125.0)), "samples": owners(moved_at=122.0)}
+    assert judge(evidence(**slow)).outcome is Outcome.FAILED
+    record = judge(evidence(drill=for_safety_only(DRILLS["vip-power"]), **slow))
+    assert record.safety_only and not record.within_budget
+    assert record.outcome is Outcome.PASSED
+    assert exit_code(summarise([record])) == 0
+    assert "gap 1.50 s, not judged" in markdown(summarise([record]), "test")
+
+
+@pytest.mark.parametrize(
+    ("changes", "reason"),
+    [
+        ({"lost": [Acknowledged("flow", "1", 95, "a")]}, "acknowledged writes"),
+        ({"steady_s": None}, "steady state"),
+        ({"samples": owners(back_at=115.0)}, "exactly one VIP owner"),
+        ({"runs": [replace(GOOD, executions=2)]}, "ran once"),
+    ],
+)
+def test_safety_only_still_judges_safety(changes: dict[str, object], reason: str) -> None:
+    record = judge(evidence(drill=for_safety_only(DRILLS["vip-power"]), **changes))
+    assert reason in record.reason
+    assert exit_code(summarise([record])) == 1

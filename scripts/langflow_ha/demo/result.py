@@ -36,7 +36,7 @@ def failover_table(record: Record) -> Table:
         why = ", ".join(f"{count} {note}" for note, count in stats.notes.items())
         table.add_row(
             f"  {cls}: failed / total",
-            f"{stats.failed} / {stats.total}{f' ({why})' if why else ''}",
+            f"{stats.failed} / {stats.total}{f' ({why})' if why else ''}; longest gap {stats.gap_s:.1f} s",
         )
     table.add_row("acknowledged writes lost", f"{record.lost} of {record.acknowledged}")
     table.add_row("owners of the VIP", f"{timeline(record.owners)} ({record.samples} samples)")
@@ -44,7 +44,7 @@ def failover_table(record: Record) -> Table:
     if record.steady_s is not None:
         table.add_row("node back, all healthy", f"{record.steady_s:.0f} s after its power returned")
     for check in record.checks:
-        table.add_row(f"  {check.name}", "ok" if check.ok else f"FAILED {check.detail}")
+        table.add_row(f"  {check.name}", f"{'ok' if check.ok else 'FAILED'} {check.detail}".strip())
     colour = "green" if record.outcome is Outcome.PASSED else "bold red"
     verdict = {Outcome.PASSED: "PASS", Outcome.FAILED: "FAIL"}.get(record.outcome, "SKIPPED")
     table.add_row("verdict", f"[{colour}]{verdict}[/] {record.reason}")

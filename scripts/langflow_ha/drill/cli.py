@@ -27,6 +27,7 @@ from langflow_ha.drill import (
 )
 from langflow_ha.drill.alerts.cli import alerts
 from langflow_ha.drill.catalogue import CATALOGUE, PROFILES, chosen
+from langflow_ha.drill.engine import for_safety_only
 from langflow_ha.drill.guard import ProductionOption, confirm_production, proof
 from langflow_ha.drill.http import ApiError
 from langflow_ha.drill.model import Drill, Record
@@ -110,12 +111,21 @@ def run(
     ] = "last",
     seed: SeedOption = 0,
     load: LoadOption = 1.0,
+    safety_only: Annotated[
+        bool,
+        typer.Option(
+            "--safety-only",
+            help="Judge safety and recovery, but no duration, rate or share; wait longer for recovery.",
+        ),
+    ] = False,
     yes_production: ProductionOption = "",
 ) -> None:
     """Run drills one after another."""
     if every:
         profile, repeat = "full", 0
     drills = _drills(drill, profile)
+    if safety_only:
+        drills = tuple(map(for_safety_only, drills))
     if integrity not in ("each", "last", "never"):
         raise typer.BadParameter(f"{integrity!r}: each, last or never", param_hint="--integrity")
     site = site_or_exit(name, inventory, vault_password_file)

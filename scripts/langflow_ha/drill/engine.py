@@ -48,6 +48,8 @@ POLL_S = 2.0
 VERIFY_S = 60.0
 SETTLE_S = 60.0
 """How long a prepared cluster, or the open background runs after a drill, may take to come to rest."""
+SLOW_MACHINE = 4
+"""Factor on the waits for warm-up and recovery when only safety is judged."""
 INTEGRITY = "/usr/local/lib/langflow-ha/langflow-admin check-integrity"
 INTEGRITY_S = 240.0
 INVOCATION = "systemctl show --property=InvocationID --value langflow.service"
@@ -55,6 +57,15 @@ INVOCATION = "systemctl show --property=InvocationID --value langflow.service"
 View = Callable[[], Awaitable[ClusterView]]
 Say = Callable[[str], None]
 MakeLoad = Callable[[], Clients]
+
+
+def for_safety_only(drill: Drill) -> Drill:
+    """Return the drill as it runs on a machine of any speed."""
+    return replace(drill, safety_only=True, steady_s=SLOW_MACHINE * drill.steady_s)
+
+
+def _wait_s(drill: Drill, usual_s: float) -> float:
+    return SLOW_MACHINE * usual_s if drill.safety_only else usual_s
 
 
 class Engine:
@@ -118,7 +129,7 @@ class Engine:
 
     async def _warm_up(self, drill: Drill, load: Clients) -> None:
         """Let the load run, and wait until each class has had a success, or for as long as is bearable."""
-        limit = time.monotonic() + WARM_UP_MAX_S
+        limit = time.monotonic() + _wait_s(drill, WARM_UP_MAX_S)
         await asyncio.sleep(WARM_UP_S)
         while time.monotonic() < limit and unfit(load.requests, drill):
             await asyncio.sleep(POLL_S)
@@ -141,7 +152,7 @@ class Engine:
 
     async def _healthy_again(self, drill: Drill) -> str:
         """Wait until what was moved has settled; return why it has not, "" when it has."""
-        until = time.monotonic() + SETTLE_S
+        until = time.monotonic() + _wait_s(drill, SETTLE_S)
         while reason := refusal(drill, await self.view(), []):
             if time.monotonic() > until:
                 return reason
@@ -327,17 +338,17 @@ class Engine:
 
     async def _verify(self, evidence: Evidence, load: Clients, *, integrity: bool) -> Evidence:
         """Ask the cluster for everything that it acknowledged, and for its own integrity check."""
-        lost, unverified = await self._missing(load)
-        await load.settle(evidence.runs, SETTLE_S)
+        lost, unverified = await self._missing(load, _wait_s(evidence.drill, VERIFY_S))
+        await load.settle(evidence.runs, _wait_s(evidence.drill, SETTLE_S))
         found: str | None = None
         nodes = [node for node in self.site.nodes if "langflow" in node.groups]
         if integrity and nodes and not unverified:
             found = await self._integrity(nodes[0])
         return replace(evidence, lost=lost, unverified=unverified, integrity=found)
 
-    async def _missing(self, load: Clients) -> tuple[list[Acknowledged], str]:
+    async def _missing(self, load: Clients, wait_s: float) -> tuple[list[Acknowledged], str]:
         writes = load.acknowledged
-        limit = time.monotonic() + VERIFY_S
+        limit = time.monotonic() + wait_s
         while True:
             try:
                 lost = await load.missing()

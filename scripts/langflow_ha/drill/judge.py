@@ -24,6 +24,14 @@ from langflow_ha.drill.model import (
 
 SECOND_GAP_S = 1.5
 """What the return of a node may cost the clients where the drill's own budget is about something else."""
+FAILED_SHARE = 0.1
+"""The share of a class's requests that may fail outside the fault's outage."""
+FAILED_FEW = 5
+"""So many failures are never a large share: slow classes send few requests."""
+OUTAGE_S = 30.0
+"""The longest outage of a class that a fault excuses, unless the drill allows more: a failover by Patroni's TTL."""
+SLOW_HANDOVER = 5
+"""Factor on the hand-over windows when only safety is judged."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,8 +80,8 @@ def measured(evidence: Evidence) -> float | None:
     budget, e = evidence.drill.budget, evidence
     if budget.kind is BudgetKind.GAP:
         return max(
-            measure.longest_gap(e.requests, cls, e.fault_at, _last_moment(e, cls))
-            for cls in budget.classes
+            measure.longest_gap(e.requests, cls, e.fault_at, e.load_end)
+            for cls in measure.sent(e.requests, budget.classes)
         )
     if budget.kind is BudgetKind.FAILED:
         return float(measure.failed(e.requests, budget.classes, e.fault_at))
@@ -87,13 +95,6 @@ def measured(evidence: Evidence) -> float | None:
         lines = (measure.holders(e.samples, kind) for kind in ("vip", "pg", "valkey"))
         return float(max(measure.moves(line, e.fault_at) for line in lines))
     return e.steady_s
-
-
-def _last_moment(e: Evidence, cls: str) -> float:
-    """Return until when a gap of `cls` is the fault's: what begins after the undo may be the return's, judged by itself."""
-    if _return_is_judged(e):
-        return measure.outage_end(e.requests, cls, e.undo_at, e.load_end)
-    return e.load_end
 
 
 def checks(evidence: Evidence) -> tuple[Check, ...]:
@@ -111,6 +112,7 @@ def checks(evidence: Evidence) -> tuple[Check, ...]:
         *_owner_checks(e, line),
         _one_database(e),
         *_client_checks(e),
+        *(() if e.drill.safety_only else _service_checks(e)),
         *_backlog_checks(e),
         *_return_checks(e, line),
     ]
@@ -131,9 +133,10 @@ def _owner_checks(e: Evidence, line: Sequence[Holders]) -> list[Check]:
     """Judge who owned the VIP, where there are balancers for one."""
     if not e.nodes:
         return []
-    windows = [(e.fault_at, e.fault_at + e.drill.handover_s)]
+    factor = SLOW_HANDOVER if e.drill.safety_only else 1
+    windows = [(e.fault_at, e.fault_at + factor * e.drill.handover_s)]
     if e.drill.return_s:
-        windows.append((e.undo_at, e.undo_at + e.drill.return_s))
+        windows.append((e.undo_at, e.undo_at + factor * e.drill.return_s))
     powered = [p for p in line if p.at > e.undo_at or not e.without_power]
     in_fault = [p for p in line if p.at <= e.undo_at and e.without_power]
     wrong = measure.wrong_owner_counts(powered, e.nodes, windows)
@@ -141,6 +144,9 @@ def _owner_checks(e: Evidence, line: Sequence[Holders]) -> list[Check]:
     if e.without_power == e.nodes:
         # Nobody is there to own it until the steady state; two owners stay wrong all the time.
         wrong = measure.several(line)
+    if e.drill.safety_only:
+        # How long nobody owned it is a duration; the steady state proves that somebody does again.
+        wrong = measure.several(wrong)
     return [
         Check("VIP owners were watched", len(line) > 0, f"{len(line)} samples"),
         Check("exactly one VIP owner outside the hand-over", not wrong, _points(wrong, e.fault_at)),
@@ -170,8 +176,16 @@ def _client_checks(e: Evidence) -> list[Check]:
         )
     if e.hooks:
         found.append(_hooks_check(e))
+    return found
+
+
+def _service_checks(e: Evidence) -> list[Check]:
+    """Judge the clients' shares of failures and their waiting times."""
+    found = [_failed_share(e)]
     if e.drill.wait_s:
-        waited = measure.longest_wait(e.requests, measure.IDEMPOTENT, e.fault_at)
+        queued_until = e.fault_at + e.drill.queued_s
+        judged = (r for r in e.requests if not e.drill.queued_s or r.start >= queued_until)
+        waited = measure.longest_wait(judged, measure.IDEMPOTENT, e.fault_at)
         found.append(
             Check("clients got an answer in time", waited <= e.drill.wait_s, f"{waited:.1f} s")
         )
@@ -181,6 +195,29 @@ def _client_checks(e: Evidence) -> list[Check]:
         detail = f"{len(shown)}, first: {shown[0]}" if shown else ""
         found.append(Check("failures are clean 503s", not dirty, detail))
     return found
+
+
+def _failed_share(e: Evidence) -> Check:
+    """Fail a run in which any class had many failures besides the outage that the fault explains."""
+    ok, figures = True, []
+    for cls in e.drill.classes:
+        latest_end = measure.outage_end(e.requests, cls, e.undo_at, e.load_end)
+        longest_s = _excused_s(e.drill, cls)
+        counted = measure.outside_outage(e.requests, cls, e.fault_at, latest_end, longest_s)
+        if failed := sum(not r.ok for r in counted):
+            ok = ok and failed <= max(FAILED_FEW, FAILED_SHARE * len(counted))
+            figures.append(f"{cls} {failed} of {len(counted)} ({failed / len(counted):.0%})")
+    name = f"at most {FAILED_SHARE:.0%} failed outside the outage"
+    return Check(name, ok, ", ".join(figures) or "none failed")
+
+
+def _excused_s(drill: Drill, cls: str) -> float:
+    """Return how long `cls` may be down because of the fault."""
+    kind = drill.budget.kind
+    announced = kind is BudgetKind.GAP and drill.fault == "none"
+    if kind is BudgetKind.RECOVERY or cls in drill.clean or announced:
+        return inf
+    return max(OUTAGE_S, drill.budget.limit) if kind is BudgetKind.GAP else OUTAGE_S
 
 
 def _hooks_check(e: Evidence) -> Check:
@@ -214,10 +251,8 @@ def _backlog_checks(e: Evidence) -> list[Check]:
     ]
     anew = {run.token for run in e.runs if not run.node}
     not_once = [r for r in never if r.token not in anew or r.executions != 1]
-    limit = e.fault_at + e.drill.budget.limit
-    hanging = [
-        reader.job for reader in e.readers if not reader.attached or (reader.ended or inf) > limit
-    ]
+    limit = inf if e.drill.safety_only else e.fault_at + e.drill.budget.limit
+    hanging = [r.job for r in e.readers if not r.attached or r.ended is None or r.ended > limit]
     return [
         Check(
             "the target had runs to execute and in its queue",
@@ -267,7 +302,7 @@ def _return_checks(e: Evidence, line: Sequence[Holders]) -> list[Check]:
         )
     ]
     budget = e.drill.budget
-    if budget.kind is BudgetKind.GAP:
+    if budget.kind is BudgetKind.GAP and not e.drill.safety_only:
         limit = budget.limit if "ui" in budget.classes else SECOND_GAP_S
         second = measure.longest_gap(e.requests, "ui", e.undo_at, e.load_end)
         found.append(Check("no second gap at the return", second <= limit, f"{second:.2f} s"))
@@ -290,7 +325,8 @@ def judge(evidence: Evidence) -> Record:
     safe = all(check.ok for check in results)
     within = figure is not None and figure <= e.drill.budget.limit
     wrong = [f"{check.name}: {check.detail}" for check in results if not check.ok]
-    if not within:
+    acceptable = within or e.drill.safety_only
+    if not acceptable:
         shown = "nothing" if figure is None else f"{figure:.2f}"
         wrong.insert(0, f"over budget: measured {shown}, limit {e.drill.budget.limit:g}")
     return Record(
@@ -299,7 +335,7 @@ def judge(evidence: Evidence) -> Record:
         repetition=e.repetition,
         site=e.site,
         started=e.started,
-        outcome=Outcome.PASSED if safe and within else Outcome.FAILED,
+        outcome=Outcome.PASSED if safe and acceptable else Outcome.FAILED,
         reason="; ".join(wrong),
         targets=e.targets,
         fault_at=e.fault_at,
@@ -314,7 +350,8 @@ def judge(evidence: Evidence) -> Record:
         acknowledged=len(e.acknowledged),
         lost=len(e.lost),
         classes={
-            cls: measure.stats(e.requests, cls, e.fault_at, e.load_end) for cls in e.drill.classes
+            cls: measure.stats(e.requests, cls, e.fault_at, e.load_end)
+            for cls in measure.sent(e.requests, e.drill.classes)
         },
         checks=results,
         owners=measure.changes(measure.holders(e.samples, "vip"), e.fault_at),
@@ -324,6 +361,7 @@ def judge(evidence: Evidence) -> Record:
         runs_wrong=sum(bool(measure.run_trouble(run)) for run in e.runs),
         runs_settled_s=_rounded(measure.settling(e.runs, e.fault_at)),
         samples=len(e.samples),
+        safety_only=e.drill.safety_only,
     )
 
 
@@ -343,4 +381,5 @@ def skipped(drill: Drill, site: str, repetition: int, started: float, reason: st
         reason=reason,
         budget_kind=str(drill.budget.kind),
         limit=drill.budget.limit,
+        safety_only=drill.safety_only,
     )

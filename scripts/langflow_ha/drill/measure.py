@@ -27,6 +27,8 @@ IDEMPOTENT = ("ui", "api")
 """Classes that a client, or the balancer in its name, may repeat without harm."""
 RARE = ("login",)
 """Classes sent so seldom that one success has to do where others need several in a row."""
+OPTIONAL = ("model",)
+"""Classes that a site may be unable to serve, so that a run has no request of them."""
 
 
 def quantile(values: Sequence[float], q: float) -> float:
@@ -38,6 +40,12 @@ def quantile(values: Sequence[float], q: float) -> float:
     low = math.floor(position)
     high = min(low + 1, len(ordered) - 1)
     return ordered[low] + (ordered[high] - ordered[low]) * (position - low)
+
+
+def sent(requests: Iterable[Request], classes: Sequence[str]) -> tuple[str, ...]:
+    """Return `classes` without the optional ones of which there is no request."""
+    seen = {r.cls for r in requests}
+    return tuple(cls for cls in classes if cls in seen or cls not in OPTIONAL)
 
 
 def longest_gap(requests: Iterable[Request], cls: str, since: float, until: float) -> float:
@@ -77,6 +85,19 @@ def failed(requests: Iterable[Request], classes: Sequence[str], since: float) ->
     return sum(1 for r in requests if r.cls in classes and not r.ok and r.end >= since)
 
 
+def outside_outage(
+    requests: Sequence[Request], cls: str, fault_at: float, latest_end: float, longest_s: float
+) -> list[Request]:
+    """Return the requests of `cls` since the fault, without those sent during the fault's outage.
+
+    The outage begins with the first request that failed, lasts `longest_s` at most and ends by `latest_end`.
+    """
+    mine = [r for r in requests if r.cls == cls and r.end >= fault_at]
+    begin = min((r.start for r in mine if not r.ok), default=math.inf)
+    end = min(begin + longest_s, latest_end)
+    return [r for r in mine if not begin <= r.start < end]
+
+
 def exposure(
     requests: Iterable[Request], classes: Sequence[str], fault_at: float, until: float
 ) -> float:
@@ -96,12 +117,13 @@ def exposure(
 
 
 def recovered(
-    requests: Iterable[Request], classes: Sequence[str], since: float, streak: int = 3
+    requests: Sequence[Request], classes: Sequence[str], since: float, streak: int = 3
 ) -> bool:
     """Tell whether each class had `streak` successes in a row, all *started* after `since`.
 
     One is enough of a class in `RARE`.
     """
+    classes = sent(requests, classes)
     seen = dict.fromkeys(classes, 0)
     needed = {cls: 1 if cls in RARE else streak for cls in classes}
     for r in sorted(requests, key=lambda r: r.start):

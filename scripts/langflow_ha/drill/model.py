@@ -80,6 +80,8 @@ class Drill:
     needs_standby: bool = True
     wait_s: float = 0.0
     """How long a client of an idempotent class may wait for any answer at all; 0: not judged."""
+    queued_s: float = 0.0
+    """Requests sent this long after the fault are exempt from `wait_s`: HAProxy queues them while there is no primary."""
     clean: tuple[str, ...] = ()
     """Classes whose failures must be answers with status 503, and come soon: the client knows where it stands."""
     no_restart: bool = False
@@ -88,6 +90,8 @@ class Drill:
     """Whether the target gets slow background runs to execute, and to queue, before the fault (`backlog.py`)."""
     may_linger: bool = False
     """Whether an old primary may wake up open for a moment, as long as it acknowledges nothing."""
+    safety_only: bool = False
+    """Judge safety and recovery, but no duration, rate or share."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -283,3 +287,5 @@ class Record:
     runs_settled_s: float | None = None
     """The longest time from the later of fault and submission to a run's definite state."""
     samples: int = 0
+    safety_only: bool = False
+    """The budget and the checks of durations and shares were not judged."""

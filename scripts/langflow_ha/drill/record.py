@@ -19,6 +19,7 @@ from langflow_ha.status.words import figure
 
 MANY = 10
 """From so many repetitions on the 95th percentile is judged, the maximum below."""
+NOT_JUDGED = ", not judged"
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,13 +42,19 @@ class Summary:
     lost: int
     outcome: Outcome
     reasons: tuple[str, ...]
+    safety_only: bool = False
+
+    @property
+    def budget(self) -> str:
+        """The budget for people."""
+        return f"{self.kind} {figure(self.limit, self.kind)}{NOT_JUDGED * self.safety_only}"
 
 
 def summarise(records: Iterable[Record]) -> list[Summary]:
     """Return one summary per drill, in the order of first appearance.
 
     A drill has failed if a check failed in any repetition, or if the judged figure (p95 of ten or
-    more, else the maximum) is over budget. It has passed only if at least one repetition ran and
+    more, else the maximum) is over a budget that was judged. It has passed only if at least one repetition ran and
     none was skipped.
     """
     groups: dict[str, list[Record]] = {}
@@ -62,7 +69,9 @@ def _summary(group: Sequence[Record]) -> Summary:
     p95 = quantile(figures, 0.95) if math.inf not in figures else math.inf
     maximum = max(figures, default=math.nan)
     judged = p95 if len(figures) >= MANY else maximum
-    if any(not r.safe for r in ran) or (ran and not judged <= group[0].limit):
+    safety_only = all(r.safety_only for r in group)
+    over_budget = ran and not safety_only and not judged <= group[0].limit
+    if any(not r.safe for r in ran) or over_budget:
         outcome = Outcome.FAILED
     elif len(ran) < len(group):
         outcome = Outcome.SKIPPED
@@ -85,6 +94,7 @@ def _summary(group: Sequence[Record]) -> Summary:
         lost=sum(r.lost for r in ran),
         outcome=outcome,
         reasons=tuple(dict.fromkeys(r.reason for r in group if r.reason)),
+        safety_only=safety_only,
     )
 
 
@@ -118,7 +128,7 @@ def _cells(s: Summary) -> list[str]:
         figure(s.median, s.kind),
         figure(s.p95, s.kind),
         figure(s.maximum, s.kind),
-        f"{s.kind} {figure(s.limit, s.kind)}",
+        s.budget,
         f"{s.failed_requests}/{s.requests}",
         f"{s.lost}/{s.acknowledged}",
         f"{s.passed}/{s.runs}",

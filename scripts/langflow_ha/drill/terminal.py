@@ -83,7 +83,7 @@ def outcome_line(result: Record, count: int = 0) -> str:
         return f"{head}, {result.reason}"
     kind = result.budget_kind
     shown = "nothing" if result.measured is None else figure(result.measured, kind)
-    limit = figure(result.limit, kind)
+    limit = figure(result.limit, kind) + record.NOT_JUDGED * result.safety_only
     text = (
         f"{head}, {kind} {shown} (budget {limit}), {result.lost}/{result.acknowledged} writes lost"
     )

@@ -100,6 +100,7 @@ DRILLS: tuple[Drill, ...] = (
         hold_s=60,
         hold_max_s=90,
         wait_s=8,
+        queued_s=15,
         no_restart=True,
         may_linger=True,
     ),

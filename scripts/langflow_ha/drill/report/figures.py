@@ -338,7 +338,7 @@ def _section(past: Sequence[Sequence[TimedRecord]], nodes: tuple[str, ...], now:
         median=figure(summary.median, summary.kind),
         p95=figure(summary.p95, summary.kind),
         maximum=figure(summary.maximum, summary.kind),
-        budget=f"{summary.kind} {figure(summary.limit, summary.kind)}",
+        budget=summary.budget,
         failed_requests=summary.failed_requests,
         requests=summary.requests,
         acknowledged=summary.acknowledged,
