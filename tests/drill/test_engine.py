@@ -15,7 +15,7 @@ from typing import Any
 from urllib.parse import parse_qsl
 
 import pytest
-from langflow_ha.drill import during, heavy, http, verify
+from langflow_ha.drill import during, http, verify
 from langflow_ha.drill import engine as engine_module
 from langflow_ha.drill.catalogue import CATALOGUE
 from langflow_ha.drill.engine import INTEGRITY, INVOCATION, Engine
@@ -47,7 +47,7 @@ class FakeLangflow:
         self.down = False
         self.forgets = False
         self.stale = False
-        self.job_state = "completed"
+        self.first_job_state = "completed"
         self.runs_each = 1
         self.hooks: list[str] = []
         self.hooks_each = 1
@@ -112,7 +112,7 @@ class FakeLangflow:
             case "POST", "/api/v2/workflows":
                 token = json.loads(body)["idempotency_key"]
                 self.executions[token] = self.runs_each
-                self.jobs[number] = self.job_state
+                self.jobs[number] = "completed" if self.jobs else self.first_job_state
                 return 200, {"job_id": number, "status": "queued"}
             case "GET", "/api/v2/workflows":
                 return 200, {"status": self.jobs[asked["job_id"]]}
@@ -385,17 +385,9 @@ def test_what_clients_were_told_must_be_true(
 
 def test_a_run_that_never_ends_fails(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(engine_module, "SETTLE_S", 0.3)
-    # Long enough for the first run, which ends: without a success there is no drill.
-    monkeypatch.setattr(heavy, "PATIENCE_S", 2.0)
-
-    async def stuck() -> Record:
-        task = asyncio.create_task(world.drill(quick("none", hold_max_s=2, steady_s=2)))
-        while not world.langflow.jobs:
-            await asyncio.sleep(0.01)
-        world.langflow.job_state = "queued"
-        return await task
-
-    record = asyncio.run(stuck())
+    # The drill begins only after a later run has succeeded, so it always has the stuck one.
+    world.langflow.first_job_state = "queued"
+    record = asyncio.run(world.drill(quick("none")))
     assert record.runs_wrong > 0
     assert "no definite state (queued)" in record.reason
 

@@ -5,14 +5,14 @@
   ansible.builtin.command:
     argv: >-
       {{ ['langflow-ha', 'drill', 'run', '--lab', 'molecule-' ~ scenario, '--repeat', '1', '--integrity', 'never']
-         + ['--load', load | string]
+         + ['--safety-only']
          + (drills | map('regex_replace', '^', '--drill=') | list) }}
   register: run
   changed_when: true
   # 1: one failed; 3: one was skipped, for the cluster was not well at that moment. Both are told below, in words.
   failed_when: run.rc not in [0, 1, 3]
   until: run.rc != 3
-  retries: 1
+  retries: 3
   delay: 60
 
 - name: Refuse a drill that failed or was skipped

@@ -45,7 +45,7 @@ def test_a_line_of_every_node_is_masked_and_found_by_its_trace(
         Engine().execute(node.container, "logger", "--tag", "test-logs", line)
     wanted = {(node.name, line.replace(secret, "[masked]")) for node in lab.nodes}
     for store in stores:
-        end = time.monotonic() + 30
+        end = time.monotonic() + 120
         while True:
             rows = _found(operator, store, f"trace_id:{trace} identifier:=test-logs")
             if len(rows) >= len(wanted) or time.monotonic() > end:

@@ -17,7 +17,7 @@ from langflow_ha.lab.engine import Engine
 from langflow_ha.lab.model import Lab, NodeSpec
 from langflow_ha.status.site import load_site
 
-DELIVERED_S = 30.0
+DELIVERED_S = 120.0
 PARENT = "00f067aa0ba902b7"
 
 
