@@ -1,0 +1,56 @@
+"""Every LangFlow node serves what store_data.py stored.
+
+By hand: LAB=demo pytest molecule/kit_upgrade/tests/test_data.py
+LAB is a lab's name or its directory. It also passes before the upgrade.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from pathlib import Path
+from typing import Any
+
+import httpx
+import pytest
+
+
+@pytest.fixture(scope="module")
+def stored(lab: Path) -> Any:
+    return json.loads((lab / "stored-data.json").read_text("utf-8"))
+
+
+def get_from_each(admin: httpx.Client, nodes: list[str], path: str) -> list[httpx.Response]:
+    return [admin.get(path, headers={"x-langflow-node": n}).raise_for_status() for n in nodes]
+
+
+def test_the_flow_is_unchanged(admin: httpx.Client, nodes: list[str], stored: Any) -> None:
+    for answer in get_from_each(admin, nodes, f"/api/v1/flows/{stored['flow']['id']}"):
+        assert answer.json()["data"] == stored["flow"]["data"]
+
+
+def test_the_file_is_unchanged(admin: httpx.Client, nodes: list[str], stored: Any) -> None:
+    for answer in get_from_each(admin, nodes, f"/api/v2/files/{stored['file']}"):
+        assert answer.content.hex() == stored["content"]
+
+
+def test_the_message_is_there(admin: httpx.Client, nodes: list[str], stored: Any) -> None:
+    path = f"/api/v1/monitor/messages?session_id={stored['name']}"
+    for answer in get_from_each(admin, nodes, path):
+        assert f"message of {stored['name']}" in [message["text"] for message in answer.json()]
+
+
+def test_the_api_key_runs_the_flow_and_the_credential_decrypts(
+    admin: httpx.Client, nodes: list[str], stored: Any
+) -> None:
+    for node in nodes:
+        request = admin.build_request(
+            "POST",
+            f"/api/v1/run/{stored['flow']['id']}",
+            headers={"x-api-key": stored["api_key"], "x-langflow-node": node},
+            json={"input_value": "again"},
+        )
+        del request.headers["authorization"]
+        answer = admin.send(request)
+        assert answer.status_code == 200, f"{node}: {answer.text}"
+        assert hashlib.sha256(stored["credential"].encode()).hexdigest() in answer.text, node
