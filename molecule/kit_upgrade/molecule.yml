@@ -1,0 +1,21 @@
+---
+# A cluster deployed by an earlier kit moves to this one under load, then gets a Python package of its own. Not part of `make test`.
+# Each step also runs by hand against an existing lab: LAB=demo ansible-playbook -i localhost, molecule/kit_upgrade/steps/STEP.yml
+ansible:
+  env:
+    LAB_OPTIONS: --topology standard --subnet 198.18.35.0/24
+    LAB: molecule-kit_upgrade
+scenario:
+  name: kit_upgrade
+  test_sequence:
+    - destroy
+    - create
+    - side_effect steps/deploy_old_kit.yml
+    - side_effect steps/store_data.yml
+    - side_effect steps/upgrade_kit.yml
+    - side_effect steps/verify_data.yml
+    - side_effect steps/add_package.yml
+    - verify
+    - destroy
+verifier:
+  directory: tests

@@ -1,0 +1,18 @@
+---
+# The steps of docs/upgrade-notes.md. No request may fail.
+- name: Move the lab to this kit
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  vars_files: [../../shared/vars/operator.yml, ../vars/steps.yml]
+  environment: "{{ kit_environment }}"
+  tasks:
+    - name: Run site.yml under load
+      ansible.builtin.include_tasks: ../../shared/tasks/under_load.yml
+      vars:
+        work:
+          name: "`site.yml` of a newer kit"
+          first:
+            - [langflow-ha, bundle, build, "--inventory={{ inventory }}"]
+            - "{{ playbook + [project ~ '/playbooks/site.yml', '--check', '--diff'] }}"
+          run: [site.yml]
