@@ -120,3 +120,9 @@ def test_an_images_tag_follows_its_recipe() -> None:
     assert recipe("debian13", here).tag != recipe("debian12", here).tag
     assert recipe("debian13", here).tag != recipe("debian13", Mirrors()).tag
     assert recipe("debian13", Mirrors()).command()[-1] == "-"
+
+
+def test_flows_may_reach_the_model_servers_without_a_proxy() -> None:
+    values = inventory.variables(plan("demo"), [], ("http://proxy.example:3128", []))
+    assert values["langflow_ssrf_allowed_hosts"] == ["198.18.10.1"]
+    assert "198.18.10.1" in values["no_proxy_hosts"]

@@ -9,9 +9,10 @@ from typing import Annotated
 
 import typer
 
-from langflow_ha.lab import service
+from langflow_ha.lab import models, service
 from langflow_ha.lab.engine import Engine
 from langflow_ha.lab.model import MEMORY, LabError, plan
+from langflow_ha.models.server import ModelError
 
 app = typer.Typer(
     help="A cluster's machines as containers or VMs on this one, with an inventory.",
@@ -27,7 +28,7 @@ AllOption = Annotated[bool, typer.Option("--all", help="Every node of the lab.")
 def _errors() -> Iterator[None]:
     try:
         yield
-    except LabError as error:
+    except (LabError, ModelError) as error:
         typer.secho(f"error: {error}", fg="red", err=True)
         raise typer.Exit(1) from error
 
@@ -108,6 +109,25 @@ def env(name: NameOption = "demo") -> None:
         typer.echo(f"export ANSIBLE_VAULT_PASSWORD_FILE={lab.vault_password_file}")
 
 
+@app.command("models")
+def start_models(
+    name: NameOption = "demo",
+    ollama: Annotated[
+        bool, typer.Option("--ollama", help="Also Ollama with a small real model (270 MB).")
+    ] = False,
+    stop: Annotated[bool, typer.Option("--stop", help="Stop the servers instead.")] = False,
+) -> None:
+    """Start the scripted model server for the lab's flows, and print its settings."""
+    with _errors():
+        lab = service.load(name)
+        if stop:
+            models.stop(lab.directory)
+            return
+        _say(str(models.start_scripted(lab)))
+        if ollama:
+            _say(str(models.start_ollama(lab)))
+
+
 @app.command("list")
 def list_labs() -> None:
     """Print the labs and how many of their nodes run."""
@@ -121,7 +141,7 @@ def list_labs() -> None:
 
 @app.command()
 def down(name: NameOption = "demo") -> None:
-    """Remove a lab's containers, network and directory; keep images and artefacts."""
+    """Remove a lab's model servers, containers, network and directory; keep images and artefacts."""
     with _errors():
         service.down(name, _say)
 

@@ -79,6 +79,8 @@ class Engine:
             f"{LABEL}={lab.name}",
             "--subnet",
             lab.subnet,
+            "--gateway",
+            lab.gateway,
             "--ipv6",
             "--subnet",
             lab.subnet6,

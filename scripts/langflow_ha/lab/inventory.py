@@ -69,7 +69,7 @@ def hosts(lab: Lab) -> dict[str, Any]:
 def variables(lab: Lab, extra_cas: list[Path], proxy: tuple[str, list[str]]) -> dict[str, Any]:
     """Return the site variables of a lab: the defaults of a site, minus what containers cannot have."""
     url, direct = proxy
-    own = [str(lab.vip), *(node.address for node in lab.nodes)]
+    own = [str(lab.vip), lab.gateway, *(node.address for node in lab.nodes)]
     values: dict[str, Any] = {
         "site_name": lab.name,
         "vip_ipv4": f"{lab.vip}/{lab.subnet.partition('/')[2]}",
@@ -83,6 +83,8 @@ def variables(lab: Lab, extra_cas: list[Path], proxy: tuple[str, list[str]]) -> 
         # No node of a lab has a disk for the store alone.
         "minio_allow_root_disk": True,
         "operator_networks": [lab.subnet, lab.subnet6],
+        # The lab's model servers.
+        "langflow_ssrf_allowed_hosts": [lab.gateway],
     }
     if any(node.kind == CONTAINER for node in lab.nodes):
         # Every container has it mounted; it outlives the nodes, not the lab.
@@ -127,6 +129,14 @@ def _write(path: Path, values: dict[str, Any]) -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
     if not path.exists() or path.read_text("utf-8") != text:
         path.write_text(text, "utf-8")
+
+
+def allow_model_host(lab: Lab, name: str) -> None:
+    """Let flows reach one more host after the next deployment."""
+    # Ansible reads this file after main.yml, which `lab up` rewrites.
+    file = lab.inventory / "group_vars" / "all" / "model_server.yml"
+    allowed = {"langflow_ssrf_allowed_hosts": [lab.gateway, name]}
+    file.write_text("---\n" + yaml.safe_dump(allowed), "utf-8")
 
 
 def _extra_cas(lab: Lab) -> list[Path]:

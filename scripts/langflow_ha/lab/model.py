@@ -121,6 +121,11 @@ class Lab:
         return self.directory / "files" if self.topology == "shared" else None
 
     @property
+    def gateway(self) -> str:
+        """This machine's address in the lab's network; the lab's model servers listen on it."""
+        return str(ipaddress.ip_network(self.subnet).network_address + 1)
+
+    @property
     def store_address(self) -> str:
         """Address in the lab's network that is kept for an object store of somebody else."""
         return str(ipaddress.ip_network(self.subnet).network_address + STORE)

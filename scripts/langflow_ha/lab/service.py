@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 
-from langflow_ha.lab import container, disk, image, inventory, vm, vm_image
+from langflow_ha.lab import container, disk, image, inventory, models, vm, vm_image
 from langflow_ha.lab.engine import Engine
 from langflow_ha.lab.model import (
     CONTAINER,
@@ -165,7 +165,8 @@ def replace(lab: Lab, nodes: Iterable[NodeSpec], say: Say) -> None:
 
 
 def down(name: str, say: Say) -> None:
-    """Remove a lab's containers, network and directory. Images and artefacts stay."""
+    """Remove a lab's model servers, containers, network and directory. Images and artefacts stay."""
+    models.stop(LABS / name)
     engine = Engine()
     engine.check()
     disk.detach(engine, LABS / name, say)

@@ -1,0 +1,1 @@
+"""Model servers for labs, and LangFlow's starter flows pointed at one."""
