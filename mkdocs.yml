@@ -37,6 +37,8 @@ nav:
   - Understand:
       - Architecture: architecture.md
       - Fast failover: fast-failover.md
+      - Admission control and request limits: traffic.md
+      - Models and starter flows: models.md
       - Storage: storage.md
       - Ports: ports.md
       - Sizing: sizing.md
@@ -85,6 +87,7 @@ nav:
       - drill_schedule.yml: playbooks/drill_schedule.md
       - overload.yml: playbooks/overload.md
   - Look up:
+      - Benchmarks: benchmarks.md
       - Every variable: reference.md
       - Every metric: metrics.md
       - Upgrading the kit: upgrade-notes.md

@@ -16,6 +16,9 @@ from langflow_ha.bench.overload import measure
 from langflow_ha.bench.targets import Measurement, Target, failed, judge, latency
 from langflow_ha.drill.http import ApiError
 from langflow_ha.drill.session import SessionError
+from langflow_ha.lab import models, service
+from langflow_ha.lab.model import LabError
+from langflow_ha.models.server import ModelError
 from langflow_ha.status.cli import LabOption, site_or_exit
 from langflow_ha.status.remote import RemoteError, SshRemote
 
@@ -28,8 +31,9 @@ def bench(name: LabOption = "demo") -> None:
     site = site_or_exit(name, None, None)
     console = terminal.console()
     try:
-        measurement = asyncio.run(measure(site, SshRemote(), console.print))
-    except (SessionError, RemoteError, ApiError, httpx.HTTPError) as error:
+        server = models.start_scripted(service.load(name))
+        measurement = asyncio.run(measure(site, server, SshRemote(), console.print))
+    except (LabError, ModelError, SessionError, RemoteError, ApiError, httpx.HTTPError) as error:
         typer.secho(f"error: {str(error) or type(error).__name__}", fg="red", err=True)
         raise typer.Exit(2) from error
     targets = judge(measurement)

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Callable
+import uuid
+from collections.abc import Awaitable, Callable
 
 import httpx
 
@@ -14,6 +15,9 @@ from langflow_ha.drill import leftovers
 from langflow_ha.drill.engine import INVOCATION
 from langflow_ha.drill.http import Api
 from langflow_ha.drill.session import logged_in, only_one
+from langflow_ha.models import starters
+from langflow_ha.models.client import Client
+from langflow_ha.models.server import ModelServer
 from langflow_ha.status.remote import Remote
 from langflow_ha.status.site import Site
 
@@ -24,10 +28,14 @@ STEPS = ((0.5, 20.0), (1.0, 20.0), (1.5, 20.0), (3.0, 60.0))
 RECOVERY_S = 5.0
 LOGIN_EVERY_S = 20.0
 """LangFlow allows an address five logins a minute."""
+WAITING_RUNS, AT_ONCE = 120, 32
+WAITING_TIMEOUT_S = 60.0
 
 
-async def measure(site: Site, remote: Remote, say: Callable[[str], None]) -> Measurement:
-    """Run the whole benchmark, about four minutes. Raises SessionError and RemoteError."""
+async def measure(
+    site: Site, server: ModelServer, remote: Remote, say: Callable[[str], None]
+) -> Measurement:
+    """Run the whole benchmark. Raises SessionError, RemoteError, ModelError and httpx.HTTPError."""
     with only_one(site):
         api = await logged_in(site)
         try:
@@ -43,7 +51,8 @@ async def measure(site: Site, remote: Remote, say: Callable[[str], None]) -> Mea
                 _step(api, f"{factor:g} x", factor * capacity, seconds),
                 _step(api, "after", steps[0].rate, 20.0, delay=seconds + RECOVERY_S),
             )
-            waiting: list[Result] = []
+            say(f"running {WAITING_RUNS} flows that wait for a model, {AT_ONCE} at once")
+            waiting = await _waiting_runs(api, server, list(starts))
             now = await _starts(site, remote)
             await leftovers.remove_own(api)
         finally:
@@ -75,6 +84,27 @@ async def _capacity(api: Api, nodes: int) -> float:
     if not max(rates):
         raise httpx.HTTPError("no echo run succeeded; see langflow-ha status")
     return max(rates)
+
+
+async def _waiting_runs(api: Api, server: ModelServer, nodes: list[str]) -> list[Result]:
+    """Run the starter flow Basic Prompting against a model that takes 8 s to answer."""
+    client = Client(api.http, api.token, api.key)
+    flow = await starters.add(client, starters.BASIC_PROMPTING, server, name="benchmark")
+
+    def send() -> Awaitable[httpx.Response]:
+        return api.http.post(
+            f"/api/v1/run/{flow.id}",
+            headers={"x-api-key": api.key},
+            json={"input_value": "wait 8 s", "session_id": uuid.uuid4().hex},
+            timeout=WAITING_TIMEOUT_S,
+        )
+
+    try:
+        for node in nodes:
+            await client.on(node).run(flow, "warm-up")
+        return await closed_loop(send, AT_ONCE, WAITING_RUNS, WAITING_TIMEOUT_S)
+    finally:
+        await client.call("DELETE", f"/api/v1/flows/{flow.id}")
 
 
 async def _step(api: Api, name: str, rate: float, seconds: float, delay: float = 0.0) -> Step:
