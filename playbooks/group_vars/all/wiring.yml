@@ -193,6 +193,11 @@ langflow_s3_access_key: "{{ secret_object_store_access_key }}"
 langflow_s3_secret_key: "{{ secret_object_store_secret_key }}"
 
 langflow_bundle_directory: "{{ __artefacts }}"
+langflow_lock_directory: "{{ inventory_dir }}"
+# The inventory for `langflow-ha bundle`, if the site has packages of its own.
+__packages_inventory: >-
+  {{ ansible_inventory_sources | first
+     if groups['langflow'] | default([]) and hostvars[groups['langflow'] | first].langflow_extra_requirements | default([]) else '' }}
 
 # --- the share: of the group nfs_server, of a filer, or mounted already ---
 __share_directory: "{{ external_shared_directory | default('') or '/srv/langflow' }}"
@@ -434,6 +439,7 @@ upgrade_version: "{{ langflow_version | default('1.13.0') }}"
 upgrade_command: "{{ __controller_command }}"
 upgrade_status: "{{ __cluster_status.stdout | from_json }}"
 upgrade_bundle: "{{ langflow_bundle | default('') }}"
+upgrade_inventory: "{{ __packages_inventory }}"
 upgrade_nodes: "{{ groups['langflow'] | default([]) }}"
 upgrade_databases: "{{ groups['postgresql'] | default([]) }}"
 upgrade_backup_enabled: "{{ __backup_target != 'none' }}"
@@ -444,6 +450,10 @@ __upgrade_node_url: "http://{{ __address }}:7860"
 # Whether any node gets another version.
 __upgrade_moves: "{{ ['upgrade_stop', 'upgrade_back', 'upgrade_roll_first', 'upgrade_roll_last'] | intersect(groups.keys()) | length > 0 }}"
 __upgrade_failed: "{{ groups['upgrade_failed'] is defined }}"
+# Whether this run has moved the node to the inventory's release. Any other release may be one of an earlier kit.
+__upgrade_switched: >-
+  {{ not __upgrade_failed
+     and group_names | intersect(['upgrade_through', 'upgrade_started', 'upgrade_back']) | length > 0 }}
 # Also when a node was lost on the way, which no rescue notices.
 __upgrade_lost: "{{ groups['upgrade_stop'] | default([]) | difference(groups['upgrade_started'] | default([])) }}"
 # Whose LangFlow nobody has seen stopped, in a stop.
@@ -571,6 +581,8 @@ preflight_etcd_data_dir: "{{ etcd_data_dir | default('/var/lib/etcd/langflow-ha'
 preflight_patroni_url: "{{ backup_patroni_url ~ '/cluster' if __is.postgresql else '' }}"
 preflight_database_dir: "{{ backup_database_directory }}"
 preflight_langflow_version: "{{ langflow_version | default('1.13.0') if __is.langflow and not langflow_bundle | default('') else '' }}"
+preflight_langflow_requirements: "{{ langflow_extra_requirements | default([]) }}"
+preflight_langflow_lock_directory: "{{ langflow_lock_directory }}"
 preflight_artefact_manifests: >-
   {{ ([minio_binary ~ '.sha256'] if __members.minio else [])
      + ([log_store_binary ~ '.sha256'] if __central_logs else [])
@@ -585,6 +597,7 @@ bundle_components: >-
      + (['backup'] if __backup_target != 'none' else []) + (['nfs'] if __storage == 'nfs' else [])
      + (['logs'] if __central_logs else []) + (['traces'] if __traces else []) }}
 bundle_langflow_versions: "{{ [langflow_version | default('1.13.0')] }}"
+bundle_inventory: "{{ __packages_inventory }}"
 bundle_debs: "{{ [grafana_package] if grafana_package | default('') else [] }}"
 
 # --- node_exporter ---

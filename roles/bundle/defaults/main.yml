@@ -7,6 +7,7 @@ bundle_systems: [debian13]
 bundle_controller_systems: [debian13]
 bundle_components: []
 bundle_langflow_versions: []
+bundle_inventory: ""
 bundle_packages: []
 bundle_debs: []
 bundle_output: ""

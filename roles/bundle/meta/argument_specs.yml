@@ -31,6 +31,10 @@ argument_specs:
         type: list
         elements: str
         default: []
+      bundle_inventory:
+        description: Inventory of a site with Python packages of its own. Empty for stock LangFlow.
+        type: str
+        default: ""
       bundle_packages:
         description: Further Debian packages, such as `linux-image-amd64` for updates of the nodes' kernel.
         type: list

@@ -10,6 +10,8 @@
 - name: Make the archive
   ansible.builtin.command:
     argv: "{{ __bundle_argv + (['--plan'] if ansible_check_mode else []) }}"
+  # The variable may name another site than this run's.
+  environment: {ANSIBLE_INVENTORY: ""}
   register: __bundle_made
   changed_when: "' would be made' in __bundle_made.stdout or 'carry it over' in __bundle_made.stdout"
   check_mode: false

@@ -7,5 +7,6 @@ __bundle_argv: >-
      + (bundle_langflow_versions | map('regex_replace', '^', '--version=') | list)
      + (bundle_packages | map('regex_replace', '^', '--package=') | list)
      + (bundle_debs | map('regex_replace', '^', '--deb=') | list)
+     + (['--inventory', bundle_inventory] if bundle_inventory else [])
      + (['--output', bundle_output] if bundle_output else [])
      + (['--again'] if bundle_again else []) }}

@@ -1,6 +1,9 @@
 ---
 # --- What to run -------------------------------------------------------------
 langflow_version: 1.13.0
+# Packages to install with it, and the directory on the controller where `langflow-ha bundle lock` has locked them.
+langflow_extra_requirements: []
+langflow_lock_directory: ""
 # Directory on the controller where `langflow-ha bundle build` puts the wheel bundles.
 langflow_bundle_directory: .artefacts
 # A bundle of its own; empty takes the one of this version, lock and interpreter in that directory.
@@ -81,9 +84,9 @@ langflow_shared_directory: ""
 # --- Security ----------------------------------------------------------------
 # Who may bring Python of their own: all, admin_only or forbidden.
 langflow_custom_components: admin_only
-# Private hosts that flows may reach (an in-house model server, for example).
 # Directory on the controller with components of your own, as <category>/<file>.py; the same on every node. Empty: none.
 langflow_components_directory: ""
+# Private hosts that flows may reach (an in-house model server, for example).
 langflow_ssrf_allowed_hosts: []
 langflow_kb_allowed_hosts: []
 langflow_provider_credential_allowed_hosts: []

@@ -6,7 +6,16 @@ argument_specs:
       langflow_version:
         type: str
         default: 1.13.0
-        description: Version of langflow-base; a lock file of this version must be in the role's files.
+        description: Version of LangFlow; a lock file of this version must be in the role's files.
+      langflow_extra_requirements:
+        type: list
+        elements: str
+        default: []
+        description: Python packages to install with LangFlow. With any, the lock in langflow_lock_directory replaces the role's.
+      langflow_lock_directory:
+        type: str
+        default: ""
+        description: 'Directory on the controller with the locks that `langflow-ha bundle lock` made of langflow_extra_requirements.'
       langflow_bundle_directory:
         type: path
         default: .artefacts

@@ -1,4 +1,13 @@
 ---
+# Here as well as in preflight: upgrades and rollbacks install without it.
+- name: Check that the site's lock matches its packages
+  langflow_site_lock:
+    directory: "{{ langflow_lock_directory }}"
+    requirements: "{{ langflow_extra_requirements }}"
+    system: "debian{{ ansible_facts['distribution_major_version'] }}"
+    version: "{{ langflow_version }}"
+  when: langflow_extra_requirements | length > 0
+
 - name: Read whether LangFlow runs
   ansible.builtin.command: systemctl status --lines=0 --no-pager langflow.service
   register: __langflow_status
@@ -48,6 +57,15 @@
   loop:
     - "{{ __langflow_releases_dir }}"
     - "{{ __langflow_lib }}"
+    - "{{ __langflow_lib }}/startup"
+
+- name: Install the hook that turns off LangFlow's version check
+  ansible.builtin.copy:
+    src: sitecustomize.py
+    dest: "{{ __langflow_lib }}/startup/sitecustomize.py"
+    owner: root
+    group: root
+    mode: "0644"
 
 - name: Install the node's tools
   ansible.builtin.copy:
@@ -71,7 +89,8 @@
         that: __langflow_bundle is file
         fail_msg: >-
           {{ __langflow_bundle }} is no file on the controller: make it with `langflow-ha bundle build --version {{ langflow_version }}
-          --os debian{{ ansible_facts['distribution_major_version'] }}`, or set langflow_bundle.
+          --os debian{{ ansible_facts['distribution_major_version'] }}{{ ' -i ' ~ langflow_lock_directory if langflow_extra_requirements else '' }}`,
+          or set langflow_bundle.
         quiet: true
 
     - name: Copy the bundle

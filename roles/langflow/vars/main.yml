@@ -4,9 +4,10 @@ __langflow_python_tags:
   "12": cp311
   "13": cp313
 __langflow_python_tag: "{{ __langflow_python_tags[ansible_facts['distribution_major_version']] }}"
+__langflow_lock_directory: "{{ langflow_lock_directory if langflow_extra_requirements else role_path ~ '/files' }}"
 __langflow_lock_sha256: >-
   {{ lookup('ansible.builtin.file',
-            role_path ~ '/files/requirements-' ~ langflow_version ~ '-' ~ __langflow_python_tag ~ '.txt',
+            __langflow_lock_directory ~ '/requirements-' ~ langflow_version ~ '-' ~ __langflow_python_tag ~ '.txt',
             rstrip=false) | hash('sha256') }}
 __langflow_release: "{{ langflow_version }}-{{ __langflow_lock_sha256[:12] }}"
 __langflow_bundle: >-
@@ -64,6 +65,12 @@ __langflow_environment_common:
   LANGFLOW_MODELS_DEV_REFRESH: "false"
   # Otherwise LiteLLM downloads a price list at every start.
   LITELLM_LOCAL_MODEL_COST_MAP: "True"
+  LITELLM_LOCAL_ANTHROPIC_BETA_HEADERS: "True"
+  # Telemetry of libraries that ignore DO_NOT_TRACK: Opik's error reports, and Chroma (LangFlow 1.12).
+  OPIK_SENTRY_ENABLE: "false"
+  ANONYMIZED_TELEMETRY: "false"
+  # Holds sitecustomize.py, which turns off LangFlow's check for a newer version.
+  PYTHONPATH: "{{ __langflow_lib }}/startup"
   # database
   LANGFLOW_DATABASE_URL: "postgresql://{{ __langflow_database_authority }}/{{ langflow_database_name }}?{{ __langflow_database_options }}"
   LANGFLOW_DATABASE_CONNECTION_RETRY: "true"

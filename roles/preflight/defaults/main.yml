@@ -12,6 +12,8 @@ preflight_edge_certificates: []
 preflight_authorities: []
 preflight_backup_directory: ""
 preflight_langflow_version: ""
+preflight_langflow_requirements: []
+preflight_langflow_lock_directory: ""
 preflight_artefact_manifests: []
 preflight_site_name: langflow
 preflight_members: {cluster: [], etcd: [], postgresql: [], valkey: [], minio: []}
@@ -33,7 +35,7 @@ preflight_os_releases:
 preflight_minimum_memory_mb:
   cluster: 384
   balancer: 256
-  langflow: 2048
+  langflow: 2560
   etcd: 128
   postgresql: 512
   valkey: 128
@@ -42,7 +44,7 @@ preflight_minimum_memory_mb:
   monitoring: 512
 preflight_minimum_disk_mb:
   cluster: 4096
-  langflow: 4096
+  langflow: 12288
   etcd: 2048
   postgresql: 8192
   valkey: 1024

@@ -64,6 +64,15 @@ argument_specs:
         description: LangFlow release that this node has, or installs from the kit's own bundle. Empty for none.
         type: str
         default: ""
+      preflight_langflow_requirements:
+        description: The site's own packages, which its lock must match.
+        type: list
+        elements: str
+        default: []
+      preflight_langflow_lock_directory:
+        description: Directory on the controller with the site's locks.
+        type: str
+        default: ""
       preflight_artefact_manifests:
         description: >-
           Files on the controller in `sha256sum` format that name the artefacts to be installed.
@@ -143,7 +152,7 @@ argument_specs:
         default:
           cluster: 384
           balancer: 256
-          langflow: 2048
+          langflow: 2560
           etcd: 128
           postgresql: 512
           valkey: 128
@@ -157,7 +166,7 @@ argument_specs:
         type: dict
         default:
           cluster: 4096
-          langflow: 4096
+          langflow: 12288
           etcd: 2048
           postgresql: 8192
           valkey: 1024
@@ -241,6 +250,20 @@ argument_specs:
         description: LangFlow release to run. The kit needs a lock file for it.
         type: str
         default: 1.13.0
+      langflow_extra_requirements:
+        description: >-
+          Python packages to install with LangFlow: names, extras such as `langflow[bundles]`, or paths of wheels (relative to the
+          inventory). Run `langflow-ha bundle lock` after a change. See docs/packages.md.
+        type: list
+        elements: str
+        default: []
+      langflow_extra_indexes:
+        description: >-
+          Private package indexes for `langflow_extra_requirements`, each with `url` and optionally `username` and `password` (from the
+          vault). Only `langflow-ha bundle` reads it.
+        type: list
+        elements: dict
+        default: []
       langflow_superuser:
         description: Name of LangFlow's first user. Its password is `secret_langflow_superuser_password`.
         type: str

@@ -13,6 +13,8 @@
       own_disks: "{{ preflight_own_disks }}"
       backup_directory: "{{ preflight_backup_directory }}"
       langflow_version: "{{ preflight_langflow_version }}"
+      langflow_requirements: "{{ preflight_langflow_requirements }}"
+      langflow_lock_directory: "{{ preflight_langflow_lock_directory }}"
       edge_certificates: "{{ preflight_edge_certificates }}"
       authorities: "{{ preflight_authorities }}"
       os_releases: "{{ preflight_os_releases }}"

@@ -7,6 +7,7 @@ upgrade_accept: []
 upgrade_only_node: ""
 # A bundle of its own; empty takes the one that `langflow-ha bundle build` makes of the version.
 upgrade_bundle: ""
+upgrade_inventory: ""
 upgrade_databases: []
 upgrade_backup_enabled: true
 upgrade_backup_command: /usr/local/bin/langflow-ha-backup

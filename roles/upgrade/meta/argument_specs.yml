@@ -47,6 +47,10 @@ argument_specs:
         description: What C(langflow-ha status --json) says now.
         type: dict
         required: true
+      upgrade_inventory:
+        type: str
+        default: ""
+        description: Inventory of a site with packages of its own, whose lock names the bundle. Empty for stock LangFlow.
       upgrade_bundle:
         description: Bundle on the controller; empty takes the one of this version that C(langflow-ha bundle build) makes.
         type: str

@@ -6,7 +6,10 @@
       {{ [upgrade_command, 'bundle', 'migrations', '--json', '--version', upgrade_version,
           '--os', __upgrade_systems[ansible_facts['distribution_major_version']] | default('debian13')]
          + (['--bundle', upgrade_bundle] if upgrade_bundle else [])
+         + (['--inventory', upgrade_inventory] if upgrade_inventory else [])
          + (__upgrade_schema.stdout | split) }}
+  # The variable may name another site than this run's.
+  environment: {ANSIBLE_INVENTORY: ""}
   register: __upgrade_judged
   failed_when: __upgrade_judged.rc not in [0, 1, 3]
   changed_when: false

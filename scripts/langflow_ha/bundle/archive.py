@@ -12,7 +12,7 @@ import tarfile
 import tempfile
 import tomllib
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
@@ -31,6 +31,7 @@ from langflow_ha.bundle import (
 )
 from langflow_ha.bundle.container import BuildError, Say
 from langflow_ha.bundle.lock import wheel_project
+from langflow_ha.bundle.site_packages import SitePackages
 
 DIRECTORY = artefacts.DIRECTORY / "archives"
 OPENER = "open-langflow-ha"
@@ -52,12 +53,21 @@ class Plan:
     """Further ones, for every operating system of nodes."""
     extra: tuple[str, ...] = ()
     """Digests of .deb files that no distribution has."""
+    site: SitePackages | None = None
 
     @property
     def stem(self) -> str:
         """Return the archive's name without its ending: the same plan has the same name."""
-        digest = hashlib.sha256(json.dumps(asdict(self)).encode()).hexdigest()
-        return f"{self.kit}-{digest[:8]}"
+        parts = {name: value for name, value in vars(self).items() if name != "site"}
+        if locks := self.site_locks():
+            parts["site"] = [artefacts.sha256(file) for file in locks]
+        return f"{self.kit}-{hashlib.sha256(json.dumps(parts).encode()).hexdigest()[:8]}"
+
+    def site_locks(self) -> list[Path]:
+        """Return the locks of the site's own packages; ValueError when one is missing or stale."""
+        if not self.site or "langflow" not in self.components:
+            return []
+        return [langflow.needed_lock(s, v, self.site) for v in self.langflow for s in self.systems]
 
     def wanted(self, system: str) -> list[str]:
         """Return the packages for an operating system."""
@@ -77,7 +87,11 @@ class Plan:
         found = []
         if "langflow" in self.components:
             found += [
-                (f"LangFlow for {system}", langflow.bundle_file(system, version), version)
+                (
+                    f"LangFlow for {system}",
+                    langflow.bundle_file(system, version, self.site),
+                    version,
+                )
                 for version in self.langflow
                 for system in self.systems
             ]
@@ -136,7 +150,7 @@ def build_missing(plan: Plan, say: Say) -> None:
     if "langflow" in plan.components:
         for version in plan.langflow:
             for system in plan.systems:
-                langflow.build(system, say, version)
+                langflow.build(system, say, version, plan.site)
     if "minio" in plan.components:
         minio.build(say)
     if "logs" in plan.components:
@@ -279,7 +293,8 @@ def gather(plan: Plan, extra: Sequence[Path], tree: Path, say: Say) -> dict[str,
     for _, file, version in plan.files():
         _carry(file, inside / file.name)
         contents[f"{opener.ARTEFACTS}{file.name}"] = {"version": version}
-    for file in extra:
+    # The site's controller cannot resolve, and needs the same locks beside its inventory.
+    for file in [*extra, *plan.site_locks()]:
         _carry(file, inside / file.name)
     kit(tree / opener.KIT)
     contents[opener.KIT] = {"version": plan.kit}

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Runs in a container of the target system: every wheel of the lock, checked by hash, into /out/wheels.
-# /in/lock.txt and /in/build.txt are hash-locked; nothing else is taken from the index.
+# /in/lock.txt and /in/build.txt are hash-locked; nothing else is taken from the index. /in/wheels has a site's local wheels.
 set -eu
 step() { printf 'step %s\n' "$*"; }
 
@@ -10,10 +10,10 @@ python3 -m venv /build
 pip="/build/bin/python -m pip --disable-pip-version-check --quiet"
 step "build tools"
 $pip install --no-deps --require-hashes --only-binary :all: -r /in/build.txt
-mkdir -p /out/wheels
+mkdir -p /in/wheels /out/wheels
 step "download"
 # --no-build-isolation: a source package must not pull build tools that no hash covers.
-$pip download --no-deps --require-hashes --no-build-isolation --dest /out/wheels -r /in/lock.txt
+$pip download --no-deps --require-hashes --no-build-isolation --no-input --find-links /in/wheels --dest /out/wheels -r /in/lock.txt
 SOURCE_DATE_EPOCH=1704067200
 export SOURCE_DATE_EPOCH
 for archive in /out/wheels/*.tar.gz /out/wheels/*.zip; do

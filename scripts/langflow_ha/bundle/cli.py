@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -20,9 +21,12 @@ from langflow_ha.bundle import (
     langflow,
     minio,
     opener,
+    site_lock,
     victorialogs,
 )
+from langflow_ha.bundle import inventory as inventories
 from langflow_ha.bundle.container import BuildError
+from langflow_ha.bundle.site_packages import REQUIREMENTS, SitePackages
 from langflow_ha.lab.model import LabError
 from langflow_ha.upgrade import release
 from langflow_ha.upgrade.migrations import UnknownRevisionError, harms, heads, pending
@@ -31,6 +35,18 @@ app = typer.Typer(
     help="The artefacts that nodes install from, built once under .artefacts/.",
     no_args_is_help=True,
 )
+
+InventoryOption = Annotated[
+    Path | None,
+    typer.Option(
+        "--inventory",
+        "-i",
+        help=f"Inventory of a site with {REQUIREMENTS}; default: ANSIBLE_INVENTORY.",
+    ),
+]
+VersionOption = Annotated[
+    str, typer.Option(help=f"Of LangFlow; default: the inventory's, or {langflow.VERSION}.")
+]
 
 
 @contextmanager
@@ -53,6 +69,24 @@ def _known(systems: list[str]) -> list[str]:
     return systems
 
 
+def _site(inventory: Path | None) -> tuple[str, SitePackages | None]:
+    """Return the LangFlow version and the site's packages to work with.
+
+    ANSIBLE_INVENTORY counts only if that site has packages: stock LangFlow is also built before an inventory is filled in.
+    """
+    if inventory:
+        return inventories.read(inventory)
+    if named := os.environ.get("ANSIBLE_INVENTORY"):
+        try:
+            version, site = inventories.read(Path(named))
+        except inventories.InventoryError as error:
+            typer.secho(f"warning: ignoring ANSIBLE_INVENTORY: {error}", fg="yellow", err=True)
+        else:
+            if site:
+                return version, site
+    return langflow.VERSION, None
+
+
 @app.command()
 def build(
     systems: Annotated[
@@ -69,9 +103,8 @@ def build(
     traces: Annotated[
         bool, typer.Option(help="The collector too, for a site with traces_enabled.")
     ] = False,
-    version: Annotated[
-        str, typer.Option(help="Of LangFlow; one that the kit has a lock of.")
-    ] = langflow.VERSION,
+    version: VersionOption = "",
+    inventory: InventoryOption = None,
 ) -> None:
     """Build what is missing. What is there with the right digest is left alone."""
     started = time.monotonic()
@@ -81,8 +114,9 @@ def build(
         if unknown := parts - {"langflow", "minio", "logs", "traces"}:
             raise ValueError(f"--only {min(unknown)!r}: it is langflow, minio, logs or traces")
         if "langflow" in parts:
+            default, site = _site(inventory)
             for system in wanted:
-                langflow.build(system, _say, version)
+                langflow.build(system, _say, version or default, site)
         if "minio" in parts:
             minio.build(_say)
         if logs or "logs" in parts:
@@ -94,20 +128,41 @@ def build(
 
 @app.command()
 def lock(
-    version: Annotated[str, typer.Option(help="Of LangFlow, such as 1.12.8.")],
+    inventory: InventoryOption = None,
+    version: VersionOption = "",
     before: Annotated[
-        str, typer.Option(help="See no file that was uploaded from this date on, as 2026-11-01.")
-    ],
+        str,
+        typer.Option(
+            help="Lock a release for the kit instead, from files uploaded before this date, as 2026-11-01."
+        ),
+    ] = "",
     systems: Annotated[
         list[str] | None,
         typer.Option("--os", help="debian13 or debian12 (repeatable); default: both."),
     ] = None,
 ) -> None:
-    """Pin a release of LangFlow and all that it needs by hash. The same version and date give the same lock."""
+    """Pin LangFlow and a site's own packages by hash, beside its inventory. See docs/packages.md.
+
+    With --version and --before: pin a release of stock LangFlow in the kit. The same version and date give the same lock.
+    """
     with _errors():
-        date.fromisoformat(before)
-        for system in _known(systems or list(langflow.PYTHON)):
-            langflow.make_lock(system, version, before, _say)
+        wanted = _known(systems or list(langflow.PYTHON))
+        if before:
+            if inventory or not version:
+                raise ValueError(
+                    "--before locks a release for the kit: give --version with it, and no --inventory"
+                )
+            date.fromisoformat(before)
+            for system in wanted:
+                langflow.make_lock(system, version, before, _say)
+            return
+        default, site = _site(inventory)
+        if site is None:
+            raise ValueError(
+                f"nothing to lock: give --inventory of a site that sets {REQUIREMENTS}, "
+                "or --version and --before for a release of stock LangFlow"
+            )
+        site_lock.make(site, wanted, version or default, _say)
 
 
 @app.command()
@@ -131,7 +186,8 @@ def migrations(
         ),
     ],
     system: Annotated[str, typer.Option("--os", help="debian13 or debian12.")] = "debian13",
-    version: Annotated[str, typer.Option(help="Of LangFlow.")] = langflow.VERSION,
+    version: VersionOption = "",
+    inventory: InventoryOption = None,
     bundle: Annotated[
         Path | None, typer.Option(help="A bundle elsewhere; default: the one of this version.")
     ] = None,
@@ -142,11 +198,13 @@ def migrations(
     Exit code 0: it may; 3: all have to be stopped; 1: the database is newer, or there is no bundle.
     """
     with _errors():
-        file = bundle or langflow.bundle_file(_known([system])[0], version)
+        default, site = _site(inventory)
+        version = version or default
+        file = bundle or langflow.bundle_file(_known([system])[0], version, site)
         if not artefacts.is_sealed(file):
             raise ValueError(
                 f"{file} is not there with the digest beside it; make it with "
-                f"`langflow-ha bundle build --only langflow --version {version} --os {system}`"
+                f"`{langflow.build_command(system, version, site)}`"
             )
         known = release.migrations(file)
         try:
@@ -210,6 +268,7 @@ def archive(
     only_plan: Annotated[
         bool, typer.Option("--plan", help="Say what it would be made of.")
     ] = False,
+    inventory: InventoryOption = None,
 ) -> None:
     """Make one signed archive that a site without a network deploys from. See docs/airgap.md."""
     started = time.monotonic()
@@ -218,14 +277,16 @@ def archive(
         if absent := [file for file in extra if not file.is_file() or file.suffix != ".deb"]:
             raise ValueError(f"--deb {absent[0]}: there is no such .deb file")
         usual = [name for name in components.components() if name not in components.BY_CHOICE]
+        default, site = _site(inventory)
         plan = archives.Plan(
             kit=archives.kit_name(),
             systems=tuple(_known(sorted(set(systems or ["debian13"])))),
             controllers=tuple(_known(sorted(set(controllers or ["debian13"])))),
             components=tuple(components.checked(parts or usual)),
-            langflow=tuple(sorted(set(versions or [langflow.VERSION]))),
+            langflow=tuple(sorted(set(versions or [default]))),
             packages=tuple(sorted(set(package or []))),
             extra=tuple(artefacts.sha256(file) for file in extra),
+            site=site,
         )
         archives.check_locks(plan)
         target = output or archives.DIRECTORY / f"{plan.stem}.tar"

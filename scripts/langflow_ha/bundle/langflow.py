@@ -3,17 +3,20 @@
 from __future__ import annotations
 
 import json
+import os
 import shutil
 import subprocess
 import sys
 import tarfile
 import tempfile
+from collections.abc import Mapping
 from datetime import UTC, datetime
 from pathlib import Path
 
 from langflow_ha import ROOT
 from langflow_ha.bundle import artefacts, container, lock
 from langflow_ha.bundle.container import BuildError, Say
+from langflow_ha.bundle.site_packages import SitePackages
 
 VERSION = "1.13.0"
 PYTHON = {"debian13": "cp313", "debian12": "cp311"}
@@ -34,18 +37,23 @@ def locked_versions() -> list[str]:
     return sorted({file.name.split("-")[1] for file in LOCKS.glob("requirements-*-cp*.txt")})
 
 
-def needed_lock(system: str, version: str) -> Path:
-    """Return the lock of a version; ValueError names those that are there and how to make another."""
+def needed_lock(system: str, version: str, site: SitePackages | None = None) -> Path:
+    """Return the lock to install from, the site's if it has packages; ValueError says how to make a missing or stale one."""
     found = lock_file(system, version)
     if not found.is_file():
         raise ValueError(
             f"--version {version!r}: there is no lock of it for {system}, only of {', '.join(locked_versions())}; "
             f"make one with `langflow-ha bundle lock --version {version} --before DATE`"
         )
-    return found
+    return site.check_lock(found, version) if site else found
 
 
-def lock_command(system: str, before: str) -> list[str]:
+def requirement(version: str) -> str:
+    """Return the requirement that stands for stock LangFlow."""
+    return f"langflow[{EXTRAS}]=={version}"
+
+
+def lock_command(system: str, before: str = "") -> list[str]:
     """Return the command that resolves a lock; `before`: files uploaded from that day on, in UTC, are not seen.
 
     Only with such a date does a later run give the same lock. No index or link is written into it.
@@ -55,9 +63,30 @@ def lock_command(system: str, before: str) -> list[str]:
         "uv", "pip", "compile",
         "--python-version", f"{tag[2]}.{tag[3:]}",
         "--python-platform", PLATFORM,
-        "--exclude-newer", f"{before}T00:00:00Z",
+        *(["--exclude-newer", f"{before}T00:00:00Z"] if before else []),
         "--generate-hashes", "--no-emit-index-url",
     ]  # fmt: skip
+
+
+def run_resolver(
+    command: list[str], wanted: list[str], name: str, environment: Mapping[str, str]
+) -> str:
+    """Run a `lock_command` and return its output; BuildError has the resolver's reason."""
+    try:
+        done = subprocess.run(
+            [Path(sys.executable).with_name("uv"), *command[1:], "--quiet", "--no-header", "-"],
+            input="\n".join(wanted),
+            env={**os.environ, **environment},
+            capture_output=True,
+            text=True,
+            check=False,
+            timeout=UV_S,
+        )
+    except subprocess.TimeoutExpired as error:
+        raise BuildError(f"{name}: no lock within {UV_S} s") from error
+    if done.returncode:
+        raise BuildError(f"{name} could not be resolved: {done.stderr.strip()}")
+    return done.stdout
 
 
 def make_lock(system: str, version: str, before: str, say: Say) -> Path:
@@ -65,35 +94,29 @@ def make_lock(system: str, version: str, before: str, say: Say) -> Path:
     command = lock_command(system, before)
     target = lock_file(system, version)
     say(f"resolving {target.name} as of {before}")
-    wanted = f"langflow[{EXTRAS}]=={version}"
-    try:
-        done = subprocess.run(
-            [Path(sys.executable).with_name("uv"), *command[1:], "--quiet", "--no-header", "-"],
-            input=wanted,
-            capture_output=True,
-            text=True,
-            check=False,
-            timeout=UV_S,
-        )
-    except subprocess.TimeoutExpired as error:
-        raise BuildError(f"{target.name}: no lock within {UV_S} s") from error
-    if done.returncode:
-        raise BuildError(f"{target.name} could not be resolved: {done.stderr.strip()[-1500:]}")
+    wanted = requirement(version)
+    pins = run_resolver(command, [wanted], target.name, {})
     head = f"# {wanted} for CPython {command[4]} on {ARCHITECTURE} Linux (glibc 2.36 or newer).\n"
-    target.write_text(lock.checked(f"{head}# {' '.join(command)}\n{done.stdout}", version), "utf-8")
+    target.write_text(lock.checked(f"{head}# {' '.join(command)}\n{pins}", version), "utf-8")
     say(f"{target.name}: sha256 {artefacts.sha256(target)}")
     return target
 
 
-def release(system: str, version: str) -> str:
+def release(system: str, version: str, site: SitePackages | None = None) -> str:
     """Return what a node calls LangFlow of the present lock once it is installed."""
-    return f"{version}-{lock.digest(needed_lock(system, version).read_bytes())[:12]}"
+    return f"{version}-{lock.digest(needed_lock(system, version, site).read_bytes())[:12]}"
 
 
-def bundle_file(system: str, version: str = VERSION) -> Path:
+def bundle_file(system: str, version: str = VERSION, site: SitePackages | None = None) -> Path:
     """Return where the bundle of the present lock is, or will be."""
-    name = f"langflow-{release(system, version)}-{PYTHON[system]}-{ARCHITECTURE}.tar"
+    name = f"langflow-{release(system, version, site)}-{PYTHON[system]}-{ARCHITECTURE}.tar"
     return artefacts.DIRECTORY / name
+
+
+def build_command(system: str, version: str, site: SitePackages | None = None) -> str:
+    """Return the command that builds a bundle, for error messages."""
+    inventory = f" -i {site.directory}" if site else ""
+    return f"langflow-ha bundle build{inventory} --version {version} --os {system}"
 
 
 def assemble(directory: Path, source: Path, system: str, version: str) -> list[str]:
@@ -141,14 +164,15 @@ def pack(directory: Path, target: Path) -> str:
     return artefacts.seal(target)
 
 
-def build(system: str, say: Say, version: str = VERSION) -> Path:
+def build(system: str, say: Say, version: str = VERSION, site: SitePackages | None = None) -> Path:
     """Build the bundle of an operating system unless it is there; return its path."""
-    target = bundle_file(system, version)
+    target = bundle_file(system, version, site)
     if artefacts.is_sealed(target):
         say(f"{target.name} is there ({artefacts.megabytes(target)})")
         return target
     artefacts.DIRECTORY.mkdir(exist_ok=True)
-    source = needed_lock(system, version)
+    source = needed_lock(system, version, site)
+    wheels = {f"wheels/{wheel.name}": wheel for wheel in site.wheels} if site else {}
     say(f"building {target.name} (about three minutes)")
     directory = Path(tempfile.mkdtemp(prefix="langflow-", dir=artefacts.DIRECTORY))
     try:
@@ -156,14 +180,16 @@ def build(system: str, say: Say, version: str = VERSION) -> Path:
             system,
             "build_langflow.sh",
             say,
-            inputs={"lock.txt": source, "build.txt": ROOT / "requirements" / "bundle.txt"},
+            inputs={"lock.txt": source, "build.txt": ROOT / "requirements" / "bundle.txt"} | wheels,
             output=directory,
-            environment={},
+            environment=site.pip_environment() if site else {},
             caches={"pip": "/root/.cache/pip"},
         )
         built = assemble(directory, source, system, version)
         say(f"built from source: {', '.join(built) or 'nothing'}")
         digest = pack(directory, target)
+    except BuildError as error:
+        raise BuildError(site.redact(str(error)) if site else str(error)) from None
     finally:
         shutil.rmtree(directory)
     say(f"{target.name}: {artefacts.megabytes(target)}, sha256 {digest}")

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 from pathlib import Path
 
-from langflow_ha.bundle import artefacts, langflow
+from langflow_ha.bundle import artefacts, langflow, site_packages
 from langflow_ha.lab.model import RELEASES
 from langflow_ha.preflight.model import Problem, listing
 from langflow_ha.preflight.nodes import Node
@@ -22,24 +22,37 @@ VARIABLE = "preflight_artefact_manifests"
 
 
 def bundle_problems(nodes: Iterable[Node]) -> list[Problem]:
-    """Return what is wrong with the bundles of LangFlow that nodes have yet to install."""
+    """Return what is wrong with the locks and bundles of LangFlow that nodes have yet to install."""
     systems = {codename: system for system, codename in RELEASES.items()}
-    installed: dict[tuple[str, str], list[Collection[str]]] = {}
+    alike: dict[tuple[str, str], list[Node]] = {}
     for node in nodes:
         version = node.node["langflow_version"] if node.seen else ""
         if version and (system := systems.get(node.seen["os"]["codename"])):
-            installed.setdefault((system, version), []).append(node.seen["langflow_releases"])
-    found = []
-    for (system, version), on_nodes in installed.items():
-        if not langflow.lock_file(system, version).is_file():
-            reason = f"the kit has no lock of it for {system}, only of {listing(langflow.locked_versions())}"
-            fix = f"take one of these, or make it: langflow-ha bundle lock --version {version} --before DATE"
-            found.append(Problem("artefact", "langflow_version", version, reason, fix))
-        elif any(langflow.release(system, version) not in releases for releases in on_nodes):
-            manifest = artefacts.checksum_file(langflow.bundle_file(system, version))
-            command = f"langflow-ha bundle build --version {version} --os {system}"
-            found += manifest_problems(manifest, f"build it ({command}), {ARCHIVE}")
-    return found
+            alike.setdefault((system, version), []).append(node)
+    return [problem for key, group in alike.items() for problem in _release_problems(*key, group)]
+
+
+def _release_problems(system: str, version: str, nodes: list[Node]) -> list[Problem]:
+    if not langflow.lock_file(system, version).is_file():
+        reason = (
+            f"the kit has no lock of it for {system}, only of {listing(langflow.locked_versions())}"
+        )
+        fix = f"take one of these, or make it: langflow-ha bundle lock --version {version} --before DATE"
+        return [Problem("artefact", "langflow_version", version, reason, fix)]
+    settings = nodes[0].node
+    requirements = settings.get("langflow_requirements", [])
+    try:
+        site = site_packages.parse(Path(settings.get("langflow_lock_directory", "")), requirements)
+        release = langflow.release(system, version, site)
+    except ValueError as error:
+        # Not the entries themselves: a refused URL may hold a password.
+        reason, _, fix = str(error).rpartition(": ")
+        return [Problem("artefact", site_packages.REQUIREMENTS, "[…]", reason, fix)]
+    if all(release in node.seen["langflow_releases"] for node in nodes):
+        return []
+    manifest = artefacts.checksum_file(langflow.bundle_file(system, version, site))
+    command = langflow.build_command(system, version, site)
+    return manifest_problems(manifest, f"build it ({command}), {ARCHIVE}")
 
 
 def manifest_problems(manifest: Path, fix: str = FIX) -> list[Problem]:

@@ -34,6 +34,21 @@ langflow_ha_mode: active_active
 # The release to run, in full.
 langflow_version: 1.13.0
 
+# Python packages to install with it: names, extras, or wheels (paths relative to this inventory). After a change run
+# `langflow-ha bundle lock`, `langflow-ha bundle build` and site.yml. See docs/packages.md.
+# langflow_extra_requirements:
+#   - langflow[bundles]
+#   - wheels/acme_tools-1.0-py3-none-any.whl
+# Private indexes for them. With a password, put the whole variable into the vault.
+# langflow_extra_indexes:
+#   - {url: "https://packages.example.org/simple", username: langflow, password: …}
+
+# In-house model servers (Ollama, vLLM, an OpenAI-compatible gateway). LangFlow refuses private addresses and plain HTTP
+# unless the host is listed here, by the name or address that the flow's base URL uses.
+# langflow_ssrf_allowed_hosts: [models.example.org, 192.0.2.50]
+# Only if the API key for such a server comes from langflow_extra_environment; keys that users store need no entry.
+# langflow_provider_credential_allowed_hosts: [models.example.org, "http://192.0.2.50:8000"]
+
 # Name of the first user. The password is made with the other secrets: `langflow-ha secrets show superuser`.
 langflow_superuser: admin
 

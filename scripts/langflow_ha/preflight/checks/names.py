@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from difflib import get_close_matches
 from typing import Any
@@ -58,7 +59,8 @@ MAGIC = frozenset(
     }
 )
 
-SECRET_WORDS = ("secret_", "password", "token", "private_key")
+SECRET_WORDS = ("secret_", "password", "token", "private_key", "extra_index")
+URL_LOGIN = re.compile(r"://[^/\s]*@")
 
 
 def is_secret(name: str) -> bool:
@@ -70,7 +72,7 @@ def shown(name: str, value: Any) -> str:
     """Return a value for a message: secrets by their length only, long values cut."""
     if isinstance(value, Unreadable):
         return "(not evaluable)"
-    if is_secret(name) and not contains_placeholder(value):
+    if (is_secret(name) and not contains_placeholder(value)) or URL_LOGIN.search(str(value)):
         return f"({len(str(value))} characters)"
     if isinstance(value, bool):
         return str(value).lower()
