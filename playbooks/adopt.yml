@@ -111,6 +111,7 @@
 
 - name: "5. Verify"
   ansible.builtin.import_playbook: verify.yml
+  vars: {__verify_providers: false}
 
 - name: "6. Remove the copies"
   hosts: langflow[0]

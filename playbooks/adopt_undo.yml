@@ -64,3 +64,4 @@
 
 - name: "6. Verify"
   ansible.builtin.import_playbook: verify.yml
+  vars: {__verify_providers: false}

@@ -90,6 +90,7 @@
 
 - name: "7. Verify"
   ansible.builtin.import_playbook: verify.yml
+  vars: {__verify_providers: "{{ __upgrade_switched }}"}
 
 - name: "8. Compare it with the rest"
   hosts: canary_here

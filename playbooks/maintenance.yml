@@ -65,3 +65,4 @@
 
 - name: "5. Verify"
   ansible.builtin.import_playbook: verify.yml
+  vars: {__verify_providers: false}

@@ -111,6 +111,7 @@
 
 - name: "7. Verify"
   ansible.builtin.import_playbook: verify.yml
+  vars: {__verify_providers: false}
 
 - name: "8a. The former key ends: kept settings of LangFlow"
   hosts: langflow_key_changes

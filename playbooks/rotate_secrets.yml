@@ -133,6 +133,7 @@
 
 - name: "5. Prove that the new values work, before the former ones end"
   ansible.builtin.import_playbook: verify.yml
+  vars: {__verify_providers: false}
 
 - name: "6a. The former values end: database"
   hosts: postgresql
@@ -195,3 +196,4 @@
 
 - name: "9. Verify"
   ansible.builtin.import_playbook: verify.yml
+  vars: {__verify_providers: false}

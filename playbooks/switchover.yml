@@ -57,3 +57,4 @@
 
 - name: "4. Verify"
   ansible.builtin.import_playbook: verify.yml
+  vars: {__verify_providers: false}

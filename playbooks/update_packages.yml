@@ -101,6 +101,7 @@
 
 - name: "3. Verify"
   ansible.builtin.import_playbook: verify.yml
+  vars: {__verify_providers: false}
 
 - name: "4. Say what only a boot would renew"
   hosts: update_packages_out:update_packages_plain:update_packages_master:update_packages_vip:update_packages_primary

@@ -220,6 +220,7 @@
 
 - name: "9. Verify"
   ansible.builtin.import_playbook: verify.yml
+  vars: {__verify_providers: "{{ __upgrade_switched }}"}
 
 - name: "10. Say how it ended"
   hosts: langflow

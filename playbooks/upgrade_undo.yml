@@ -82,6 +82,7 @@
 
 - name: "5. Verify"
   ansible.builtin.import_playbook: verify.yml
+  vars: {__verify_providers: "{{ __upgrade_switched }}"}
 
 - name: "6. Say how it ended"
   hosts: langflow

@@ -6,3 +6,16 @@
   any_errors_fatal: true
   roles:
     - role: verify
+
+# Playbooks that install no release set __verify_providers to false: the check is slow, and a release of an earlier kit fails it.
+- name: "Verify: LangFlow can import its model providers"
+  hosts: langflow
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Check the model providers of the node's release
+      ansible.builtin.include_role:
+        name: verify
+        tasks_from: providers
+      when: __verify_providers | default(true)

@@ -22,7 +22,7 @@ def canary(world: World, *options: str, node: str = "n2", version: str = NEW) ->
 def steps(world: World, node: str) -> list[str]:
     """What changed a node, in order: without what is installed beside, and without proofs that the cluster answers."""
     calls = world.calls(node, "haproxy", "langflow", "verify")
-    return [call for call in calls if call.split()[1] not in ("install", "main")]
+    return [call for call in calls if call.split()[1] not in ("install", "main", "providers")]
 
 
 def forget(world: World) -> None:

@@ -15,6 +15,7 @@ pytestmark = pytest.mark.playbooks
 
 
 HARMS = {"abc (Drop it)": ["drop column"]}
+FINAL_CHECKS = ("verify main", "verify providers")
 
 
 def test_a_roll_takes_one_node_after_the_other_and_the_holder_last(world: World) -> None:
@@ -23,7 +24,10 @@ def test_a_roll_takes_one_node_after_the_other_and_the_holder_last(world: World)
     assert world.versions() == [NEW, NEW]
     for node in NODES:
         assert world.calls(node, "haproxy", "langflow", "verify")[1:9] == THROUGH
-    changing = [line for line in world.log if "install" not in line and "verify main" not in line]
+        assert world.calls(node)[-1] == "verify providers"
+    changing = [
+        line for line in world.log if "install" not in line and not line.endswith(FINAL_CHECKS)
+    ]
     assert [line.split()[0] for line in changing] == ["n2"] * 9 + ["n1"] * 9
     assert "langflow migrate" not in " ".join(world.log)
     assert "one node after the other" in out
@@ -97,7 +101,7 @@ def test_a_stop_stops_all_before_it_migrates_once_and_starts_all(world: World) -
     out = world.run("upgrade.yml")
     assert world.code == 0, out
     assert world.versions() == [NEW, NEW]
-    steps = [line.split(" ", 1)[1] for line in world.log if "verify main" not in line]
+    steps = [line.split(" ", 1)[1] for line in world.log if not line.endswith(FINAL_CHECKS)]
     assert steps == [
         *["restore reach"] * 2,
         *["langflow install"] * 2,
@@ -273,7 +277,9 @@ def test_a_node_that_an_interruption_left_drained_goes_first_and_gets_its_traffi
     (world.path / "log").write_text("")
     world.traffic, world.fails = {"n1": "DRAIN"}, fails
     out = world.run("upgrade.yml")
-    changing = [line for line in world.log if "install" not in line and "verify main" not in line]
+    changing = [
+        line for line in world.log if "install" not in line and not line.endswith(FINAL_CHECKS)
+    ]
     if fails:
         assert world.code != 0 and world.versions() == [OLD, OLD], out
         assert {line.split()[0] for line in changing} == {"n1"}

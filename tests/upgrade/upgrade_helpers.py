@@ -29,7 +29,7 @@ ENTRIES = {
     ),
     "haproxy": ("drain", "undrain", "restart"),
     "health_agent": ("await_others", "restart", "await"),
-    "verify": ("main", "flow"),
+    "verify": ("main", "flow", "providers"),
     "postgresql": ("databases", "hand_over", "restart", "await"),
     "valkey": ("hand_over", "restart", "wait"),
     "keepalived": ("locate", "restart", "await"),

@@ -47,3 +47,6 @@ argument_specs:
         description: Whether tasks that carry the password or a token hide their output. Switch off only to debug.
         type: bool
         default: true
+  providers:
+    short_description: Checks on a LangFlow node that the model providers' classes can be imported
+    options: {}
