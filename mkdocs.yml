@@ -52,6 +52,7 @@ nav:
       - Traces: traces.md
       - Backups: backup.md
       - Upgrading LangFlow: upgrade.md
+      - Python packages and model providers: packages.md
       - Updating Debian's packages: updates.md
       - Taking over an instance: adopt.md
       - Secrets and certificates: secrets.md
