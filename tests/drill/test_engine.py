@@ -26,6 +26,7 @@ from langflow_ha.drill.measure import STALE_S
 from langflow_ha.drill.model import Budget, BudgetKind, Drill, Outcome, Record
 from langflow_ha.drill.orders import drawn
 from langflow_ha.drill.series import TimedRecord
+from langflow_ha.models.client import Flow
 from langflow_ha.status.decide import decide
 from langflow_ha.status.model import ClusterView, NodeStatus
 from langflow_ha.status.remote import Completed, RemoteError
@@ -109,6 +110,19 @@ class FakeLangflow:
                     self.revisions[path.rsplit("/", 1)[1]] = json.loads(body)["description"]
             case "GET", _ if path.startswith("/api/v1/flows/"):
                 return 200, {"description": self.revisions.get(path.rsplit("/", 1)[1], "")}
+            case "POST", "/api/v2/workflows" if json.loads(body)["mode"] == "stream":
+                text = json.loads(body)["input_value"]
+                said = {"type": "TEXT_MESSAGE_CONTENT", "messageId": "m", "delta": text}
+                return (
+                    200,
+                    f'data: {json.dumps(said)}\n\ndata: {{"type": "RUN_FINISHED"}}\n\n'.encode(),
+                )
+            case "POST", "/api/v1/run/model":
+                message = {"text": f"You said: {json.loads(body)['input_value']}"}
+                result = {"outputs": [{"outputs": [{"results": {"message": message}}]}]}
+                return 200, json.dumps(
+                    {"event": "end", "data": {"result": result}}
+                ).encode() + b"\n"
             case "POST", "/api/v2/workflows":
                 token = json.loads(body)["idempotency_key"]
                 self.executions[token] = self.runs_each
@@ -259,6 +273,7 @@ class World:
         api = Api(client(url, None))
         await api.login("admin", "p")
         await api.prepare()
+        api.model_flow = Flow("model", {})
 
         def load() -> Load:
             made = Load(url, None, api)

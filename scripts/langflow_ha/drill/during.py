@@ -13,11 +13,12 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from langflow_ha.drill.backlog import Backlog
-from langflow_ha.drill.catalogue.classes import ALL
+from langflow_ha.drill.catalogue.classes import ALL, FREQUENT
 from langflow_ha.drill.engine import Engine
 from langflow_ha.drill.judge import Evidence
 from langflow_ha.drill.load import Clients
 from langflow_ha.drill.model import Budget, BudgetKind, Check, Drill
+from langflow_ha.drill.optional import PartialLoadEngine
 from langflow_ha.drill.select import disturbed
 from langflow_ha.status.model import ClusterView
 
@@ -30,7 +31,7 @@ def drill(command: Sequence[str], outage_s: float | None, title: str = "") -> Dr
     budget = (
         Budget(BudgetKind.FAILED, 0, ALL)
         if outage_s is None
-        else Budget(BudgetKind.GAP, outage_s, ALL)
+        else Budget(BudgetKind.GAP, outage_s, FREQUENT)
     )
     return Drill(
         id="during",
@@ -45,13 +46,15 @@ def drill(command: Sequence[str], outage_s: float | None, title: str = "") -> Dr
     )
 
 
-class During(Engine):
+class During(PartialLoadEngine):
     """An engine whose fault is a command on this machine. One that `mends` may begin on a cluster that is not well."""
 
     def __init__(self, engine: Engine, command: Sequence[str], *, mends: bool = False) -> None:
         super().__init__(
             engine.site, engine.remote, engine.view, engine.make_load, engine.say, engine.seed
         )
+        if isinstance(engine, PartialLoadEngine):
+            self.left_out = engine.left_out
         self.command = tuple(command)
         self.mends = mends
         self.code: int | None = None

@@ -17,6 +17,7 @@ import httpx
 
 from langflow_ha.drill import flows
 from langflow_ha.drill.model import Acknowledged
+from langflow_ha.models.client import Client, Flow, Streamed
 
 CONNECT_S = 2.5
 """A first packet that is lost is sent again after 1 s (RFC 6298, 2.1), and browsers and SDKs wait for that. Gaps are told by who gets
@@ -124,6 +125,9 @@ class Api:
         self.key_id = ""
         self.echo_id = ""
         self.webhook_id = ""
+        self.model_flow: Flow | None = None
+        """Basic Prompting, where the site has a model server."""
+        self._echo_data = flows.echo()["data"]
         self.made: set[str] = set()
         """Names of all flows and files that it was told to make, answered or not; of files without their extension."""
         self._credentials: dict[str, str] = {}
@@ -133,6 +137,11 @@ class Api:
     def bearer(self) -> dict[str, str]:
         """Headers of a logged-in user."""
         return {"Authorization": f"Bearer {self.token}"}
+
+    @property
+    def client(self) -> Client:
+        """A runner of flows with the current token and the load's timeout."""
+        return Client(self.http, self.token, self.key, REQUEST_S)
 
     async def _call(self, method: str, path: str, **more: Any) -> httpx.Response:
         answer = await self.http.request(method, path, **more)
@@ -215,6 +224,10 @@ class Api:
             headers={"x-api-key": self.key},
             json={"input_value": text, "input_type": "chat", "output_type": "chat"},
         )
+
+    async def run_echo_in_editor(self, text: str) -> Streamed:
+        """Run the echo flow as the editor does; raises ModelError."""
+        return await self.client.run_in_editor(Flow(self.echo_id, self._echo_data), text)
 
     async def post_webhook(self, token: str) -> httpx.Response:
         """Trigger the webhook flow; the answer comes before the run, and names none."""

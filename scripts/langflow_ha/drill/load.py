@@ -21,9 +21,11 @@ import httpx
 
 from langflow_ha.drill import tasks, verify
 from langflow_ha.drill.backlog import Backlog, LangflowBacklog
-from langflow_ha.drill.heavy import HeavyClients, judged
+from langflow_ha.drill.heavy import STREAM_S, HeavyClients, judged
 from langflow_ha.drill.http import FLOW_PREFIX, Api, fetch_fresh
 from langflow_ha.drill.model import Acknowledged, Answer, BackgroundRun, Hook, Request
+from langflow_ha.models.client import Streamed
+from langflow_ha.models.server import ModelError
 from langflow_ha.status.remote import Remote
 from langflow_ha.status.site import Site
 
@@ -35,8 +37,10 @@ UI_SLOWEST_S = 0.2
 for the start of the LangFlow that was killed, and the drill measured the machine. No gap of `ui` is asked for there."""
 UI_SPARSE_S = 0.1
 """The same where only a share of the load is sent. A gap looks longer by it: with 200 ms, one of 1.4 s stood against a budget of 1.5 s."""
+MODEL_DELAYS = "wait 0.2 s, stream for 0.2 s"
+"""Read by the scripted model server. Short, so that a healthy run stays below `measure.SLOW_S`."""
 HEAVY = frozenset({"update", "large", "stream", "background", "webhook"})
-"""Classes of whose requests each runs a flow, or moves a file."""
+"""Classes beside which `ui` is slowed. None of the default classes belongs here."""
 
 
 class Clients(Protocol):
@@ -96,6 +100,8 @@ class Load:
             "write": (0.5, self._write),
             "upload": (1.0, self._upload),
             "run": (1.0, self._run),
+            "editor": (3.0, self._editor),
+            "model": (4.0, self._model),
             "build": (1.0, self._build),
             "update": (1.0, self.heavy.update),
             "large": (1.0, self.heavy.large),
@@ -235,8 +241,20 @@ class Load:
             return Answer(False, 200, "wrong answer")
         return judged(answer)
 
+    async def _editor(self) -> Answer:
+        text = f"editor-{uuid.uuid4().hex}"
+        return await _streamed(self.api.run_echo_in_editor(text), text)
+
+    async def _model(self) -> Answer:
+        if self.api.model_flow is None:
+            return Answer(False, 0, "no model flow")
+        text = f"model-{uuid.uuid4().hex} {MODEL_DELAYS}"
+        return await _streamed(
+            self.api.client.stream(self.api.model_flow, text), f"You said: {text}"
+        )
+
     async def _build(self) -> Answer:
-        """Start a build as the editor does: it needs the job queue, so Valkey's master."""
+        """Start a build by the v1 API: it needs the job queue, so Valkey's master."""
         answer = await self.api.http.post(
             f"/api/v1/build/{self.api.echo_id}/flow",
             params={"event_delivery": "polling", "log_builds": "false"},
@@ -260,3 +278,13 @@ class Load:
                         return judged(events)
                     await asyncio.sleep(0.2)
         return Answer(False, 200, "build did not end")
+
+
+async def _streamed(run: Awaitable[Streamed], expected: str) -> Answer:
+    try:
+        async with asyncio.timeout(STREAM_S):
+            answer = await run
+    except ModelError as error:
+        note = str(error)[:80] if error.status == 200 else f"HTTP {error.status}"
+        return Answer(False, error.status, note)
+    return Answer(True, 200) if expected in answer.text else Answer(False, 200, "wrong answer")

@@ -10,7 +10,7 @@ from collections.abc import AsyncIterator, Iterator
 
 import httpx
 
-from langflow_ha.drill import leftovers, tasks
+from langflow_ha.drill import leftovers, optional, tasks
 from langflow_ha.drill.database_load import DatabaseLoad
 from langflow_ha.drill.engine import Engine, Say
 from langflow_ha.drill.http import Api, ApiError, client, tls_context
@@ -113,7 +113,9 @@ async def session(
             def clients() -> Load:
                 return Load(site.url, context, api, load)
 
-            yield Engine(site, connection, view, clients, say, seed)
+            engine = optional.PartialLoadEngine(site, connection, view, clients, say, seed)
+            engine.left_out = await optional.prepare(site, api, say)
+            yield engine
         finally:
             await tasks.end(beside)
             with contextlib.suppress(httpx.HTTPError, ApiError, TimeoutError, ValueError):
