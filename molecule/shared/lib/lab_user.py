@@ -1,0 +1,31 @@
+"""A logged-in user of the lab under test: the one named by LAB_NAME, or else the molecule scenario's."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+from collections.abc import AsyncIterator
+from http.cookiejar import CookieJar, DefaultCookiePolicy
+
+from langflow_ha.drill.session import logged_in
+from langflow_ha.models.client import Client
+from langflow_ha.status.site import Site
+
+
+def lab_name() -> str:
+    if name := os.environ.get("LAB_NAME"):
+        return name
+    if scenario := os.environ.get("MOLECULE_SCENARIO_NAME"):
+        return f"molecule-{scenario}"
+    raise LookupError("LAB_NAME is not set; give it a name from `langflow-ha lab list`")
+
+
+@contextlib.asynccontextmanager
+async def user_of(site: Site) -> AsyncIterator[Client]:
+    """Yield a client without cookies, so that only `Client.on` chooses a node."""
+    api = await logged_in(site)
+    api.http.cookies = CookieJar(DefaultCookiePolicy(allowed_domains=[]))
+    try:
+        yield Client(api.http, api.token, api.key)
+    finally:
+        await api.close()

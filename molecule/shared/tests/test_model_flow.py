@@ -1,0 +1,29 @@
+"""A starter flow calls a model through the virtual IP. The scenario `starters` runs the other flows."""
+
+from __future__ import annotations
+
+import asyncio
+import secrets
+
+from lab_user import lab_name, user_of
+from langflow_ha.lab import models, service
+from langflow_ha.models import starters
+from langflow_ha.models.client import Streamed
+from langflow_ha.status.site import load_site
+
+
+def test_basic_prompting_streams_the_answer_of_the_model() -> None:
+    site, server = load_site(lab=lab_name()), models.start_scripted(service.load(lab_name()))
+    question = f"Hello {secrets.token_hex(4)}"
+
+    async def ask() -> Streamed:
+        async with user_of(site) as user:
+            flow = await starters.add(user, starters.BASIC_PROMPTING, server, question)
+            try:
+                return await user.run_in_editor(flow, question)
+            finally:
+                await user.call("DELETE", f"/api/v1/flows/{flow.id}")
+
+    answer = asyncio.run(ask())
+    assert answer.text.startswith(f"You said: {question}")
+    assert len(answer.tokens) > 1

@@ -1,0 +1,16 @@
+---
+# LangFlow's starter flows against the scripted model server, with requests spread over three nodes.
+# Not part of `make test`: `make molecule S=starters`.
+ansible:
+  env:
+    LAB_OPTIONS: --topology unwatched --subnet 198.18.31.0/24
+scenario:
+  name: starters
+  test_sequence:
+    - destroy
+    - create
+    - converge
+    - verify
+    - destroy
+verifier:
+  directory: tests
