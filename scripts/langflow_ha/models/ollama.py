@@ -15,7 +15,8 @@ from langflow_ha import ROOT
 from langflow_ha.models import process
 from langflow_ha.models.server import OLLAMA, ModelError, ModelServer
 
-CACHE = ROOT / ".cache" / "ollama"
+CACHE = (ROOT / ".cache" / "ollama").resolve()
+"""Resolved, as `ollama create` refuses weights behind a symbolic link."""
 PACKAGE = "ollama=0.24.0=cpu*"
 HUB = "https://huggingface.co"
 REPOSITORY = "HuggingFaceTB/SmolLM2-135M-Instruct"
@@ -72,7 +73,11 @@ def start(pid_file: Path, address: str, port: int) -> ModelServer:
         _run([program, "show", MODEL], environment)
     except ModelError:
         (CACHE / "Modelfile").write_text(MODELFILE, "utf-8")
-        _run([program, "create", MODEL, "--file", str(CACHE / "Modelfile")], environment)
+        try:
+            _run([program, "create", MODEL, "--file", str(CACHE / "Modelfile")], environment)
+        except ModelError:
+            process.stop(pid_file)
+            raise
     return ModelServer(OLLAMA, url, MODEL)
 
 
@@ -130,4 +135,6 @@ def _run(argv: Sequence[str], environment: Mapping[str, str]) -> None:
         check=False,
     )
     if done.returncode:
-        raise ModelError(f"{Path(argv[0]).name} {argv[1]} failed: {done.stderr.strip()[-400:]}")
+        # Ollama writes its progress display to stderr before the error.
+        reason = done.stderr.rpartition("Error: ")[2].strip()[-400:]
+        raise ModelError(f"{Path(argv[0]).name} {argv[1]} failed: {reason}")
