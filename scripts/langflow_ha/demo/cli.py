@@ -1,6 +1,6 @@
 """`langflow-ha demo`: from nothing to a measured failover, on this machine.
 
-Exit codes: 0 the failover was within its budget and nothing was lost; 1 it was not, or a step failed.
+Exit codes: 0 the model answered before and after a failover that was within its budget and lost nothing; 1 otherwise.
 """
 
 from __future__ import annotations
@@ -8,23 +8,41 @@ from __future__ import annotations
 import asyncio
 from pathlib import Path
 from typing import Annotated
+from urllib.parse import urlsplit
 
+import httpx
 import typer
+from rich.markup import escape
 
 from langflow_ha import ROOT, terminal
+from langflow_ha.demo import model
 from langflow_ha.demo.deployed import digest, is_deployed
 from langflow_ha.demo.result import failover_table
 from langflow_ha.demo.steps import StepError, Steps, duration, tool
 from langflow_ha.drill import record
 from langflow_ha.drill.catalogue import chosen
+from langflow_ha.drill.http import ApiError
 from langflow_ha.drill.model import Outcome, Record
 from langflow_ha.drill.session import SessionError, logged_in, session
+from langflow_ha.lab import inventory, service
+from langflow_ha.models import starters
+from langflow_ha.models.client import Client, Flow
+from langflow_ha.models.server import ModelError, ModelServer
 from langflow_ha.status.gather import gather
 from langflow_ha.status.remote import SshRemote
 from langflow_ha.status.render import show
 from langflow_ha.status.site import Site, SiteError, load_site
 
-app = typer.Typer(help="A cluster in containers, a flow through the VIP, and a measured failover.")
+app = typer.Typer(
+    help="A cluster in containers, a model's answer through the VIP, and a measured failover."
+)
+
+QUESTIONS = (
+    "What is a large language model? Answer in one sentence.",
+    "Suggest one small project for a beginner.",
+)
+ANSWER_S = 300.0
+"""The model may share two CPUs with three nodes."""
 
 
 @app.callback(invoke_without_command=True)
@@ -34,19 +52,30 @@ def demo(
         bool, typer.Option("--deploy", help="Run site.yml even if nothing has changed since.")
     ] = False,
     drill: Annotated[str, typer.Option(help="The drill to show.")] = "vip-power",
+    model_url: Annotated[
+        str,
+        typer.Option(
+            envvar=model.URL,
+            help=f"An OpenAI-compatible server of your own. Its API key, if any, goes into {model.KEY}.",
+        ),
+    ] = "",
+    model_name: Annotated[
+        str, typer.Option("--model", envvar=model.MODEL, help="A chat model of that server.")
+    ] = "",
 ) -> None:
-    """Bring up a cluster, use it, kill the node that holds the VIP and show what a client saw."""
+    """Bring up a cluster, ask a model, power off the node that holds the VIP, and ask again."""
     console = terminal.console()
     steps = Steps(console)
     try:
-        result = _demo(steps, name, drill, deploy=deploy)
-    except (StepError, SiteError, SessionError) as error:
-        console.print(f"[bold red]error:[/] {error}")
+        result = _demo(steps, name, drill, model.named(model_url, model_name), deploy=deploy)
+    except (StepError, SiteError, SessionError, ModelError) as error:
+        console.print(f"[bold red]error:[/] {escape(str(error))}")
         raise typer.Exit(1) from error
     raise typer.Exit(0 if result.outcome is Outcome.PASSED else 1)
 
 
-def _demo(steps: Steps, name: str, drill: str, *, deploy: bool) -> Record:
+def _demo(steps: Steps, name: str, drill: str, own: ModelServer | None, *, deploy: bool) -> Record:
+    download = None if own else model.prefetch()
     directory = ROOT / ".lab" / name
     logs = directory / "logs"
     command = tool("langflow-ha")
@@ -57,19 +86,34 @@ def _demo(steps: Steps, name: str, drill: str, *, deploy: bool) -> Record:
         steps.run([command, "lab", "up", "--name", name], logs / "lab.log")
         logs = directory / "logs"
     with steps.step("The artefacts that the nodes install from"):
-        steps.run([command, "bundle", "build"], logs / "bundle.log")
+        steps.run_all(
+            {
+                logs / f"bundle-{part}.log": [command, "bundle", "build", "--only", part]
+                for part in ("langflow", "minio")
+            }
+        )
+    lab = service.load(name)
+    if own:
+        inventory.allow_model_host(lab, urlsplit(own.url).hostname or "")
     site = load_site(lab=name)
     with steps.step("The cluster: playbooks/site.yml"):
         _deploy(steps, site, directory, logs, deploy=deploy)
-    with steps.step(f"Log in at {site.url}/, import a flow and run it"):
-        asyncio.run(_use(steps, site))
+    with steps.step("The model server"):
+        if download:
+            download.join()
+        server = own or model.start(lab, steps.say)
+        steps.say(str(server))
+    with steps.step(f"Run the starter flow Basic Prompting at {site.url}/"):
+        asyncio.run(_ask(steps, site, server, QUESTIONS[0]))
     with steps.step("Take the power of the node that holds the VIP"):
         result = asyncio.run(_drill(steps, site, drill))
     if result.outcome is Outcome.SKIPPED:
         steps.console.print(f"[bold yellow]SKIPPED[/] {result.reason}")
     else:
         steps.console.print(failover_table(result))
-    _farewell(steps, site, directory, name)
+    with steps.step("Run the flow again"):
+        flow = asyncio.run(_ask(steps, site, server, QUESTIONS[1]))
+    _farewell(steps, site, directory, name, flow)
     return result
 
 
@@ -91,16 +135,30 @@ def _deploy(steps: Steps, site: Site, directory: Path, logs: Path, *, deploy: bo
     marker.write_text(current, "utf-8")
 
 
-async def _use(steps: Steps, site: Site) -> None:
+async def _ask(steps: Steps, site: Site, server: ModelServer, question: str) -> str:
+    """Print the answer of Basic Prompting and return the flow's id. The flow stays, for the playground."""
     api = await logged_in(site)
     try:
-        steps.say("logged in, flow imported")
-        answer = await api.run_echo("Hello from the demo")
-        if answer.status_code != 200 or "Hello from the demo" not in answer.text:
-            raise StepError(f"the flow answered {answer.status_code}: {answer.text[:200]}")
-        steps.say(f"the flow ran and answered in {answer.elapsed.total_seconds():.2f} s")
+        client = Client(api.http, api.token, api.key, ANSWER_S)
+        name = f"{starters.BASIC_PROMPTING} ({server.chat_model})"
+        if found := (await api.flow_names()).get(name):
+            await starters.connect(client, server)
+            flow = Flow(found, (await client.call("GET", f"/api/v1/flows/{found}"))["data"])
+        else:
+            flow = await starters.add(client, starters.BASIC_PROMPTING, server, name)
+        steps.say(f"question: {question}")
+        # In a session of its own, so that the playground opens empty.
+        answer = (await client.stream(flow, question, "demo")).text.strip()
+    except (httpx.HTTPError, ApiError) as error:
+        raise StepError(
+            f"no answer from {site.url}: {str(error) or type(error).__name__}"
+        ) from error
     finally:
         await api.close()
+    if not answer:
+        raise StepError(f"the answer of {server} is empty")
+    steps.say(f"answer:   {answer}")
+    return flow.id
 
 
 async def _drill(steps: Steps, site: Site, id_: str) -> Record:
@@ -111,12 +169,13 @@ async def _drill(steps: Steps, site: Site, id_: str) -> Record:
     return result
 
 
-def _farewell(steps: Steps, site: Site, directory: Path, name: str) -> None:
+def _farewell(steps: Steps, site: Site, directory: Path, name: str, flow: str) -> None:
     show(asyncio.run(gather(site, SshRemote())), steps.console)
     total = sum(took for _, took in steps.times)
     lines = (
         f"The cluster stays up. All of this took {duration(total)}.",
         f"  browser      {site.url}/  (the certificate is signed by the CA below)",
+        f"  the flow     {site.url}/flow/{flow}  (press Playground)",
         f"  credentials  {directory / 'credentials'}",
         f"  CA           {site.ca_file}",
         f"  inventory    {site.inventory}",

@@ -10,6 +10,7 @@ import sys
 import time
 from collections import deque
 from collections.abc import Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from rich.console import Console
@@ -98,6 +99,13 @@ class Steps:
             raise StepError(
                 f"{Path(argv[0]).name} ended with exit code {code}; the whole output is in {log}"
             )
+
+    def run_all(self, commands: Mapping[Path, Sequence[str]]) -> None:
+        """Run programs at the same time, each with its log; raises as `run` does, once all have ended."""
+        with ThreadPoolExecutor(len(commands)) as pool:
+            runs = [pool.submit(self.run, argv, log) for log, argv in commands.items()]
+        for run in runs:
+            run.result()
 
 
 class Progress:
