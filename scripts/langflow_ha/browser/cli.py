@@ -8,7 +8,7 @@ from typing import Annotated
 
 import typer
 
-from langflow_ha.browser.visit import BrowserError, visit
+from langflow_ha.browser.visit import QUESTION, BrowserError, visit
 from langflow_ha.drill.session import SessionError, logged_in
 from langflow_ha.status.cli import InventoryOption, LabOption, VaultOption, site_or_exit
 from langflow_ha.status.site import Site
@@ -17,10 +17,18 @@ app = typer.Typer(help="Log in with a real browser, run a flow in the playground
 FLOW = "Echo"
 
 
-async def _flow(site: Site) -> str:
+async def _flow(site: Site, name: str) -> str:
     api = await logged_in(site)
     try:
-        return await api.import_flow(FLOW, replace=True)
+        if not name:
+            return await api.import_flow(FLOW, replace=True)
+        flows = await api.flow_names()
+        matching = [name] if name in flows else [flow for flow in flows if flow.startswith(name)]
+        if len(matching) != 1:
+            raise BrowserError(
+                f"--flow {name!r} matches {len(matching)} flows; use one of {sorted(matching or flows)}"
+            )
+        return flows[matching[0]]
     finally:
         await api.close()
 
@@ -33,12 +41,17 @@ def browser(
     screenshot: Annotated[Path, typer.Option(help="Where the picture goes (PNG).")] = Path(
         "playground.png"
     ),
+    flow: Annotated[
+        str, typer.Option(help="Name of a chat flow, or its beginning; default: an echo flow.")
+    ] = "",
+    question: Annotated[str, typer.Option(help="What to type into the playground.")] = QUESTION,
 ) -> None:
-    """Log in through the VIP, open the echo flow, run it in the playground and take a screenshot."""
+    """Log in through the VIP, open a flow, run it in the playground and take a screenshot."""
     site = site_or_exit(name, inventory, vault_password_file)
     try:
-        flow = asyncio.run(_flow(site))
-        visit(site.url, site.superuser, site.credentials["password"], flow, screenshot, typer.echo)
+        flow_id = asyncio.run(_flow(site, flow))
+        password = site.credentials["password"]
+        visit(site.url, site.superuser, password, flow_id, question, screenshot, typer.echo)
     except (BrowserError, SessionError) as error:
         typer.secho(f"error: {error}", fg="red", err=True)
         raise typer.Exit(1) from error

@@ -27,6 +27,7 @@ FLAGS = [
     "--disable-sync",
 ]
 STEP_MS = 45_000
+ANSWER_MS = 300_000
 QUESTION = "Hello through the virtual IP"
 
 Say = Callable[[str], None]
@@ -44,8 +45,10 @@ def executable() -> str:
     raise BrowserError("there is no Chromium on this machine; install it: apt-get install chromium")
 
 
-def visit(url: str, user: str, password: str, flow_id: str, screenshot: Path, say: Say) -> None:
-    """Log in, open the flow, ask the playground `QUESTION`, see it answered, take a picture.
+def visit(
+    url: str, user: str, password: str, flow_id: str, question: str, screenshot: Path, say: Say
+) -> None:
+    """Log in, open the flow, ask the playground `question`, see it answered, take a picture.
 
     The certificate is checked by the drills' client, which can be given a CA file; a browser
     takes one only from the user's own store, so errors about it are ignored here.
@@ -76,7 +79,7 @@ def visit(url: str, user: str, password: str, flow_id: str, screenshot: Path, sa
         actions: list[tuple[str, Callable[[], None]]] = [
             ("log in", lambda: _log_in(page, url, user, password)),
             ("open the flow", lambda: _open(page, url, flow_id)),
-            ("run it in the playground", lambda: _ask(page)),
+            ("run it in the playground", lambda: _ask(page, question, say)),
         ]
         try:
             for step, action in actions:
@@ -107,11 +110,16 @@ def _open(page: Page, url: str, flow_id: str) -> None:
     page.get_by_test_id("playground-btn-flow-io").wait_for()
 
 
-def _ask(page: Page) -> None:
+def _ask(page: Page, question: str, say: Say) -> None:
     page.get_by_test_id("playground-btn-flow-io").click()
-    box = page.get_by_test_id("input-chat-playground").last
-    box.fill(QUESTION)
-    page.get_by_test_id("button-send").last.click()
-    # The question itself is shown too: the second occurrence is the answer.
-    page.get_by_text(QUESTION).nth(1).wait_for()
+    page.get_by_test_id("input-chat-playground").last.fill(question)
+    with page.expect_response("**/api/v2/workflows") as run:
+        page.get_by_test_id("button-send").last.click()
+    if not run.value.ok:
+        raise BrowserError(f"running the flow answered {run.value.status}")
+    page.get_by_test_id("button-stop").last.wait_for(state="hidden", timeout=ANSWER_MS)
     page.wait_for_timeout(1500)
+    # Earlier answers may be on the page: only the last message counts.
+    last = page.locator("[data-testid^=chat-message-AI-], [data-testid^=chat-message-User-]").last
+    answer = last.and_(page.locator("[data-testid^=chat-message-AI-]"))
+    say(f"answer: {answer.inner_text()}")
