@@ -49,7 +49,8 @@ __langflow_environment_common:
   LANGFLOW_HOST: "{{ langflow_address }}"
   LANGFLOW_PORT: "{{ langflow_port }}"
   LANGFLOW_WORKERS: "{{ langflow_workers }}"
-  LANGFLOW_WORKER_TIMEOUT: "{{ langflow_worker_timeout }}"
+  # A worker tells gunicorn that it lives only twice in this time, so a blocked one may be killed after half of it.
+  LANGFLOW_WORKER_TIMEOUT: "{{ 2 * langflow_worker_timeout | int }}"
   GUNICORN_CMD_ARGS: "--graceful-timeout={{ langflow_graceful_timeout }}"
   # Otherwise progress and preflight reach the journal only when the buffer is full.
   PYTHONUNBUFFERED: "1"

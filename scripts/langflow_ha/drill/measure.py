@@ -25,7 +25,7 @@ REFUSED_S = 8.0
 until the checks have taken the dead server out each try costs up to 1 s: `timeout connect` of the node's own proxy."""
 IDEMPOTENT = ("ui", "api")
 """Classes that a client, or the balancer in its name, may repeat without harm."""
-RARE = ("login",)
+RARE = ("login", "editor", "model")
 """Classes sent so seldom that one success has to do where others need several in a row."""
 OPTIONAL = ("model",)
 """Classes that a site may be unable to serve, so that a run has no request of them."""
