@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import json
+import select
 import socket
 import ssl
 from contextlib import ExitStack, suppress
 from http.client import HTTPResponse
+from threading import Timer
 
 import pytest
 from fake_langflow import TOKEN
@@ -27,6 +29,8 @@ def connect(found):
     context = ssl.create_default_context()
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     address = (found.client.base_url.host, found.client.base_url.port)
+    # TLS 1.3 would make the socket readable by its session tickets.
+    context.maximum_version = ssl.TLSVersion.TLSv1_2
     return context.wrap_socket(socket.create_connection(address, timeout=30))
 
 
@@ -105,8 +109,17 @@ def test_large_uploads_are_limited_in_total_and_free_their_share(tmp_path):
 def test_slow_bodies_are_ended(tmp_path):
     with edge(tmp_path, haproxy_body_timeout_seconds=1) as found:
         short, long = begin(found, 99, 1), begin(found, 90_000, 40_000)
+        while not select.select([long], [], [], 0.2)[0]:
+            long.sendall(b"a")
         assert (status(short), status(long)) == (408, 408)
         assert found.langflow.seen[UPLOAD] == 1
+
+
+def test_the_answer_may_take_longer_than_the_body_may(tmp_path):
+    with edge(tmp_path, haproxy_body_timeout_seconds=1) as found:
+        found.langflow.model_answers.clear()
+        Timer(4, found.langflow.model_answers.set).start()
+        assert found.client.post("/api/v1/run/x", content=b"a" * 90_000).status_code == 200
 
 
 def test_one_address_cannot_take_every_slot_with_unfinished_bodies(tmp_path):

@@ -63,8 +63,6 @@ def test_a_hold_without_a_bound_is_refused(held: Edge, seconds: str) -> None:
 def lose_primary(found: Edge) -> None:
     found.langflow.primary = False
     until(lambda: found.stats("database")["status"] == "DOWN", "the balancer sees the outage")
-    # The script polls that state.
-    time.sleep(0.5)
 
 
 def test_writes_wait_for_the_next_primary_and_run_once(tmp_path: Path) -> None:

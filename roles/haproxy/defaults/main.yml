@@ -64,9 +64,9 @@ haproxy_no_log: true
 
 # Admission control; meta/argument_specs.yml describes each variable.
 haproxy_admission_control: true
-haproxy_admission_target_lag_ms: 150
+haproxy_admission_target_lag_ms: 200
 haproxy_admission_max_in_flight: 200
-haproxy_run_queue_timeout_ms: 1500
+haproxy_run_queue_timeout_ms: 15000
 
 # Database failover; meta/argument_specs.yml describes each variable.
 haproxy_database_wait_seconds: 15

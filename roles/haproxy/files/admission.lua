@@ -1,33 +1,44 @@
--- Admission control: sets each server's maxconn from the lag of its LangFlow's event loop. HAProxy queues the requests
--- above that limit and sheds them after "timeout queue". The lag is the latency of /health. Unlike the latency of runs,
--- it does not depend on how long a flow waits for a model.
-local STEP_MS = 200
+-- Admission control: sets each server's maxconn from the lag of its LangFlow's event loop, and bounds the queues.
+-- The lag is the latency of /health. Unlike the latency of runs, it does not depend on how long a flow waits for a model.
+-- A probe costs LangFlow some milliseconds, which a busy node needs for its work.
+local STEP_MS, BUSY_STEP_MS = 250, 750
 local TARGET = tonumber(os.getenv("LANGFLOW_HA_TARGET_LAG_MS")) / 1000
 local MOST = tonumber(os.getenv("LANGFLOW_HA_MAX_IN_FLIGHT"))
+local PROBE_TIMEOUT = 5 * TARGET
+-- For this long after a high lag, a node counts as busy and its limits grow slowly.
+local BUSY_SECONDS = 3
+local CLUSTER_BUSY_SECONDS = 10
+local STANDING_SECONDS = 1.5
+local AVERAGE_SECONDS = 8
+local SHORTEST_QUEUE, LONGEST_QUEUE = 6, 48
 
 -- The API tolerates more lag than runs do, so runs are shed first.
---   burst: how many more requests an idle node accepts at once
---   busy:  with fewer requests than this, the lag is not worth a probe
-local CLASSES = {
-    { backends = { "langflow_runs", "langflow_runs_alive" }, target = TARGET, least = 2, burst = 16, busy = 2 },
-    { backends = { "langflow", "langflow_alive" }, target = 2 * TARGET, least = 4, burst = 32, busy = 6 },
-}
-local PROBE_TIMEOUT = 5 * TARGET
+--   burst:  how many more requests an idle node accepts at once
+--   probed: with fewer requests than this, the lag is not worth a probe
+local RUNS = { backends = { "langflow_runs", "langflow_runs_alive" }, target = TARGET, least = 2, burst = 16, probed = 2 }
+local API = { backends = { "langflow", "langflow_alive" }, target = 2 * TARGET, least = 4, burst = 32, probed = 6 }
+local CLASSES = { RUNS, API }
 
-local lags = {}
+-- By name: the last lag, until when the node is busy, and the moving average of its runs in flight.
+local nodes = {}
+local cluster_busy_until, api_queue_empty_at = 0, 0
 
 -- Pure. The limit stays close to the requests in flight, so it takes effect as soon as the lag rises.
-local function next_limit(class, limit, in_flight, lag)
-    if lag > 2 * class.target then
-        limit = math.min(limit, in_flight) * 3 // 4
-    elseif lag > class.target then
+local function next_limit(class, limit, in_flight, lag, busy)
+    if lag > class.target then
         limit = math.min(limit, in_flight + 1) - 1
-    elseif lag > class.target / 4 then
-        limit = math.max(limit, in_flight) + 1
-    else
+    elseif not busy then
         limit = math.max(limit, in_flight) + class.burst // 4
+    elseif lag < class.target / 2 then
+        limit = math.max(limit, in_flight + class.burst // 8)
     end
     return math.max(class.least, math.min(limit, in_flight + class.burst, MOST))
+end
+
+-- Pure. A queue as long as the runs in flight makes a run wait about as long as a run takes (Little's law). Quick flows
+-- are therefore shed early, and flows that wait for a model anyway may queue longer.
+local function longest_queue(average_runs)
+    return math.max(SHORTEST_QUEUE, math.min(average_runs, LONGEST_QUEUE))
 end
 
 local function now()
@@ -45,55 +56,114 @@ local function probe(address)
     return answered and now() - began or PROBE_TIMEOUT
 end
 
--- A node's requests of one class: in flight, ever started, and in flight by backend.
-local function count(class, name)
-    local in_flight, started, by_backend = 0, 0, {}
-    for _, backend in ipairs(class.backends) do
-        local stats = core.backends[backend].servers[name]:get_stats()
-        in_flight, started, by_backend[backend] = in_flight + stats.scur, started + stats.stot, stats.scur
+-- A node's requests by class: in flight, ever started, and in flight by backend.
+local function count(name)
+    local counts = {}
+    for _, class in ipairs(CLASSES) do
+        local own = { in_flight = 0, started = 0, by_backend = {} }
+        for _, backend in ipairs(class.backends) do
+            local stats = core.backends[backend].servers[name]:get_stats()
+            own.in_flight, own.started = own.in_flight + stats.scur, own.started + stats.stot
+            own.by_backend[backend] = stats.scur
+        end
+        counts[class] = own
     end
-    return in_flight, started, by_backend
+    return counts
+end
+
+-- Pure. A balancer without traffic sends no probes.
+local function worth_a_probe(before, counts, busy)
+    for class, own in pairs(counts) do
+        local requests = math.max(own.in_flight, own.started - before[class].started)
+        if requests >= (busy and 1 or class.probed) then
+            return true
+        end
+    end
+    return false
 end
 
 local function control(name, address)
-    local limits, seen = {}, {}
+    local node, limits, counts = nodes[name], {}, count(name)
     while true do
-        local began = now()
-        -- A balancer without traffic sends no probes.
-        local busy = lags[name] > TARGET
-        for _, class in ipairs(CLASSES) do
-            local in_flight, started = count(class, name)
-            busy = busy or math.max(in_flight, started - (seen[class] or 0)) >= class.busy
-            seen[class] = started
+        local began, before = now(), counts
+        counts, node.lag = count(name), 0
+        if worth_a_probe(before, counts, began < node.busy_until) then
+            node.lag = probe(address)
+            counts = count(name)
         end
-        lags[name] = busy and probe(address) or 0
-        for _, class in ipairs(CLASSES) do
-            local in_flight, _, by_backend = count(class, name)
-            limits[class] = next_limit(class, limits[class] or class.burst, in_flight, lags[name])
+        if node.lag > TARGET then
+            node.busy_until = now() + BUSY_SECONDS
+        end
+        local busy = now() < node.busy_until
+        for class, own in pairs(counts) do
+            limits[class] = next_limit(class, limits[class] or class.burst, own.in_flight, node.lag, busy)
             -- maxconn counts per backend, and 0 would mean no limit.
-            for backend, own in pairs(by_backend) do
-                local share = math.max(1, limits[class] - (in_flight - own))
+            for backend, in_flight in pairs(own.by_backend) do
+                local share = math.max(1, limits[class] - (own.in_flight - in_flight))
                 core.backends[backend].servers[name]:set_maxconn(tostring(share))
             end
         end
-        core.msleep(math.max(10, STEP_MS - math.floor(1000 * (now() - began))))
+        core.msleep(math.max(10, (busy and BUSY_STEP_MS or STEP_MS) - math.floor(1000 * (now() - began))))
+        node.runs = node.runs + (counts[RUNS].in_flight - node.runs) * math.min(1, (now() - began) / AVERAGE_SECONDS)
     end
 end
 
 core.register_init(function()
     for name, server in pairs(core.backends.langflow.servers) do
-        lags[name] = 0
+        nodes[name] = { lag = 0, busy_until = 0, runs = 0 }
         local address = server:get_addr()
         core.register_task(function() control(name, address) end)
     end
 end)
 
--- For requests that are answered before their flow runs. They hold no slot meanwhile, so maxconn cannot limit them.
-core.register_fetches("every_node_lags", function(txn)
-    for name, lag in pairs(lags) do
-        if lag <= 2 * TARGET and txn.f:srv_is_up("langflow_runs_alive/" .. name) ~= 0 then
-            return false
+-- The share of the live nodes for which a condition holds.
+local function share_of_nodes(txn, holds)
+    local live, matching = 0, 0
+    for name, node in pairs(nodes) do
+        if txn.f:srv_is_up("langflow_runs_alive/" .. name) ~= 0 then
+            live, matching = live + 1, matching + (holds(node) and 1 or 0)
         end
     end
-    return true
+    return matching / math.max(1, live)
+end
+
+local function queued(txn, class)
+    local total = 0
+    for _, backend in ipairs(class.backends) do
+        total = total + txn.f:queue(backend)
+    end
+    return total
+end
+
+-- A burst may queue, but a queue that does not empty only makes every request late (as in CoDel).
+local function api_queue_stands(txn)
+    if queued(txn, API) == 0 then
+        api_queue_empty_at = now()
+    end
+    return now() - api_queue_empty_at > STANDING_SECONDS
+end
+
+-- Readiness checks then time out in turns, and say nothing about a node's health.
+core.register_fetches("most_nodes_busy", function(txn)
+    if share_of_nodes(txn, function(node) return now() < node.busy_until end) > 0.5 then
+        cluster_busy_until = now() + CLUSTER_BUSY_SECONDS
+    end
+    return now() < cluster_busy_until
+end)
+
+-- For requests that are answered before their flow runs. They hold no slot meanwhile, so maxconn cannot limit them.
+core.register_fetches("all_nodes_overloaded", function(txn)
+    return share_of_nodes(txn, function(node) return node.lag > 2 * TARGET end) == 1
+end)
+
+core.register_fetches("api_queue_is_full", function(txn)
+    return api_queue_stands(txn) and queued(txn, API) >= SHORTEST_QUEUE
+end)
+
+core.register_fetches("run_queue_is_full", function(txn)
+    local average = 0
+    for _, node in pairs(nodes) do
+        average = average + node.runs
+    end
+    return api_queue_stands(txn) or queued(txn, RUNS) >= longest_queue(average)
 end)

@@ -156,28 +156,24 @@ function Body:http_headers(txn, message)
     filter.register_data_filter(self, message.channel)
 end
 
+-- A client that falls silent is left to "timeout client". Do not use filter.wake_time for that: HAProxy never clears
+-- the timer, and spins until its watchdog kills it when the timer expires after the body's end.
 function Body:http_payload(txn, message)
-    local waiting = message:input()
-    -- HAProxy calls a filter on a timer only while it holds data back, so one byte stays until the body ends.
-    local passed = message:eom() and waiting or math.max(0, waiting - 1)
-    self.received = self.received + passed
+    local arrived = message:input()
+    self.received = self.received + arrived
     -- HAProxy counts the end of a chunked body as one more byte.
     local status, detail = self:resize(self.announced or self.received - 1)
     if status then
         return self:interrupt(txn, message, status, detail)
     end
+    -- Each byte buys time at the minimum rate, up to the longest silence.
+    self.deadline = math.min(self.deadline + arrived / MIN_RATE, now() + MAX_SILENCE)
     if message:eom() then
         self.sender = nil
-        return passed
+    elseif now() >= self.deadline then
+        return self:interrupt(txn, message, 408, "The request arrived too slowly.")
     end
-    -- Each byte buys time at the minimum rate, up to the longest silence.
-    local time = now()
-    self.deadline = math.min(self.deadline + passed / MIN_RATE, time + MAX_SILENCE)
-    if time >= self.deadline then
-        return self:interrupt(txn, message, 408, "The request body arrived too slowly.")
-    end
-    filter.wake_time(math.ceil(1000 * (self.deadline - time)) + 1)
-    return passed
+    return arrived
 end
 
 -- LangFlow holds a body until it has answered.

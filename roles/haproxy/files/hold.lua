@@ -1,13 +1,12 @@
 -- Requests to the API wait here while there is no database primary, and during a planned switchover. Without that they
 -- would fail one after the other. HAProxy 3.0 cannot wait and check again by itself (3.2 has "http-request pause").
-local STEP_MS = 50
+local STEP_MS = 100
 local MOST_SECONDS = 30
 local OUTAGE_SECONDS = tonumber(os.getenv("LANGFLOW_HA_DATABASE_WAIT_SECONDS"))
 local MOST_WAITING = tonumber(os.getenv("LANGFLOW_HA_MAX_WAITING"))
 local held_until = 0
 -- No LangFlow was ready since the hold began, so the switchover is visible. It is over when one is ready again.
 local dipped = false
-local outage_began = nil
 -- Weak keys: a request that HAProxy ends while it waits is not counted for ever.
 local waiting = setmetatable({}, { __mode = "k" })
 
@@ -28,26 +27,23 @@ local function in_switchover(txn)
     return held_until > 0
 end
 
--- A proxy has to say so itself: a balancer that merely reaches none of them must go on serving.
-local function no_primary()
-    local database = core.backends.database
-    if not database or database:get_stats().act > 0 then
+-- A proxy has to say so itself (L7STS, a wrong status): a balancer that merely reaches none of them must go on serving.
+local function no_primary(txn)
+    if OUTAGE_SECONDS == 0 or txn.f:nbsrv("database") > 0 then
         return false
     end
-    for _, server in pairs(database.servers) do
-        if server:get_stats().check_code == 503 then
+    for _, server in pairs(core.backends.database.servers) do
+        if (server:get_stats().check_status or ""):find("L7STS") then
             return true
         end
     end
     return false
 end
 
-core.register_task(function()
-    while true do
-        outage_began = no_primary() and (outage_began or now()) or nil
-        core.msleep(2 * STEP_MS)
-    end
-end)
+-- Seconds since the last proxy lost its primary.
+local function outage_age()
+    return core.backends.database:get_stats().lastchg
+end
 
 local function too_many_waiting()
     local count = 0
@@ -59,8 +55,11 @@ end
 
 core.register_action("wait_while_held", { "http-req" }, function(txn)
     local request = {}
-    while outage_began or in_switchover(txn) do
-        if (outage_began and now() >= outage_began + OUTAGE_SECONDS) or (not waiting[request] and too_many_waiting()) then
+    while true do
+        local outage = no_primary(txn)
+        if not outage and not in_switchover(txn) then
+            break
+        elseif (outage and outage_age() > OUTAGE_SECONDS) or (not waiting[request] and too_many_waiting()) then
             txn:set_var("txn.shed", true)
             break
         end

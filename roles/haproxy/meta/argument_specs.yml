@@ -132,7 +132,7 @@ argument_specs:
         description: Limit each LangFlow's requests in flight by the lag of its event loop; queue the rest briefly, then shed it with 503.
       haproxy_admission_target_lag_ms:
         type: int
-        default: 150
+        default: 200
         description: Latency of a LangFlow's /health above which its limit for runs falls. The rest of the API tolerates twice as much.
       haproxy_admission_max_in_flight:
         type: int
@@ -140,8 +140,8 @@ argument_specs:
         description: Upper bound of a node's limit for runs, and of its limit for other requests.
       haproxy_run_queue_timeout_ms:
         type: int
-        default: 1500
-        description: How long a run waits for a free slot before it is shed.
+        default: 15000
+        description: Longest wait of a queued run for a free slot. Runs that find the queue full are shed at once.
       haproxy_database_wait_seconds:
         type: int
         default: 15

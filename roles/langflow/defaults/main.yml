@@ -61,11 +61,11 @@ langflow_valkey_password: ""
 langflow_rate_limit_timeout: 1
 langflow_queue_ttl: 900
 # Leases of background runs. A dead node's run under execution is failed at most lease + watchdog (15 s) after the node's
-# end. A living one survives lease - 2 heartbeats (12 s) without a database: its last heartbeat may be as old as one
-# interval when the outage begins, and it tries again up to one after the end. LangFlow compares the clocks of two nodes
+# end. A living one survives lease - heartbeat (12 s) without a database: its last heartbeat may be as old as one
+# interval when the outage begins, and the next one waits in the local proxy for the new primary. LangFlow compares the clocks of two nodes
 # there, so what they differ by is lost. A flow that blocks its LangFlow for longer fails too. LangFlow's own are 45, 15, 15.
 langflow_background_lease_ttl: 14
-langflow_background_heartbeat_interval: 1
+langflow_background_heartbeat_interval: 2
 langflow_background_watchdog_interval: 1
 langflow_background_retention_days: 30
 

@@ -187,8 +187,8 @@ argument_specs:
         description: Seconds after which a background run without heartbeat is lost.
       langflow_background_heartbeat_interval:
         type: int
-        default: 1
-        description: Seconds between heartbeats of a background run.
+        default: 2
+        description: Seconds between heartbeats of a run. Each is a database write, for every run in flight.
       langflow_background_watchdog_interval:
         type: int
         default: 1
@@ -288,7 +288,7 @@ argument_specs:
       langflow_worker_timeout:
         type: int
         default: 300
-        description: Seconds after which gunicorn replaces a worker that does not answer.
+        description: Seconds that a flow may block LangFlow's event loop before its worker is killed.
       langflow_memory_max:
         type: str
         default: 4G

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+import ssl
 import time
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
+from urllib.parse import urlsplit
 
 import httpx
 
@@ -25,13 +27,42 @@ class Result:
         return self.status == 200
 
 
+async def post_fresh(
+    url: str, context: ssl.SSLContext, headers: Mapping[str, str], body: bytes
+) -> httpx.Response:
+    """POST over a connection of its own; the answer's body is left as it came.
+
+    On bare streams: in a lab the clients share the cluster's CPUs, and httpx needs several times as much.
+    """
+    parts = urlsplit(url)
+    reader, writer = await asyncio.open_connection(parts.hostname, parts.port or 443, ssl=context)
+    try:
+        fields = {
+            "host": parts.netloc,
+            "connection": "close",
+            "content-length": len(body),
+            **headers,
+        }
+        lines = [
+            f"POST {parts.path} HTTP/1.1",
+            *(f"{name}: {value}" for name, value in fields.items()),
+        ]
+        writer.write("\r\n".join([*lines, "", ""]).encode() + body)
+        status, *fields_sent = (await reader.readuntil(b"\r\n\r\n")).strip().split(b"\r\n")
+        content = await reader.read()
+    finally:
+        writer.transport.abort()
+    pairs = [(name, value) for name, _, value in (line.partition(b": ") for line in fields_sent)]
+    return httpx.Response(int(status.split()[1]), headers=pairs, content=content)
+
+
 async def one(send: Send, timeout: float) -> Result:
     """Send one request; give up after `timeout` seconds."""
     began = time.monotonic()
     try:
         async with asyncio.timeout(timeout):
             answer = await send()
-    except (httpx.HTTPError, TimeoutError):
+    except (httpx.HTTPError, OSError, EOFError):
         return Result(time.monotonic() - began, 0)
     return Result(time.monotonic() - began, answer.status_code, "retry-after" in answer.headers)
 

@@ -9,11 +9,11 @@ from collections.abc import Awaitable, Callable
 
 import httpx
 
-from langflow_ha.bench.clients import Result, closed_loop, open_loop
+from langflow_ha.bench.clients import Result, Send, closed_loop, open_loop, post_fresh
 from langflow_ha.bench.targets import Measurement, Step
 from langflow_ha.drill import leftovers
 from langflow_ha.drill.engine import INVOCATION
-from langflow_ha.drill.http import Api
+from langflow_ha.drill.http import Api, tls_context
 from langflow_ha.drill.session import logged_in, only_one
 from langflow_ha.models import starters
 from langflow_ha.models.client import Client
@@ -40,16 +40,17 @@ async def measure(
         api = await logged_in(site)
         try:
             starts = await _starts(site, remote)
-            capacity = await _capacity(api, len(starts))
+            echo = _echo(site, api)
+            capacity = await _capacity(echo, len(starts))
             say(f"capacity: {capacity:.1f} echo runs a second")
             steps = []
             for factor, seconds in STEPS[:-1]:
-                steps.append(await _step(api, f"{factor:g} x", factor * capacity, seconds))
+                steps.append(await _step(api, echo, f"{factor:g} x", factor * capacity, seconds))
             factor, seconds = STEPS[-1]
             say(f"offering {factor * capacity:.1f} runs a second for {seconds:g} s")
             overload, after = await asyncio.gather(
-                _step(api, f"{factor:g} x", factor * capacity, seconds),
-                _step(api, "after", steps[0].rate, 20.0, delay=seconds + RECOVERY_S),
+                _step(api, echo, f"{factor:g} x", factor * capacity, seconds),
+                _step(api, echo, "after", steps[0].rate, 20.0, delay=seconds + RECOVERY_S),
             )
             say(f"running {WAITING_RUNS} flows that wait for a model, {AT_ONCE} at once")
             waiting = await _waiting_runs(api, server, list(starts))
@@ -66,20 +67,27 @@ async def _starts(site: Site, remote: Remote) -> dict[str, str]:
     return {node.name: (await remote.run(node, INVOCATION)).stdout for node in nodes}
 
 
-async def _echo(api: Api) -> httpx.Response:
-    answer = await api.run_echo("benchmark")
-    if answer.status_code == 200 and "benchmark" not in answer.text:
-        raise httpx.DecodingError("wrong answer")
-    return answer
+def _echo(site: Site, api: Api) -> Send:
+    context = tls_context(site.ca_file)
+    url = f"{site.url}/api/v1/run/{api.echo_id}"
+    headers = {"x-api-key": api.key, "content-type": "application/json"}
+
+    async def send() -> httpx.Response:
+        answer = await post_fresh(url, context, headers, b'{"input_value": "benchmark"}')
+        if answer.status_code == 200 and b"benchmark" not in answer.content:
+            raise httpx.DecodingError("wrong answer")
+        return answer
+
+    return send
 
 
-async def _capacity(api: Api, nodes: int) -> float:
+async def _capacity(echo: Send, nodes: int) -> float:
     """Return the best rate of one, two and four closed-loop clients per node, after a warm-up."""
-    await closed_loop(lambda: _echo(api), nodes, 10 * nodes, TIMEOUT_S)
+    await closed_loop(echo, nodes, 10 * nodes, TIMEOUT_S)
     rates = []
     for clients in (nodes, 2 * nodes, 4 * nodes):
         began = time.monotonic()
-        results = await closed_loop(lambda: _echo(api), clients, 40 * nodes, TIMEOUT_S)
+        results = await closed_loop(echo, clients, 40 * nodes, TIMEOUT_S)
         rates.append(sum(result.ok for result in results) / (time.monotonic() - began))
     if not max(rates):
         raise httpx.HTTPError("no echo run succeeded; see langflow-ha status")
@@ -102,15 +110,18 @@ async def _waiting_runs(api: Api, server: ModelServer, nodes: list[str]) -> list
     try:
         for node in nodes:
             await client.on(node).run(flow, "warm-up")
+        await asyncio.sleep(RECOVERY_S)
         return await closed_loop(send, AT_ONCE, WAITING_RUNS, WAITING_TIMEOUT_S)
     finally:
         await client.call("DELETE", f"/api/v1/flows/{flow.id}")
 
 
-async def _step(api: Api, name: str, rate: float, seconds: float, delay: float = 0.0) -> Step:
+async def _step(
+    api: Api, echo: Send, name: str, rate: float, seconds: float, delay: float = 0.0
+) -> Step:
     await asyncio.sleep(delay)
     runs, pages, projects, logins = await asyncio.gather(
-        open_loop(lambda: _echo(api), rate, seconds, TIMEOUT_S),
+        open_loop(echo, rate, seconds, TIMEOUT_S),
         open_loop(lambda: api.http.get("/"), 2, seconds, TIMEOUT_S),
         open_loop(
             lambda: api.http.get("/api/v1/projects/", headers=api.bearer), 1, seconds, TIMEOUT_S
