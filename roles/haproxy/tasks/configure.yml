@@ -13,6 +13,17 @@
       of the operators and give a password, or set haproxy_status_servers to [].
     quiet: true
 
+- name: Check HAProxy's request limits
+  ansible.builtin.assert:
+    that: not __haproxy_too_low
+    fail_msg: "{{ __haproxy_too_low | map('join', ' is ') | join(', ') }}: set a number of 1 or more, or remove the setting."
+    quiet: true
+  vars:
+    __haproxy_limits: [haproxy_admission_target_lag_ms, haproxy_admission_max_in_flight, haproxy_run_queue_timeout_ms, haproxy_max_waiting_requests,
+                       haproxy_max_body_bytes, haproxy_small_body_bytes, haproxy_largest_bodies_at_once, haproxy_body_timeout_seconds,
+                       haproxy_min_body_bytes_per_second, haproxy_connections_per_address, haproxy_uploads_per_address]
+    __haproxy_too_low: "{{ __haproxy_limits | zip(query('ansible.builtin.vars', *__haproxy_limits) | map('int')) | selectattr(1, 'lt', 1) | list }}"
+
 # With `ipv6.disable=1` there is none, and HAProxy would not start.
 - name: Look whether the kernel has IPv6
   ansible.builtin.stat:

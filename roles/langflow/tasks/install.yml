@@ -120,6 +120,8 @@
           - "--lock-sha256={{ __langflow_lock_sha256 }}"
           - "--release={{ __langflow_release_dir }}"
         creates: "{{ __langflow_release_dir }}/.complete"
+      # It takes minutes of CPU and disk. Nodes that serve must not all slow down at once.
+      throttle: "{{ 1 if __langflow_running else 0 }}"
 
     - name: Remove the copy of the bundle
       ansible.builtin.file:
