@@ -82,7 +82,8 @@ def test_a_lock_says_how_it_was_made(tmp_path: Path, monkeypatch: pytest.MonkeyP
     monkeypatch.setattr(langflow, "LOCKS", tmp_path)
     monkeypatch.setattr(sys, "executable", str(tmp_path / "python"))
     fake_uv(
-        tmp_path, f"""echo "$(cat) --hash=sha256:{"a" * 64}" | sed 's/\\[.*\\]//'; echo "# $*" """
+        tmp_path,
+        f"""echo "$(cat) --hash=sha256:{"a" * 64}" | sed 's/\\[.*\\]/-base/'; echo "# $*" """,
     )
     path = langflow.make_lock("debian12", "1.2.3", "2026-11-01", lambda _: None)
     head, command, pin, ran = path.read_text().splitlines()

@@ -126,7 +126,7 @@ DEVIATIONS: list[tuple[dict[str, Any], str]] = [
     (
         {"memory_mb": 3900},
         "memory of n2 = 3900 MiB: cluster, balancer, langflow, etcd, postgresql, valkey, minio, "
-        "monitoring together need 4480 MiB",
+        "monitoring together need 4992 MiB",
     ),
     (
         {"cpus": 1},
@@ -135,16 +135,16 @@ DEVIATIONS: list[tuple[dict[str, Any], str]] = [
     ),
     (
         {"disks": [disk(9000, 8000, "/var/lib", "/opt/langflow")]},
-        "/var/lib, /opt/langflow of n2 = 9000 MiB: 35840 MiB are needed for cluster, balancer, langflow, etcd, "
+        "/var/lib, /opt/langflow of n2 = 9000 MiB: 38912 MiB are needed for cluster, balancer, langflow, etcd, "
         "postgresql, valkey, minio, monitoring",
     ),
     (
-        {"disks": [disk(40000, 900, "/var/lib"), disk(4096, 1024, "/opt/langflow")]},
+        {"disks": [disk(40000, 900, "/var/lib"), disk(7168, 1024, "/opt/langflow")]},
         "/var/lib of n2 = 900 MiB free: at least 1024 MiB have to be free",
     ),
     (
         {"disks": [disk(40000, 9000, "/var/lib"), disk(2000, 1900, "/opt/langflow")]},
-        "/opt/langflow of n2 = 2000 MiB: 4096 MiB are needed for langflow",
+        "/opt/langflow of n2 = 2000 MiB: 7168 MiB are needed for langflow",
     ),
     (
         {"hostname_resolves": False},
@@ -356,7 +356,7 @@ def test_a_store_without_a_disk_of_its_own(records: Records) -> None:
 
 def test_drives_of_their_own_need_no_room_beside_the_system(records: Records) -> None:
     seen = records["n2"]["observation"]
-    seen["disks"] = [disk(28000, 9000, "/var/lib", "/opt/langflow")]
+    seen["disks"] = [disk(31000, 9000, "/var/lib", "/opt/langflow")]
     assert [problem.check for problem in judge(records)] == ["disk"]
     records["n2"]["node"]["own_disks"] = ["/srv/minio"]
     assert judge(records) == []

@@ -14,7 +14,7 @@ def sections(**changes: Any) -> dict[str, list[str]]:
     """The rendered configuration: the lines of each section by its name."""
     found: dict[str, list[str]] = {}
     for line in rendered(**changes).splitlines():
-        if line[:1].strip() and not line.startswith("#"):
+        if line[:1].strip() and not line.startswith(("#", ".")):
             lines = found.setdefault(line.split()[-1], [])
         elif line.strip() and not line.strip().startswith("#"):
             lines.append(line.strip())
@@ -37,7 +37,7 @@ def test_a_percentage_is_of_a_weight_that_has_percents() -> None:
     for backend in BACKENDS:
         (defaults,) = only(sections()[backend], "default-server weight")
         assert defaults == "default-server weight 100" + (
-            "" if backend in RUNS else " slowstart 10s"
+            " maxqueue 4" if backend in RUNS else " slowstart 10s"
         )
 
 

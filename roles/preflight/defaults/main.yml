@@ -44,7 +44,7 @@ preflight_minimum_memory_mb:
   monitoring: 512
 preflight_minimum_disk_mb:
   cluster: 4096
-  langflow: 12288
+  langflow: 7168
   etcd: 2048
   postgresql: 8192
   valkey: 1024

@@ -166,7 +166,7 @@ argument_specs:
         type: dict
         default:
           cluster: 4096
-          langflow: 12288
+          langflow: 7168
           etcd: 2048
           postgresql: 8192
           valkey: 1024

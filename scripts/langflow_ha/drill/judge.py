@@ -202,6 +202,8 @@ def _failed_share(e: Evidence) -> Check:
     ok, figures = True, []
     for cls in e.drill.classes:
         latest_end = measure.outage_end(e.requests, cls, e.undo_at, e.load_end)
+        if _is_announced(e.drill):
+            latest_end = e.load_end
         longest_s = _excused_s(e.drill, cls)
         counted = measure.outside_outage(e.requests, cls, e.fault_at, latest_end, longest_s)
         if failed := sum(not r.ok for r in counted):
@@ -211,11 +213,15 @@ def _failed_share(e: Evidence) -> Check:
     return Check(name, ok, ", ".join(figures) or "none failed")
 
 
+def _is_announced(drill: Drill) -> bool:
+    """Tell whether this is planned work with an allowed outage, which may come after the command has ended."""
+    return drill.budget.kind is BudgetKind.GAP and drill.fault == "none"
+
+
 def _excused_s(drill: Drill, cls: str) -> float:
     """Return how long `cls` may be down because of the fault."""
     kind = drill.budget.kind
-    announced = kind is BudgetKind.GAP and drill.fault == "none"
-    if kind is BudgetKind.RECOVERY or cls in drill.clean or announced:
+    if kind is BudgetKind.RECOVERY or cls in drill.clean or _is_announced(drill):
         return inf
     return max(OUTAGE_S, drill.budget.limit) if kind is BudgetKind.GAP else OUTAGE_S
 
