@@ -25,9 +25,13 @@ def test_runs_that_only_wait_for_a_model_are_all_admitted(tmp_path):
         until(lambda: limit(found) == 16, "an idle node has its first limit")
         found.langflow.model_answers.clear()
         runs = []
+
+        def all_admitted():
+            return found.langflow.seen[RUN] == len(runs)
+
         for _ in range(8):
             runs += [pool.submit(found.client.post, RUN, json={}) for _ in range(5)]
-            until(lambda: found.langflow.seen[RUN] == len(runs), "the limit has followed the load")
+            until(all_admitted, "the limit has followed the load")
         found.langflow.model_answers.set()
         assert {run.result().status_code for run in runs} == {200}
 

@@ -330,7 +330,7 @@ health_agent_langflow_ready_url: "{{ 'http://' ~ __address ~ ':7860/health_check
 health_agent_langflow_metrics_url: "{{ 'http://127.0.0.1:9190/favicon.ico' if __is.langflow else '' }}"
 health_agent_langflow_worker_timeout: "{{ langflow_worker_timeout | default(300) }}"
 health_agent_backends: >-
-  {{ ([{'name': 'postgresql', 'kind': 'tcp', 'address': '127.0.0.1', 'port': backend_proxy_postgresql_probe_port | default(5431) | int}]
+  {{ ([{'name': 'postgresql', 'kind': 'tcp', 'address': '127.0.0.1', 'port': 5431}]
       + ([{'name': 'valkey', 'kind': 'resp', 'address': '127.0.0.1', 'port': 6379}] if __members.valkey else []))
      if __is.langflow else [] }}
 health_agent_share_directory: "{{ __share_directory if __is.langflow and __storage == 'nfs' else '' }}"

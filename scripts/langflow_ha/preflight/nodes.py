@@ -46,6 +46,7 @@ PORTS: dict[str, tuple[Port, ...]] = {
     "langflow": (
         Port(7860, OWN, _LANGFLOW),
         Port(9190, OWN, _LANGFLOW),
+        Port(5431, LOOPBACK, _PROXY),
         Port(5432, LOOPBACK, _PROXY),
         Port(6379, LOOPBACK, _PROXY),
         Port(9010, LOOPBACK, _PROXY),
