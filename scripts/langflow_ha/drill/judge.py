@@ -31,7 +31,7 @@ FAILED_FEW = 5
 OUTAGE_S = 30.0
 """The longest outage of a class that a fault excuses, unless the drill allows more: a failover by Patroni's TTL."""
 SLOW_HANDOVER = 5
-"""Factor on the hand-over windows when only safety is judged."""
+"""Factor on the failover windows when only safety is judged."""
 
 
 @dataclass(frozen=True, slots=True)
