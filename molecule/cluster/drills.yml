@@ -26,4 +26,11 @@
     - name: Run the drills of power loss and killed daemons
       ansible.builtin.import_tasks: tasks/drill.yml
       vars:
-        drills: [vip-power, haproxy-kill, keepalived-kill, langflow-kill]
+        drills: [vip-power, haproxy-kill, keepalived-kill]
+
+    # Its load is wider, and more than two slow cores can serve even with every node up: no client would ever recover.
+    - name: Run the drill of a killed LangFlow
+      ansible.builtin.import_tasks: tasks/drill.yml
+      vars:
+        drills: [langflow-kill]
+        load: 0.1

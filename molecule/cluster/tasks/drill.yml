@@ -5,7 +5,7 @@
   ansible.builtin.command:
     argv: >-
       {{ ['langflow-ha', 'drill', 'run', '--lab', 'molecule-' ~ scenario, '--repeat', '1', '--integrity', 'never']
-         + ['--safety-only']
+         + ['--safety-only', '--load', load | default(1) | string]
          + (drills | map('regex_replace', '^', '--drill=') | list) }}
   register: run
   changed_when: true
