@@ -15,7 +15,8 @@ __langflow_bundle: >-
 __langflow_releases_dir: /opt/langflow/releases
 __langflow_release_dir: "{{ __langflow_releases_dir }}/{{ __langflow_release }}"
 # A start that is still under way has read the old settings already.
-__langflow_running: "{{ __langflow_status.stdout is search('Active: (active|activating|reloading)') }}"
+# With a default: Ansible evaluates `throttle` for skipped tasks too.
+__langflow_running: "{{ __langflow_status.stdout | default('') is search('Active: (active|activating|reloading)') }}"
 __langflow_kept_files:
   - {dest: /etc/langflow/langflow.env, mode: "0600"}
   - {dest: /etc/systemd/system/langflow.service, mode: "0644"}
