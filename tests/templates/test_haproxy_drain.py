@@ -16,7 +16,7 @@ def test_a_stream_without_end_does_not_hold_a_drain_for_ever(
 ) -> None:
     with edge(tmp_path) as found, found.client.stream("GET", ENDLESS) as stream:
         heartbeats = stream.iter_raw()
-        assert b"heartbeat" in next(heartbeats)
+        assert any(b"heartbeat" in piece for piece in heartbeats)
         assert found.command.main(["drain", "n1", "0.5"]) == 0
         said = capsys.readouterr()
         assert json.loads(said.out) == {"changed": True}

@@ -38,7 +38,7 @@ def test_it_waits_for_what_is_in_flight(found: Edge, capsys: pytest.CaptureFixtu
 def test_what_has_no_end_is_not_waited_for(found: Edge, capsys: pytest.CaptureFixture[str]) -> None:
     with found.client.stream("GET", ENDLESS) as stream:
         heartbeats = stream.iter_raw()
-        assert b"heartbeat" in next(heartbeats)
+        assert any(b"heartbeat" in piece for piece in heartbeats)
         begun = time.monotonic()
         assert found.command.main(["leave", "0.3"]) == 0
         assert time.monotonic() - begun >= 0.3
