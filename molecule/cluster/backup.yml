@@ -7,8 +7,6 @@
   environment:
     ANSIBLE_FORCE_COLOR: "0"
     ANSIBLE_NOCOLOR: "1"
-    # As an operator does, without the scenarios' Mitogen.
-    ANSIBLE_STRATEGY: linear
   vars:
     project: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
     lab: "molecule-{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"

@@ -3,9 +3,6 @@
 - name: Adopt an old instance
   hosts: localhost
   gather_facts: false
-  environment:
-    # As an operator does, without the scenarios' Mitogen.
-    ANSIBLE_STRATEGY: linear
   vars:
     project: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
     scenario: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"

@@ -1,6 +1,5 @@
 ---
 # Takes an adoption back, the way docs/adopt.md says it: each side has its own people again. The playbook's end sees a flow run.
-# With the scenarios' Mitogen, unlike the adoption: it is two minutes as it is.
 - name: Undo the adoption
   hosts: localhost
   gather_facts: false

@@ -6,6 +6,7 @@ short task costs the controller.
 
 from __future__ import annotations
 
+import gc
 from typing import Any
 
 from ansible.plugins.callback import CallbackBase
@@ -32,3 +33,5 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
         """Fill both loaders' caches, which the workers inherit."""
         for loader in (filter_loader, test_loader):
             list(loader.all())
+        # A worker's garbage collector would write to every inherited object, and so copy the whole heap.
+        gc.freeze()

@@ -20,6 +20,8 @@ SETTINGS = {
     "ANSIBLE_ROLES_PATH": str(ROOT / "roles"),
     "ANSIBLE_NOCOLOR": "1",
     "ANSIBLE_PIPELINING": "1",
+    # ansible_playbook.py runs local modules faster than Mitogen starts. The scenarios use Mitogen.
+    "ANSIBLE_STRATEGY": "linear",
 }
 
 

@@ -169,7 +169,8 @@ def test_nothing_is_ignored(role: str) -> None:
 
 def test_wiring_sets_only_variables_that_exist() -> None:
     known = SPECS.names()
-    assert sorted(n for n in wiring_names() if not n.startswith("__") and n not in known) == []
+    unknown = [n for n in wiring_names() if not n.startswith(("__", "mitogen_")) and n not in known]
+    assert sorted(unknown) == []
 
 
 def handed_on() -> set[str]:

@@ -7,6 +7,9 @@
 # Where the kit lies. A playbook elsewhere than in playbooks/ has to say it itself.
 __project: "{{ playbook_dir }}/.."
 
+# The large files are compressed already. Compressing a bundle again costs a minute of CPU for each node.
+mitogen_ssh_compression: false
+
 # --- the topology ---
 __address: "{{ cluster_address | default(ansible_host) }}"
 __members:

@@ -58,8 +58,6 @@ def hosts(lab: Lab) -> dict[str, Any]:
                 "ansible_user": "root",
                 "ansible_ssh_private_key_file": str(lab.ssh_key),
                 "ansible_ssh_common_args": options,
-                # What is large here is compressed already: a minute of processor time for each node's bundle.
-                "mitogen_ssh_compression": False,
             },
             "children": groups,
         }

@@ -1,0 +1,64 @@
+"""The kit's ansible.cfg runs playbooks through Mitogen, and says so where it cannot."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from langflow_ha import ROOT
+
+pytestmark = pytest.mark.playbooks
+
+FALLBACK = "Running without Mitogen"
+# Under Mitogen the same Python process runs every task of a host.
+PLAY = """
+- hosts: localhost
+  gather_facts: false
+  tasks:
+    - shell: echo $PPID
+      register: parents
+      loop: [1, 2]
+    - debug:
+        msg: "processes={{ parents.results | map(attribute='stdout') | unique | length }}"
+"""
+
+
+def run(tmp_path: Path, *options: str, before: str = "", **environment: str) -> str:
+    (tmp_path / "play.yml").write_text(PLAY)
+    program = f"{before}\nfrom ansible.cli.playbook import main\nmain()"
+    done = subprocess.run(
+        [sys.executable, "-c", program, tmp_path / "play.yml", *options],
+        env={**os.environ, "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), **environment},
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert done.returncode == 0, done.stdout + done.stderr
+    return " ".join((done.stdout + done.stderr).split())
+
+
+def test_mitogen_is_the_default(tmp_path):
+    out = run(tmp_path)
+    assert "processes=1" in out and FALLBACK not in out
+
+
+def test_it_can_be_turned_off(tmp_path):
+    out = run(tmp_path, ANSIBLE_STRATEGY="linear")
+    assert "processes=2" in out and FALLBACK not in out
+
+
+@pytest.mark.parametrize(
+    ("before", "options", "reason"),
+    [
+        ("import sys; sys.modules['ansible_mitogen'] = None", [], "`make setup` installs it"),
+        ("import ansible.release as r; r.__version__ = '2.31.0'", [], "this is 2.31.0"),
+        ("", ["-e", "ansible_become_method=community.general.dzdo"], "community.general.dzdo"),
+    ],
+)
+def test_the_fallback_is_announced(tmp_path, before, options, reason):
+    out = run(tmp_path, *options, before=before)
+    assert "processes=2" in out and FALLBACK in out and reason in out
