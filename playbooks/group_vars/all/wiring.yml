@@ -290,6 +290,9 @@ keepalived_vip_ipv6: "{{ vip_ipv6 | default('') }}"
 keepalived_timing: "{{ vip_timing | default('balanced') }}"
 keepalived_base_priority: "{{ vip_base_priority | default(0) }}"
 keepalived_served_by: haproxy.service
+# Keepalived must track the file that the agent writes.
+keepalived_tracked_file: /run/langflow-ha/vip-weight
+health_agent_weight_file: "{{ keepalived_tracked_file }}"
 # With the hand-over itself (slower with rare adverts) it has to be done within the second after which clients try to connect again.
 keepalived_leave_command: [/usr/local/libexec/langflow-ha-haproxy, leave, "{{ '0.3' if keepalived_timing == 'conservative' else '0.5' }}"]
 

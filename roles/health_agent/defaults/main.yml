@@ -1,6 +1,7 @@
 ---
 health_agent_http_port: 7950
 health_agent_agent_check_port: 7951
+health_agent_weight_file: /run/langflow-ha/vip-weight
 
 # "" or [] = that piece is not on this node.
 health_agent_vip_addresses: []

@@ -136,6 +136,10 @@ argument_specs:
           yield_hold: 30.0
           release_grace: 1.0
           blind_grace: 12.0
+      health_agent_weight_file:
+        description: File with the node's weight, which Keepalived tracks. The agent may write only in C(/run/langflow-ha).
+        type: path
+        default: /run/langflow-ha/vip-weight
       health_agent_watchdog_seconds:
         description: A frozen agent is killed, and the node unfit, after this many seconds.
         type: int
