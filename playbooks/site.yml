@@ -237,6 +237,18 @@
 
 - name: "9. Verify"
   ansible.builtin.import_playbook: verify.yml
+  vars: {verify_providers_record: /run/langflow-ha-verified-release}
+
+- name: "9a. Record the shared settings, for runs with tags"
+  hosts: cluster
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Record the shared settings
+      ansible.builtin.include_role:
+        name: shared_settings
+        tasks_from: record
+      when: __all_tags
 
 - name: "10. Leave how long it took as a metric"
   hosts: cluster

@@ -33,3 +33,24 @@ def test_every_class_that_cannot_be_imported_is_named(missing: str, tmp_path: Pa
     done = run_playbook(tmp_path / "play.yml", path=tmp_path)
     assert (done.returncode != 0) == bool(missing), said(done)
     assert all(f"{name}: no module for {name}" in said(done) for name in missing.split())
+
+
+def test_a_release_is_checked_until_it_has_passed_once(tmp_path: Path) -> None:
+    stub, current = tmp_path / "systemd-run", tmp_path / "current"
+    stub.write_text(f"#!/bin/sh\necho >>{tmp_path}/checks; test -e {current}/good\n")
+    stub.chmod(0o755)
+    (tmp_path / "play.yml").write_text(
+        "- {hosts: localhost, gather_facts: false, tasks: [include_role: {name: verify, tasks_from: providers}]}"
+    )
+    settings = f"verify_providers_record={tmp_path}/record __verify_release={current}"
+
+    def run(release: str) -> tuple[bool, int]:
+        current.unlink(missing_ok=True)
+        current.symlink_to(tmp_path / release)
+        done = run_playbook(tmp_path / "play.yml", "-e", settings, path=tmp_path)
+        return done.returncode == 0, len((tmp_path / "checks").read_text())
+
+    (tmp_path / "old/good").mkdir(parents=True)
+    (tmp_path / "new").mkdir()
+    results = [run(release) for release in ("old", "old", "new", "new")]
+    assert results == [(True, 1), (True, 1), (False, 2), (False, 3)]

@@ -4,4 +4,5 @@ verify_ca_file: /etc/ssl/certs/ca-certificates.crt
 verify_superuser: admin
 verify_retries: 20
 verify_delay_seconds: 3
+verify_providers_record: ""
 verify_no_log: true

@@ -49,4 +49,8 @@ argument_specs:
         default: true
   providers:
     short_description: Checks on a LangFlow node that the model providers' classes can be imported
-    options: {}
+    options:
+      verify_providers_record:
+        description: A link that records the last release that passed, which is then not checked again. Empty means always check.
+        type: str
+        default: ""

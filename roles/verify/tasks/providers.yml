@@ -1,4 +1,12 @@
 ---
+- name: Read whether this release has passed the provider check
+  ansible.builtin.command:
+    argv: [test, "{{ verify_providers_record }}", -ef, "{{ __verify_release }}"]
+  register: __verify_recorded
+  changed_when: false
+  failed_when: false
+  when: verify_providers_record | length > 0
+
 # The imports cost over 10 s of CPU. A unit of its own with a low weight: nice has no effect between control groups.
 - name: Import the model providers' classes with LangFlow's interpreter
   ansible.builtin.command:
@@ -14,14 +22,14 @@
       - --property=User=langflow
       - --property=EnvironmentFile=/etc/langflow/langflow.env
       - --property=WorkingDirectory=/var/lib/langflow
-      - /opt/langflow/current/venv/bin/python
+      - "{{ __verify_release }}/venv/bin/python"
       - -I
       - "-"
     stdin: "{{ lookup('ansible.builtin.file', 'verify_providers.py') }}"
   register: __verify_imports
   changed_when: false
   failed_when: false
-  when: not ansible_check_mode
+  when: __verify_due
 
 - name: Check that LangFlow can use every model provider
   ansible.builtin.assert:
@@ -32,4 +40,11 @@
       If an earlier kit installed this release, run `langflow-ha bundle build` and playbooks/site.yml (docs/upgrade-notes.md).
       Otherwise check the versions that the site's own packages changed (docs/packages.md).
     quiet: true
-  when: not ansible_check_mode
+  when: __verify_due
+
+# A cache, so no change of the site.
+- name: Record that this release has passed the provider check
+  ansible.builtin.command:
+    argv: [cp, --no-dereference, --no-target-directory, --remove-destination, "{{ __verify_release }}", "{{ verify_providers_record }}"]
+  changed_when: false
+  when: __verify_due and verify_providers_record | length > 0
