@@ -1,5 +1,6 @@
 ---
 # The whole site, from bare nodes to a cluster that answers. Running it again changes nothing.
+# A play without a tag runs only in a run without --tags.
 - name: "0. Look at the clock"
   hosts: cluster
   gather_facts: false
@@ -10,9 +11,29 @@
 
 - name: "1. Preflight"
   ansible.builtin.import_playbook: preflight.yml
+  tags: [always]
 
-- name: "1a. No pause of files that nobody has agreed to"
+# The roles ask for the distribution only; disks and networks would be carried along through every task.
+- name: "1a. Facts, and whether a run with tags is safe"
+  hosts: cluster
+  tags: [always]
+  become: true
+  any_errors_fatal: true
+  gather_subset: [min]
+  tasks:
+    - name: Keep the groups' members as a fact
+      ansible.builtin.set_fact:
+        __members: "{{ __members_of_inventory }}"
+      run_once: true # noqa: run-once[task]
+
+    - name: Check that the shared settings are unchanged
+      ansible.builtin.include_role:
+        name: shared_settings
+      when: not __all_tags
+
+- name: "1b. No pause of files that nobody has agreed to"
   hosts: minio
+  tags: [minio]
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -24,6 +45,7 @@
 
 - name: "2a. Former balancers leave the virtual IP to the others"
   hosts: cluster:!balancer
+  tags: [haproxy, keepalived]
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -38,20 +60,19 @@
         name: haproxy
         tasks_from: leave
 
-# The roles ask for the distribution only; disks and networks would be carried along through every task.
 - name: "2b. Ground: packages, certificates, packet filter, host metrics"
   hosts: cluster
   become: true
   any_errors_fatal: true
-  gather_subset: [min]
   roles:
-    - role: base
-    - role: tls
-    - role: firewall
-    - role: node_exporter
+    - {role: base, tags: [base]}
+    - {role: tls, tags: [tls]}
+    - {role: firewall, tags: [firewall]}
+    - {role: node_exporter, tags: [monitoring]}
 
 - name: "3a. Consensus"
   hosts: etcd
+  tags: [etcd]
   become: true
   any_errors_fatal: true
   roles:
@@ -59,6 +80,7 @@
 
 - name: "3b. Database"
   hosts: postgresql
+  tags: [postgresql]
   become: true
   any_errors_fatal: true
   roles:
@@ -66,6 +88,7 @@
 
 - name: "4. Queue and rate limits"
   hosts: valkey
+  tags: [valkey]
   become: true
   any_errors_fatal: true
   roles:
@@ -73,6 +96,7 @@
 
 - name: "5a. Files: object store"
   hosts: minio
+  tags: [minio]
   become: true
   any_errors_fatal: true
   roles:
@@ -80,6 +104,7 @@
 
 - name: "5b. Files: NFS server"
   hosts: nfs_server
+  tags: [nfs]
   become: true
   any_errors_fatal: true
   roles:
@@ -87,6 +112,7 @@
 
 - name: "5c. Files: the share, for LangFlow and for the backups"
   hosts: langflow:postgresql
+  tags: [nfs]
   become: true
   any_errors_fatal: true
   roles:
@@ -94,6 +120,7 @@
 
 - name: "6. LangFlow"
   hosts: langflow
+  tags: [langflow]
   become: true
   any_errors_fatal: true
   roles:
@@ -102,6 +129,8 @@
 
 - name: "7a. Health agents"
   hosts: cluster
+  # The agent follows LangFlow's limits.
+  tags: [health, langflow]
   become: true
   any_errors_fatal: true
   roles:
@@ -109,6 +138,7 @@
 
 - name: "7b. Fast failover of the database"
   hosts: etcd
+  tags: [health]
   become: true
   any_errors_fatal: true
   roles:
@@ -116,6 +146,7 @@
 
 - name: "7c. Background runs of a LangFlow that is gone"
   hosts: langflow
+  tags: [health]
   become: true
   any_errors_fatal: true
   roles:
@@ -123,6 +154,7 @@
 
 - name: "7d. Status page"
   hosts: cluster
+  tags: [health]
   become: true
   any_errors_fatal: true
   roles:
@@ -133,12 +165,13 @@
   become: true
   any_errors_fatal: true
   roles:
-    - role: haproxy
-    - role: keepalived
+    - {role: haproxy, tags: [haproxy]}
+    - {role: keepalived, tags: [keepalived]}
 
 # After the store, the proxies and the code that they need; before it there is nothing to save.
 - name: "7f. Backups"
   hosts: postgresql
+  tags: [backup]
   become: true
   any_errors_fatal: true
   roles:
@@ -146,6 +179,7 @@
 
 - name: "7g. Exporters"
   hosts: cluster
+  tags: [monitoring]
   become: true
   any_errors_fatal: true
   roles:
@@ -155,6 +189,7 @@
 
 - name: "7h. Prometheus, Alertmanager and Grafana"
   hosts: monitoring
+  tags: [monitoring]
   become: true
   any_errors_fatal: true
   roles:
@@ -164,6 +199,7 @@
 
 - name: "7i. Log stores"
   hosts: monitoring
+  tags: [monitoring]
   become: true
   any_errors_fatal: true
   roles:
@@ -171,6 +207,7 @@
 
 - name: "7j. Logs of all nodes to the stores"
   hosts: cluster
+  tags: [monitoring]
   become: true
   any_errors_fatal: true
   roles:
@@ -178,6 +215,7 @@
 
 - name: "7k. Traces"
   hosts: langflow:monitoring
+  tags: [monitoring]
   become: true
   any_errors_fatal: true
   roles:
@@ -185,6 +223,7 @@
 
 - name: "7l. Monitoring that has moved away"
   hosts: cluster:!monitoring
+  tags: [monitoring]
   become: true
   any_errors_fatal: true
   tasks:
@@ -197,12 +236,15 @@
 
 - name: "8a. Reload what shows a renewed certificate"
   ansible.builtin.import_playbook: reload_certificates.yml
+  tags: [always]
 
 - name: "8b. Restart what the changes above marked, one node at a time"
   ansible.builtin.import_playbook: restart_marked.yml
+  tags: [always]
 
 - name: "8a. Sentinels forget who is gone for good"
   hosts: valkey
+  tags: [valkey]
   become: true
   serial: 1
   any_errors_fatal: true
@@ -212,7 +254,7 @@
         name: valkey
         tasks_from: forget
 
-# Not with --limit: a LangFlow that was left out still has the old key.
+# Not with --limit or tags: a LangFlow that was left out still has the old key.
 - name: "8c. Take former keys of the store away"
   hosts: minio
   become: true
@@ -222,10 +264,11 @@
       ansible.builtin.include_role:
         name: minio
         tasks_from: retire
-      when: ansible_limit is not defined
+      when: ansible_limit is not defined and __all_tags
 
 - name: "8d. First backups"
   hosts: postgresql
+  tags: [backup]
   become: true
   any_errors_fatal: true
   tasks:

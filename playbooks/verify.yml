@@ -2,6 +2,7 @@
 # Proves that the cluster answers through the virtual IP. Changes nothing.
 - name: "Verify: the cluster answers, a flow runs, the virtual IP has exactly one owner"
   hosts: balancer
+  tags: [always]
   become: true
   any_errors_fatal: true
   roles:
@@ -10,6 +11,7 @@
 # Playbooks that install no release set __verify_providers to false: the check is slow, and a release of an earlier kit fails it.
 - name: "Verify: LangFlow can import its model providers"
   hosts: langflow
+  tags: [langflow]
   become: true
   gather_facts: false
   any_errors_fatal: true

@@ -34,6 +34,7 @@ WITHOUT_SERVICE = {
         "replacement",
         "restore",
         "rotate_secrets",
+        "shared_settings",
         "switchover",
         "tls",
         "unread",

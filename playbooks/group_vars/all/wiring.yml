@@ -12,7 +12,9 @@ mitogen_ssh_compression: false
 
 # --- the topology ---
 __address: "{{ cluster_address | default(ansible_host) }}"
-__members:
+# site.yml keeps the value as a fact: otherwise every task of every host would read the variables of all hosts.
+__members: "{{ __members_of_inventory }}"
+__members_of_inventory:
   cluster: "{{ groups['cluster'] | default([]) | cluster_members(hostvars) }}"
   balancer: "{{ groups['balancer'] | default([]) | cluster_members(hostvars) }}"
   langflow: "{{ groups['langflow'] | default([]) | cluster_members(hostvars) }}"
@@ -33,6 +35,19 @@ __vip_addresses: "{{ __vips | map('split', '/') | map('first') | list }}"
 __public_name: "{{ vip_fqdn | default('', true) or __vip_addresses[0] }}"
 __artefacts: "{{ __project }}/.artefacts"
 __operators: "{{ operator_networks | default(['0.0.0.0/0', '::/0']) }}"
+
+# --- runs with --tags or --skip-tags ---
+__all_tags: "{{ 'all' in ansible_run_tags and not ansible_skip_tags }}"
+__secret_names: "{{ query('ansible.builtin.varnames', '^(secret_.+|database_login)$') | reject('search', '_former$') | sort }}"
+# What several components must agree on.
+shared_settings_values:
+  members: "{{ __members }}"
+  virtual IP: "{{ __vips + [__public_name] }}"
+  storage: "{{ [__storage, __backup_target] }}"
+  upload limit: "{{ langflow_max_upload_megabytes }}"
+  fast failover: "{{ __fast_failover }}"
+  central logs and traces: "{{ [__central_logs, __traces] }}"
+  secrets: "{{ query('ansible.builtin.vars', *__secret_names) | join(' ') | hash('sha256') }}"
 
 # --- base ---
 base_apt_mirror: "{{ apt_mirror | default('') }}"

@@ -1,0 +1,2 @@
+---
+shared_settings_file: /etc/langflow-ha/shared-settings.json

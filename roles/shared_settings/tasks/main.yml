@@ -1,0 +1,3 @@
+---
+- name: Compare the shared settings with the last full deployment
+  ansible.builtin.import_tasks: compare.yml
