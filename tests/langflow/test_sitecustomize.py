@@ -1,4 +1,4 @@
-"""LangFlow's check for a newer version makes no request."""
+"""The startup hook finds the modules of LangFlow that it adjusts."""
 
 from __future__ import annotations
 
@@ -18,3 +18,14 @@ def test_only_the_version_check_is_replaced(tmp_path: Path) -> None:
     environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
     printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
     assert printed == "1.13.0 None\n"
+
+
+def test_the_served_application_shares_health_checks(tmp_path: Path) -> None:
+    (tmp_path / "langflow").mkdir()
+    (tmp_path / "langflow/server.py").write_text(
+        "class LangflowApplication:\n    def load(self): return 'application'\n"
+    )
+    program = "from langflow.server import *; print(type(LangflowApplication().load()).__name__)"
+    environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
+    printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
+    assert printed == "SharedHealthChecks\n"

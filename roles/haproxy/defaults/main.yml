@@ -37,8 +37,7 @@ haproxy_hsts_seconds: 31536000
 haproxy_maxconn: 4000
 # A frozen LangFlow is out after at most
 #   inter + check_timeout + (fall - 1) * (fastinter + check_timeout) = 3.0 s;
-# a busy one (its check answers within 1 s) stays. Each check costs LangFlow 5 ms of its only thread, and every
-# balancer asks.
+# a busy one (its check answers within 1 s) stays.
 haproxy_check_inter_ms: 800
 # The same for the second question, whether a LangFlow that is not ready is alive: it decides only when none is ready.
 haproxy_alive_inter_ms: 2000

@@ -50,7 +50,7 @@ local function probe(address)
     local began, socket = now(), core.tcp()
     socket:settimeout(PROBE_TIMEOUT)
     local answered = socket:connect(address)
-        and socket:send("GET /health HTTP/1.1\r\nhost: langflow\r\nconnection: close\r\n\r\n")
+        and socket:send("GET /health HTTP/1.1\r\nhost: langflow\r\ncache-control: no-cache\r\nconnection: close\r\n\r\n")
         and socket:receive("*l")
     socket:close()
     return answered and now() - began or PROBE_TIMEOUT

@@ -1,29 +1,52 @@
-"""Turn off LangFlow's check for a newer version: it contacts the internet at every start and has no setting.
+"""The kit's adjustments to LangFlow's process, for which LangFlow has no settings.
 
 Python imports this file by itself, because the unit has its directory in PYTHONPATH.
 """
 
+import gc
 import sys
 from collections.abc import Sequence
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from types import ModuleType
 
 
-class WithoutVersionCheck(SourceFileLoader):
-    """Loads LangFlow's version module, then replaces the function that makes the request."""
+def without_version_check(module: ModuleType) -> None:
+    """The check for a newer version contacts the internet at every start."""
+    vars(module)["fetch_latest_version"] = lambda *_, **__: None
+
+
+def with_shared_health_checks(module: ModuleType) -> None:
+    """Wrap the application that gunicorn serves."""
+    from langflow_health_checks import SharedHealthChecks
+
+    server = module.LangflowApplication
+    load = server.load
+    server.load = lambda self: SharedHealthChecks(load(self))
+
+
+ADJUSTMENTS = {
+    "langflow.utils.version": without_version_check,
+    "langflow.server": with_shared_health_checks,
+}
+
+
+class Adjusted(SourceFileLoader):
+    """Loads a module of ADJUSTMENTS, then adjusts it."""
 
     @classmethod
     def find_spec(
         cls, name: str, path: Sequence[str] | None, _target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        spec = PathFinder.find_spec(name, path) if name == "langflow.utils.version" else None
+        spec = PathFinder.find_spec(name, path) if name in ADJUSTMENTS else None
         if spec and spec.origin:
             spec.loader = cls(name, spec.origin)
         return spec
 
     def exec_module(self, module: ModuleType) -> None:
         super().exec_module(module)
-        vars(module)["fetch_latest_version"] = lambda *_, **__: None
+        ADJUSTMENTS[self.name](module)
 
 
-sys.meta_path.insert(0, WithoutVersionCheck)
+sys.meta_path.insert(0, Adjusted)
+# LangFlow imports millions of objects. With Python's default, a tenth of its start goes into collections that find nothing.
+gc.set_threshold(50_000)

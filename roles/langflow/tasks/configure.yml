@@ -26,6 +26,16 @@
   ansible.builtin.include_tasks: components.yml
   when: langflow_components_directory | length > 0
 
+- name: Install LangFlow's startup hook
+  ansible.builtin.copy:
+    src: "{{ item }}"
+    dest: "{{ __langflow_lib }}/startup/{{ item }}"
+    owner: root
+    group: root
+    mode: "0644"
+  loop: [langflow_health_checks.py, sitecustomize.py]
+  notify: Mark langflow for a restart
+
 - name: Write the environment
   ansible.builtin.template:
     src: langflow.env.j2

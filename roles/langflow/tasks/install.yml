@@ -59,14 +59,6 @@
     - "{{ __langflow_lib }}"
     - "{{ __langflow_lib }}/startup"
 
-- name: Install the hook that turns off LangFlow's version check
-  ansible.builtin.copy:
-    src: sitecustomize.py
-    dest: "{{ __langflow_lib }}/startup/sitecustomize.py"
-    owner: root
-    group: root
-    mode: "0644"
-
 - name: Install the node's tools
   ansible.builtin.copy:
     src: "{{ item }}"

@@ -18,7 +18,12 @@
   ansible.builtin.import_role:
     name: unread
   vars:
-    unread_files: [/etc/langflow/langflow.env, /etc/systemd/system/langflow.service, /opt/langflow/current]
+    unread_files:
+      - /etc/langflow/langflow.env
+      - /etc/systemd/system/langflow.service
+      - /opt/langflow/current
+      - "{{ __langflow_lib }}/startup/langflow_health_checks.py"
+      - "{{ __langflow_lib }}/startup/sitecustomize.py"
     unread_since: /run/systemd/units/invocation:langflow.service
     unread_notify: Mark langflow for a restart
 

@@ -62,6 +62,8 @@ __langflow_environment_common:
   LANGFLOW_SERVICE_NAME: langflow
   LANGFLOW_PROMETHEUS_ENABLED: "true"
   LANGFLOW_PROMETHEUS_PORT: "{{ langflow_metrics_port }}"
+  # Health checks would be most of the requests in LangFlow's HTTP metrics and traces.
+  OTEL_PYTHON_FASTAPI_EXCLUDED_URLS: "/health(_check)?$"
   DO_NOT_TRACK: "true"
   LANGFLOW_DO_NOT_TRACK: "true"
   LANGFLOW_MODELS_DEV_REFRESH: "false"
@@ -71,7 +73,7 @@ __langflow_environment_common:
   # Telemetry of libraries that ignore DO_NOT_TRACK: Opik's error reports, and Chroma (LangFlow 1.12).
   OPIK_SENTRY_ENABLE: "false"
   ANONYMIZED_TELEMETRY: "false"
-  # Holds sitecustomize.py, which turns off LangFlow's check for a newer version.
+  # Holds sitecustomize.py.
   PYTHONPATH: "{{ __langflow_lib }}/startup"
   # database
   LANGFLOW_DATABASE_URL: "postgresql://{{ __langflow_database_authority }}/{{ langflow_database_name }}?{{ __langflow_database_options }}"
@@ -175,8 +177,6 @@ __langflow_environment_traces:
   # Who calls decides (the balancer); of what LangFlow begins itself, this share.
   OTEL_TRACES_SAMPLER: "{{ 'parentbased_traceidratio' if langflow_trace_endpoint else 'always_off' }}"
   OTEL_TRACES_SAMPLER_ARG: "{{ langflow_trace_sample_ratio }}"
-  # The balancers and the agent ask these every second, without a parent: they would be most of what is kept.
-  OTEL_PYTHON_FASTAPI_EXCLUDED_URLS: "/health(_check)?$"
   LANGFLOW_OTEL_DB_SPANS: "{{ langflow_trace_database | lower }}"
 
 __langflow_environment: >-
