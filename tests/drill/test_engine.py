@@ -18,7 +18,7 @@ import pytest
 from langflow_ha.drill import during, http, verify
 from langflow_ha.drill import engine as engine_module
 from langflow_ha.drill.catalogue import CATALOGUE
-from langflow_ha.drill.engine import INTEGRITY, INVOCATION, Engine
+from langflow_ha.drill.engine import INTEGRITY, INVOCATION, STARTING, Engine
 from langflow_ha.drill.faults import PREPARATIONS
 from langflow_ha.drill.http import Api, client
 from langflow_ha.drill.load import Load
@@ -163,6 +163,8 @@ class FakeRemote:
         self.restarts = False
         self.unprepared = ""
         self.promotes = False
+        self.starting_for = 0
+        """Questions until the LangFlow of a target has started."""
         self.log: list[str] = []
         self.last: dict[str, float] = {}
         """When each node's watcher spoke last."""
@@ -171,6 +173,9 @@ class FakeRemote:
     async def run(self, node: Node, script: str, *, timeout: float = 20.0) -> Completed:
         if node.name in self.off:
             raise RemoteError(f"{node.name}: no answer")
+        if script == STARTING:
+            self.starting_for = max(0, self.starting_for - 1)
+            return Completed(0, "langflow.service" if self.starting_for else "", "")
         self.scripts.append((node.name, script))
         if script == INVOCATION:
             begun = any("systemd-run" in script for _, script in self.scripts)
@@ -238,9 +243,11 @@ class World:
         self.remote = FakeRemote(self.langflow)
         self.lines: list[str] = []
         self.sync = True
+        self.views_during_start = 0
         self.tmp_path = tmp_path
 
     async def view(self) -> ClusterView:
+        self.views_during_start += bool(self.remote.returned and self.remote.starting_for)
         nodes = tuple(
             NodeStatus(name, GROUPS, error="off")
             if self.remote.unheard(name)
@@ -321,6 +328,13 @@ def test_a_power_drill_from_end_to_end(world: World) -> None:
     assert sum(record.timeline.classes["ui"].failed) >= record.classes["ui"].failed
     # What the drill wrote has been removed again; the echo flow stays for the next one.
     assert list(world.langflow.flows.values()) == ["drill-echo", "drill-webhook"]
+
+
+def test_the_cluster_is_not_polled_while_langflow_starts(world: World) -> None:
+    world.remote.starting_for = 4
+    record = asyncio.run(world.drill(quick("vip-power")))
+    assert record.steady_s is not None
+    assert (world.remote.starting_for, world.views_during_start) == (0, 0)
 
 
 def test_over_budget_fails(world: World) -> None:

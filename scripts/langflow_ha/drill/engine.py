@@ -52,6 +52,7 @@ SLOW_MACHINE = 4
 """Factor on the waits for warm-up and recovery when only safety is judged."""
 INTEGRITY = "/usr/local/lib/langflow-ha/langflow-admin check-integrity"
 INTEGRITY_S = 240.0
+STARTING = "systemctl list-units --state=activating --no-legend langflow.service"
 INVOCATION = "systemctl show --property=InvocationID --value langflow.service"
 
 View = Callable[[], Awaitable[ClusterView]]
@@ -186,7 +187,7 @@ class Engine:
             undo_at = time.time()
             trouble = await self._undo(undo) or trouble
         await asyncio.sleep(drill.watch_s)
-        steady, unsteady = await self._steady(drill, load, undo_at)
+        steady, unsteady = await self._steady(drill, names, load, undo_at)
         after = await self._invocations(drill)
         load_end = await load.stop()
         return Evidence(
@@ -324,17 +325,28 @@ class Engine:
         undo.done = True
         return "; ".join(trouble)
 
-    async def _steady(self, drill: Drill, load: Clients, since: float) -> tuple[float | None, str]:
+    async def _steady(
+        self, drill: Drill, names: tuple[str, ...], load: Clients, since: float
+    ) -> tuple[float | None, str]:
         """Wait until the cluster is as healthy as before; return the time it took, or why not."""
         while time.time() - since < drill.steady_s:
             asked = time.time()
             recovered = measure.recovered(load.requests, drill.classes, since)
-            if recovered and not refusal(drill, await self.view(), []):
+            settled = recovered and not await self._langflow_is_starting(names)
+            if settled and not refusal(drill, await self.view(), []):
                 return time.time() - since, ""
             # The nodes work for their answers, which a small machine has to spare for what is starting there.
             await asyncio.sleep(max(POLL_S, 3 * (time.time() - asked)))
         reason = refusal(drill, await self.view(), []) or "the client has not recovered"
         return None, f"not within {drill.steady_s:g} s: {reason}"
+
+    async def _langflow_is_starting(self, names: tuple[str, ...]) -> bool:
+        """Ask the targets alone: a view of the cluster costs every node half a second of CPU."""
+        for name in names:
+            with contextlib.suppress(RemoteError, OSError):
+                if (await self.remote.run(self.site.node(name), STARTING)).stdout.strip():
+                    return True
+        return False
 
     async def _verify(self, evidence: Evidence, load: Clients, *, integrity: bool) -> Evidence:
         """Ask the cluster for everything that it acknowledged, and for its own integrity check."""
