@@ -14,6 +14,8 @@ from langflow_ha.handbook.links import beyond, for_site
         ("docs/adopt.md", "[a](../README.md#deploy-a-site)", "[a](index.md#deploy-a-site)"),
         ("roles/upgrade/README.md", "[a](../../docs/upgrade.md)", "[a](../upgrade.md)"),
         ("roles/upgrade/README.md", "[a](../../playbooks/upgrade.yml)", "a"),
+        ("docs/upgrade-notes.md", "[a](../CHANGELOG.md)", "[a](changelog.md)"),
+        ("CHANGELOG.md", "[a](docs/packages.md)", "[a](packages.md)"),
         ("README.md", "![a](docs/images/x.png)", "![a](images/x.png)"),
         ("README.md", "[a](https://x.example/docs/y.md)", "[a](https://x.example/docs/y.md)"),
         ("docs/drills.md", "[a](#the-catalogue)", "[a](#the-catalogue)"),

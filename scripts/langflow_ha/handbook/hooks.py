@@ -3,9 +3,6 @@
 from __future__ import annotations
 
 import logging
-import subprocess
-import sys
-from pathlib import Path
 
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
@@ -25,35 +22,13 @@ def _made(text: str, source: str) -> str:
     return for_site(text, source)
 
 
-def _changelog() -> str:
-    """Return the released changes, below those that are not: the fragments in changes/."""
-    draft = subprocess.run(
-        [
-            Path(sys.executable).with_name("towncrier"),
-            "build",
-            "--draft",
-            "--version",
-            "Unreleased",
-        ],
-        cwd=ROOT,
-        check=True,
-        capture_output=True,
-        text=True,
-    ).stdout
-    released = ROOT / "CHANGELOG.md"
-    before = released.read_text("utf-8").removeprefix("# Changelog") if released.exists() else ""
-    return f"# Changelog\n\n{draft}{before}"
-
-
 def on_files(files: Files, config: MkDocsConfig) -> Files:
     """Add the pages from elsewhere."""
-    outside = [ROOT / "README.md", *sorted(ROOT.glob("roles/*/README.md"))]
+    outside = [ROOT / "README.md", ROOT / "CHANGELOG.md", *sorted(ROOT.glob("roles/*/README.md"))]
     for file in outside:
         source = str(file.relative_to(ROOT))
         text = _made(file.read_text("utf-8"), source)
         files.append(File.generated(config, site_path(source), content=text))
-    changes = _made(_changelog(), "CHANGELOG.md")
-    files.append(File.generated(config, site_path("CHANGELOG.md"), content=changes))
     return files
 
 
