@@ -37,10 +37,10 @@ def test_the_menu_names_every_page_once() -> None:
     assert pages and sorted(pages) == sorted(set(pages))
 
 
-def test_every_runbook_says_when_what_and_how_back() -> None:
+def test_every_playbook_page_has_the_standard_sections() -> None:
     for page in ROOT.glob("docs/playbooks/*.md"):
         text = page.read_text("utf-8")
-        wanted = ["When.", "Before.", "What happens.", "When it stops.", "Back."]
+        wanted = ["When to use.", "Prerequisites.", "What it does.", "If it fails.", "Rollback."]
         assert page.stem == "index" or re.findall(r"^\*\*(.+?)\*\*", text, re.M) == wanted, page
         assert page.stem == "index" or f"playbooks/{page.stem}.yml" in text
 
