@@ -74,7 +74,7 @@ def test_every_page_belongs_to_an_alert_and_is_whole() -> None:
     for name, text in pages.items():
         assert text.startswith(f"# {name}\n"), name
         assert f"](runbooks/{name}.md)" in LIST, name
-        for part in ("**Means.**", "**Look at.**", "**Mend.**"):
+        for part in ("**Meaning.**", "**Check.**", "**Fix.**"):
             assert part in text, f"{name}: {part}"
 
 
