@@ -54,7 +54,7 @@ argument_specs:
       keepalived_tracked_file:
         type: path
         default: /run/langflow-ha/vip-weight
-        description: Integer that the health agent writes; added to the priority, -254 is FAULT.
+        description: Weight added to the priority; -254 is FAULT. Do not change it, as the health agent always writes the default path.
       keepalived_agent_unit:
         type: str
         default: langflow-ha-agent.service
