@@ -34,30 +34,30 @@ not_in_nav: |
   /roles/
 nav:
   - Start: index.md
-  - Understand:
+  - Concepts:
       - Architecture: architecture.md
-      - Fast failover: fast-failover.md
+      - Fast database failover: fast-failover.md
       - Admission control and request limits: traffic.md
       - Models and starter flows: models.md
-      - Storage: storage.md
+      - File storage: storage.md
       - Ports: ports.md
       - Sizing: sizing.md
-      - What it cannot do: limits.md
-  - Run:
+      - Limits: limits.md
+  - Guides:
       - Operations: operations.md
-      - Nodes that come and go: nodes.md
-      - Overload: overload.md
+      - Adding, replacing and removing nodes: nodes.md
+      - Adding a spare node on overload: overload.md
       - Monitoring: monitoring.md
       - Logs: logs.md
       - Traces: traces.md
-      - Backups: backup.md
+      - Backup and restore: backup.md
       - Upgrading LangFlow: upgrade.md
       - Python packages and model providers: packages.md
-      - Updating Debian's packages: updates.md
-      - Taking over an instance: adopt.md
+      - Updating Debian packages: updates.md
+      - Migrate a single-node LangFlow: adopt.md
       - Secrets and certificates: secrets.md
       - Flows as code: flows.md
-      - Sites without a way out: airgap.md
+      - Air-gapped sites: airgap.md
       - Drills: drills.md
   - Playbooks:
       - Overview: playbooks/index.md
@@ -87,9 +87,9 @@ nav:
       - drill.yml: playbooks/drill.md
       - drill_schedule.yml: playbooks/drill_schedule.md
       - overload.yml: playbooks/overload.md
-  - Look up:
+  - Reference:
       - Benchmarks: benchmarks.md
-      - Every variable: reference.md
-      - Every metric: metrics.md
+      - Variables: reference.md
+      - Metrics: metrics.md
       - Upgrading the kit: upgrade-notes.md
       - Changelog: changelog.md

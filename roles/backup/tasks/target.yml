@@ -11,7 +11,7 @@
     fail_msg: >-
       {{ backup_target_directory }}/pgbackrest belongs to user number {{ __backup_shared_directory.stat.uid }}, and postgres has
       {{ ansible_facts['getent_passwd']['postgres'][1] }} on {{ inventory_hostname }}, which could archive nothing as the primary. It needs
-      one number on all database nodes: docs/backup.md#one-number-for-postgres
+      one number on all database nodes: docs/backup.md#one-uid-for-postgres
     quiet: true
   when: __backup_shared_directory.stat.exists
 

@@ -40,7 +40,7 @@ REFUSED = {
         "pgBackRest and restic encrypt a repository with the passphrase that it was made with. The way: another target with "
         "a new passphrase (backup_target), and the old one kept as long as its backups"
     ),
-    "secret_tls_ca_key": 'every node trusts this authority. The way: docs/secrets.md, "Another authority"',
+    "secret_tls_ca_key": 'every node trusts this authority. The way: docs/secrets.md, "Replace the CA"',
 }
 """Secrets that cannot change under load: why, and what to do instead."""
 
