@@ -54,7 +54,7 @@ argument_specs:
       keepalived_tracked_file:
         type: path
         default: /run/langflow-ha/vip-weight
-        description: Weight added to the priority; -254 is FAULT. Do not change it, as the health agent always writes the default path.
+        description: Weight added to the priority; -254 is FAULT. The playbooks give the health agent the same path.
       keepalived_agent_unit:
         type: str
         default: langflow-ha-agent.service
