@@ -29,3 +29,15 @@ def test_the_served_application_shares_health_checks(tmp_path: Path) -> None:
     environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
     printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
     assert printed == "SharedHealthChecks\n"
+
+
+def test_the_pool_for_knowledge_base_locks_tests_its_connections(tmp_path: Path) -> None:
+    package = tmp_path / "langflow/services/knowledge_base_storage"
+    package.mkdir(parents=True)
+    (package / "runtime.py").write_text(
+        "create_async_engine = dict\ndef lock(): return create_async_engine(pool_size=20)\n"
+    )
+    program = "from langflow.services.knowledge_base_storage.runtime import *; print(lock())"
+    environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
+    printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
+    assert printed == "{'pool_pre_ping': True, 'pool_size': 20}\n"

@@ -6,6 +6,7 @@ Python imports this file by itself, because the unit has its directory in PYTHON
 import gc
 import sys
 from collections.abc import Sequence
+from functools import partial
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from types import ModuleType
 
@@ -24,7 +25,14 @@ def with_shared_health_checks(module: ModuleType) -> None:
     server.load = lambda self: SharedHealthChecks(load(self))
 
 
+def with_tested_connections(module: ModuleType) -> None:
+    """The pool for knowledge base locks does not test its connections: each node's first search after a failover would fail."""
+    if create := vars(module).get("create_async_engine"):
+        vars(module)["create_async_engine"] = partial(create, pool_pre_ping=True)
+
+
 ADJUSTMENTS = {
+    "langflow.services.knowledge_base_storage.runtime": with_tested_connections,
     "langflow.utils.version": without_version_check,
     "langflow.server": with_shared_health_checks,
 }
