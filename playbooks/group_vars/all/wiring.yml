@@ -406,13 +406,15 @@ status_page_vip_addresses: "{{ __vip_addresses }}"
 status_page_alertmanagers: "{{ __alertmanagers | map('regex_replace', '^', 'https://') | list }}"
 status_page_alertmanager_password: "{{ secret_monitoring_password }}"
 status_page_nodes: >-
+  {%- set parts = {} -%}
+  {%- for part, members in __members.items() if part != 'monitoring' -%}
+  {%- for member in members -%}
+  {{- parts.update({member.name: parts.get(member.name, []) + [part]}) -}}
+  {%- endfor -%}
+  {%- endfor -%}
   {%- set nodes = [] -%}
   {%- for member in __members.cluster -%}
-  {%- set parts = [] -%}
-  {%- for part, members in __members.items() if part != 'monitoring' and member.name in members | map(attribute='name') -%}
-  {{- parts.append(part) -}}
-  {%- endfor -%}
-  {{- nodes.append(member | combine({'groups': parts})) -}}
+  {{- nodes.append(member | combine({'groups': parts[member.name]})) -}}
   {%- endfor -%}
   {{- nodes -}}
 
