@@ -1,1 +1,1 @@
-"""A real browser's way through the VIP: log in, open a flow, run it in the playground."""
+"""Browser check through the VIP: log in, open a flow and run it in the playground."""

@@ -1,4 +1,4 @@
-"""`langflow-ha browser`: see the cluster as a person does. Exit code 0: the flow answered; 1: it did not."""
+"""`langflow-ha browser`: test the cluster in a real browser. Exit codes: 0 the flow answered; 1 it did not."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from langflow_ha.drill.session import SessionError, logged_in
 from langflow_ha.status.cli import InventoryOption, LabOption, VaultOption, site_or_exit
 from langflow_ha.status.site import Site
 
-app = typer.Typer(help="Log in with a real browser, run a flow in the playground, take a picture.")
+app = typer.Typer(help="Log in with a browser, run a flow in the playground, take a screenshot.")
 FLOW = "Echo"
 
 
@@ -38,11 +38,11 @@ def browser(
     name: LabOption = "",
     inventory: InventoryOption = None,
     vault_password_file: VaultOption = None,
-    screenshot: Annotated[Path, typer.Option(help="Where the picture goes (PNG).")] = Path(
+    screenshot: Annotated[Path, typer.Option(help="Path of the screenshot file (PNG).")] = Path(
         "playground.png"
     ),
     flow: Annotated[
-        str, typer.Option(help="Name of a chat flow, or its beginning; default: an echo flow.")
+        str, typer.Option(help="Name or name prefix of a chat flow; default: an echo flow.")
     ] = "",
     question: Annotated[str, typer.Option(help="What to type into the playground.")] = QUESTION,
 ) -> None:

@@ -1,6 +1,6 @@
-"""Drives headless Chromium through Playwright's Python package and the distribution's browser.
+"""Drive the distribution's Chromium in headless mode with Playwright.
 
-Selectors are LangFlow 1.13's; where it offers a test id that is used, because texts change more often.
+The selectors are for LangFlow 1.13. Test IDs are preferred, because texts change more often.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from playwright.sync_api import Page
 
 BROWSERS = ("chromium", "chromium-browser", "google-chrome")
-# QUIC would bypass the balancer's TCP port; the rest keeps the browser from talking to anybody else.
+# QUIC would bypass the balancer's TCP port. The flags after it stop the browser from contacting other hosts.
 FLAGS = [
     "--headless",
     "--no-sandbox",
@@ -34,11 +34,11 @@ Say = Callable[[str], None]
 
 
 class BrowserError(Exception):
-    """The visit did not get through; the text names the step."""
+    """The browser check failed; the message names the step."""
 
 
 def executable() -> str:
-    """Return the browser's path; raises BrowserError with the mend when there is none."""
+    """Return the browser's path; raise BrowserError with the install command if there is none."""
     for name in BROWSERS:
         if found := shutil.which(name):
             return found
@@ -48,10 +48,10 @@ def executable() -> str:
 def visit(
     url: str, user: str, password: str, flow_id: str, question: str, screenshot: Path, say: Say
 ) -> None:
-    """Log in, open the flow, ask the playground `question`, see it answered, take a picture.
+    """Log in, open the flow, send `question` in the playground, wait for the answer and take a screenshot.
 
-    The certificate is checked by the drills' client, which can be given a CA file; a browser
-    takes one only from the user's own store, so errors about it are ignored here.
+    Certificate errors are ignored, because a browser accepts a CA only from the user's own trust store.
+    The drills' client, which accepts a CA file, verifies the certificate instead.
     """
     try:
         from playwright.sync_api import Error, sync_playwright

@@ -1,1 +1,1 @@
-"""Artefacts that nodes install from, built once on the controller: LangFlow's wheels, the MinIO binary, VictoriaLogs, the collector."""
+"""Build the artefacts that nodes install from: LangFlow's wheels, MinIO, VictoriaLogs and the OpenTelemetry Collector."""

@@ -1,4 +1,4 @@
-"""One signed archive with all that a site without a network installs from. `opener.py` is its other half."""
+"""Build the signed archive for an air-gapped site. `opener.py` verifies and unpacks it."""
 
 from __future__ import annotations
 
@@ -35,13 +35,13 @@ from langflow_ha.bundle.site_packages import SitePackages
 
 DIRECTORY = artefacts.DIRECTORY / "archives"
 OPENER = "open-langflow-ha"
-"""Carried beside the archive: it runs where there is no kit yet."""
+"""Script that ships beside the archive, because it must run before the kit is installed."""
 LOCK = ROOT / "requirements" / "controller.txt"
 
 
 @dataclass(frozen=True)
 class Plan:
-    """What an archive is made of, decided before anything is built."""
+    """The contents of an archive, decided before anything is built."""
 
     kit: str
     """Version and commit."""
@@ -50,14 +50,14 @@ class Plan:
     components: tuple[str, ...]
     langflow: tuple[str, ...]
     packages: tuple[str, ...] = ()
-    """Further ones, for every operating system of nodes."""
+    """Additional Debian packages, for every node operating system."""
     extra: tuple[str, ...] = ()
-    """Digests of .deb files that no distribution has."""
+    """Digests of .deb files that are not in the distribution."""
     site: SitePackages | None = None
 
     @property
     def stem(self) -> str:
-        """Return the archive's name without its ending: the same plan has the same name."""
+        """Return the archive's name without its extension. Equal plans have equal names."""
         parts = {name: value for name, value in vars(self).items() if name != "site"}
         if locks := self.site_locks():
             parts["site"] = [artefacts.sha256(file) for file in locks]
@@ -83,7 +83,7 @@ class Plan:
         return sorted({*self.systems, *self.controllers})
 
     def files(self) -> list[tuple[str, Path, str]]:
-        """Return (name, file, version) of what `bundle build` makes and this archive carries."""
+        """Return (name, file, version) of the `bundle build` artefacts in this archive."""
         found = []
         if "langflow" in self.components:
             found += [
@@ -129,12 +129,12 @@ def kit_name() -> str:
 
 
 def uncommitted(*paths: Path) -> list[str]:
-    """Return files that differ from the commit, or are not in it: an archive has the commit. `paths`: only of these."""
+    """Return modified and untracked files, optionally only under `paths`. An archive contains only the commit."""
     return [line[3:] for line in _git("status", "--porcelain", "--", *map(str, paths)).splitlines()]
 
 
 def check_locks(plan: Plan) -> None:
-    """Raise ValueError unless the commit has the locks of the plan: by them the site's kit finds its LangFlow."""
+    """Raise ValueError unless the plan's locks are committed: the site's kit needs them to find its LangFlow bundle."""
     if "langflow" not in plan.components:
         return
     locks = [langflow.needed_lock(s, v) for v in plan.langflow for s in plan.systems]
@@ -146,7 +146,7 @@ def check_locks(plan: Plan) -> None:
 
 
 def build_missing(plan: Plan, say: Say) -> None:
-    """Build the artefacts of a plan that are not there."""
+    """Build the plan's missing artefacts."""
     if "langflow" in plan.components:
         for version in plan.langflow:
             for system in plan.systems:
@@ -186,7 +186,7 @@ def kit(target: Path) -> None:
 def manifest(
     plan: Plan, tree: Path, contents: Mapping[str, Mapping[str, str]], made_at: datetime
 ) -> dict[str, Any]:
-    """Return the manifest of the files below `tree`; `contents`: path -> name -> version of what is inside."""
+    """Return the manifest of the files below `tree`; `contents` maps path -> package name -> version."""
     listed = []
     for file in sorted(path for path in tree.rglob("*") if path.is_file()):
         path = str(file.relative_to(tree))
@@ -215,11 +215,11 @@ def manifest(
 
 
 def sign(file: Path, key: Path) -> Path:
-    """Sign a file with an SSH key (a file, or the public half of one that the agent has); return the signature."""
+    """Sign a file with an SSH key (a private key, or the public key of one in the agent); return the signature file."""
     signature = file.with_name(f"{file.name}.sig")
     signature.unlink(missing_ok=True)
     command = ["ssh-keygen", "-q", "-Y", "sign", "-f", str(key), "-n", opener.NAMESPACE, str(file)]
-    # Its standard input stays the terminal's: it may ask for a passphrase or a touch.
+    # Keep stdin on the terminal: ssh-keygen may prompt for a passphrase or a token touch.
     done = subprocess.run(command, stderr=subprocess.PIPE, text=True, check=False)
     if done.returncode or not signature.is_file():
         raise BuildError(f"--key {key} does not sign: {done.stderr.strip()}")
@@ -227,7 +227,7 @@ def sign(file: Path, key: Path) -> Path:
 
 
 def fingerprint(key: Path) -> str:
-    """Return the fingerprint of a key, or of its public half; "" where the file has none."""
+    """Return the fingerprint of a private or public key file; "" if the file holds no key."""
     done = subprocess.run(
         ["ssh-keygen", "-l", "-f", str(key)], capture_output=True, text=True, check=False
     )
@@ -235,7 +235,7 @@ def fingerprint(key: Path) -> str:
 
 
 def check_key(key: Path) -> None:
-    """Raise ValueError unless the key signs: better before a quarter of an hour of building."""
+    """Raise ValueError unless the key can sign, so that a bad key fails before the long build."""
     if not key.is_file():
         raise ValueError(
             f"--key {key}: there is no such file; make a key with `ssh-keygen -t ed25519 -f {key}` and "
@@ -270,7 +270,7 @@ def pack(tree: Path, made: Mapping[str, Any], key: Path, target: Path) -> None:
 
 
 def _carry(source: Path, target: Path) -> None:
-    """Put a file into the tree without a second copy of its bytes, where the file system can."""
+    """Hard-link a file into the tree, or copy it if linking fails."""
     target.parent.mkdir(parents=True, exist_ok=True)
     try:
         target.hardlink_to(source)
@@ -279,7 +279,7 @@ def _carry(source: Path, target: Path) -> None:
 
 
 def gather(plan: Plan, extra: Sequence[Path], tree: Path, say: Say) -> dict[str, dict[str, str]]:
-    """Put everything into `tree`, as the archive has it; return what is inside of which file."""
+    """Lay out the archive's files in `tree`; return the package versions that each file contains."""
     contents: dict[str, dict[str, str]] = {}
     inside = tree / opener.ARTEFACTS
     inside.mkdir(parents=True)
@@ -293,7 +293,7 @@ def gather(plan: Plan, extra: Sequence[Path], tree: Path, say: Say) -> dict[str,
     for _, file, version in plan.files():
         _carry(file, inside / file.name)
         contents[f"{opener.ARTEFACTS}{file.name}"] = {"version": version}
-    # The site's controller cannot resolve, and needs the same locks beside its inventory.
+    # The site's controller cannot resolve dependencies offline, so it needs the same locks beside its inventory.
     for file in [*extra, *plan.site_locks()]:
         _carry(file, inside / file.name)
     kit(tree / opener.KIT)
@@ -302,7 +302,7 @@ def gather(plan: Plan, extra: Sequence[Path], tree: Path, say: Say) -> dict[str,
 
 
 def is_current(target: Path, plan: Plan, key: Path) -> bool:
-    """Tell whether an archive is there whole, signed by this key, with the artefacts that are here now."""
+    """Tell whether the archive is intact, was signed with this key and contains the current artefacts."""
     if not artefacts.is_sealed(target):
         return False
     made = opener.read_manifest(target)
@@ -315,7 +315,7 @@ def is_current(target: Path, plan: Plan, key: Path) -> bool:
 
 
 def make(plan: Plan, extra: Sequence[Path], key: Path, target: Path, say: Say) -> None:
-    """Build what is missing, and write archive, opener and the opener's signature."""
+    """Build missing artefacts, then write the archive, the opener and the opener's signature."""
     check_key(key)
     target.parent.mkdir(parents=True, exist_ok=True)
     build_missing(plan, say)

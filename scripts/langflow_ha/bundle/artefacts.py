@@ -29,7 +29,7 @@ def seal(path: Path) -> str:
 
 
 def is_sealed(path: Path) -> bool:
-    """Tell whether an artefact is there with the digest that its checksum file names."""
+    """Tell whether an artefact exists and matches its checksum file."""
     checksum = checksum_file(path)
     if not path.is_file() or not checksum.is_file():
         return False
@@ -37,5 +37,5 @@ def is_sealed(path: Path) -> bool:
 
 
 def megabytes(path: Path) -> str:
-    """Return the size of a file for people."""
+    """Return the size of a file as text, in MB."""
     return f"{path.stat().st_size / 1e6:.0f} MB"

@@ -1,4 +1,4 @@
-"""`langflow-ha bundle`: make, take over and list the artefacts that nodes install from."""
+"""`langflow-ha bundle`: build, import and list the artefacts that nodes install from."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ InventoryOption = Annotated[
     ),
 ]
 VersionOption = Annotated[
-    str, typer.Option(help=f"Of LangFlow; default: the inventory's, or {langflow.VERSION}.")
+    str, typer.Option(help=f"LangFlow version; default: the inventory's, or {langflow.VERSION}.")
 ]
 
 
@@ -70,9 +70,9 @@ def _known(systems: list[str]) -> list[str]:
 
 
 def _site(inventory: Path | None) -> tuple[str, SitePackages | None]:
-    """Return the LangFlow version and the site's packages to work with.
+    """Return the LangFlow version and the site's packages.
 
-    ANSIBLE_INVENTORY counts only if that site has packages: stock LangFlow is also built before an inventory is filled in.
+    ANSIBLE_INVENTORY is used only if that site has packages, because stock LangFlow may be built before the inventory is filled in.
     """
     if inventory:
         return inventories.read(inventory)
@@ -95,18 +95,18 @@ def build(
     ] = None,
     only: Annotated[
         list[str] | None,
-        typer.Option(help="Only this one: langflow, minio, logs or traces (repeatable)."),
+        typer.Option(help="Build only langflow, minio, logs or traces (repeatable)."),
     ] = None,
     logs: Annotated[
-        bool, typer.Option(help="VictoriaLogs too, for a site with central_logs.")
+        bool, typer.Option(help="Also build VictoriaLogs, for central_logs sites.")
     ] = False,
     traces: Annotated[
-        bool, typer.Option(help="The collector too, for a site with traces_enabled.")
+        bool, typer.Option(help="Also build the collector, for traces_enabled sites.")
     ] = False,
     version: VersionOption = "",
     inventory: InventoryOption = None,
 ) -> None:
-    """Build what is missing. What is there with the right digest is left alone."""
+    """Build missing artefacts. Existing ones with a valid checksum are kept."""
     started = time.monotonic()
     with _errors():
         wanted = _known(systems or ["debian13"])
@@ -168,7 +168,7 @@ def lock(
 @app.command()
 def supply(
     minio_binary: Annotated[Path, typer.Option(help="A MinIO server binary for linux/amd64.")],
-    sha256: Annotated[str, typer.Option(help="Its hex SHA-256, from where you trust it.")],
+    sha256: Annotated[str, typer.Option(help="The binary's hex SHA-256, from a trusted source.")],
 ) -> None:
     """Use a MinIO binary of your own instead of compiling one."""
     with _errors():
@@ -182,20 +182,20 @@ def migrations(
     schema: Annotated[
         list[str],
         typer.Argument(
-            help="Revision of the database: `langflow-admin schema` on a LangFlow node."
+            help="Database schema revision, from `langflow-admin schema` on a LangFlow node."
         ),
     ],
     system: Annotated[str, typer.Option("--os", help="debian13 or debian12.")] = "debian13",
     version: VersionOption = "",
     inventory: InventoryOption = None,
     bundle: Annotated[
-        Path | None, typer.Option(help="A bundle elsewhere; default: the one of this version.")
+        Path | None, typer.Option(help="Path of a bundle; default: the bundle of this version.")
     ] = None,
-    as_json: Annotated[bool, typer.Option("--json", help="For programs.")] = False,
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False,
 ) -> None:
-    """Say which migrations a database waits for, and whether the version before may run beside this one.
+    """Report a database's pending migrations, and whether the previous version can run alongside this one.
 
-    Exit code 0: it may; 3: all have to be stopped; 1: the database is newer, or there is no bundle.
+    Exit codes: 0 it can; 3 all LangFlow nodes must be stopped; 1 the database is newer, or the bundle is missing.
     """
     with _errors():
         default, site = _site(inventory)
@@ -232,30 +232,30 @@ def archive(
     key: Annotated[
         Path,
         typer.Option(
-            help="SSH key that signs; or its .pub, when the agent or a token has the key."
+            help="SSH signing key, or its .pub file if an agent or a token holds the key."
         ),
     ],
     systems: Annotated[
         list[str] | None,
-        typer.Option("--os", help="Of nodes (repeatable); default: debian13."),
+        typer.Option("--os", help="Node OS (repeatable); default: debian13."),
     ] = None,
     controllers: Annotated[
         list[str] | None,
         typer.Option(
-            "--controller-os", help="Of the site's controller (repeatable); default: debian13."
+            "--controller-os", help="OS of the site's controller (repeatable); default: debian13."
         ),
     ] = None,
     parts: Annotated[
         list[str] | None,
         typer.Option(
-            "--component", help="Part of the site (repeatable); default: all but logs and traces."
+            "--component", help="Site component (repeatable); default: all but logs and traces."
         ),
     ] = None,
     versions: Annotated[
-        list[str] | None, typer.Option("--version", help="Of LangFlow (repeatable).")
+        list[str] | None, typer.Option("--version", help="LangFlow version (repeatable).")
     ] = None,
     package: Annotated[
-        list[str] | None, typer.Option(help="A further Debian package (repeatable).")
+        list[str] | None, typer.Option(help="An additional Debian package (repeatable).")
     ] = None,
     deb: Annotated[
         list[Path] | None,
@@ -263,14 +263,14 @@ def archive(
     ] = None,
     output: Annotated[Path | None, typer.Option(help="Default: below .artefacts/archives.")] = None,
     again: Annotated[
-        bool, typer.Option(help="Make it again, with today's packages, when it is there.")
+        bool, typer.Option(help="Rebuild an existing archive with the latest packages.")
     ] = False,
     only_plan: Annotated[
-        bool, typer.Option("--plan", help="Say what it would be made of.")
+        bool, typer.Option("--plan", help="Only show what the archive would contain.")
     ] = False,
     inventory: InventoryOption = None,
 ) -> None:
-    """Make one signed archive that a site without a network deploys from. See docs/airgap.md."""
+    """Build one signed archive for deploying an air-gapped site. See docs/airgap.md."""
     started = time.monotonic()
     with _errors():
         extra = deb or []
@@ -311,12 +311,12 @@ def archive(
 @app.command("open")
 def open_archive(
     file: Annotated[Path, typer.Argument(help="The archive.")],
-    key: Annotated[Path, typer.Option(help="Public key of who made it (.pub).")],
+    key: Annotated[Path, typer.Option(help="Public key of the archive's signer (.pub).")],
     into: Annotated[
-        Path | None, typer.Option(help="New directory; without it: only verify.")
+        Path | None, typer.Option(help="New directory to unpack into; omit to only verify.")
     ] = None,
 ) -> None:
-    """Verify an archive, and open it into a directory of its own. The first one is opened by the file beside it."""
+    """Verify an archive and unpack it into a new directory. On a site without the kit, use open-langflow-ha instead."""
     with _errors():
         machine = opener.Machine.here()
         if into:
@@ -327,7 +327,7 @@ def open_archive(
 
 @app.command("list")
 def list_artefacts() -> None:
-    """Print the artefacts that are there and whether their digests are right."""
+    """List the artefacts and verify their checksums."""
     for path in sorted(artefacts.DIRECTORY.glob("*.sha256")):
         file = path.with_suffix("")
         state = "ok" if artefacts.is_sealed(file) else "DAMAGED"

@@ -8,11 +8,11 @@ from langflow_ha.bundle import artefacts, golang
 from langflow_ha.bundle.container import Say
 
 MODULE = Path(__file__).parent / "collector"
-"""What its project's builder wrote from components.yaml there; go.sum has the digest of every source."""
+"""Go module generated from its components.yaml by the collector's builder; go.sum pins every source."""
 
 
 def recipe() -> golang.Recipe:
-    """Return what is compiled."""
+    """Return the build recipe."""
     pin = golang.pinned("collector")
     return golang.Recipe(
         package=".",
@@ -26,10 +26,10 @@ def recipe() -> golang.Recipe:
 
 
 def binary_file() -> Path:
-    """Return where the binary is, or will be."""
+    """Return the path of the binary."""
     return artefacts.DIRECTORY / f"collector-{recipe().version}-linux-amd64"
 
 
 def build(say: Say) -> Path:
-    """Compile the collector unless it is there; return its path."""
+    """Compile the collector unless it exists; return its path."""
     return golang.build(recipe(), binary_file(), "two minutes", say)

@@ -6,10 +6,10 @@ from collections.abc import Iterable
 
 CONTROLLER = "controller"
 BY_CHOICE = ("logs", "traces")
-"""Parts that a site has only when it asks for them."""
+"""Optional components, included only on request."""
 
-# What the roles of a component install. tests/bundle/test_archive.py compares it with the roles.
-# python3-apt: Ansible's apt module would fetch it by itself.
+# The packages that each component's roles install. tests/bundle/test_archive.py compares this with the roles.
+# python3-apt is listed because Ansible's apt module would otherwise download it.
 PACKAGES: dict[str, tuple[str, ...]] = {
     "cluster": (
         "ca-certificates",
@@ -48,7 +48,7 @@ PACKAGES: dict[str, tuple[str, ...]] = {
     CONTROLLER: ("ca-certificates", "git", "openssh-client", "python3", "python3-venv", "rsync"),
 }
 
-# Debian 12 has Redis for Valkey; databases, the store's client and what goes with them it does not have.
+# Debian 12 has Redis instead of Valkey, and lacks the packages for the database, backup and MinIO components.
 _OTHERS: dict[str, dict[str, tuple[str, ...]]] = {
     "debian12": {
         "valkey": ("prometheus-redis-exporter", "redis-sentinel", "redis-server", "redis-tools"),
@@ -60,12 +60,12 @@ _OTHERS: dict[str, dict[str, tuple[str, ...]]] = {
 
 
 def components() -> list[str]:
-    """Return the names of all parts of a site."""
+    """Return the names of all site components."""
     return [name for name in PACKAGES if name != CONTROLLER]
 
 
 def checked(names: Iterable[str]) -> list[str]:
-    """Return the names in the order of the table; ValueError for one that it does not have."""
+    """Return the names in table order; raise ValueError for an unknown name."""
     wanted = set(names)
     if unknown := sorted(wanted - set(components())):
         raise ValueError(f"--component {unknown[0]!r}: there are {', '.join(components())}")

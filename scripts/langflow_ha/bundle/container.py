@@ -19,7 +19,7 @@ CACHE = ROOT / ".cache"
 _PROXIES = ("http_proxy", "https_proxy", "no_proxy", "HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY")
 _GO = ("GOPROXY", "GOSUMDB", "GONOSUMDB", "GOPRIVATE", "GONOPROXY")
 
-# In the end all files are the caller's, who could not remove root's, after a failed build too.
+# Give all output files to the caller, even after a failed build: the caller could not remove root's files.
 _BUILD = """trap 'chown -R "$OWNER" /out' EXIT; . /in/build.sh"""
 
 
@@ -80,7 +80,7 @@ def run(
     engine.check()
     tag = image.ensure(engine, system, say)
     output.mkdir(parents=True, exist_ok=True)
-    # The host's network: a mirror or a proxy on this machine stays reachable.
+    # Use the host's network, so that a local mirror or proxy stays reachable.
     command = ["run", "--rm", "--network", "host", "--volume", f"{output}:/out"]
     mounts = {f"/in/{name}": path for name, path in inputs.items()}
     mounts["/in/build.sh"] = Path(__file__).parent / script
@@ -105,7 +105,7 @@ def run(
         "PIP_CERT": CONTAINER_CAS,
         "PIP_ROOT_USER_ACTION": "ignore",
     }
-    # By name only: a value (an index with a password) must not show in the process list.
+    # Pass only names: a value, such as an index URL with a password, must not appear in the process list.
     for name in variables:
         command += ["--env", name]
     command += [tag, "sh", "-c", _BUILD]

@@ -17,7 +17,7 @@ PINS = Path(__file__).parent / "pins.json"
 
 @dataclass(frozen=True)
 class Recipe:
-    """What is compiled, with what, and the digest of the result (empty: not recorded)."""
+    """A program's source, compiler and expected digest (empty if not recorded)."""
 
     package: str
     version: str
@@ -25,9 +25,9 @@ class Recipe:
     compiler: str
     sha256: str
     toolchain: str = "local"
-    """`local`: Debian's compiler; otherwise one that the Go module proxy has, such as go1.27.3."""
+    """`local` for Debian's compiler, or a toolchain from the Go module proxy, such as go1.27.3."""
     module: Path | None = None
-    """Directory with a program of the kit's own, of which `package` is a part; none: it comes from the module proxy."""
+    """Directory of a Go module in the kit that contains `package`; None fetches it from the module proxy."""
 
 
 def pinned(name: str) -> dict[str, Any]:
@@ -48,7 +48,7 @@ def accept(source: Path, target: Path, expected: str, say: Say) -> None:
 
 
 def build(recipe: Recipe, target: Path, about: str, say: Say) -> Path:
-    """Compile a program unless it is there; return its path. `about` tells people how long it takes."""
+    """Compile a program unless it exists; return its path. `about` is the build time shown to the user."""
     if artefacts.is_sealed(target):
         say(f"{target.name} is there ({artefacts.megabytes(target)})")
         return target
@@ -70,8 +70,8 @@ def build(recipe: Recipe, target: Path, about: str, say: Say) -> Path:
             },
             caches={"go-modules": "/go/pkg/mod"},
         )
-        # Another compiler gives other bytes: Go's checksum database vouches for the source, the
-        # recorded digest for the result where the compiler is the recorded one.
+        # A different compiler produces different bytes, so the recorded digest applies only to the recorded
+        # compiler. Go's checksum database verifies the source in either case.
         compiler = (directory / "compiler").read_text("ascii").strip()
         expected = recipe.sha256 if compiler == recipe.compiler else ""
         if not expected:

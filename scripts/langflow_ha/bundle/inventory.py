@@ -1,4 +1,4 @@
-"""Read from an inventory which LangFlow release and which further packages its site installs."""
+"""Read a site's LangFlow version and additional packages from its inventory."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def _host_settings(inventory: Path, defaults: dict[str, Any]) -> list[dict[str, 
 
     from langflow_ha.preflight.gather import plain
 
-    # Lookups of collections need it, such as a password from HashiCorp Vault.
+    # Needed for lookup plugins from collections, such as a password lookup in HashiCorp Vault.
     if AnsibleCollectionConfig.collection_finder is None:
         init_plugin_loader()
     loader = DataLoader()

@@ -38,7 +38,7 @@ def locked_versions() -> list[str]:
 
 
 def needed_lock(system: str, version: str, site: SitePackages | None = None) -> Path:
-    """Return the lock to install from, the site's if it has packages; ValueError says how to make a missing or stale one."""
+    """Return the lock to install from: the site's if it has packages. Raise ValueError if it is missing or stale."""
     found = lock_file(system, version)
     if not found.is_file():
         raise ValueError(
@@ -49,14 +49,14 @@ def needed_lock(system: str, version: str, site: SitePackages | None = None) -> 
 
 
 def requirement(version: str) -> str:
-    """Return the requirement that stands for stock LangFlow."""
+    """Return the requirement specifier of stock LangFlow."""
     return f"langflow[{EXTRAS}]=={version}"
 
 
 def lock_command(system: str, before: str = "") -> list[str]:
-    """Return the command that resolves a lock; `before`: files uploaded from that day on, in UTC, are not seen.
+    """Return the command that resolves a lock, ignoring files uploaded on or after the UTC date `before`.
 
-    Only with such a date does a later run give the same lock. No index or link is written into it.
+    The lock is reproducible only with such a date. It contains no index URL or link.
     """
     tag = PYTHON[system]
     return [
@@ -90,7 +90,7 @@ def run_resolver(
 
 
 def make_lock(system: str, version: str, before: str, say: Say) -> Path:
-    """Resolve LangFlow and all that it needs, as of a date, and write the lock; BuildError when that fails."""
+    """Resolve LangFlow and its dependencies as of a date and write the lock; raise BuildError on failure."""
     command = lock_command(system, before)
     target = lock_file(system, version)
     say(f"resolving {target.name} as of {before}")
@@ -103,12 +103,12 @@ def make_lock(system: str, version: str, before: str, say: Say) -> Path:
 
 
 def release(system: str, version: str, site: SitePackages | None = None) -> str:
-    """Return what a node calls LangFlow of the present lock once it is installed."""
+    """Return the release name that nodes use for LangFlow installed from the current lock."""
     return f"{version}-{lock.digest(needed_lock(system, version, site).read_bytes())[:12]}"
 
 
 def bundle_file(system: str, version: str = VERSION, site: SitePackages | None = None) -> Path:
-    """Return where the bundle of the present lock is, or will be."""
+    """Return the path of the bundle for the current lock."""
     name = f"langflow-{release(system, version, site)}-{PYTHON[system]}-{ARCHITECTURE}.tar"
     return artefacts.DIRECTORY / name
 
@@ -165,7 +165,7 @@ def pack(directory: Path, target: Path) -> str:
 
 
 def build(system: str, say: Say, version: str = VERSION, site: SitePackages | None = None) -> Path:
-    """Build the bundle of an operating system unless it is there; return its path."""
+    """Build the bundle for an operating system unless it exists; return its path."""
     target = bundle_file(system, version, site)
     if artefacts.is_sealed(target):
         say(f"{target.name} is there ({artefacts.megabytes(target)})")

@@ -49,7 +49,7 @@ def parse(text: str) -> list[Pin]:
 
 
 def checked(text: str, version: str) -> str:
-    """Return a lock that is fit to be kept; ValueError when it names an index, or pins another LangFlow."""
+    """Return the lock unchanged; raise ValueError if it contains a URL or pins another LangFlow version."""
     if found := re.search(r"^.*://.*$", text, re.M):
         raise ValueError(f"the lock names an address: {found[0].strip()[:80]!r}")
     pins = {pin.name: pin.version for pin in parse(text)}
@@ -67,9 +67,9 @@ def wheel_project(filename: str) -> tuple[str, str]:
 def rewrite(wheels: Mapping[str, str], pins: Iterable[Pin]) -> str:
     """Return the lock for an offline installation of these wheels (file name -> hex SHA-256).
 
-    Each wheel is named with the one hash it has. ValueError when a wheel is not in the lock or of another
-    version, and when a pin without an environment marker has no wheel. The bytes of downloaded wheels have
-    been compared with the lock by pip (--require-hashes).
+    Each wheel gets exactly one hash. Raises ValueError if a wheel is not in the lock or has another version,
+    or if a pin without an environment marker has no wheel. pip has already verified the downloaded wheels
+    against the lock (--require-hashes).
     """
     by_name = {pin.name: pin for pin in pins}
     lines = []
@@ -88,7 +88,7 @@ def rewrite(wheels: Mapping[str, str], pins: Iterable[Pin]) -> str:
 
 
 def built_here(wheels: Mapping[str, str], pins: Iterable[Pin]) -> list[str]:
-    """Return the wheels whose bytes the lock does not know: those that were built from source."""
+    """Return the wheels that were built from source, whose hashes are therefore not in the lock."""
     known = {digest for pin in pins for digest in pin.hashes}
     return sorted(name for name, digest in wheels.items() if f"sha256:{digest}" not in known)
 

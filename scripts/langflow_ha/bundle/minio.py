@@ -13,7 +13,7 @@ from langflow_ha.bundle.container import Say
 
 @dataclass(frozen=True)
 class Pin:
-    """What is compiled, with what, and the digest of the result (empty: not recorded)."""
+    """MinIO's module, version, compiler and expected digest (empty if not recorded)."""
 
     module: str
     version: str
@@ -27,7 +27,7 @@ class Pin:
 
     @property
     def release(self) -> str:
-        """Return the name that `minio --version` shows; MinIO reads dates of just this form."""
+        """Return the name that `minio --version` shows; MinIO parses only this date format."""
         return f"DEVELOPMENT.{self.stamp:%Y-%m-%dT%H-%M-%SZ}"
 
     @property
@@ -51,7 +51,7 @@ def pin() -> Pin:
 
 
 def binary_file(wanted: Pin | None = None) -> Path:
-    """Return where the binary is, or will be."""
+    """Return the path of the binary."""
     return artefacts.DIRECTORY / f"minio-{(wanted or pin()).release}-linux-amd64"
 
 
@@ -69,7 +69,7 @@ def supply(binary: Path, sha256: str, say: Say) -> Path:
 
 
 def build(say: Say) -> Path:
-    """Compile MinIO unless it is there; return its path."""
+    """Compile MinIO unless it exists; return its path."""
     wanted = pin()
     recipe = golang.Recipe(
         wanted.module, wanted.version, wanted.ldflags, wanted.compiler, wanted.sha256

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Open an archive of the kit on a site without a network: signature, then every digest, then the files.
+"""Verify and unpack an archive of the kit on an air-gapped site.
 
-One file and the standard library only: it is carried beside the archive, and runs before there is a kit.
-Nothing is written before the whole archive has been read and found right.
+This file ships beside the archive and runs before the kit is installed, so it uses only the standard library.
+Nothing is written until the signature and every digest have been verified.
 """
 
 from __future__ import annotations
@@ -25,11 +25,11 @@ from typing import IO, Any
 FORMAT = 1
 MANIFEST, SIGNATURE = "manifest.json", "manifest.json.sig"
 NAMESPACE = "langflow-ha-bundle"
-"""What a signature is for: one that the same key made for something else is not accepted."""
+"""Signature namespace: a signature that the same key made for another purpose is rejected."""
 KIT = "kit/kit.tar"
 ARTEFACTS = "artefacts/"
 OPENED = ".artefacts/archive.json"
-"""The manifest of the archive that a directory came from; scripts/bootstrap needs no network where it is."""
+"""Manifest of the archive that a directory was unpacked from. If it exists, scripts/bootstrap works offline."""
 AGAIN = "carry the archive over again; if it fails again, make it again on the connected machine"
 _BLOCK = 1 << 20
 _MOST_TEXT = 16 << 20
@@ -38,12 +38,12 @@ Say = Callable[[str], None]
 
 
 class OpenError(Exception):
-    """The archive is refused; the text names file, expected, found and mend. Nothing has been changed."""
+    """The archive was rejected and nothing was changed. The message gives the file, the mismatch and the fix."""
 
 
 @dataclass(frozen=True)
 class Entry:
-    """One file of the archive as the manifest promises it."""
+    """One file of the archive, as the manifest lists it."""
 
     path: str
     size: int
@@ -53,14 +53,14 @@ class Entry:
 
 @dataclass(frozen=True)
 class Machine:
-    """What decides whether an archive is for this controller."""
+    """The controller properties that an archive must match."""
 
     architecture: str
     python: str
 
     @staticmethod
     def here() -> Machine:
-        """Return what this machine is."""
+        """Return the properties of the local machine."""
         return Machine(platform.machine(), f"cp{sys.version_info[0]}{sys.version_info[1]}")
 
 
@@ -71,7 +71,7 @@ def safe(path: str) -> bool:
 
 
 def entries(manifest: Mapping[str, Any]) -> dict[str, Entry]:
-    """Return what the manifest promises; OpenError when it is of a form that this file does not know."""
+    """Return the manifest's entries; raise OpenError for an unknown format or an unsafe path."""
     if manifest.get("format") != FORMAT:
         raise OpenError(
             f"{MANIFEST}: format {manifest.get('format')!r} was found, {FORMAT} is expected: open the archive "
@@ -87,7 +87,7 @@ def entries(manifest: Mapping[str, Any]) -> dict[str, Entry]:
 
 
 def unfit(manifest: Mapping[str, Any], machine: Machine) -> list[str]:
-    """Return why an archive is not for this machine; empty when it is."""
+    """Return the reasons why an archive does not suit `machine`; empty if it does."""
     found = []
     if manifest["architecture"] != machine.architecture:
         found.append(
@@ -105,7 +105,7 @@ def unfit(manifest: Mapping[str, Any], machine: Machine) -> list[str]:
 
 
 def differences(promised: Mapping[str, Entry], found: Mapping[str, tuple[int, str]]) -> list[str]:
-    """Return what is not as the manifest says: `found` has size and digest of each file of the archive."""
+    """Return the differences from the manifest; `found` holds the size and digest of each file in the archive."""
     problems = []
     for path, entry in sorted(promised.items()):
         if path not in found:
@@ -182,7 +182,7 @@ def _content(archive: tarfile.TarFile, member: tarfile.TarInfo) -> IO[bytes]:
 
 
 def _copy(source: IO[bytes], target: IO[bytes] | None) -> tuple[int, str]:
-    """Read to the end, write it where there is a target, and return size and SHA-256."""
+    """Read `source` to the end, copy it to `target` if given, and return its size and SHA-256."""
     digest, size = hashlib.sha256(), 0
     while block := source.read(_BLOCK):
         digest.update(block)
@@ -220,14 +220,14 @@ def _head(archive: tarfile.TarFile) -> tuple[bytes, bytes]:
 
 
 def read_manifest(path: Path) -> dict[str, Any]:
-    """Return the manifest of an archive as it stands there, whoever signed it."""
+    """Return an archive's manifest without verifying its signature."""
     with _archive(path) as archive:
         manifest: dict[str, Any] = json.loads(_head(archive)[0])
         return manifest
 
 
 def _measure(archive: tarfile.TarFile) -> dict[str, tuple[int, str]]:
-    """Return size and digest of every other file."""
+    """Return the size and digest of each remaining file."""
     found: dict[str, tuple[int, str]] = {}
     while member := archive.next():
         if not member.isreg() or member.name in found:
@@ -239,7 +239,7 @@ def _measure(archive: tarfile.TarFile) -> dict[str, tuple[int, str]]:
 
 
 def check(path: Path, key: Path, machine: Machine, say: Say) -> dict[str, Any]:
-    """Read the whole archive and return its manifest; OpenError when anything is not as it was signed."""
+    """Verify the whole archive and return its manifest; raise OpenError if anything differs from what was signed."""
     with _archive(path) as archive:
         signed, signature = _head(archive)
         say(f"signed by {verify(signed, signature, key)}")
@@ -255,7 +255,7 @@ def check(path: Path, key: Path, machine: Machine, say: Say) -> dict[str, Any]:
 
 
 def _unpack_kit(file: Path, into: Path) -> None:
-    """Unpack the kit's own tar. By hand: Debian 12's Python has no extraction filters yet."""
+    """Unpack the kit's tar member by member, because Debian 12's Python has no extraction filters."""
     with tarfile.open(file, "r:") as kit:
         for member in kit:
             target = into / member.name
@@ -273,7 +273,7 @@ def _unpack_kit(file: Path, into: Path) -> None:
 
 
 def _extract(path: Path, promised: Mapping[str, Entry], into: Path) -> None:
-    """Write the files, and compare what was written once more: the archive is read a second time."""
+    """Write the files and verify them again, because the archive may have changed since the first read."""
     written: dict[str, tuple[int, str]] = {}
     with _archive(path) as archive:
         _head(archive)
@@ -295,7 +295,7 @@ def _extract(path: Path, promised: Mapping[str, Entry], into: Path) -> None:
 
 
 def unpack(path: Path, key: Path, into: Path, machine: Machine, say: Say) -> dict[str, Any]:
-    """Check an archive and make the directory `into` of it; return the manifest."""
+    """Verify an archive and unpack it into the new directory `into`; return the manifest."""
     if into.exists():
         raise OpenError(
             f"--into {into}: expected nothing, found something: each archive gets a directory of its own; "
@@ -331,8 +331,8 @@ def main(arguments: list[str] | None = None) -> int:
     """Run from a shell, without the kit."""
     parser = argparse.ArgumentParser(description="Verify an archive of the kit, and open it.")
     parser.add_argument("archive", type=Path)
-    parser.add_argument("--key", type=Path, required=True, help="public key of who made it (.pub)")
-    parser.add_argument("--into", type=Path, help="new directory; without it: only verify")
+    parser.add_argument("--key", type=Path, required=True, help="signer's public key file (.pub)")
+    parser.add_argument("--into", type=Path, help="new directory; omit to only verify")
     options = parser.parse_args(arguments)
 
     def say(text: str) -> None:

@@ -13,11 +13,11 @@ from langflow_ha.bundle.container import Say
 from langflow_ha.bundle.langflow import root_owned
 
 COMPLETE = ".complete"
-"""Last in the tar: a directory without it was unpacked by half."""
+"""Last member of the tar. A directory without it was only partly unpacked."""
 
 
 def name(system: str) -> str:
-    """Return the file's name; the roles know it too (playbooks/group_vars/all/wiring.yml)."""
+    """Return the tar's file name, which playbooks/group_vars/all/wiring.yml also uses."""
     return f"packages-{system}-amd64.tar"
 
 
@@ -36,7 +36,7 @@ def versions(index: str) -> dict[str, str]:
 
 
 def pack(directory: Path, target: Path) -> None:
-    """Write a repository as a tar: sorted, owned by root, the mark of completeness last."""
+    """Write a repository as a tar: sorted, owned by root, with the completion marker last."""
     with tarfile.open(target, "w", format=tarfile.PAX_FORMAT) as archive:
         for file in sorted(directory.iterdir()):
             archive.add(file, arcname=file.name, filter=root_owned)

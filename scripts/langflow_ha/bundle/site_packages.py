@@ -48,7 +48,7 @@ class SitePackages:
     indexes: tuple[Index, ...] = ()
 
     def inputs(self, kit_lock: Path) -> list[str]:
-        """Return what a lock depends on. Not the indexes: the hashes decide what is installed."""
+        """Return the inputs of a lock. Indexes are omitted, because the hashes decide what is installed."""
         return [
             f"the kit's lock (sha256 {artefacts.sha256(kit_lock)})",
             *sorted(self.requirements),
@@ -83,7 +83,7 @@ class SitePackages:
         return found
 
     def pip_environment(self) -> dict[str, str]:
-        """Return the same for pip, which downloads the wheels of a bundle."""
+        """Return the variables that give the indexes to pip, which downloads a bundle's wheels."""
         if not self.indexes:
             return {}
         urls = [index.login_url() for index in self.indexes]

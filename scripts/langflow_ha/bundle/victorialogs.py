@@ -1,4 +1,4 @@
-"""VictoriaLogs, the store of the site's logs, compiled from its Go module. Only sites with `central_logs` need it."""
+"""Compile VictoriaLogs, the log store, from its Go module. Only sites with `central_logs` need it."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ _BUILDINFO = "github.com/VictoriaMetrics/VictoriaMetrics/lib/buildinfo.Version"
 
 
 def recipe() -> golang.Recipe:
-    """Return what is compiled. The linker flag gives the binary its version, as the project's own build does."""
+    """Return the build recipe. The linker flag sets the binary's version, as the upstream build does."""
     pin = golang.pinned("victorialogs")
     return golang.Recipe(
         package=f"{pin['module']}/app/victoria-logs",
@@ -24,10 +24,10 @@ def recipe() -> golang.Recipe:
 
 
 def binary_file() -> Path:
-    """Return where the binary is, or will be."""
+    """Return the path of the binary."""
     return artefacts.DIRECTORY / f"victorialogs-{recipe().version}-linux-amd64"
 
 
 def build(say: Say) -> Path:
-    """Compile VictoriaLogs unless it is there; return its path."""
+    """Compile VictoriaLogs unless it exists; return its path."""
     return golang.build(recipe(), binary_file(), "a minute", say)

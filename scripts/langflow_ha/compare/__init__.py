@@ -1,1 +1,1 @@
-"""The kit against the plain recipe of tutorials: the same faults, the same nodes, side by side."""
+"""Compare the kit with a typical tutorial setup, using the same faults on the same nodes."""

@@ -1,6 +1,6 @@
-"""`langflow-ha compare`: the same faults against the plain recipe of tutorials and against the kit.
+"""`langflow-ha compare`: run the same drills against a typical tutorial setup and against the kit.
 
-Exit codes: 0 both were measured; 1 not all drills could be; 2 it could not start or not be put back.
+Exit codes: 0 both were measured; 1 some drills were skipped; 2 the run could not start or the kit could not be restored.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ from langflow_ha.status.remote import Remote, RemoteError, SshRemote
 from langflow_ha.status.site import Site
 
 app = typer.Typer(
-    help="The same faults against the plain recipe of tutorials, and against the kit."
+    help="Run the same fault drills against a typical tutorial setup and against the kit."
 )
 DRILLS = ("vip-power", "haproxy-kill", "haproxy-freeze", "langflow-kill", "langflow-freeze")
 SETTLE_S = 120.0
@@ -45,14 +45,14 @@ def compare(
     drill: Annotated[
         list[str] | None, typer.Option("--drill", "-d", help="Only these drills.")
     ] = None,
-    repeat: Annotated[int, typer.Option(help="Repetitions of each drill and recipe.")] = 1,
+    repeat: Annotated[int, typer.Option(help="Repetitions of each drill on each setup.")] = 1,
     restore: Annotated[
         bool,
-        typer.Option("--restore", help="Only put the kit's edge back, after an interrupted run."),
+        typer.Option("--restore", help="Only restore the kit's setup after an interrupted run."),
     ] = False,
     yes_production: ProductionOption = "",
 ) -> None:
-    """Measure the kit, put the plain recipe in its place, measure again, and put the kit back."""
+    """Measure the kit, install the tutorial setup, measure again, and restore the kit."""
     site = site_or_exit(name, inventory, vault_password_file)
     confirm_production(site, yes_production)
     remote = SshRemote()
@@ -73,7 +73,7 @@ def compare(
 
 
 async def _everywhere(site: Site, remote: Remote, scripts: dict[str, str]) -> None:
-    """Run each balancer's script, or the restoring one; raises RemoteError naming all that failed."""
+    """Run each balancer's script, or the restore script if it has none; raise RemoteError listing all failures."""
     trouble = []
     for node in (n for n in site.nodes if "balancer" in n.groups):
         try:
@@ -89,7 +89,7 @@ async def _everywhere(site: Site, remote: Remote, scripts: dict[str, str]) -> No
 
 
 def without_agent(view: ClusterView) -> ClusterView:
-    """Return the view as it is judged without health agents: a balancer that runs counts as fit."""
+    """Re-evaluate the view without health agents: every reachable balancer counts as healthy."""
     nodes = tuple(
         replace(node, standing="fit") if node.reachable and "balancer" in node.groups else node
         for node in view.nodes

@@ -1,8 +1,8 @@
-"""The plain recipe: what the usual tutorials on Keepalived and HAProxy tell one to write. Pure text.
+"""Generate the configuration that typical Keepalived and HAProxy tutorials recommend. Pure.
 
-It is set up fairly: the distribution's own units and defaults, a check that does speak HTTP to the
-local HAProxy, unicast adverts (a multicast would not change any timing). It replaces the kit's
-edge, Keepalived and health agent on the balancer nodes; LangFlow and all below stay as they are.
+For a fair comparison it uses the distribution's units and defaults, an HTTP check of the local HAProxy,
+and unicast adverts (multicast would not change the timing). It replaces the kit's HAProxy, Keepalived
+and health agent on the balancers. LangFlow and its backends are unchanged.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from langflow_ha.status.site import Node
 
 STORE = "/var/lib/langflow-ha-compare"
-"""On the nodes' disks: the kit's own files wait here, also through a loss of power."""
+"""Directory that holds the kit's original files. It is on disk, so that it survives a power failure."""
 AGENT = "langflow-ha-agent.service"
 KEPT = (
     "/etc/haproxy/haproxy.cfg",
@@ -106,10 +106,9 @@ urllib.request.urlopen("https://127.0.0.1/health", timeout=2, context=ssl._creat
 def install_script(
     node: Node, balancers: Sequence[Node], langflows: Sequence[Node], vip: str
 ) -> str:
-    """Return the script that puts the plain recipe in the place of the kit's edge on one node.
+    """Return the script that replaces the kit's balancer setup with the tutorial setup on one node.
 
-    The kit's files are kept first, once: a second run must not keep the plain ones over them. The
-    VIP is taken off by hand, because the plain Keepalived knows nothing of the IPv6 one.
+    The kit's files are saved only once, so that a second run cannot overwrite them with the tutorial's.
     """
     keep = "\n".join(
         f"test ! -e {file} || {{ mkdir -p {STORE}/kit{file.rsplit('/', 1)[0]}; cp -a {file} {STORE}/kit{file}; }}"
@@ -137,7 +136,7 @@ systemctl start haproxy.service keepalived.service
 
 
 def restore_script() -> str:
-    """Return the script that brings the kit's edge back; nothing happens where it is in place."""
+    """Return the script that restores the kit's balancer setup; it does nothing if that is already in place."""
     back = "\n".join(
         f"test ! -e {STORE}/kit{file} || cp -a {STORE}/kit{file} {file}" for file in KEPT
     )

@@ -1,4 +1,4 @@
-"""Puts the two recipes side by side. Pure."""
+"""Compare the results of the two setups. Pure."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from langflow_ha.drill.model import Outcome, Record
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One drill under both recipes: medians over the repetitions."""
+    """One drill under both setups: medians over the repetitions."""
 
     drill: str
     kind: str
@@ -27,7 +27,7 @@ class Row:
 
     @property
     def ratio(self) -> float:
-        """How many times worse the plain recipe was; NaN when there is nothing to compare."""
+        """How many times worse the tutorial setup was; NaN if there is nothing to compare."""
         if math.isnan(self.plain) or math.isnan(self.kit):
             return math.nan
         if self.kit == 0:
@@ -45,7 +45,7 @@ def _failed(records: Sequence[Record]) -> tuple[int, int]:
 
 
 def rows(plain: Iterable[Record], kit: Iterable[Record]) -> list[Row]:
-    """Return a row per drill that ran; a skipped one has NaN for its figure."""
+    """Return one row per drill that ran; a setup that skipped the drill gets NaN."""
     first = [r for r in plain if r.outcome is not Outcome.SKIPPED]
     second = [r for r in kit if r.outcome is not Outcome.SKIPPED]
     found = []
@@ -59,14 +59,14 @@ def rows(plain: Iterable[Record], kit: Iterable[Record]) -> list[Row]:
 
 
 def figure(value: float, kind: str) -> str:
-    """Return a figure for people."""
+    """Format a measurement for display."""
     if math.isnan(value):
         return "-"
     return f"{value:.0f} failed" if kind == "failed" else f"{value:.2f} s"
 
 
 def ratio(row: Row) -> str:
-    """Return the ratio for people: "3.1x"."""
+    """Format the ratio for display, such as "3.1x"."""
     if math.isnan(row.ratio):
         return "-"
     return "none with the kit" if math.isinf(row.ratio) else f"{row.ratio:.1f}x"

@@ -1,1 +1,1 @@
-"""What the kit's own daemons cost a node: `langflow-ha cost`."""
+"""Measure the CPU and memory use of the kit's daemons: `langflow-ha cost`."""

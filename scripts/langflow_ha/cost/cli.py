@@ -1,6 +1,6 @@
-"""`langflow-ha cost`: what the kit's daemons take of each node's processor and memory.
+"""`langflow-ha cost`: measure the CPU and memory use of the kit's daemons on each node.
 
-Exit codes: 0 watching is within its bounds on every node; 1 it is not; 2 a node did not answer, or the inventory cannot be used.
+Exit codes: 0 monitoring is within its limits on every node; 1 it is not; 2 a node did not answer, or the inventory is unusable.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from langflow_ha.status.cli import InventoryOption, LabOption, VaultOption, site
 from langflow_ha.status.remote import Remote, RemoteError, SshRemote
 from langflow_ha.status.site import Node, Site
 
-app = typer.Typer(help="What the kit's daemons cost each node.")
+app = typer.Typer(help="Measure the CPU and memory use of the kit's daemons.")
 LOOK = Path(__file__).with_name("look.py")
 
 
@@ -31,17 +31,17 @@ def cost(
         float,
         typer.Option(
             min=1,
-            help="How long to look; 600 is once around of the timers that are due more than hourly.",
+            help="Duration; 600 covers every timer that fires more often than hourly.",
         ),
     ] = 600.0,
     most_core: Annotated[
-        float, typer.Option(min=0, help="Percent of one core that watching may take.")
+        float, typer.Option(min=0, help="CPU limit for monitoring, in percent of one core.")
     ] = 5.0,
     most_megabytes: Annotated[
-        float, typer.Option(min=0, help="MiB that watching may take.")
+        float, typer.Option(min=0, help="Memory limit for monitoring, in MiB.")
     ] = 300.0,
 ) -> None:
-    """Look at every node twice and show what was taken in between. Changes nothing."""
+    """Sample every node twice and show the resources used in between. Changes nothing."""
     site = site_or_exit(name, inventory, vault_password_file)
     console = terminal.console()
     try:
@@ -67,7 +67,7 @@ def cost(
 
 
 async def measured(site: Site, remote: Remote, seconds: float) -> dict[str, list[Cost]]:
-    """Look, wait, look again. Raises RemoteError when a node does not answer, ValueError for an answer that is none."""
+    """Sample, wait and sample again. Raises RemoteError if a node does not answer, and ValueError for invalid output."""
     before = await _looks(site, remote)
     await asyncio.sleep(seconds)
     after = await _looks(site, remote)
@@ -88,7 +88,7 @@ async def _looks(site: Site, remote: Remote) -> dict[str, Look]:
 
 
 def table(found: dict[str, list[Cost]], seconds: float) -> Table:
-    """Return one row for each unit: the node where it takes most of a core, and most memory."""
+    """Return one row per unit, with its highest CPU and memory use on any node."""
     shown = Table(
         title=f"Over {seconds:g} s, on the node where it is most",
         title_justify="left",

@@ -1,4 +1,4 @@
-"""From two looks at a node to what each daemon costs, and whether watching costs too much. Pure."""
+"""Compute each daemon's resource use, and the monitoring total, from two samples of a node. Pure."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from langflow_ha.health.server import AGENT_CHECK
 
 STEERING = "(threads of the health agent)"
 STEERING_THREADS = (HAPROXY, USABLE, PEER, TIE_BREAKER, AGENT_CHECK)
-"""How the names of those begin that are there for the virtual IP and the balancers, and would be without any watching or healing."""
+"""Name prefixes of the agent threads that serve the VIP and the balancers. They would exist without monitoring or self-healing."""
 GROUPS = {
-    # It heals, and it tells of the virtual IP. Its decisions and its answers are the failover's too, and count all the same.
+    # Self-healing and VIP reporting. The agent's decisions and responses also serve failover, but are counted here.
     "health agent": (AGENT,),
     "metrics": (
         "prometheus-*-exporter.service",
@@ -35,41 +35,41 @@ GROUPS = {
         "backend-proxy.service",
         STEERING,
     ),
-    # Counts too, so that nothing new escapes the bounds.
+    # Catch-all, so that a new unit counts towards the limits.
     "rest": ("langflow-ha-*.service",),
 }
-"""What a unit is there for; the first that fits. Anything else is LangFlow or its data, and not shown."""
+"""Units by purpose; the first match wins. Other units, such as LangFlow and its backends, are not shown."""
 BESIDES = ("Prometheus", "failover")
-"""Groups that the bounds are not for."""
+"""Groups that the limits do not apply to."""
 JOBS = "(jobs that ended)"
 
 
 @dataclass(frozen=True, slots=True)
 class Look:
-    """A node at one moment, as `look.py` prints it."""
+    """One sample of a node, as `look.py` prints it."""
 
     at: float
     units: dict[str, tuple[float, float]]
-    """Unit -> seconds of processor time since it began, KiB."""
+    """Unit -> (CPU seconds since its start, KiB of memory)."""
     ended: float
     children: dict[str, float] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)
 class Cost:
-    """What one unit of a node took."""
+    """The resource use of one unit on one node."""
 
     node: str
     group: str
     unit: str
     core: float
-    """Share of one core, 0.01 for a hundredth."""
+    """Fraction of one core; 0.01 is 1 %."""
     megabytes: float
-    """MiB, what processes share counted once."""
+    """MiB, with shared memory counted once."""
 
 
 def parsed(text: str) -> Look:
-    """Read what `look.py` printed, the agent's steering as a unit of its own. Raises ValueError for anything else."""
+    """Parse the output of `look.py`, with the agent's failover threads as a separate unit. Raises ValueError for invalid output."""
     try:
         found = json.loads(text)
         units = {name: (float(cpu), float(kib)) for name, (cpu, kib) in found["units"].items()}
@@ -85,19 +85,19 @@ def parsed(text: str) -> Look:
 
 
 def group_of(unit: str) -> str:
-    """Return what a unit is there for; empty for one that is not the kit's own."""
+    """Return a unit's group; empty if the unit is not one of the kit's."""
     return next(
         (group for group, names in GROUPS.items() if any(fnmatch(unit, name) for name in names)), ""
     )
 
 
 def costs(node: str, before: Look, after: Look) -> list[Cost]:
-    """Return what each of the kit's units took between two looks, in the order of groups.
+    """Return the resource use of each of the kit's units between two samples, ordered by group.
 
-    A unit that was started in between counts from its start; one that was restarted counts what the new one took.
+    For a unit that was started or restarted in between, only the use since that start counts.
     """
     seconds = after.at - before.at
-    # systemd gets the whole life of a process when it ends: of a login or a backup also what was before the first look.
+    # systemd is charged a child's whole CPU time when it exits, so subtract what was used before the first sample.
     earlier = sum(cpu for name, cpu in before.children.items() if name not in after.children)
     ended = max(0.0, after.ended - before.ended - earlier)
     found = [Cost(node, "rest", JOBS, ended / seconds, 0.0)]
@@ -111,7 +111,7 @@ def costs(node: str, before: Look, after: Look) -> list[Cost]:
 
 
 def watching(found: list[Cost]) -> dict[str, tuple[float, float]]:
-    """Return what each group that the bounds are for takes of a node: share of a core, MiB."""
+    """Return (fraction of a core, MiB) for each group that the limits apply to."""
     groups: dict[str, tuple[float, float]] = {}
     for cost in found:
         if cost.group not in BESIDES:

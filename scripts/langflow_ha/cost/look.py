@@ -1,10 +1,13 @@
-"""One look at a node's processes, unit by unit. Runs on the node: standard library only, reads /proc and nothing else.
+"""Sample a node's processes by unit. Runs on the node, uses only the standard library, and reads only /proc.
 
-Prints JSON: `at`, seconds; `units`, name -> [seconds of processor time, KiB of memory]; `ended`, seconds of processor time of
-processes that systemd itself has seen end, such as jobs of timers; `children`, "PID:start" -> seconds of processor time, of
-those that it will see end; `threads`, name -> seconds of processor time, of the health agent.
+Prints JSON:
+- `at`: monotonic time in seconds;
+- `units`: name -> [CPU seconds, KiB of memory];
+- `ended`: CPU seconds of systemd's exited children, such as timer jobs;
+- `children`: "PID:start" -> CPU seconds of systemd's running children;
+- `threads`: name -> CPU seconds of the health agent's threads.
 
-Not systemd's own accounting: with version 1 of control groups it has none unless a unit asks for it.
+systemd's own accounting is not used, because with cgroup v1 it is off unless a unit enables it.
 """
 
 from __future__ import annotations
@@ -19,16 +22,16 @@ TICK_S = 1 / os.sysconf("SC_CLK_TCK")
 UNIT = re.compile(r"/([^/\n]+\.service)$", re.MULTILINE)
 AGENT = "langflow-ha-agent.service"
 OWN, CHILDREN = (11, 12), (13, 14)
-"""Positions of the times as user and as system in /proc/PID/stat after the name, counted from 0: proc_pid_stat(5)."""
+"""Positions of user and system time in /proc/PID/stat, counted from 0 after the name: proc_pid_stat(5)."""
 PARENT, START = 1, 19
-"""Likewise of the parent's PID, and of the time of the start."""
+"""Positions of the parent's PID and the start time, counted the same way."""
 
 
 def look() -> dict[str, object]:
-    """Return what is described above.
+    """Return the sample described in the module docstring.
 
-    Time of children that have ended is their parent's, so the sum of a unit only grows as long as its main process lives.
-    Memory is the proportional set size: what processes share counts once.
+    An exited child's CPU time is added to its parent's, so a unit's total never falls while its main process lives.
+    Memory is the proportional set size, so shared memory counts once.
     """
     units: dict[str, list[float]] = {}
     threads: dict[str, float] = {}
@@ -47,7 +50,7 @@ def look() -> dict[str, object]:
                 for thread in process.glob("task/*"):
                     name = (thread / "comm").read_text().strip()
                     threads[name] = threads.get(name, 0.0) + _seconds(_stat(thread), OWN)
-        except OSError:  # it has ended, or is the kernel's
+        except OSError:  # the process has exited, or is a kernel thread
             continue
         found = units.setdefault(unit[1], [0.0, 0.0])
         found[0] += seconds

@@ -1,1 +1,1 @@
-"""The newcomer's command: a cluster in containers, a flow through the VIP, and a measured failover."""
+"""The demo: a cluster in containers, a flow run through the VIP, and a measured failover."""

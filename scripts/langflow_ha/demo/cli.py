@@ -1,4 +1,4 @@
-"""`langflow-ha demo`: from nothing to a measured failover, on this machine.
+"""`langflow-ha demo`: build a local cluster from scratch and measure a failover.
 
 Exit codes: 0 the model answered before and after a failover that was within its budget and lost nothing; 1 otherwise.
 """
@@ -34,7 +34,7 @@ from langflow_ha.status.render import show
 from langflow_ha.status.site import Site, SiteError, load_site
 
 app = typer.Typer(
-    help="A cluster in containers, a model's answer through the VIP, and a measured failover."
+    help="Start a cluster in containers, query a model through the VIP, and measure a failover."
 )
 
 QUESTIONS = (
@@ -81,7 +81,7 @@ def _demo(steps: Steps, name: str, drill: str, own: ModelServer | None, *, deplo
     command = tool("langflow-ha")
     with steps.step("Three machines, as containers"):
         if not (directory / "lab.json").exists():
-            # The lab's directory does not exist yet, so this one log waits elsewhere.
+            # The lab's directory does not exist yet, so this log goes elsewhere.
             logs = ROOT / ".lab" / "logs"
         steps.run([command, "lab", "up", "--name", name], logs / "lab.log")
         logs = directory / "logs"
@@ -147,7 +147,7 @@ async def _ask(steps: Steps, site: Site, server: ModelServer, question: str) -> 
         else:
             flow = await starters.add(client, starters.BASIC_PROMPTING, server, name)
         steps.say(f"question: {question}")
-        # In a session of its own, so that the playground opens empty.
+        # Use a separate chat session, so that the playground opens empty.
         answer = (await client.stream(flow, question, "demo")).text.strip()
     except (httpx.HTTPError, ApiError) as error:
         raise StepError(

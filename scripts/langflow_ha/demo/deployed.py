@@ -43,5 +43,5 @@ def digest(inventory: Path, root: Path = ROOT, sources: Iterable[str] = SOURCES)
 
 
 def is_deployed(marker: Path, current: str) -> bool:
-    """Tell whether the last successful deployment was of exactly this."""
+    """Tell whether the last successful deployment had this digest."""
     return marker.is_file() and marker.read_text("utf-8").strip() == current

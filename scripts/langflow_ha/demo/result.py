@@ -1,4 +1,4 @@
-"""The demo's table about its failover. Pure."""
+"""Render the demo's failover table. Pure."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def timeline(changes: tuple[tuple[float, tuple[str, ...]], ...]) -> str:
 
 
 def failover_table(record: Record) -> Table:
-    """Return what the newcomer came to see."""
+    """Return the table of the failover's results."""
     table = Table(
         title=f"Failover: {record.title} ({', '.join(record.targets) or '-'})",
         title_justify="left",

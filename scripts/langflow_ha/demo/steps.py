@@ -43,12 +43,12 @@ class Steps:
         self.times: list[tuple[str, float]] = []
 
     def say(self, text: str) -> None:
-        """Print a line below the running step."""
+        """Print a line below the current step."""
         self.console.print(f"    {text}", markup=False)
 
     @contextlib.contextmanager
     def step(self, title: str) -> Iterator[None]:
-        """Frame one step."""
+        """Announce and time one step."""
         number = len(self.times) + 1
         self.console.print(f"[bold]{number}. {title}[/]")
         began = time.monotonic()
@@ -109,14 +109,14 @@ class Steps:
 
 
 class Progress:
-    """Turns Ansible's output into one line per play, and a sign of life within long ones."""
+    """Reduces Ansible's output to one line per play, with periodic progress lines during long plays."""
 
     def __init__(self, steps: Steps) -> None:
         self.steps = steps
         self.began = self.shown = time.monotonic()
 
     def line(self, raw: str) -> None:
-        """Take one line of output."""
+        """Process one line of output."""
         text = ANSI.sub("", raw)
         now = time.monotonic()
         if play := PLAY.match(text):
@@ -132,6 +132,6 @@ class Progress:
 
 
 def tool(name: str) -> str:
-    """Return the path of a command of the environment that this program runs in."""
+    """Return the path of a command in the current Python environment, or its bare name if it is not there."""
     beside = Path(sys.executable).parent / name
     return str(beside) if beside.exists() else name

@@ -1,4 +1,4 @@
-"""Member lists: from inventory host names to what roles take as input."""
+"""Convert inventory host names to the member lists that roles take as input."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Any
 
 
 class MemberError(ValueError):
-    """A host has no address to be a cluster member with."""
+    """A host has no address to use as a cluster member."""
 
 
 def cluster_members(

@@ -1,4 +1,4 @@
-"""Hooks of MkDocs: pages that do not lie in docs/ (the front page, the roles, the changelog), and their links."""
+"""MkDocs hooks that add the pages outside docs/ (front page, roles, changelog) and rewrite links."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from mkdocs.structure.pages import Page
 from langflow_ha import ROOT
 from langflow_ha.handbook.links import beyond, for_site, site_path
 
-# MkDocs counts the warnings of its own loggers, and a strict build fails by them.
+# MkDocs counts only warnings from its own loggers, and a strict build fails on them.
 log = logging.getLogger("mkdocs.hooks.handbook")
 
 
@@ -23,7 +23,7 @@ def _made(text: str, source: str) -> str:
 
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
-    """Add the pages from elsewhere."""
+    """Add the pages from outside docs/."""
     outside = [ROOT / "README.md", ROOT / "CHANGELOG.md", *sorted(ROOT.glob("roles/*/README.md"))]
     for file in outside:
         source = str(file.relative_to(ROOT))

@@ -1,7 +1,7 @@
-"""Links between the handbook and what lies beside it in the repository. Pure.
+"""Rewrite links between the manual and other files in the repository. Pure.
 
-In the repository a page leads to `../roles/etcd/README.md`. The site has the roles' pages as `roles/etcd.md`, and no source
-files at all; so that both have no dead link, the site's are rewritten.
+In the repository a page links to `../roles/etcd/README.md`. The generated site has that page as `roles/etcd.md` and has
+no source files. Its links are rewritten, so that they work in both places.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ ROLE = re.compile(r"roles/(\w+)/README\.md")
 
 
 def site_path(path: str) -> str:
-    """Return where a file of the repository is in the site; "" when it is not there."""
+    """Return the site path of a repository file; "" if the site does not include it."""
     if role := ROLE.fullmatch(path):
         return f"roles/{role[1]}.md"
     if path in ELSEWHERE:
@@ -33,15 +33,15 @@ def _links(text: str) -> list[re.Match[str]]:
 
 
 def beyond(text: str, source: str) -> list[str]:
-    """Return the files of the repository that a page leads to and the site does not have."""
+    """Return the repository files that a page links to but the site does not include."""
     targets = [_target(link, source) for link in _links(text)]
     return [target for target in targets if not site_path(target)]
 
 
 def for_site(text: str, source: str) -> str:
-    """Return a page's Markdown with its links made for the site.
+    """Return a page's Markdown with its links rewritten for the site.
 
-    `source`: the page's path in the repository. A link to what the site lacks, a playbook say, becomes its text.
+    `source` is the page's path in the repository. A link to a file outside the site, such as a playbook, becomes plain text.
     """
     here = posixpath.dirname(site_path(source))
 

@@ -1,4 +1,4 @@
-"""`langflow-ha lab`: a cluster's machines as containers or virtual machines on this one."""
+"""`langflow-ha lab`: run a cluster's nodes as local containers or virtual machines."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from langflow_ha.lab.model import MEMORY, LabError, plan
 from langflow_ha.models.server import ModelError
 
 app = typer.Typer(
-    help="A cluster's machines as containers or VMs on this one, with an inventory.",
+    help="Run a cluster's nodes as local containers or VMs, with an inventory.",
     no_args_is_help=True,
 )
 
@@ -65,7 +65,7 @@ def up(
     ] = "",
     memory: Annotated[int, typer.Option(help="MiB of each virtual machine (vms).")] = MEMORY,
 ) -> None:
-    """Start the nodes (or what is missing of them) and write the inventory."""
+    """Create or start the nodes that are not running, and write the inventory."""
     with _errors():
         lab = plan(name, topology, subnet, nodes, os or [], mode, memory)
         service.up(lab, _say)
@@ -75,7 +75,7 @@ def up(
 @app.command()
 def info(
     name: NameOption = "demo",
-    as_json: Annotated[bool, typer.Option("--json", help="For programs.")] = False,
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False,
 ) -> None:
     """Print addresses, paths and the state of a lab's nodes."""
     with _errors():
@@ -168,10 +168,10 @@ def power_on(
 def add(
     name: NameOption = "demo",
     spare: Annotated[
-        bool, typer.Option("--spare", help="A prepared machine for the overload hook instead.")
+        bool, typer.Option("--spare", help="Add a spare node for the overload hook instead.")
     ] = False,
 ) -> None:
-    """Put one more node into a lab of topology standard or unwatched: a balancer with LangFlow and a database."""
+    """Add a node with a balancer, LangFlow and a database to a standard or unwatched lab."""
     with _errors():
         service.add(service.load(name), _say, spare=spare)
 
@@ -181,7 +181,7 @@ def remove(
     node: Annotated[str, typer.Argument(help="The node that was added last.")],
     name: NameOption = "demo",
 ) -> None:
-    """Take a node that was added out of the lab and its inventory, with its disks."""
+    """Remove the last added node and its disks from the lab and its inventory."""
     with _errors():
         service.remove(service.load(name), node, _say)
 
@@ -190,7 +190,7 @@ def remove(
 def replace(
     nodes: Annotated[list[str], typer.Argument(help="Names of nodes.")], name: NameOption = "demo"
 ) -> None:
-    """Lose nodes with their disks, and put empty machines of the same names and addresses in their places."""
+    """Destroy nodes and their disks, and replace them with empty machines of the same names and addresses."""
     with _errors():
         lab = service.load(name)
         service.replace(lab, service.select(lab, nodes, every=False), _say)
@@ -200,7 +200,7 @@ def replace(
 def wait(
     name: NameOption = "demo",
     timeout: Annotated[
-        float, typer.Option(help="Seconds; 0: what this kind of node may take.")
+        float, typer.Option(help="Seconds; 0 uses the default for the kind of node.")
     ] = 0.0,
 ) -> None:
     """Wait until every node has booted and answers on SSH."""

@@ -1,4 +1,4 @@
-"""A node that is a container: it has systemd and a network of its own, and shares kernel and clock."""
+"""Container nodes: each has its own systemd and network, and shares the host's kernel and clock."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from langflow_ha.lab.model import BACKUPS, SHARE, SHARED_OWNER, Lab, NodeSpec
 
 SYSTEMD = "/lib/systemd/systemd"
 
-# What systemd, Keepalived, nftables and the drills (SIGSTOP, network emulation) need of the kernel.
-# SYS_TIME stays out: a node must never set the clock of the machine that hosts it.
+# Capabilities needed by systemd, Keepalived, nftables and the drills (SIGSTOP, network emulation).
+# SYS_TIME is excluded: a node must never set the host's clock.
 CAPABILITIES = (
     "SYS_ADMIN",
     "NET_ADMIN",
@@ -43,9 +43,9 @@ def hosts_file(lab: Lab, node: NodeSpec) -> Path:
 def node_command(
     lab: Lab, node: NodeSpec, image: str, cgroup_v2: bool, own_disk: bool = False
 ) -> list[str]:
-    """Return the arguments of `docker create` for a node. Not --privileged: no host devices, no host clock.
+    """Return the `docker create` arguments for a node.
 
-    `own_disk`: its databases have a disk of their own.
+    The node is not --privileged, so it cannot access host devices or set the clock. `own_disk` mounts a dedicated database disk.
     """
     arguments = ["create", "--name", node.container, "--hostname", node.name]
     arguments += ["--label", f"{LABEL}={lab.name}", "--network", lab.network]
@@ -55,9 +55,9 @@ def node_command(
     for unconfined in ("seccomp", "apparmor", "systempaths"):
         arguments += ["--security-opt", f"{unconfined}=unconfined"]
     arguments += ["--tmpfs", "/run", "--tmpfs", "/run/lock", "--tmpfs", "/tmp:exec"]  # noqa: S108
-    # The engine writes its own /etc/hosts anew at every start; a machine keeps what was written to it.
+    # Docker rewrites its own /etc/hosts at every start, but a real machine keeps changes to the file.
     arguments += ["--volume", f"{hosts_file(lab, node)}:/etc/hosts"]
-    # Storage that is not the nodes': what a filer would be.
+    # Shared backup storage that simulates an external NFS server.
     arguments += ["--volume", f"{volume(lab.network)}:{BACKUPS}"]
     if lab.shared_files:
         arguments += ["--volume", f"{lab.shared_files.resolve()}:{SHARE}"]
@@ -83,14 +83,14 @@ def create(engine: Engine, lab: Lab, node: NodeSpec, image: str) -> None:
     hosts.write_text("127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n", "ascii")
     if lab.shared_files and not lab.shared_files.exists():
         lab.shared_files.mkdir()
-        # By the engine, which may give away what this user may not.
+        # Run chown in a container, because the current user may not change file ownership.
         owner = ["chown", f"{SHARED_OWNER}:{SHARED_OWNER}", SHARE]
         volume = f"{lab.shared_files.resolve()}:{SHARE}"
         engine.run("run", "--rm", "--network", "none", "--volume", volume, image, *owner)
     engine.run(*node_command(lab, node, image, has_cgroup_v2(), disk.exists(lab, node)))
     for file in (host_key, host_key.with_name(f"{host_key.name}.pub")):
         engine.run("cp", str(file), f"{node.container}:/etc/ssh/{file.name}")
-    # A directory of its own, because `docker cp` makes no parents and keeps the mode.
+    # Copy a whole directory, because `docker cp` creates no parent directories and preserves the mode.
     staging = lab.directory / "ssh" / "root" / ".ssh"
     staging.mkdir(parents=True, exist_ok=True)
     staging.chmod(0o700)

@@ -1,7 +1,7 @@
-"""A disk of its own for the databases of a container: a sparse file on this machine, attached as a loop device.
+"""Dedicated database disks for container nodes: sparse files on the host, attached as loop devices.
 
-What fills it fills nothing else. The engine mounts it with the container and unmounts it with the loss of its
-power, like a disk that stays in a machine. A machine without loop devices has labs without such disks.
+A drill can fill such a disk without filling the host's. Docker mounts it when the container starts and unmounts it
+at power-off, and the data persists. On a host without loop devices, labs run without these disks.
 """
 
 from __future__ import annotations
@@ -19,13 +19,13 @@ from langflow_ha.lab.model import CONTAINER, Lab, LabError, NodeSpec
 
 MOUNT = "/var/lib/postgresql"
 SIZE = 10 * 1024**3
-"""Bytes; above what PostgreSQL may keep of WAL for itself and for an absent standby together. Unused, it takes none."""
+"""Bytes. Exceeds the WAL that PostgreSQL may retain for itself plus an absent standby. Unused space is not allocated."""
 
 LOOP_DEVICES, LOOP_CONTROL = "b 7:*", "c 10:237"
 """Linux's fixed numbers of /dev/loop* and /dev/loop-control."""
 
-# The link is what the engine mounts, because the device may have another number after a start of this machine.
-# A mount that succeeds here is one that the engine will not fail at when the container is created already.
+# Docker mounts the symlink, because the device number may change when the host reboots.
+# The trial mount detects failures before the container is created.
 _ATTACH = """\
 set -eu
 for node in "$@"; do
@@ -36,7 +36,7 @@ for node in "$@"; do
   ln -sfn "$device" "/disks/$node"
 done
 """
-# A device that is mounted goes with its last mount.
+# A mounted device is detached when it is last unmounted.
 _DETACH = """\
 for node in "$@"; do
   for device in $(losetup --noheadings --output NAME --associated "/disks/$node.ext4"); do
@@ -55,29 +55,29 @@ def _disks(directory: Path) -> Path:
 
 
 def volume(node: NodeSpec) -> str:
-    """Return the engine's name of the node's disk."""
+    """Return the name of the Docker volume for the node's disk."""
     return f"{node.container}-databases"
 
 
 def wanted(node: NodeSpec) -> bool:
-    """Tell whether a node should have such a disk; a virtual machine has all of its disk for itself."""
+    """Tell whether a node needs a dedicated database disk. A virtual machine already has its own disk."""
     return node.kind == CONTAINER and "postgresql" in node.groups
 
 
 def exists(lab: Lab, node: NodeSpec) -> bool:
-    """Tell whether a node has such a disk."""
+    """Tell whether a node has a dedicated database disk."""
     return _file(lab, node).exists()
 
 
 def make(
     engine: Engine, lab: Lab, nodes: Sequence[NodeSpec], image: str, say: Callable[[str], None]
 ) -> None:
-    """Make disks for nodes that are about to be created; says why when this machine cannot have any."""
+    """Create disks for new nodes, or report why the host cannot provide them."""
     new = [node for node in nodes if wanted(node) and not exists(lab, node)]
     try:
         for node in new:
             _format(_file(lab, node))
-        # Also those that were there: an engine that has lost its volumes would make one of its own, which no lab's end removes.
+        # Include existing disks: if their volumes are lost, Docker would create unlabelled ones that `lab down` does not remove.
         there = [node for node in nodes if exists(lab, node)]
         attach(engine, lab, there, image)
         for node in there:
@@ -91,14 +91,14 @@ def make(
 
 
 def attach(engine: Engine, lab: Lab, nodes: Iterable[NodeSpec], image: str) -> None:
-    """Give the disks of nodes that are about to start their devices, where they have none."""
+    """Attach the disks of these nodes to loop devices, unless they are already attached."""
     names = [node.name for node in nodes if exists(lab, node)]
     if names:
         _in_helper(engine, lab.directory, image, _ATTACH, names)
 
 
 def remove(engine: Engine, lab: Lab, node: NodeSpec, image: str) -> None:
-    """Throw a disk away, once the container that had it mounted is gone."""
+    """Delete a node's disk after its container has been removed."""
     if not exists(lab, node):
         return
     engine.run("volume", "rm", volume(node))
@@ -107,7 +107,7 @@ def remove(engine: Engine, lab: Lab, node: NodeSpec, image: str) -> None:
 
 
 def detach(engine: Engine, directory: Path, say: Callable[[str], None]) -> None:
-    """Take the devices of a lab's disks away; those in use go with their containers."""
+    """Detach the loop devices of a lab's disks. Devices in use are released with their containers."""
     names = [file.stem for file in _disks(directory).glob("*.ext4")]
     images = engine.run("images", "--quiet", NAME).split() if names else []
     if images:
@@ -118,7 +118,7 @@ def detach(engine: Engine, directory: Path, say: Callable[[str], None]) -> None:
 
 def _format(file: Path) -> None:
     file.parent.mkdir(exist_ok=True)
-    # Not in every user's path.
+    # /usr/sbin is not in every user's PATH.
     mkfs = shutil.which("mkfs.ext4", path=f"{os.environ.get('PATH', '')}:/usr/sbin:/sbin")
     if mkfs is None:
         raise LabError("there is no mkfs.ext4 command; install e2fsprogs")
@@ -140,7 +140,7 @@ def _format(file: Path) -> None:
 def _in_helper(
     engine: Engine, directory: Path, image: str, script: str, names: Iterable[str]
 ) -> None:
-    """Run a script in a container that may do what this user may not: attach loop devices, and mount."""
+    """Run a script in a container that is allowed to attach loop devices and mount file systems."""
     command = ["run", "--rm", "--network", "none", "--volume", "/dev:/dev"]
     command += ["--cap-add", "SYS_ADMIN", "--device-cgroup-rule", f"{LOOP_DEVICES} rwm"]
     command += ["--device-cgroup-rule", f"{LOOP_CONTROL} rwm"]

@@ -1,4 +1,4 @@
-"""Calls of the container engine (docker): networks, containers, images. One place knows its flags."""
+"""Wrapper for the container engine (Docker): networks, containers and images."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ LABEL = "langflow-ha.lab"
 
 
 def volume(network: str) -> str:
-    """Return the name of the lab's storage for backups, which every container has mounted and none owns."""
+    """Return the name of the lab's backup volume, which all containers share."""
     return f"{network}-backup"
 
 
 class Engine:
-    """Thin wrapper of the docker command; every failure is a LabError with docker's own words."""
+    """Thin wrapper of the docker command; every failure is a LabError with docker's message."""
 
     def __init__(self) -> None:
         # Without the right to use the socket, go through sudo, as `make setup` does.
@@ -27,7 +27,7 @@ class Engine:
         self.prefix = ["docker"] if plain else ["sudo", "-n", "docker"]
 
     def knowing(self, variables: Iterable[str]) -> list[str]:
-        """Return the prefix with which docker sees these variables: sudo empties the environment."""
+        """Return the command prefix that passes these environment variables to docker; sudo would drop them."""
         *sudo, docker = self.prefix
         return [*sudo, f"--preserve-env={','.join(variables)}", docker] if sudo else [docker]
 
@@ -40,7 +40,7 @@ class Engine:
         return result.stdout.strip()
 
     def succeeds(self, *arguments: str) -> bool:
-        """Run docker and tell whether it succeeded; for questions, not for changes."""
+        """Run docker and tell whether it succeeded; intended for queries, not changes."""
         return self._run(arguments).returncode == 0
 
     def _run(self, arguments: Sequence[str]) -> subprocess.CompletedProcess[str]:

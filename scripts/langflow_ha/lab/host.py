@@ -1,4 +1,4 @@
-"""What the lab takes over from the machine it runs on: package mirror, extra CA certificates, proxies."""
+"""Host settings that the lab inherits: package mirror, extra CA certificates and proxies."""
 
 from __future__ import annotations
 
@@ -106,7 +106,7 @@ def extra_cas() -> list[str]:
 
 
 def proxy(environment: Mapping[str, str]) -> tuple[str, list[str]]:
-    """Return (proxy URL, hosts that go direct); a proxy on this machine's loopback is no use to a node."""
+    """Return (proxy URL, hosts that bypass it). A proxy on the host's loopback is ignored, because nodes cannot reach it."""
     url = next(
         (
             environment[key]
@@ -122,6 +122,6 @@ def proxy(environment: Mapping[str, str]) -> tuple[str, list[str]]:
 
 
 def nameservers(text: str) -> list[str]:
-    """Return the name servers of a resolv.conf; one on this machine's loopback is no use to a node."""
+    """Return the name servers of a resolv.conf, except loopback addresses, which nodes cannot reach."""
     found = re.findall(r"^nameserver\s+(\S+)", text, re.MULTILINE)
     return [address for address in found if not address.startswith(("127.", "::1"))]

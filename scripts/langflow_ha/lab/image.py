@@ -1,4 +1,4 @@
-"""Base images of the nodes: a minimal Debian with systemd and SSH, built here from the machine's own mirror."""
+"""Base images of the nodes: a minimal Debian with systemd and SSH, built locally from the host's mirror."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from langflow_ha.lab.host import Mirrors, mirrors
 from langflow_ha.lab.model import LABS, RELEASES, LabError
 
 NAME = "langflow-ha-node"
-"""Of the images of containers, before the tag."""
+"""Name of the container images, without the tag."""
 
 INCLUDE = (
     "systemd",
@@ -57,7 +57,7 @@ _COMMON = (
     "socat",
 )
 
-# Downloaded into the image, not installed: the roles install them, and without a network round trip.
+# Downloaded into the image but not installed, so that the roles can install them without network access.
 CACHED = {
     "trixie": (
         *_COMMON,
@@ -80,8 +80,8 @@ CACHED = {
     "bookworm": (*_COMMON, "postgresql-client-15", "redis-sentinel", "redis-server", "redis-tools"),
 }
 
-# Run by mmdebstrap with the image's root directory as $1. Host keys and the machine id belong to a node,
-# not to an image; timers that would use the network or the package lock in the middle of a drill are off.
+# Run by mmdebstrap with the image's root directory as $1. Host keys and the machine ID must be unique per node.
+# Timers that could use the network or take the package lock during a drill are masked.
 HOOK = """
 set -e
 rm -f "$1"/etc/ssh/ssh_host_*
@@ -120,7 +120,7 @@ class Recipe:
 
     @property
     def log(self) -> Path:
-        """Return where what its building printed is kept."""
+        """Return the path of the image's build log."""
         return LABS / "images" / f"{self.tag.replace(':', '-')}.log"
 
     def command(self) -> list[str]:
@@ -176,7 +176,7 @@ def build(wanted: Recipe, into: Sequence[str], say: Callable[[str], None]) -> No
 
 
 def ensure_built(engine: Engine, wanted: Recipe, say: Callable[[str], None]) -> str:
-    """Return the tag of an image, building it when it is not there; whoever wants it meanwhile waits."""
+    """Return an image's tag, building the image if it is missing. Concurrent callers wait for the build."""
     wanted.log.parent.mkdir(parents=True, exist_ok=True)
     with wanted.log.with_suffix(".lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
@@ -184,12 +184,12 @@ def ensure_built(engine: Engine, wanted: Recipe, say: Callable[[str], None]) -> 
             try:
                 build(wanted, [*engine.prefix, "import", "-", wanted.tag], say)
             except LabError:
-                # The engine imports half a stream too.
+                # Docker also imports a truncated stream, so remove the partial image.
                 engine.succeeds("image", "rm", wanted.tag)
                 raise
     return wanted.tag
 
 
 def ensure(engine: Engine, system: str, say: Callable[[str], None]) -> str:
-    """Return the tag of the image of an operating system, building it when it is not there."""
+    """Return the image tag for an operating system, building the image if it is missing."""
     return ensure_built(engine, recipe(system), say)

@@ -27,7 +27,7 @@ from langflow_ha.secrets.init import create_password_file, init_secrets, paths
 from langflow_ha.secrets.vault import Vault, write_private
 
 LEAST_NODES = 3
-"""Of which any may be lost."""
+"""The minimum that tolerates the loss of any one node."""
 NOTE = "# Written by `langflow-ha lab up`; changes here are lost at the next one.\n"
 
 
@@ -45,7 +45,7 @@ def hosts(lab: Lab) -> dict[str, Any]:
     groups: dict[str, Any] = {"cluster": {"hosts": members}}
     for group in dict.fromkeys((*GROUPS, *(group for node in lab.nodes for group in node.groups))):
         inside = [node for node in lab.nodes if group in node.groups]
-        # Of a spare no other group tells the addresses.
+        # A spare is not in `cluster`, so its addresses must be set here.
         groups[group] = {
             "hosts": {
                 node.name: {} if node.name in members else _addresses(node) for node in inside
@@ -75,19 +75,19 @@ def variables(lab: Lab, extra_cas: list[Path], proxy: tuple[str, list[str]]) -> 
         "vip_router_id": 51,
         "langflow_ha_mode": lab.mode,
         "storage_backend": "minio",
-        # A container shares the clock of its host, and must not set it; a VM of a lab has no server to ask.
+        # A container shares the host's clock and must not set it. A lab VM has no time server.
         "time_sync_enabled": False,
         "site_environment": "test",
-        # No node of a lab has a disk for the store alone.
+        # Lab nodes have no dedicated disk for MinIO.
         "minio_allow_root_disk": True,
         "operator_networks": [lab.subnet, lab.subnet6],
         # The lab's model servers.
         "langflow_ssrf_allowed_hosts": [lab.gateway],
     }
     if any(node.kind == CONTAINER for node in lab.nodes):
-        # Every container has it mounted; it outlives the nodes, not the lab.
+        # Mounted in every container. The volume outlives the nodes and is removed with the lab.
         values |= {"backup_target": "directory", "backup_directory": BACKUPS}
-        # A container shares the kernel: only settings of the network are its own.
+        # A container shares the host's kernel and can change only network sysctls.
         values["base_sysctl"] = {"net.core.somaxconn": "4096", "net.ipv4.tcp_retries2": "8"}
     if lab.shared_files or any("nfs_server" in node.groups for node in lab.nodes):
         values["storage_backend"] = "nfs"
@@ -103,11 +103,10 @@ def variables(lab: Lab, extra_cas: list[Path], proxy: tuple[str, list[str]]) -> 
         extra_cas = [*extra_cas, lab.store_ca_file]
     skipped = []
     if lab.topology not in (*GROWING, "shared") or len(_members(lab)) < LEAST_NODES:
-        # One node for all state is enough to see tiers or a single part work, and databases without LangFlow to
-        # see how they take a fault; no site may do that.
+        # These labs test tiers, single components or database faults with fewer nodes than a real site needs.
         skipped.append("sizes")
     if any(node.kind == VM for node in lab.nodes):
-        # User-mode Linux runs on one processor, its first watchdog is a program outside, and Debian's is built
+        # User-mode Linux has one CPU, its first watchdog is an external program, and Debian builds it
         # without nftables for IP.
         skipped.append("cpus")
         values["postgresql_watchdog_device"] = "/dev/watchdog1"
@@ -149,7 +148,7 @@ def _extra_cas(lab: Lab) -> list[Path]:
 
 
 def write(lab: Lab, say: Callable[[str], None]) -> None:
-    """Write the inventory, its vault, and the two files for people: CA certificate and credentials."""
+    """Write the inventory, its vault, the CA certificate and the credentials file."""
     _write(lab.inventory / "hosts.yml", hosts(lab))
     _write(
         lab.inventory / "group_vars" / "all" / "main.yml",

@@ -1,4 +1,4 @@
-"""What a lab is: its nodes, addresses and groups. Pure data, no I/O."""
+"""The lab's data model: nodes, addresses and groups. No I/O."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from langflow_ha import ROOT
 LABS = ROOT / ".lab"
 CONTAINER, VM = "container", "vm"
 GROUPS = ("balancer", "langflow", "etcd", "postgresql", "valkey", "minio")
-# User-mode Linux makes system calls slow: what LangFlow does at its start would take it minutes, and balancers
-# without LangFlow have nothing to balance.
+# System calls are slow in user-mode Linux, so LangFlow would take minutes to start. Without LangFlow,
+# balancers are not needed either.
 VM_GROUPS = ("etcd", "postgresql")
 MONITORS = 2
-"""Nodes of a standard lab that watch the others."""
+"""Number of monitoring nodes in a standard lab."""
 SHARED_GROUPS = tuple(group for group in GROUPS if group != "minio")
 SHARED_OWNER = 860
-"""Number of the user and of the group that the shared directory belongs to."""
+"""UID and GID of the shared directory's owner."""
 GROWING = ("standard", "unwatched")
 """Topologies that nodes can be added to."""
 TOPOLOGIES = (*GROWING, "tiers", "shared", "vms", "nfs", "s3")
@@ -30,15 +30,15 @@ SHARE = "/srv/langflow"
 FIRST_NODE = 11
 VIP = 100
 STORE, STORE_PORT = 200, 7070
-"""Where an object store that is no node of the lab is expected (topology s3); who wants one starts it there."""
+"""Host number and port of the external object storage in topology s3. The lab does not start that server."""
 MEMORY, LEAST_MEMORY = 1536, 256
-"""MiB of a VM: what it gets, and the least."""
+"""Default and minimum memory of a VM, in MiB."""
 BACKUPS = "/srv/langflow-backup"
-"""Where storage that is no node's own is mounted on every node, as a filer would be."""
+"""Mount point of the shared backup storage on every node; it simulates an external NFS server."""
 ADDED_GROUPS = ("balancer", "langflow", "postgresql")
-"""What a further node is: voters and stores keep their number."""
+"""Groups of an added node. The etcd, Valkey and MinIO groups keep their size."""
 SPARE = "spare"
-"""Group of prepared machines that are no members yet: the overload hook adds them."""
+"""Group of prepared machines that are not members yet; the overload hook adds them."""
 _NAME = re.compile(r"[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?")
 
 
@@ -57,9 +57,9 @@ class NodeSpec:
     address: str
     address6: str
     kind: str = CONTAINER
-    """A container shares the kernel of this machine; a VM has one of its own, and runs in a container."""
+    """A container shares the host's kernel. A VM has its own kernel and runs inside a container."""
     memory: int = 0
-    """MiB that a VM sees; 0 for a container, which takes what it needs."""
+    """A VM's memory in MiB; 0 for a container, which has no limit."""
 
 
 @dataclass(frozen=True)
@@ -107,7 +107,7 @@ class Lab:
 
     @property
     def ssh_key(self) -> Path:
-        """Private key that opens root's account on the nodes."""
+        """Private SSH key for root on the nodes."""
         return self.directory / "ssh" / "id_ed25519"
 
     @property
@@ -117,7 +117,7 @@ class Lab:
 
     @property
     def shared_files(self) -> Path | None:
-        """Directory on this machine that every node has at SHARE; None in labs without one."""
+        """Host directory that every node mounts at SHARE; None in labs without one."""
         return self.directory / "files" if self.topology == "shared" else None
 
     @property
@@ -127,12 +127,12 @@ class Lab:
 
     @property
     def store_address(self) -> str:
-        """Address in the lab's network that is kept for an object store of somebody else."""
+        """Address in the lab's network that is reserved for external object storage."""
         return str(ipaddress.ip_network(self.subnet).network_address + STORE)
 
     @property
     def store_ca_file(self) -> Path:
-        """Certificate of the authority that this store's own is from."""
+        """CA certificate that signed the external object storage's certificate."""
         return self.directory / "store" / "ca.crt"
 
     @property
@@ -219,7 +219,7 @@ def _layout(topology: str, nodes: int, systems: Sequence[str]) -> list[_Place]:
     if topology == "tiers":
         if systems:
             raise LabError("topology 'tiers' fixes the operating systems; leave --os out")
-        # Without Valkey: one serving LangFlow needs no shared queue.
+        # No Valkey: a single active LangFlow needs no shared queue.
         state = ("etcd", "postgresql", "minio")
         front = ("balancer", "langflow")
         return [
@@ -275,7 +275,7 @@ def _spec(
         groups=place.groups,
         container=f"lfha-{lab}-{place.name}",
         address=str(network.network_address + host),
-        # The same digits as in IPv4: …::11 belongs to .11, whatever the base.
+        # Use the same digits as in IPv4: .11 becomes …::11, although IPv6 is hexadecimal.
         address6=str(network6.network_address + int(str(host), 16)),
         kind=place.kind,
         memory=memory if place.kind == VM else 0,
@@ -283,9 +283,9 @@ def _spec(
 
 
 def with_added_node(lab: Lab, *, spare: bool = False) -> Lab:
-    """Return a lab with one container more; LabError where nothing can be added.
+    """Return the lab with one more container; raise LabError if the topology cannot grow.
 
-    It is of the groups that may grow, or a spare.
+    The new node is in ADDED_GROUPS, or is a spare.
     """
     if lab.topology not in GROWING:
         raise LabError(
@@ -299,7 +299,7 @@ def with_added_node(lab: Lab, *, spare: bool = False) -> Lab:
 
 
 def without_node(lab: Lab, name: str) -> Lab:
-    """Return a lab without a node that was added: the last one; LabError for another."""
+    """Return the lab without its last added node; raise LabError if `name` is any other node."""
     node = lab.node(name)
     if node is not lab.nodes[-1] or node.groups not in (ADDED_GROUPS, (SPARE,)):
         raise LabError(f"{name} was not added last; `lab replace` loses a node, `lab down` all")
@@ -315,7 +315,7 @@ def plan(
     mode: str = "",
     memory: int = MEMORY,
 ) -> Lab:
-    """Work out a lab from the options of `lab up`; LabError names the option that cannot be met."""
+    """Build a Lab from the options of `lab up`; raise LabError naming an invalid option."""
     if not _NAME.fullmatch(name):
         raise LabError(
             f"--name {name!r}: use lower-case letters, digits and inner dashes, at most 32"

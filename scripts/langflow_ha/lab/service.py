@@ -26,7 +26,7 @@ from langflow_ha.lab.model import (
 Say = Callable[[str], None]
 
 BOOT_S = {CONTAINER: 90.0, VM: 300.0}
-"""How long a node of a kind may take until it is ready."""
+"""Boot timeout in seconds, by node kind."""
 
 
 def _keygen(path: Path, comment: str) -> None:
@@ -56,7 +56,7 @@ def names() -> list[str]:
 
 
 def _create(engine: Engine, lab: Lab, node: NodeSpec, say: Say) -> None:
-    """Create what the node is, and what that is made from where it is not there; not yet started."""
+    """Create a node without starting it, and build its image if needed."""
     if node.kind == VM:
         vm.check_host()
         vm.create(engine, lab, node, *vm_image.ensure(engine, node.os, say))
@@ -65,7 +65,7 @@ def _create(engine: Engine, lab: Lab, node: NodeSpec, say: Say) -> None:
 
 
 def _provide_disks(engine: Engine, lab: Lab, states: Mapping[str, str], say: Say) -> None:
-    """Make the disks of new nodes, and see that those of nodes without power can be mounted."""
+    """Create the disks of new nodes, and attach the disks of powered-off nodes."""
     new = [node for node in lab.nodes if node.container not in states and disk.wanted(node)]
     off = [node for node in lab.nodes if states.get(node.container, "running") != "running"]
     if new:
@@ -93,7 +93,7 @@ def _write_keys(lab: Lab) -> None:
 
 
 def up(lab: Lab, say: Say) -> None:
-    """Make the lab or start what is missing of it; running nodes are left alone."""
+    """Create the lab or start its missing nodes; running nodes are left alone."""
     engine = Engine()
     engine.check()
     file = lab.directory / "lab.json"
@@ -129,14 +129,14 @@ def _lose(engine: Engine, lab: Lab, node: NodeSpec, say: Say) -> None:
 
 
 def add(lab: Lab, say: Say, *, spare: bool = False) -> None:
-    """Put one more node into the lab and its inventory; the playbooks deploy it, a spare when it is called."""
+    """Add a node to the lab and its inventory. The playbooks deploy it; a spare is deployed when the overload hook fires."""
     larger = with_added_node(lab, spare=spare)
     _note(larger)
     up(larger, say)
 
 
 def remove(lab: Lab, name: str, say: Say) -> None:
-    """Take the node that was added last out of the lab and its inventory, with its disks."""
+    """Remove the last added node and its disks from the lab and its inventory."""
     smaller = without_node(lab, name)
     _lose(Engine(), lab, lab.node(name), say)
     _note(smaller)
@@ -144,14 +144,14 @@ def remove(lab: Lab, name: str, say: Say) -> None:
 
 
 def _note(lab: Lab) -> None:
-    """Write down what the lab is."""
+    """Save the lab's description to lab.json."""
     (lab.directory / "lab.json").write_text(json.dumps(lab.info(), indent=2) + "\n", "utf-8")
 
 
 def replace(lab: Lab, nodes: Iterable[NodeSpec], say: Say) -> None:
-    """Lose nodes with all that is on their disks, and put new, empty machines in their places.
+    """Destroy nodes and their disks, and replace them with empty machines.
 
-    Names, addresses and SSH host keys stay; a real machine would come with a host key of its own.
+    Names, addresses and SSH host keys are kept, although a real replacement would have a new host key.
     """
     engine = Engine()
     lost = list(nodes)
@@ -184,21 +184,21 @@ def select(lab: Lab, nodes: Iterable[str], every: bool) -> list[NodeSpec]:
 
 
 def power_off(nodes: Iterable[NodeSpec]) -> None:
-    """Cut the power: every process of the nodes is killed at once, nothing is written back by them."""
+    """Simulate a power failure: kill all processes of the nodes at once, so that none can flush its data."""
     Engine().run("kill", *(node.container for node in nodes))
 
 
 def power_on(nodes: Iterable[NodeSpec]) -> None:
-    """Boot nodes that have no power, in the order given."""
+    """Boot powered-off nodes in the given order."""
     engine = Engine()
     for node in nodes:
         engine.run("start", node.container)
 
 
 def wait(lab: Lab, say: Say, timeout: float = 0.0) -> None:
-    """Wait until systemd of every node is `running` and SSH answers.
+    """Wait until systemd is `running` and SSH answers on every node.
 
-    LabError after `timeout` seconds; 0 stands for what the slowest kind of node may take.
+    Raises LabError after `timeout` seconds; 0 uses the boot timeout of the slowest node kind.
     """
     engine = Engine()
     timeout = timeout or max(BOOT_S[node.kind] for node in lab.nodes)

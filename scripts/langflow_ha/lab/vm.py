@@ -1,8 +1,8 @@
-"""A node that is a virtual machine: user-mode Linux, alone in a container that is its case.
+"""Virtual machine nodes: user-mode Linux, each in its own wrapper container.
 
-The container brings power (kill and start), the place in the lab's network and the disk; so whatever
-switches a node's power needs to know no kinds. `docker logs` shows the machine's console. A machine that
-ends by itself (reboot, watchdog, panic, but `poweroff` too) boots again.
+The container provides power control (kill and start), the network attachment and the disk, so power commands work
+the same for both node kinds. `docker logs` shows the VM's console. A VM that stops by itself (reboot, watchdog,
+panic, and also `poweroff`) boots again.
 """
 
 from __future__ import annotations
@@ -18,11 +18,11 @@ from langflow_ha.lab.engine import LABEL, Engine
 from langflow_ha.lab.model import Lab, LabError, NodeSpec
 
 MAX_MAP_COUNT = 262144
-"""Least `vm.max_map_count`: every page of a process in the machine may be a mapping of its own outside."""
+"""Minimum `vm.max_map_count`: each page of a process in the VM may be a separate mapping on the host."""
 SSH_S = 10.0
 
-# The machine takes the place of its case in the lab's network, with an address of the data link of its own.
-# Its own way to boot again keeps files open, the network's among them: so it ends, and is started anew.
+# The VM takes over the container's addresses in the lab's network, with its own MAC address.
+# User-mode Linux's own reboot leaves files open, including the network device, so the VM exits and is restarted instead.
 _START = """\
 set -e
 ip address flush dev eth0
@@ -52,20 +52,20 @@ def check_host() -> None:
 
 
 def hardware_address(node: NodeSpec) -> str:
-    """Return the address of the node's link: locally administered, with its IPv4 address in it."""
+    """Return the node's MAC address: locally administered and derived from its IPv4 address."""
     return ":".join(
         ["06:00", *(f"{byte:02x}" for byte in ipaddress.IPv4Address(node.address).packed)]
     )
 
 
 def node_command(lab: Lab, node: NodeSpec, kernel: str, disk: Path) -> list[str]:
-    """Return the arguments of `docker create` for a node; `disk` stays as it is, changes go to the case."""
+    """Return the `docker create` arguments for a node. `disk` is read-only; writes go to an overlay in the container."""
     arguments = ["create", "--name", node.container, "--hostname", node.name]
     arguments += ["--label", f"{LABEL}={lab.name}", "--network", lab.network]
     arguments += ["--ip", node.address, "--ip6", node.address6]
     arguments += ["--cap-add", "NET_ADMIN", "--device", "/dev/net/tun"]
     arguments += ["--security-opt", "seccomp=unconfined"]
-    # Its memory is a file that is executed from; /dev/shm of a container forbids that.
+    # The VM's memory is an executable file mapping, which a container's /dev/shm forbids.
     arguments += ["--tmpfs", f"/memory:exec,size={node.memory + 64}m"]
     arguments += ["--volume", f"{disk.resolve()}:/vm/disk.ext4:ro"]
     arguments += ["--volume", f"{seed_file(lab, node).resolve()}:/vm/seed.tar:ro"]
@@ -90,7 +90,7 @@ def _network(lab: Lab, node: NodeSpec) -> str:
 
 
 def write_seed(lab: Lab, node: NodeSpec, resolver: str) -> None:
-    """Write what makes a copy of the disk this node: its name, addresses, keys, and who may log in."""
+    """Write the node's own configuration to its seed disk: name, addresses, host key and authorised key."""
     key = lab.directory / "ssh" / node.name / "ssh_host_ed25519_key"
     loopback = "127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n"
     own = f"127.0.1.1 {node.name}\n"
@@ -117,13 +117,13 @@ def write_seed(lab: Lab, node: NodeSpec, resolver: str) -> None:
 
 
 def create(engine: Engine, lab: Lab, node: NodeSpec, kernel: str, disk: Path) -> None:
-    """Create the case of a machine, not yet started."""
+    """Create a VM's wrapper container without starting it."""
     write_seed(lab, node, Path("/etc/resolv.conf").read_text("utf-8"))
     engine.run(*node_command(lab, node, kernel, disk))
 
 
 def unready(lab: Lab, node: NodeSpec) -> str:
-    """Return why a machine is not ready, or an empty string; only the machine itself can be asked."""
+    """Return why a VM is not ready, or an empty string. Uses SSH, because `docker exec` does not reach into the VM."""
     command = ["ssh", "-F", "none", "-T", "-i", str(lab.ssh_key), "-o", "BatchMode=yes"]
     command += ["-o", f"UserKnownHostsFile={lab.known_hosts}", "-o", "StrictHostKeyChecking=yes"]
     command += ["-o", "ConnectTimeout=3", "-o", "LogLevel=ERROR", f"root@{node.address}"]

@@ -1,4 +1,4 @@
-"""What a virtual machine boots: Linux as a program (user-mode Linux), and a disk with Debian on it."""
+"""Images for virtual machines: the user-mode Linux kernel and a Debian disk."""
 
 from __future__ import annotations
 
@@ -12,18 +12,18 @@ from langflow_ha.lab.host import Mirrors, mirrors
 from langflow_ha.lab.image import Recipe
 from langflow_ha.lab.model import LABS, RELEASES
 
-# Debian's testing: since Linux 6.16 user-mode Linux traps system calls by seccomp, three times as fast
-# as by ptrace, and the older ones do not start on processors whose registers outgrew them (AMX).
+# Debian testing: since Linux 6.16, user-mode Linux traps system calls with seccomp, three times as fast as
+# with ptrace. Older versions also fail to start on CPUs with larger register state (AMX).
 KERNEL_RELEASE = "forky"
 KERNEL_INCLUDE = ("e2fsprogs", "iproute2", "user-mode-linux")
 DISK_SIZE = "16G"
-"""Sparse: only what is written takes room."""
+"""Sparse: only written blocks use disk space."""
 
 TREE_INCLUDE = (*image.INCLUDE, "e2fsprogs", "kmod", "udev")
 
-# On top of the container's: a machine has devices (networkd waits for udev's word about a link), a disk to
-# check, and gets what is its own (keys, name, addresses) from its second disk, a tar, at the first boot.
-# Its watchdog can be stopped, else a restart of what feeds it would reset the machine.
+# Beyond the container image, a VM needs udev (networkd waits for it to announce a link) and a file system check.
+# At first boot it reads its keys, name and addresses from a tar on its second disk.
+# The watchdog must be stoppable, or restarting the daemon that feeds it would reset the VM.
 _TREE_HOOK = f"""{image.HOOK}
 rm "$1"/etc/systemd/system/systemd-udev*.service
 echo '/dev/ubda / ext4 noatime 0 1' > "$1"/etc/fstab
@@ -45,7 +45,7 @@ ln -s ../lab-seed.service sysinit.target.wants/
 ln -s /usr/lib/systemd/system/systemd-networkd.service multi-user.target.wants/
 """
 
-# The tree comes on standard input; the modules are those of the kernel that is in this image.
+# The file tree arrives on stdin. The modules come from the kernel in this image.
 _MAKE_DISK = f"""\
 set -e
 mkdir /tree
@@ -61,13 +61,13 @@ mv /out/"$1".part /out/"$1"
 def kernel_recipe(found: Mirrors | None = None) -> Recipe:
     """Return the recipe of the image that runs virtual machines: the kernel, and tools for their disks."""
     archive = (found or mirrors()).archive
-    # A mirror that is seldom renewed says of testing, not of a release, that it has expired.
+    # Unlike a stable release, testing's index expires, which would break a mirror that is rarely updated.
     sources = (f"deb [check-valid-until=no] {archive} {KERNEL_RELEASE} main",) if archive else ()
     return Recipe("langflow-ha-uml", KERNEL_RELEASE, sources, KERNEL_INCLUDE, (), "true")
 
 
 def tree_recipe(system: str, found: Mirrors | None = None) -> Recipe:
-    """Return the recipe of what is on the disk of an operating system (debian13, debian12)."""
+    """Return the recipe of the disk contents for an operating system (debian13, debian12)."""
     release = RELEASES[system]
     sources = (found or mirrors()).sources(release)
     cached = image.CACHED[release]
@@ -75,10 +75,10 @@ def tree_recipe(system: str, found: Mirrors | None = None) -> Recipe:
 
 
 def ensure(engine: Engine, system: str, say: Callable[[str], None]) -> tuple[str, Path]:
-    """Return the kernel's image and the disk of an operating system, building what is not there."""
+    """Return the kernel image and the disk for an operating system, building whichever is missing."""
     kernel = image.ensure_built(engine, kernel_recipe(), say)
     tree = tree_recipe(system)
-    # With the image's id, not its tag: a newer kernel under the same recipe has other modules.
+    # Use the image ID, not its tag: a newer kernel built from the same recipe has different modules.
     identity = engine.run("image", "inspect", "--format", "{{.Id}}", kernel)
     digest = hashlib.sha256(f"{tree.tag} {identity}".encode()).hexdigest()
     disk = LABS / "images" / f"vm-{tree.release}-{digest[:12]}.ext4"

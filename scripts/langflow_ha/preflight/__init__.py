@@ -1,1 +1,1 @@
-"""Preflight: finds bad input and unfit nodes before anything is changed."""
+"""Preflight: find invalid settings and unsuitable nodes before anything is changed."""

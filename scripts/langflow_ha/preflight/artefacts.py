@@ -1,4 +1,4 @@
-"""Artefacts on the controller: what the nodes are installed from is there and unchanged."""
+"""Check that the installation artefacts on the controller exist and match their checksums."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ VARIABLE = "preflight_artefact_manifests"
 
 
 def bundle_problems(nodes: Iterable[Node]) -> list[Problem]:
-    """Return what is wrong with the locks and bundles of LangFlow that nodes have yet to install."""
+    """Return problems with the LangFlow locks and bundles that nodes have yet to install."""
     systems = {codename: system for system, codename in RELEASES.items()}
     alike: dict[tuple[str, str], list[Node]] = {}
     for node in nodes:
@@ -45,7 +45,7 @@ def _release_problems(system: str, version: str, nodes: list[Node]) -> list[Prob
         site = site_packages.parse(Path(settings.get("langflow_lock_directory", "")), requirements)
         release = langflow.release(system, version, site)
     except ValueError as error:
-        # Not the entries themselves: a refused URL may hold a password.
+        # Hide the entries: a rejected URL may contain a password.
         reason, _, fix = str(error).rpartition(": ")
         return [Problem("artefact", site_packages.REQUIREMENTS, "[…]", reason, fix)]
     if all(release in node.seen["langflow_releases"] for node in nodes):
@@ -56,7 +56,7 @@ def _release_problems(system: str, version: str, nodes: list[Node]) -> list[Prob
 
 
 def manifest_problems(manifest: Path, fix: str = FIX) -> list[Problem]:
-    """Return what is wrong with the files that `manifest` names, relative to its directory."""
+    """Return problems with the files that `manifest` lists, relative to its directory."""
 
     def problem(value: object, reason: str) -> Problem:
         return Problem("artefact", VARIABLE, str(value), reason, fix)

@@ -1,4 +1,4 @@
-"""From Ansible's `hostvars` to plain data that the checks can work on."""
+"""Convert Ansible's `hostvars` to plain data for the checks."""
 
 from __future__ import annotations
 
@@ -31,10 +31,10 @@ def host_variables(
     specs: Specs,
     wiring: Collection[str],
 ) -> dict[str, Any]:
-    """Return the variables of one host, evaluated; what fails to evaluate becomes Unreadable.
+    """Return the evaluated variables of one host; an operator variable that fails to evaluate becomes Unreadable.
 
-    `raw` has the variables unevaluated, `evaluate` returns one of them evaluated. The
-    playbooks' own wiring (`wiring`) is left out: it refers to facts that nobody has gathered.
+    `raw` holds the unevaluated variables, and `evaluate` evaluates one by name. The playbooks' own
+    variables (`wiring`) are skipped, because they refer to facts that have not been gathered yet.
     """
     variables: dict[str, Any] = {}
     operators = {*specs.site, *specs.host, *specs.secrets, "ansible_host"}
@@ -46,7 +46,7 @@ def host_variables(
         try:
             variables[name] = plain(evaluate(name))
         except Exception as error:
-            # Other variables may lawfully refer to facts of the node; these must not.
+            # Other variables may refer to node facts, but operator variables must not.
             message = " ".join(str(error).split())
             variables[name] = Unreadable(message) if name in operators else str(raw[name])
     return variables

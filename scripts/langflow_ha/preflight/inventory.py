@@ -1,4 +1,4 @@
-"""Level A: everything that the inventory alone can tell, without reaching a node. Pure."""
+"""Level A: checks that need only the inventory and no connection to a node. Pure."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ def notes(
     known: Collection[str],
     world: World,
 ) -> list[Note]:
-    """Return what an operator should know of a good inventory before it is rolled out."""
+    """Return the warnings that an operator should read before deploying a valid inventory."""
     return [
         note
         for site in sites(hosts, groups, specs, known, world)
@@ -86,10 +86,10 @@ def problems(
     world: World,
     skip: Collection[str] = (),
 ) -> list[Problem]:
-    """Return everything that is wrong with an inventory, all at once, each finding once.
+    """Return all problems of an inventory, without duplicates.
 
-    `hosts` has each host's variables (evaluated; Unreadable where that failed), `groups` the
-    hosts of each group, `known` the variable names that some role reads, `skip` names of checks.
+    `hosts` holds each host's evaluated variables (Unreadable where evaluation failed), `groups` the hosts
+    of each group, `known` the variable names that roles read, and `skip` the names of checks to ignore.
     """
     if not hosts:
         return [

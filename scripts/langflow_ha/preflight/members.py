@@ -1,7 +1,7 @@
-"""Level B: the members that the running cluster has, against those of the inventory. Pure.
+"""Level B: compare the members of the running cluster with the inventory. Pure.
 
-A quorum counts its members by what they hold, not by what an inventory says. So an inventory that lost a node, a store
-of another size, and too many empty machines at once are refused before anything is changed.
+A quorum depends on the members' stored data, not on the inventory. So a node missing from the inventory, a changed
+MinIO layout and too many empty machines at once are rejected before anything is changed.
 """
 
 from __future__ import annotations
@@ -20,44 +20,44 @@ REMOVE = "playbooks/remove_node.yml"
 
 @dataclass(frozen=True)
 class Members:
-    """The wanted members, and what each node of the play told (`roles/preflight/library/preflight_members.py`)."""
+    """The desired members, and each node's report from `roles/preflight/library/preflight_members.py`."""
 
     wanted: Mapping[str, Mapping[str, str]]
     """Component (and `cluster`) → name → address, in the inventory's order."""
     site_name: str
     told: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
-    """Node → its answer; a node that gave none is left out."""
+    """Node → its report. Nodes that did not report are omitted."""
     removed: Mapping[str, str] = field(default_factory=dict)
     """Name → address of the hosts in the group `removed`."""
     leaving: Collection[str] = ()
-    """Names of those that are being taken out just now."""
+    """Names of the hosts that the current run removes."""
     left_out: Collection[str] = ()
-    """Names of nodes that the play does not reach, because of --limit."""
+    """Names of the nodes that --limit excludes from the play."""
 
     def key(self, component: str, host: str, address: str) -> str:
-        """Return what the running component knows a host by."""
+        """Return the identifier, name or address, that the running component uses for a host."""
         return host if component in BY_NAME else address
 
     def name(self, component: str, member: str) -> str:
-        """Return the host's name for a running component's member; the member itself for one that nobody knows."""
+        """Return the host name of a component's member, or the member's identifier if no host matches."""
         everybody = {**self.wanted["cluster"], **self.removed}
         by_key = {self.key(component, name, address): name for name, address in everybody.items()}
         return by_key.get(member, member)
 
     def running(self, component: str) -> list[str]:
-        """Return names of the members that the running component has; empty when nobody could tell."""
+        """Return the member names of the running component; empty if no node reported any."""
         told = [answer[component]["members"] or [] for answer in self.told.values()]
         return list(dict.fromkeys(self.name(component, m) for each in told for m in each if m))
 
     def holders(self, component: str) -> list[str]:
-        """Return the nodes that have the component's data. What was left out is believed to have it."""
+        """Return the nodes that have the component's data. Nodes excluded by --limit are assumed to have it."""
         members = set(self.wanted[component])
         asked = [host for host, answer in self.told.items() if answer[component]["data"]]
         return [host for host in (*asked, *self.left_out) if host in members]
 
 
 def strangers(site: Members) -> Iterator[Problem]:
-    """Members that run and that the inventory does not have: a line that was lost, or one that has to leave first."""
+    """Report running members that the inventory omits, by mistake or because they still have to be removed."""
     for component in (*BY_NAME, "valkey"):
         for name in site.running(component):
             if name in site.wanted[component] or name in site.leaving:
@@ -77,7 +77,7 @@ def strangers(site: Members) -> Iterator[Problem]:
 
 
 def renamed(site: Members) -> Iterator[Problem]:
-    """Another name than the database was founded under: its members would found an empty one beside it."""
+    """Reject a changed site name: Patroni would bootstrap a second, empty database cluster."""
     for answer in site.told.values():
         name = answer["postgresql"].get("scope")
         if name and name != site.site_name:
@@ -91,10 +91,10 @@ def renamed(site: Members) -> Iterator[Problem]:
 
 
 def layout(site: Members) -> Iterator[Problem]:
-    """A store whose members are others than it was laid out over."""
+    """Reject MinIO members that differ from the existing layout."""
     wanted = list(site.wanted["minio"].values())
     for laid_out in (answer["minio"]["members"] for answer in site.told.values()):
-        # One member alone has its drives by their paths, and a site that has left MinIO has no members.
+        # A single-node MinIO lists only drive paths, and a site that no longer uses MinIO has no members.
         if laid_out is None or not wanted or laid_out == (wanted if len(wanted) > 1 else []):
             continue
         before = [site.name("minio", address) for address in laid_out] or ["one member"]
@@ -111,10 +111,10 @@ def layout(site: Members) -> Iterator[Problem]:
 
 
 def drives(site: Members) -> Iterator[Problem]:
-    """A store that would look for its objects on other drives."""
+    """Reject MinIO drives that differ from the existing layout."""
     for store in (answer["minio"] for answer in site.told.values()):
         before, wanted = store["drives"], store["drives_wanted"]
-        # A node that has left the store wants none.
+        # A node that has left MinIO has no drives configured.
         if wanted and before != wanted:
             yield Problem(
                 "store_layout",
@@ -127,7 +127,7 @@ def drives(site: Members) -> Iterator[Problem]:
 
 
 def quorum(site: Members) -> Iterator[Problem]:
-    """Fewer members with data than decide: what empty ones found instead would be another, empty cluster."""
+    """Require a majority of members with data: empty members would bootstrap a new, empty cluster."""
     for component, mend in (
         (
             "etcd",
@@ -155,7 +155,7 @@ def quorum(site: Members) -> Iterator[Problem]:
 
 
 def limited(site: Members) -> Iterator[Problem]:
-    """A node that is new, while others that have to let it in are left out."""
+    """Reject a new node when --limit excludes nodes that have to admit it."""
     new = [host for host, answer in site.told.items() if not answer["installed"]]
     if new and site.left_out:
         yield Problem(
@@ -169,7 +169,7 @@ def limited(site: Members) -> Iterator[Problem]:
 
 
 def problems(site: Members, skip: Collection[str] = ()) -> list[Problem]:
-    """Return everything that is wrong with the members, all at once."""
+    """Return all membership problems."""
     checks = (renamed, strangers, layout, drives, quorum, limited)
     found = [problem for check in checks for problem in check(site)]
     return [problem for problem in dict.fromkeys(found) if problem.check not in skip]

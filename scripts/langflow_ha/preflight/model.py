@@ -1,4 +1,4 @@
-"""What preflight works on (a site as plain data) and what it finds (problems)."""
+"""Preflight's input (a site as plain data) and output (problems and notes)."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ Vars = Mapping[str, Any]
 
 @dataclass(frozen=True)
 class Problem:
-    """One finding: which variable has which value, why it is refused and how to mend it."""
+    """One finding: the variable, its value, why it is rejected and how to fix it."""
 
     check: str
     variable: str
@@ -28,7 +28,7 @@ class Problem:
 
 @dataclass(frozen=True)
 class Note:
-    """What a setting brings along that is not wrong, but that nobody should learn from an outage."""
+    """A warning about a valid setting whose consequences the operator should know in advance."""
 
     variable: str
     value: str
@@ -37,13 +37,13 @@ class Note:
 
 @dataclass(frozen=True)
 class Unreadable:
-    """Stands for a value that Ansible could not evaluate, with its explanation."""
+    """A value that Ansible could not evaluate, with the error message."""
 
     message: str
 
 
 class Unset:
-    """Marks a variable that nobody set and that has no default."""
+    """Marks a variable that is not set and has no default."""
 
 
 def _nothing(_path: str) -> bytes | None:
@@ -52,7 +52,7 @@ def _nothing(_path: str) -> bytes | None:
 
 @dataclass(frozen=True)
 class World:
-    """What checks may know besides the inventory: the time, and files on the controller."""
+    """The inputs of checks besides the inventory: the time, and files on the controller."""
 
     now: datetime = datetime(1970, 1, 1, tzinfo=UTC)
     read_file: Callable[[str], bytes | None] = _nothing
@@ -69,7 +69,7 @@ def truth(value: Any) -> bool | None:
 
 
 def whole(value: Any) -> int | None:
-    """Return an integer, also from the command line's text; None when it is none."""
+    """Convert a value to an integer, also from a command-line string; return None if invalid."""
     if isinstance(value, bool):
         return None
     try:
@@ -104,7 +104,7 @@ def contains_placeholder(value: Any) -> bool:
 
 
 def parse_address(value: Any) -> Address | None:
-    """Return an IP address; None when the text is none."""
+    """Parse an IP address; return None if it is invalid."""
     try:
         return ip_address(str(value).strip())
     except ValueError:
@@ -134,10 +134,10 @@ class Site:
         return Unset
 
     def value(self, name: str) -> Any:
-        """Return a site variable as its type, its default if unset, None when unusable.
+        """Return a site variable converted to its type, its default if unset, or None if unusable.
 
-        Unusable (not filled in, wrong type, not evaluable) is reported by checks of
-        its own, so that others can just skip a None.
+        Dedicated checks report unusable values (placeholder, wrong type, not evaluable),
+        so other checks can skip None.
         """
         option = self.specs.site.get(name) or self.specs.secrets[name]
         raw = self.raw(name)

@@ -1,4 +1,4 @@
-"""Level B: judge what was observed on the nodes. Pure: observations in, problems out."""
+"""Level B: evaluate the observations of the nodes. Pure."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ LOOPBACK, ANY, OWN = "loopback", "any", "own"
 
 @dataclass(frozen=True)
 class Port:
-    """A TCP port that a component listens on: where, and which units may already have it."""
+    """A component's TCP port, its bind address, and the units that may already listen on it."""
 
     number: int
     where: str
     units: tuple[str, ...]
     in_kernel: bool = False
-    """The kernel listens itself: no process has the socket, and so no unit."""
+    """The kernel listens itself, so the socket belongs to no process or unit."""
 
 
 _LANGFLOW = ("langflow.service", "langflow@*.service")
@@ -74,12 +74,12 @@ PORTS: dict[str, tuple[Port, ...]] = {
     ),
     "nfs_server": (Port(2049, OWN, ("nfs-server.service",), in_kernel=True),),
 }
-"""Every inner and outer port of the kit, by the component that opens it."""
+"""The kit's internal and public ports, by component."""
 
 
 @dataclass(frozen=True)
 class Node:
-    """One node: what it shall be (`node`, the role's variables) and what was seen of it."""
+    """One node: its desired settings (`node`, the role's variables) and its observed state (`seen`)."""
 
     node: Mapping[str, Any] = field(default_factory=dict)
     seen: Mapping[str, Any] = field(default_factory=dict)
@@ -101,7 +101,7 @@ class Node:
 
     @property
     def uncertainty(self) -> float:
-        """How wrong `offset` can be either way, in seconds: the observation took that long."""
+        """The maximum error of `offset` in seconds: half the duration of the observation."""
         return (self.after - self.before) / 2
 
     def addresses(self) -> Iterator[tuple[str, str]]:
@@ -135,10 +135,10 @@ def from_result(result: Mapping[str, Any]) -> Node:
 
 
 def reachable(host: str, node: Node) -> Iterator[Problem]:
-    """Nodes that did not answer, or could not be observed."""
+    """Report nodes that were unreachable or could not be examined."""
     detail = " ".join(node.error.split())[:300]
     if node.unreachable:
-        # Ansible's workers have no terminal on which ssh could ask.
+        # Ansible's workers have no terminal on which ssh could prompt for the host key.
         unknown = "Host key verification failed" in detail
         yield Problem(
             "reachable",
@@ -161,7 +161,7 @@ def reachable(host: str, node: Node) -> Iterator[Problem]:
 
 
 def system(host: str, node: Node) -> Iterator[Problem]:
-    """Distribution and release, as each component needs it."""
+    """Check that each component supports the node's distribution and release."""
     found = node.seen["os"]
     if found["id"] != "debian":
         yield Problem(
@@ -186,14 +186,14 @@ def _need(node: Node, table: str, components: Collection[str]) -> int:
 
 
 def _place(node: Node, component: str) -> str:
-    """Return where a component keeps what it has; "" for a store whose drives are file systems of their own."""
+    """Return the directory that holds a component's data; "" for MinIO on dedicated file systems."""
     if component == "minio" and node.node["own_disks"]:
         return ""
     return "/opt/langflow" if component == "langflow" else "/var/lib"
 
 
 def resources(host: str, node: Node) -> Iterator[Problem]:
-    """Memory and processors, against what all components together need."""
+    """Check memory, CPU count and CPU type against the needs of the node's components."""
     need = _need(node, "minimum_memory_mb", node.components)
     if node.seen["memory_mb"] < need:
         yield Problem(
@@ -225,7 +225,7 @@ def resources(host: str, node: Node) -> Iterator[Problem]:
 
 
 def room(host: str, node: Node) -> Iterator[Problem]:
-    """File systems that are too small or too full for what the components keep there."""
+    """Reject file systems that are too small or too full for the components that use them."""
     free = int(node.node["minimum_free_disk_mb"])
     for disk in node.seen["disks"]:
         here = [name for name in node.components if _place(node, name) in disk["places"]]
@@ -249,20 +249,20 @@ def room(host: str, node: Node) -> Iterator[Problem]:
 
 
 def account(host: str, node: Node) -> Iterator[Problem]:
-    """An account whose sudo asks for a password: `langflow-ha status` and all that begins with it cannot answer."""
+    """Reject an account whose sudo needs a password: `langflow-ha status` and everything built on it cannot supply one."""
     if name := node.seen["asked_by_sudo"]:
         yield Problem(
             "sudo",
             f"ansible_user of {host}",
             name,
             "sudo asks it for a password, which langflow-ha and most playbooks cannot give",
-            # Not a file of the account's name: sudo skips those with a dot.
+            # Do not name the file after the account: sudo skips file names that contain a dot.
             f"on the node, as root: echo '{name} ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/langflow-ha",
         )
 
 
 def proxy(host: str, node: Node) -> Iterator[Problem]:
-    """A company's proxy in the environment of a login, which answers for the cluster's own nodes: with an error."""
+    """Reject a proxy in the login environment that would intercept requests to the cluster's own nodes."""
     if hosts := node.seen["proxied"]:
         known = node.seen["no_proxy"]
         yield Problem(
@@ -276,7 +276,7 @@ def proxy(host: str, node: Node) -> Iterator[Problem]:
 
 
 def backups(host: str, node: Node) -> Iterator[Problem]:
-    """A directory for backups that every database node would have for itself."""
+    """Reject a backup directory that is local to the node instead of shared."""
     directory = node.node["backup_directory"]
     if directory in node.seen["on_system"]:
         yield Problem(
@@ -289,7 +289,7 @@ def backups(host: str, node: Node) -> Iterator[Problem]:
 
 
 def store(host: str, node: Node) -> Iterator[Problem]:
-    """Drives of the object store on a file system that the node needs; with those on that of / MinIO does not start."""
+    """Reject MinIO drives on a system file system. MinIO does not start with drives on the root file system."""
     if drives := [path for path in node.seen["on_system"] if path != node.node["backup_directory"]]:
         yield Problem(
             "store_disk",
@@ -302,7 +302,7 @@ def store(host: str, node: Node) -> Iterator[Problem]:
 
 
 def certificate(_host: str, node: Node) -> Iterator[Problem]:
-    """A certificate of the operator's own that nodes would not trust: they ask the virtual IP, and prove the cluster by it."""
+    """Reject an edge certificate that the nodes would not trust: they verify the cluster through the VIP."""
     if reason := node.seen["distrust"]:
         yield Problem(
             "authority",
@@ -315,7 +315,7 @@ def certificate(_host: str, node: Node) -> Iterator[Problem]:
 
 
 def network(host: str, node: Node) -> Iterator[Problem]:
-    """The node's address, its interface, and the virtual addresses' place on it."""
+    """Check the node's host name, address and interface, and the VIPs against that interface's subnets."""
     if not node.seen["hostname_resolves"]:
         yield Problem(
             "hostname",
@@ -372,7 +372,7 @@ def network(host: str, node: Node) -> Iterator[Problem]:
                 "choose it from the subnet of that interface, or set vip_interface of "
                 f"{host} to the right one",
             )
-        # An IPv6 one is never a source address, whatever its prefix; nor is a single IPv4 one, which has no neighbours.
+        # The prefix does not matter for an IPv6 VIP or an IPv4 /32: neither is chosen as a source address.
         elif vip.version == 4 and vip.network.prefixlen < 32 and vip.network not in around:
             yield Problem(
                 "vip_prefix",
@@ -385,7 +385,7 @@ def network(host: str, node: Node) -> Iterator[Problem]:
 
 
 def share(host: str, node: Node) -> Iterator[Problem]:
-    """A filer that the node cannot reach, or a directory that nobody has mounted."""
+    """Report an unreachable NFS server or a shared directory that is not mounted."""
     server, directory = node.node["share_server"], node.node["share_directory"]
     if server and node.seen["share"]["error"]:
         yield Problem(
@@ -424,7 +424,7 @@ def _overlap(listening: str, wanted: Collection[str]) -> bool:
 
 
 def ports(host: str, node: Node) -> Iterator[Problem]:
-    """Ports of the kit that something else listens on; its own units may, on a later run."""
+    """Report ports of the kit that are in use by anything other than the kit's own units."""
     wanted = list(_wanted(node))
     seen: set[tuple[int, str]] = set()
     for listener in node.seen["listeners"]:
@@ -448,7 +448,7 @@ def ports(host: str, node: Node) -> Iterator[Problem]:
 
 
 def packet_filter(host: str, node: Node) -> Iterator[Problem]:
-    """Another program's default deny (ufw, firewalld, /etc/nftables.conf), which the kit's own rules cannot open."""
+    """Reject another default-deny firewall (ufw, firewalld, /etc/nftables.conf), which the kit's rules cannot override."""
     if chains := node.seen["closed_chains"]:
         yield Problem(
             "packet_filter",
@@ -461,7 +461,7 @@ def packet_filter(host: str, node: Node) -> Iterator[Problem]:
 
 
 def clocks(nodes: Mapping[str, Node]) -> Iterator[Problem]:
-    """Clocks that differ from the controller's or from each other by more than the observation's error."""
+    """Report clock skew against the controller or between nodes, allowing for the measurement error."""
     if not nodes:
         return
     limit = min(float(n.node["maximum_clock_skew_seconds"]) for n in nodes.values())
@@ -509,7 +509,7 @@ def clocks(nodes: Mapping[str, Node]) -> Iterator[Problem]:
 
 
 def replicas(nodes: Mapping[str, Node]) -> Iterator[Problem]:
-    """Valkey's nodes on different releases: an older server cannot read what a newer master sends."""
+    """Reject Valkey nodes on different Debian releases: an older server cannot replicate from a newer master."""
     releases = {
         host: node.seen["os"]["codename"]
         for host, node in nodes.items()
@@ -528,7 +528,7 @@ def replicas(nodes: Mapping[str, Node]) -> Iterator[Problem]:
 
 
 def vip_free(nodes: Mapping[str, Node]) -> Iterator[Problem]:
-    """A virtual address at which a machine answers that is none of ours."""
+    """Reject a VIP that is in use by a machine outside the cluster."""
     balancers = {h: n for h, n in nodes.items() if "balancer" in n.components}
     vips = dict.fromkeys(vip for node in balancers.values() for vip in node.node["vips"])
     for text in vips:
@@ -548,7 +548,7 @@ def vip_free(nodes: Mapping[str, Node]) -> Iterator[Problem]:
 
 
 def successors(nodes: Mapping[str, Node]) -> Iterator[Problem]:
-    """A holder of the virtual address that leaves the balancers while none of the others serves yet."""
+    """Reject removing the VIP owner from the balancers while no other balancer is serving yet."""
     balancers = {h: n for h, n in nodes.items() if "balancer" in n.components}
     vips = {str(ip_interface(vip).ip) for node in balancers.values() for vip in node.node["vips"]}
     former = [h for h, n in nodes.items() if h not in balancers and any(map(n.holds, vips))]
@@ -569,7 +569,7 @@ def successors(nodes: Mapping[str, Node]) -> Iterator[Problem]:
 
 
 def notes(nodes: Mapping[str, Node]) -> Iterator[Note]:
-    """What is not wrong with the nodes, but may take all of them down together."""
+    """Warn about unattended upgrades, which can restart services on all nodes at once."""
     if hosts := [host for host, node in nodes.items() if node.seen.get("updates_itself")]:
         yield Note(
             "unattended-upgrades",
@@ -587,10 +587,10 @@ NODE_CHECKS = (
 def problems(
     nodes: Mapping[str, Node], *, complete: bool = True, skip: Collection[str] = ()
 ) -> list[Problem]:
-    """Return everything that is wrong with the nodes, all at once.
+    """Return all problems of the nodes.
 
-    `complete` tells whether every balancer is among them, also those that leave; if not, one of the
-    others may answer at the virtual address, so that is not judged then.
+    `complete` means that `nodes` includes every balancer, including departing ones. Otherwise an
+    omitted balancer may own the VIP, so the checks of VIP ownership are skipped.
     """
     found: list[Problem] = []
     seen = {host: node for host, node in nodes.items() if node.seen}

@@ -1,4 +1,4 @@
-"""Problems as text for a terminal."""
+"""Format problems and notes for a terminal."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def count(problems: Sequence[Problem]) -> str:
 
 
 def lines(problems: Sequence[Problem], subject: str) -> Iterator[tuple[str, str]]:
-    """Yield (text, colour) pairs: a heading, then each problem with its variable, reason and mend."""
+    """Yield (text, colour) pairs: a heading, then each problem with its variable, reason and fix."""
     yield "", "normal"
     yield f"Preflight found {count(problems)} in {subject}. Nothing was changed.", "bright red"
     for number, problem in enumerate(problems, 1):
@@ -40,12 +40,12 @@ def lines(problems: Sequence[Problem], subject: str) -> Iterator[tuple[str, str]
 
 
 def plain(problems: Sequence[Problem], subject: str) -> str:
-    """Return the same as one text without colours."""
+    """Return the output of `lines` as one string without colours."""
     return "\n".join(text for text, _colour in lines(problems, subject))
 
 
 def note_lines(notes: Sequence[Note]) -> Iterator[tuple[str, str]]:
-    """Yield (text, colour) pairs for what is good to know; nothing when there is no note."""
+    """Yield (text, colour) pairs for the notes; nothing if there are none."""
     for note in notes:
         yield "", "normal"
         yield f"note: {note.variable} = {note.value}", "bright yellow"

@@ -1,4 +1,4 @@
-"""What secrets look like that were not made here. Pure, and without any library."""
+"""Naming conventions and format checks for secrets. Pure, standard library only."""
 
 from __future__ import annotations
 
@@ -6,13 +6,13 @@ import base64
 import binascii
 
 PREVIOUS = "previous_"
-"""Before the name of a secret: what it was until another value was taken over."""
+"""Prefix of the variable that keeps a secret's previous value after it was replaced."""
 
 FORMER = "_former"
-"""Behind a name: the value that is still accepted beside the new one, while a rotation is under way."""
+"""Suffix of the variable that keeps the old value while a rotation is in progress."""
 
 DATABASE_LOGIN = "database_login"
-"""Role that LangFlow logs in to the database with; each rotation takes the next one."""
+"""Variable that names LangFlow's database login role. Each rotation switches to the other role."""
 
 SHORTEST = 16
 FEWEST_KINDS = 6
@@ -34,10 +34,10 @@ COMMON = (
 
 
 def is_fernet_key(value: str) -> bool:
-    """Tell whether LangFlow can use the text as its secret key: 32 bytes in base64, URL-safe or not.
+    """Tell whether a string is a valid LangFlow secret key: 32 bytes in base64, URL-safe or not.
 
-    LangFlow generates its own without the padding and adds it where Fernet wants it
-    (langflow/services/auth/utils.py, `ensure_fernet_key`); shorter keys, which it stretches, are refused.
+    LangFlow generates keys without padding and adds it for Fernet (`ensure_fernet_key` in
+    langflow/services/auth/utils.py). Shorter keys, which LangFlow would stretch, are rejected.
     """
     padded = value + "=" * (-len(value) % 4)
     try:
@@ -52,7 +52,7 @@ def weakness(value: str) -> str:
     if len(value) < SHORTEST:
         return f"has fewer than {SHORTEST} characters"
     for word in COMMON:
-        # A word is harmless inside a long random value, deadly when it is most of it.
+        # A common word is a weakness only if the rest of the value is short.
         if word in lower and len(value) - len(word) < SHORTEST:
             return f'is built round "{word}", which is tried first'
     if len(set(value)) < FEWEST_KINDS:

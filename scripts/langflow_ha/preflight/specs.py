@@ -1,4 +1,4 @@
-"""Argument specs of the roles: what variables exist, of what type, with what default."""
+"""Load the roles' argument specs: variable names, types and defaults."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""`langflow-ha reference`: write the generated pages of the handbook, or tell whether they are up to date."""
+"""`langflow-ha reference`: write the manual's generated pages, or check that they are up to date."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ app = typer.Typer(
 
 
 def pages() -> dict[Path, str]:
-    """Return what the generated pages should say."""
+    """Return the expected content of the generated pages."""
     rules = yaml.safe_load(WIRING.read_text("utf-8"))["__firewall_map"]
     return {FILE: reference(load_specs()), PORTS_FILE: ports(rules)}
 
@@ -40,7 +40,7 @@ def _is(file: Path, text: str) -> bool:
 
 @app.command()
 def write() -> None:
-    """Write docs/reference.md from the roles' argument specs, and docs/ports.md from the packet filter's map."""
+    """Write docs/reference.md from the roles' argument specs, and docs/ports.md from the firewall map."""
     for file, text in pages().items():
         name = file.relative_to(ROOT)
         if _is(file, text):
@@ -52,7 +52,7 @@ def write() -> None:
 
 @app.command()
 def check() -> None:
-    """Exit with 1 when one of them is not what its sources say."""
+    """Exit with 1 if docs/reference.md or docs/ports.md is out of date."""
     stale = [str(file.relative_to(ROOT)) for file, text in pages().items() if not _is(file, text)]
     if stale:
         typer.secho(f"{', '.join(stale)}: stale; run: langflow-ha reference write", err=True)
@@ -65,7 +65,7 @@ def write_metrics(
     inventory: InventoryOption = None,
     vault_password_file: VaultOption = None,
 ) -> None:
-    """Write docs/metrics.md from what the Prometheus of a running site knows; exit code 2 when nobody tells."""
+    """Write docs/metrics.md from a running site's Prometheus; exit with 2 if the query fails."""
     site = site_or_exit(name, inventory, vault_password_file)
     try:
         text = metrics.metrics(asyncio.run(known(site, SshRemote())))

@@ -1,7 +1,7 @@
-"""What the Prometheus of a node knows of its metrics. Runs on the node as root: standard library only.
+"""Query a node's Prometheus for metric metadata. Runs on the node as root; standard library only.
 
-Argument: the address that Prometheus listens on. Prints JSON: `told`, of each target what its exporter says of its metrics
-(/api/v1/targets/metadata); `kept`, pairs of job and name of the series that are there now.
+Argument: the address that Prometheus listens on. Prints JSON: `told` is each target's metric metadata
+(/api/v1/targets/metadata), and `kept` is the job and name of each current series.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ PASSWORD = Path("/etc/prometheus/password")
 
 
 def main(address: str) -> None:
-    """Ask two questions, print both answers."""
+    """Query the metadata and the current series, and print both."""
     login = base64.b64encode(f"operator:{PASSWORD.read_text().strip()}".encode()).decode()
     trust = ssl.create_default_context(cafile=CA)
     host = f"[{address}]" if ":" in address else address

@@ -1,4 +1,4 @@
-"""Every metric with who tells it, as Markdown, from what a Prometheus knows. Pure."""
+"""Render the metrics and their sources as Markdown, from Prometheus metadata. Pure."""
 
 from __future__ import annotations
 
@@ -37,18 +37,18 @@ SOURCES = {
     "probe_certificates": "prometheus-blackbox-exporter.service",
     "probe_api": "prometheus-blackbox-exporter.service",
 }
-"""Who answers, by the job of `__scrape_map` and `__probe_map` in playbooks/group_vars/all/wiring.yml."""
+"""The unit behind each job of `__scrape_map` and `__probe_map` in playbooks/group_vars/all/wiring.yml."""
 _ADDED = ("up", "scrape_", "ALERTS")
-"""What Prometheus itself adds begins so."""
+"""Prefixes of the series that Prometheus adds itself."""
 _PARTS = ("", "_total", "_bucket", "_sum", "_count", "_info")
-"""What follows a family's name in that of a series."""
+"""Suffixes that a series name adds to its metric family's name."""
 
 
 def metrics(known: str) -> str:
     """Return the page. `known` is what `known.py` printed; ValueError for anything else."""
     try:
         told, kept = (json.loads(known)[part] for part in ("told", "kept"))
-        # Nodes of two releases may differ in their words: the same one always wins.
+        # Nodes on different releases may have different help texts. Sorting makes the choice deterministic.
         families = {
             (one["target"]["job"], one["metric"]): (one["type"], one["help"])
             for one in sorted(told, key=lambda one: (one["help"], one["type"]))
@@ -62,7 +62,7 @@ def metrics(known: str) -> str:
         family = next((one for one in names if (job, one) in families), name)
         if ":" not in name and not name.startswith(_ADDED):
             kind, text = families.get((job, family), ("", ""))
-            # OpenMetrics tells of a counter without the `_total` by which it is asked for.
+            # OpenMetrics metadata names a counter without the `_total` suffix that queries use.
             found[job, family if kind in ("histogram", "summary") else name] = kind, text
     if unknown := {job for job, _ in found} - SOURCES.keys():
         raise ValueError(f"say in metrics.SOURCES who answers for {', '.join(sorted(unknown))}")
@@ -80,7 +80,7 @@ def _section(job: str, families: dict[tuple[str, str], tuple[str, str]]) -> Iter
 
 
 def _cell(text: str) -> str:
-    """Return an exporter's words so that Markdown shows them as they are."""
+    """Escape an exporter's help text for a Markdown table cell."""
     words = " ".join(text.split())
     for sign in "\\`*_[]<>|":
         words = words.replace(sign, f"\\{sign}")

@@ -1,4 +1,4 @@
-"""The packet filter's map as Markdown. Pure."""
+"""Render the firewall map as Markdown. Pure."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ networks that a variable names; a rule whose group is empty is not there. Every 
 |---|---|---|---|
 """
 
-# Jinja in the map, and what it comes to.
+# Jinja expressions in the map, and the text to show for each.
 EXPRESSIONS = {
     r"\{\{ __operators \}\}": "`operator_networks`",
     r"\{\{ (ansible_port) \| default\(22\) \}\}": r"`\1`",
@@ -32,7 +32,7 @@ EXPRESSIONS = {
 
 
 def _place(text: str) -> str:
-    """Return a source, a place or a port as words; ValueError for an expression that has none."""
+    """Return a source, destination or port as text; raise ValueError for an unknown expression."""
     for pattern, words in EXPRESSIONS.items():
         if re.fullmatch(pattern, text):
             return re.sub(pattern, words, text)

@@ -10,7 +10,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
 
 LIFETIME = timedelta(days=3653)
-# A node whose clock runs a little late must accept the certificate at once.
+# A node whose clock is slightly behind must accept the certificate at once.
 BACKDATED = timedelta(hours=1)
 
 
@@ -72,7 +72,7 @@ def authority_certificate(key_pem: str, site_name: str, now: datetime | None = N
 
 
 def certificate_fits_key(certificate_pem: str, key_pem: str) -> bool:
-    """Tell whether the two belong together; False when either is unreadable."""
+    """Tell whether the certificate matches the key; False if either is unreadable."""
     try:
         certificate = x509.load_pem_x509_certificate(certificate_pem.encode("ascii"))
         return certificate.public_key() == load_authority_key(key_pem).public_key()

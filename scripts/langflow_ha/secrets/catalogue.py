@@ -66,22 +66,22 @@ TOGETHER: tuple[frozenset[str], ...] = (
     frozenset({"secret_object_store_access_key", "secret_object_store_secret_key"}),
     frozenset({"secret_backup_access_key", "secret_backup_secret_key"}),
 )
-"""Secrets that are only rotated together: with a new name too, the old pair works until all clients have the new one."""
+"""Secrets that rotate as a pair. With a new access key, the old pair keeps working until all clients have switched."""
 
 
 SHORT = {
-    # LangFlow's own superuser is the one people ask for; PostgreSQL's has to be named in full.
+    # Plain `superuser` means LangFlow's. PostgreSQL's must be named in full.
     "superuser": "langflow_superuser",
     "database": "langflow_database",
     "store": "object_store_secret",
     "backup": "backup_secret",
     "store_root": "minio_root",
 }
-"""What people call a secret → its name without `secret_` and its ending."""
+"""Short name → the secret's name without the `secret_` prefix and its suffix."""
 
 
 def rotated_together(names: Sequence[str]) -> list[str]:
-    """Return the names and what belongs to them, in the order of GENERATORS."""
+    """Return the names plus the secrets that rotate with them, in the order of GENERATORS."""
     wanted = set(names)
     for pair in TOGETHER:
         if pair & wanted:

@@ -1,4 +1,4 @@
-"""`langflow-ha secrets`: make, rotate, take over and show the secrets of a site."""
+"""`langflow-ha secrets`: generate, rotate, import and show the secrets of a site."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from langflow_ha.secrets.rotation import (
 from langflow_ha.secrets.vault import Vault, VaultError
 
 app = typer.Typer(
-    help="Make, rotate, take over and show the secrets of a site.", no_args_is_help=True
+    help="Generate, rotate, import and show the secrets of a site.", no_args_is_help=True
 )
 
 InventoryOption = Annotated[
@@ -65,14 +65,14 @@ def init(
     rotate: Annotated[
         list[str] | None,
         typer.Option(
-            help="Give this secret another value at once (repeatable): for a site that does not run yet."
+            help="Replace this secret immediately (repeatable). Only for a site that is not running yet."
         ),
     ] = None,
     create_vault_password_file: Annotated[
-        bool, typer.Option(help="Make the vault password file (0600) when it does not exist.")
+        bool, typer.Option(help="Create the vault password file (0600) if it does not exist.")
     ] = False,
 ) -> None:
-    """Make every secret that the site lacks, and its CA; never overwrite one that exists."""
+    """Generate the site's missing secrets and its CA. Existing secrets are kept, unless named by --rotate."""
     try:
         names = rotated_together([full_name(name) for name in rotate or []])
         if create_vault_password_file and create_password_file(vault_password_file):
@@ -120,15 +120,15 @@ def set_(
     vault_password_file: PasswordOption,
     from_file: Annotated[
         Path | None,
-        typer.Option(help="File with the value; `-`: standard input. Never the command line."),
+        typer.Option(help="File with the value, or `-` for stdin. The value is never an argument."),
     ] = None,
     earlier: Annotated[
-        bool, typer.Option("--previous", help="Take back the value that the last `set` replaced.")
+        bool, typer.Option("--previous", help="Restore the value that the last `set` replaced.")
     ] = False,
 ) -> None:
-    """Take a secret over from elsewhere, such as the key of a LangFlow that moves into the cluster.
+    """Import a secret, such as the key of a LangFlow that is migrating into the cluster.
 
-    The value that it replaces stays in the vault as previous_<name>.
+    The replaced value stays in the vault as previous_<name>.
     """
     if (from_file is None) is not earlier:
         raise _fail("give one of --from-file and --previous")
@@ -159,11 +159,11 @@ def rotate(
     every: Annotated[
         bool, typer.Option("--all", help="Every secret that can change under load.")
     ] = False,
-    check: Annotated[bool, typer.Option("--check", help="Only say what would change.")] = False,
+    check: Annotated[bool, typer.Option("--check", help="Only show what would change.")] = False,
 ) -> None:
-    """Give secrets of a running site new values; the playbook that it names then brings them to the nodes.
+    """Generate new values for secrets of a running site, and print the playbook that deploys them.
 
-    Until that has ended, the nodes accept the old values too. Without a name: say which rotation has not ended.
+    The nodes also accept the old values until that playbook finishes. Without a name, report any unfinished rotation.
     """
     try:
         if not names and not every:
@@ -189,7 +189,7 @@ def rotate(
 
 @app.command("forget")
 def forget_(inventory: InventoryOption, vault_password_file: PasswordOption) -> None:
-    """Take the former values out of the vault. The playbook does it once no node accepts them any more."""
+    """Delete the old values of a rotation from the vault. The playbook does this once no node accepts them."""
     try:
         names = forget(inventory, vault_password_file)
     except VaultError as error:

@@ -1,4 +1,4 @@
-"""Make the secrets that a site lacks; what exists is never touched unless rotation is asked for."""
+"""Generate a site's missing secrets. Existing ones change only if rotation is requested."""
 
 from __future__ import annotations
 
@@ -119,11 +119,11 @@ def init_secrets(
 def set_secret(
     inventory_dir: Path, vault_password_file: Path, name: str, value: str | None
 ) -> bool:
-    """Give one secret of the vault a value from elsewhere, and keep the old one beside it.
+    """Store an external value for one secret in the vault, and keep the old value beside it.
 
-    None takes the value that the last call replaced, so that a second call takes it back. Returns
-    whether anything was changed. Raises VaultError when the vault cannot be opened, or holds no
-    earlier value, and ValueError with the rule that the value breaks.
+    None restores the value that the last call replaced, so a second such call undoes the first. Returns
+    whether anything changed. Raises VaultError if the vault cannot be opened or holds no previous
+    value, and ValueError if the value is invalid.
     """
     vault = Vault(paths(inventory_dir)[0], vault_password_file)
     present = vault.read()

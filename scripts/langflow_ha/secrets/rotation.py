@@ -1,15 +1,13 @@
-"""New values for secrets that are in use: what changes in the vault so that no request fails on the way.
+"""Rotate secrets that are in use: decide what to change in the vault so that requests keep working.
 
-Four ways, by what the server can do:
-
-- two names: the new value belongs to a new name, and the old name works until the playbook takes it away
+There are four methods, depending on what the server supports:
+- two names: the new value belongs to a new user, and the old user works until the playbook removes it
   (MinIO's users, the database's login roles);
-- two values: the server accepts both, so the old one stays in the vault as `<name>_former` (Valkey), or is needed once
-  more to set the new one (LangFlow's superuser);
-- with a pause: members know each other by the value, so all restart at once (MinIO's root user), or what it encrypted has to
-  be encrypted anew (LangFlow's own key). The former value stays in the vault until the end, to say that the rotation is
-  under way;
-- one value: nobody is asked for it while it changes, or the one who asks has the new one within a second.
+- two values: the old value stays in the vault as `<name>_former`, because the server accepts both (Valkey) or
+  needs the old one to set the new one (LangFlow's superuser);
+- with downtime: all members restart at once because they authenticate each other with the value (MinIO's root user),
+  or data must be re-encrypted (LangFlow's key). The old value stays in the vault to mark the rotation as in progress;
+- one value: the secret is not used while it changes, or its client gets the new value within a second.
 """
 
 from __future__ import annotations
@@ -26,14 +24,14 @@ from langflow_ha.secrets.vault import Vault, VaultError
 
 TWO_VALUES = ("secret_valkey_password", "secret_langflow_superuser_password")
 LANGFLOW_KEY = "secret_langflow_secret_key"
-"""Has a playbook of its own, and changes alone."""
+"""Has its own playbook and must be rotated alone."""
 WITH_A_PAUSE = ("secret_minio_root_password", LANGFLOW_KEY)
-"""Never by `--all`: users notice."""
+"""Excluded from `--all`, because rotating them causes downtime."""
 DATABASE = "secret_langflow_database_password"
 LOGINS = ("langflow_a", "langflow_b")
-"""Login roles of LangFlow, in turn. Before the first rotation it is the owner of the database itself, `langflow`."""
+"""LangFlow's alternating login roles. Before the first rotation it logs in as the database owner, `langflow`."""
 STORE_USER = "secret_object_store_access_key"
-"""LangFlow's name in MinIO. The former one stays in the vault until the end, to say that the rotation is under way."""
+"""LangFlow's MinIO user. The old one stays in the vault to mark the rotation as in progress."""
 
 REFUSED = {
     "secret_backup_passphrase": (
@@ -51,7 +49,7 @@ GIVEN_BY_OTHERS = {
     "secret_backup_secret_key": ("backup_target", "minio"),
     "secret_minio_root_password": ("storage_backend", "minio"),
 }
-"""Secrets that the kit can only make where the setting has this value; elsewhere they are another store's."""
+"""Secrets that the kit can generate only if the setting has this value. Otherwise external object storage issues them."""
 
 
 class RotationError(Exception):
@@ -85,12 +83,12 @@ def refusal(name: str, settings: Mapping[str, Any]) -> str:
 
 
 def pending(present: Mapping[str, Any]) -> tuple[str, ...]:
-    """Return the names whose former value still works, because a rotation has not ended."""
+    """Return the names whose old value is still in the vault because their rotation is unfinished."""
     return tuple(sorted(n.removesuffix(FORMER) for n in present if n.endswith(FORMER)))
 
 
 def playbook(names: Sequence[str]) -> str:
-    """Return the playbook that brings new values of these names to the nodes."""
+    """Return the playbook that deploys the new values of these secrets."""
     return f"playbooks/rotate_{'langflow_key' if LANGFLOW_KEY in names else 'secrets'}.yml"
 
 
@@ -100,10 +98,10 @@ def decide(
     settings: Mapping[str, Any],
     make: Mapping[str, Callable[[], str]] = GENERATORS,
 ) -> Rotation:
-    """Say what to write for new values of `names` (full variable names).
+    """Return the vault changes that rotate `names` (full variable names).
 
-    Raises RotationError when one cannot be rotated, is not there yet, or when another rotation has not ended: a third
-    value would take one away that is in use.
+    Raises RotationError if a secret cannot be rotated or is missing, or if another rotation is unfinished:
+    a third value would displace one that is still in use.
     """
     wanted = rotated_together(names)
     refused = [f"{name}: {why}" for name in wanted if (why := refusal(name, settings))]
@@ -139,9 +137,9 @@ def rotate_secrets(
     *,
     dry_run: bool = False,
 ) -> Rotation:
-    """Write new values of `names` to the vault in one step; with `dry_run` only say what would be written.
+    """Write new values of `names` to the vault atomically; with `dry_run`, only return them.
 
-    Raises VaultError when the vault cannot be opened, and RotationError as `decide` does.
+    Raises VaultError if the vault cannot be opened, and RotationError as `decide` does.
     """
     vault = _vault(inventory_dir, vault_password_file)
     present = vault.read()
@@ -152,9 +150,9 @@ def rotate_secrets(
 
 
 def forget(inventory_dir: Path, vault_password_file: Path) -> tuple[str, ...]:
-    """Take every former value out of the vault, and return the names that had one.
+    """Delete all `_former` values from the vault, and return the names that had one.
 
-    LangFlow's former key stays as previous_<name>: a backup from before the change opens with no other.
+    LangFlow's old key stays as previous_<name>, because backups from before the rotation need it.
     """
     vault = _vault(inventory_dir, vault_password_file)
     present = vault.read()
@@ -168,7 +166,7 @@ def forget(inventory_dir: Path, vault_password_file: Path) -> tuple[str, ...]:
 
 
 def read_pending(inventory_dir: Path, vault_password_file: Path) -> tuple[str, ...]:
-    """Return the names of a rotation that has not ended, of the vault of an inventory."""
+    """Return the secrets with an unfinished rotation in an inventory's vault."""
     return pending(_vault(inventory_dir, vault_password_file).read())
 
 

@@ -18,7 +18,7 @@ class VaultError(Exception):
 
 
 def write_private(path: Path, data: bytes, mode: int = 0o600) -> None:
-    """Replace `path` with `data` in one step; nobody else can read it at any moment (mode 0600)."""
+    """Replace `path` with `data` atomically. The data is never readable beyond `mode` (default 0600)."""
     path.parent.mkdir(parents=True, exist_ok=True)
     handle, temporary = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.")
     try:
@@ -51,7 +51,7 @@ class Vault:
         self._vault = VaultLib([("default", secret)])
 
     def read_text(self) -> str:
-        """Return the decrypted text, "" without a file; a plain file comes as it is."""
+        """Return the decrypted text, or "" if the file is missing. An unencrypted file is returned unchanged."""
         if not self.path.exists():
             return ""
         data = self.path.read_bytes()
@@ -65,7 +65,7 @@ class Vault:
             ) from error
 
     def read(self) -> dict[str, Any]:
-        """Return the variables in the file; raises VaultError when it is no YAML mapping."""
+        """Return the variables in the file; raise VaultError if it is not a YAML mapping."""
         try:
             values = yaml.safe_load(self.read_text()) or {}
         except yaml.YAMLError:

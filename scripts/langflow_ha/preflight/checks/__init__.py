@@ -1,1 +1,1 @@
-"""Checks of the inventory, one file per subject. Each is a pure function from a site to problems."""
+"""Inventory checks, one module per subject. Each check is a pure function from a site to problems."""

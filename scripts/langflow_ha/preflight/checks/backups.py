@@ -1,4 +1,4 @@
-"""Backups: a target that is complete, that exists, and that is not what it is to protect from the loss of."""
+"""Check that the backup target is fully configured and separate from the data it protects."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ NODES_OWN = ("/", "/etc", "/opt", "/root", "/run", "/tmp", "/usr", "/var/lib/pos
 
 
 def directory(site: Site) -> Iterator[Problem]:
-    """A directory that is missing, no path, or plainly on the node's own disk."""
+    """Reject a backup directory that is empty, not absolute, or clearly on the node's own disk."""
     if site.value("backup_target") != "directory":
         return
     value = site.value("backup_directory")
@@ -39,7 +39,7 @@ def directory(site: Site) -> Iterator[Problem]:
 
 
 def bucket(site: Site) -> Iterator[Problem]:
-    """A bucket whose settings are incomplete, or that pgBackRest cannot use."""
+    """Reject bucket settings that are incomplete or that pgBackRest cannot use."""
     if site.value("backup_target") != "s3":
         return
     for name in ("backup_s3_endpoint", "backup_s3_bucket"):
@@ -67,7 +67,7 @@ def bucket(site: Site) -> Iterator[Problem]:
 
 
 def own_store(site: Site) -> Iterator[Problem]:
-    """The cluster's own store as the target, where there is none."""
+    """Reject MinIO as the backup target when the cluster does not run MinIO."""
     if site.value("backup_target") == "minio" and site.value("storage_backend") != "minio":
         yield Problem(
             "backup",
@@ -79,7 +79,7 @@ def own_store(site: Site) -> Iterator[Problem]:
 
 
 def live_store(site: Site) -> Iterator[Problem]:
-    """Backups in the store that holds the files: one loss takes both."""
+    """Reject production backups in the object storage that holds LangFlow's files: one failure would lose both."""
     if site.value("site_environment") != "production" or site.value("backup_live_store_accepted"):
         return
     fix = (

@@ -1,4 +1,4 @@
-"""Certificates on the controller: there, readable, in date, made for each other."""
+"""Check that certificates on the controller exist, are readable and valid, and match their keys."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def _covers(certificate: x509.Certificate, name: str) -> bool:
 
 
 def edge(site: Site) -> Iterator[Problem]:
-    """The operator's own certificate for the edge, if there is one."""
+    """Check the operator's own edge certificate, if one is set."""
     certificate_file = site.value("edge_certificate_file")
     key_file = site.value("edge_private_key_file")
     if not certificate_file and not key_file:
@@ -140,7 +140,7 @@ def _edge_contents(
 
 
 def own_authority(site: Site) -> Iterator[Problem]:
-    """The site's own CA: certificate and key belong together and are in date."""
+    """Check that the site's CA certificate is valid and matches its key."""
     text, key_text = site.value("tls_ca_certificate"), site.value("secret_tls_ca_key")
     if not text:
         return
@@ -185,7 +185,7 @@ def own_authority(site: Site) -> Iterator[Problem]:
 
 
 def extra_authorities(site: Site) -> Iterator[Problem]:
-    """Files with further authorities for the nodes to trust."""
+    """Check the files of additional CA certificates that the nodes must trust."""
     for path in site.value("extra_ca_certificates") or []:
         data = site.world.read_file(str(path))
         if data is None:

@@ -1,4 +1,4 @@
-"""Alerts: that somebody is told, by ways that are complete."""
+"""Check the settings for alerts, central logs and traces."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ ADDRESS = re.compile(r"[^@\s,]+@[^@\s,]+")
 
 
 def nobody_sends(site: Site) -> Iterator[Problem]:
-    """Receivers of alerts where nothing would send any."""
+    """Reject alert receivers when the site has no monitoring host."""
     if site.members("monitoring"):
         return
     for name in WAYS:
@@ -32,7 +32,7 @@ def nobody_sends(site: Site) -> Iterator[Problem]:
 
 
 def nobody_keeps_logs(site: Site) -> Iterator[Problem]:
-    """Logs that shall go where nobody is."""
+    """Reject central logs when the site has no monitoring host."""
     if site.value("central_logs") and not site.members("monitoring"):
         yield Problem(
             "logs",
@@ -44,7 +44,7 @@ def nobody_keeps_logs(site: Site) -> Iterator[Problem]:
 
 
 def traces(site: Site) -> Iterator[Problem]:
-    """Traces that nobody keeps, shares that are none, and names that no path has."""
+    """Reject traces without a destination, and an invalid sample rate, flow name or forward URL."""
     url = site.value("trace_forward_url") or ""
     if site.value("traces_enabled") and not site.members("monitoring") and not url:
         yield Problem(
@@ -83,7 +83,7 @@ def traces(site: Site) -> Iterator[Problem]:
 
 
 def mail(site: Site) -> Iterator[Problem]:
-    """Mail without what it needs, or with what is none."""
+    """Reject incomplete or invalid mail settings."""
     receivers = site.value("alert_mail_to") or []
     for address in receivers:
         if not ADDRESS.fullmatch(str(address)):
@@ -114,7 +114,7 @@ def mail(site: Site) -> Iterator[Problem]:
 
 
 def webhooks(site: Site) -> Iterator[Problem]:
-    """Webhooks that are no URLs."""
+    """Reject invalid webhook URLs."""
     for url in site.value("alert_webhook_urls") or []:
         if bad_url(str(url)):
             yield Problem(
@@ -127,7 +127,7 @@ def webhooks(site: Site) -> Iterator[Problem]:
 
 
 def notes(site: Site) -> Iterator[Note]:
-    """Nobody is told."""
+    """Warn when monitoring has no alert receiver."""
     if site.members("monitoring") and not any(site.value(name) for name in RECEIVERS):
         yield Note(
             "alert_mail_to",

@@ -1,4 +1,4 @@
-"""Variable names and values in general: unknown, removed, not filled in, wrong type, not allowed."""
+"""Check variables in general: unknown or removed names, placeholders, wrong types and invalid choices."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from langflow_ha.preflight.model import (
 )
 from langflow_ha.preflight.secret_forms import DATABASE_LOGIN, FORMER, PREVIOUS
 
-# Variables that people bring from other kits, from LangFlow's own documentation or from an earlier state of this kit.
+# Names from other kits, from LangFlow's documentation or from earlier versions of this kit.
 REMOVED = {
     "keepalived_auth_pass": "VRRPv3 has no passwords; the firewall limits VRRP to the peers. Remove it",
     "vip_interface_name": "use vip_interface, on the host",
@@ -33,10 +33,10 @@ REMOVED = {
     "langflow_cache_type": "any other cache than the kit's breaks builds across nodes. Remove it",
 }
 
-# Ansible's own, those of the tool that runs the kit's tests, and helpers, which only other variables read.
+# Prefixes used by Ansible, Mitogen, Molecule and private helper variables.
 FOREIGN = ("ansible_", "mitogen_", "molecule_", "__")
 
-# Ansible's own, which are in every host's variables.
+# Ansible's built-in variables, which every host has.
 MAGIC = frozenset(
     {
         "environment",
@@ -69,7 +69,7 @@ def is_secret(name: str) -> bool:
 
 
 def shown(name: str, value: Any) -> str:
-    """Return a value for a message: secrets by their length only, long values cut."""
+    """Format a value for a message: show only the length of a secret, and truncate long values."""
     if isinstance(value, Unreadable):
         return "(not evaluable)"
     if (is_secret(name) and not contains_placeholder(value)) or URL_LOGIN.search(str(value)):
@@ -81,7 +81,7 @@ def shown(name: str, value: Any) -> str:
 
 
 def _set_variables(site: Site) -> Iterator[tuple[str, list[str], Any]]:
-    """Yield each variable that is set, the hosts that have it, and the first one's value."""
+    """Yield each variable that is set, the hosts that set it, and its value on the first host."""
     hosts: dict[str, list[str]] = {}
     for host, variables in site.hosts.items():
         for name in variables:
@@ -91,7 +91,7 @@ def _set_variables(site: Site) -> Iterator[tuple[str, list[str], Any]]:
 
 
 def unknown(site: Site) -> Iterator[Problem]:
-    """Names that nothing reads: mostly typing mistakes, which would silently keep a default."""
+    """Reject unknown variables. Most are typos, which would silently leave the default in effect."""
     for name, hosts, value in _set_variables(site):
         if name in REMOVED:
             yield Problem(
@@ -115,7 +115,7 @@ def unknown(site: Site) -> Iterator[Problem]:
 
 
 def placeholders(site: Site) -> Iterator[Problem]:
-    """Values that are still marked as to be filled in: per host, or once for the site."""
+    """Reject placeholder values: per host for host variables, otherwise once for the site."""
 
     def problem(name: str, value: Any) -> Problem:
         return Problem(
@@ -138,7 +138,7 @@ def placeholders(site: Site) -> Iterator[Problem]:
 
 
 def evaluable(site: Site) -> Iterator[Problem]:
-    """Values that Ansible cannot evaluate."""
+    """Reject values that Ansible cannot evaluate."""
     for name, hosts, value in _set_variables(site):
         if isinstance(value, Unreadable):
             yield Problem(
@@ -151,7 +151,7 @@ def evaluable(site: Site) -> Iterator[Problem]:
 
 
 def types(site: Site) -> Iterator[Problem]:
-    """Site variables of the wrong type, and words that are not among the choices."""
+    """Reject site variables that have the wrong type or are not among the allowed choices."""
     for name, option in site.specs.site.items():
         raw = site.raw(name)
         if raw is Unset or contains_placeholder(raw) or isinstance(raw, Unreadable):
@@ -178,7 +178,7 @@ def types(site: Site) -> Iterator[Problem]:
 
 
 def required(site: Site) -> Iterator[Problem]:
-    """Site variables without a default that nobody set."""
+    """Report required site variables that are not set."""
     for name, option in site.specs.site.items():
         if option.required and (site.raw(name) is Unset or site.raw(name) in ("", [], None)):
             fix = (
@@ -190,7 +190,7 @@ def required(site: Site) -> Iterator[Problem]:
 
 
 def uniform(site: Site) -> Iterator[Problem]:
-    """Site variables that differ between the hosts of one site."""
+    """Reject site variables that differ between the hosts of one site."""
     for name in site.specs.site:
         values: dict[str, list[str]] = {}
         for host, variables in site.hosts.items():

@@ -1,4 +1,4 @@
-"""The overload hook: that a message can arrive, is believed, and has somebody to add."""
+"""Check that the overload hook has monitoring, a spare node, a valid URL and a strong token."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ SPARE = "spare"
 
 
 def hook(site: Site) -> Iterator[Problem]:
-    """Turned on with something missing."""
+    """Reject an enabled overload hook with missing or invalid settings."""
     if site.value("overload_enabled") is not True:
         return
     url, token = str(site.value("overload_url")), str(site.value("overload_token"))
@@ -39,7 +39,7 @@ def hook(site: Site) -> Iterator[Problem]:
             "write it like https://controller.example.org:8790/overload",
         )
     if len(token) < SHORTEST_TOKEN:
-        # The length and not the value: it may be a secret that was cut off.
+        # Show only the length: the value may be a truncated secret.
         yield _problem(
             "overload_token",
             f"{len(token)} characters",

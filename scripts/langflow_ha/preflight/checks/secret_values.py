@@ -1,4 +1,4 @@
-"""Secrets: there, strong, different from each other, in the form that their reader wants."""
+"""Check that secrets are set, strong, distinct and in the required format."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ GIVEN_BY_OTHERS = {
     "secret_backup_access_key": "backup_target",
     "secret_backup_secret_key": "backup_target",
 }
-"""Secret → the setting with which, at s3, it is the object store's to give."""
+"""Secret → the setting that, when `s3`, means the external object storage issues the secret."""
 
 
 def _values(site: Site) -> dict[str, str]:
@@ -26,7 +26,7 @@ def _values(site: Site) -> dict[str, str]:
 
 
 def missing(site: Site) -> Iterator[Problem]:
-    """Secrets that nobody made; one finding for all when there is not even a vault."""
+    """Report missing secrets, as a single problem if all are missing."""
     absent = [
         name
         for name in site.specs.secrets
@@ -46,7 +46,7 @@ def missing(site: Site) -> Iterator[Problem]:
 
 
 def weak(site: Site) -> Iterator[Problem]:
-    """Secrets that are easily guessed."""
+    """Reject secrets that are easy to guess."""
     for name, value in _values(site).items():
         if name in {"secret_langflow_secret_key", "secret_tls_ca_key"}:
             continue
@@ -58,7 +58,7 @@ def weak(site: Site) -> Iterator[Problem]:
 
 
 def equal(site: Site) -> Iterator[Problem]:
-    """One value for two purposes: whoever learns one has both."""
+    """Reject a value that is used for two secrets: leaking one would leak both."""
     owners: dict[str, list[str]] = {}
     for name, value in _values(site).items():
         owners.setdefault(value, []).append(name)
@@ -74,7 +74,7 @@ def equal(site: Site) -> Iterator[Problem]:
 
 
 def fernet(site: Site) -> Iterator[Problem]:
-    """LangFlow's key: it starts with another one, and then cannot decrypt what it stored."""
+    """Require a Fernet key: LangFlow starts with any other key, but then cannot decrypt what it stored."""
     name = "secret_langflow_secret_key"
     value = site.value(name)
     if value and not is_fernet_key(value):
@@ -89,7 +89,7 @@ def fernet(site: Site) -> Iterator[Problem]:
 
 
 def unfinished(site: Site) -> Iterator[Problem]:
-    """LangFlow's new key, while the database may still have the former one: nothing that users stored would open."""
+    """Reject an unfinished rotation of LangFlow's key: the database may still be encrypted with the previous key."""
     name = "secret_langflow_secret_key" + FORMER
     if site.raw(name) is not Unset:
         yield Problem(
@@ -102,7 +102,7 @@ def unfinished(site: Site) -> Iterator[Problem]:
 
 
 def text_only(site: Site) -> Iterator[Problem]:
-    """Secrets that YAML read as a number or a list."""
+    """Reject secrets that YAML did not parse as strings."""
     for name in site.specs.secrets:
         raw = site.raw(name)
         if isinstance(raw, str) and contains_placeholder(raw):

@@ -1,4 +1,4 @@
-"""Settings: versions, networks, and what does not belong into production."""
+"""Check versions, URLs, networks, memory limits and settings that are unsafe in production."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ CEILINGS = {
         "Valkey is killed before it is full, and needs more than its data while it rewrites its log",
     ),
 }
-"""Role → what its daemon shall stay below, where the kernel kills it, and what comes of the one without room to the other."""
+"""Role → (soft memory limit, limit at which the kernel kills the daemon, consequence if the first is not lower)."""
 FREE_PORTS = {
     "backup_scratch_port",
     "log_store_inner_port",
@@ -45,13 +45,13 @@ FREE_PORTS = {
 }
 """Ports that only their own role uses."""
 HIGHEST_BOUND = 95
-"""Percent. Nearer to its limit LangFlow is slowed down before its restart is due."""
+"""Percent of `langflow_memory_high`. With a higher threshold, LangFlow is throttled before its graceful restart."""
 FEWEST_SURVIVORS = 2
-"""Of three: a majority. One alone has none, and cannot know whether it is the one that is cut off."""
+"""A majority of three. A single survivor cannot tell whether it is the isolated node."""
 
 
 def site_name(site: Site) -> Iterator[Problem]:
-    """The site's name is the database cluster's scope and part of etcd keys."""
+    """Validate the site name, which is Patroni's scope and a part of etcd keys."""
     name = site.value("site_name")
     if name is not None and not SITE_NAME.fullmatch(name):
         yield Problem(
@@ -64,7 +64,7 @@ def site_name(site: Site) -> Iterator[Problem]:
 
 
 def versions(site: Site) -> Iterator[Problem]:
-    """Versions that mean something else tomorrow."""
+    """Reject versions that are not pinned to one release."""
     seen: set[tuple[str, str]] = set()
     for variables in site.hosts.values():
         for name, value in variables.items():
@@ -96,7 +96,7 @@ def versions(site: Site) -> Iterator[Problem]:
 
 
 def bad_url(text: str) -> bool:
-    """Tell whether a text is anything but a URL with http or https."""
+    """Tell whether a string is not a valid HTTP or HTTPS URL."""
     try:
         parts = urlsplit(text)
         return parts.scheme not in {"http", "https"} or not parts.hostname or parts.port == 0
@@ -105,7 +105,7 @@ def bad_url(text: str) -> bool:
 
 
 def urls(site: Site) -> Iterator[Problem]:
-    """Settings that have to be URLs."""
+    """Validate the settings that must be URLs."""
     for name in (
         "apt_mirror",
         "apt_security_mirror",
@@ -127,7 +127,7 @@ def urls(site: Site) -> Iterator[Problem]:
 
 
 def networks(site: Site) -> Iterator[Problem]:
-    """Lists of networks that the firewall is made from."""
+    """Validate the network lists that the firewall rules use."""
     for name in ("client_networks", "operator_networks"):
         value = site.value(name)
         if name == "client_networks" and value == []:
@@ -153,7 +153,7 @@ def networks(site: Site) -> Iterator[Problem]:
 
 
 def package_sources(site: Site) -> Iterator[Problem]:
-    """Mirrors that would never be asked, and one without the other."""
+    """Reject apt mirrors that would be ignored, and a main or security mirror without the other."""
     mirrors = ("apt_mirror", "apt_security_mirror")
     for name, other in (mirrors, mirrors[::-1]):
         if not site.value(name):
@@ -177,7 +177,7 @@ def package_sources(site: Site) -> Iterator[Problem]:
 
 
 def ports(site: Site) -> Iterator[Problem]:
-    """A port that one role would move, while packet filters, probes and other roles stay at the kit's."""
+    """Reject a changed port: the firewall, the probes and other roles would still use the default."""
     options = {
         name: option
         for entries in site.specs.roles.values()
@@ -198,7 +198,7 @@ def ports(site: Site) -> Iterator[Problem]:
 
 
 def time_servers(site: Site) -> Iterator[Problem]:
-    """Time servers are names or addresses, not URLs."""
+    """Require time servers to be host names or addresses."""
     for server in site.value("ntp_servers") or []:
         text = str(server)
         if not parse_address(text) and not re.fullmatch(r"[A-Za-z0-9.-]+", text):
@@ -212,7 +212,7 @@ def time_servers(site: Site) -> Iterator[Problem]:
 
 
 def fast_failover(site: Site) -> Iterator[Problem]:
-    """Asked for where the survivors of a lost host could not be sure, or have no majority."""
+    """Reject fast failover when too few hosts would survive a failure to form a majority."""
     if site.raw("fast_failover") is Unset or site.value("fast_failover") is not True:
         return
     for group in ("etcd", "cluster"):
@@ -229,7 +229,7 @@ def fast_failover(site: Site) -> Iterator[Problem]:
 
 
 def further_addresses(site: Site) -> Iterator[Problem]:
-    """Further addresses of a node are addresses, and its own."""
+    """Reject additional node addresses that are invalid or are a node's cluster address."""
     main = {str(site.address(host)) for host in site.hosts if site.address(host)}
     for host, variables in site.hosts.items():
         for item in variables.get("cluster_further_addresses") or []:
@@ -245,7 +245,7 @@ def further_addresses(site: Site) -> Iterator[Problem]:
 
 
 def memory_bound(site: Site) -> Iterator[Problem]:
-    """The bound of gentle restarts is a share of what the kernel slows LangFlow down at."""
+    """Validate the graceful restart threshold, which is a percentage of `langflow_memory_high`."""
     names = {"health_agent_recycle_percent": "health_agent", "langflow_memory_high": "langflow"}
     for variables in site.hosts.values():
         percent, high = (
@@ -271,13 +271,13 @@ def memory_bound(site: Site) -> Iterator[Problem]:
 
 
 def _bytes(size: Any) -> float | None:
-    """Return a size of systemd's (3G) or Valkey's (256mb); None for a share, or for no limit."""
+    """Convert a systemd (3G) or Valkey (256mb) size to bytes; return None for a percentage or no limit."""
     found = SIZE.fullmatch(str(size).upper().removesuffix("B"))
     return float(found[1]) * 1024 ** " KMGT".index(found[2] or " ") if found else None
 
 
 def memory_ceilings(site: Site) -> Iterator[Problem]:
-    """Memory that a daemon may use, at or above where the kernel kills it."""
+    """Reject a soft memory limit that is not below the limit at which the kernel kills the daemon."""
     for variables in site.hosts.values():
         for role, (name, ceiling, reason) in CEILINGS.items():
             wanted, most = (
@@ -296,7 +296,7 @@ def memory_ceilings(site: Site) -> Iterator[Problem]:
 
 
 def production(site: Site) -> Iterator[Problem]:
-    """Settings that suit a laboratory but not a site that people depend on."""
+    """Reject settings that are acceptable in a lab but unsafe in production."""
     if site.value("site_environment") != "production":
         return
     fix_end = "; or set site_environment to test if this is a laboratory"

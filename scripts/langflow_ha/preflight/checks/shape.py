@@ -1,4 +1,4 @@
-"""Hosts and groups: addresses, required groups, sizes that can lose a member."""
+"""Check hosts and groups: names, addresses, group sizes and VRRP priorities."""
 
 from __future__ import annotations
 
@@ -28,18 +28,18 @@ GROUPS = (
     "monitoring",
 )
 REMOVED = "removed"
-"""Hosts that are to leave, dead or alive, until they have left."""
+"""Group of hosts, dead or alive, that await removal from the cluster."""
 HOSTNAME = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
 
 LARGEST_ETCD = 5
-"""Every write waits for the majority. The role etcd takes no more either."""
+"""Every write waits for a majority. The etcd role has the same limit."""
 
 LOWEST_PRIORITY, HIGHEST_PRIORITY = 101, 214
-"""Priority −100 (unfit) stays above 0, +40 (incumbent) below VRRP's 255."""
+"""The priority must stay above 0 with weight −100 (unhealthy), and below VRRP's 255 with +40 (VIP owner)."""
 
 
 def host_names(site: Site) -> Iterator[Problem]:
-    """Host names become names of members and servers, so they have to be DNS labels."""
+    """Require host names to be DNS labels, because they become member and server names."""
     for host in site.hosts:
         if not HOSTNAME.fullmatch(host):
             yield Problem(
@@ -52,7 +52,7 @@ def host_names(site: Site) -> Iterator[Problem]:
 
 
 def membership(site: Site) -> Iterator[Problem]:
-    """Hosts in a component's group that the cluster does not know, and misspelt groups."""
+    """Reject component hosts that are outside `cluster` or also in `removed`, and misspelt groups."""
     cluster = set(site.members("cluster"))
     for group in GROUPS[1:]:
         for host in site.members(group):
@@ -87,7 +87,7 @@ def membership(site: Site) -> Iterator[Problem]:
 
 
 def _needed(site: Site) -> Iterator[tuple[str, int, str]]:
-    """Yield (group, fewest members, why) for what this site's settings ask for."""
+    """Yield (group, minimum size, reason) for the groups that this site's settings require."""
     yield "cluster", 1, "the cluster has no node"
     yield "balancer", 2, "with fewer than two balancers the virtual IP cannot move"
     yield "langflow", 2, "with fewer than two LangFlow nodes none can be lost"
@@ -105,7 +105,7 @@ def _needed(site: Site) -> Iterator[tuple[str, int, str]]:
 
 
 def sizes(site: Site) -> Iterator[Problem]:
-    """Groups that are empty or too small, and voters that cannot form a better majority."""
+    """Reject groups that are too small, an even number of voters, and too many etcd members."""
     for group, fewest, why in _needed(site):
         members = site.members(group)
         if len(members) < fewest:
@@ -146,7 +146,7 @@ def sizes(site: Site) -> Iterator[Problem]:
 
 
 def addresses(site: Site) -> Iterator[Problem]:
-    """Addresses that are missing, malformed, useless to other nodes, or used twice."""
+    """Reject node addresses that are missing, malformed, unusable by other nodes, or duplicated."""
     owners: dict[str, list[str]] = {}
     for host, variables in site.hosts.items():
         name = "cluster_address" if variables.get("cluster_address") else "ansible_host"
@@ -201,13 +201,13 @@ def addresses(site: Site) -> Iterator[Problem]:
 
 
 def priorities_by_order(count: int) -> list[int]:
-    """Return what the role keepalived gives to so many balancers without a priority of their own."""
+    """Return the default priorities that the keepalived role assigns to `count` balancers."""
     step = min(15, 30 // max(count - 1, 1))
     return [200 - step * place for place in range(count)]
 
 
 def priorities(site: Site) -> Iterator[Problem]:
-    """VRRP priorities out of range, of two balancers at once, or too far apart for a holder to stay one."""
+    """Reject VRRP priorities that are out of range, duplicated, or too far apart for the owner to keep the VIP."""
     balancers = site.members("balancer")
     by_order = priorities_by_order(len(balancers))
     found: dict[str, int] = {}

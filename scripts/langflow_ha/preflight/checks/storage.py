@@ -1,4 +1,4 @@
-"""Where LangFlow's files live: an object store, or a directory that all nodes share."""
+"""Check the storage of LangFlow's files: object storage or a shared directory."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ BUCKET = re.compile(r"[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]")
 
 
 def storage(site: Site) -> Iterator[Problem]:
-    """A store whose settings are incomplete, or hosts for one that is not used."""
+    """Reject incomplete object storage settings, and hosts for an unused storage backend."""
     backend = site.value("storage_backend")
     for group, used_by in (("minio", "minio"), ("nfs_server", "nfs")):
         if backend not in (used_by, None) and site.members(group):
@@ -49,7 +49,7 @@ def storage(site: Site) -> Iterator[Problem]:
 
 
 def share(site: Site) -> Iterator[Problem]:
-    """With NFS: exactly one place where the files are, and one that can work."""
+    """Require exactly one valid location for the files when the backend is NFS."""
     if site.value("storage_backend") != "nfs":
         return
     servers = site.members("nfs_server")
@@ -129,7 +129,7 @@ def _share_words(site: Site) -> Iterator[Problem]:
 
 
 def notes(site: Site) -> Iterator[Note]:
-    """What files on NFS bring along."""
+    """Warn about the consequences of storing files on NFS."""
     if site.value("storage_backend") != "nfs":
         return
     yield Note(

@@ -1,4 +1,4 @@
-"""Virtual addresses: well-formed, in the balancers' subnet, nobody else's."""
+"""Check that the VIPs are well-formed, in the balancers' subnet and not otherwise assigned."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def parsed(site: Site) -> dict[str, Interface]:
 
 
 def well_formed(site: Site) -> Iterator[Problem]:
-    """Text that is no address with prefix, and addresses that cannot be a host's."""
+    """Reject a VIP that is not a usable host address with a prefix length."""
     for variable, text, version in _vips(site):
         interface = _parse(text, version)
         if interface is None:
@@ -67,7 +67,7 @@ def well_formed(site: Site) -> Iterator[Problem]:
 
 
 def not_a_nodes(site: Site) -> Iterator[Problem]:
-    """A virtual address that a node has as its own."""
+    """Reject a VIP that is also a node's address."""
     for variable, interface in parsed(site).items():
         for host in site.hosts:
             own = {site.address(host), parse_address(site.hosts[host].get("ansible_host"))}
@@ -82,9 +82,9 @@ def not_a_nodes(site: Site) -> Iterator[Problem]:
 
 
 def in_subnet(site: Site) -> Iterator[Problem]:
-    """A virtual address outside the subnet that the balancers' addresses are in.
+    """Reject a VIP outside the subnet of the balancers' addresses.
 
-    With a vip_interface it is in that one's subnet, which only the node knows (`preflight.nodes.network`).
+    Balancers with a `vip_interface` are checked in `preflight.nodes.network`, because only the node knows that interface's subnet.
     """
     for variable, interface in parsed(site).items():
         if interface.network.prefixlen == interface.network.max_prefixlen:
@@ -110,7 +110,7 @@ def in_subnet(site: Site) -> Iterator[Problem]:
 
 
 def router_id(site: Site) -> Iterator[Problem]:
-    """A VRRP router id that does not fit into its one byte."""
+    """Reject a VRRP router ID outside 1 to 255."""
     value = site.value("vip_router_id")
     if value is not None and not 1 <= value <= 255:
         yield Problem(
@@ -123,7 +123,7 @@ def router_id(site: Site) -> Iterator[Problem]:
 
 
 def public_name(site: Site) -> Iterator[Problem]:
-    """A name for users that is no host name, or an address that is not the VIP."""
+    """Reject a `vip_fqdn` that is neither a host name nor a VIP."""
     name = site.value("vip_fqdn")
     if not name:
         return
@@ -149,7 +149,7 @@ def public_name(site: Site) -> Iterator[Problem]:
 
 
 def between_sites(sites: Sequence[Site]) -> Iterator[Problem]:
-    """Two sites in one inventory that would fight over an address or a VRRP router id."""
+    """Reject two sites in one inventory that share a VIP, or a VRRP router ID in the same subnet."""
     for index, one in enumerate(sites):
         for other in sites[index + 1 :]:
             for variable, interface in parsed(one).items():
