@@ -1,1 +1,1 @@
-"""What the controller asks the nodes about backups."""
+"""Controller commands that query the nodes about backups."""

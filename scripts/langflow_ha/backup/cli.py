@@ -1,7 +1,7 @@
-"""`langflow-ha backup`: what the backup target holds.
+"""`langflow-ha backup`: list the contents of the backup target.
 
-Exit codes: 0 the newest backup of each kind is young enough and nothing is wrong; 1 something is; 2 nobody
-answers, or the site makes no backups.
+Exit codes: 0 every kind has a recent backup and there are no problems; 1 there is a problem; 2 no node answers, or the site has no backups
+configured.
 """
 
 from __future__ import annotations
@@ -20,12 +20,12 @@ from langflow_ha.status.remote import SshRemote
 
 FEWEST_COLUMNS = 120
 
-app = typer.Typer(help="What the backup target holds.", no_args_is_help=True)
+app = typer.Typer(help="Inspect the backup target.", no_args_is_help=True)
 
 
 @app.callback()
 def _root() -> None:
-    """What the backup target holds."""
+    """Inspect the backup target."""
 
 
 @app.command("list")
@@ -33,9 +33,9 @@ def list_(
     name: LabOption = "",
     inventory: InventoryOption = None,
     vault_password_file: VaultOption = None,
-    as_json: Annotated[bool, typer.Option("--json", help="For programs.")] = False,
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False,
 ) -> None:
-    """List all backups. Exit code 0: all is well; 1: one is missing, too old or damaged; 2: nobody answers."""
+    """List all backups. Exit code 0: healthy; 1: a backup is missing, too old or damaged; 2: no node answers."""
     site = site_or_exit(name, inventory, vault_password_file)
     try:
         node, told = asyncio.run(ask(site, SshRemote()))
@@ -45,6 +45,6 @@ def list_(
     if as_json:
         typer.echo(json.dumps({"node": node, **told}, indent=2))
     else:
-        # A narrower terminal wraps: half a label is no use.
+        # Let a narrow terminal wrap lines, because a truncated label is useless.
         terminal.console(FEWEST_COLUMNS).print(page(told, node))
     raise typer.Exit(1 if wrong(told) else 0)

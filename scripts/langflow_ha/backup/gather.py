@@ -1,4 +1,4 @@
-"""Asks the database nodes for the target's content; all see the same, so the first answer counts."""
+"""Query the database nodes for the target's contents; all see the same target, so the first answer is used."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from langflow_ha.status.site import Site
 
 COMMAND = "langflow-ha-backup list"
 TIMEOUT_S = 120.0
-"""A listing over the network, of two repositories."""
+"""Allows for listing two repositories over the network."""
 
 
 class NoAnswer(Exception):  # noqa: N818 - it is an answer, not an error
-    """No database node could tell; the text has each one's reason."""
+    """No database node returned a listing; the message has each node's reason."""
 
 
 async def ask(site: Site, remote: Remote) -> tuple[str, dict[str, Any]]:

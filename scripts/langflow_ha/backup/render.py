@@ -1,4 +1,4 @@
-"""The table of backups for people. Pure."""
+"""Render the table of backups, without side effects."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from langflow_ha.status.words import age
 
 
 def size(count: float) -> str:
-    """Return bytes for people: 8.5 MiB."""
+    """Format a byte count, such as 8.5 MiB."""
     for unit in ("B", "KiB", "MiB", "GiB"):
         if count < 1024:
             return f"{count:.0f} {unit}" if unit == "B" else f"{count:.1f} {unit}"
@@ -23,7 +23,7 @@ def size(count: float) -> str:
 
 
 def when(at: float) -> str:
-    """Return a moment in UTC, as restore_at and restore_target take it."""
+    """Format a time in UTC, in the form that restore_at and restore_target accept."""
     return datetime.fromtimestamp(at, UTC).strftime("%Y-%m-%d %H:%M:%S+00:00")
 
 
@@ -33,7 +33,7 @@ def wrong(told: Mapping[str, Any]) -> list[str]:
 
 
 def page(told: Mapping[str, Any], node: str) -> RenderableType:
-    """Return the whole page: backups newest first, then the last proof, then what is wrong."""
+    """Return the full listing: backups newest first, the last restore test, and the problems."""
     table = Table(box=None, pad_edge=False)
     for name in ("kind", "backup", "complete (UTC)", "age", "size", "stored", "took"):
         table.add_column(
@@ -52,7 +52,7 @@ def page(told: Mapping[str, Any], node: str) -> RenderableType:
     parts: list[RenderableType] = [table, Text(f"as {node} sees the target")]
     if proof := told.get("proof"):
         outcome = "passed" if proof["passed"] else "FAILED"
-        # Without a backup it ended before the comparison, and the only difference is why.
+        # No backup means that the test failed before the comparison; its only "difference" is the reason.
         what = (
             f"backup {proof['backup']}, {size(proof['bytes'])} in {proof['seconds']:.0f} s"
             if proof["backup"]

@@ -1,1 +1,1 @@
-"""Is the node with another version as good as the rest? `langflow-ha canary`."""
+"""`langflow-ha canary`: compare a node that runs another version with the other nodes."""

@@ -1,6 +1,6 @@
-"""`langflow-ha canary`: is the node with another version as good as the rest?
+"""`langflow-ha canary`: compare a node that runs another version with the other nodes.
 
-Exit codes: 0 promote; 1 abort; 2 it could not be looked at; 3 undecided.
+Exit codes: 0 promote; 1 abort; 2 the comparison failed; 3 undecided.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from langflow_ha.canary.gather import Comparison, NoCanaryError, compare
 from langflow_ha.status.cli import InventoryOption, LabOption, VaultOption, site_or_exit
 from langflow_ha.status.remote import RemoteError, SshRemote
 
-app = typer.Typer(help="Compare the node with another version with the rest.")
+app = typer.Typer(help="Compare a canary node with the other nodes.")
 
 
 @app.callback(invoke_without_command=True)
@@ -27,16 +27,16 @@ def canary(
     name: LabOption = "",
     inventory: InventoryOption = None,
     vault_password_file: VaultOption = None,
-    node: Annotated[str, typer.Option(help="The node; default: the one that is a canary.")] = "",
+    node: Annotated[str, typer.Option(help="Node to compare; default: the canary.")] = "",
     minutes: Annotated[
-        float, typer.Option(min=0.1, help="How far back to look, at most to its start.")
+        float, typer.Option(min=0.1, help="Time window, at most the canary's uptime.")
     ] = 10.0,
     requests: Annotated[
-        int, typer.Option(min=1, help="Requests to the canary, and to the rest, for a verdict.")
+        int, typer.Option(min=1, help="Minimum requests on each side to promote the canary.")
     ] = 200,
-    as_json: Annotated[bool, typer.Option("--json", help="For programs.")] = False,
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False,
 ) -> None:
-    """Read the balancers' access logs and say: promote, abort or undecided. Changes nothing."""
+    """Read the balancers' access logs and report promote, abort or undecided. Changes nothing."""
     site = site_or_exit(name, inventory, vault_password_file)
     try:
         found = asyncio.run(
@@ -81,7 +81,7 @@ def table(found: Comparison) -> Table:
 
 
 def lines(found: Comparison) -> list[str]:
-    """Return the same in words: the figures, then the verdict. For where a table would be torn apart."""
+    """Return the measurements and the verdict as plain lines, for output that would garble a table."""
     versions = ", ".join(f"{node} {version}" for node, version in found.versions.items())
     figures = "; ".join(
         "{}: {} requests, {} errors, median {}, 95 % within {}".format(name, *_row(traffic))

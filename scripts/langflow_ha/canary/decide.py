@@ -1,13 +1,11 @@
-"""Is the canary as good as the rest? Pure, with plain statistics; each question has a test of its own that fits it.
+"""Pure statistical tests that compare the canary with the other nodes.
 
-- Errors: Fisher's exact test. It holds for five requests as for five thousand; tests that take a number of errors for
-  a bell curve do not, and errors are few.
-- Time in the middle: Mann and Whitney's test, which asks how often a request to the canary takes longer than one to another node. A mean would
-  be that of the few flows that run for minutes.
-- Time at the end: the share of requests slower than 95 of 100 of the rest's, by Fisher's test again. One request in
-  ten that hangs does not show in the middle.
+- Errors: Fisher's exact test. It is valid for any sample size, whereas a normal approximation fails because errors are rare.
+- Typical latency: the Mann-Whitney U test, which measures how often a request to the canary is slower than one to another node. A mean would be
+  dominated by the few flows that run for minutes.
+- Tail latency: Fisher's test on the share of requests above the other nodes' 95th percentile. One hung request in ten would not show in the median.
 
-Each may cry wolf once in a hundred canaries (`CERTAIN`). Not to be sure is no pass: too few requests, or errors that may be chance, are
+Each test has a false positive rate of 1 % (`CERTAIN`). Uncertainty is not a pass: too few requests, or extra errors that may be chance, give
 "undecided".
 """
 
@@ -21,16 +19,16 @@ from langflow_ha.canary.look import STEPS
 from langflow_ha.status.model import NodeStatus
 
 CERTAIN = 0.01
-"""A difference that chance makes more rarely than this is one."""
+"""Significance level: a difference with a lower p-value is treated as real."""
 SUSPICIOUS = 0.1
-"""More errors than the rest, by a difference that chance makes more rarely than this, are no reason to promote."""
+"""Extra errors with a p-value below this prevent promotion."""
 SLOWER_OFTEN = 0.65
-"""Slower in more than this share of all pairs of requests: about a tenth more time would be certain, too, with enough requests."""
+"""Minimum share of request pairs in which the canary is slower. Without it, enough requests would make even a 10 % slowdown significant."""
 SLOW_TIMES = 2.0
-"""This many times the rest's share of slow requests."""
+"""Factor by which the canary's share of slow requests must exceed that of the other nodes."""
 
 ILL = 0.1
-"""A rest of which more than this share of requests fails is nothing to compare with."""
+"""Error rate above which the other nodes are not a valid baseline."""
 
 PROMOTE, ABORT, UNDECIDED = "promote", "abort", "undecided"
 EXIT = {PROMOTE: 0, ABORT: 1, UNDECIDED: 3}
@@ -38,14 +36,14 @@ EXIT = {PROMOTE: 0, ABORT: 1, UNDECIDED: 3}
 
 @dataclass(frozen=True, slots=True)
 class Traffic:
-    """Requests to some LangFlows. `times`: step of the scale (`look.step_of`) -> number."""
+    """Requests to one or more LangFlows; `times` maps a latency bucket (`look.step_of`) to a count."""
 
     requests: int = 0
     errors: int = 0
     times: dict[int, int] = field(default_factory=dict)
 
     def quantile(self, share: float) -> float | None:
-        """Return the milliseconds in which this share of the requests was answered; None without any."""
+        """Return the latency quantile in milliseconds, or None if no request succeeded."""
         step = _quantile(self.times, share)
         return None if step is None else 2 ** (step / STEPS) - 1
 
@@ -70,7 +68,7 @@ def together(parts: Iterable[Traffic]) -> Traffic:
 
 
 def decide(canary: Traffic, rest: Traffic, troubles: tuple[str, ...], wanted: int) -> Verdict:
-    """Compare. `troubles`: what is wrong with the canary (`troubles_of`); `wanted`: requests to either side."""
+    """Return the verdict, given the canary's `troubles` (see `troubles_of`) and the `wanted` minimum of requests per side."""
     errors = at_least_as_many(canary.errors, canary.requests, rest.errors, rest.requests)
     bad = [*troubles]
     if errors < CERTAIN:
@@ -93,7 +91,7 @@ def decide(canary: Traffic, rest: Traffic, troubles: tuple[str, ...], wanted: in
 
 
 def troubles_of(canary: NodeStatus, rest: Iterable[NodeStatus]) -> tuple[str, ...]:
-    """Return what is wrong with the canary's LangFlow and not with all: a database that is away concerns every node."""
+    """Return the canary's own LangFlow problems, ignoring those that affect every node, such as a database outage."""
     found = []
     if not canary.langflow and any(node.langflow for node in rest):
         found.append("LangFlow is not ready, and elsewhere it is")
@@ -103,7 +101,7 @@ def troubles_of(canary: NodeStatus, rest: Iterable[NodeStatus]) -> tuple[str, ..
 
 
 def at_least_as_many(few: int, of_few: int, others: int, of_others: int) -> float:
-    """Return how probable `few` or more of all errors are by chance among `of_few` requests (Fisher's exact test, one side)."""
+    """Return the p-value of `few` or more errors among `of_few` requests (one-sided Fisher's exact test)."""
     errors, requests = few + others, of_few + of_others
     ways = _log_ways(requests, errors)
     most = min(errors, of_few)
@@ -118,9 +116,9 @@ def at_least_as_many(few: int, of_few: int, others: int, of_others: int) -> floa
 
 
 def slower_in_pairs(canary: Mapping[int, int], rest: Mapping[int, int]) -> tuple[float, float]:
-    """Return in what share of all pairs the canary is slower, and how probable that is by chance (Mann and Whitney, one side).
+    """Return the share of pairs in which the canary is slower, and its p-value (one-sided Mann-Whitney U test).
 
-    Equal times count half.
+    Ties count half.
     """
     m, n = sum(canary.values()), sum(rest.values())
     if not m or not n:

@@ -1,4 +1,4 @@
-"""What the balancers saw of the canary and of the rest, and how the canary is."""
+"""Collect the canary's health, and the balancers' traffic statistics for the canary and the other nodes."""
 
 from __future__ import annotations
 
@@ -17,16 +17,16 @@ from langflow_ha.status.site import Node, Site
 LOOK = Path(__file__).with_name("look.py")
 AGE = "systemctl show langflow.service --property=ActiveEnterTimestampMonotonic --value; cut -d' ' -f1 /proc/uptime"
 TIMEOUT_S = 120.0
-"""A journal with some hundred thousand requests takes a while to read."""
+"""Allows for reading a journal with several hundred thousand requests."""
 
 
 class NoCanaryError(Exception):
-    """There is no node to compare, or more than one; the text says which and what to do."""
+    """There is not exactly one usable node to compare; the message gives the reason."""
 
 
 @dataclass(frozen=True, slots=True)
 class Comparison:
-    """A canary beside the rest, over the last seconds."""
+    """A comparison of the canary with the other nodes over the last `seconds`."""
 
     node: str
     versions: dict[str, str]
@@ -37,7 +37,7 @@ class Comparison:
 
 
 def the_canary(view: ClusterView, wanted: str) -> NodeStatus:
-    """Return the node to compare: the one that is a canary, or the one that is named."""
+    """Return the node to compare: the named one, or else the only canary."""
     names = view.canaries
     if not wanted and len(names) != 1:
         raise NoCanaryError(
@@ -55,7 +55,7 @@ def the_canary(view: ClusterView, wanted: str) -> NodeStatus:
 async def compare(
     site: Site, remote: Remote, *, wanted: str, seconds: float, requests: int
 ) -> Comparison:
-    """Look at the last seconds, but not further back than the canary's LangFlow runs."""
+    """Compare the traffic of the last `seconds`, limited to the uptime of the canary's LangFlow."""
     view = await gather(site, remote)
     node = the_canary(view, wanted)
     rest = [n for n in view.nodes if "langflow" in n.groups and n is not node and n.reachable]
@@ -74,7 +74,7 @@ async def compare(
 
 
 async def _age(remote: Remote, node: Node) -> float:
-    """Return for how long the node's LangFlow has run; 0 when it does not."""
+    """Return the uptime of the node's LangFlow in seconds, or 0 if it has not started."""
     told = (await remote.run(node, AGE)).stdout.split()
     if len(told) != 2:
         raise RemoteError(f"{node.name}: cannot tell since when its LangFlow runs")
@@ -83,7 +83,7 @@ async def _age(remote: Remote, node: Node) -> float:
 
 
 async def _traffic(site: Site, remote: Remote, seconds: float) -> dict[str, Traffic]:
-    """Return by node what all balancers passed to it. Who had the virtual address meanwhile does not matter so."""
+    """Return each node's traffic summed over all balancers, so that VIP moves do not matter."""
     script = f"python3 - {seconds:.0f} <<'END_OF_LOOK'\n{LOOK.read_text('utf-8')}\nEND_OF_LOOK\n"
     balancers = [node for node in site.nodes if "balancer" in node.groups]
     looks = await asyncio.gather(*(remote.run(b, script, timeout=TIMEOUT_S) for b in balancers))

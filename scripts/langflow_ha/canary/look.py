@@ -1,9 +1,8 @@
-"""What a balancer's access log says of each LangFlow in the last seconds. Runs on the node: standard library only.
+"""Summarise a balancer's recent access log per LangFlow; runs on the node with only the standard library.
 
 Argument: seconds. Prints JSON: server -> `requests`, `errors`, and `times`: step -> number of requests, by `step_of`.
 
-The log and not HAProxy's counters: those have the mean of the last 1024 requests for all that there is to know about time,
-of which a flow that runs for a minute makes nonsense, and a reload sets them to zero.
+HAProxy's counters are unsuitable: a reload resets them, and their only latency is the mean of the last 1024 requests, which one long flow distorts.
 """
 
 from __future__ import annotations
@@ -16,16 +15,16 @@ from collections.abc import Iterable
 from typing import Any
 
 STEPS = 4
-"""Steps of the logarithmic scale per factor of two: times within a fifth of each other count as equal."""
+"""Logarithmic buckets per doubling: latencies within about 20 % of each other count as equal."""
 
 
 def step_of(milliseconds: float) -> int:
-    """Return the step of the scale that a time belongs to."""
+    """Return the bucket of a latency."""
     return round(STEPS * math.log2(milliseconds + 1))
 
 
 def count(lines: Iterable[str]) -> dict[str, dict[str, Any]]:
-    """Return the numbers described above; what is no line of the access log is left out."""
+    """Return the statistics described above, skipping lines that are not access log entries."""
     found: dict[str, dict[str, Any]] = {}
     for line in lines:
         try:
@@ -39,10 +38,10 @@ def count(lines: Iterable[str]) -> dict[str, dict[str, Any]]:
             continue
         of_server = found.setdefault(server, {"requests": 0, "errors": 0, "times": {}})
         of_server["requests"] += 1
-        # -1: there was no answer. Clients give up everywhere, and more of them where LangFlow hangs.
+        # -1 means no response. Clients abort on every node, but more often where LangFlow hangs.
         failed = status >= 500 or waited < 0
         of_server["errors"] += failed
-        # An error comes quickly or after a time-out; neither says how fast the node works.
+        # Errors are either immediate or timeouts, so they say nothing about the node's latency.
         if not failed:
             step = str(step_of(waited))
             of_server["times"][step] = of_server["times"].get(step, 0) + 1

@@ -1,6 +1,5 @@
-"""What flows do, as metrics: LangFlow 1.13 has metrics of its process and of its queue, none per flow.
+"""Per-flow metrics, because LangFlow 1.13 exports only process and queue metrics.
 
-Read from the tables that LangFlow's own trace view (`trace`, one row per finished run) and its background runs
-(`job`) live in. The API has the same, but per user and flow, and each call costs LangFlow a tenth of a second of its
-one processor.
+They come from the tables `trace` (one row per finished run) and `job` (background runs). The API has the same data, but only per user and flow, and
+each call costs LangFlow 0.1 s of its single CPU.
 """

@@ -17,6 +17,6 @@ def main(argv: Sequence[str] | None = None) -> int:
 
 
 def _prepare(settings: config.Config) -> Callable[[], None]:
-    # Not part of the check of the configuration: that is made before the secrets are on the node.
+    # Not part of the configuration check, which runs before the secrets are on the node.
     secrets = load(config.Secrets, Path(settings.secrets))
     return partial(daemon.run, settings, secrets)

@@ -1,4 +1,4 @@
-"""The daemon's configuration: one JSON file, read strictly, and its secret in another."""
+"""The daemon's configuration: one strictly validated JSON file, and a second one for the secret."""
 
 from __future__ import annotations
 
@@ -12,22 +12,22 @@ DEFAULT_PATH = Path("/etc/langflow-ha/exporter.json")
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """What a look at the database may cost, and what is made of it. Times in seconds."""
+    """Limits on database polls and on the resulting metrics; times are in seconds."""
 
     interval: float
-    """From one look to the next, at least."""
+    """Minimum time between polls."""
     share: float
-    """Most of the time, 0 to 1, that looks may take: one that took long puts the next one off."""
+    """Maximum fraction of time, 0 to 1, spent polling: a slow poll delays the next one."""
     timeout: float
-    """For one statement; the server ends it then."""
+    """Statement timeout, enforced by the server."""
     overlap: float
-    """A run that ended this long before the last look may still appear: it is written after its end, by another clock."""
+    """How far polls overlap. A run can appear late, because it is written after it ends and timed by another clock."""
     window: float
-    """What throughput and error rate are taken over."""
+    """Window for the throughput and the error rate."""
     runs: int
-    """Most runs that one look reads; the next look reads on from there."""
+    """Maximum runs per poll; the next poll continues from there."""
     flows: int
-    """Most flows with metrics of their own; the runs of others are counted together."""
+    """Maximum number of flows with their own metrics; the runs of other flows are counted together."""
 
 
 @dataclass(frozen=True, slots=True)

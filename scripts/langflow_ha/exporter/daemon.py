@@ -1,4 +1,4 @@
-"""The loop: gather, decide, show. The database is read by a thread of its own, so a hanging one stops no answer."""
+"""The main loop: gather, decide, publish; a separate thread polls the database, so that a hung query blocks no scrape."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from langflow_ha.node.loop import Loop
 from langflow_ha.node.pages import JSON, TEXT, PageServer
 
 _PULSE = 3.0
-"""Seconds between two signs of life to systemd, a fraction of WatchdogSec."""
+"""Seconds between watchdog notifications to systemd, a fraction of WatchdogSec."""
 _TICK = 1.0
-"""Seconds that a step waits for news."""
+"""Seconds that a step waits for a poll result."""
 
 
 class Reader:
-    """Answers questions one after the other."""
+    """A thread that runs polls one at a time."""
 
     def __init__(self, look: Callable[[Question], Look]) -> None:
         self._look = look
@@ -31,11 +31,11 @@ class Reader:
         threading.Thread(target=self._work, name="reader", daemon=True).start()
 
     def ask(self, question: Question) -> None:
-        """Have a question answered; the answer is in `news` later."""
+        """Queue a poll, whose result `news` returns later."""
         self._questions.put(question)
 
     def news(self, timeout: float) -> list[Look]:
-        """Return the answers of which there are some within `timeout` seconds."""
+        """Return the next result as a list, which is empty if none arrives within `timeout` seconds."""
         try:
             return [self._looks.get(timeout=timeout)]
         except queue.Empty:

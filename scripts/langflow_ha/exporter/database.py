@@ -1,8 +1,8 @@
 """LangFlow's tables `trace` (a row per finished run) and `job` (background runs).
 
 `trace` has no index by time, and the kit adds none: LangFlow compares indexes with its models at every start and
-refuses to run when they differ. So a look reads the table once, and its cost grows with it; `decide.py` takes looks apart
-accordingly, and the server ends one that takes too long. The connection cannot write.
+refuses to run when they differ. Each poll therefore scans the table, and its cost grows with the table. `decide.py` spaces polls
+accordingly, and the server cancels one that takes too long. The connection is read-only.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from langflow_ha.node.database import Connection
 
 MOST_PENDING = 1000
 NAME = 64
-"""Characters of a flow's name that are shown."""
+"""Maximum length of a flow's name in the metrics."""
 
 # Old releases wrote the status in capitals.
 _RUNS = f"""
@@ -23,8 +23,8 @@ FROM trace t LEFT JOIN flow f ON f.id = t.flow_id
 WHERE t.end_time >= to_timestamp(%s) AT TIME ZONE 'UTC'
 ORDER BY t.end_time LIMIT %s
 """  # noqa: S608 - constants
-# Only a background run has its `request` in the row, and waits. Any other is `queued` for a moment; for ever, where the database
-# went away in that moment.
+# Only background runs wait in the queue, and only they have a `request`. Other runs are `queued` briefly, or forever if the database failed at that
+# moment.
 PENDING = f"""
 SELECT j.flow_id::text, coalesce(left(f.name, {NAME}), ''),
   CASE j.status::text WHEN 'queued' THEN 'queued' ELSE 'running' END, count(*),
@@ -41,7 +41,7 @@ SELECT to_regclass('trace') IS NOT NULL AND to_regclass('job') IS NOT NULL,
 
 
 class Database:
-    """Answers the questions about the two tables. For one thread."""
+    """Queries on the two tables, for use by a single thread."""
 
     def __init__(self, url: str, timeout: float, most_runs: int, clock: Clock) -> None:
         self._connection = Connection(
@@ -51,11 +51,11 @@ class Database:
         self._clock = clock
 
     def look(self, question: Question) -> Look:
-        """Answer a question; never raises."""
+        """Poll the database, and return an error in the result instead of raising it."""
         began = self._clock()
         try:
             with self._connection.cursor() as cursor:
-                began = self._clock()  # to connect costs the tables nothing
+                began = self._clock()  # connecting does not count as query time
                 cursor.execute(_THERE)
                 there, now = cursor.fetchone()
                 runs: tuple[Run, ...] = ()
@@ -67,7 +67,7 @@ class Database:
                     cursor.execute(PENDING)
                     pending = tuple(Pending(*row) for row in cursor.fetchall())
         except ConnectionError as error:
-            # Seconds of waiting, in which no database worked: they put no look off.
+            # Waiting for a connection puts no load on the database, so it does not delay the next poll.
             return Look(self._clock(), 0.0, error=str(error))
         except OSError as error:
             return Look(began, self._clock() - began, error=str(error))

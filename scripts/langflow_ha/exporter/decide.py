@@ -1,12 +1,12 @@
-"""From looks at the database to counters, and to the next look. Pure: no clock, no socket, no file.
+"""Pure functions that turn database polls into counters and schedule the next poll.
 
-- **Each run is counted once**, although looks overlap: a run is written a moment after its end, and its end is by the
-  clock of the node that ran it. What the overlap may show again is remembered by its id.
-- **The cost is bounded.** A look that took long puts the next one off, so that looks take at most `share` of the
-  time; one that read as many runs as it may is followed by another from where it ended.
-- **The number of series is bounded.** Once `flows` flows have metrics, a further one takes the place of one without a
-  run in the last hour, or its runs are counted as those of OTHER.
-- Counters begin at 0 with the daemon; Prometheus knows counters that begin anew.
+- **Each run is counted once.** Polls overlap, because a run is written shortly after it ends and is timed by its node's clock. Runs in the overlap
+  are deduplicated by id.
+- **The cost is bounded.** A slow poll delays the next one, so that polling takes at most `share` of the time. A poll that hits the row limit is
+  followed by another that continues from there.
+- **The number of series is bounded.** Once `flows` flows have metrics, a new flow replaces one that has been idle for an hour, or its runs are
+  counted under OTHER.
+- Counters start at 0 with the daemon; Prometheus handles counter resets.
 """
 
 from __future__ import annotations
@@ -31,11 +31,11 @@ from langflow_ha.exporter.model import (
 OTHER = "other"
 """Id of all flows without metrics of their own."""
 IDLE = 3600.0
-"""A flow without a run for this long may lose its place, in seconds."""
+"""Seconds without a run after which a flow may lose its own metrics."""
 
 
 def decide(config: Config, state: State, looks: Sequence[Look], now: float) -> Decision:
-    """Return what is known after these looks, and what to ask now."""
+    """Return the state after these polls, and the next query if one is due."""
     for look in looks:
         state = _taken(config.limits, replace(state, asked_at=None), look)
     if state.asked_at is not None or now < state.next_at:
@@ -75,7 +75,7 @@ def _taken(limits: Limits, state: State, look: Look) -> State:
         recent=tuple(run for run in recent if run.ended > look.now - limits.window),
         pending=_folded(flows, limits, look.pending),
         looked_at=look.at,
-        # There is more: no need to wait, but the pause that the cost asks for.
+        # With a backlog, skip the interval and pause only as long as `share` requires.
         next_at=look.at + look.took / limits.share if look.full else state.next_at,
     )
 
@@ -90,7 +90,7 @@ def _counted(limits: Limits, before: dict[str, Flow], runs: Iterable[Run]) -> di
 
 
 def _make_room(flows: dict[str, Flow], most: int, run: Run) -> None:
-    """See to it that a run has a place: its flow's own, one that an idle flow gives up, or OTHER's."""
+    """Ensure that a run has an entry to be counted in: its flow's, which may replace an idle flow, or OTHER."""
     if run.flow in flows:
         return
     own = [key for key in flows if key != OTHER]
@@ -126,7 +126,7 @@ def _with(flow: Flow, run: Run, name: str) -> Flow:
 def _folded(
     flows: dict[str, Flow], limits: Limits, pending: Iterable[Pending]
 ) -> tuple[Pending, ...]:
-    """Return what has not ended, of at most as many flows as may have metrics."""
+    """Return the pending runs, with flows beyond the limit merged into OTHER."""
     found: dict[tuple[str, str], Pending] = {}
     places = {key for key in flows if key != OTHER}
     for item in pending:

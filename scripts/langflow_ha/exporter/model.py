@@ -1,6 +1,6 @@
-"""What the daemon knows and what it concludes. Values only: nothing here acts or asks.
+"""Data types for the daemon's state and decisions.
 
-`at` is in seconds of the daemon's clock, `ended` in seconds since the epoch by LangFlow's.
+`at` is in seconds of the daemon's clock. `ended` is in seconds since the epoch, by LangFlow's clock.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ BUCKETS = (
     *(0.05, 0.1, 0.15, 0.2, 0.3, 0.5, 0.75, 1.0, 1.5, 2.0, 3.0),
     *(5.0, 7.5, 10.0, 15.0, 20.0, 30.0, 60.0, 120.0, 300.0),
 )
-"""Upper bounds in seconds: close enough to each other that a tenth more can be seen in a quantile."""
+"""Upper bounds in seconds, spaced closely enough for a 10 % slowdown to show in a quantile."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,7 +21,7 @@ class Run:
     id: str
     flow: str
     name: str
-    """Of the flow, "" when it is gone."""
+    """The flow's name; empty if the flow was deleted."""
     ended: float
     seconds: float
     ok: bool
@@ -43,14 +43,14 @@ class Pending:
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """What to read: runs that ended since (None: none, only what time it is there)."""
+    """A query for the runs that ended after `since`; None reads no finished runs and only establishes the database's time."""
 
     since: float | None
 
 
 @dataclass(frozen=True, slots=True)
 class Look:
-    """What a look brought; `error` when it failed, and then nothing else."""
+    """The result of a poll; a failed poll has an `error` and no data."""
 
     at: float
     took: float
@@ -59,13 +59,13 @@ class Look:
     """The database's clock."""
     runs: tuple[Run, ...] = ()
     full: bool = False
-    """There may be more: as many were read as may be."""
+    """Whether the poll hit the row limit, so that more runs may remain."""
     pending: tuple[Pending, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
 class Flow:
-    """What is counted of one flow since the daemon started."""
+    """One flow's counters since the daemon started."""
 
     name: str
     ok: int = 0
@@ -73,7 +73,7 @@ class Flow:
     tokens: int = 0
     seconds: float = 0.0
     buckets: tuple[int, ...] = (0,) * len(BUCKETS)
-    """Runs up to each bound of BUCKETS that are above the bound before it."""
+    """Non-cumulative run count for each bound in BUCKETS."""
     last: float = 0.0
 
 
@@ -88,23 +88,23 @@ class Recent:
 
 @dataclass(frozen=True, slots=True)
 class State:
-    """All that survives from one decision to the next."""
+    """The state carried from one decision to the next."""
 
     began: float | None = None
-    """Database's clock at the first look: what ended earlier is not counted."""
+    """The database's time at the first poll; runs that ended earlier are not counted."""
     cursor: float = 0.0
-    """Everything that ended by now has been read, but for latecomers."""
+    """All runs that ended by this time have been read, except those written late."""
     behind: bool = False
     seen: dict[str, float] = field(default_factory=dict)
-    """Runs that a look may meet again, and when they ended."""
+    """Runs that a later poll may return again, with their end times."""
     flows: dict[str, Flow] = field(default_factory=dict)
     recent: tuple[Recent, ...] = ()
     pending: tuple[Pending, ...] = ()
     asked_at: float | None = None
-    """When the question under way was asked; None when there is none."""
+    """Start time of the poll in flight, or None."""
     next_at: float = 0.0
     looked_at: float | None = None
-    """Of the last good look."""
+    """Time of the last successful poll."""
     took: float = 0.0
     error: str = ""
     failures: int = 0
@@ -112,7 +112,7 @@ class State:
 
 @dataclass(frozen=True, slots=True)
 class Decision:
-    """A decision with the state it leaves behind."""
+    """A decision and the resulting state."""
 
     state: State
     ask: Question | None

@@ -1,6 +1,6 @@
-"""What the daemon shows: to Prometheus, and of itself to people. Pure, no secrets in it.
+"""Pure functions that render the metrics and the daemon's status, without secrets.
 
-Every exporter reads the same database and tells the same, so queries take the maximum over them, never the sum.
+All exporters read the same database and report the same values, so queries must take their maximum, never their sum.
 """
 
 from __future__ import annotations
@@ -18,14 +18,14 @@ from langflow_ha.node.prometheus import Sample, metric, page
 
 @dataclass(frozen=True, slots=True)
 class Snapshot:
-    """What is known, ready to be shown."""
+    """The configuration and state to publish."""
 
     config: Config
     state: State
 
 
 def status_json(snap: Snapshot, now: float) -> bytes:
-    """All there is to know of the daemon, for people."""
+    """Return the daemon's status as JSON."""
     state = snap.state
     return as_json(
         {
@@ -41,9 +41,9 @@ def status_json(snap: Snapshot, now: float) -> bytes:
 
 
 def metrics_text(snap: Snapshot, now: float) -> bytes:
-    """Prometheus' text format."""
-    # After a failed look, what was true at the one before is left out: the other exporter may know better, and the maximum
-    # of both would be the old value. Counters stay, they only go on later.
+    """Return the metrics in Prometheus's text format."""
+    # Omit stale gauges after a failed poll, because they could mask the other exporter's current values in a maximum. Counters stay, and catch up
+    # later.
     present = [*_window(snap), *_pending(snap)] if _knows(snap.state) else []
     return page([*_flows(snap), *present, *_itself(snap, now)])
 
@@ -80,7 +80,7 @@ def _window(snap: Snapshot) -> Iterator[str]:
     pace = [("", _labels(key, flow), ended[key] / window) for key, flow in flows]
     over = f"over the last {window:g} s"
     yield from metric("langflow_throughput", "gauge", f"Runs ended per second, {over}.", pace)
-    # No run, no rate: a share of nothing is neither good nor bad.
+    # A rate is undefined for a flow without runs.
     rates = [
         (_labels(key, flow), failed[key] / ended[key]) for key, flow in flows if ended[key] > 0
     ]

@@ -1,1 +1,1 @@
-"""Flows as code: a directory of flow JSON against a running LangFlow. Runs on a LangFlow node."""
+"""Flows as code, run on a LangFlow node: synchronise a directory of flow JSON with a running LangFlow."""

@@ -1,4 +1,4 @@
-"""LangFlow's API, as far as flows need it (LangFlow 1.13: langflow/api/v1)."""
+"""A client for the parts of LangFlow's API that manage flows (LangFlow 1.13: langflow/api/v1)."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from langflow_ha.flows.documents import KEPT
 from langflow_ha.flows.model import Flow, FlowsError
 
 TIMEOUT = 120.0
-"""Seconds for one answer; a LangFlow under load took more than 60."""
+"""Request timeout in seconds; a LangFlow under load can take more than 60."""
 LONGEST_REASON = 400
 KEY_NAME = "flows as code"
 
@@ -28,7 +28,7 @@ EMPTY: dict[str, Any] = {
     "endpoint_name": None,
     "tags": [],
 }
-"""What takes a setting away: LangFlow keeps what it has where it gets nothing, and null only takes away an endpoint."""
+"""Values that clear a setting. LangFlow keeps omitted settings, and null clears only the endpoint name."""
 
 
 class RefusedError(FlowsError):
@@ -41,7 +41,7 @@ class RefusedError(FlowsError):
 
 @contextmanager
 def afterwards(action: Callable[[], None]) -> Iterator[None]:
-    """Do something after a block, whatever comes of it; when both fail, both are told."""
+    """Run `action` after the block even if the block fails, and report both errors if both fail."""
     try:
         yield
     except BaseException as first:
@@ -54,14 +54,14 @@ def afterwards(action: Callable[[], None]) -> Iterator[None]:
 
 
 class Langflow:
-    """One LangFlow, in the name of one user: LangFlow 1.13 shows each user only their own flows."""
+    """A client for one LangFlow and one user, because LangFlow 1.13 shows each user only their own flows."""
 
     def __init__(self, url: str, user: str, ca_file: str = "") -> None:
         self.user = user
         self._url = url.rstrip("/")
         self._token = ""
         tls = ssl.create_default_context(cafile=ca_file or None)
-        # No proxy of the environment: the node itself is asked.
+        # Ignore proxy settings in the environment: requests go directly to the node.
         self._opener = urllib.request.build_opener(
             urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=tls)
         )
@@ -116,7 +116,7 @@ class Langflow:
 
     @contextmanager
     def api_key(self) -> Iterator[str]:
-        """Hold an API key: LangFlow runs flows for nothing else."""
+        """Provide a temporary API key, which LangFlow requires to run flows."""
         made = self._send("POST", "api_key/", {"name": KEY_NAME})
         with afterwards(lambda: self._remove_key(str(made["id"]))):
             yield str(made["api_key"])
@@ -134,15 +134,15 @@ class Langflow:
         return {str(found["id"]): str(found["name"]) for found in self._call("GET", "projects/")}
 
     def make_project(self, name: str) -> str:
-        """Make a project and return its id."""
+        """Create a project and return its id."""
         return str(self._send("POST", "projects/", {"name": name})["id"])
 
     def remove_project(self, project: str) -> None:
-        """Remove a project by its id, with what is in it."""
+        """Delete a project and its contents by id."""
         self._call("DELETE", f"projects/{project}")
 
     def flows(self) -> dict[str, Flow]:
-        """Return the user's flows by id; components that were saved for reuse are none."""
+        """Return the user's flows by id, without saved components."""
         projects = self.projects()
         found = self._call("GET", "flows/?get_all=true&remove_example_flows=true")
         return {
@@ -156,9 +156,9 @@ class Langflow:
         return {str(found["name"]) for found in self._call("GET", "variables/")}
 
     def put(self, flow: Flow, project: str, before: Flow | None = None) -> None:
-        """Create a flow under its id in a project (an id too), or replace the one that has it: `before`."""
+        """Create a flow under its id in the project with id `project`, or replace the existing flow `before`."""
         had = before.document if before else {}
-        # Only these: with an empty icon the editor shows none at all, and without one that of all flows.
+        # Clear only settings that were set: the editor shows no icon for an empty value, but the default icon for an unset one.
         document = {key: empty for key, empty in EMPTY.items() if had.get(key)}
         document |= {
             key: flow.document[key] for key in KEPT if key != "id" and flow.document.get(key)
@@ -169,12 +169,12 @@ class Langflow:
         except RefusedError as error:
             if error.status != 423:
                 raise
-            # Of a locked flow LangFlow takes the end of the lock, and nothing with it.
+            # For a locked flow, LangFlow accepts only an update that unlocks it and changes nothing else.
             self._send("PATCH", f"flows/{flow.id}", {"locked": False})
             self._send("PUT", f"flows/{flow.id}", document)
 
     def remove(self, flow: str) -> None:
-        """Remove a flow by its id; one that is gone already is none's matter."""
+        """Delete a flow by id, ignoring one that is already gone."""
         try:
             self._call("DELETE", f"flows/{flow}")
         except RefusedError as error:
@@ -182,7 +182,7 @@ class Langflow:
                 raise
 
     def run(self, flow: str, key: str, text: str, timeout: float) -> str:
-        """Run a flow once and return what its outputs say, as text; raises FlowsError when it fails."""
+        """Run a flow once and return its outputs as text, or raise FlowsError."""
         body = {"input_value": text, "input_type": "chat", "output_type": "any"}
         answer = self._send(
             "POST",
@@ -191,7 +191,7 @@ class Langflow:
             headers={"x-api-key": key},
             timeout=timeout,
         )
-        # The rest of the answer holds the question, too: in the inputs, and in an agent's steps.
+        # Use only the outputs: the rest of the response repeats the input, for example in an agent's steps.
         said = [
             output["message"]
             for run in answer["outputs"]

@@ -1,7 +1,7 @@
-"""`python3 -m langflow_ha.flows VERB`. Exit codes: 0 well, 1 refused or failed, 2 wrong call.
+"""`python3 -m langflow_ha.flows VERB`. Exit codes: 0 success, 1 refused or failed, 2 usage error.
 
-The output is one JSON object; after a comparison, `different` in it is how many flows a push would change. The password is
-read from standard input: an argument or the environment of a remote command would be in the process list.
+The output is one JSON object. After a comparison, `different` is the number of flows that a push would change. The password is read from standard
+input, because the arguments and environment of a remote command would show in the process list.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from langflow_ha.node.strict import ConfigError
 
 OK, FAILED, USAGE = 0, 1, 2
 VERBS = ("check", "plan", "drift", "push", "pull")
-"""`drift` compares as `plan` does, and asks nobody whether the tree could be pushed: it was."""
+"""`drift` compares like `plan`, but skips the validation because the tree was already pushed."""
 
 
 def _arguments(argv: Sequence[str] | None) -> argparse.Namespace:
@@ -37,16 +37,16 @@ def _arguments(argv: Sequence[str] | None) -> argparse.Namespace:
     parser.add_argument("--url", help="LangFlow's address, without /api")
     parser.add_argument("--ca-file", default="")
     parser.add_argument("--user", default="")
-    parser.add_argument("--project", action="append", default=[], help="pull: only these; else all")
+    parser.add_argument("--project", action="append", default=[], help="pull only these projects")
     parser.add_argument("--canary-project", default="flows canary")
     parser.add_argument(
-        "--prune", action="store_true", help="flows that are not in the tree are to go"
+        "--prune", action="store_true", help="delete flows that are missing from the tree"
     )
     return parser.parse_args(argv)
 
 
 def judged(tree_path: Path, lfx_path: str) -> tuple[Tree, list[str]]:
-    """Read the tree and have `lfx` judge it; return it with what `lfx` says of outdated components."""
+    """Read the tree, validate it with `lfx`, and return it with notes on outdated components."""
     tree = read(tree_path)
     problems = lfx.validate(lfx_path, tree_path, tree.flows)
     if problems:
@@ -60,7 +60,7 @@ def judged(tree_path: Path, lfx_path: str) -> tuple[Tree, list[str]]:
 
 
 def shown(step: Step) -> dict[str, Any]:
-    """Return a step for people and for Ansible."""
+    """Return a step as data for the JSON output."""
     return {
         "state": step.state.value,
         "project": step.flow.project,
@@ -77,7 +77,7 @@ def _log_in(arguments: argparse.Namespace) -> Langflow:
 
 
 def _pull(langflow: Langflow, arguments: argparse.Namespace) -> dict[str, Any]:
-    """Return the text of LangFlow's flows by file, secrets emptied. One that has a file in its project keeps that."""
+    """Return LangFlow's flows as text by file path, with secrets cleared and existing file names kept."""
     there = {}
     for file in sorted(arguments.tree.glob("*/*.json")):
         path = file.relative_to(arguments.tree)
@@ -112,12 +112,12 @@ def _file(flow: Flow) -> Path:
             f"project {flow.project!r} of flow {flow.name!r} cannot be a directory: rename it"
         )
     words = "".join(letter if letter.isalnum() else "-" for letter in flow.name).strip("-").lower()
-    # Two names may become one word.
+    # The id keeps file names unique when two names give the same slug.
     return Path(flow.project) / f"{words[:60]}-{flow.id[:8]}.json"
 
 
 def work(arguments: argparse.Namespace, lines: list[str]) -> dict[str, Any]:
-    """Do what was asked; return what is to be said besides `lines`."""
+    """Run the requested verb, append progress to `lines`, and return the rest of the output."""
     if arguments.verb == "pull":
         return _pull(_log_in(arguments), arguments)
     notes: list[str] = []

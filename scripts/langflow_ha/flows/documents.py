@@ -1,4 +1,4 @@
-"""Flow documents: what counts in them, which fields are secret, how two differ. Pure."""
+"""Pure functions that normalise flow documents, find their secret fields and compare them."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ KEPT = (
     *("id", "name", "description", "data", "is_component", "endpoint_name", "tags", "icon"),
     *("icon_bg_color", "locked", "mcp_enabled", "action_name", "action_description"),
 )
-"""Keys that say what a flow is. The others say where it is: its user, its project, its times."""
+"""Keys that define a flow. The others are metadata: user, project and timestamps."""
 
 OF_THE_EDITOR = frozenset({"positionAbsolute", "dragging", "selected", "measured"})
-"""Keys of a node that change when it is only touched, or drawn by another browser; `lfx pull` leaves out the first three."""
+"""Node keys that change on a mere click, or in another browser; `lfx pull` omits the first three."""
 
 MOST_DIFFERENCES = 20
 LONGEST_VALUE = 60
@@ -43,7 +43,7 @@ class Field:
 
 
 def _nodes(data: Any) -> Iterator[dict[str, Any]]:
-    """Walk over all nodes; a group has a flow of its own inside."""
+    """Yield all nodes, including those nested in groups."""
     for node in (data or {}).get("nodes") or []:
         yield node
         inner = ((node.get("data") or {}).get("node") or {}).get("flow") or {}
@@ -60,7 +60,7 @@ def fields(document: Document) -> Iterator[Field]:
 
 
 def typed_secrets(document: Document) -> list[Field]:
-    """Return secret fields that hold a value of their own instead of a global variable's name."""
+    """Return the secret fields that hold a literal value instead of a global variable's name."""
     return [
         field
         for field in fields(document)
@@ -69,18 +69,18 @@ def typed_secrets(document: Document) -> list[Field]:
 
 
 def variables(document: Document) -> dict[str, Field]:
-    """Return the global variables that a flow asks for, each with a field that does."""
+    """Return the global variables that a flow uses, each with one field that uses it."""
     return {field.variable: field for field in fields(document) if field.variable}
 
 
 def normalized(document: Document) -> dict[str, Any]:
-    """Return what counts in a flow, keys sorted: the same flow is the same text.
+    """Return a flow's defining keys, sorted so that equal flows give equal text.
 
-    Unlike `lfx pull` it keeps the names of global variables: without them a flow does not run.
+    Unlike `lfx pull`, this keeps the names of global variables, which the flow needs to run.
     """
     found: dict[str, Any] = json.loads(json.dumps(document, sort_keys=True))
     kept = {key: found[key] for key in sorted(KEPT) if found.get(key) not in (None, False, [], "")}
-    # Where the window of whoever saved it last stood; the editor opens a flow without it, too.
+    # The viewport is only the last editor's view position, and the editor does not need it.
     kept.get("data", {}).pop("viewport", None)
     for node in _nodes(kept.get("data")):
         for key in OF_THE_EDITOR & node.keys():
@@ -89,7 +89,7 @@ def normalized(document: Document) -> dict[str, Any]:
 
 
 def without_secrets(document: Document) -> dict[str, Any]:
-    """Return it normalized, and secret fields that hold a value of their own emptied."""
+    """Return the normalised flow with literal secrets cleared."""
     kept = normalized(document)
     for field in typed_secrets(kept):
         field.definition["value"] = ""
@@ -97,12 +97,12 @@ def without_secrets(document: Document) -> dict[str, Any]:
 
 
 def text(document: Document) -> str:
-    """Return a flow as its file in the tree."""
+    """Return the text of a flow's file in the tree."""
     return json.dumps(document, indent=2, ensure_ascii=False, sort_keys=True) + "\n"
 
 
 def differences(before: Document, after: Document) -> list[str]:
-    """Return one line for each place in which two flows differ, at most MOST_DIFFERENCES and how many more."""
+    """Return one line per difference between two flows, up to MOST_DIFFERENCES, then a count of the rest."""
     found = list(_differences(normalized(before), normalized(after), ""))
     if len(found) > MOST_DIFFERENCES:
         found[MOST_DIFFERENCES:] = [f"… and {len(found) - MOST_DIFFERENCES} more"]
@@ -113,7 +113,7 @@ def _differences(one: Any, two: Any, place: str, *, hidden: bool = False) -> Ite
     if one == two:
         return
     if isinstance(one, dict) and isinstance(two, dict):
-        # A password that is a variable's name may be shown; nothing else of such a field.
+        # Show a password field's value only if it is a variable's name.
         hide = any(side.get("password") and not side.get("load_from_db") for side in (one, two))
         for key in sorted({*one, *two}):
             yield from _differences(

@@ -1,4 +1,4 @@
-"""`lfx`, LangFlow's own judge of flows, of the same version as the LangFlow that will run them."""
+"""Run `lfx`, LangFlow's flow validator, in the same version as the LangFlow that will run the flows."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ LONGEST_RUN = 600
 def _run(command: Sequence[str], directory: Path) -> subprocess.CompletedProcess[str]:
     try:
         return subprocess.run(
-            # It imports every component, for many seconds, beside a LangFlow that serves.
+            # lfx imports every component, which takes many seconds of CPU time from the running LangFlow.
             ["nice", "--adjustment=19", *command],
             cwd=directory,
             capture_output=True,
             text=True,
             check=False,
             timeout=LONGEST_RUN,
-            # A home that it may write to, and nothing of the caller's environment.
+            # A writable home, and nothing from the caller's environment.
             env={
                 "HOME": str(directory),
                 "PATH": "/usr/bin:/bin",
@@ -35,13 +35,13 @@ def _run(command: Sequence[str], directory: Path) -> subprocess.CompletedProcess
 
 
 def validate(lfx: str, directory: Path, flows: Sequence[Flow]) -> list[str]:
-    """Return what `lfx validate` calls an error: shape, unknown components, ports, required inputs.
+    """Return the errors from `lfx validate`: structure, unknown components, ports and required inputs.
 
-    Secrets are left out: `lfx` looks for them in its own environment, the kit in LangFlow's variables.
+    Credentials are skipped: `lfx` would look for them in its own environment, but they are in LangFlow's variables.
     """
     paths = [flow.path for flow in flows]
     done = _run([lfx, "validate", "--format=json", "--skip-credentials", *paths], directory)
-    # What components print while they are imported comes first.
+    # Skip what components print during import.
     start = done.stdout.find("[\n")
     try:
         results = json.loads(done.stdout[max(start, 0) :])
@@ -63,7 +63,7 @@ def _place(issue: dict[str, object]) -> str:
 
 
 def outdated(lfx: str, directory: Path, flow: Flow) -> list[str]:
-    """Return what `lfx upgrade` says of components that this version replaces, or no longer has."""
+    """Return the notes of `lfx upgrade` on components that this version has replaced or removed."""
     done = _run([lfx, "upgrade", flow.path], directory)
     found = [line.strip() for line in done.stdout.splitlines() if line.lstrip().startswith("[")]
     if done.returncode and not found:

@@ -1,4 +1,4 @@
-"""What the modules of this package tell each other."""
+"""Data types shared by this package's modules."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from enum import StrEnum
 from typing import Any
 
 Document = Mapping[str, Any]
-"""A flow as LangFlow's API gives and takes it."""
+"""A flow in the format of LangFlow's API."""
 
 
 class FlowsError(Exception):
-    """Why the work stopped; the text names the flow and the mend."""
+    """An operation failed; the message names the flow and the fix."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,7 +34,7 @@ class Flow:
 
 @dataclass(frozen=True, slots=True)
 class Smoke:
-    """How a flow is tried: one run with `input`; its answer must hold the regular expression `expect`."""
+    """A flow's smoke test: one run with `input`, whose output must match the regular expression `expect`."""
 
     input: str = "ping"
     expect: str = ""
@@ -45,14 +45,14 @@ class Smoke:
 
 @dataclass(frozen=True, slots=True)
 class Tree:
-    """A directory of flows, free of problems."""
+    """A validated directory of flows."""
 
     flows: tuple[Flow, ...]
     smokes: Mapping[str, Smoke]
     """By path without `.json`."""
 
     def smoke(self, flow: Flow) -> Smoke:
-        """Return how this flow is tried."""
+        """Return this flow's smoke test."""
         return self.smokes.get(flow.path.removesuffix(".json"), Smoke())
 
 
@@ -63,7 +63,7 @@ class State(StrEnum):
     CREATE = "create"
     CHANGE = "change"
     EXTRA = "extra"
-    """In a project of the tree, but in LangFlow only."""
+    """The flow exists only in LangFlow, in a project that the tree manages."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,4 +74,4 @@ class Step:
     flow: Flow
     before: Flow | None
     differences: tuple[str, ...] = ()
-    """One line each; values of secret fields are never in it."""
+    """One line per difference, never with the value of a secret field."""

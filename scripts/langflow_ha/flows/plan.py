@@ -1,4 +1,4 @@
-"""What a push would do. Pure."""
+"""Pure functions that plan a push."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from langflow_ha.flows.model import Flow, State, Step, Tree
 
 
 def steps(tree: Tree, live: Mapping[str, Flow]) -> list[Step]:
-    """Compare the tree with LangFlow's flows, by id; those of the tree first, then what is in its projects besides."""
+    """Compare the tree with LangFlow by flow id, listing the tree's flows first and then extra flows in its projects."""
     found = []
     for flow in tree.flows:
         before = live.get(flow.id)
@@ -32,13 +32,13 @@ def steps(tree: Tree, live: Mapping[str, Flow]) -> list[Step]:
 
 
 def different(planned: Iterable[Step], *, prune: bool) -> int:
-    """Count the flows that a push would change. One that is only in LangFlow stays, unless it is to prune."""
+    """Count the flows that a push would change, including extra flows only with `prune`."""
     states = {State.CREATE, State.CHANGE} | ({State.EXTRA} if prune else set())
     return sum(step.state in states for step in planned)
 
 
 def shared(flow: Flow, other: Flow) -> list[str]:
-    """Return the settings in which two flows are equal and, for LangFlow, must not be."""
+    """Return the settings that two flows share although LangFlow requires them to be unique."""
     return [
         key
         for key in ("name", "endpoint_name")
@@ -49,7 +49,7 @@ def shared(flow: Flow, other: Flow) -> list[str]:
 def refusals(
     planned: Sequence[Step], live: Mapping[str, Flow], known: set[str], user: str, *, prune: bool
 ) -> list[str]:
-    """Return what LangFlow would not take, or would take and not be able to run."""
+    """Return the reasons why LangFlow would reject the flows or fail to run them."""
     found = []
     ours = {step.flow.id for step in planned if prune or step.state is not State.EXTRA}
     staying = [flow for flow in live.values() if flow.id not in ours]
@@ -70,18 +70,18 @@ def refusals(
 
 
 def aside(flow: Flow, keys: Iterable[str]) -> Flow:
-    """Return the flow without the settings that another one is to get from it (`shared`)."""
+    """Return the flow with the unique settings `keys` freed for another flow (see `shared`)."""
     spare = {"name": f"{flow.name} (being replaced)", "endpoint_name": None}
     return replace(flow, document={**flow.document, **{key: spare[key] for key in keys}})
 
 
 def canary_id(flow: str) -> str:
-    """Return the id of a flow's canary: the same every time. LangFlow 1.13 takes no UUID of version 5, which is made for that."""
+    """Return a deterministic id for a flow's canary, as a version 4 UUID because LangFlow 1.13 rejects version 5."""
     return str(UUID(bytes=hashlib.sha256(f"canary of {flow}".encode()).digest()[:16], version=4))
 
 
 def canary(flow: Flow, project: str) -> Flow:
-    """Return a copy that can stand beside the flow: another id and name, and no address of its own."""
+    """Return a copy that can coexist with the flow: another id and name, and no endpoint."""
     document: dict[str, Any] = normalized(flow.document)
     for key in ("endpoint_name", "mcp_enabled", "action_name", "action_description", "locked"):
         document.pop(key, None)

@@ -1,4 +1,4 @@
-"""Bring LangFlow's flows to what the tree says; what does not run there is put back."""
+"""Push the tree's flows to LangFlow, and roll back if one fails to run."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ Tell = Callable[[str], None]
 
 
 def try_out(langflow: Langflow, key: str, tree: Tree, flow: Flow, as_: Flow, tell: Tell) -> None:
-    """Run a flow, or its canary, once as the tree says; raises FlowsError when it does not answer as it must."""
+    """Run the smoke test on a flow or its canary, and raise FlowsError if it fails."""
     smoke = tree.smoke(flow)
     if smoke.skip:
         tell(f"not run, as smoke.toml says: {as_.name}")
@@ -34,7 +34,7 @@ def try_out(langflow: Langflow, key: str, tree: Tree, flow: Flow, as_: Flow, tel
 
 @contextmanager
 def _canaries(langflow: Langflow, project: str) -> Iterator[str]:
-    """Hold a project for canaries; it is removed with all that is in it."""
+    """Provide a temporary project for canaries, which is deleted afterwards with its contents."""
     for identity, name in langflow.projects().items():
         if name == project:
             langflow.remove_project(identity)
@@ -54,7 +54,7 @@ def _rehearse(
 
 
 class _Flows:
-    """LangFlow's flows while they are replaced."""
+    """LangFlow's flows during a push, tracked for rollback."""
 
     def __init__(self, langflow: Langflow, before: Iterable[Flow]) -> None:
         self._langflow = langflow
@@ -63,7 +63,7 @@ class _Flows:
         self._now = dict(self._before)
 
     def put(self, flow: Flow) -> None:
-        """Create or replace it. Who has its name or endpoint until now gives them up first."""
+        """Create or replace a flow, after freeing its name and endpoint if another flow has them."""
         for other in list(self._now.values()):
             if other.id != flow.id and (keys := shared(flow, other)):
                 self._put(aside(other, keys))
@@ -73,12 +73,12 @@ class _Flows:
         if flow.project not in self._projects:
             self._projects[flow.project] = self._langflow.make_project(flow.project)
         before = self._now.get(flow.id)
-        # Noted first: what fails may have been done.
+        # Record the change first, because a failed request may still have taken effect.
         self._now[flow.id] = flow
         self._langflow.put(flow, self._projects[flow.project], before)
 
     def put_back(self, tell: Tell) -> None:
-        """Make all what they were, the last one first; raises FlowsError with those that cannot be."""
+        """Roll back all changed flows in reverse order, and raise FlowsError for those that fail."""
         errors = []
         for flow in reversed(list(self._now.values())):
             before = self._before.get(flow.id)
@@ -106,9 +106,9 @@ def push(
     prune: bool,
     tell: Tell,
 ) -> None:
-    """Rehearse every changed flow as a canary in `project`, then push all, try each, remove what is to go.
+    """Test every changed flow as a canary in `project`, then push and test each flow, then prune.
 
-    When one fails, all that were pushed are what they were before. Raises FlowsError with the reason.
+    If a flow fails, all pushed flows are rolled back and FlowsError is raised.
     """
     changes = [step.flow for step in planned if step.state in (State.CREATE, State.CHANGE)]
     extras = [step.flow for step in planned if step.state is State.EXTRA] if prune else []

@@ -1,4 +1,4 @@
-"""The directory of flows: `<project>/<file>.json`, and `smoke.toml` for how they are tried."""
+"""The directory of flows: `<project>/<file>.json`, and `smoke.toml` for their smoke tests."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ from langflow_ha.flows.model import Flow, FlowsError, Smoke, Tree
 
 SMOKE_FILE = "smoke.toml"
 LARGEST = 20 * 1024 * 1024
-"""Bytes of one flow; an editor's export of a hundred components is below one MiB."""
+"""Maximum bytes per flow; an exported flow with a hundred components is below 1 MiB."""
 
 
 def read(directory: Path) -> Tree:
-    """Read and judge the whole directory; raises FlowsError with every problem, one a line."""
+    """Read and validate the whole directory, or raise FlowsError with one line per problem."""
     problems: list[str] = []
     flows: list[Flow] = []
     for path in sorted(directory.rglob("*.json")):
@@ -75,7 +75,7 @@ def _flow(path: Path, relative: Path) -> Flow:
 
 
 def judge(flows: list[Flow]) -> Iterator[str]:
-    """Return what is wrong with flows that can be read each by itself."""
+    """Yield the duplicate ids, names and endpoints, and the literal secrets, in the parsed flows."""
     for what, of in (("id", "id"), ("name", "name"), ("endpoint_name", "endpoint_name")):
         seen: dict[str, str] = {}
         for flow in flows:

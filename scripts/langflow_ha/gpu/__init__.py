@@ -1,4 +1,4 @@
-"""NVIDIA's cards as metrics, by what `nvidia-smi` says, in a file for the node exporter.
+"""NVIDIA GPU metrics from `nvidia-smi`, written to a textfile for the node exporter.
 
-Standard library only. `cards` is pure, `smi` asks, `daemon` repeats it.
+Standard library only. `cards` parses, `smi` runs the command, and `daemon` is the loop.
 """

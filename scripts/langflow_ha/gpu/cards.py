@@ -1,4 +1,4 @@
-"""What `nvidia-smi` says of cards, and the metrics that come of it. Pure."""
+"""Pure functions that parse `nvidia-smi` output and turn it into metrics."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ PREFIX = "langflow_ha_gpu"
 
 @dataclass(frozen=True, slots=True)
 class Figure:
-    """A metric of a card. `factor` makes its unit of that of `nvidia-smi`."""
+    """A GPU metric; `factor` converts from the unit of `nvidia-smi`."""
 
     name: str
     kind: str
@@ -40,14 +40,14 @@ _FIGURES = {
         "uncorrected_errors_total", "counter", 1, "Errors of memory that were not: a job got them."
     ),
 }
-"""By the column's title, which has the unit: NVIDIA does not promise that what it prints stays the same."""
+"""Keyed by column title including the unit, because NVIDIA does not guarantee a stable output format."""
 _TITLES = (*_WHO, *_FIGURES)
 QUERY = ",".join(title.split()[0] for title in _TITLES)
 
 
 @dataclass(frozen=True, slots=True)
 class Card:
-    """Who it is. The index may be another after a boot, the UUID is not."""
+    """A GPU's identity; the index can change after a reboot, but the UUID cannot."""
 
     index: str
     uuid: str
@@ -55,13 +55,13 @@ class Card:
 
 
 Answer = Mapping[Card, Mapping[str, float]]
-"""Each card's figures, by the metric's name. One without any has nothing to say."""
+"""Each card's values by metric name; empty for a card that reports none."""
 
 
 def parse(text: str) -> Answer:
     """Read `nvidia-smi --query-gpu=QUERY --format=csv,nounits`. Raises `ValueError` for another form.
 
-    A lost card has words in the place of figures, or of its UUID: then nothing says which one it was.
+    A lost card prints error text instead of values. If the text also replaces its UUID, the card cannot be identified.
     """
     rows = list(csv.reader(text.splitlines(), skipinitialspace=True))
     if not rows or tuple(rows[0]) != _TITLES:
@@ -84,13 +84,13 @@ def _figures(values: Mapping[str, str]) -> Iterator[tuple[str, float]]:
 
 
 def learn(known: Iterable[Card], answer: Answer) -> list[Card]:
-    """Return every card ever seen on this node, each as it was seen last."""
+    """Return every card ever seen on this node, each with its latest index and model."""
     cards = {card.uuid: card for card in (*known, *answer)}
     return sorted(cards.values(), key=lambda card: (card.index, card.uuid))
 
 
 def lines(known: Iterable[Card], answer: Answer | None) -> Iterator[str]:
-    """Yield the metrics; `answer` is None when there was none."""
+    """Yield the metrics; `answer` is None if `nvidia-smi` failed."""
     told = answer or {}
     labels = {c: {"gpu": c.index, "uuid": c.uuid, "model": c.model} for c in (*known, *told)}
     yield from gauge("gpu_readable", "1: nvidia-smi answers.", int(answer is not None))

@@ -1,4 +1,4 @@
-"""The loop: ask, remember, write."""
+"""The main loop: query the GPUs, record the known cards and write the metrics."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ from langflow_ha.node.loop import Loop
 from langflow_ha.node.prometheus import page
 
 _TIMEOUT = 10.0
-"""Seconds for an answer. The driver takes some to wake a card that nobody uses."""
+"""Timeout in seconds. The driver needs several seconds to wake an idle card."""
 _PULSE = 5.0
-"""Seconds between two signs of life to systemd, a fraction of WatchdogSec."""
+"""Seconds between watchdog notifications to systemd, a fraction of WatchdogSec."""
 _TICK = 1.0
 
 
 class Recorder:
-    """Writes the metrics, and which cards there ever were: one that is gone shall be missed after a boot too."""
+    """A metrics writer that saves the known cards, so that a missing card is still reported after a reboot."""
 
     def __init__(self, ask: Callable[[], Answer], textfile: Path, memory: Path) -> None:
         self._ask = ask
@@ -36,7 +36,7 @@ class Recorder:
         self._said = ""
 
     def record(self) -> str:
-        """Ask once and write; returns what `systemctl status` shows."""
+        """Query once, write the metrics, and return the text for `systemctl status`."""
         answer: Answer | None = None
         try:
             answer = self._ask()
@@ -57,10 +57,10 @@ class Recorder:
 def main(argv: Sequence[str] | None = None) -> int:
     """Run the daemon until SIGTERM or SIGINT; returns the exit code."""
     parser = argparse.ArgumentParser(prog="langflow-ha-gpu", description="Writes metrics of GPUs.")
-    parser.add_argument("--command", default="nvidia-smi", help="NVIDIA's program")
-    parser.add_argument("--textfile", type=Path, required=True, help="file with the metrics")
-    parser.add_argument("--memory", type=Path, required=True, help="file with the cards ever seen")
-    parser.add_argument("--interval", type=float, default=15.0, help="seconds between questions")
+    parser.add_argument("--command", default="nvidia-smi", help="path to nvidia-smi")
+    parser.add_argument("--textfile", type=Path, required=True, help="metrics file to write")
+    parser.add_argument("--memory", type=Path, required=True, help="state file of known GPUs")
+    parser.add_argument("--interval", type=float, default=15.0, help="seconds between queries")
     options = parser.parse_args(argv)
     loop = Loop()
     recorder = Recorder(Smi(options.command, _TIMEOUT).ask, options.textfile, options.memory)

@@ -1,4 +1,4 @@
-"""Asks `nvidia-smi`, which may hang for ever on a card that is broken."""
+"""Run `nvidia-smi`, which can hang forever on a broken card."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from langflow_ha.gpu.cards import QUERY, Answer, parse
 
 
 class UnansweredError(Exception):
-    """There was no answer. The text says why."""
+    """`nvidia-smi` gave no usable output; the message says why."""
 
 
 class Smi:
-    """One question at a time: of a process that even SIGKILL does not end, none more is started."""
+    """A runner for `nvidia-smi` that starts no new process while an earlier one survives SIGKILL."""
 
     def __init__(self, command: str, timeout: float) -> None:
         self._command = [command, f"--query-gpu={QUERY}", "--format=csv,nounits"]
@@ -20,7 +20,7 @@ class Smi:
         self._stuck: subprocess.Popen[str] | None = None
 
     def ask(self) -> Answer:
-        """Return what the cards say. Raises `UnansweredError`."""
+        """Return each card's values, or raise `UnansweredError`."""
         if self._stuck and self._stuck.poll() is None:
             raise UnansweredError("nvidia-smi hangs, and cannot be ended")
         self._stuck = None
@@ -31,7 +31,7 @@ class Smi:
         except OSError as error:
             raise UnansweredError(str(error)) from None
         try:
-            # Its exit code says no more: cards that are well are printed beside a lost one.
+            # Ignore the exit code: healthy cards are still printed when one is lost.
             output, _ = process.communicate(timeout=self._timeout)
             return parse(output)
         except subprocess.TimeoutExpired:

@@ -1,1 +1,1 @@
-"""Makes, checks and restores backups on a database node. Standard library only."""
+"""Create, check and restore backups on a database node, using only the standard library."""

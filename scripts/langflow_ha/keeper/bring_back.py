@@ -1,4 +1,4 @@
-"""Restores: what would be done, the database beside the running one, files, one flow."""
+"""Plan and run restores of the database, the files or one flow."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ STAGED = ".restored"
 
 
 def parsed_time(text: str) -> float:
-    """Return a moment as seconds since the epoch; refuses one without an offset from UTC."""
+    """Parse a time into seconds since the epoch, and reject one without a UTC offset."""
     try:
         moment = datetime.fromisoformat(text)
     except ValueError:
@@ -46,7 +46,7 @@ def parsed_time(text: str) -> float:
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """What a restore of the database would do."""
+    """The plan for a database restore."""
 
     backup: Backup
     target: Target
@@ -54,12 +54,12 @@ class Plan:
     free: int
     refusals: tuple[str, ...]
     timeline: int
-    """The one that the recovery goes along."""
+    """The timeline that recovery follows."""
     doubts: tuple[str, ...] = ()
-    """What may speak against it, and shows only in the restore beside the running database."""
+    """Possible problems that only the staged restore can confirm."""
 
     def as_data(self) -> dict[str, Any]:
-        """Return it for Ansible."""
+        """Return the plan as data for Ansible."""
         return {
             "backup": asdict(self.backup),
             "target": asdict(self.target),
@@ -74,7 +74,7 @@ class Plan:
 def _line(
     stock: Stock, info: Sequence[Mapping[str, Any]], at: float | None, timeline: int
 ) -> timelines.Line:
-    """Return what to recover along: `timeline`, or where the site was at a moment; None: now."""
+    """Return the timeline to follow: `timeline` if set, else the one for time `at` (None: now)."""
     found, births = backups(info), stock.repository.births(info)
 
     def line(number: int) -> timelines.Line:
@@ -92,11 +92,11 @@ def _line(
 
 
 def plan(stock: Stock, target: Target, label: str, timeline: int = 0) -> Plan:
-    """Choose the backup and look for everything that speaks against restoring it here; changes nothing."""
+    """Choose the backup and collect the reasons to refuse the restore, without changing anything."""
     database = stock.config.database
     at = parsed_time(target.value) if target.type == "time" else None
     info = stock.repository.info()
-    # The end of the backup itself is on its own timeline, whatever came later.
+    # An `immediate` restore stays on the backup's own timeline.
     line = (
         _line(stock, info, at, timeline) if backups(info) and target.type != "immediate" else None
     )
@@ -125,7 +125,7 @@ def plan(stock: Stock, target: Target, label: str, timeline: int = 0) -> Plan:
 
 @contextmanager
 def _only_one(stock: Stock) -> Iterator[None]:
-    """Hold this node's lock for restores; it ends with the process that holds it."""
+    """Hold this node's restore lock, which is released when the process exits."""
     with (stock.config.work / "stage.lock").open("w") as stream:
         try:
             fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -138,9 +138,9 @@ def _only_one(stock: Stock) -> Iterator[None]:
 
 
 def stage(stock: Stock, chosen: Plan) -> float:
-    """Restore beside the running database, recover, open, close; return the seconds that took.
+    """Restore and recover the database beside the running one, and return the seconds taken.
 
-    Whatever cannot be restored fails here, with the cluster still at work.
+    A bad backup fails here, while the cluster is still serving.
     """
     if chosen.refusals:
         raise KeeperError("; ".join(chosen.refusals))
@@ -148,7 +148,7 @@ def stage(stock: Stock, chosen: Plan) -> float:
         stock.repository, Path(chosen.directory), stock.config.scratch_port, stock.run
     )
     with _only_one(stock):
-        # Left behind by a run that did not get to the exchange: half restored, of another moment, or by now too old.
+        # A run that ended before the swap may have left a copy that is incomplete, outdated or for another target.
         scratch.remove()
         return _staged(scratch, chosen)
 
@@ -167,10 +167,10 @@ def _staged(scratch: Scratch, chosen: Plan) -> float:
 
 
 def refuse_overtaken(stock: Stock) -> None:
-    """Raise KeeperError when the archive got the timeline that the staged database began, or a later one, since.
+    """Raise KeeperError if the staged database's timeline, or a later one, was archived after staging.
 
-    A failover of the running cluster takes the same number. The archive would refuse the restored one's WAL for ever.
-    A later number from before is none: where the archive lacks one between them, PostgreSQL takes that.
+    A failover of the running cluster takes the same timeline number, and the archive would then reject the restored database's WAL permanently. A
+    higher number from before staging is no conflict: PostgreSQL uses the first number missing from the archive.
     """
     staged = Path(stock.config.database.data_directory + STAGED)
     history = max(staged.glob("pg_wal/*.history"), default=None)
@@ -187,7 +187,7 @@ def refuse_overtaken(stock: Stock) -> None:
 
 
 def snapshot_at(found: list[Backup], kind: Kind, at: float | None, label: str) -> Backup:
-    """Return the snapshot `label`, or the newest backup that was complete at a moment; now when None."""
+    """Return the snapshot `label`, or the newest one that was complete at time `at` (None: now)."""
     mine = [
         backup
         for backup in found
@@ -203,7 +203,7 @@ def snapshot_at(found: list[Backup], kind: Kind, at: float | None, label: str) -
 
 @contextmanager
 def _drawer(stock: Stock, kind: Kind, label: str, path: Path) -> Iterator[Path]:
-    """Hold a snapshot's files in a temporary directory."""
+    """Extract a snapshot into a temporary directory for the duration of the block."""
     directory = Path(tempfile.mkdtemp(dir=stock.config.work, prefix=f".{kind}."))
     try:
         stock.snapshots.restore(label, path, directory)
@@ -213,7 +213,7 @@ def _drawer(stock: Stock, kind: Kind, label: str, path: Path) -> Iterator[Path]:
 
 
 def _refuse_full(stock: Stock, chosen: Backup, free: Mapping[str, int]) -> None:
-    """Raise KeeperError where a place has less room (bytes) than is needed for what the snapshot has and the copy has not."""
+    """Raise KeeperError if a location lacks the space for the snapshot's files that the local copy does not have."""
     copy = Files(stock.config, stock.run).directory
     needed = stock.snapshots.missing(chosen.label, copy, copy)
     if lines := [line for place in free for line in decide.lacking(needed, free[place], place)]:
@@ -221,7 +221,7 @@ def _refuse_full(stock: Stock, chosen: Backup, free: Mapping[str, int]) -> None:
 
 
 def planned_files(stock: Stock, at: float | None, label: str) -> Backup:
-    """Return the snapshot that `files` would bring back; raises KeeperError when this node has no room for it."""
+    """Return the snapshot that `files` would restore, or raise KeeperError if this node lacks the disk space."""
     chosen = snapshot_at(stock.snapshots.saved(), Kind.FILES, at, label)
     work = stock.config.work
     _refuse_full(stock, chosen, {str(work): shutil.disk_usage(work).free})
@@ -229,16 +229,16 @@ def planned_files(stock: Stock, at: float | None, label: str) -> Backup:
 
 
 def files(stock: Stock, at: float | None, label: str) -> dict[str, Any]:
-    """Bring back LangFlow's files that are gone or altered; what is there now is saved as a snapshot first.
+    """Snapshot LangFlow's current files, then restore those that were deleted or changed.
 
-    Newer ones stay: the database may know them.
+    Newer files stay, because the database may refer to them.
     """
     source = Files(stock.config, stock.run)
     chosen = snapshot_at(stock.snapshots.saved(), Kind.FILES, at, label)
     source.gather()
-    # Now that the copy is what LangFlow has.
+    # Check the space only now that the local copy matches LangFlow's files.
     _refuse_full(stock, chosen, source.free())
-    # Without thinning out, which could take the chosen snapshot away.
+    # Do not apply retention here: it could remove the chosen snapshot.
     stock.snapshots.save(Kind.FILES, source.directory, REPLACED)
     kept = [backup for backup in stock.snapshots.saved() if backup.type == REPLACED][-1]
     with metrics.stopwatch() as watch:
@@ -255,7 +255,7 @@ def files(stock: Stock, at: float | None, label: str) -> dict[str, Any]:
 def flow(
     stock: Stock, flow_id: str, at: float | None, label: str, *, write: bool
 ) -> dict[str, Any]:
-    """Put one flow back as it was; the one that it replaces is kept as a file."""
+    """Restore one flow, and save the replaced version as a file."""
     config = stock.config
     directory = config.work / "flows"
     chosen = snapshot_at(stock.snapshots.saved(), Kind.FLOWS, at, label)

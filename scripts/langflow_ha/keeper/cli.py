@@ -1,8 +1,10 @@
-"""langflow-ha-backup: makes, lists, checks and restores backups on a database node.
+"""langflow-ha-backup: create, list, check and restore backups on a database node.
 
-Exit codes: 0 done (or not this node's turn); 1 refused or failed, the reason is on standard error; 2 wrong call
-or configuration; 3 backups are there but something is wrong with them (list, check, verify, prove), or the repository
-was locked (run).
+Exit codes:
+0 success, or nothing to do because this node is not the primary
+1 refused or failed; the reason is on standard error
+2 usage or configuration error
+3 the backups have a problem (check, verify, prove, rehearse), or the repository was locked (run)
 """
 
 from __future__ import annotations
@@ -35,11 +37,11 @@ def _make(stock: Stock, arguments: argparse.Namespace) -> int:
     if not is_primary(stock.config.database):
         print(NOT_HERE)
         return OK
-    # Written also after a failure: the age of the newest backup goes on.
+    # Write the status and metrics even after a failure, so that the backup age stays current.
     try:
         print(make(stock, arguments.job))
     except LockedError as error:
-        # As for the hours in which `verify` reads. The next run makes up for it, and an alert watches the age.
+        # `verify` can hold the lock for hours. The next run catches up, and an alert watches the backup age.
         print(error, file=sys.stderr)
         return UNSOUND
     finally:
@@ -53,7 +55,7 @@ def _list(stock: Stock, _: argparse.Namespace) -> int:
 
 
 def _check(stock: Stock, _: argparse.Namespace) -> int:
-    """Archive one WAL segment and find it again: the whole way from the primary to the target."""
+    """Archive one WAL segment to test the path from the primary to the target, and report backup problems."""
     code = OK
     if is_primary(stock.config.database):
         done = stock.repository.call("check")
@@ -82,7 +84,7 @@ def _verify(stock: Stock, _: argparse.Namespace) -> int:
 
 
 def _init(stock: Stock, arguments: argparse.Namespace) -> int:
-    """Make what the target lacks; says `changed` when it did, or with --check would."""
+    """Create missing repositories, and print `changed` if any was created (with --check: would be)."""
     create = not arguments.check
     changed = False
     primary = is_primary(stock.config.database)
@@ -152,7 +154,7 @@ def _flow(stock: Stock, arguments: argparse.Namespace) -> int:
 
 
 def _point(stock: Stock, arguments: argparse.Namespace) -> int:
-    """Name this moment, so that a restore can end there; tells from which backup it starts."""
+    """Create a named restore point, and print the backup that a restore to it starts from."""
     if not is_primary(stock.config.database):
         print(json.dumps({"point": "", "reason": NOT_HERE}))
         return OK
@@ -165,7 +167,7 @@ def _point(stock: Stock, arguments: argparse.Namespace) -> int:
 
 
 def _named(text: str) -> str:
-    """Return a restore point's name; PostgreSQL keeps 63 characters of it."""
+    """Validate a restore point name, which PostgreSQL limits to 63 characters."""
     if not re.fullmatch(r"[A-Za-z0-9._-]{1,63}", text):
         raise argparse.ArgumentTypeError("use up to 63 of letters, digits, dot, hyphen, underscore")
     return text
@@ -182,7 +184,7 @@ def _prove(stock: Stock, arguments: argparse.Namespace) -> int:
 
 
 def _rehearse(stock: Stock, _: argparse.Namespace) -> int:
-    """Do both halves of the proof on the primary, for a timer; the playbook has a standby do the second."""
+    """Run the whole restore test on the primary, for the timer (the playbook restores on a standby)."""
     if not is_primary(stock.config.database):
         print(NOT_HERE)
         return OK
@@ -192,7 +194,7 @@ def _rehearse(stock: Stock, _: argparse.Namespace) -> int:
 
 
 def _proven(stock: Stock, point: str, claimed: figures.Figures) -> int:
-    # Written also after a failure: the alert fires by these metrics.
+    # Write the metrics even after a failure, because the alert depends on them.
     try:
         data = prove.judge(stock, point, claimed)
     finally:
@@ -202,7 +204,7 @@ def _proven(stock: Stock, point: str, claimed: figures.Figures) -> int:
 
 
 def _reach(stock: Stock, _: argparse.Namespace) -> int:
-    """Fail where the target is not the one that the primary writes to."""
+    """Fail if this node sees no repository in the target."""
     if all(stanza["status"]["code"] in UNMADE for stanza in stock.repository.info()):
         raise KeeperError(
             "the target holds no repository as this node sees it: mount backup_directory here as on the "
@@ -218,7 +220,7 @@ def _arguments() -> argparse.ArgumentParser:
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     parser.add_argument("--config", type=Path, default=config.DEFAULT_PATH)
-    parser.add_argument("--check-config", action="store_true", help="read the file and exit")
+    parser.add_argument("--check-config", action="store_true", help="validate the file and exit")
     commands = parser.add_subparsers(dest="command")
 
     def command(
@@ -235,7 +237,7 @@ def _arguments() -> argparse.ArgumentParser:
     command("verify", _verify, "read and check every byte of the target")
     init = command("init", _init, "make the repositories in the target")
     init.add_argument(
-        "--check", action="store_true", help="only say whether there is something to do"
+        "--check", action="store_true", help="only report whether anything would change"
     )
     command("reach", _reach, "see whether this node reads the same target as the primary")
     command("rehearse", _rehearse, "on the primary: figures and prove in one")
@@ -246,12 +248,12 @@ def _arguments() -> argparse.ArgumentParser:
         made = command(name, act, text)
         made.add_argument("--type", choices=TARGETS, default="default")
         made.add_argument("--target", default="", help="time (with offset), transaction id or name")
-        made.add_argument("--label", default="", help="a certain backup")
+        made.add_argument("--label", default="", help="backup to use")
         made.add_argument(
             "--timeline",
             type=int,
             default=0,
-            help="a certain timeline; else the one that the site was on at the target's time, or is on now",
+            help="timeline to follow; default: the one active at the target time, or the current one",
         )
     command(
         "fits", _fits, "see whether what was staged can still take the present database's place"
@@ -260,9 +262,9 @@ def _arguments() -> argparse.ArgumentParser:
     flow = command("flow", _flow, "put one flow back as it was")
     flow.add_argument("id", type=UUID)
     for made in (files, flow):
-        made.add_argument("--at", default="", help="the newest backup from before this time")
-        made.add_argument("--label", default="", help="a certain backup")
-        made.add_argument("--plan", action="store_true", help="only say what would be done")
+        made.add_argument("--at", default="", help="use the newest backup before this time")
+        made.add_argument("--label", default="", help="backup to use")
+        made.add_argument("--plan", action="store_true", help="only print the plan")
     command(
         "point", _point, "on the primary: name this moment, and wait until a restore can end there"
     ).add_argument("name", type=_named)

@@ -1,4 +1,4 @@
-"""The keeper's configuration: one JSON file, read strictly. It holds keys, so only root may read it."""
+"""The backup tool's configuration: one strictly validated JSON file, readable only by root because it holds keys."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ DEFAULT_PATH = Path("/etc/langflow-ha/backup.json")
 
 @dataclass(frozen=True, slots=True)
 class Database:
-    """The database of this node and its place in Patroni's cluster."""
+    """This node's database and its Patroni endpoint."""
 
     stanza: str
     version: str
@@ -25,7 +25,7 @@ class Database:
     application: str
     """Name of the database whose flows are exported."""
     login: str
-    """The role that LangFlow logs in to it with."""
+    """The role that LangFlow logs in as."""
     patroni_url: str
     ca_file: str
     certificate: str
@@ -34,7 +34,7 @@ class Database:
 
 @dataclass(frozen=True, slots=True)
 class ObjectStore:
-    """An S3 endpoint and a bucket in it. `ca_file` "": the system's store."""
+    """An S3 endpoint and bucket; an empty `ca_file` selects the system's trust store."""
 
     endpoint: str
     region: str
@@ -46,7 +46,7 @@ class ObjectStore:
 
 @dataclass(frozen=True, slots=True)
 class Retention:
-    """How many snapshots of files, flows and configuration are kept, the newest of each period."""
+    """How many daily, weekly and monthly snapshots of files, flows and configuration to keep."""
 
     days: int
     weeks: int
@@ -55,7 +55,7 @@ class Retention:
 
 @dataclass(frozen=True, slots=True)
 class Age:
-    """How old the newest backup of a kind may be."""
+    """The maximum age of the newest backup of one kind."""
 
     kind: str
     hours: float
@@ -63,7 +63,7 @@ class Age:
 
 @dataclass(frozen=True, slots=True)
 class Config:
-    """One node's configuration. Of each `…_store` and `…_directory` exactly one is given."""
+    """One node's configuration, with exactly one of each `…_store` and `…_directory` pair set."""
 
     site: str
     langflow_version: str
@@ -73,24 +73,24 @@ class Config:
     passphrase_file: str
     files_store: ObjectStore | None
     files_directory: str
-    """Where LangFlow's files are when they are in no bucket; "": they are."""
+    """Directory of LangFlow's files; empty if they are in a bucket."""
     files_owner_id: int
-    """Whom that directory belongs to. It may be a share, whose server gives root no rights."""
+    """UID that owns `files_directory`, which may be an NFS share that squashes root."""
     work_directory: str
     retention: Retention
     ages: tuple[Age, ...]
     textfile_directory: str
-    """Where the node exporter looks; "": no metrics."""
+    """The node exporter's textfile directory; empty disables the metrics."""
     scratch_port: int
 
     @property
     def limits(self) -> dict[Kind, float]:
-        """Kind → hours; kinds that are not listed are not made here."""
+        """Maximum age in hours by kind; unlisted kinds are not backed up."""
         return {Kind(age.kind): age.hours for age in self.ages}
 
     @property
     def work(self) -> Path:
-        """Directory of the keeper's own files."""
+        """The backup tool's working directory."""
         return Path(self.work_directory)
 
 

@@ -1,4 +1,4 @@
-"""Which backup serves a restore, what speaks against it, and whether backups are young enough. Pure."""
+"""Pure functions that choose the backup for a restore, find obstacles to it, and check backup ages."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from langflow_ha.keeper.model import REPLACED, Backup, Inventory, KeeperError, K
 from langflow_ha.keeper.repository import Target
 
 SEGMENTS_PER_LOG = 0x100
-"""WAL segments of 16 MiB in a file number; the kit never sets another segment size."""
+"""Number of 16 MiB WAL segments per log number; the kit never sets another segment size."""
 HOUR_S = 3600.0
 
 
 def states(inventory: Inventory, limits: Mapping[Kind, float]) -> list[State]:
-    """Return the standing of every kind that is made here and could be read."""
+    """Return the state of every configured kind whose repository was readable."""
     found = []
     for kind, hours in limits.items():
         if kind in inventory.unread:
@@ -29,7 +29,7 @@ def states(inventory: Inventory, limits: Mapping[Kind, float]) -> list[State]:
 
 
 def complaints(states_now: Sequence[State], at: float) -> list[str]:
-    """Return one line for every kind without a backup that is young enough."""
+    """Return one message for every kind without a recent backup."""
     found = []
     for state in states_now:
         if state.newest is None:
@@ -44,28 +44,28 @@ def complaints(states_now: Sequence[State], at: float) -> list[str]:
 
 
 def segment_number(name: str) -> int:
-    """Return a WAL segment's place in the order of its timeline."""
+    """Return a WAL segment's sequence number within its timeline."""
     return int(name[8:16], 16) * SEGMENTS_PER_LOG + int(name[16:24], 16)
 
 
 @dataclass(frozen=True, slots=True)
 class Gap:
-    """WAL that the archive lacks, from its first segment to its last one."""
+    """A range of WAL segments that is missing from the archive."""
 
     first: str
     last: str
     after: str
-    """The segment before it; "": it begins with the first one that is needed."""
+    """The segment before the gap; empty if the gap starts at the first required segment."""
 
     def __str__(self) -> str:
         return self.first if self.first == self.last else f"{self.first}..{self.last}"
 
 
 def gaps(wal: Iterable[str], start: str) -> list[Gap]:
-    """Return what is missing in the archive from segment `start` on.
+    """Return the gaps in the archive from segment `start` on.
 
-    A timeline begins in the segment in which the one before it ended, whose own copy is archived as
-    partial or not at all. So neighbours may overlap, but nothing may be missing between them.
+    A timeline starts in the segment where its parent ended, and the parent's copy of that segment is archived as partial or not at all. Consecutive
+    timelines may therefore overlap, but nothing may be missing between them.
     """
     lines: dict[str, list[int]] = {}
     for name in wal:
@@ -86,9 +86,9 @@ def gaps(wal: Iterable[str], start: str) -> list[Gap]:
 def _in_the_way(
     gap: Gap, backup: Backup, target: Target, at: float | None, archived: float
 ) -> bool:
-    """Tell whether a recovery cannot get to its target for this gap; `archived`: when the segment before it was.
+    """Return whether this gap certainly stops recovery from reaching its target.
 
-    Transactions are in the WAL before it is archived: one from later is not before the gap.
+    `archived` is when the segment before the gap was archived. A later transaction cannot lie before the gap.
     """
     if segment_number(gap.first) <= segment_number(backup.wal_stop):
         return True
@@ -98,9 +98,9 @@ def _in_the_way(
 def lost(
     wal: Mapping[str, float], backup: Backup, target: Target, at: float | None
 ) -> tuple[list[str], list[str]]:
-    """Return why WAL that is missing speaks against a restore, and of what cannot be told whether it does.
+    """Return refusals for WAL gaps that block the restore, and warnings for gaps that might.
 
-    `wal` are the segments on the way of the recovery, with the time at which each was archived.
+    `wal` maps the segments on the recovery path to the time when each was archived.
     """
     found = gaps(wal, backup.wal_start)
     sure = [gap for gap in found if _in_the_way(gap, backup, target, at, wal.get(gap.after, 0))]
@@ -131,10 +131,8 @@ def chosen(
 ) -> Backup:
     """Return the backup to start from: `label`, or the newest that was complete before the target.
 
-    `at` is the target's time where it is a time (seconds since the epoch), `line` what the recovery
-    goes along, if anywhere. Raises KeeperError when
-    none fits; backups of an xid or a name say not when that was, so there the newest is taken unless
-    `label` names one.
+    `at` is the time of a time target, in seconds since the epoch. `line` is the timeline to follow, if any. The time of an xid or a restore point is
+    unknown, so these use the newest backup unless `label` is set. Raises KeeperError if no backup fits.
     """
     databases = [backup for backup in backups if backup.kind is Kind.DATABASE]
     if not databases:
@@ -177,7 +175,7 @@ def release(version: str) -> tuple[int, ...]:
 
 
 def misfits(backup: Backup, postgresql: str, langflow: str, backups: Sequence[Backup]) -> list[str]:
-    """Return why a backup cannot be restored into what is installed here; `backups` are all of the database."""
+    """Return why a backup is incompatible with the installed versions, given all database `backups`."""
     found = []
     if release(backup.database)[:1] != release(postgresql)[:1]:
         found.append(
@@ -194,9 +192,9 @@ def misfits(backup: Backup, postgresql: str, langflow: str, backups: Sequence[Ba
 
 
 def _has_had(langflow: str, backup: Backup, backups: Sequence[Backup]) -> bool:
-    """Return whether this LangFlow, or an older one, has had the schema that is in a backup.
+    """Return whether this LangFlow version, or an older one, has used the backup's schema.
 
-    On the way back from an upgrade the database is an old one, and its backup still names the newer version.
+    During the rollback of an upgrade the database has the old schema, but its backup still names the newer version.
     """
     schema = backup.notes.get("langflow-schema", "")
     return bool(schema) and any(
@@ -207,7 +205,7 @@ def _has_had(langflow: str, backup: Backup, backups: Sequence[Backup]) -> bool:
 
 
 def lacking(needed: int, free: int, where: str) -> list[str]:
-    """Return why there is too little space for a restore (bytes); a tenth is left for whoever else writes there."""
+    """Return a refusal if the free bytes do not cover the restore plus 10 % for other writers."""
     if needed * 1.1 <= free:
         return []
     return [

@@ -1,9 +1,8 @@
-"""Rows and checksum of every table at one exact point of the WAL, so that a restore can be compared.
+"""Row counts and checksums of every table at an exact WAL position, for comparison with a restore.
 
-The live cluster goes on writing, so "compare with live" needs a point that both sides agree on. All
-tables are locked against writers for the moment in which a snapshot is taken and a restore point is
-written: nothing can commit between the two. The counting itself runs on the snapshot, without locks.
-A restore to that named point must then give the same figures, row for row.
+The live cluster keeps writing, so both sides need a common point. All tables are locked against writes while a snapshot is taken and a restore point
+is created, so nothing can commit between the two. Counting then runs on the snapshot, without those locks. A restore to that point must give the same
+counts and checksums.
 """
 
 from __future__ import annotations
@@ -29,8 +28,7 @@ FROM (
     ORDER BY 1
 ) tables
 """
-# \gexec hands the statements to the server as they are. In a script, psql would read a table's name as well, and do what
-# stands there behind a backslash, as the system's user postgres.
+# \gexec sends the statements to the server verbatim. In a script, psql would execute backslash commands in a table name, as the system user postgres.
 LOCK = f"""
 SELECT 'LOCK TABLE ' || string_agg(name, ', ') || ' IN SHARE MODE' {TABLES} \\gexec
 """
@@ -41,8 +39,7 @@ SELECT format(
     regexp_replace(name, '[[:cntrl:]]', ' ', 'g') || '|', name
 ) {TABLES} \\gexec
 """  # noqa: S608 - constants
-"""Prints `table|rows:checksum`; the checksum does not depend on the rows' order. It may take longer than the application's
-statements, whose limit the role brings along."""
+"""Prints `table|rows:checksum`, independent of row order. It lifts the role's statement timeout, because counting can take longer."""
 LOCK_WAIT = "1s"
 TRIES = 10
 ARCHIVES = """
@@ -54,14 +51,14 @@ POLL_S = 1.0
 
 
 def parsed(database: str, lines: list[str]) -> Figures:
-    """Return the figures in the output of `COUNT`."""
+    """Parse the output of `COUNT`."""
     return {
         f"{database}.{table}": value for table, _, value in (line.rpartition("|") for line in lines)
     }
 
 
 def now(server: Server) -> Figures:
-    """Return the figures of a server that nobody writes to."""
+    """Return the row counts and checksums of a server without writers."""
     found: Figures = {}
     for name in server.databases():
         found |= parsed(name, server.lines(COUNT, name))
@@ -69,7 +66,7 @@ def now(server: Server) -> Figures:
 
 
 class _Session:
-    """One psql that is fed line by line, because a snapshot lives as long as its session."""
+    """A long-lived psql process, because a snapshot lasts only as long as its session."""
 
     def __init__(self, server: Server, database: str) -> None:
         self.process = subprocess.Popen(
@@ -90,7 +87,7 @@ class _Session:
         return pipe
 
     def ask(self, script: str) -> list[str]:
-        """Send a script and return what it printed; raises KeeperError when psql gave up."""
+        """Send a script and return its output, or raise KeeperError if psql exits."""
         pipe = self._pipe(self.process.stdin)
         pipe.write(f"{script}\n\\echo ~done~\n")
         pipe.flush()
@@ -112,7 +109,7 @@ def _frozen(server: Server, databases: Sequence[str], point: str) -> Figures:
     with ExitStack() as stack:
         readers: dict[str, _Session] = {}
         lockers = []
-        # Logged in before the locks, which are to be short.
+        # Connect before locking, to keep the locks short.
         superuser = _Session(server, OWN)
         stack.callback(superuser.close)
         superuser.ask("SELECT 1;")
@@ -137,11 +134,11 @@ def _frozen(server: Server, databases: Sequence[str], point: str) -> Figures:
 
 
 def _archived(server: Server) -> None:
-    """Close the WAL segment that is being written and wait until it is in the archive."""
+    """Switch to a new WAL segment and wait until the previous one is archived."""
     (segment,) = server.lines("SELECT pg_walfile_name(pg_switch_wal());")
     until = time.monotonic() + ARCHIVE_S
     while time.monotonic() < until:
-        # `last_archived_wal` may also be the history file of a timeline, which is shorter.
+        # `last_archived_wal` may also name a timeline history file, whose name is shorter.
         (last,) = server.lines(
             "SELECT coalesce(last_archived_wal, '') || ' ' FROM pg_stat_archiver"
         )
@@ -154,27 +151,26 @@ def _archived(server: Server) -> None:
 
 
 def mark(server: Server, point: str) -> None:
-    """Write the restore point `point` on the primary, and return when a restore to it is possible."""
+    """Create the restore point `point` on the primary, and wait until it is archived."""
     server.lines(f"SELECT pg_create_restore_point('{point}');")
     _archived(server)
 
 
 def catch_up(server: Server) -> None:
-    """Have the archive hold all that a running primary has: what happened a minute ago may be in the segment that it still writes.
+    """Archive the primary's current WAL segment, which may hold the latest transactions.
 
-    Nothing is done where there is none, or its archive takes nothing.
+    Does nothing if no primary runs here or archiving is failing.
     """
     if server.psql(ARCHIVES, OWN).out.strip():
-        # A time is reached when something later was committed (PostgreSQL's recovery_target_time).
+        # PostgreSQL reaches recovery_target_time only when it finds a later commit.
         server.lines("SELECT pg_current_xact_id();")
         _archived(server)
 
 
 def at_restore_point(server: Server, point: str) -> Figures:
-    """Write the restore point `point` on the primary and return the figures that hold exactly there.
+    """Create the restore point `point` on the primary, and return the row counts and checksums at that point.
 
-    Writers wait for as long as the locks take, at most a second a try; then it gives way to them
-    and tries again. Raises KeeperError after ten tries.
+    Each attempt waits at most one second for a lock, then releases the blocked writers and retries. Raises KeeperError after ten attempts.
     """
     databases = server.databases()
     refusal = ""
@@ -192,7 +188,7 @@ def at_restore_point(server: Server, point: str) -> Figures:
 
 
 def differences(claimed: Figures, restored: Figures) -> list[str]:
-    """Return every table whose rows or checksum differ, in words; empty when all agree."""
+    """Return a message for every table whose row count or checksum differs."""
     found = []
     for table in sorted(claimed.keys() | restored.keys()):
         before, after = claimed.get(table), restored.get(table)

@@ -1,4 +1,4 @@
-"""Making backups. Every timer runs on every database node; only the primary's goes on from here."""
+"""Create backups; the timers run on every database node, but only the primary gets this far."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ from langflow_ha.keeper.stock import Stock
 
 DATABASE_TYPES = ("full", "diff", "incr")
 FLOOR = 64 * 2**20
-"""Bytes: with less than a few WAL segments' worth no backup of any kind is begun."""
+"""Minimum free bytes for any backup: a few WAL segments."""
 JOBS = (*DATABASE_TYPES, Kind.FILES, Kind.FLOWS, Kind.CONFIG)
 
 
 def make(stock: Stock, job: str) -> str:
-    """Make one backup on the primary and say what was made; raises KeeperError when it failed."""
+    """Create one backup on the primary and return a summary, or raise KeeperError."""
     _room(stock, job)
     if job in DATABASE_TYPES:
         return _database(stock, job)
@@ -71,9 +71,9 @@ def _schema(server: Server, database: str) -> str:
 
 
 def _room(stock: Stock, job: str) -> None:
-    """Refuse a backup for which a target directory has visibly no room; an object store cannot be asked.
+    """Refuse a backup if the target directory clearly lacks the space.
 
-    What pgBackRest says once it has none ("unable to write …: No such file or directory") helps nobody.
+    pgBackRest's own error ("unable to write …: No such file or directory") is misleading. An object store does not report free space.
     """
     directory = stock.config.target_directory
     if not directory:

@@ -1,4 +1,4 @@
-"""What the node exporter reads. Pure, but for the clock of a stopwatch."""
+"""Backup metrics for the node exporter; pure except for the stopwatch."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ HELP = {
 
 @dataclass(frozen=True, slots=True)
 class Archive:
-    """The primary's archiver."""
+    """The state of the primary's WAL archiver."""
 
     failing: bool
     waiting: int
@@ -49,7 +49,7 @@ def samples(
     archive: Archive | None,
     proof: Mapping[str, float],
 ) -> Iterator[Sample]:
-    """Return every sample; `proof` has values of `verify_*` by name, none before the first one."""
+    """Yield every sample; `proof` holds the `verify_*` values and is empty before the first restore test."""
     for state in states:
         label = f'kind="{state.kind}"'
         newest = state.newest
@@ -82,7 +82,7 @@ def rendered(found: Iterator[Sample]) -> str:
 
 
 class Watch:
-    """How long something took; read after the block."""
+    """Elapsed time, available after the block ends."""
 
     seconds: float = 0.0
 

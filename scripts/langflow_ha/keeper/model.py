@@ -1,4 +1,4 @@
-"""What a backup is, and what is told about all of them. Values only."""
+"""Data types for backups and their status."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from enum import StrEnum
 
 
 class Kind(StrEnum):
-    """What is saved; each kind has its own clock."""
+    """A kind of backup, each with its own schedule."""
 
     DATABASE = "database"
     FILES = "files"
@@ -16,15 +16,15 @@ class Kind(StrEnum):
 
 
 REPLACED = "replaced"
-"""Type of a snapshot that a restore took of what it replaced. Only by its label is it brought back."""
+"""Type of the snapshot that a restore takes of the files it replaces. It can be restored only by its label."""
 
 
 class KeeperError(Exception):
-    """Something cannot be done; the text says what, why and how to mend it."""
+    """An operation failed; the message says what, why and how to fix it."""
 
 
 class LockedError(KeeperError):
-    """Somebody else is at work in the repository of files."""
+    """Another process holds the lock on the restic repository."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,13 +34,13 @@ class Backup:
     kind: Kind
     label: str
     at: float
-    """When it was complete: nothing later is in it (a database's WAL aside)."""
+    """Completion time. The backup contains nothing later, apart from a database's WAL."""
     size: int
-    """What a restore of it would write."""
+    """Size when restored."""
     stored: int
-    """What it added to the target."""
+    """Size added to the target."""
     type: str = ""
-    """A database's: full, diff or incr. Of files REPLACED, or ""."""
+    """For the database: full, diff or incr. For files: REPLACED or empty."""
     seconds: float = 0.0
     wal_start: str = ""
     wal_stop: str = ""
@@ -52,24 +52,24 @@ class Backup:
 
 @dataclass(frozen=True, slots=True)
 class State:
-    """One kind's standing at one moment."""
+    """The current state of one kind of backup."""
 
     kind: Kind
     newest: Backup | None
     count: int
     limit_hours: float
     young: bool
-    """The newest one is not older than the limit."""
+    """Whether the newest backup is within the age limit."""
     oldest_at: float
-    """When the oldest one was complete; 0: there is none."""
+    """Completion time of the oldest backup; 0 if there is none."""
 
 
 @dataclass(frozen=True, slots=True)
 class Inventory:
-    """All that the target holds, and what is wrong with it."""
+    """All backups in the target, and the problems found."""
 
     at: float
     backups: tuple[Backup, ...]
     problems: tuple[str, ...] = ()
     unread: frozenset[Kind] = frozenset()
-    """Kinds of which nothing is known, because their part of the target could not be read."""
+    """Kinds whose repository could not be read."""

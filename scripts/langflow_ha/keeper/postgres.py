@@ -1,4 +1,4 @@
-"""Asking a database, and running a second server beside Patroni's on files that were restored."""
+"""Query PostgreSQL, and run a scratch server on restored files beside Patroni's server."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ PATRONI_S = 5
 RECOVERY_S = 3600.0
 POLL_S = 0.5
 OWN = "postgres"
-"""The server's own database, in which no application may make anything."""
+"""The maintenance database, in which applications cannot create objects."""
 NOT_YET = "not accepting connections"
 HBA = "pg_hba.scratch.conf"
 RECOVERY = re.compile(
@@ -30,14 +30,14 @@ RECOVERY = re.compile(
 )
 
 UNGIVEN = re.compile(r" P\d\d +ERROR: (\[\d+\]: .*)")
-"""How pgBackRest says, in the log of the server that asked, that it cannot give a file which the archive has."""
+"""The error that pgBackRest writes to the server log when it cannot read an archived file."""
 LAST = re.compile(r"last completed transaction was at log time (.*)")
 
 
 def cut_short(log: str) -> str:
-    """Return why a recovery ended before the end of the archive, by the server's log; "": it did not.
+    """Return why recovery stopped before the end of the archive according to the server log, or "" if it did not.
 
-    PostgreSQL takes WAL that cannot be read for the end of the archive, and opens: all that came later would be lost in silence.
+    PostgreSQL treats unreadable WAL as the end of the archive and starts up, which would silently lose all later transactions.
     """
     ungiven = UNGIVEN.search(log)
     if not ungiven:
@@ -52,12 +52,12 @@ def cut_short(log: str) -> str:
 
 
 def is_primary(database: Database) -> bool:
-    """Ask Patroni, the one authority, whether this node's server is the primary; no answer is a no."""
+    """Ask Patroni whether this node is the primary, and treat no answer as no."""
     return _is(database, "primary")
 
 
 def is_standby(database: Database) -> bool:
-    """Ask Patroni whether this node's server is a standby that works; no answer is a no."""
+    """Ask Patroni whether this node is a healthy standby, and treat no answer as no."""
     return _is(database, "replica")
 
 
@@ -74,10 +74,10 @@ def _is(database: Database, role: str) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class Server:
-    """A PostgreSQL server that is reached by a unix socket.
+    """A PostgreSQL server on a Unix socket.
 
-    The superuser works in the database `postgres` alone. In an application's, whoever asks also runs what its owner
-    left there: functions, operators, casts. Code in flows can log in as that owner, so the keeper does the same.
+    The superuser connects only to the database `postgres`. A query in an application database can run functions, operators and casts that the owner
+    defined, and flow code can log in as that owner. The backup tool therefore uses the owner's role there.
     """
 
     socket_directory: str
@@ -87,7 +87,7 @@ class Server:
     run: Run
 
     def command(self, name: str) -> list[str]:
-        """Return the psql that reads a script for database `name`; it stops at the first error."""
+        """Return the psql command that runs a script in database `name` and stops at the first error."""
         return [
             *("psql", "--no-psqlrc", "--quiet", "--tuples-only", "--no-align"),
             *("--set=ON_ERROR_STOP=1", f"--host={self.socket_directory}", f"--port={self.port}"),
@@ -103,11 +103,11 @@ class Server:
         done = self.psql(script, name)
         if done.code:
             raise KeeperError(f"database {name}: {done.reason}")
-        # Not splitlines: text that users write may hold what Unicode calls the end of a line.
+        # Not splitlines(): user text may contain Unicode line separators.
         return [line for line in done.out.split("\n") if line]
 
     def databases(self) -> list[str]:
-        """Return the application's databases, those that were set aside too."""
+        """Return the application's databases, including those that were set aside."""
         return self.lines(
             "SELECT datname FROM pg_database "  # noqa: S608 - a role of the inventory, which preflight has checked
             f"WHERE NOT datistemplate AND pg_has_role('{self.login}', datdba, 'USAGE') ORDER BY 1"
@@ -120,9 +120,9 @@ def live(database: Database, run: Run) -> Server:
 
 
 class Scratch:
-    """A server on restored files, in a directory and on a port of its own, unknown to Patroni.
+    """A server on restored files, with its own directory and port, unknown to Patroni.
 
-    It listens on 127.0.0.1 and its own socket, archives nothing, and takes few resources.
+    It listens on 127.0.0.1 and its own socket, archives nothing, and uses few resources.
     """
 
     def __init__(self, repository: Repository, directory: Path, port: int, run: Run) -> None:
@@ -135,11 +135,11 @@ class Scratch:
 
     @property
     def server(self) -> Server:
-        """The way to ask it."""
+        """The `Server` for querying the scratch database."""
         return Server(str(self.socket), self.port, self.repository.database.login, self._run)
 
     def prepare(self) -> None:
-        """Make empty directories that belong to postgres; raises KeeperError when files are there."""
+        """Create empty directories owned by postgres, or raise KeeperError if the data directory has files."""
         if self.directory.exists() and any(self.directory.iterdir()):
             raise KeeperError(
                 f"{self.directory} is not empty: a restore is under way there or was given up; "
@@ -150,10 +150,10 @@ class Scratch:
             shutil.chown(path, USER, USER)
 
     def fill(self, target: Target, label: str) -> None:
-        """Restore the files of backup `label` and what recovery needs to reach `target`.
+        """Restore the files of backup `label`, and configure recovery to stop at `target`.
 
-        With a spool of its own: the command empties the stanza's. A segment that the running server archives meanwhile
-        would never be told to be there, and its shutdown would wait `archive-timeout` for that.
+        Uses a separate spool path, because the restore empties the stanza's spool. The running server would lose the acknowledgement of a segment
+        being archived, and its shutdown would wait for `archive-timeout`.
         """
         self.repository.demand(
             f"restoring backup {label}",
@@ -174,7 +174,7 @@ class Scratch:
                 f"-c unix_socket_directories={self.socket}",
                 "-c archive_mode=off",
                 "-c archive_command=",
-                # Patroni's names are of no use here: nobody would confirm a commit.
+                # Without Patroni's standbys, a synchronous commit would never be confirmed.
                 "-c synchronous_standby_names=",
                 "-c primary_conninfo=",
                 "-c primary_slot_name=",
@@ -185,7 +185,7 @@ class Scratch:
             ]
         )
         hba = self.directory / HBA
-        # Only postgres gets into the socket's directory, who may be anybody here.
+        # Trust is safe here: only postgres can enter the socket directory.
         hba.write_text("local all all trust\nhost all all 127.0.0.1/32 scram-sha-256\n", "utf-8")
         shutil.chown(hba, USER, USER)
         return self._run(
@@ -199,7 +199,7 @@ class Scratch:
         )
 
     def recover(self) -> float:
-        """Start it, wait until it has replayed everything and is open; return the seconds that took."""
+        """Start the server, wait until recovery ends, and return the seconds taken."""
         begun = time.monotonic()
         done = self._start()
         while done.code == 0 and time.monotonic() - begun < RECOVERY_S:
@@ -233,12 +233,12 @@ class Scratch:
         return "; ".join(told[-3:]) or done.reason
 
     def running(self) -> bool:
-        """Tell whether its postmaster lives."""
+        """Return whether the postmaster is running."""
         binary = f"{self.repository.database.bin_directory}/pg_ctl"
         return self._run([binary, "status", f"--pgdata={self.directory}"], user=USER).code == 0
 
     def stop(self) -> None:
-        """Shut it down cleanly; a server that does not run is left alone."""
+        """Shut the server down cleanly if it is running."""
         if not self.running():
             return
         binary = f"{self.repository.database.bin_directory}/pg_ctl"
@@ -249,10 +249,9 @@ class Scratch:
             raise KeeperError(f"the server on {self.directory} does not stop: {done.reason}")
 
     def settle(self) -> None:
-        """Stop it and take off what only its recovery needed, so that Patroni can run these files.
+        """Stop the server and remove its recovery settings, so that Patroni can use the data directory.
 
-        Left in postgresql.auto.conf, the target would end the recovery of a later standby, and
-        `archive_mode = off` the archive.
+        If left in postgresql.auto.conf, the target would stop a later standby's recovery, and `archive_mode = off` would disable archiving.
         """
         self.stop()
         self._announce()
@@ -264,10 +263,10 @@ class Scratch:
         self.log.unlink(missing_ok=True)
 
     def _announce(self) -> None:
-        """Have the timeline that began here archived, once these files are the cluster's.
+        """Mark the new timeline's history file to be archived once the cluster runs on this data directory.
 
-        It archived nothing itself. PostgreSQL counts timelines up to the first that the archive lacks: a later restore would
-        take the same number again, and the archive refuse its WAL for ever.
+        The scratch server archives nothing, and PostgreSQL picks the first timeline number missing from the archive. A later restore would reuse the
+        number, and the archive would reject its WAL permanently.
         """
         wal = self.directory / "pg_wal"
         for history in wal.glob("*.history"):
@@ -278,7 +277,7 @@ class Scratch:
                 shutil.chown(ready, USER, USER)
 
     def remove(self) -> None:
-        """Stop it and take its files away."""
+        """Stop the server and delete its files."""
         if self.directory.exists():
             self.stop()
         for path in (self.directory, self.socket):
@@ -288,7 +287,7 @@ class Scratch:
 
 @contextmanager
 def cleared(scratch: Scratch) -> Iterator[Scratch]:
-    """Remove the scratch server whatever happens."""
+    """Remove the scratch server after the block, even on failure."""
     try:
         yield scratch
     finally:

@@ -1,4 +1,4 @@
-"""The proof of a backup: restore it, recover it, and compare it with what it must hold."""
+"""The restore test: restore and recover a backup, then compare it with the expected contents."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ ADMIN = "/usr/local/lib/langflow-ha/langflow-admin"
 ENVIRONMENT = Path("/etc/langflow/langflow.env")
 SCRATCH = "proof"
 UNKNOWN = "No such command"
-"""What LangFlow's command line says to a command that its version does not have."""
+"""The error that LangFlow's CLI prints for a command that its version lacks."""
 
 
 @dataclass(frozen=True, slots=True)
 class Proof:
-    """The outcome of one proof. `integrity`: "" clean, None not asked, else what it found."""
+    """The result of one restore test; `integrity` is "" if clean, None if not run, else the findings."""
 
     point: str
     backup: str
@@ -38,11 +38,11 @@ class Proof:
 
     @property
     def passed(self) -> bool:
-        """Whether the backup is proven: everything compared was equal, and the integrity check did not object."""
+        """Whether all tables matched and the integrity check found nothing."""
         return not self.differences and not self.integrity
 
     def as_data(self, at: float) -> dict[str, Any]:
-        """Return it for the record, with its metrics."""
+        """Return the result as a record, with its metrics."""
         return {
             "at": at,
             "passed": self.passed,
@@ -66,7 +66,7 @@ class Proof:
 
 
 def unfinished(point: str, reason: str, at: float) -> dict[str, Any]:
-    """Return the record of a proof that ended before there was anything to compare: nothing was measured."""
+    """Return the record of a restore test that failed before the comparison, without measurements."""
     nothing = Proof(point, "", 0, 0, 0, 0.0, (reason,), None).as_data(at)
     measured = {"verify_timestamp_seconds": at, "verify_success": 0.0}
     return nothing | {"integrity": "not run", "metrics": measured}
@@ -80,7 +80,7 @@ def prove(stock: Stock, point: str, claimed: figures.Figures) -> Proof:
     config = stock.config
     directory = Path(config.database.data_directory).parent / SCRATCH
     scratch = Scratch(stock.repository, directory, config.scratch_port, stock.run)
-    # Left behind by a proof that was killed: nothing of it is needed.
+    # Remove what a killed restore test left behind.
     scratch.remove()
     with cleared(scratch):
         scratch.prepare()
@@ -102,9 +102,9 @@ def prove(stock: Stock, point: str, claimed: figures.Figures) -> Proof:
 
 
 def langflows_verdict(stock: Stock) -> str | None:
-    """Run LangFlow's own check on the scratch server: its settings, with the database's address changed.
+    """Run LangFlow's integrity check with its own settings, pointed at the scratch server.
 
-    None: there is no LangFlow on this node, or one that does not know the command (before 1.13).
+    Returns None if this node has no LangFlow, or a version without the command (before 1.13).
     """
     if not ENVIRONMENT.exists() or not Path(ADMIN).exists():
         return None
@@ -129,9 +129,9 @@ def langflows_verdict(stock: Stock) -> str | None:
 
 
 def judge(stock: Stock, point: str, claimed: figures.Figures) -> dict[str, Any]:
-    """Prove the newest backup, keep the outcome and return it.
+    """Test the newest backup, then record and return the result.
 
-    What cannot be restored is not proven: an exception is kept as a failed proof, and goes on.
+    An exception is recorded as a failed test and re-raised.
     """
     try:
         data = prove(stock, point, claimed).as_data(time.time())
@@ -143,7 +143,7 @@ def judge(stock: Stock, point: str, claimed: figures.Figures) -> dict[str, Any]:
 
 
 def _record(stock: Stock, data: dict[str, Any]) -> None:
-    """Keep an outcome: the last one for the metrics, all of them in a journal."""
+    """Save a result as the latest one for the metrics, and append it to the history."""
     write_atomically(stock.config.work / PROOF, json.dumps(data))
     with (stock.config.work / "proofs.jsonl").open("a", encoding="utf-8") as journal:
         journal.write(json.dumps(data) + "\n")

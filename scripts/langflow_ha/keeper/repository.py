@@ -1,4 +1,4 @@
-"""The database's backups: a thin layer over pgBackRest, which runs as postgres."""
+"""Database backups: a thin wrapper around pgBackRest, which runs as postgres."""
 
 from __future__ import annotations
 
@@ -15,24 +15,24 @@ from langflow_ha.keeper.shell import Done, Run
 
 USER = "postgres"
 EMPTY = (1, 2, 3)
-"""pgBackRest's codes for a stanza without a backup, which is no error: no path, no valid backup, no data."""
+"""pgBackRest's status codes for a stanza without a backup, which is not an error: no path, no valid backup, no data."""
 UNMADE = (1, 3)
-"""Those of them for one that has to be made."""
+"""The status codes that mean the stanza must still be created."""
 BUSY = 50
 """pgBackRest's exit code for a lock that another process holds."""
 TRIES, TRY_S = 30, 2.0
 UNOPENED = "unable to load info file"
-"""What pgBackRest says of the files that it opens first, whatever the reason."""
+"""pgBackRest's message for any failure to load its info files."""
 NOISE = re.compile("CryptoError|FormatError")
-"""What a wrong passphrase makes of a file: at times something that can be decrypted."""
+"""Errors from a wrong passphrase, which sometimes decrypts a file to garbage instead of failing."""
 DAMAGED = (26, 29, 55, 95)
-"""Its exit codes for a file of other content than was written, of no known form, that is gone, or that cannot be decrypted."""
+"""pgBackRest's exit codes for a checksum mismatch, a bad format, a missing file and a decryption failure."""
 BEYOND = "416 (Requested Range Not Satisfiable)"
-"""What an object store answers who asks for a part of a truncated file that is no more."""
+"""An object store's response to a range request beyond the end of a truncated file."""
 
 
 def explained(done: Done, doing: str) -> KeeperError:
-    """Return the error of a pgBackRest run, with the mend where the cause is known."""
+    """Return the error for a failed pgBackRest run, with the fix if the cause is known."""
     text, said = done.reason, done.error + done.out
     if UNOPENED in said and "FileMissingError" in said:
         return KeeperError(f"{doing}: there is no repository in the target yet; run site.yml")
@@ -62,7 +62,7 @@ def explained(done: Done, doing: str) -> KeeperError:
 
 
 def backups(info: Sequence[Mapping[str, Any]]) -> list[Backup]:
-    """Return the backups in `pgbackrest info --output=json`, oldest first; those with errors are none."""
+    """Return the backups in `pgbackrest info --output=json`, oldest first, without those that have errors."""
     found = []
     for stanza in info:
         versions = {db["id"]: str(db["version"]) for db in stanza.get("db", [])}
@@ -91,12 +91,12 @@ def backups(info: Sequence[Mapping[str, Any]]) -> list[Backup]:
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """Where a recovery stops. `type` "default": at the end of the archive."""
+    """A recovery target; type "default" means the end of the archive."""
 
     type: str = "default"
     value: str = ""
     timeline: str = ""
-    """Number of the one to go along, or `current`: the backup's. Empty is pgBackRest's own choice."""
+    """Timeline number to follow, or `current` for the backup's own. If empty, pgBackRest chooses."""
 
     @property
     def options(self) -> list[str]:
@@ -117,7 +117,7 @@ class Repository:
         self._run = run
 
     def call(self, command: str, *options: str) -> Done:
-        """Run one command of pgBackRest; an exit code is no exception."""
+        """Run a pgBackRest command without raising on a non-zero exit code."""
         stanza = f"--stanza={self.database.stanza}"
         return self._run(["pgbackrest", stanza, command, *options], user=USER)
 
@@ -129,10 +129,10 @@ class Repository:
         return done.out
 
     def info(self) -> list[dict[str, Any]]:
-        """Return what the repository says of itself; raises KeeperError when it cannot be read."""
+        """Return the parsed output of `pgbackrest info`, or raise KeeperError if the repository is unreadable."""
         text = self.demand("reading the repository", "info", "--output=json")
         try:
-            # What a wrong passphrase makes of a file is quoted as it is, control characters included.
+            # With a wrong passphrase, the output quotes garbage verbatim, including control characters.
             parsed: list[dict[str, Any]] = json.loads(text, strict=False)
         except ValueError:
             raise explained(
@@ -150,7 +150,7 @@ class Repository:
         return parsed
 
     def create(self) -> None:
-        """Make the stanza. The archiver, which fails until it is there, holds the same lock now and then."""
+        """Create the stanza, retrying because the archiver takes the same lock while it fails for lack of a stanza."""
         done = Done(BUSY, "", "")
         for _ in range(TRIES):
             done = self.call("stanza-create")
@@ -170,7 +170,7 @@ class Repository:
             )
 
     def wal(self) -> dict[str, float]:
-        """Return all WAL segments in the archive, and when each got there (seconds since the epoch)."""
+        """Return all archived WAL segments with the time when each was archived (seconds since the epoch)."""
         text = self.demand(
             "listing the archive",
             "repo-ls",
@@ -182,7 +182,7 @@ class Repository:
         return {name[:24]: float(file["time"]) for name, file in files if _is_segment(name)}
 
     def births(self, info: Sequence[Mapping[str, Any]]) -> dict[int, float]:
-        """Return when the archive got the history of each timeline (seconds since the epoch)."""
+        """Return when each timeline's history file was archived (seconds since the epoch)."""
         text = self.demand(
             "listing the timelines",
             *("repo-ls", "--output=json", r"--filter=^[0-9A-F]{8}\.history$", self._archive(info)),
@@ -190,7 +190,7 @@ class Repository:
         return {int(name[:8], 16): float(file["time"]) for name, file in json.loads(text).items()}
 
     def history(self, info: Sequence[Mapping[str, Any]], timeline: int) -> str:
-        """Return what PostgreSQL wrote down of the way to a timeline."""
+        """Return the contents of a timeline's history file."""
         file = f"{self._archive(info)}/{timeline:08X}.history"
         return self.demand(f"reading the history of timeline {timeline}", "repo-get", file)
 
@@ -200,14 +200,14 @@ class Repository:
         return f"archive/{self.database.stanza}/{newest['version']}-{newest['id']}"
 
     def verify(self) -> list[str]:
-        """Read everything in the repository and return what is damaged; takes long."""
-        # Its log alone names the files.
+        """Read the whole repository, which is slow, and return the damage found."""
+        # Only the log output names the damaged files.
         options = ("--output=text", "--verbose", "--log-level-console=info")
         return damages(self.demand("verifying the repository", "verify", *options))
 
 
 def _is_segment(name: str) -> bool:
-    """Tell whether a file of the archive is a whole WAL segment: 24 digits, a dash, its checksum."""
+    """Return whether an archive file is a complete WAL segment: 24 hex digits, a dash and a checksum."""
     return len(name) > 24 and name[24] == "-" and all(c in "0123456789ABCDEF" for c in name[:24])
 
 
@@ -216,6 +216,6 @@ WHOLE = re.compile(r"^ +(No usable .+|backup: \S+, status: invalid)", re.MULTILI
 
 
 def damages(report: str) -> list[str]:
-    """Return what `pgbackrest verify` found wrong: files by their names, and what is lost with them."""
+    """Return the damaged files and the unusable backups in a `pgbackrest verify` report."""
     files = (f"{file}: {fault}" for fault, file in FAULT.findall(report))
     return [*dict.fromkeys([*files, *WHOLE.findall(report)])]

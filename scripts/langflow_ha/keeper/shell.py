@@ -1,4 +1,4 @@
-"""Running programs: as root or as postgres, secrets in the environment only."""
+"""Run programs as root or postgres, passing secrets only in the environment."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ SEARCH_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 TELLING_LINES = 4
 MARKED = re.compile(r"ERROR:|HINT:|FATAL")
 STAMP = re.compile(r"^\d{4}-\d\d-\d\d [\d:.]+ P\d\d +")
-"""Time and process, with which pgBackRest begins a line."""
+"""The timestamp and process number that start a pgBackRest log line."""
 FULL = re.compile("no space left on device|XMinioStorageFull|minimum free drive threshold", re.I)
-"""What a full file system says, and MinIO: its code, and its message, which is all that restic repeats."""
+"""Out-of-space errors of a file system and of MinIO. restic repeats only MinIO's message, not its error code."""
 
 
 @dataclass(frozen=True, slots=True)
 class Done:
-    """What a program left behind."""
+    """The exit code and output of a program."""
 
     code: int
     out: str
@@ -32,7 +32,7 @@ class Done:
 
     @property
     def reason(self) -> str:
-        """The lines that say why: the first that are marked as errors or hints, or else the last ones."""
+        """The reason for a failure: the first error or hint lines, or else the last lines of output."""
         lines = [line.strip() for line in (self.error or self.out).splitlines() if line.strip()]
         marked = [STAMP.sub("", line) for line in lines if MARKED.search(line)]
         telling = marked[:TELLING_LINES] or lines[-TELLING_LINES:]
@@ -40,12 +40,12 @@ class Done:
 
     @property
     def full(self) -> bool:
-        """Whether it failed for want of room."""
+        """Whether the program failed for lack of disk space."""
         return bool(self.code and FULL.search(self.error + self.out))
 
 
 class Run(Protocol):
-    """Runs a program and waits for it; the tests put a fake in its place."""
+    """A callable that runs a program to completion; tests substitute a fake."""
 
     def __call__(
         self,
@@ -56,7 +56,7 @@ class Run(Protocol):
         stdin: str = "",
         group_of: str = "",
     ) -> Done:
-        """Return what became of it; an exit code is no exception."""
+        """Return the result without raising on a non-zero exit code."""
 
 
 def run(
@@ -69,7 +69,7 @@ def run(
 ) -> Done:
     """Run a program without a shell and without any of the caller's environment.
 
-    `group_of` names a file whose group `user` gets besides its own, as the database's unit gives it.
+    `user` gets the group of the file `group_of` as a supplementary group, as in the database's unit.
     """
     more = [Path(group_of).stat().st_gid] if group_of else []
     identity: dict[str, Any] = (
@@ -81,7 +81,7 @@ def run(
             input=stdin,
             capture_output=True,
             text=True,
-            # What it tries to read with a wrong passphrase is not text.
+            # With a wrong passphrase, the output may contain binary garbage.
             errors="replace",
             check=False,
             cwd="/",

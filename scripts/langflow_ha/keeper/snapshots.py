@@ -1,4 +1,4 @@
-"""Backups of files, flows and configuration: a thin layer over restic (encrypted, deduplicated, checked)."""
+"""Backups of files, flows and configuration: a thin wrapper around restic."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ WRONG_PASSWORD = 12
 DAMAGED = re.compile(
     r"ciphertext verification failed|invalid data returned|file .*is too short|ReadFull.*no such file"
 )
-"""What it says of a file that was altered, truncated or removed; the exit code is that of any error."""
+"""restic's messages for an altered, truncated or missing file, which has no exit code of its own."""
 DAY_S = 86400.0
 
 
 def explained(done: Done, doing: str) -> KeeperError:
-    """Return the error of a restic run, with the mend where the cause is known."""
+    """Return the error for a failed restic run, with the fix if the cause is known."""
     if done.code == WRONG_PASSWORD:
         return KeeperError(
             f"{doing}: the passphrase does not open the repository; give the secret_backup_passphrase "
@@ -54,7 +54,7 @@ def explained(done: Done, doing: str) -> KeeperError:
 
 
 def backups(raw: Sequence[Mapping[str, Any]]) -> list[Backup]:
-    """Return the snapshots in `restic snapshots --json`, oldest first; those of no kind are left out."""
+    """Return the snapshots of known kinds in `restic snapshots --json`, oldest first."""
     found = []
     for snapshot in raw:
         tags = snapshot.get("tags") or []
@@ -114,7 +114,7 @@ class Snapshots:
         return values
 
     def call(self, *arguments: str) -> Done:
-        """Run one command of restic; an exit code is no exception."""
+        """Run a restic command without raising on a non-zero exit code."""
         return self._run(["restic", "--retry-lock=5m", *arguments], environment=self._environment)
 
     def demand(self, doing: str, *arguments: str) -> str:
@@ -125,7 +125,7 @@ class Snapshots:
         return done.out
 
     def ensure(self, *, create: bool) -> bool:
-        """Return whether the repository had to be made, or would have to; raises KeeperError when it does not open."""
+        """Return whether the repository was missing, and create it if `create`; raises KeeperError if it cannot be opened."""
         done = self.call("cat", "config", "--no-lock")
         if done.code == 0:
             return False
@@ -137,12 +137,12 @@ class Snapshots:
 
     def saved(self) -> list[Backup]:
         """Return all snapshots of known kinds."""
-        # Every node looks every few minutes: a lock of one that dies at it would stand in the way of all that write.
+        # No lock: every node lists snapshots every few minutes, and a lock left by a crash would block writers.
         text = self.demand("listing snapshots", "snapshots", "--json", "--no-lock")
         return backups(json.loads(text))
 
     def _unlock(self) -> None:
-        """Remove what dead nodes left: restic honours a lock for ever, and takes away only stale ones here."""
+        """Remove the stale locks of dead nodes, which restic would otherwise honour forever."""
         self.demand("removing stale locks", "unlock", "--quiet")
 
     def save(self, kind: Kind, path: Path, *more_tags: str) -> None:
@@ -152,9 +152,9 @@ class Snapshots:
         self.demand(f"saving {path}", "backup", "--quiet", tag, host, str(path))
 
     def thin_out(self, kind: Kind) -> None:
-        """Let those snapshots go that the retention does not keep."""
+        """Remove the snapshots that the retention policy does not keep."""
         keep = self.config.retention
-        # By their age: restic counts the days that have one, and there may never be another restore.
+        # Expire these by age: restic counts only days that have a snapshot, and there may never be another restore.
         oldest = time.time() - keep.days * DAY_S
         old = [b.label for b in self.saved() if b.type == REPLACED and b.at < oldest]
         self._unlock()
@@ -169,17 +169,17 @@ class Snapshots:
         )
 
     def missing(self, label: str, path: Path, into: Path) -> int:
-        """Return how much (bytes) of the snapshot of `path` is not in `into`, and would be written there."""
+        """Return how many bytes a restore of the snapshot of `path` would write to `into`."""
         command = ["restore", "--dry-run", "--json", "--quiet", "--no-lock"]
         doing = f"comparing with snapshot {label}"
         text = self.demand(doing, *command, f"{label}:{path}", f"--target={into}")
         return int(json.loads(text).get("bytes_restored", 0))
 
     def restore(self, label: str, path: Path, into: Path) -> None:
-        """Write the snapshot of `path` to `into`, each file verified."""
+        """Restore the snapshot of `path` to `into`, and verify each file."""
         command = ["restore", "--quiet", f"{label}:{path}", f"--target={into}", "--verify"]
         self._unlock()
-        # A lock keeps others from thinning out what is being read; a dead node's does not keep a restore waiting.
+        # The lock prevents pruning during the restore, but a dead node's lock must not block the restore.
         done = self.call(*command)
         if done.code == LOCKED:
             done = self.call(*command, "--no-lock")
@@ -187,13 +187,13 @@ class Snapshots:
             raise explained(done, f"restoring snapshot {label}")
 
     def verify(self) -> list[str]:
-        """Read and check everything in the repository; return what is damaged. Takes long."""
+        """Read and check the whole repository, which is slow, and return the damage found."""
         self._unlock()
         done = self.call("check", "--read-data", "--quiet")
         if done.code == LOCKED:
             raise explained(done, "reading all snapshots")
         if not done.code:
             return []
-        # What is damaged, then, in paragraphs of their own, restic's advice.
+        # The first paragraph lists the damage; the rest is restic's advice.
         named = (done.error.strip() or done.reason).partition("\n\n")[0]
         return [f"snapshots: {line.strip()}" for line in named.splitlines()]

@@ -1,4 +1,4 @@
-"""What is saved besides the database: LangFlow's files and its flows, both gathered into a directory."""
+"""Collect LangFlow's files and flows into local directories for backup."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ SELECT to_jsonb(f) || jsonb_build_object('project', p.name, 'user', u.username)
 FROM flow f JOIN "user" u ON u.id = f.user_id LEFT JOIN folder p ON p.id = f.folder_id ORDER BY f.id;
 """
 VOLATILE = ("updated_at", "version_token", "last_modified_by")
-"""Columns that change although the flow does not; they would spoil comparisons."""
+"""Columns that change even when the flow does not, and would distort comparisons."""
 VERSION = "langflow_version"
 ADDED = frozenset({"project", "user", VERSION})
-"""What the export tells of a flow besides its columns."""
+"""Keys that the export adds to a flow's columns."""
 
 
 def rclone_environment(store: ObjectStore) -> dict[str, str]:
-    """Return rclone's settings for a remote called `store`; nothing of it is on a command line."""
+    """Return the environment for an rclone remote named `store`, which keeps the keys off the command line."""
     prefix = "RCLONE_CONFIG_STORE_"
     values = {
         f"{prefix}TYPE": "s3",
@@ -51,7 +51,7 @@ def rclone_environment(store: ObjectStore) -> dict[str, str]:
 
 
 def as_owner(number: int, *rights: str) -> list[str]:
-    """Return what runs a command as a user of this number, with these of root's rights besides."""
+    """Return a command prefix that runs a program as UID `number` with the given capabilities."""
     more = ",".join(f"+{right}" for right in rights)
     identity = [f"--reuid={number}", f"--regid={number}", "--clear-groups"]
     return ["setpriv", *identity, f"--inh-caps={more}", f"--ambient-caps={more}"]
@@ -66,12 +66,12 @@ class Files:
 
     @property
     def directory(self) -> Path:
-        """The copy, of which snapshots are taken."""
+        """The local copy, from which snapshots are taken."""
         return self.config.work / "files"
 
     @property
     def _place(self) -> str:
-        """Where LangFlow has them, as rclone calls it."""
+        """The location of LangFlow's files, in rclone's notation."""
         store = self.config.files_store
         return f"store:{store.bucket}" if store else self.config.files_directory
 
@@ -89,19 +89,19 @@ class Files:
             raise KeeperError(f"{doing} {self._place}: {done.reason}")
 
     def gather(self) -> None:
-        """Bring the copy up to date: only what changed is fetched."""
+        """Update the local copy, fetching only what changed."""
         self.directory.mkdir(mode=0o700, parents=True, exist_ok=True)
         if not self.config.files_store:
             os.chown(self.directory, self.config.files_owner_id, self.config.files_owner_id)
-        # The copy may have parts from a time when the files were elsewhere, which are root's.
+        # Parts of the copy may be owned by root if the files used to be in a bucket.
         rights = ("dac_override", "dac_read_search")
         self._rclone("sync", rights, self._place, str(self.directory))
 
     def free(self) -> dict[str, int]:
-        """Return the room (bytes) in the copy's place and, unless it is a bucket, which cannot be asked, in LangFlow's."""
+        """Return the free bytes for the local copy and, unless they are in a bucket, for LangFlow's files."""
         found = {str(self.directory): shutil.disk_usage(self.directory).free}
         if not self.config.files_store:
-            # Of a share, root may not even see the directory.
+            # On an NFS share, root may be unable to see the directory.
             ask = ["df", "--output=avail", "--block-size=1", self.config.files_directory]
             done = self._run([*as_owner(self.config.files_owner_id, "dac_read_search"), *ask])
             if done.code:
@@ -110,24 +110,24 @@ class Files:
         return found
 
     def put_back(self) -> None:
-        """Write the copy over LangFlow's files. What the copy lacks stays: the database may know it.
+        """Write the local copy over LangFlow's files.
 
-        A versioned bucket keeps what that replaces.
+        Files missing from the copy stay, because the database may refer to them. A versioned bucket keeps the replaced versions.
         """
-        # No right to write everywhere: flows may have put links into the share.
+        # No dac_override: flows may have put symlinks into the share.
         rights = ("dac_read_search",)
         self._rclone("copy", rights, "--checksum", str(self.directory), self._place)
 
 
 def slug(name: str) -> str:
-    """Return a name as one plain word for a path."""
+    """Return a name as a safe path component."""
     return re.sub(r"[^A-Za-z0-9]+", "-", name).strip("-").lower()[:40] or "none"
 
 
 def flow_path(flow: Mapping[str, Any]) -> str:
-    """Return where a flow lies in the export: `<project>/<id>.json`, whatever it is called.
+    """Return a flow's path in the export, `<project>/<id>.json`, independent of the flow's name.
 
-    Root writes there, and the owner of the tables may have put anything into them: no word leads out of the export.
+    Root writes the file and the table contents are untrusted, so every component is sanitised against path traversal.
     """
     folder = re.sub(r"\W", "", str(flow.get("folder_id") or ""))[:8]
     project = f"{slug(str(flow.get('project') or ''))}-{folder}"
@@ -135,11 +135,10 @@ def flow_path(flow: Mapping[str, Any]) -> str:
 
 
 def export_flows(server: Server, database: str, directory: Path, version: str) -> int:
-    """Write every user's flows, one file each, and remove those that are gone; return their number.
+    """Export every user's flows to one file each, delete obsolete files, and return the number of flows.
 
-    Each says the LangFlow `version` that it was saved under.
-
-    Read from the database: LangFlow's API (1.13) shows each user, the superuser too, only their own.
+    Each file records the LangFlow `version`. The flows come from the database, because LangFlow's API (1.13) shows each user, even the superuser,
+    only their own.
     """
     wanted = {}
     for line in server.lines(FLOWS, database):
@@ -165,7 +164,7 @@ def find_flow(directory: Path, flow_id: str) -> dict[str, Any]:
 
 
 def home(server: Server, database: str, flow: Mapping[str, Any]) -> dict[str, Any]:
-    """Return id and name of the project that a flow goes back into: its own, or another of its user where that is gone."""
+    """Return the id and name of the project to restore a flow into: its own or, if that is gone, another of its owner."""
     text = _quoted(flow, "folder_id", "user_id")
     found = server.lines(
         "SELECT jsonb_build_object('id', p.id, 'name', p.name) "  # noqa: S608 - quoted
@@ -178,7 +177,7 @@ def home(server: Server, database: str, flow: Mapping[str, Any]) -> dict[str, An
 
 
 def _quoted(flow: Mapping[str, Any], *columns: str) -> str:
-    """Return some of a flow as a JSON text for a script."""
+    """Return the given columns of a flow as a dollar-quoted JSON literal for SQL."""
     fence = "$lfha$"
     text = json.dumps({column: flow[column] for column in columns})
     if fence in text:
@@ -187,7 +186,7 @@ def _quoted(flow: Mapping[str, Any], *columns: str) -> str:
 
 
 def columns_here(server: Server, database: str) -> list[str]:
-    """Return what the LangFlow that is installed can keep of a flow."""
+    """Return the columns of the installed LangFlow's `flow` table."""
     return server.lines(
         "SELECT attname FROM pg_attribute WHERE attrelid = 'flow'::regclass AND attnum > 0 "
         "AND NOT attisdropped ORDER BY attnum",
@@ -196,9 +195,9 @@ def columns_here(server: Server, database: str) -> list[str]:
 
 
 def refuse_newer(flow: Mapping[str, Any], columns: Sequence[str], version: str) -> None:
-    """Raise KeeperError for a flow of a newer LangFlow than `version` that would lose something here.
+    """Raise KeeperError if a flow from a LangFlow newer than `version` would lose data here.
 
-    What an older one had and this one has no more, an upgrade took away too.
+    An older flow is accepted, because an upgrade would have dropped its obsolete columns too.
     """
     made_by = str(flow.get(VERSION, ""))
     lost = sorted(name for name in flow.keys() - ADDED - {*columns} if flow[name] is not None)
@@ -212,13 +211,13 @@ def refuse_newer(flow: Mapping[str, Any], columns: Sequence[str], version: str) 
 def write_flow(
     server: Server, database: str, flow: Mapping[str, Any], known: Sequence[str]
 ) -> None:
-    """Put a flow into the database under its id, over the one that is there; all in one transaction.
+    """Insert or replace a flow by its id, in one transaction.
 
-    `known` are the columns that the table has.
+    `known` lists the table's columns.
     """
     columns = [column for column in known if column in flow and column not in VOLATILE]
     text = _quoted(flow, *columns)
-    # Whoever owns the table named them; unquoted, psql would do what stands there behind a backslash.
+    # Column names are untrusted: without quotes, psql would execute backslash commands in them.
     quoted = {column: '"' + column.replace('"', '""') + '"' for column in columns}
     names = ", ".join(quoted.values())
     sets = ", ".join(f"{q} = EXCLUDED.{q}" for column, q in quoted.items() if column != "id")

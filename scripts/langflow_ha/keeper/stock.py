@@ -1,4 +1,4 @@
-"""What the target holds, asked of both repositories, and the files that tell others of it."""
+"""The contents of both repositories in the target, and the status and metrics files that report them."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ DAMAGE = "damage.json"
 
 
 class Stock:
-    """Both repositories of the target, as one."""
+    """The target's pgBackRest and restic repositories, behind one interface."""
 
     def __init__(self, config: Config, run: Run) -> None:
         self.config = config
@@ -33,7 +33,7 @@ class Stock:
         self.snapshots = Snapshots(config, run)
 
     def inventory(self) -> Inventory:
-        """Return all backups; what cannot be read is a problem, not an exception."""
+        """Return all backups, and report an unreadable repository as a problem instead of raising."""
         found: list[Backup] = []
         problems: list[str] = []
         unread: set[Kind] = set()
@@ -57,7 +57,7 @@ class Stock:
         return Inventory(time.time(), tuple(found), tuple(problems), frozenset(unread))
 
     def _missing_wal(self, found: list[Backup]) -> list[str]:
-        """Return what the newest full backup and all after it lack of WAL."""
+        """Return the WAL gaps since the start of the newest full backup."""
         full = [b for b in found if b.kind is Kind.DATABASE and b.type == "full"]
         if not full:
             return []
@@ -66,24 +66,24 @@ class Stock:
         return [f"missing in the archive: {', '.join(map(str, missing))}"] if missing else []
 
     def known_damage(self) -> list[str]:
-        """Return what the last full reading of the target found."""
+        """Return the damage that the last full verification found."""
         file = self.config.work / DAMAGE
         found = json.loads(file.read_text("utf-8")) if file.exists() else []
         return [str(line) for line in found]
 
     def read_everything(self) -> list[str]:
-        """Read and check every byte of the target, remember and return what is damaged."""
-        # The snapshots may be locked, which ends this: first, or what the hours of reading found would be lost.
+        """Verify every byte of the target, then record and return the damage found."""
+        # restic goes first: a locked repository raises, which would discard hours of pgBackRest's verification.
         found = self.snapshots.verify() + self.repository.verify()
         write_atomically(self.config.work / DAMAGE, json.dumps(found))
         return found
 
     def forget_damage(self) -> None:
-        """Leave the target to the primary, which reads it for all: what this node found as one may be mended."""
+        """Clear this node's damage record, which may be outdated now that another node is primary and verifies the target."""
         (self.config.work / DAMAGE).unlink(missing_ok=True)
 
     def archive(self) -> metrics.Archive | None:
-        """Return how the primary's archiver fares; None on a standby."""
+        """Return the state of the primary's WAL archiver, or None on a standby."""
         if not is_primary(self.config.database):
             return None
         server = live(self.config.database, self.run)
@@ -95,7 +95,7 @@ class Stock:
         return metrics.Archive(failing == "1", sum(1 for _ in ready.glob("*.ready")))
 
     def tell(self) -> dict[str, Any]:
-        """Write the metrics and the file for `status`; return what the latter holds."""
+        """Write the metrics and the status file, and return the status."""
         inventory = self.inventory()
         states = decide.states(inventory, self.config.limits)
         proof = self.config.work / PROOF

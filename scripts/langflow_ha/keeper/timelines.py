@@ -1,7 +1,7 @@
-"""Which of a database's histories a recovery goes along. Pure.
+"""Pure functions that choose the timeline for a recovery.
 
-Every promotion begins a timeline. After a failover the new one goes on where the old one ended; after a restore to an earlier
-moment it begins there, and what the old one did afterwards is on the old one only. PostgreSQL by itself follows the newest.
+Every promotion starts a timeline. After a failover, the new timeline continues where the old one ended. After a point-in-time restore, it branches
+off earlier, and later transactions exist only on the old timeline. By default, PostgreSQL follows the newest.
 """
 
 from __future__ import annotations
@@ -12,12 +12,12 @@ from dataclasses import dataclass
 from langflow_ha.keeper.model import Backup, KeeperError
 
 WHOLE = "no recovery target specified"
-"""What PostgreSQL notes where a timeline was left at its end, and not at a target of a recovery."""
+"""The reason that PostgreSQL records when a timeline was left at its end instead of at a recovery target."""
 
 
 @dataclass(frozen=True, slots=True)
 class Fork:
-    """Where a timeline was left for the next one; `rewound`: by a restore to an earlier moment."""
+    """The point where the next timeline branched off; `rewound` means by a point-in-time restore."""
 
     timeline: int
     lsn: int
@@ -26,20 +26,20 @@ class Fork:
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """A timeline, and what came before it, oldest first."""
+    """A timeline and its ancestors, oldest first."""
 
     timeline: int
     forks: tuple[Fork, ...] = ()
 
     def holds(self, backup: Backup) -> bool:
-        """Tell whether a recovery from this backup can get to the timeline."""
+        """Return whether recovery from this backup can reach the timeline."""
         mine = of(backup)
         return mine == self.timeline or any(
             fork.timeline == mine and _number(backup.lsn_stop) <= fork.lsn for fork in self.forks
         )
 
     def has(self, segment: str) -> bool:
-        """Tell whether a WAL segment is on the way: of this timeline, or of one before it and from before that was left."""
+        """Return whether a WAL segment belongs to this timeline, or to an ancestor before its fork."""
         number = int(segment[:8], 16)
         begin = (int(segment[8:16], 16) << 32) + (int(segment[16:24], 16) << 24)
         return number == self.timeline or any(
@@ -53,13 +53,13 @@ def of(backup: Backup) -> int:
 
 
 def _number(lsn: str) -> int:
-    """Return a place in the WAL as a number: 0/3000050."""
+    """Convert an LSN such as 0/3000050 to a number."""
     high, _, low = lsn.partition("/")
     return (int(high or "0", 16) << 32) + int(low or "0", 16)
 
 
 def forks(history: str) -> tuple[Fork, ...]:
-    """Return what a timeline's `.history` file says: number, place and reason, by tabs."""
+    """Parse a timeline's `.history` file: number, LSN and reason, separated by tabs."""
     lines = [line.split("\t", 2) for line in history.splitlines() if line.strip()]
     return tuple(
         Fork(int(number), _number(lsn), reason.strip() != WHOLE) for number, lsn, reason in lines
@@ -67,9 +67,9 @@ def forks(history: str) -> tuple[Fork, ...]:
 
 
 def live(found: Sequence[Backup], births: Mapping[int, float], at: float | None) -> int:
-    """Return the timeline that the site was on at a moment; None: now.
+    """Return the timeline that was active at time `at` (None: now).
 
-    `births` says when the archive got each timeline's history. The oldest has none there: its backups tell of it.
+    `births` says when each history file was archived. The oldest timeline has no such file and is known only from its backups.
     """
     known = [number for number, born in births.items() if at is None or born <= at]
     known += [of(backup) for backup in found if at is None or backup.at <= at]
@@ -77,9 +77,9 @@ def live(found: Sequence[Backup], births: Mapping[int, float], at: float | None)
 
 
 def towards(newest: Line, wanted: int) -> int:
-    """Return the timeline to recover along for a moment at which the site was on `wanted`.
+    """Return the timeline to follow for a time at which `wanted` was active.
 
-    That is the newest one that has all of it: a failover loses nothing, and when exactly it was is known to seconds at best.
+    This is the newest timeline that contains all of `wanted`: a failover loses nothing, and its time is known only to within seconds.
     """
     numbers = [*(fork.timeline for fork in newest.forks), newest.timeline]
     if wanted not in numbers:
@@ -89,7 +89,7 @@ def towards(newest: Line, wanted: int) -> int:
 
 
 def doubts(transaction: str, line: Line, backup: Backup) -> list[str]:
-    """Return why a transaction's number does not say which one is meant: after a restore they are used again."""
+    """Return a refusal if the transaction ID is ambiguous, because IDs are reused after a restore."""
     stop = _number(backup.lsn_stop)
     left = [str(fork.timeline) for fork in line.forks if fork.rewound and fork.lsn >= stop]
     if not left:

@@ -1,1 +1,1 @@
-"""The overload hook, on the controller: an alert of Alertmanager adds a prepared spare node."""
+"""The overload hook, which runs on the controller and adds a prepared spare node when an alert fires."""

@@ -1,4 +1,4 @@
-"""`langflow-ha overload`: the receiver, and a message by hand."""
+"""`langflow-ha overload`: run the webhook receiver or check its configuration."""
 
 from __future__ import annotations
 
@@ -31,12 +31,12 @@ def _config(file: Path) -> Config:
 
 @app.command()
 def check(file: File = DEFAULT_PATH) -> None:
-    """Read the configuration and exit: 0 well, 2 wrong."""
+    """Validate the configuration. Exit code 0: valid; 2: invalid."""
     _config(file)
 
 
 @app.command()
 def serve(file: File = DEFAULT_PATH) -> None:
-    """Receive messages until it is stopped (systemd does this)."""
+    """Receive Alertmanager notifications until stopped (normally run by systemd)."""
     config = _config(file)
     listen(config, Hook(config)).serve_forever()

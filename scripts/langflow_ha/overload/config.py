@@ -1,4 +1,4 @@
-"""The receiver's configuration: one JSON file, read strictly, that holds the token."""
+"""The receiver's configuration: one strictly validated JSON file, which holds the token."""
 
 from __future__ import annotations
 
@@ -13,8 +13,11 @@ SHORTEST_TOKEN = 24
 
 @dataclass(frozen=True, slots=True)
 class Config:
-    """`preflight` says whether the site can take a spare, `command` adds what the inventory has new; `groups` are
-    those that a spare joins."""
+    """The receiver's settings.
+
+    `preflight` checks whether the site can take a spare, `command` deploys the inventory's new nodes, and `groups` lists the groups that a spare
+    joins.
+    """
 
     listen_address: str
     port: int
@@ -34,7 +37,7 @@ def read(path: Path) -> Config:
     """Read and check the file. Raises `ConfigError`, or `OSError` when it cannot be read."""
     config: Config = load(Config, path)
     if len(config.token) < SHORTEST_TOKEN:
-        # Never the value: the message ends up in a log.
+        # Omit the value, because the message is logged.
         raise ConfigError("token", "", f"is shorter than {SHORTEST_TOKEN} characters")
     if config.cooldown_minutes < 1:
         raise ConfigError("cooldown_minutes", config.cooldown_minutes, "must be 1 or more")

@@ -1,7 +1,7 @@
-"""From a message of Alertmanager to a run, or to the reason why there is none. Pure.
+"""Pure functions that decide whether an Alertmanager notification starts a run.
 
-The status of the answer is what Alertmanager makes of it: after a 5xx it asks again, and counts a failure, by which
-`LangflowAlertsUndelivered` calls somebody. So a run that failed is answered with 500 until the next one may begin.
+After a 5xx response, Alertmanager retries and counts a failure, which fires `LangflowAlertsUndelivered`. After a failed run, the receiver therefore
+responds with 500 until the cooldown ends.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from langflow_ha.overload.config import Config
 
 
 class Outcome(StrEnum):
-    """How a run stands."""
+    """The status of a run."""
 
     RUNNING = "running"
     DONE = "done"
@@ -23,7 +23,7 @@ class Outcome(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Run:
-    """The last run: when it began (seconds since 1970), for which spare, and how it went."""
+    """The last run: its start time (seconds since the epoch), spare and outcome."""
 
     began: float
     spare: str
@@ -32,7 +32,7 @@ class Run:
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """The answer, and the spare to add now, "" for none."""
+    """The HTTP response, and the spare to add now (empty for none)."""
 
     status: int
     why: str
@@ -42,7 +42,7 @@ class Verdict:
 def judge(
     config: Config, last: Run | None, used: Sequence[str], message: object, now: float
 ) -> Verdict:
-    """Return what a message leads to. `used`: spares that are in the inventory's groups already."""
+    """Return the verdict on a notification, given the `used` spares that are already in the inventory's groups."""
     if not isinstance(message, dict) or not isinstance(message.get("alerts"), list):
         return Verdict(400, "this is no message of Alertmanager")
     firing = sorted({name for alert in message["alerts"] if (name := _firing(alert))})
@@ -73,9 +73,9 @@ def _next(config: Config, last: Run | None, used: Sequence[str]) -> str:
     spares = config.spares
     if last and last.outcome is Outcome.FAILED and last.spare in spares:
         if last.spare in used:
-            # It is half a member, and finished before another is begun.
+            # Finish the partly added spare before starting another.
             return last.spare
-        # Preflight refused it. It may be dead, so its turn comes after all others.
+        # Preflight rejected this spare. It may be dead, so try all others first.
         after = spares.index(last.spare) + 1
         spares = spares[after:] + spares[:after]
     return next((name for name in spares if name not in used), "")

@@ -1,4 +1,4 @@
-"""The web server: one path, one token, and one run at a time in a thread of its own."""
+"""The webhook server: one path, one token, and one run at a time in its own thread."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _JOURNAL_BYTES = 1024 * 1024
 
 
 class Hook:
-    """Judges messages one by one, and runs the command for at most one."""
+    """A handler that evaluates notifications one at a time and allows only one run at a time."""
 
     def __init__(self, config: Config, clock: Callable[[], float] = time.time) -> None:
         self._config = config
@@ -41,7 +41,7 @@ class Hook:
         self.running: threading.Thread | None = None
 
     def take(self, message: object) -> Verdict:
-        """Judge a message and begin what it leads to."""
+        """Evaluate a notification, and start a run if one is due."""
         with self._lock:
             try:
                 used = read_spares(self._spares_file)
@@ -55,7 +55,7 @@ class Hook:
         return verdict
 
     def refuse(self, who: str) -> None:
-        """Note a message that had not the token."""
+        """Log a request with a missing or wrong token."""
         self.journal.record(Event(WARNING, "overload_refused", f"{who} has not the token"))
 
     def _begin(self, spare: str) -> None:
@@ -77,10 +77,10 @@ class Hook:
         self.journal.record(Event(INFO if well else PAGE, event, detail))
 
     def _add(self, spare: str, log: IO[bytes]) -> tuple[str, bool]:
-        """Make the spare a member if the site can take it; return what came of it, and whether that is good.
+        """Add the spare if preflight passes, and return a description of the result and whether it succeeded.
 
-        It is judged in an inventory of its own. In the site's, one that is refused would count as a member that does
-        not answer: to a site that lost a node, and is overloaded for that, the second.
+        Preflight gets the spare from a trial inventory. In the site's inventory, a rejected spare would count as an unreachable member, and as the
+        second one if the overload comes from a lost node.
         """
         groups = self._config.groups
         write_spares(self._trial_file, groups, (spare,))
@@ -105,7 +105,7 @@ def _run(command: Sequence[str], log: IO[bytes]) -> int:
 
 
 def serve(config: Config, hook: Hook) -> ThreadingHTTPServer:
-    """Listen with TLS; the caller runs it. Raises `OSError` when the port is taken or a file is missing."""
+    """Return a TLS server for the caller to run, or raise `OSError` if the port is taken or a file is missing."""
 
     class Handler(BaseHTTPRequestHandler):
         timeout = _REQUEST_TIMEOUT
@@ -137,12 +137,12 @@ def serve(config: Config, hook: Hook) -> ThreadingHTTPServer:
             self.wfile.write(body)
 
         def log_message(self, *_: Any) -> None:
-            """Keep silent: the journal says what matters."""
+            """Suppress the access log, because the journal records the relevant events."""
 
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(config.certificate, config.key)
     server = ThreadingHTTPServer((config.listen_address, config.port), Handler)
-    # The handshake in the thread of its request, or a client that says nothing would hold up all others.
+    # Do the handshake in the request's thread, so that a silent client cannot block the others.
     server.socket = context.wrap_socket(
         server.socket, server_side=True, do_handshake_on_connect=False
     )

@@ -1,4 +1,4 @@
-"""What survives a restart of the receiver: the last run, and the file by which spares are members."""
+"""The receiver's persistent state: the last run, and the inventory file of added spares."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ NOTE = "Written by the overload hook: spares that it added. The operator's own g
 
 
 def read_run(file: Path) -> Run | None:
-    """Return the last run; one that was cut off by the receiver's end has failed."""
+    """Return the last run, which counts as failed if the receiver stopped during it."""
     if not file.exists():
         return None
     told = json.loads(file.read_text(encoding="utf-8"))
@@ -23,13 +23,13 @@ def read_run(file: Path) -> Run | None:
 
 
 def write_run(file: Path, run: Run) -> None:
-    """Keep a run."""
+    """Save a run."""
     told = {"began": run.began, "spare": run.spare, "outcome": run.outcome}
     write_atomically(file, json.dumps(told) + "\n")
 
 
 def read_spares(file: Path) -> tuple[str, ...]:
-    """Return the spares that the inventory's file has. Raises `OSError` or `ValueError`."""
+    """Return the spares in the inventory file, or raise `OSError` or `ValueError`."""
     if not file.exists():
         return ()
     text = file.read_text(encoding="utf-8").removeprefix(f"# {NOTE}\n")
@@ -43,7 +43,7 @@ def read_spares(file: Path) -> tuple[str, ...]:
 
 
 def write_spares(file: Path, groups: tuple[str, ...], spares: tuple[str, ...]) -> None:
-    """Make spares members of the groups. JSON is YAML too, so that no package for it is needed."""
+    """Write an inventory that puts the spares in the groups, as JSON because that is valid YAML and needs no package."""
     hosts: dict[str, dict[str, dict[str, str]]] = {"hosts": {name: {} for name in spares}}
     children = dict.fromkeys(groups, hosts)
     text = json.dumps({"all": {"children": children}}, indent=2)

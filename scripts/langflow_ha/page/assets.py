@@ -1,4 +1,4 @@
-"""The page's style and script. In the page itself, so that it is one file."""
+"""The page's style and script, inlined so that the page is a single file."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ dd{overflow-wrap:anywhere}
 @media print{header button{display:none}}
 """
 
-# It fetches the whole page again and takes over <main>: what a page says is written in one place.
+# The script refetches the whole page and replaces <main>, so that the content is rendered in only one place.
 SCRIPT = """
 (function(){
 'use strict';

@@ -1,7 +1,6 @@
-"""The daemon's configuration: one JSON file, read strictly.
+"""The daemon's configuration: one strictly validated JSON file.
 
-Addresses are literals, because a name would put a resolver that can hang between the page and
-whoever needs it.
+Addresses must be IP literals, so that a hanging DNS resolver cannot block the page.
 """
 
 from __future__ import annotations
@@ -18,7 +17,7 @@ DEFAULT_PATH = Path("/etc/langflow-ha/status-page.json")
 
 @dataclass(frozen=True, slots=True)
 class Member:
-    """A node of the cluster: where its daemon answers, and which parts it runs."""
+    """A cluster node, with its daemon's address and its inventory groups."""
 
     name: str
     address: str
@@ -27,16 +26,16 @@ class Member:
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """Bounds of time, in seconds."""
+    """Time limits, in seconds."""
 
     fresh: float
-    """What is younger than this is not asked for again, however many ask."""
+    """How long a result is cached, regardless of the number of clients."""
     connect: float
-    """A node that accepts no connection for this long is not waited for."""
+    """Timeout for connecting to a node."""
     report: float
-    """For this node's own report."""
+    """Timeout for this node's own report."""
     answer: float
-    """For another node's report, and for an Alertmanager: the most that the page waits for anybody."""
+    """Timeout for another node's report or an Alertmanager, and thus the page's longest wait."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,15 +47,15 @@ class Config:
     listen_address: str
     port: int
     page: bool
-    """Whether this node serves the page, too; every node serves its report."""
+    """Whether this node also serves the page; every node serves its report."""
     vips: tuple[str, ...]
     nodes: tuple[Member, ...]
     report_socket: str
-    """Where root's unit answers with this node's report."""
+    """Socket of the root unit that returns this node's report."""
     alertmanagers: tuple[str, ...]
     """Base URLs; () when there is no alerting."""
     alertmanager_credentials: str
-    """File with USER:PASSWORD for the Alertmanagers; "" when they ask for none."""
+    """File with USER:PASSWORD for the Alertmanagers; empty if they need no authentication."""
     ca_file: str
     """The site's CA, for Alertmanagers with https."""
     limits: Limits

@@ -1,4 +1,4 @@
-"""The process: it serves until it is told to stop, and is restarted when it no longer can."""
+"""The main process: serve until stopped, and feed systemd's watchdog while the server responds."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from langflow_ha.page.config import Config
 from langflow_ha.page.server import Server
 
 _PULSE = 3.0
-"""Seconds between two signs of life to systemd, a fraction of WatchdogSec."""
+"""Seconds between watchdog notifications to systemd, a fraction of WatchdogSec."""
 
 
 def run(config: Config) -> None:

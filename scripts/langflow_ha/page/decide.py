@@ -1,7 +1,6 @@
-"""From reports to what the page says. Pure.
+"""Pure functions that turn node reports into the page's content.
 
-Whether a failover is possible, and what stands against it, is `langflow_ha.status.decide`'s to say;
-here it is only sorted for a reader in a hurry.
+`langflow_ha.status.decide` decides whether a failover is possible and what blocks it. This module only arranges the result.
 """
 
 from __future__ import annotations
@@ -48,7 +47,7 @@ V = TypeVar("V")
 
 
 def page(config: Config, answers: Mapping[str, Answer], alerting: Alerting, at: float) -> Page:
-    """Return what the page says at a moment (epoch)."""
+    """Return the page's content at time `at` (seconds since the epoch)."""
     groups = {member.name: frozenset(member.groups) for member in config.nodes}
     answers = {
         name: readable(name, groups[name], without_paths(answers[name]), at) for name in groups
@@ -76,7 +75,7 @@ def page(config: Config, answers: Mapping[str, Answer], alerting: Alerting, at: 
 
 
 def readable(name: str, groups: frozenset[str], told: Answer, at: float) -> Answer:
-    """Return an answer, or why it cannot be read: one odd report must not cost the whole page."""
+    """Return the report, or an error text if it is malformed, so that one bad report cannot break the page."""
     if isinstance(told, dict):
         try:
             node_status(name, groups, told, datetime.fromtimestamp(at, UTC))
@@ -90,7 +89,7 @@ def readable(name: str, groups: frozenset[str], told: Answer, at: float) -> Answ
 
 
 def without_paths(value: V) -> V:
-    """Return a value whose texts name files only, not where they are."""
+    """Return the value with absolute paths in its strings reduced to file names."""
     found: Any = value
     if isinstance(found, str):
         return _PATH.sub(r"\1", found)  # type: ignore[return-value]
@@ -102,7 +101,7 @@ def without_paths(value: V) -> V:
 
 
 def service(cluster: ClusterView) -> str:
-    """Return in one line what users have now: LangFlow, the way to it, the database behind it."""
+    """Summarise the service in one line: ready LangFlows, the VIP owner and the primary."""
     langflows = [node for node in cluster.nodes if "langflow" in node.groups]
     parts = [f"{len(cluster.ready_langflows)} of {len(langflows)} LangFlows ready"]
     for what, group, names in (
@@ -115,7 +114,7 @@ def service(cluster: ClusterView) -> str:
 
 
 def grouped(lost: Mapping[str, Sequence[str]]) -> tuple[Loss, ...]:
-    """Return nodes whose loss would break the same things together, in the order of the nodes."""
+    """Group the nodes whose loss would break the same things, in node order."""
     by_holes: dict[tuple[str, ...], list[str]] = {}
     for node, new in lost.items():
         if new:
@@ -124,7 +123,7 @@ def grouped(lost: Mapping[str, Sequence[str]]) -> tuple[Loss, ...]:
 
 
 def out_of_sight(nodes: Sequence[NodeStatus], answers: Mapping[str, Answer]) -> Iterator[str]:
-    """Yield what is to be said of each silent node, and whether the others' health agents reach it."""
+    """Yield a message for each unresponsive node, including whether other health agents reach it."""
     for name, text in silent(nodes).items():
         asked = {other: _sees(told, name) for other, told in answers.items()}
         seen = [other for other, sees in asked.items() if sees]
@@ -139,7 +138,7 @@ def out_of_sight(nodes: Sequence[NodeStatus], answers: Mapping[str, Answer]) -> 
 
 
 def _sees(told: Answer, name: str) -> bool | None:
-    """Tell whether a report's agent reaches another node's; None when it does not say."""
+    """Return whether a report's agent reaches the agent of node `name`, or None if unknown."""
     value: Any = told
     for key in ("agent", "checks", PEER + name, "up"):
         value = value.get(key) if isinstance(value, dict) else None
@@ -163,10 +162,9 @@ def events(answers: Mapping[str, Answer]) -> tuple[Event, ...]:
 
 
 def firing(answers: Sequence[Any]) -> Alerting:
-    """Return what fires by the lists of Alertmanagers (`GET /api/v2/alerts`), the gravest first.
+    """Return the firing alerts in the Alertmanagers' responses (`GET /api/v2/alerts`), most severe first.
 
-    Each alert once, also when every Alertmanager has it; without the silenced and the inhibited, and without
-    what fires always, to show that alerts arrive (severity none).
+    Duplicates are merged. Silenced and inhibited alerts are omitted, as is the dead man's switch (severity none).
     """
     found: dict[str, Alert] = {}
     fed = False
@@ -200,7 +198,7 @@ def _gravity(alert: Alert) -> tuple[int, str]:
 
 
 def layers(cluster: ClusterView) -> list[Layer]:
-    """Return the cluster in layers; one that no node has is left out."""
+    """Return the cluster's layers, omitting those that no node runs."""
     rows: list[tuple[str, str, str, Callable[[NodeStatus], tuple[str, Level]]]] = [
         ("balancer", "Virtual IP", ", ".join(cluster.vips), lambda n: _balancer(n, cluster)),
         ("langflow", "LangFlow", "and its traffic", _langflow),

@@ -1,4 +1,4 @@
-"""Asks the nodes and the Alertmanagers, everybody at once and nobody for longer than a bound."""
+"""Query the nodes and the Alertmanagers concurrently, with timeouts."""
 
 from __future__ import annotations
 
@@ -19,14 +19,13 @@ from langflow_ha.page.model import Alerting, Answer, Page
 _LONGEST_ANSWER = 4 * 1024 * 1024
 REPORT, LATE_REPORT = "/report", "/report/lately"
 _LATELY_S = 50.0
-"""A report costs a tenth of a second of a processor. Every Prometheus asks every page, and each page all nodes, once in two minutes: with
-this one answer of a node is enough for most of them, and an alert about the verdict comes as soon."""
+"""Maximum report age for metrics. Each Prometheus scrapes each page every two minutes; caching saves a node 0.1 s of CPU on most scrapes."""
 
 T = TypeVar("T")
 
 
 class Fresh(Generic[T]):
-    """The result of a question, asked once at a time and not again while it is fresh."""
+    """A cached result, with at most one query in flight."""
 
     def __init__(self, ask: Callable[[], Awaitable[T]]) -> None:
         self._ask = ask
@@ -34,10 +33,10 @@ class Fresh(Generic[T]):
         self._at = 0.0
 
     async def get(self, seconds: float) -> T:
-        """Return a result that is at most `seconds` old; whoever comes meanwhile waits for the same."""
+        """Return a result that is at most `seconds` old, sharing one query between concurrent callers."""
         if self._asked is None or (self._asked.done() and time.monotonic() >= self._at + seconds):
             self._asked = asyncio.create_task(self._answer())
-        # A reader who goes away must not take the answer away from the others.
+        # A cancelled caller must not cancel the query for the others.
         return await asyncio.shield(self._asked)
 
     async def _answer(self) -> T:
@@ -69,7 +68,7 @@ def _object(body: bytes) -> Answer:
 
 
 async def own_report(config: Config) -> Answer:
-    """Return this node's report from root's unit, or why there is none."""
+    """Return this node's report from the root unit, or an error text."""
     try:
         async with asyncio.timeout(config.limits.report):
             reader, writer = await asyncio.open_unix_connection(config.report_socket)
@@ -85,11 +84,9 @@ async def own_report(config: Config) -> Answer:
 
 
 async def http_get(config: Config, url: str, credentials: str = "") -> bytes:
-    """GET a URL; the body of a 200, else `OSError`, `ValueError` or `TimeoutError` with the reason.
+    """GET a URL and return the body of a 200 response, or raise `OSError`, `ValueError` or `TimeoutError`.
 
-    `credentials` are USER:PASSWORD.
-
-    In HTTP/1.0, whose answers are neither chunked nor kept alive.
+    `credentials` is USER:PASSWORD. Uses HTTP/1.0, so that responses are neither chunked nor kept alive.
     """
     parts, limits = urlsplit(url), config.limits
     context = ssl.create_default_context(cafile=config.ca_file) if parts.scheme == "https" else None
@@ -119,7 +116,7 @@ async def http_get(config: Config, url: str, credentials: str = "") -> bytes:
 
 
 def _reason(config: Config, error: Exception) -> str:
-    """Return in words why there was no answer."""
+    """Describe why a request failed."""
     if isinstance(error, TimeoutError):
         return str(error) or f"no answer in {config.limits.answer:g} s"
     if isinstance(error, ConnectionRefusedError):
@@ -128,26 +125,26 @@ def _reason(config: Config, error: Exception) -> str:
 
 
 async def ask_node(config: Config, member: Member, path: str) -> Answer:
-    """Return another node's report, or why there is none."""
+    """Return another node's report, or an error text."""
     address = f"[{member.address}]" if ":" in member.address else member.address
     try:
         body = await http_get(config, f"http://{address}:{config.port}{path}")
     except (OSError, ValueError) as error:
         return _reason(config, error)
     told = _object(body)
-    # A node that has no report says why in the same shape as a section of one.
+    # A node without a report returns {"error": …}, like a failed section of a report.
     if isinstance(told, dict) and set(told) == {"error"}:
         return str(told["error"])
     return told
 
 
 async def ask_alertmanagers(config: Config) -> Alerting:
-    """Return what the Alertmanagers say together; one that answers is enough."""
+    """Return the merged alerts of all Alertmanagers, of which one must answer."""
     if not config.alertmanagers:
         return Alerting(configured=False)
     urls = [url.rstrip("/") + "/api/v2/alerts" for url in config.alertmanagers]
     try:
-        # At every question: a changed password needs no restart.
+        # Read on every query, so that a password change needs no restart.
         file = config.alertmanager_credentials
         credentials = Path(file).read_text("utf-8").strip() if file else ""
     except OSError as error:
@@ -168,9 +165,9 @@ async def ask_alertmanagers(config: Config) -> Alerting:
 
 
 async def gather(config: Config, own: Fresh[Answer], path: str = REPORT) -> Page:
-    """Return the page of this moment; takes as long as the slowest, at most `limits.answer`.
+    """Return the current page within `limits.answer` seconds.
 
-    `path` is where the nodes are asked: `REPORT`, or `LATE_REPORT` for who can do with what they knew a moment ago.
+    `path` is requested from each node: `REPORT`, or `LATE_REPORT` if a slightly older report is acceptable.
     """
     seconds = age_of(config, path)
 

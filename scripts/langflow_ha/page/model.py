@@ -1,4 +1,4 @@
-"""What the page shows. Values only; times are seconds since the epoch."""
+"""Data types for the page; times are seconds since the epoch."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from enum import StrEnum
 from langflow_ha.status.model import ClusterView
 
 Answer = dict[str, object] | str
-"""A node's report, or why there is none."""
+"""A node's report, or an error text."""
 
 
 class Level(StrEnum):
-    """How much somebody should care."""
+    """The severity of a status."""
 
     OK = "ok"
     WARN = "warn"
@@ -23,7 +23,7 @@ class Level(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Chip:
-    """One thing on one node, in few words."""
+    """A short status of one component on one node."""
 
     name: str
     text: str
@@ -32,7 +32,7 @@ class Chip:
 
 @dataclass(frozen=True, slots=True)
 class Layer:
-    """One layer of the cluster, from the users down to the stores: what each node does for it."""
+    """One layer of the cluster, such as the balancers or the database, with each node's status."""
 
     title: str
     note: str
@@ -60,25 +60,25 @@ class Event:
 
 @dataclass(frozen=True, slots=True)
 class Alert:
-    """An alert that fires. `since` is UTC, as ISO 8601."""
+    """A firing alert; `since` is UTC, as ISO 8601."""
 
     name: str
     severity: str
     summary: str
     since: str
     runbook: str
-    """Where it is written what to do: a URL, or a file of the kit when the site publishes none. "" when the alert names none."""
+    """The runbook's URL, or its path in the kit if the site publishes no runbooks. Empty if the alert names none."""
 
 
 @dataclass(frozen=True, slots=True)
 class Alerting:
-    """What the Alertmanagers say; `error` when none answers."""
+    """The state of alerting; `error` is set if no Alertmanager answers."""
 
     configured: bool
     error: str = ""
     firing: tuple[Alert, ...] = ()
     fed: bool = False
-    """A Prometheus reports to them. If none does, that nothing fires means nothing."""
+    """Whether a Prometheus sends alerts to the Alertmanagers. If not, an empty list of alerts proves nothing."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,9 +89,9 @@ class Page:
     served_by: str
     addresses: Mapping[str, str]
     service: str
-    """In one line what users have now."""
+    """One-line summary of the service that users get."""
     broken: bool
-    """Something does not work now; "no failover" alone may still leave users unharmed."""
+    """Whether something is failing now; "no failover" alone may not affect users."""
     wrong: tuple[str, ...]
     """What is wrong now."""
     losses: tuple[Loss, ...]

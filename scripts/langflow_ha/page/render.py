@@ -1,4 +1,4 @@
-"""The page as HTML and as JSON. Pure; every text from outside is escaped."""
+"""Pure functions that render the page as HTML and JSON, escaping all external text."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ from langflow_ha.status.model import DrillStatus, as_data
 from langflow_ha.status.words import figure
 
 REFRESH_S = 10
-"""Without a script the browser loads the whole page again after this time."""
+"""Reload interval for browsers without JavaScript."""
 SIGNS = {Level.OK: "✓", Level.WARN: "!", Level.BAD: "✗", Level.UNKNOWN: "?"}
-# Signs are for the eye; to a screen reader the words say it.
+# Hide the symbols from screen readers, because the text says the same.
 _HIDDEN = '<span aria-hidden="true">{}</span> '
 
 
@@ -30,7 +30,7 @@ def html(page: Page) -> bytes:
 
 
 def data(page: Page) -> bytes:
-    """Return the same for programs."""
+    """Return the page's content as JSON."""
     told = {
         **as_data(page.cluster),
         "served_by": page.served_by,
@@ -46,7 +46,7 @@ def data(page: Page) -> bytes:
 
 
 def metrics(page: Page) -> bytes:
-    """Return what alerts ask of the verdict, for Prometheus."""
+    """Return the verdict as Prometheus metrics for the alert rules."""
     verdict = page.cluster.verdict
     return as_page(
         [
@@ -151,7 +151,7 @@ def _alerts(page: Page) -> Iterator[str]:
 
 
 def _runbook(runbook: str, number: int) -> str:
-    """Return the way to what to do; the number keeps the focus when the page is renewed."""
+    """Return the runbook's link or path; the numbered id preserves keyboard focus across refreshes."""
     if re.match("https?://", runbook):
         return f'<br><a id="runbook-{number}" href="{escape(runbook)}">What to do</a>'
     return f"<br>What to do: <code>{escape(runbook)}</code>" if runbook else ""
@@ -181,7 +181,7 @@ def _events(events: tuple[Event, ...]) -> Iterator[str]:
 
 
 def _first(name: str, items: list[str]) -> Iterator[str]:
-    """Yield the first items of a list, and the others for who opens them."""
+    """Yield the first items of a list, and the rest in a collapsed section."""
     yield f'<ol class="events">{"".join(items[:8])}</ol>'
     if more := items[8:]:
         yield f'<details id="other-{name}"><summary id="more-{name}">{len(more)} more</summary>'
@@ -201,7 +201,7 @@ def _event(event: Event) -> str:
 def _drills(drills: tuple[DrillStatus, ...]) -> Iterator[str]:
     yield '<section aria-labelledby="drills"><h2 id="drills">Last drills (UTC)</h2>'
     if drills:
-        # One that failed is not hidden behind newer ones that passed.
+        # List failed drills first, so that newer passes do not hide them.
         failed_first = sorted(drills, key=lambda drill: drill.outcome != "failed")
         yield from _first("drills", [_drill(drill) for drill in failed_first])
         yield '<p class="dim">Why, and all earlier runs, on the controller: <code>langflow-ha drill report</code>.</p>'

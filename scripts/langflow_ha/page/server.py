@@ -1,4 +1,4 @@
-"""The daemon's port: this node's report for the other nodes, the page for HAProxy."""
+"""The HTTP server: this node's report for the other nodes, and the page for HAProxy."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from langflow_ha.page.model import Answer, Page
 
 HTML, PLAIN = "text/html; charset=utf-8", "text/plain; charset=utf-8"
 _SLACK_S = 2.0
-"""For what is not waiting for others: reading the request, rendering, sending."""
+"""Extra time for reading the request, rendering and sending."""
 _HEADERS = (
     ("Cache-Control", "no-store"),
     ("X-Content-Type-Options", "nosniff"),
@@ -29,7 +29,7 @@ _PAGE = "/ha/"
 
 
 class Server:
-    """Asks nobody before somebody asks it: at rest it costs nothing. So its answers wait, in a loop of asyncio's."""
+    """An asyncio server that queries the nodes only on request, so that it costs nothing when idle."""
 
     def __init__(self, config: Config) -> None:
         self._loop = asyncio.new_event_loop()
@@ -52,17 +52,17 @@ class Server:
         threading.Thread(target=self._loop.run_forever, name="server", daemon=True).start()
 
     def stop(self) -> None:
-        """Stop serving; for tests, the process' end does the same."""
+        """Stop serving, which only tests need to do before the process exits."""
         self._loop.call_soon_threadsafe(self._loop.stop)
 
     def turns(self, timeout: float) -> bool:
-        """Tell whether the loop that answers still turns."""
+        """Return whether the event loop still responds."""
         turned = threading.Event()
         self._loop.call_soon_threadsafe(turned.set)
         return turned.wait(timeout)
 
     async def _converse(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        """Bound a conversation in time, and all of them in number."""
+        """Handle one connection, with a timeout and a limit on concurrent connections."""
         if self._connections >= MOST_CONNECTIONS:
             writer.transport.abort()
             return
@@ -84,7 +84,7 @@ class Server:
             return answer("405 Method Not Allowed", PLAIN, b"GET or HEAD\n", (*_HEADERS, allow))
         try:
             found = await self._found(path.decode("ascii", "replace"))
-        except Exception:  # whatever nobody foresaw must not leave a reader without a word
+        except Exception:  # the client must get a response even after an unexpected error
             traceback.print_exc()
             return answer("500 Internal Server Error", PLAIN, self._failed, _HEADERS)
         status, (kind, body) = ("200 OK", found) if found else ("404 Not Found", _NOTHING)
@@ -92,7 +92,7 @@ class Server:
         return answer(status, kind, body, headers, with_body=method == b"GET")
 
     async def _found(self, path: str) -> tuple[str, bytes] | None:
-        """Return a path's content type and body, None when there is nothing at it."""
+        """Return a path's content type and body, or None for an unknown path."""
         if path == "/alive":
             return PLAIN, b"yes\n"
         fresh = self._config.limits.fresh

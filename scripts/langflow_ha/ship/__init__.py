@@ -1,1 +1,1 @@
-"""Ships the journal to the site's log stores, with what is secret masked before it leaves the node."""
+"""Ship the journal to the site's log stores, masking secrets before they leave the node."""

@@ -1,4 +1,4 @@
-"""The daemon's configuration: one JSON file, read strictly."""
+"""The daemon's configuration: one strictly validated JSON file."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ DEFAULT_PATH = Path("/etc/langflow-ha/ship.json")
 
 @dataclass(frozen=True, slots=True)
 class Store:
-    """A log store. Each gets everything, whatever becomes of the others."""
+    """A log store, which receives every entry independently of the other stores."""
 
     name: str
     url: str
@@ -22,7 +22,7 @@ class Store:
 
 @dataclass(frozen=True, slots=True)
 class Tls:
-    """Files in PEM: whom to trust, and as whom to write."""
+    """PEM files: the trusted CA, and the client certificate with its key."""
 
     authority: str
     certificate: str
@@ -31,23 +31,22 @@ class Tls:
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """Times in seconds."""
+    """Size limits, and times in seconds."""
 
     batch_lines: int
     batch_bytes: int
-    """A batch is sent when it has as much as this, or after `gather`."""
+    """A batch is sent when it reaches this size, or after `gather`."""
     gather: float
     settle: float
-    """After this a store that still lives has on its disk what it acknowledged. VictoriaLogs needs 10 s, 15 s at worst: deadlines of
-    5 s, looked for every 5 s, and once more when a merge is under way (lib/logstorage/datadb.go)."""
+    """Time until acknowledged entries are on disk. VictoriaLogs needs 10 s, or 15 s during a merge (5 s deadline and tick: lib/logstorage/datadb.go)."""
     timeout: float
-    """For each step of a delivery: connecting, sending, the answer."""
+    """Timeout for each step of a delivery: connecting, sending and reading the response."""
     longest_pause: float
-    """Between two tries; the first pause is a second, each next one twice as long."""
+    """Maximum retry delay; the delay starts at one second and doubles."""
     message_bytes: int
-    """What is longer is cut, after it was masked."""
+    """Longer messages are truncated after masking."""
     first_hours: float
-    """How much of the past a store gets that knows nothing of this node."""
+    """Hours of past entries to send to a store that has no saved cursor."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +57,7 @@ class Config:
     listen_addresses: tuple[str, ...]
     http_port: int
     state_directory: str
-    """Where the place in the journal is kept that each store has come to."""
+    """Directory of each store's journal cursor."""
     stores: tuple[Store, ...]
     tls: Tls
     mask_mail: bool

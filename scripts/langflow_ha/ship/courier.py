@@ -1,4 +1,4 @@
-"""Carries the journal to one store: reads, masks, delivers, and remembers how far it came."""
+"""The sender for one log store: read the journal, mask, deliver and save the cursor."""
 
 from __future__ import annotations
 
@@ -19,25 +19,25 @@ from langflow_ha.ship.progress import Progress, acknowledged, failed, lived, wai
 _PATIENCE = 1.0
 """Seconds that a step waits for an entry."""
 _BEGINS = 10.0
-"""Seconds that journalctl may need for its first entry, or to fail: only then does its silence say that there is none."""
+"""Seconds that journalctl may need to print its first entry or fail. Only after that does silence mean an empty backlog."""
 
 
 class Deliver(Protocol):
-    """A store."""
+    """The interface of a log store."""
 
     def deliver(self, body: bytes) -> None:
-        """Return when it has acknowledged, or raise `OSError`."""
+        """Return once the store has acknowledged the batch, or raise `OSError`."""
 
     def life(self) -> str:
-        """Return what tells one process of it from the next, or raise `OSError`."""
+        """Return a value that identifies the store's current process, or raise `OSError`."""
 
     def close(self) -> None:
-        """Give the connection up."""
+        """Close the connection."""
 
 
 @dataclass(frozen=True, slots=True)
 class Shown:
-    """What is told of a courier. Counted since the start."""
+    """A sender's status, with counters since the daemon started."""
 
     lines: int = 0
     masked: int = 0
@@ -45,12 +45,11 @@ class Shown:
     failures: int = 0
     error: str = ""
     waits_since: float | None = None
-    """Time, in seconds since the epoch, of the oldest entry that the store has not taken; of the first failure while the
-    journal cannot be read, since nobody knows what is in it."""
+    """Epoch time of the oldest undelivered entry. While the journal is unreadable, the backlog is unknown and the first failure's time is used."""
 
 
 class Courier:
-    """One store's. All waiting is inside `step`, which a thread of its own repeats."""
+    """The sender for one store; it blocks only in `step`, which a dedicated thread repeats."""
 
     def __init__(
         self,
@@ -75,7 +74,7 @@ class Courier:
         self.shown = Shown()
 
     def step(self) -> None:
-        """Carry one batch; after a failure begin again where the store is certain, after a pause."""
+        """Deliver one batch, or after a failure pause and rewind to the last durable cursor."""
         try:
             self._carry()
             self._look()
@@ -83,7 +82,7 @@ class Courier:
             self._fail(str(error))
 
     def close(self) -> None:
-        """End journalctl and the connection."""
+        """Stop journalctl and close the connection."""
         self._store.close()
         if self._journal:
             self._journal.close()
@@ -94,7 +93,7 @@ class Courier:
         entries = self._entries(lines)
         if not entries:
             if self.shown.error:
-                # journalctl may only be slow to begin: what ends an error is a store that answers.
+                # An empty batch may only mean that journalctl is slow to start, so clear the error only if the store answers.
                 self._life = self._life or self._store.life()
                 self.shown = replace(self.shown, error="")
             if self._clock() - self._began_at >= _BEGINS:
@@ -109,7 +108,7 @@ class Courier:
             lines=self.shown.lines + len(entries),
             masked=self.shown.masked + sum(entry.masked for entry in entries),
             error="",
-            # The next ones are about as old, when there was more than fits: not for a moment has the store all.
+            # A full batch implies a backlog of about the same age, so the lag must not drop to zero.
             waits_since=entries[-1].at if self._full(lines) else None,
         )
         self._progress = acknowledged(self._progress, entries[-1].cursor, self._clock())
@@ -135,21 +134,21 @@ class Courier:
         return len(lines) >= limits.batch_lines or sum(map(len, lines)) >= limits.batch_bytes
 
     def _look(self) -> None:
-        """Count what the store must have on its disk by now, if it is still the one that took it."""
+        """Advance the saved cursor past the batches that must be on disk by now, unless the store has restarted."""
         now, settle = self._clock(), self._limits.settle
-        # Not for every batch: to say that it lives, the store renders all its metrics.
+        # Not after every batch: this check makes the store render all its metrics.
         if now - self._looked_at < settle or not waits(self._progress, now, settle):
             return
         self._looked_at = now
         if self._store.life() != self._life:
             raise ConnectionError("the store was started anew")
         self._progress = lived(self._progress, now, settle)
-        # A full disk costs lines that come twice after a restart, not the shipping.
+        # A full disk must not stop shipping; it only causes duplicates after a restart.
         with suppress(OSError):
             write_atomically(self._file, self._progress.settled, 0o600)
 
     def _entries(self, lines: Sequence[bytes]) -> list[Entry]:
-        """What journalctl says that is no entry is counted and left out: it must not stop all that follows."""
+        """Parse the lines, and count and skip invalid ones so that they cannot block the rest."""
         entries = []
         for line in lines:
             try:

@@ -1,4 +1,4 @@
-"""The loop that shows; each store's courier is a thread, so that one that hangs stops no other."""
+"""The main loop, which publishes the status; each store has its own sender thread, so that a hung store blocks no other."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from langflow_ha.ship.snapshot import Snapshot, metrics_text, status_json
 from langflow_ha.ship.store import Store as Connection
 
 _PULSE = 5.0
-"""Seconds between two signs of life to systemd, a fraction of WatchdogSec."""
+"""Seconds between watchdog notifications to systemd, a fraction of WatchdogSec."""
 _TICK = 2.0
 
 
@@ -47,7 +47,7 @@ def run(config: Config) -> None:
         return "; ".join(away) or f"delivers to {', '.join(snap)}"
 
     loop.run(step, _PULSE)
-    # The couriers end with the process, and their journalctl with its control group: what did not settle is sent again.
+    # The sender threads end with the process, and journalctl with the cgroup. Batches not yet durable are resent after a restart.
 
 
 def _courier(config: Config, store: Store) -> Courier:

@@ -1,4 +1,4 @@
-"""An entry of the journal becomes a record of the store. Pure."""
+"""Pure functions that convert a journal entry to a log store record."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Any
 
 FIELDS = ("MESSAGE", "PRIORITY", "SYSLOG_IDENTIFIER", "_SYSTEMD_UNIT", "_PID", "UNIT")
-"""What is asked of journalctl. Not the command line of a process: secrets may be in it."""
+"""The fields requested from journalctl. The process's command line is omitted, because it may contain secrets."""
 
 LEVELS = ("emerg", "alert", "critical", "error", "warning", "notice", "info", "debug")
 """By syslog's priority, 0 to 7."""
@@ -19,13 +19,13 @@ _FLOW = re.compile(
     r'flow_id"?\s*[:=]\s*"?([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\b'
     r"|/api/v1/(?:run(?:/advanced|/session)?|webhook|build)/([\w-]{1,128})\b"
 )
-"""LangFlow's and the kit's JSON, and the path of a request in HAProxy's."""
+"""Matches the JSON logs of LangFlow and the kit, and the request path in HAProxy's log."""
 _LEVEL = re.compile(r'"level":\s*"(\w{1,16})"')
 
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """A record, and the place in the journal that a store has come to with it."""
+    """A record and its journal cursor."""
 
     cursor: str
     at: float
@@ -36,7 +36,7 @@ class Entry:
 
 
 def entry(raw: bytes, node: str, mask: Callable[[str], str], longest: int) -> Entry:
-    """Return the record of a line of `journalctl --output=json`. Raises `ValueError` for what is none."""
+    """Convert a line of `journalctl --output=json` to a record, or raise `ValueError` if it is invalid."""
     fields: dict[str, Any] = json.loads(raw)
     if not isinstance(fields, dict):
         raise ValueError("an entry that is no object")
@@ -54,7 +54,7 @@ def _record(
 ) -> dict[str, str]:
     priority = _text(fields.get("PRIORITY"))
     trace, flow = _TRACE.search(text), _FLOW.search(text)
-    # Of its own messages about a unit, systemd says which one; of others' nobody could trust that.
+    # Trust the UNIT field only in systemd's own messages, because any process can set it.
     about = fields.get("UNIT") if fields.get("_PID") == "1" else None
     found = {
         "_time": f"{micros}000",
@@ -72,14 +72,14 @@ def _record(
 
 
 def _level(priority: str, text: str) -> str:
-    """Return a word; a daemon's own, in its JSON, before the priority, which is the same for all that it prints."""
+    """Return the log level, preferring the one in a JSON message because the priority is the same for all of a daemon's output."""
     if text.startswith("{") and (own := _LEVEL.search(text)):
         return own[1].lower()
     return LEVELS[int(priority)] if len(priority) == 1 and priority in "01234567" else ""
 
 
 def _text(value: Any) -> str:
-    """Return a field: text, bytes as numbers when it is no UTF-8, a list when it is there more than once."""
+    """Decode a journal field: a string, a list of bytes if it is not UTF-8, or a list of values if it is repeated."""
     if value is None:
         return ""
     if isinstance(value, str):
@@ -92,7 +92,7 @@ def _text(value: Any) -> str:
 
 
 def _cut(text: str, longest: int) -> str:
-    """Return the text, its end given up for a note when it is too long."""
+    """Truncate text that is too long, and append a note saying so."""
     encoded = text.encode("utf-8", "replace")
     if len(encoded) <= longest:
         return text

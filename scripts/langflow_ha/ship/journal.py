@@ -1,4 +1,4 @@
-"""Reading the journal: `journalctl --follow` from a cursor on, in batches."""
+"""Read the journal in batches with `journalctl --follow`, starting at a cursor."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from langflow_ha.ship.entry import FIELDS
 
 _PIECE = 256 * 1024
 _TROUBLE = re.compile(rb'"PRIORITY":"[0-4]"')
-"""Warnings and worse, syslog(3). They may be a node's last words, so they wait only `_HURRY` seconds for others."""
+"""Warnings and worse, see syslog(3). They may precede a node's crash, so they are batched for at most `_HURRY` seconds."""
 _HURRY = 1.0
 
 
 def command(cursor: str, first_hours: float) -> list[str]:
-    """Return the command; without a cursor it begins some hours ago."""
+    """Return the journalctl command, which starts `first_hours` ago if there is no cursor."""
     start = f"--after-cursor={cursor}" if cursor else f"--since=-{first_hours * 3600:.0f}s"
     return [
         "journalctl", "--quiet", "--all", "--follow", "--no-tail", "--output=json",
@@ -27,7 +27,7 @@ def command(cursor: str, first_hours: float) -> list[str]:
 
 
 class Journal:
-    """A journalctl under way. It waits while nobody reads, so what is in memory is bounded."""
+    """A running journalctl, which blocks while its output is unread, so that memory use is bounded."""
 
     def __init__(self, words: Sequence[str]) -> None:
         self._handle, write = os.pipe()
@@ -42,9 +42,9 @@ class Journal:
         self._lines: list[bytes] = []
 
     def batch(self, most: int, most_bytes: int, gather: float, patience: float) -> list[bytes]:
-        """Return entries: [] when none came for `patience` seconds; else those within `gather` of the first, or sooner after a warning.
+        """Return the entries that arrive within `gather` seconds of the first, or sooner after a warning.
 
-        Raises `OSError` when journalctl has ended.
+        Returns [] if none arrives within `patience` seconds. Raises `OSError` if journalctl has exited.
         """
         end = time.monotonic() + patience
         taken: list[bytes] = []
@@ -63,7 +63,7 @@ class Journal:
             self._read(left)
 
     def close(self) -> None:
-        """End it."""
+        """Stop journalctl."""
         self._process.kill()
         self._process.wait()
         os.close(self._handle)

@@ -1,7 +1,7 @@
-"""What must not leave the node is replaced in a log line. Pure.
+"""Pure functions that mask secrets in a log line.
 
-By shape, not by a list of the site's own secrets: a daemon that reads every log shall not hold them as well. Every
-pattern is linear in the length of the line, and each has its lines in tests/ship/corpus.yml.
+Secrets are matched by pattern, so that a daemon that reads every log need not hold the site's secrets too. Every pattern runs in linear time and has
+examples in tests/ship/corpus.yml.
 """
 
 from __future__ import annotations
@@ -13,24 +13,23 @@ from dataclasses import dataclass
 MASK = "[masked]"
 
 _ESCAPED = re.compile(r"\\(?:[nrt]|u00[0-9a-f]{2})")
-"""Newline, tab, `&` and the like inside JSON: to a pattern their last letter is the first one of the word that follows."""
+"""JSON escapes for newline, tab, `&` and the like. A pattern would take their last character as the start of the next word."""
 _BREAK = "\ufdd0"
-"""Stands between the two meanwhile. Unicode keeps it free for such uses: no text has it."""
+"""Temporary separator after such an escape. It is a Unicode noncharacter, so it does not occur in text."""
 
 _NAME_OF_ONE = (
     r"(?:passw(?:or)?d|passwd|pwd|passphrase|secret|token|api[_-]?key|access[_-]?key(?:[_-]?id)?"
     r"|(?:secret|private|signing|encryption|account)[_-]?key|credentials?|client[_-]?assertion"
     r"|signature|session[_-]?id|authorization|code[_-]?verifier)"
 )
-"""Last part of the name of a value that is a secret; `tokens` and `token_count` are numbers of a model's tokens."""
+"""Suffixes of names that hold a secret. `tokens` and `token_count` must not match: they count a model's tokens."""
 _BEGINS = r"(?:\b|_|(?<=pg)|(?-i:(?<=[a-z0-9])(?=[A-Z])))"
-"""Where that part begins: api_token, PGPASSWORD, accessToken."""
+"""The boundary before such a suffix, as in api_token, PGPASSWORD and accessToken."""
 _VALUE = (
     r"(?!\\?[\"']?\[masked|(?:bearer|basic|negotiate) \[masked|(?:null|none|true|false)\b)"
     r"""(?:\\"[^"\\]*\\"|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|["'][^\r\n]*|[^\s,;&"'}\])]+)"""
 )
-"""A string as JSON or Python write it, inside another one too, or without its end; else a word. Not what has no secret
-(any more)."""
+"""A JSON or Python string, possibly nested or unterminated, or else a word. Masked values, nulls and booleans do not match."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +39,7 @@ class _Rule:
 
 
 def _in_its_quotes(match: re.Match[str]) -> str:
-    """Return the name and the mask, quoted as the value was: JSON stays JSON."""
+    """Return the name and the mask with the value's original quotes, so that JSON stays valid."""
     value = match["value"]
     quote = next((q for q in ('\\"', '"', "'") if value.startswith(q)), "")
     return f"{match['name']}{quote}{MASK}{quote}"
@@ -53,7 +52,7 @@ def _rule(
 
 
 _RULES = (
-    # Keys in PEM; of one that was logged line by line, the lines that are nothing but base64.
+    # PEM private keys, and pure base64 lines for keys that were logged line by line.
     _rule(
         r"-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*PRIVATE KEY-----|\Z)",
         flags=re.S,
@@ -61,10 +60,10 @@ _RULES = (
     _rule(r"^[A-Za-z0-9+/]{40,76}={0,2}$", flags=re.M),
     # scheme://user:password@host
     _rule(r"(\b[a-z][a-z0-9+.-]{1,20}://[^\s:/@\"']{0,128}):[^\s/@\"']{1,512}@", rf"\1:{MASK}@"),
-    # HTTP headers: the scheme stays, for it helps.
+    # HTTP headers. The authentication scheme stays, because it helps with debugging.
     _rule(r"\b(bearer|basic|negotiate)\s+[A-Za-z0-9._~+/=-]{8,}", rf"\1 {MASK}", re.I),
     _rule(r"\b((?:set-)?cookie\"?'?\s*+[:=]\s*+)(?!\[masked)[^\r\n]+", rf"\1{MASK}", re.I),
-    # Tokens that tell by their form what they are: JWT, Fernet, and those of well-known services.
+    # Tokens with a recognisable format: JWT, Fernet, and those of well-known services.
     _rule(r"\beyJ[A-Za-z0-9_-]{8,}\.[A-Za-z0-9_-]{8,}(?:\.[A-Za-z0-9_-]*)?"),
     _rule(r"\bgAAAAA[A-Za-z0-9_=-]{20,}"),
     _rule(r"\b(?:sk|pk|rk|gsk|hf|lsv2|xai|r8|npm|pypi|sk_live|whsec)[-_][A-Za-z0-9_-]{16,}"),
@@ -78,7 +77,7 @@ _RULES = (
         _in_its_quotes,
         re.I,
     ),
-    # --name value, as of a command; in JSON a line's first word follows a quote or an escape
+    # --name value on a command line. In JSON, a line's first word follows a quote or an escape.
     _rule(
         rf"(?P<name>(?:^|[\s\"'{_BREAK}])--?[\w-]*{_NAME_OF_ONE}\s++)(?!-)(?P<value>{_VALUE})",
         _in_its_quotes,
@@ -90,11 +89,11 @@ _UNIT_SUFFIXES = "service|socket|timer|mount|automount|slice|scope|target|device
 _MAIL = _rule(
     rf"[\w.+%-]{{1,64}}@(?:[\w-]{{1,63}}\.){{1,8}}(?!(?:{_UNIT_SUFFIXES})\b)[A-Za-z]{{2,24}}\b"
 )
-"""Names of units look like addresses."""
+"""Excludes systemd unit names, which can look like email addresses."""
 
 
 def masker(mail: bool) -> Callable[[str], str]:
-    """Return the function that masks a line; `mail`: mail addresses too."""
+    """Return a function that masks a line, including email addresses if `mail` is set."""
     rules = (*_RULES, _MAIL) if mail else _RULES
 
     def mask(line: str) -> str:

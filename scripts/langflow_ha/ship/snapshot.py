@@ -1,4 +1,4 @@
-"""What the daemon shows, of each store. Pure."""
+"""Pure functions that render the daemon's status for each store."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ Snapshot = Mapping[str, Shown]
 
 
 def lag(shown: Shown, wall: float) -> float:
-    """Return the age in seconds of the oldest entry that the store has not taken; 0 when it has all."""
+    """Return the age in seconds of the oldest undelivered entry, or 0 if there is none."""
     return 0.0 if shown.waits_since is None else max(0.0, wall - shown.waits_since)
 
 
 def status_json(snap: Snapshot, wall: float) -> bytes:
-    """For people."""
+    """Return the status as JSON."""
     return as_json(
         {
             name: {
@@ -45,7 +45,7 @@ _METRICS: tuple[tuple[str, str, str, Callable[[Shown, float], float]], ...] = (
 
 
 def metrics_text(snap: Snapshot, wall: float) -> bytes:
-    """Prometheus' text format."""
+    """Return the metrics in Prometheus's text format."""
     lines: list[str] = []
     for name, kind, text, value in _METRICS:
         samples: list[Sample] = [

@@ -1,4 +1,4 @@
-"""Delivering to a store: POST of JSON lines to VictoriaLogs, over a connection that is kept."""
+"""The log store client: POST JSON lines to VictoriaLogs over a persistent connection."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ _BEGAN = b"\nprocess_start_time_seconds "
 PATH = "/insert/jsonline?_stream_fields=node,unit,identifier&_time_field=_time&_msg_field=_msg"
 
 _LONGEST_IDLE = 30.0
-"""Seconds after which a new connection is made, before the other side has closed the old one."""
+"""Idle seconds after which the client reconnects, before the server closes the connection."""
 _MOST_OF_AN_ERROR = 300
 
 
 class Store:
-    """One store. The certificate is read at every connection: a renewed one needs no restart."""
+    """A client for one store; it reads the certificate on every connection, so renewal needs no restart."""
 
     def __init__(self, url: str, tls: Tls, timeout: float, clock: Clock) -> None:
         parts = urlsplit(url)
@@ -29,11 +29,11 @@ class Store:
         self._used_at = 0.0
 
     def deliver(self, body: bytes) -> None:
-        """Return when the store has acknowledged. Raises `OSError`, and the store may have it then, or not."""
+        """Return once the store has acknowledged, or raise `OSError`, in which case delivery is uncertain."""
         self._ask("POST", PATH, body)
 
     def life(self) -> str:
-        """Return what tells one process of the store from the next. Raises `OSError` when none answers."""
+        """Return the start time that identifies the store's process, or raise `OSError`."""
         _, found, rest = self._ask("GET", _METRICS).partition(_BEGAN)
         if not found:
             raise ConnectionError("the store does not say when it was started")
@@ -57,7 +57,7 @@ class Store:
         return said
 
     def close(self) -> None:
-        """Give the connection up."""
+        """Close the connection."""
         if self._connection:
             self._connection.close()
         self._connection = None

@@ -1,1 +1,1 @@
-"""What an upgrade of LangFlow is decided by: which migrations wait, and whether two versions may run beside each other."""
+"""Inputs to a LangFlow upgrade decision: the pending migrations, and whether two versions can run side by side."""

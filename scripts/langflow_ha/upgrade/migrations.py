@@ -1,9 +1,8 @@
-"""LangFlow's migrations, read and judged without running them. Pure functions over their text.
+"""Pure static analysis of LangFlow's migration scripts.
 
-The question: may the version before run on the schema after? Then nodes can be upgraded one by one. A new
-table, a new index, a new column that the old version need not know are harmless. Whatever else is done, or cannot be
-read from the text, is taken as harmful: the price of a wrong "yes" is an outage, that of a wrong "no" is
-an announced one.
+If the previous version can run on the new schema, a rolling upgrade is possible. A new table, a new index and a new column that the old version can
+ignore are compatible. Anything else, including code that cannot be analysed, counts as incompatible: a wrong "yes" causes an outage, whereas a wrong
+"no" only causes planned downtime.
 """
 
 from __future__ import annotations
@@ -22,9 +21,9 @@ RUNS_SQL = frozenset({"execute", "exec", "exec_driver_sql", "scalar", "scalars"}
 UNDERSTOOD = re.compile(
     r"alembic\.op|sqlalchemy(\..+)?|sqlmodel(\..+)?|langflow\.utils\.migration(\..+)?|lfx\.log\..+"
 )
-"""What a script may import, besides Python's own modules, without doing by it what is not seen here."""
+"""Imports, besides the standard library, that cannot hide database changes from this analysis."""
 CONTRACT = re.compile(r"^\s*Phase:\s*CONTRACT\b", re.M)
-"""How LangFlow marks what takes something away (alembic/DB-MIGRATION-GUIDE.MD)."""
+"""LangFlow's marker for a migration that removes something (alembic/DB-MIGRATION-GUIDE.MD)."""
 
 
 class UnknownRevisionError(Exception):
@@ -33,7 +32,7 @@ class UnknownRevisionError(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Harm:
-    """One thing that the version before may not survive; `table`: the one it is done to, "" when not known."""
+    """A change that may break the previous version; `table` is the affected table, or empty if unknown."""
 
     what: str
     table: str = ""
@@ -47,12 +46,12 @@ class Migration:
     parents: tuple[str, ...]
     title: str
     creates: frozenset[str]
-    """Tables that it makes."""
+    """Tables that the migration creates."""
     harms: tuple[Harm, ...]
 
 
 def _constants(module: ast.Module) -> dict[str, str]:
-    """Return the module's texts by name."""
+    """Return the module's string constants by name."""
     found = {}
     for name, value in _assignments(module):
         if isinstance(value, ast.Constant) and isinstance(value.value, str):
@@ -61,7 +60,7 @@ def _constants(module: ast.Module) -> dict[str, str]:
 
 
 def _imports(module: ast.Module) -> Iterator[str]:
-    """Yield what is imported anywhere, in full: `from a import b` is a.b."""
+    """Yield the full name of every import, such as a.b for `from a import b`."""
     for node in ast.walk(module):
         if isinstance(node, ast.Import):
             yield from (alias.name for alias in node.names)
@@ -88,7 +87,7 @@ def _literal(module: ast.Module, name: str) -> object:
 
 
 def parse(text: str, name: str) -> Migration | None:
-    """Read one script, None when it is no migration; raises ValueError with `name` when it cannot be read."""
+    """Parse one script, returning None if it is not a migration; raises ValueError with `name` if it is invalid."""
     try:
         module = ast.parse(text)
         if "revision" not in dict(_assignments(module)):
@@ -113,7 +112,7 @@ def parse(text: str, name: str) -> Migration | None:
 
 
 class _Reader:
-    """What `upgrade()`, and the functions of the module that it names, do."""
+    """An analyser of `upgrade()` and the module's functions that it refers to."""
 
     def __init__(self, module: ast.Module) -> None:
         self.module = module
@@ -127,7 +126,7 @@ class _Reader:
             if alias.name == "op"
         }
         self.batches: dict[int, str] = {}
-        """Where in the text a batch is named → the table that it changes."""
+        """id() of each AST node that names a batch → the table that the batch alters."""
         self.opened: set[int] = set()
         self.connections = set(CONNECTIONS)
         self.creates: set[str] = set()
@@ -157,7 +156,7 @@ class _Reader:
         self._unread(bodies, {id(call.func) for call in calls})
 
     def _unread(self, bodies: list[ast.AST], called: set[int]) -> None:
-        """Note every use of the schema's operations that is not a plain call of one."""
+        """Flag every use of `op` or a batch that is not a direct method call."""
         plain = set()
         for node in bodies:
             if isinstance(node, ast.Attribute) and self._works(node) and id(node) in called:
@@ -167,7 +166,7 @@ class _Reader:
                 self.harms.append(Harm(f"uses {node.id} in a way that cannot be read"))
 
     def _parameters(self, call: ast.Call) -> None:
-        """Know the connection by the name that a function of the module has for it."""
+        """Track the parameter names under which the module's functions receive the connection."""
         function = self.functions.get(_callee(call))
         if function is not None:
             names = [parameter.arg for parameter in function.args.args]
@@ -176,7 +175,7 @@ class _Reader:
             self.connections |= {name for name, value in given if self._is_connection(value)}
 
     def _reached(self) -> list[ast.FunctionDef]:
-        """Return upgrade() and what it names, in the order in which they are met."""
+        """Return upgrade() and the functions that it refers to, transitively, in order of discovery."""
         found = [self.functions["upgrade"]]
         for function in found:
             for node in ast.walk(function):
@@ -201,7 +200,7 @@ class _Reader:
                     self.batches[id(node)] = table
 
     def _works(self, node: ast.Attribute) -> bool:
-        """Tell whether this is an operation on the schema: of `op`, or of a table's batch."""
+        """Return whether this is a schema operation on `op` or on a table's batch."""
         return isinstance(node.value, ast.Name) and self._is_operations(node.value)
 
     def _is_operations(self, node: ast.Name) -> bool:
@@ -230,7 +229,7 @@ class _Reader:
         return isinstance(node, ast.Call) and _callee(node) == "get_bind"
 
     def _operation(self, call: ast.Call, name: str, batch: str | None) -> None:
-        """Judge one operation; `batch`: the table of the batch that it belongs to, None outside of one."""
+        """Classify one operation; `batch` is the table of the enclosing batch, or None outside a batch."""
         if name == "create_table":
             self.creates.add(self._text(_argument(call, 0, "table_name")))
         if name in HARMLESS and (name != "batch_alter_table" or id(call) in self.opened):
@@ -256,7 +255,7 @@ class _Reader:
 
 
 def _callee(node: ast.expr) -> str:
-    """Return the last word of what is called, "" for anything else."""
+    """Return the last component of the called name, or "" for anything else."""
     function = node.func if isinstance(node, ast.Call) else None
     if isinstance(function, ast.Attribute):
         return function.attr
@@ -295,7 +294,7 @@ def _is_none(node: ast.expr) -> bool:
 
 
 def _only_reads(call: ast.Call) -> bool:
-    """Tell whether what is executed is a SELECT, in words or built by SQLAlchemy."""
+    """Return whether the executed statement is a SELECT, as literal SQL or built with SQLAlchemy."""
     node = call.args[0] if call.args else None
     if isinstance(node, ast.Call) and _callee(node) == "text" and node.args:
         node = node.args[0]
@@ -315,13 +314,13 @@ def graph(scripts: Mapping[str, str]) -> dict[str, Migration]:
 
 
 def heads(migrations: Mapping[str, Migration]) -> tuple[str, ...]:
-    """Return the revisions that nothing comes after: what the schema of the release is at."""
+    """Return the head revisions, which define the release's schema."""
     parents = {parent for migration in migrations.values() for parent in migration.parents}
     return tuple(sorted(migrations.keys() - parents))
 
 
 def pending(migrations: Mapping[str, Migration], at: Collection[str]) -> list[Migration]:
-    """Return what a database at these revisions waits for, parents first; raises UnknownRevisionError."""
+    """Return the pending migrations for a database at revisions `at`, parents first; raises UnknownRevisionError."""
     if unknown := sorted(set(at) - migrations.keys()):
         raise UnknownRevisionError(", ".join(unknown))
     done: set[str] = set()
@@ -346,9 +345,9 @@ def pending(migrations: Mapping[str, Migration], at: Collection[str]) -> list[Mi
 
 
 def harms(waiting: Iterable[Migration]) -> dict[str, tuple[str, ...]]:
-    """Return by migration what the version before may not survive; empty: the two may run beside each other.
+    """Return each migration's incompatible changes, or nothing if the two versions can run side by side.
 
-    What is done to a table that one of these migrations makes concerns nobody yet.
+    Changes to a table that one of these migrations creates are ignored, because the previous version does not use it.
     """
     known = list(waiting)
     new = frozenset().union(*(migration.creates for migration in known)) - {""}

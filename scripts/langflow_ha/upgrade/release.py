@@ -1,4 +1,4 @@
-"""A release's migrations, out of the bundle that nodes install from."""
+"""Read a release's migrations from the bundle that nodes install."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ VERSIONS = "langflow/alembic/versions/"
 
 
 def migrations(bundle: Path) -> dict[str, Migration]:
-    """Return them by revision; raises ValueError when the bundle is none of LangFlow's."""
+    """Return the migrations by revision, or raise ValueError if this is not a LangFlow bundle."""
     try:
         with tarfile.open(bundle) as archive:
             names = [name for name in archive.getnames() if name.startswith(WHEEL)]
