@@ -1,4 +1,7 @@
-"""Controller side of the kit: lab, artefact bundle, secrets, status, drills; `health/` runs on nodes."""
+"""The kit's Python code: the controller's commands and the programs that run on the nodes.
+
+The nodes get only the modules that `health_agent_sources` lists, packed into one zip archive.
+"""
 
 from pathlib import Path
 

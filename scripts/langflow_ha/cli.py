@@ -1,7 +1,6 @@
-"""The command `langflow-ha`: registers the sub-commands, does nothing itself.
+"""The `langflow-ha` command on the controller, which only registers the sub-commands.
 
-A sub-command's module is imported when the sub-command is named, so that `langflow-ha lab info` does not
-pay for what the drills import.
+A sub-command's module is imported on demand, so that `langflow-ha lab info` does not wait for the imports of the drills.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Ends the etcd lease of a PostgreSQL leader whose host is dead. Standard library only.
+"""Revokes the etcd lease of a PostgreSQL leader whose host is dead. Standard library only.
 
-Patroni alone decides who is primary; see docs/fast-failover.md.
+Only Patroni decides which node is primary. See docs/fast-failover.md.
 """

@@ -1,4 +1,4 @@
-"""The two things the daemon does: end a lease, and ask for a fence of its own node."""
+"""Revocation of the leader's lease."""
 
 from __future__ import annotations
 
@@ -12,14 +12,13 @@ from langflow_ha.node.clock import Clock
 def end_lease(
     post: Post, key_prefix: str, lease: Lease, not_renewed_for: float, clock: Clock
 ) -> Observation:
-    """Look once more, then end the lease; what came of it, as an observation.
+    """Check the lease once more, revoke it, and return the result as an observation.
 
-    The second look is for a daemon that was frozen without a trace in its own clock (a paused
-    virtual machine): a leader that came back meanwhile has renewed its lease, and keeps it.
+    The final check protects against a pause that the daemon's clock does not show, as in a paused VM. A leader that recovered meanwhile has
+    renewed its lease and keeps it.
 
-    The lease is ended rather than the leader's key deleted, although only a deletion could be
-    made conditional on the key's revision: a leader that wakes up extends its lease and asks for
-    nothing else, so with the key gone and the lease alive it would go on as a leader.
+    Deleting the leader key could be made conditional on its revision, but would cause split brain. A leader that resumes only renews its
+    lease, so it would keep leading without the key.
     """
     began = clock()
     try:

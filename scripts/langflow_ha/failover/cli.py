@@ -10,7 +10,7 @@ from langflow_ha.node import command
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Run the daemon; returns the exit code."""
+    """Run the daemon and return the exit code."""
     return command.main(
         "langflow-ha-failover",
         config.DEFAULT_PATH,

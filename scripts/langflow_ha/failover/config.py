@@ -1,7 +1,6 @@
-"""The daemon's configuration: one JSON file, read strictly.
+"""The daemon's configuration: one strictly validated JSON file.
 
-Addresses are literals, because a name would put a resolver that can hang between the daemon and
-its evidence.
+Addresses must be IP literals, because a hung DNS lookup would delay the evidence.
 """
 
 from __future__ import annotations
@@ -22,12 +21,12 @@ from langflow_ha.node.strict import (
 DEFAULT_PATH = Path("/etc/langflow-ha/failover.json")
 
 FEWEST_MEMBERS = 3
-"""Of two, a survivor cannot tell a dead partner from a cut cable, and has no majority anyway."""
+"""With two members, the survivor has no majority and cannot distinguish a dead peer from a partition."""
 
 
 @dataclass(frozen=True, slots=True)
 class Host:
-    """A member's ways in besides its health agent: every address it has, and ports to try there."""
+    """The addresses and ports at which to probe a member's host, besides its health agent."""
 
     name: str
     addresses: tuple[str, ...]
@@ -36,7 +35,7 @@ class Host:
 
 @dataclass(frozen=True, slots=True)
 class Etcd:
-    """The local etcd member and the certificate to ask it with."""
+    """The local etcd member and the client certificate for it."""
 
     address: str
     port: int
@@ -47,37 +46,37 @@ class Etcd:
 
 @dataclass(frozen=True, slots=True)
 class Times:
-    """Bounds of time for whoever judges whether a host is dead, in seconds."""
+    """Time limits for dead host detection, in seconds."""
 
     tick: float
-    """The longest time between two decisions; an observation that arrives brings one forward."""
+    """Longest interval between decisions. A failed probe triggers a decision at once."""
     poll: float
-    """From one question to the next."""
+    """Interval between probes."""
     timeout: float
-    """For any one question."""
+    """Timeout of one probe."""
     fresh: float
-    """An observation older than this is no evidence."""
+    """Older observations do not count as evidence."""
     silent_for: float
     """How long all evidence must have held without interruption."""
     stall: float
-    """A gap between two decisions above this means that the daemon was frozen: forget."""
+    """A longer gap between decisions means that the daemon was frozen, so all evidence is discarded."""
 
 
 @dataclass(frozen=True, slots=True)
 class Limits(Times):
-    """Bounds of time, in seconds."""
+    """Time limits in seconds."""
 
     not_renewed_for: float
     """How long the lease must not have been renewed, by etcd's own count."""
     rest: float
-    """The shortest time between two leases that this node ends, or two fences of it."""
+    """Minimum interval between two revocations by this node, or between two fencing requests."""
     fence_after: float
-    """How long a leader must have been cut off, beyond `fresh`, before its own node fences it."""
+    """How long a leader must be isolated, in addition to `fresh`, before it fences itself."""
 
 
 @dataclass(frozen=True, slots=True)
 class Config:
-    """One node's configuration. `fence_request`: a file to ask systemd for a fence; "" = never."""
+    """One node's configuration. `fence_request` is the file that triggers fencing through systemd; "" = never fence."""
 
     node: str
     listen_addresses: tuple[str, ...]
@@ -95,7 +94,7 @@ class Config:
 
     @property
     def majority(self) -> int:
-        """How many members are more than half of all there are."""
+        """Return the number of members that form a majority."""
         return majority(self.members)
 
 
@@ -115,7 +114,7 @@ def parse(raw: object) -> Config:
 
 
 def check_hosts(key: str, hosts: Sequence[Host], members: Sequence[Member]) -> None:
-    """Refuse hosts, the value of `key`, that are no members or have no way in."""
+    """Reject hosts under `key` that are not members or lack an IP address or a port."""
     names = [member.name for member in members]
     for host in hosts:
         if host.name not in names:
@@ -126,7 +125,7 @@ def check_hosts(key: str, hosts: Sequence[Host], members: Sequence[Member]) -> N
 
 
 def check_times(limits: Times) -> None:
-    """Refuse `limits` by which no evidence could ever hold."""
+    """Reject `limits` under which the evidence could never be valid."""
     above_zero("limits", limits)
     if limits.fresh <= limits.poll + limits.timeout:
         raise ConfigError("limits.fresh", limits.fresh, "must be above poll plus timeout")

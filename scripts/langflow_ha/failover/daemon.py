@@ -1,6 +1,6 @@
-"""The loop: gather, decide, act. A daemon that is dead, frozen or in doubt does nothing.
+"""Main loop: gather, decide, act.
 
-Then Patroni waits until the lease runs out, as it does without the daemon.
+A daemon that is dead, frozen or lacks evidence does nothing. Patroni then waits for the lease to expire, as it does without the daemon.
 """
 
 from __future__ import annotations
@@ -24,11 +24,11 @@ from langflow_ha.node.loop import Loop
 from langflow_ha.node.pages import JSON, TEXT, PageServer
 
 _PULSE = 0.5
-"""Seconds between two signs of life to systemd, a fraction of WatchdogSec."""
+"""Seconds between watchdog notifications to systemd, a fraction of WatchdogSec."""
 
 
 class Daemon:
-    """One node's daemon. `step` is one pass; `run` repeats it until told to stop."""
+    """The daemon of one node. `step` is one iteration, and `run` repeats it until shutdown."""
 
     def __init__(self, config: Config, board: Board, suspects: Suspects, etcd: Gateway) -> None:
         self._config = config
@@ -41,7 +41,7 @@ class Daemon:
         self._ended = self._failed = self._fences = 0
 
     def step(self, clock: Clock) -> Snapshot:
-        """Wait a tick for news, decide, act, and return what to show."""
+        """Wait up to one tick for observations, decide, act, and return the snapshot to publish."""
         news = [*self._results, *self._board.collect(self._config.limits.tick)]
         self._results = []
         before = self._last
@@ -61,7 +61,7 @@ class Daemon:
 
     def _end(self, lease: Lease, evidence: dict[str, object], clock: Clock) -> None:
         config = self._config
-        # Kept until the next failover, the connection would be dead by then, and cost an attempt.
+        # Close the connection: it would be dead by the next failover and waste an attempt.
         with closing(self._etcd) as etcd:
             result = act.end_lease(
                 etcd.post, config.key_prefix, lease, config.limits.not_renewed_for, clock
@@ -75,7 +75,7 @@ class Daemon:
 def run(config: Config) -> None:
     """Run until SIGTERM or SIGINT."""
     loop, timeout, suspects = Loop(), config.limits.timeout, Suspects()
-    # A connection of its own for the loop: the probe's thread may be in the middle of a question.
+    # The loop needs its own connection, because the probe thread may have a request in progress.
     for_probe, for_loop = Gateway(config.etcd, timeout), Gateway(config.etcd, timeout)
     all_probes = probes_for(config, Network(), for_probe, suspects)
     board = Board(all_probes, boottime)

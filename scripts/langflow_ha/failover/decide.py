@@ -1,9 +1,9 @@
-"""From what was seen to whether a lease is ended. Pure: no clock, no socket, no file.
+"""Decide whether to revoke the lease or fence this node. Pure: no clock, socket or file access.
 
-Two questions. Is the leader's host dead beyond every doubt that can be had from here, so that
-its lease only keeps Patroni waiting (`_objections`)? Is this node the leader and cut off from
-the majority, which may be about to elect another (`_cut_off`)? What is missing, stale or
-contradicted is a no. The reasons for each rule are in docs/fast-failover.md.
+- `_objections`: does all evidence show that the leader's host is dead, so that its lease only delays Patroni?
+- `_cut_off`: is this node the leader and isolated from the majority, which may soon elect another?
+
+Missing, stale or contradictory evidence counts as no. docs/fast-failover.md gives the reasons for each rule.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ ETCD, END = "etcd", "end"
 def decide(
     config: Config, before: State, observations: Sequence[Observation], now: float
 ) -> Decision:
-    """Fold `observations` (oldest first) into the state and conclude, at time `now`."""
+    """Merge `observations` (oldest first) into the state and return the decision at time `now`."""
     state, stall = before, config.limits.stall
     if before.decided_at is not None and now - before.decided_at > stall:
         state = _forget(before)
@@ -58,13 +58,13 @@ def decide(
     )
 
 
-# --- folding ---------------------------------------------------------------------------------
+# --- state updates ---------------------------------------------------------------------------
 
 
 def _forget(state: State) -> State:
-    """Forget what was seen before a freeze (of the process or the machine): it is not knowledge.
+    """Discard the stale observations from before a freeze of the process or the machine.
 
-    What this node *did* is kept: the leases it ended, and when it last acted.
+    The node's own history is kept: the leases it revoked, and when it last acted.
     """
     return State(ended=state.ended, ended_at=state.ended_at, fenced_at=state.fenced_at)
 
@@ -76,12 +76,12 @@ def _note(state: State, observation: Observation) -> State:
     if check == ETCD:
         if isinstance(found, ClusterState):
             return _note_cluster(state, Seen(observation.at, found))
-        return state  # the last answer stands until it is stale
+        return state  # keep the last result until it is stale
     return note(state, observation)
 
 
 def _note_cluster(state: State, seen: Seen) -> State:
-    """A lease whose rest has grown was renewed, or has a new etcd leader that cannot tell."""
+    """Record the cluster state, and restart the timer if the lease's TTL grew through a renewal or an etcd election."""
     old, new = _cluster(state.cluster), _cluster(seen)
     renewed = (
         old is not None
@@ -95,7 +95,7 @@ def _note_cluster(state: State, seen: Seen) -> State:
 
 
 def _note_end(state: State, observation: Observation) -> State:
-    """After a failed attempt the evidence has to build up anew."""
+    """Record a revocation attempt. After a failure, the evidence must accumulate again."""
     if isinstance(observation.found, Ended):
         ended = state.ended | {observation.found.lease}
         return replace(state, ended=ended, ended_at=observation.at)
@@ -116,11 +116,11 @@ def _settle_cut(state: State, *, cut: bool, now: float) -> State:
     return state if state.cut_since is not None else replace(state, cut_since=now)
 
 
-# --- may the lease be ended ------------------------------------------------------------------
+# --- lease revocation ------------------------------------------------------------------------
 
 
 def _objections(config: Config, state: State, now: float) -> Iterator[str]:
-    """What must not be, not for a moment, while the evidence lasts."""
+    """Yield the objections to revoking the lease. Any objection restarts the `silent_for` timer."""
     cluster = _fresh_cluster(config, state, now)
     if cluster is None:
         yield "etcd: no fresh linearizable read"
@@ -161,7 +161,7 @@ def _patroni_objects(
 
 
 def _waits(config: Config, state: State, now: float) -> Iterator[str]:
-    """What only takes its time once there are no objections."""
+    """Yield the waiting periods that remain once there are no objections."""
     limits = config.limits
     if state.since is None or now - state.since < limits.silent_for:
         yield "not silent for long enough"
@@ -173,19 +173,19 @@ def _waits(config: Config, state: State, now: float) -> Iterator[str]:
 
 
 def _suspects(config: Config, state: State, lease: Lease | None) -> frozenset[str]:
-    """The leader, once its health agent has missed a single question."""
+    """Return the leader as a suspect once its health agent has missed one probe."""
     if lease is None or lease.leader == config.node or lease.leader not in state.unanswered:
         return frozenset()
     return frozenset({lease.leader})
 
 
-# --- is this node a leader that is cut off -----------------------------------------------------
+# --- fencing an isolated leader --------------------------------------------------------------
 
 
 def _cut_off(config: Config, state: State, now: float) -> bool:
-    """This node led when etcd was last readable, now it is not, and no majority is in reach.
+    """Return whether this node was leader at the last etcd read, and now reaches neither etcd nor a majority.
 
-    An outage of etcd alone is none of this: then Patroni's failsafe mode may keep the leader.
+    An outage of etcd alone does not count, because Patroni's failsafe mode may then keep the leader.
     """
     last = _cluster(state.cluster)
     led = last is not None and last.lease is not None and last.lease.leader == config.node
@@ -204,7 +204,7 @@ def _fence_now(config: Config, state: State, now: float) -> bool:
     )
 
 
-# --- what is fresh -----------------------------------------------------------------------------
+# --- fresh evidence --------------------------------------------------------------------------
 
 
 def _cluster(seen: Seen | None) -> ClusterState | None:

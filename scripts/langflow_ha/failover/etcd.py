@@ -1,8 +1,7 @@
-"""The few questions to the local etcd member, through its JSON gateway with a client certificate.
+"""Minimal client for the local etcd member's JSON gateway, authenticated with a client certificate.
 
-Shapes of requests and answers: etcd's `rpc.proto`; the gateway writes 64-bit numbers as strings,
-keys and values in base64, and leaves out what is zero or empty. An answer that lacks something,
-or has it in another form, is an error: there is no default for evidence.
+etcd's `rpc.proto` defines the requests and responses. The gateway encodes 64-bit numbers as strings and keys and values as base64, and
+omits zero or empty fields. A missing or malformed field is an error, because evidence must not fall back to a default.
 """
 
 from __future__ import annotations
@@ -24,7 +23,7 @@ _YES = (True, "on", "true", "yes", "1")
 
 
 class EtcdError(OSError):
-    """etcd refused, or answered what it must not. `code` is gRPC's, 0 when there was none."""
+    """etcd returned an error or an invalid response. `code` is the gRPC status code, or 0 if there is none."""
 
     def __init__(self, text: str, code: int = 0) -> None:
         super().__init__(text)
@@ -32,9 +31,9 @@ class EtcdError(OSError):
 
 
 class Gateway:
-    """One kept connection to one member; used by one thread.
+    """A persistent connection to one etcd member. Not thread-safe.
 
-    The certificate is read again for each new connection, so that a renewed one needs no restart.
+    The certificate is reloaded for each new connection, so a renewal needs no restart.
     """
 
     def __init__(self, etcd: Etcd, timeout: float) -> None:
@@ -43,7 +42,7 @@ class Gateway:
         self._connection: http.client.HTTPConnection | None = None
 
     def post(self, path: str, body: object) -> dict[str, Any]:
-        """Ask; the decoded answer. Raises `OSError`, `TimeoutError` when the time is over."""
+        """Send a request and return the decoded response. Raises `OSError`, or `TimeoutError` on a timeout."""
         try:
             if self._connection is None:
                 self._connection = self._connect()
@@ -65,7 +64,7 @@ class Gateway:
         return decoded
 
     def close(self) -> None:
-        """Drop the connection; the next question makes a new one."""
+        """Close the connection. The next request opens a new one."""
         if self._connection is not None:
             self._connection.close()
             self._connection = None
@@ -82,10 +81,10 @@ Post = Callable[[str, object], Mapping[str, Any]]
 
 
 def cluster_state(post: Post, key_prefix: str) -> ClusterState:
-    """Patroni's keys at one revision, with the rest of the leader's lease.
+    """Read Patroni's keys at one revision, and the remaining TTL of the leader's lease.
 
-    One transaction that only reads; without `serializable` etcd makes it linearizable, so an
-    answer proves that this member is on the side of the quorum. Raises `OSError`.
+    The read-only transaction is linearizable because it omits `serializable`, so a response proves that this member has quorum. Raises
+    `OSError`.
     """
     names = ("leader", "sync", "config")
     keys = [_encode(key_prefix + name) for name in names]
@@ -100,11 +99,10 @@ def cluster_state(post: Post, key_prefix: str) -> ClusterState:
 
 
 def revoke(post: Post, lease: str) -> None:
-    """End a lease; one that does not exist any more is just as well. Raises `OSError`.
+    """Revoke a lease. A lease that no longer exists counts as success. Raises `OSError`.
 
-    Safe to do twice, and on two nodes at once: etcd never gives a lease's number again, and a
-    Patroni gets a new lease whenever its old one is gone. So a second call can only meet the same
-    dead lease, never a later leadership, whoever holds that.
+    Repeated or concurrent calls are safe. etcd never reuses a lease ID, and Patroni gets a new lease when its old one is gone, so a second
+    call cannot affect a later leader.
     """
     try:
         post("/v3/lease/revoke", {"ID": lease})
@@ -154,7 +152,7 @@ def _responses(answer: Mapping[str, Any], count: int) -> list[Mapping[str, Any]]
 
 
 def _only_pair(response: Mapping[str, Any], key: str) -> Mapping[str, Any] | None:
-    """The pair of a range over one key, None when there is no such key."""
+    """Return the key-value pair of a single-key range, or None if the key does not exist."""
     pairs = response.get("kvs", [])
     if not isinstance(pairs, list) or len(pairs) > 1:
         raise ValueError("not one pair")

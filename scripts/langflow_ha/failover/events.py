@@ -1,4 +1,4 @@
-"""What changed between two decisions, as lines for the journal. Pure."""
+"""Journal events for the changes between two decisions. Pure."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from langflow_ha.node.journal import INFO, PAGE, WARNING, Event
 
 
 def transitions(old: Decision | None, new: Decision) -> Iterator[Event]:
-    """Yield an event for everything that turned over; steady states are silent."""
+    """Yield an event for each state change."""
     verdict = new.verdict
     before = old.verdict if old else None
     suspected = old is not None and bool(old.verdict.suspects)
@@ -29,7 +29,7 @@ def transitions(old: Decision | None, new: Decision) -> Iterator[Event]:
 
 
 def attempt(result: Observation, evidence: dict[str, object]) -> Event:
-    """The event of an attempt to end a lease."""
+    """Return the event for a revocation attempt."""
     if result.ok:
         return Event(PAGE, "lease_ended", _detail(result.detail, evidence))
     return Event(WARNING, "lease_not_ended", _detail(result.detail, evidence))

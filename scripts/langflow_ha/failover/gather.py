@@ -1,5 +1,4 @@
-"""The daemon's probes, on the health agent's board: etcd, every member's health agent, and, once
-it is suspected, the leader's host by every way."""
+"""The daemon's probes: etcd, every member's health agent, and all addresses and ports of a suspected leader."""
 
 from __future__ import annotations
 
@@ -16,11 +15,11 @@ from langflow_ha.health.gather import Probe, Transport, ask_peer
 from langflow_ha.node.members import Member
 
 Question = tuple[str, Callable[[], object]]
-"""Name of a probe, and what it asks."""
+"""The name of a probe and the function that runs it."""
 
 
 class Suspects:
-    """The hosts to try by every way; written by the loop, read by the probes' threads."""
+    """The hosts to probe at all addresses and ports. The loop writes the set, and the probe threads read it."""
 
     def __init__(self) -> None:
         self.names: frozenset[str] = frozenset()
@@ -29,7 +28,7 @@ class Suspects:
 def probes_for(
     config: Config, transport: Transport, gateway: Gateway, suspects: Suspects
 ) -> tuple[Probe, ...]:
-    """Everything this node has to ask, its own agent included."""
+    """Return all probes for this node, including one for its own health agent."""
     timeout = config.limits.timeout
     others = [host for host in config.hosts if host.name != config.node]
     questions: list[Question] = [
@@ -43,25 +42,25 @@ def probes_for(
 def ask_agents(
     transport: Transport, members: Iterable[Member], port: int, timeout: float
 ) -> Iterator[Question]:
-    """Yield the question for the view of every member's health agent."""
+    """Yield a probe for each member's health agent."""
     for member in members:
         yield AGENT + member.name, ask_peer(transport, member, port, timeout)
 
 
 def try_hosts(hosts: Iterable[Host], suspects: Suspects, timeout: float) -> Iterator[Question]:
-    """Yield the trial of each host by every way, for as long as it is suspected."""
+    """Yield a reachability probe for each host. It connects only while the host is suspected."""
     for host in hosts:
         yield REACH + host.name, every_way(host, suspects, timeout)
 
 
 def evenly(questions: Iterable[Question], poll: float, timeout: float) -> tuple[Probe, ...]:
-    """Ask each once in `poll` seconds, whatever was answered: every answer counts by itself."""
+    """Run each probe every `poll` seconds regardless of its result, without rise or fall thresholds."""
     pace = Pace(poll, timeout, poll, fall=1, fall_timeout=1, rise=1)
     return tuple(Probe(check, pace, ask) for check, ask in questions)
 
 
 def every_way(host: Host, suspects: Suspects, timeout: float) -> Callable[[], Reach]:
-    """Only a suspect is tried: a healthy host's services need not log connections of nobody."""
+    """Build a probe of all the host's addresses and ports. Only suspects are probed, to keep healthy hosts' logs clean."""
 
     def ask() -> Reach:
         if host.name not in suspects.names:

@@ -1,6 +1,6 @@
-"""What the daemon knows and what it concludes. Values only: nothing here acts or asks.
+"""Data types for the daemon's evidence, state and verdict. No I/O.
 
-Times are seconds of the daemon's clock (`CLOCK_BOOTTIME`), except where a field says otherwise.
+Times are seconds of `CLOCK_BOOTTIME` unless a field says otherwise.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from langflow_ha.health.model import PeerView
 
 @dataclass(frozen=True, slots=True)
 class Lease:
-    """A leadership in etcd: who holds the leader key by which lease, and how long it lives on."""
+    """The leader key in etcd: its holder, its lease and the lease's TTL."""
 
     leader: str
     id: str
@@ -25,29 +25,29 @@ class Lease:
 
     @property
     def surely_unrenewed(self) -> int:
-        """Seconds for which the lease was not renewed, at the very least.
+        """Return the minimum number of seconds since the last renewal.
 
-        etcd rounds what is left down, so up to one second less has passed than it looks.
+        etcd rounds the remaining TTL down, so the elapsed time can appear up to one second too long.
         """
         return self.granted - self.remaining - 1
 
 
 @dataclass(frozen=True, slots=True)
 class ClusterState:
-    """Patroni's keys at one revision, by a linearizable read: the etcd quorum is on this side."""
+    """Patroni's keys at one revision. The read is linearizable, so it proves that the local etcd member has quorum."""
 
     lease: Lease | None
-    """None: there is no leader, or its key has no lease that could be ended."""
+    """None if there is no leader, or the leader key has no lease."""
     sync_leader: str
     sync_standbys: tuple[str, ...]
     synchronous: bool
-    """Synchronous mode with named standbys. Quorum commit names only candidates: not this."""
+    """Synchronous mode with named standbys. False with quorum commit, which names only candidates."""
     paused: bool
 
 
 @dataclass(frozen=True, slots=True)
 class Reach:
-    """An attempt to reach a host by all its ways at once. `answered`: by which, "" = by none."""
+    """The result of probing all addresses and ports of a host. `answered` is the endpoint that responded; "" = none."""
 
     asked: bool
     answered: str = ""
@@ -55,14 +55,14 @@ class Reach:
 
 @dataclass(frozen=True, slots=True)
 class Ended:
-    """A lease that this node has ended, or found ended when it was about to."""
+    """A lease that this node revoked, or that was already gone when it tried."""
 
     lease: str
 
 
 @dataclass(frozen=True, slots=True)
 class Seen:
-    """The last good answer of a kind, and when its question was asked."""
+    """The last successful result of a probe, and when that probe started."""
 
     at: float
     what: ClusterState | PeerView | Reach
@@ -74,21 +74,21 @@ class Hosts:
 
     views: dict[str, Seen] = field(default_factory=dict)
     unanswered: frozenset[str] = frozenset()
-    """Members whose health agent did not answer the last question."""
+    """Members whose health agent missed the last probe."""
     reach: dict[str, Seen] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)
 class State(Hosts):
-    """All that survives from one decision to the next."""
+    """The state carried from one decision to the next."""
 
     cluster: Seen | None = None
     suspected: str = ""
-    """The lease whose end everything has spoken for, without interruption, …"""
+    """The ID of the lease against whose revocation there is no objection."""
     since: float | None = None
-    """… since then."""
+    """Since when there has continuously been no objection."""
     cut_since: float | None = None
-    """Since when this node leads and is cut off."""
+    """Since when this node has been an isolated leader."""
     decided_at: float | None = None
     ended: frozenset[str] = frozenset()
     ended_at: float = float("-inf")
@@ -97,23 +97,23 @@ class State(Hosts):
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """What is to be done now, and why nothing is."""
+    """The actions to take now, or the reasons for taking none."""
 
     end: Lease | None
-    """The lease to end, after one more look at it."""
+    """The lease to revoke after a final check."""
     fence: bool
-    """Stop the database here: it leads and is cut off from the majority."""
+    """Whether to stop the local database, because it is the leader and is isolated from the majority."""
     suspects: frozenset[str]
-    """Hosts to try by every way from now on."""
+    """Hosts to probe at all addresses and ports from now on."""
     why_not: tuple[str, ...]
-    """What speaks against ending the leader's lease; empty = nothing but the time it must last."""
+    """The objections and waiting periods that prevent revoking the leader's lease."""
     evidence: dict[str, object]
-    """The numbers behind it, for the journal."""
+    """The data behind the verdict, for the journal."""
 
 
 @dataclass(frozen=True, slots=True)
 class Decision:
-    """A decision with the state it leaves behind."""
+    """A verdict and the resulting state."""
 
     state: State
     verdict: Verdict

@@ -1,4 +1,4 @@
-"""Try a host by every way at once: is there any sign of it?"""
+"""Probe all addresses and ports of a host in parallel for any sign of life."""
 
 from __future__ import annotations
 
@@ -11,15 +11,16 @@ from collections.abc import Iterable
 _ANSWERS = {0, errno.ECONNREFUSED, errno.ECONNRESET}
 """Only the host itself accepts, refuses or resets."""
 _SILENCES = {errno.ETIMEDOUT, errno.EHOSTUNREACH, errno.EHOSTDOWN, errno.ENETUNREACH}
-"""Nobody at that address, or no way there (no IPv6 here, say). Any other error is trouble of this
-machine's own, which says nothing about the other."""
+"""Errors that mean no host at the address, or no route to it, for example without IPv6.
+
+Any other error is a local problem and says nothing about the remote host.
+"""
 
 
 def who_answers(ways: Iterable[tuple[str, int]], timeout: float) -> str:
-    """Connect to all (address, port) at once; the first that answers as text, "" for none.
+    """Connect to all (address, port) pairs in parallel, and return the first that responds as text, or "" if none does.
 
-    A refusal answers too. Takes `timeout` seconds at most. Raises `OSError` when this machine
-    could not even try a way.
+    A refused connection counts as a response. Takes at most `timeout` seconds. Raises `OSError` if a local error prevents an attempt.
     """
     end = time.monotonic() + timeout
     with selectors.DefaultSelector() as waiting:
@@ -46,7 +47,7 @@ def who_answers(ways: Iterable[tuple[str, int]], timeout: float) -> str:
 
 
 def _settled(waiting: selectors.BaseSelector, link: socket.socket, code: int) -> bool:
-    """Did this way answer? One that is silent is put away."""
+    """Return whether the endpoint responded, and close the socket if it did not."""
     if code in _ANSWERS:
         return True
     if code not in _SILENCES:

@@ -1,4 +1,4 @@
-"""What the daemon shows of itself: to people, and to Prometheus. Pure, no secrets in it."""
+"""The daemon's output for operators and Prometheus. Pure, and contains no secrets."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from langflow_ha.node.prometheus import counter, gauge, page
 
 @dataclass(frozen=True, slots=True)
 class Snapshot:
-    """One decision, ready to be shown, and how often the daemon acted since it started."""
+    """One decision, ready to publish, and the daemon's counters since it started."""
 
     config: Config
     decision: Decision
@@ -24,7 +24,7 @@ class Snapshot:
 
 
 def status_json(snap: Snapshot, now: float) -> bytes:
-    """All there is to know, for people."""
+    """Render the full status for operators."""
     verdict = snap.decision.verdict
     status = {
         "node": snap.config.node,
@@ -40,7 +40,7 @@ def status_json(snap: Snapshot, now: float) -> bytes:
 
 
 def metrics_text(snap: Snapshot, now: float) -> bytes:
-    """Prometheus' text format."""
+    """Render the metrics in Prometheus' text format."""
     return page(_metrics(snap, now))
 
 

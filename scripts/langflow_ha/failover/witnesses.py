@@ -1,7 +1,6 @@
-"""Whether a member's host is dead, by this node's own trial and by the word of a majority. Pure.
+"""Decide whether a member's host is dead, from this node's probes and the reports of a majority. Pure.
 
-What is missing, stale or contradicted is a sign of life. The reasons for each rule are in
-docs/fast-failover.md.
+Missing, stale or contradictory evidence counts as a sign of life. docs/fast-failover.md gives the reasons for each rule.
 """
 
 from __future__ import annotations
@@ -19,7 +18,7 @@ S = TypeVar("S", bound=Hosts)
 
 
 def note(state: S, observation: Observation) -> S:
-    """Fold the answer of a health agent, or of a trial by every way, into the state."""
+    """Merge the result of a health agent probe or a reachability probe into the state."""
     check, found = observation.check, observation.found
     if check.startswith(REACH):
         name = check.removeprefix(REACH)
@@ -35,7 +34,7 @@ def note(state: S, observation: Observation) -> S:
 
 
 def fresh_views(hosts: Hosts, fresh: float, now: float) -> dict[str, PeerView]:
-    """Views of members whose own knowledge was young when they answered, and still is."""
+    """Return the views that are at most `fresh` seconds old, including their age when they were received."""
     return {
         name: seen.what
         for name, seen in hosts.views.items()
@@ -44,9 +43,9 @@ def fresh_views(hosts: Hosts, fresh: float, now: float) -> dict[str, PeerView]:
 
 
 def blind(node: str, views: Mapping[str, PeerView], about: str) -> list[str]:
-    """Members that do not see `about`, and whose word counts: they see this node.
+    """Return the members that cannot see `about` but can see this node.
 
-    An agent that has just started, or is cut off itself, sees nobody.
+    The second condition excludes agents that have just started or are isolated, which see no node at all.
     """
     return sorted(
         name
@@ -60,9 +59,9 @@ def blind(node: str, views: Mapping[str, PeerView], about: str) -> list[str]:
 def signs_of_life(
     hosts: Hosts, about: str, *, node: str, majority: int, fresh: float, now: float
 ) -> Iterator[str]:
-    """What speaks against `about`'s host being dead, as `node` knows it; nothing = it is dead.
+    """Yield the evidence on `node` that the host `about` may be alive. Without any, the host is dead.
 
-    `majority` is counted over all members; `fresh` in seconds.
+    `majority` is counted over all members. `fresh` is in seconds.
     """
     if about not in hosts.unanswered:
         yield f"{about}: its health agent answers, or was not asked yet"

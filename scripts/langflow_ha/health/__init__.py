@@ -1,1 +1,1 @@
-"""The health agent of a node: gather, decide, act. Standard library only."""
+"""Node health agent: gather, decide, act. Standard library only."""

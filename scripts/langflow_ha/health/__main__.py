@@ -1,4 +1,4 @@
-"""`python3 -m langflow_ha.health`: the node-side command."""
+"""Entry point of the node command, `python3 -m langflow_ha.health`."""
 
 import sys
 

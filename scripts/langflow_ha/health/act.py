@@ -1,4 +1,4 @@
-"""What the agent leaves behind: the weight for Keepalived, and the same for its successor."""
+"""Files that the agent writes: the weight for Keepalived, and the saved weight for a restart."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from langflow_ha.node.files import write_atomically
 
 
 class WeightFile:
-    """The file that Keepalived tracks. Written on change only: each write wakes Keepalived."""
+    """The file that Keepalived tracks. It is written only on change, because each write wakes Keepalived."""
 
     def __init__(self, path: Path) -> None:
         self.path = path
         self._written: int | None = None
 
     def write(self, weight: int) -> bool:
-        """Write the weight if it is news; True if it was."""
+        """Write the weight if it changed or the file is missing, and return whether it was written."""
         if weight == self._written and self.path.exists():
             return False
         write_atomically(self.path, f"{weight}\n")
@@ -26,11 +26,10 @@ class WeightFile:
 
 
 class Handover:
-    """What an agent that is restarted on purpose leaves to its successor.
+    """The weight saved across a planned restart of the agent.
 
-    Without it, each restart would begin with "unknown" and so move the VIP. It is consumed on
-    reading, holds for seconds and for one boot only: a crash leaves none, so a crash never keeps
-    a weight alive.
+    Without it, each restart would begin as "unknown" and move the VIP. The file is deleted when read, and is valid only for a few seconds
+    and for the same boot. A crash writes no file, so a weight never survives a crash.
     """
 
     def __init__(self, path: Path, boot_id: str) -> None:
@@ -38,12 +37,12 @@ class Handover:
         self._boot_id = boot_id
 
     def leave(self, weight: int, now: float) -> None:
-        """Leave the weight at a clean stop."""
+        """Save the weight at a clean shutdown."""
         note = {"weight": weight, "at": now, "boot_id": self._boot_id}
         write_atomically(self._path, json.dumps(note))
 
     def take(self, now: float, grace: float) -> int | None:
-        """The predecessor's weight, if it is younger than `grace` seconds."""
+        """Return the saved weight if it is at most `grace` seconds old."""
         with suppress(OSError, ValueError, KeyError, TypeError):
             note = json.loads(self._path.read_text(encoding="ascii"))
             self._path.unlink()

@@ -1,10 +1,12 @@
-"""The loop: gather, decide, act, five times a second and whenever a probe fails, and the ways it fails closed.
+"""Main loop of the agent: gather, decide, act, five times a second and whenever a probe fails.
 
-- no verdict yet: -100 is written before anything else;
-- the process dies: the unit's ExecStopPost writes -100;
-- the process is stopped: systemd's watchdog kills it, then as above;
-- the loop stalls while the process lives: the guard thread writes -100 and ends the process;
-- a machine that slept: `decide` forgets what it knew.
+The agent fails closed in five ways:
+
+- No verdict yet: -100 is written first.
+- The process dies: the unit's ExecStopPost writes -100.
+- The process is frozen: systemd's watchdog kills it, and ExecStopPost writes -100.
+- Only the loop stalls: the guard thread writes -100 and exits the process.
+- The machine was suspended: `decide` discards earlier observations.
 """
 
 from __future__ import annotations
@@ -30,11 +32,11 @@ from langflow_ha.node.loop import Loop
 
 EXIT_STALLED = 70
 _PULSE = 0.25
-"""Seconds between two signs of life to systemd, a fraction of WatchdogSec."""
+"""Seconds between watchdog notifications to systemd, a fraction of WatchdogSec."""
 
 
 class Agent:
-    """One node's agent. `step` is one pass; `run` repeats it until told to stop."""
+    """The health agent of one node. `step` is one iteration, and `run` repeats it until shutdown."""
 
     def __init__(self, config: Config, board: Board, clock: Clock, boot_id: str) -> None:
         self._config = config
@@ -53,7 +55,7 @@ class Agent:
         self._weight_file.write(WEIGHT_UNFIT if self._inherited is None else self._inherited)
 
     def step(self, look_around: Callable[[], Surroundings]) -> Snapshot:
-        """Wait a tick for news, decide, act, and return what to show."""
+        """Wait up to one tick for observations, decide, act, and return the snapshot to publish."""
         news = self._board.collect(self._config.limits.tick)
         before, now = self._last, self._clock()
         state = before.state if before else State()
@@ -86,17 +88,17 @@ class Agent:
         )
 
     def fail_closed(self) -> None:
-        """The guard's last act before it ends a stalled process."""
+        """Write the unfit weight before the guard exits a stalled process."""
         write_atomically(self._weight_file.path, f"{WEIGHT_UNFIT}\n")
 
     def stop_cleanly(self) -> None:
-        """Leave the weight to a successor. Whether there is one, the unit's ExecStopPost knows."""
+        """Save the weight for the next agent. The unit's ExecStopPost determines whether one follows."""
         self._handover.leave(self._weight, self._clock())
         self._journal.record(Event(INFO, "agent_stopped", f"weight {self._weight} left behind"))
         self._journal.flush()
 
     def _effective_weight(self, new: Decision, now: float) -> int:
-        """The verdict's weight; after a restart, the predecessor's until there is a verdict."""
+        """Return the verdict's weight, or the saved weight after a restart until there is a verdict."""
         if self._inherited is not None:
             young = now - self._began <= self._config.limits.restart_grace
             if young and new.verdict.standing is Standing.UNKNOWN:
@@ -106,9 +108,9 @@ class Agent:
 
 
 class Guard:
-    """Ends a process whose loop has stalled.
+    """Exits the process when its loop has stalled.
 
-    Independent of systemd's watchdog, and quicker to fail closed: it writes the file itself.
+    The guard is independent of systemd's watchdog. It fails closed sooner, because it writes the weight file itself.
     """
 
     def __init__(self, agent: Agent, limit: float, clock: Clock) -> None:
@@ -118,15 +120,15 @@ class Guard:
         self._beat = clock()
 
     def beat(self) -> None:
-        """The loop has just come round."""
+        """Record that the loop completed an iteration."""
         self._beat = self._clock()
 
     def stalled(self) -> bool:
-        """Has the loop been silent for longer than the limit?"""
+        """Return whether the last iteration is older than the limit."""
         return self._clock() - self._beat > self._limit
 
     def watch(self) -> None:
-        """Run for ever in a thread. Two looks in a row: after a sleep the loop gets its chance."""
+        """Watch the loop from a thread. Require two stalled checks in a row, so that the loop can recover after a suspend."""
         before = False
         while True:
             time.sleep(self._limit / 4)

@@ -1,10 +1,8 @@
-"""What the local LangFlow holds and has in hand: memory by its cgroup, work by its connections and queued runs. And how
-often it ended.
+"""Resource usage of the local LangFlow: memory, CPU time, work in flight and restart count.
 
-Memory counts that only the end of the process frees: anonymous memory, shared memory and files in a tmpfs, and
-what of these was swapped out. Not `memory.current`, in which the page cache is: it grows up to any limit in a
-process that leaks nothing. Not RSS, which counts what several processes share once for each, and which the
-unit's `ProtectProc=invisible` hides from the agent.
+Only memory that stays allocated until the process exits is counted: anonymous memory, shared memory, tmpfs files and swap. `memory.current`
+is unsuitable because it includes the page cache, which grows to any limit even without a leak. RSS is unsuitable because it counts shared
+pages once per process, and because the unit's `ProtectProc=invisible` hides it from the agent.
 """
 
 from __future__ import annotations
@@ -17,14 +15,14 @@ from pathlib import Path
 from langflow_ha.health.probes import http_get
 
 _KEYS = {"cgroup": ("total_rss", "total_shmem", "total_swap"), "cgroup2": ("anon", "shmem")}
-"""What is summed of memory.stat. In version 2 swap has a file of its own."""
+"""The fields of memory.stat to sum. In cgroup v2, swap has a separate file."""
 _SLICE = "/system.slice/"
 _ESTABLISHED, _CLOSE_WAIT = "01", "08"
-"""States in /proc/net/tcp. In the second the client has gone, and LangFlow has not noticed: it works on."""
+"""States in /proc/net/tcp. In CLOSE_WAIT the client has disconnected, but LangFlow is still processing the request."""
 
 
 def memory_held(unit: str, proc: Path = Path("/proc/self")) -> int:
-    """Bytes that the unit's processes hold. Raises `OSError` when it does not run, or is not counted."""
+    """Return the unit's memory use in bytes. Raises `OSError` if the unit is stopped or has no memory accounting."""
     kind, group = _memory_cgroup(unit, proc)
     try:
         lines = (group / "memory.stat").read_text(encoding="ascii").splitlines()
@@ -33,7 +31,7 @@ def memory_held(unit: str, proc: Path = Path("/proc/self")) -> int:
     stat = dict(line.split(" ", 1) for line in lines)
     held = sum(int(stat.get(key, "0")) for key in _KEYS[kind])
     if kind == "cgroup2":
-        # There is none where the kernel does not count swap.
+        # The file is missing if the kernel has no swap accounting.
         with suppress(FileNotFoundError):
             held += int((group / "memory.swap.current").read_text(encoding="ascii"))
     return held
@@ -42,23 +40,22 @@ def memory_held(unit: str, proc: Path = Path("/proc/self")) -> int:
 def work_in_flight(
     port: int, runs_url: str, timeout: float, net: Path = Path("/proc/self/net")
 ) -> int:
-    """How many requests LangFlow answers now, and how many background runs wait in its memory.
+    """Return the number of requests in flight plus the background runs queued in LangFlow's memory.
 
-    A balancer opens a connection for each request, so connections are requests. A run that is being
-    executed is not counted: LangFlow finishes it when it is told to stop, which it does not for one
-    that waits. Raises `OSError` or `ValueError` when that cannot be told.
+    A balancer opens one connection per request, so connections are counted as requests. Executing runs are not counted, because LangFlow
+    finishes them at shutdown, unlike queued runs. Raises `OSError` or `ValueError` if the count is unavailable.
     """
     requests = sum(_connections(net / table, port) for table in ("tcp", "tcp6"))
     return requests + (_queued_here(runs_url, timeout) if runs_url else 0)
 
 
 def restarts(unit: str, timeout: float) -> int:
-    """How often systemd has started the unit again by itself since somebody started it. Raises what `subprocess.run` does."""
+    """Return systemd's count of automatic restarts since the last manual start. Raises the errors of `subprocess.run`."""
     return int(_unit_property(unit, "NRestarts", timeout))
 
 
 def cpu_seconds(unit: str, timeout: float) -> float | None:
-    """CPU time that the unit has used; None where systemd does not count it. Raises what `subprocess.run` does."""
+    """Return the unit's CPU time, or None without CPU accounting. Raises the errors of `subprocess.run`."""
     nanoseconds = _unit_property(unit, "CPUUsageNSec", timeout)
     return int(nanoseconds) / 1e9 if nanoseconds.isdigit() else None
 
@@ -70,7 +67,7 @@ def _unit_property(unit: str, name: str, timeout: float) -> str:
 
 
 class RestartCount:
-    """`restarts` of one unit, asked anew only when systemd has started it since: the question costs a process."""
+    """Cache of `restarts` for one unit. Each query spawns a process, so a running unit is queried once per invocation."""
 
     def __init__(self, unit: str, units: Path = Path("/run/systemd/units")) -> None:
         self._unit = unit
@@ -78,10 +75,10 @@ class RestartCount:
         self._known: tuple[Path | None, int] = (None, 0)
 
     def ask(self, timeout: float) -> int:
-        """Return the count. Raises what `restarts` does."""
+        """Return the restart count. Raises the errors of `restarts`."""
         try:
             invocation = self._link.readlink()
-        except OSError:  # it does not run
+        except OSError:  # the unit is not running
             invocation = None
         if invocation is None or invocation != self._known[0]:
             self._known = invocation, restarts(self._unit, timeout)
@@ -89,9 +86,9 @@ class RestartCount:
 
 
 def _memory_cgroup(unit: str, proc: Path) -> tuple[str, Path]:
-    """The version and the directory of the unit's cgroup, found by the agent's own: both are in system.slice.
+    """Return the version and directory of the unit's cgroup, derived from the agent's own: both are in system.slice.
 
-    In a container the tree may begin elsewhere than at the mount point, hence the mount's root.
+    In a container, the mount may expose only a subtree, so the mount's root is stripped from the path.
     """
     controllers, own = _own_cgroup((proc / "cgroup").read_text(encoding="ascii"))
     kind = "cgroup" if controllers else "cgroup2"
@@ -109,7 +106,7 @@ def _memory_cgroup(unit: str, proc: Path) -> tuple[str, Path]:
 
 
 def _own_cgroup(text: str) -> tuple[str, str]:
-    """Controllers and path of the hierarchy that counts memory; version 2 has no controllers there."""
+    """Return the controllers and path of the memory hierarchy. The controller list is empty for cgroup v2."""
     lines = [line.split(":", 2)[1:] for line in text.splitlines()]
     counted = [(names, path) for names, path in lines if "memory" in names.split(",")]
     unified = [(names, path) for names, path in lines if not names]
@@ -122,7 +119,7 @@ def _own_cgroup(text: str) -> tuple[str, str]:
 def _connections(table: Path, port: int) -> int:
     try:
         rows = table.read_text(encoding="ascii").splitlines()[1:]
-    except FileNotFoundError:  # IPv6 is switched off
+    except FileNotFoundError:  # IPv6 is disabled
         return 0
     ending, states = f":{port:04X}", (_ESTABLISHED, _CLOSE_WAIT)
     fields = (row.split() for row in rows)

@@ -1,6 +1,6 @@
-"""The share of traffic of a node that tries another version: a file that says how many percent of a full one.
+"""Traffic weight of a canary node, stored in a file as a percentage of a full share.
 
-It outlives a restart of the agent and of the machine: a canary that came back with a full share would be none.
+The file survives agent restarts and reboots, so that a canary never comes back with full traffic.
 """
 
 from __future__ import annotations
@@ -10,13 +10,13 @@ from pathlib import Path
 from langflow_ha.node.files import read_small, write_atomically
 
 LEAST, MOST = 1, 99
-"""With 0 a canary could not stand in for the others when they fail; 100 is what every node has."""
+"""At 0 a canary could not take over when the other nodes fail. 100 is the weight of a normal node."""
 
 
 def weight(file: str | Path) -> int | None:
-    """Return the percentage, None for a node that is no canary. Never raises: the agent's loop looks here.
+    """Return the percentage, or None if the node is not a canary. Never raises, because the agent's loop calls it.
 
-    A file that cannot be read proves a canary, but not how much it may have.
+    An unreadable file still marks a canary, which then gets the lowest weight.
     """
     try:
         return min(max(int(read_small(file)), LEAST), MOST)
@@ -32,5 +32,5 @@ def put(file: Path, percent: int) -> None:
 
 
 def lift(file: Path) -> None:
-    """Give the node its full share back."""
+    """Restore the node's full share of traffic."""
     file.unlink(missing_ok=True)

@@ -1,4 +1,4 @@
-"""Single checks by hand: the agent's own questions, asked once."""
+"""Manual checks: run the agent's probes once."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ from langflow_ha.node.clock import boottime
 from langflow_ha.node.command import OK
 
 FAILED, ABSENT = 1, 3
-"""Exit codes besides those of every program: not well; that piece is not on this node."""
+"""Additional exit codes: the check failed; the component is not on this node."""
 
 NAMES = ("haproxy", "langflow", "postgresql", "valkey", SHARE, "peers", "vip")
 
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """The result of one check: an exit code and a line for people."""
+    """The result of one check: an exit code and a readable message."""
 
     check: str
     code: int
@@ -28,7 +28,7 @@ class Result:
 
 
 def run(config: Config, name: str, net: gather.Transport) -> list[Result]:
-    """Run one check, or with `all` each that this node has."""
+    """Run one check, or with `all` every check that applies to this node."""
     around = gather.look_around(config)
     names = NAMES if name == "all" else (name,)
     results = [_run_one(config, each, net, around) for each in names]

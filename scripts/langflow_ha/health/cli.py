@@ -1,6 +1,6 @@
-"""The node-side command `langflow-ha`.
+"""The `langflow-ha` command on a node.
 
-Exit codes of `check`: 0 well, 1 not well, 2 wrong call or configuration, 3 not on this node.
+Exit codes of `check`: 0 healthy, 1 unhealthy, 2 usage or configuration error, 3 not on this node.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ _BOOT_ID = Path("/proc/sys/kernel/random/boot_id")
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Run the command; returns the exit code."""
+    """Run the command and return the exit code."""
     arguments = _parser().parse_args(argv)
     try:
         settings = config.load(arguments.config)
@@ -31,7 +31,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     match arguments.verb:
         case "agent":
             if not arguments.check_config:
-                # Here: the other verbs need nothing of it, and some are called often.
+                # Imported late: the other subcommands do not need it, and some run often.
                 from langflow_ha.health import agent
 
                 agent.run(settings, _BOOT_ID.read_text(encoding="ascii").strip())
@@ -42,7 +42,7 @@ def main(argv: Sequence[str] | None = None) -> int:
             print(json.dumps(report.collect(settings), indent=None if arguments.json else 2))
             return OK
         case "reporter":
-            # The configuration is read for each: another role writes it, and restarts nothing here.
+            # Reload the configuration for each report: another role writes it and does not restart this service.
             reporter.Reporter(
                 socket.socket(fileno=sys.stdin.fileno()),
                 lambda: report.collect(config.load(arguments.config)),
@@ -59,16 +59,16 @@ def _parser() -> argparse.ArgumentParser:
     parser.add_argument("--config", type=Path, default=config.DEFAULT_PATH)
     verbs = parser.add_subparsers(dest="verb", required=True)
     resident = verbs.add_parser("agent", help="run the health agent (systemd does this)")
-    resident.add_argument("--check-config", action="store_true", help="read the file and exit")
+    resident.add_argument("--check-config", action="store_true", help="validate the file and exit")
     single = verbs.add_parser("check", help="run one check now")
     single.add_argument("name", choices=(*check.NAMES, "all"))
     single.add_argument("--json", action="store_true")
-    facts = verbs.add_parser("report", help="this node's facts, as JSON")
-    facts.add_argument("--json", action="store_true", help="on one line")
-    verbs.add_parser("reporter", help="give these facts to the status page (systemd does this)")
-    maintenance = verbs.add_parser("maintenance", help="take LangFlow here out of rotation")
+    facts = verbs.add_parser("report", help="print this node's report as JSON")
+    facts.add_argument("--json", action="store_true", help="print on one line")
+    verbs.add_parser("reporter", help="serve reports to the status page (systemd does this)")
+    maintenance = verbs.add_parser("maintenance", help="drain the local LangFlow")
     maintenance.add_argument("state", choices=("on", "off", "show"))
-    share = verbs.add_parser("canary", help="give LangFlow here less than a full share of traffic")
+    share = verbs.add_parser("canary", help="reduce the local LangFlow's share of traffic")
     share.add_argument("state", choices=("on", "off", "show"))
     share.add_argument(
         "--weight", type=int, default=0, metavar="PERCENT", help="of a full share, for `on`"

@@ -1,7 +1,6 @@
-"""The agent's configuration: one JSON file, read strictly.
+"""The agent's configuration: one strictly validated JSON file.
 
-Addresses are literals, because a name would put a resolver that can
-hang between the agent and its verdict.
+Addresses must be IP literals, because a hung DNS lookup would delay the verdict.
 """
 
 from __future__ import annotations
@@ -26,7 +25,7 @@ DEFAULT_PATH = Path("/etc/langflow-ha/agent.json")
 
 @dataclass(frozen=True, slots=True)
 class TieBreaker:
-    """An address outside the cluster. Two members have no majority without it."""
+    """An address outside the cluster. A two-member cluster needs one to form a majority without its peer."""
 
     address: str
     port: int
@@ -34,13 +33,13 @@ class TieBreaker:
 
 @dataclass(frozen=True, slots=True)
 class Haproxy:
-    """The local balancer. What is "" is not asked."""
+    """The local HAProxy. An empty URL is not probed."""
 
     live_url: str
     usable_url: str
-    """200 while it reaches a live LangFlow."""
+    """Returns 200 while HAProxy reaches a live LangFlow."""
     whole_url: str
-    """200 while every LangFlow gets traffic from it."""
+    """Returns 200 while HAProxy sends traffic to every LangFlow."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,14 +49,14 @@ class Langflow:
     ready_url: str
     unit: str
     runs_url: str
-    """Where the daemon for background runs tells how many wait here; "" = there is none."""
+    """Where `langflow-ha-runs` reports the runs queued on this node; "" = no such daemon."""
     metrics_url: str
-    """Served by a thread of the worker, so it answers while the event loop is blocked; "" = not asked."""
+    """Served by a thread of the worker, so it answers while the event loop is blocked; "" = not probed."""
 
 
 @dataclass(frozen=True, slots=True)
 class Backend:
-    """What the local LangFlow depends on, by its local path. `kind` is `tcp` or `resp`."""
+    """A dependency of the local LangFlow, probed at the address that LangFlow uses. `kind` is `tcp` or `resp`."""
 
     name: str
     kind: str
@@ -67,9 +66,9 @@ class Backend:
 
 @dataclass(frozen=True, slots=True)
 class Share:
-    """The directory of LangFlow's files that every node has mounted.
+    """The shared directory for LangFlow's files, mounted on every node.
 
-    The agents write to its subdirectory `health`, which is there only while it is mounted.
+    The agents write to its `health` subdirectory, which exists only while the share is mounted.
     """
 
     directory: str
@@ -77,12 +76,11 @@ class Share:
 
 @dataclass(frozen=True, slots=True)
 class Pace:
-    """How a check is asked and believed. `interval`, `timeout` and `retry` in seconds.
+    """Timing and thresholds of a check. `interval`, `timeout` and `retry` are in seconds.
 
-    After the first failures the question comes again after `retry` rather than `interval`, until
-    there are enough of them: doubt is settled quickly, a steady state is asked at leisure.
-    `fall` definite failures, or `fall_timeout` failures of any kind, turn it down; `rise`
-    successes turn it up.
+    After a failure, the probe repeats after `retry` instead of `interval` until the thresholds are reached. This confirms a failure quickly
+    and keeps steady states cheap. The check goes down after `fall` definite failures or `fall_timeout` failures of any kind, and up after
+    `rise` successes.
     """
 
     interval: float
@@ -95,7 +93,7 @@ class Pace:
 
 @dataclass(frozen=True, slots=True)
 class Paces:
-    """One pace per kind of check."""
+    """Timing and thresholds for each kind of check."""
 
     haproxy: Pace
     usable: Pace
@@ -108,32 +106,33 @@ class Paces:
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """Bounds of time, in seconds."""
+    """Time limits in seconds."""
 
     tick: float
-    """The time between two decisions; a probe that fails brings one forward."""
+    """Interval between decisions. A failed probe triggers a decision at once."""
     stall: float
-    """A gap between two decisions above this means that the machine slept: forget everything."""
+    """A longer gap between decisions means that the machine was suspended, so all observations are discarded."""
     peer_view_age: float
-    """A peer whose own last decision is older than this is reachable but has no opinion."""
+    """A peer whose last decision is older than this counts as reachable, but its report is ignored."""
     restart_grace: float
-    """How long a restarted agent keeps its predecessor's weight while it looks for itself."""
+    """How long a restarted agent keeps the saved weight while it waits for its first verdict."""
     dual_owner_grace: float
-    """Two owners of the VIP for longer than this is not a hand-over: the older one yields."""
+    """Two VIP owners for longer than this is a split brain, not a switchover, so one owner yields."""
     yield_hold: float
-    """How long one that has yielded stays out while another holds the VIP."""
+    """How long a node that yielded stays in FAULT while another node owns the VIP."""
     release_grace: float
-    """A VIP that is held for longer than this in spite of a fault: Keepalived is frozen."""
+    """If the VIP is not released within this time after a fault, Keepalived is considered frozen."""
     blind_grace: float
-    """A balancer that has reached no LangFlow for longer than this, while a peer's does, is unfit.
+    """A balancer is unfit if it reaches no LangFlow for longer than this while a peer's balancer does.
 
-    Above HAProxy's slowest check with its time-out: one that has just started believes in all servers until then,
-    and would get the VIP for it while every LangFlow is down."""
+    The value must exceed HAProxy's slowest check plus its timeout. Until then a newly started HAProxy assumes that all servers are up, and
+    would get the VIP even if every LangFlow is down.
+    """
 
 
 @dataclass(frozen=True, slots=True)
 class HealingRules:
-    """When the agent may ask for a restart of LangFlow, and how many it gets, asked for or not; seconds."""
+    """Rules for restarting a hung LangFlow and detecting a crash loop. Times are in seconds."""
 
     hung_after: float
     busy_limit: float
@@ -142,22 +141,22 @@ class HealingRules:
     backoff: float
     tries: int
     window: float
-    """How long LangFlow must have been ready without a break before its tries count anew."""
+    """How long LangFlow must be continuously ready before the attempt and crash counts are reset."""
 
 
 @dataclass(frozen=True, slots=True)
 class RecyclingRules:
-    """When the agent restarts a LangFlow that leaks; seconds, but for the bound."""
+    """Rules for the graceful restart of a LangFlow that leaks memory. Times are in seconds."""
 
     memory_bytes: int
-    """The bound; 0 = never."""
+    """Memory threshold; 0 = never restart."""
     after: float
     claim: float
-    """How long all others must have been well, and have heard of it, before it begins."""
+    """How long the restart is announced, with all other nodes healthy, before the drain begins."""
     drain: float
-    """The longest wait for work in flight before the restart is asked for."""
+    """Longest wait for work in flight before the restart is requested."""
     restart: float
-    """From then on, until it is back; after that the ordinary rules hold for it."""
+    """Longest wait for LangFlow to become ready after the request. The normal rules apply afterwards."""
     tries: int
     window: float
 
@@ -179,7 +178,7 @@ class Paths:
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """Where `langflow-ha report` looks; "" or [] = that piece is not on this node."""
+    """Data sources of `langflow-ha report`; "" or [] = the component is not on this node."""
 
     units: tuple[str, ...]
     packages: tuple[str, ...]
@@ -339,8 +338,8 @@ def _check_recycling(config: Config) -> None:
     if rules.memory_bytes < 0:
         raise ConfigError("recycling.memory_bytes", rules.memory_bytes, "must be 0 (never) or more")
     above_zero("recycling", dataclasses.replace(rules, memory_bytes=1))
-    # A peer counts as seen until it has failed `fall_timeout` times, and its own view has an age too. What one node
-    # does is known to all before another, which saw none of it, may begin.
+    # A peer counts as reachable until it has failed `fall_timeout` times, and its report can be old too. The claim must last long enough
+    # for every node to learn of one restart before another can begin.
     blind = (peer.fall_timeout + 1) * (peer.interval + 2 * peer.timeout)
     least = 2 * (config.limits.peer_view_age + blind) + config.limits.stall
     if rules.claim < least:

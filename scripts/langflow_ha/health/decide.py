@@ -1,10 +1,13 @@
-"""From what was seen to what is said. Pure: no clock, no socket, no file.
+"""Derive the agent's verdict from observations. Pure: no clock, socket or file access.
 
-`decide` folds new observations into the state and concludes. Four questions, each answered by
-one function: may this node hold the VIP (`_standing`), may its LangFlow have traffic
-(`_agent_word`), does its LangFlow need a restart because it hangs (`healing.heal`), or because it
-leaks (`recycling.recycle`). The rule behind all three is
-relative: what is broken everywhere is no reason to move anything.
+`decide` merges new observations into the state and answers four questions, each in one function:
+
+- `_standing`: may this node own the VIP?
+- `_agent_word`: may its LangFlow receive traffic?
+- `healing.heal`: does its LangFlow need a restart because it hangs?
+- `recycling.recycle`: does its LangFlow need a restart because it leaks memory?
+
+Health is judged relative to the peers: a failure that affects all nodes is no reason to move anything.
 """
 
 from __future__ import annotations
@@ -48,19 +51,21 @@ from langflow_ha.health.others import hindrances
 from langflow_ha.health.recycling import forget, recycle
 
 _SAME_AGE = 0.5
-"""Two holdings that differ by less than a polling round, in seconds, count as equally old."""
+"""VIP ownership ages that differ by at most this many seconds (a polling round) count as equal."""
 _LONGEST_YIELD = 3600.0
 _NEXT_HANDOVER = 5.0
-"""Seconds between two hand-overs. A holder again so soon means that no fit peer's Keepalived took
-the VIP: it is left to the priorities then, rather than tossed about."""
+"""Minimum seconds between VIP switchovers.
+
+Owning the VIP again so soon means that no fit peer's Keepalived took it. The priorities then decide, to avoid flapping.
+"""
 _NEXT_KILL = 5.0
-"""Seconds between two requests to kill Keepalived: systemd needs some for the restart."""
+"""Minimum seconds between requests to kill Keepalived, so that systemd has time to restart it."""
 _UNSEEN = CheckState()
 
 
 @dataclass(frozen=True, slots=True)
 class Decision:
-    """A decision with the state it leaves behind."""
+    """A verdict and the resulting state."""
 
     state: State
     verdict: Verdict
@@ -73,7 +78,7 @@ def decide(
     around: Surroundings,
     now: float,
 ) -> Decision:
-    """Fold `observations` (oldest first) into the state and conclude, at time `now`."""
+    """Merge `observations` (oldest first) into the state and return the decision at time `now`."""
     state = before
     if before.decided_at is not None and now - before.decided_at > config.limits.stall:
         state = _forget(before)
@@ -123,13 +128,13 @@ def decide(
     )
 
 
-# --- folding ---------------------------------------------------------------------------------
+# --- state updates ---------------------------------------------------------------------------
 
 
 def _forget(state: State) -> State:
-    """Forget what was seen before a sleep (a frozen VM, a stopped process): it is not knowledge.
+    """Discard the stale observations from before a suspend (a frozen VM or a stopped process).
 
-    What the node *did* is kept: since when it holds the VIP, and its tries at healing.
+    The node's own history is kept, such as when it took the VIP and its restart attempts.
     """
     healing = replace(state.healing, hung_since=None)
     return replace(
@@ -155,7 +160,7 @@ def _note(config: Config, state: State, observations: Sequence[Observation]) -> 
 
 
 def _count(pace: Pace, before: CheckState, observation: Observation) -> CheckState:
-    """Rise and fall, of the check and of the host behind it."""
+    """Apply the rise and fall thresholds to the check and to the reachability of its host."""
     ok = observation.ok
     successes, failures = (before.successes + 1, 0) if ok else (0, before.failures + 1)
     refusals = before.refusals + 1 if observation.outcome is Outcome.FAILED else 0
@@ -177,7 +182,7 @@ def _count(pace: Pace, before: CheckState, observation: Observation) -> CheckSta
 
 
 def _believed(before: bool | None, *, seen: bool, risen: bool, fallen: bool) -> bool:
-    """The first observation is believed at once: there is nothing to flap from."""
+    """Return the new up state. The first observation counts at once, because there is no earlier state to flap from."""
     if before is None:
         return seen
     return not fallen if before else risen
@@ -203,7 +208,7 @@ def _weight(standing: Standing, vip_held: bool) -> int:
 
 
 def _standing(config: Config, state: State, now: float) -> tuple[Standing, tuple[str, ...]]:
-    """May this node hold the VIP? The first rule that speaks decides."""
+    """Decide whether this node may own the VIP. The first matching rule wins."""
     isolated = _isolated(config, state)
     if isolated:
         return Standing.ISOLATED, ("no majority of the members in reach",)
@@ -220,7 +225,7 @@ def _standing(config: Config, state: State, now: float) -> tuple[Standing, tuple
 
 
 def _needed(config: Config) -> Iterator[str]:
-    """Checks without which nothing can be said about the VIP."""
+    """Yield the checks that need a result before the node's standing is known."""
     if config.haproxy:
         yield HAPROXY
     for peer in config.peers:
@@ -228,14 +233,14 @@ def _needed(config: Config) -> Iterator[str]:
 
 
 def _isolated(config: Config, state: State) -> bool | None:
-    """Is this node in a minority? None = the peers not seen yet would settle it.
+    """Return whether this node is in a minority, or None if that depends on probes without a result yet.
 
-    A peer is in reach when a whole request and answer came through, so both directions work. A
-    refused connection is such an answer, by the peer's kernel: its agent is dead, the path is
-    not. Were it counted as a cut, two dead agents would fault the third node. (A cut drops, and
-    shows as time-outs; a firewall that blocks this port must drop too, never reject.)
-    Two members have no majority without each other; a tie-breaker outside stands in for the
-    peer. It cannot tell a dead peer from a cut between the two only: the handbook says so.
+    A peer is reachable when a full request and response got through, which proves both directions. A refused connection also counts: the
+    peer's kernel answered, so only its agent is down. Otherwise two dead agents would put the third node into FAULT. A partition drops
+    packets and appears as timeouts, so a firewall that blocks this port must drop, never reject.
+
+    In a two-member cluster, an external tie-breaker replaces the peer's vote. It cannot distinguish a dead peer from a partition between
+    only the two members. The manual documents this limit.
     """
     majority = len(config.members) // 2 + 1
     known = [state.checks.get(PEER + peer.name) for peer in config.peers]
@@ -253,12 +258,11 @@ def _isolated(config: Config, state: State) -> bool | None:
 
 
 def _settle_handover(config: Config, state: State, standing: Standing, now: float) -> State:
-    """Let an unfit holder leave the VIP to a fit peer at once.
+    """Make an unfit owner release the VIP to a fit peer at once.
 
-    With -100 alone Keepalived goes on to advertise, and the peers wait for about a second until
-    they believe in the end of its reign; with a fault it resigns and the VIP moves in a tenth of
-    that. When no peer is fit the VIP stays where it is: a shared outage moves nothing. Only a
-    holder hands over, so two nodes never do it because of each other.
+    With -100 alone, Keepalived keeps advertising, and the peers take about a second to take over. In FAULT it resigns, and the VIP moves in
+    a tenth of that time. If no peer is fit, the VIP stays, so a shared outage moves nothing. Only the owner starts a switchover, so two
+    nodes never defer to each other.
     """
     if state.held_since is None:
         return replace(state, handing_over=False)
@@ -271,7 +275,7 @@ def _settle_handover(config: Config, state: State, standing: Standing, now: floa
 
 
 def _heir(config: Config, state: State, now: float) -> bool:
-    """Is there a fit peer with a balancer? Only its latest answer counts, and only for a moment."""
+    """Return whether a fit peer with a balancer can take over. Its latest probe must be recent and successful."""
     for name, view in fresh_views(config, state).items():
         check = state.checks[PEER + name]
         recent = check.failures == 0 and now - check.at <= config.limits.peer_view_age
@@ -281,10 +285,10 @@ def _heir(config: Config, state: State, now: float) -> bool:
 
 
 def _settle_blindness(config: Config, state: State, now: float) -> State:
-    """Since when this balancer has reached no LangFlow although a peer's has.
+    """Track since when this balancer has reached no LangFlow while a peer's balancer does.
 
-    Balancers notice the death or the return of all LangFlows within a second or two of each
-    other; only a difference that lasts is one between the balancers.
+    When all LangFlows fail or recover, the balancers notice it a second or two apart. Only a lasting difference indicates a faulty
+    balancer.
     """
     if not _broken_only_here(state, USABLE, fresh_views(config, state).values()):
         return replace(state, blind_since=None)
@@ -294,9 +298,9 @@ def _settle_blindness(config: Config, state: State, now: float) -> State:
 def _settle_defiance(
     config: Config, state: State, standing: Standing, now: float
 ) -> tuple[State, bool]:
-    """Shall Keepalived be killed, because it keeps the VIP in spite of a fault?
+    """Decide whether to kill a Keepalived that keeps the VIP despite a fault.
 
-    A frozen Keepalived reads no file, and the peers, who do not hear it, take the VIP as well.
+    A frozen Keepalived neither reads the weight file nor advertises, so a peer takes the VIP as well.
     """
     if state.held_since is None or _weight(standing, vip_held=True) != WEIGHT_FAULT:
         return replace(state, defied_since=None), False
@@ -306,13 +310,13 @@ def _settle_defiance(
 
 
 def _settle_owners(config: Config, state: State, now: float) -> State:
-    """End a double ownership that Keepalived cannot see (a cut, VRRP blocked, a killed keepalived).
+    """Resolve a split brain that Keepalived cannot detect (a partition, blocked VRRP or a killed Keepalived).
 
-    The sick owner yields to the fit one; of two equals the older yields, because the newer one
-    answers ARP last, and the older may be a leftover of a dead keepalived. It stays out while
-    the other holds the VIP, each time for longer, and comes back at once when nobody does.
+    An unhealthy owner yields to a healthy one. Between equals the older owner yields, because the newer one answered ARP last and the older
+    address may be left over from a dead Keepalived. The node yields while the other owns the VIP, for longer each time, and returns at once
+    if no node owns it.
     """
-    # Where only the way between two balancers is cut, each hears of the other from a third node.
+    # If only the link between two balancers is down, each learns of the other through a third node.
     others = [*owners_in_reach(config, state, now), *owners_by_hearsay(config, state)]
     held_for = None if state.held_since is None else now - state.held_since
     dual_since = state.dual_since
@@ -327,7 +331,7 @@ def _settle_owners(config: Config, state: State, now: float) -> State:
     overdue = dual_since is not None and now - dual_since >= config.limits.dual_owner_grace
     if not (overdue and held_for is not None and _loses(config, state, held_for, others)):
         return replace(state, yielding=False)
-    # The other one yields meanwhile, for as long or twice as long: from one yield to the next it takes up to three times.
+    # The other node yields in between, for up to twice as long, so consecutive yields are up to three periods apart.
     again = now - state.yielded_at < 4 * state.yield_for
     wait = min(2 * state.yield_for, _LONGEST_YIELD) if again else config.limits.yield_hold
     return replace(state, yielding=True, yielded_at=now, yield_for=wait)
@@ -351,18 +355,20 @@ def _loses(config: Config, state: State, held_for: float, others: Sequence[Owner
 
 
 def _agent_word(config: Config, state: State, around: Surroundings) -> str:
-    """The answer to HAProxy's agent check; "" = nothing to say yet.
+    """Return the response to HAProxy's agent check; "" = no response yet.
 
-    Only `up`, `down` and a percentage: `ready`, `drain` and `maint` would undo what an operator
-    set through HAProxy's socket. `down` is for what HAProxy's own checks do not see: a Valkey or a
-    share that fails here alone, a LangFlow that is ready once more and has crashed after every start.
-    Whether LangFlow answers they ask themselves, and a second word about it would take one that is
-    only slow out of those that serve when none is ready.
-    `down` needs a peer that is well: when all are ill alike, HAProxy's own checks decide. And one
-    that gets requests: a fault that all share is seen by one after the other within a second, and
-    each would leave for the sake of one that is out itself. `down` ends no request that is in
-    flight, and unlike a percentage it also turns away those whose cookie names this server: so it
-    is the word for a gentle restart.
+    The agent sends only `up`, `down` and a percentage. `ready`, `drain` and `maint` would override what an operator set through HAProxy's
+    socket.
+
+    `down` covers what HAProxy's own checks miss: a backend or share that fails only on this node, or a LangFlow that is ready but in a
+    crash loop. HAProxy checks LangFlow's readiness itself. Reporting that too would exclude a merely slow LangFlow from the servers used
+    when none is ready.
+
+    `down` requires a healthy peer: if all nodes are equally unhealthy, HAProxy's checks decide. That peer must also receive traffic. Nodes
+    notice a shared fault up to a second apart, and each would otherwise defer to a peer that is already down.
+
+    A graceful restart also uses `down`. It lets requests in flight finish and, unlike a percentage, also diverts requests whose cookie
+    names this server.
     """
     if config.langflow is None:
         return ""
@@ -377,22 +383,22 @@ def _agent_word(config: Config, state: State, around: Surroundings) -> str:
     worse = [check for check in checks if _broken_only_here(state, check, carriers)]
     if worse:
         return f"down #{' and '.join(worse)} failing only here"
-    # One that crashes too is no reason to leave: both would, and come back for each other's sake.
+    # Do not defer to a peer that is also in a crash loop: both nodes would go down and then flap.
     if in_crash_loop(config.healing, state.healing) and any(view.steady for view in carriers):
         return "down #ended again after every start"
     return f"up {100 if around.canary_weight is None else around.canary_weight}%"
 
 
 def _carriers(config: Config, state: State) -> list[PeerView]:
-    """Peers whose LangFlow is ready and gets requests."""
+    """Return the peers whose LangFlow is ready and receives traffic."""
     views = fresh_views(config, state).values()
     return [view for view in views if view.carries and view.checks.get(LANGFLOW)]
 
 
 def _trouble_is_ours(config: Config, state: State) -> bool:
-    """Is a LangFlow that hangs here a matter of this node alone, and of LangFlow itself?
+    """Return whether a hang would be local to this node and caused by LangFlow itself.
 
-    One that waits for a file of a hung share cannot even be killed, and goes on when the share does.
+    A LangFlow blocked on a hung share cannot be killed, and resumes when the share recovers.
     """
     if not own_backends_work(config, state):
         return False

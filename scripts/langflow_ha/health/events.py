@@ -1,4 +1,4 @@
-"""What changed between two decisions, as lines for the journal. Pure."""
+"""Journal events for the changes between two decisions. Pure."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from langflow_ha.node.journal import INFO, PAGE, WARNING, Event
 
 
 def transitions(config: Config, old: Decision | None, new: Decision) -> Iterator[Event]:
-    """Yield an event for everything that turned over; steady states are silent."""
+    """Yield an event for each state change."""
     yield from _of_checks(old, new)
     yield from _of_peers(config, old, new)
     yield from _of_the_vip(old, new)
@@ -37,7 +37,7 @@ def _of_peers(config: Config, old: Decision | None, new: Decision) -> Iterator[E
 
 
 def _deaf(config: Config, decision: Decision) -> set[str]:
-    """Peers that this node reaches and that do not reach it: a firewall that is wrong one way."""
+    """Return the peers that this node reaches but that cannot reach it, which indicates a one-way firewall fault."""
     views = fresh_views(config, decision.state)
     return {
         name
@@ -114,6 +114,6 @@ def _of_recycling(config: Config, old: Decision | None, new: Decision) -> Iterat
 
 
 def _waits(recycling: Recycling) -> bool:
-    """Does it need a gentle restart, and something speaks against it?"""
+    """Return whether a graceful restart is needed but blocked."""
     idle = recycling.stage is Stage.IDLE
     return idle and recycling.wanted and not recycling.exhausted and bool(recycling.hindrances)

@@ -1,7 +1,7 @@
-"""Probes, each in a thread of its own, that leave their results on a board.
+"""Probes that each run in their own thread and post their results to a board.
 
-A probe that hangs in spite of its time-out holds up nobody: the board notices that its answer is
-overdue and reports a time-out in its name. A probe that hangs is a failed probe.
+A probe that hangs past its timeout blocks nothing else. The board detects the overdue result and reports a timeout, so the probe counts as
+failed.
 """
 
 from __future__ import annotations
@@ -41,17 +41,17 @@ from langflow_ha.node.clock import Clock
 from langflow_ha.node.members import Member
 
 _OVERDUE_SLACK = 0.25
-"""Seconds by which an answer may be late for want of CPU before the board speaks for it."""
+"""Extra seconds allowed for CPU contention before the board reports a probe as timed out."""
 _NAP = 1.0
-"""Two looks at the board this far apart mean that everybody slept: nobody is overdue then."""
+"""A longer gap in seconds between reads of the board means that the process was suspended, so no probe is overdue."""
 
 
 class HttpError(ConnectionError):
-    """An HTTP answer other than 200."""
+    """An HTTP status other than 200."""
 
 
 class Transport(Protocol):
-    """What the probes need from outside the process; `Network` is the real one."""
+    """The I/O that the probes need. `Network` is the real implementation."""
 
     def http_get(self, url: str, timeout: float, *, want_body: bool = False) -> probes.Reply: ...
     def tcp_stays_open(self, address: str, port: int, timeout: float) -> None: ...
@@ -106,7 +106,7 @@ class Network:
 
 @dataclass(frozen=True, slots=True)
 class Probe:
-    """A named question with its pace. `ask` raises what it cannot answer, and returns what it found."""
+    """A named probe and its timing. `ask` returns the result or raises on failure."""
 
     check: str
     pace: Pace
@@ -114,16 +114,16 @@ class Probe:
 
 
 def probes_for(config: Config, transport: Transport) -> tuple[Probe, ...]:
-    """Everything this node has to ask."""
+    """Return all probes for this node."""
     return tuple(
         Probe(check, pace_of(config, check), ask) for check, ask in _questions(config, transport)
     )
 
 
 def observe(probe: Probe, clock: Clock) -> Observation:
-    """Ask once. Whatever goes wrong is a failed observation, never an exception.
+    """Run a probe once, and turn any exception into a failed observation.
 
-    It bears the time of the question: an answer can be older than it looks, not younger.
+    The observation carries the probe's start time, so it never appears newer than it is.
     """
     asked = clock()
     try:
@@ -135,14 +135,14 @@ def observe(probe: Probe, clock: Clock) -> Observation:
         return Observation(probe.check, asked, Outcome.FAILED, str(error), refused=True)
     except HttpError as error:
         return Observation(probe.check, asked, Outcome.FAILED, str(error), answered=True)
-    except Exception as error:  # a probe with a bug must not pass for a healthy node
+    except Exception as error:  # a bug in a probe must not count as healthy
         return Observation(probe.check, asked, Outcome.FAILED, str(error) or type(error).__name__)
     peer = found if isinstance(found, PeerView) else None
     return Observation(probe.check, asked, Outcome.OK, peer=peer, found=found)
 
 
 def look_around(config: Config, proc: Path = Path("/proc/self/net")) -> Surroundings:
-    """Look up what is cheap enough for every pass."""
+    """Read the local facts that are cheap enough to read on every iteration."""
     return Surroundings(
         vip_held=probes.address_present(config.vip_addresses, proc),
         maintenance=os.access(config.paths.maintenance_file, os.F_OK),
@@ -152,7 +152,7 @@ def look_around(config: Config, proc: Path = Path("/proc/self/net")) -> Surround
 
 
 class Board:
-    """Where probes leave observations and the loop picks them up. Thread-safe."""
+    """Thread-safe mailbox that passes observations from the probes to the loop."""
 
     def __init__(self, all_probes: tuple[Probe, ...], clock: Clock) -> None:
         self._clock = clock
@@ -163,7 +163,7 @@ class Board:
         self._last = dict.fromkeys(self._patience, self._looked)
 
     def post(self, observation: Observation) -> None:
-        """Leave an observation. A failure wakes the loop; good news, of which there is much, does not."""
+        """Post an observation. Only a failure wakes the loop, because successes are frequent."""
         with self._news:
             self._last[observation.check] = observation.at
             self._waiting.append(observation)
@@ -171,7 +171,7 @@ class Board:
                 self._news.notify()
 
     def collect(self, wait: float) -> list[Observation]:
-        """All news of the next `wait` seconds, overdue ones included, oldest first; a failure ends the wait."""
+        """Wait `wait` seconds or until a failure, then return new observations and overdue timeouts, oldest first."""
         with self._news:
             if all(observation.ok for observation in self._waiting):
                 self._news.wait(wait)
@@ -204,7 +204,7 @@ def _keep_asking(probe: Probe, board: Board, clock: Clock) -> None:
 
 
 def next_after(pace: Pace, failures: int) -> float:
-    """Seconds from one question to the next, after that many failures in a row."""
+    """Return the seconds until the next probe, given the number of consecutive failures."""
     in_doubt = 0 < failures < max(pace.fall, pace.fall_timeout)
     return min(pace.retry, pace.interval) if in_doubt else pace.interval
 
@@ -297,16 +297,17 @@ def _restarts(net: Transport, langflow: Langflow, timeout: float) -> Callable[[]
 def _work(
     net: Transport, langflow: Langflow, bound: int, timeout: float
 ) -> Callable[[], int | None]:
-    """Ask only when it can matter: the kernel walks its whole table of connections for the answer.
+    """Build the probe for work in flight, which counts only while memory is above the threshold.
 
-    A LangFlow within its bound of memory, or whose memory is not known, is never restarted gently.
+    The count is expensive, because the kernel walks its whole connection table. A LangFlow whose memory is below the threshold or unknown
+    is never restarted gracefully.
     """
     port = urlsplit(langflow.ready_url).port or 0
 
     def ask() -> int | None:
         try:
             held = net.memory_held(langflow.unit)
-        except OSError:  # said by the check of the memory
+        except OSError:  # the memory check reports this error
             return None
         return net.work_in_flight(port, langflow.runs_url, timeout) if 0 < bound < held else None
 
@@ -318,7 +319,7 @@ def _host(net: Transport, address: str, port: int, timeout: float) -> Callable[[
 
 
 def ask_peer(net: Transport, peer: Member, port: int, timeout: float) -> Callable[[], PeerView]:
-    """A question for the view of `peer`'s health agent; `timeout` in seconds."""
+    """Build the probe that fetches the view of `peer`'s health agent. `timeout` is in seconds."""
     url = f"http://{_bracketed(peer.address)}:{port}/peer"
 
     def ask() -> PeerView:
@@ -334,7 +335,7 @@ def ask_peer(net: Transport, peer: Member, port: int, timeout: float) -> Callabl
 
 
 def parse_peer(body: bytes) -> PeerView:
-    """Decode the answer of `/peer`. Raises `ValueError` on anything else."""
+    """Decode a `/peer` response. Raises `ValueError` if it is malformed."""
     try:
         raw = json.loads(body)
         held_for = raw["vip_held_for"]

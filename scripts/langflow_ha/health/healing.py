@@ -1,11 +1,11 @@
-"""When to ask for a restart of a hung LangFlow, and when one that crashes has had its chances. Pure.
+"""Decide when to restart a hung LangFlow, and detect crash loops. Pure.
 
-Hung means: it accepts connections and answers none, without a break. A refused connection or an
-answer, even an error, proves that the process is gone, starting, or alive, and needs no help:
-systemd restarts what is dead, and what answers "not ready" knows why. How often it did is counted here.
+A hung LangFlow accepts connections but continuously fails to answer. A refused connection or any response, even an error, shows that the
+process is dead, starting or alive. The agent does not restart it then: systemd restarts a dead process, and one that answers "not ready"
+has a known reason. This module counts systemd's restarts.
 
-A flow that blocks the event loop looks the same from outside, but the process stays active: another thread answers,
-or it uses CPU. Such a LangFlow is busy, and gets the time limit of a flow, because a kill would end every run on it.
+A flow that blocks the event loop looks like a hang, but the process stays active: another thread answers, or it uses CPU. Such a LangFlow
+is busy and gets the time limit of a flow, because a kill would end every run on it.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from langflow_ha.health.knowledge import ACTIVITY, LANGFLOW, RESTARTS
 from langflow_ha.health.model import Activity, Healing, Observation, Outcome
 
 _STARVED_GRACES = 4
-"""A LangFlow without an answer for so many times the grace of a start hangs, however busy the machine is."""
+"""After this many start grace periods without a response, LangFlow counts as hung even on a CPU-starved machine."""
 _ACTIVE_CPU_SHARE = 0.05
 """Share of one core that counts as work; gunicorn's master uses far less beside a frozen worker."""
 
@@ -33,14 +33,14 @@ def heal(
     starved: bool,
     now: float,
 ) -> tuple[Healing, bool]:
-    """Return where healing stands now, and whether to request a restart at this moment.
+    """Return the new healing state and whether to request a restart now.
 
-    `news` are new observations of any check, oldest first; `ready` is what the agent makes of
-    LangFlow's readiness. `only_here` is False while the trouble is shared (database down,
-    peers failing too): a restart mends nothing then, and LangFlow cannot even start without its
-    database. A hang counts only while it is this node's alone, without a break, and so does a crash.
-    `alone`: no other LangFlow is ready and gets requests. `starved`: the machine has too few
-    processors, and a start needs more of them than anything else that LangFlow does.
+    `news` holds new observations of any check, oldest first. `ready` is the state of LangFlow's readiness check. `alone` means that no
+    other LangFlow is ready and receives traffic. `starved` means that the machine is short of CPU, which a start needs more than anything
+    else.
+
+    `only_here` is False during a shared failure, such as a database outage or failing peers. A restart fixes nothing then, and LangFlow
+    cannot start without its database. Hangs and crashes count only while `only_here` stays True.
     """
     now_at = before
     for observation in news:
@@ -56,8 +56,8 @@ def heal(
     if alone:
         now_at = replace(now_at, alone_at=now)
     if not only_here and now_at.hung_since is not None:
-        # Overload makes nodes miss their time in turns. Two of three were restarted in the same
-        # second when a glimpse of a ready peer was enough, and the third got all the load.
+        # Under overload, nodes time out in turns. If a briefly ready peer were enough, several nodes could restart at once and leave all
+        # the load to the rest.
         now_at = replace(now_at, hung_since=now)
     now_at = replace(now_at, busy=_busy(rules, now_at, now))
     if now_at.busy or not _hung(rules, now_at, now):
@@ -66,12 +66,12 @@ def heal(
         return now_at, False
     if len(now_at.attempts) >= rules.tries:
         return replace(now_at, exhausted=True), False
-    # systemd will count this one too.
+    # systemd counts this restart too, so subtract it from the crashes.
     return replace(now_at, attempts=(*now_at.attempts, now), crashes=now_at.crashes - 1), True
 
 
 def in_crash_loop(rules: HealingRules, healing: Healing) -> bool:
-    """Has it ended by itself again after as many starts as it gets?"""
+    """Return whether LangFlow has crashed at least `tries` times."""
     return healing.crashes >= rules.tries
 
 
@@ -80,7 +80,7 @@ def _note(healing: Healing, observation: Observation) -> Healing:
         case Outcome.OK:
             return replace(healing, ready_before=True, hung_since=None)
         case Outcome.FAILED:
-            # Without an answer the process is gone, or gunicorn's only worker: the next one is starting.
+            # No response means that the process or gunicorn's only worker has exited, and a new one is starting.
             ready_before = healing.ready_before and observation.answered
             return replace(healing, ready_before=ready_before, hung_since=None)
         case Outcome.TIMED_OUT:
@@ -91,7 +91,7 @@ def _note(healing: Healing, observation: Observation) -> Healing:
 def _note_restarts(healing: Healing, restarts: int, *, only_here: bool) -> Healing:
     before = healing.restarts
     if before is None or restarts < before:
-        # Nobody knows how old those are that were there before the agent; fewer: somebody has just started it by hand.
+        # Restarts from before the agent started have an unknown age. A lower count means a manual start.
         return replace(healing, restarts=restarts, crashes=0)
     more = restarts - before if only_here else 0
     return replace(healing, restarts=restarts, crashes=healing.crashes + more)
@@ -123,26 +123,27 @@ def _busy(rules: HealingRules, healing: Healing, now: float) -> bool:
 def _hung(rules: HealingRules, healing: Healing, now: float) -> bool:
     if healing.hung_since is None:
         return False
-    # Without processors it catches up with nothing, and a restart needs more of them than all else. Seen: starts of three
-    # and of five minutes were given up, and had to begin anew.
+    # A CPU-starved LangFlow cannot catch up, and a restart needs even more CPU. Killing a slow start would only discard minutes of
+    # progress.
     answerless_since = max(healing.hung_since, healing.starved_at)
     if now - answerless_since >= rules.start_grace:
         return True
     if now - healing.hung_since >= _STARVED_GRACES * rules.start_grace:
         return True
-    # The port opens long before LangFlow can answer: one that has not been ready yet is starting. And one that serves alone
-    # may only be slow with the load of all: during its restart nobody would serve.
+    # The port opens long before LangFlow can answer, so one that was never ready is still starting. The only serving LangFlow may just be
+    # slow under the full load, and restarting it would cause an outage.
     spared_since = max(answerless_since, healing.alone_at)
     return healing.ready_before and now - spared_since >= rules.hung_after
 
 
 def _settle(rules: HealingRules, healing: Healing, ready: bool, now: float) -> Healing:
-    """Count anew once LangFlow has been well for long enough.
+    """Reset the attempt and crash counts once LangFlow has been healthy for long enough.
 
-    Not by the age of the tries: starts that take minutes would outlast it, and one that hangs again after each was
-    killed for ever, also in the hands of somebody who wanted to know why.
+    Attempts do not expire by age. Starts that take minutes would outlast the expiry, so a LangFlow that hangs after each start would be
+    killed forever, even while an operator debugs it.
 
-    Only an end or a hang breaks that time. On a busy machine every LangFlow answers late now and then, and the page never ended.
+    Only an exit or a hang interrupts the healthy period. On a busy machine every LangFlow is sometimes slow, and the alert would otherwise
+    never clear.
     """
     if not ready:
         hangs = healing.hung_since is not None and now - healing.hung_since >= rules.hung_after
@@ -154,7 +155,7 @@ def _settle(rules: HealingRules, healing: Healing, ready: bool, now: float) -> H
 
 
 def _next_try(rules: HealingRules, healing: Healing) -> float:
-    """The first moment of the next try: backoff, twice that, four times that after each one."""
+    """Return the earliest time of the next attempt. The backoff doubles after each attempt."""
     if not healing.attempts:
         return float("-inf")
     wait: float = rules.backoff * 2 ** (len(healing.attempts) - 1)

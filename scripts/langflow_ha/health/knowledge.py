@@ -1,4 +1,4 @@
-"""The names of checks, and what is known of one or of a peer at a moment. Pure."""
+"""Check names, and queries on the state of checks and peers. Pure."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ PEER, TIE_BREAKER = "peer:", "tie:"
 
 
 def fresh_views(config: Config, state: State) -> dict[str, PeerView]:
-    """What reachable peers say, without those whose own knowledge is stale."""
+    """Return the views of reachable peers, excluding stale ones."""
     return {
         name: view
         for name, view in state.peers.items()
@@ -21,7 +21,7 @@ def fresh_views(config: Config, state: State) -> dict[str, PeerView]:
 
 
 def owners_in_reach(config: Config, state: State, now: float) -> tuple[Owner, ...]:
-    """Peers that say that they hold the VIP."""
+    """Return the peers that report owning the VIP."""
     return tuple(
         Owner(name, view.fit, view.vip_held_for + now - state.checks[PEER + name].at)
         for name, view in fresh_views(config, state).items()
@@ -30,26 +30,26 @@ def owners_in_reach(config: Config, state: State, now: float) -> tuple[Owner, ..
 
 
 def owners_by_hearsay(config: Config, state: State) -> tuple[Owner, ...]:
-    """Members that this node cannot ask, and that hold the VIP by the word of a peer that can."""
+    """Return the members without a fresh view that own the VIP according to another peer."""
     views = fresh_views(config, state)
     unheard = {peer.name for peer in config.peers} - views.keys()
     return tuple(owner for view in views.values() for owner in view.owners if owner.name in unheard)
 
 
 def up(state: State, check: str) -> bool | None:
-    """Is the check up? None = not seen yet."""
+    """Return whether the check is up, or None if it has no result yet."""
     known = state.checks.get(check)
     return None if known is None else known.up
 
 
 def own_backends_work(config: Config, state: State) -> bool:
-    """Is nothing that the local LangFlow depends on known to fail here?"""
+    """Return whether no dependency of the local LangFlow is known to be down."""
     needed = (*(b.name for b in config.backends), SHARE)
     return not any(up(state, name) is False for name in needed)
 
 
 def pace_of(config: Config, check: str) -> Pace:
-    """The pace of a check, by its name."""
+    """Return the timing and thresholds of the named check."""
     if check.startswith((PEER, TIE_BREAKER)):
         return config.paces.peer
     named = {

@@ -1,6 +1,6 @@
-"""What the agent knows and what it concludes. Values only: nothing here acts or asks.
+"""Data types for the agent's observations, state and verdict. No I/O.
 
-All times are seconds of the agent's clock (`CLOCK_BOOTTIME`: it runs on while a machine sleeps).
+All times are seconds of `CLOCK_BOOTTIME`, which keeps counting while the machine is suspended.
 """
 
 from __future__ import annotations
@@ -10,31 +10,33 @@ from enum import StrEnum
 
 WEIGHT_FIT = 0
 WEIGHT_BONUS = 40
-"""Added while a fit node holds the VIP: more than any distance between two base priorities,
-less than what unfitness costs, so that a holder stays and a sick holder goes."""
+"""Added while a fit node owns the VIP.
+
+It exceeds any difference between base priorities and is smaller than the unfit penalty, so only a healthy owner keeps the VIP.
+"""
 WEIGHT_UNFIT = -100
 WEIGHT_FAULT = -254
 """Keepalived turns a tracked weight of -254 into FAULT: the address is released at once."""
 
 
 class Outcome(StrEnum):
-    """How a probe ended. The two failures differ in what they prove."""
+    """The result of a probe. The two kinds of failure differ in the strength of their evidence."""
 
     OK = "ok"
     FAILED = "failed"
-    """A definite no: refused, reset, wrong answer. Nothing is there, or it says it is ill."""
+    """A definite failure: a refusal, a reset or a bad response. The service is absent or reports that it is unhealthy."""
     TIMED_OUT = "timed_out"
-    """No answer in time: frozen, cut off, or only slow. Weaker evidence than FAILED."""
+    """No response in time: frozen, partitioned or just slow. Weaker evidence than FAILED."""
 
 
 class Stage(StrEnum):
-    """How far a gentle restart of the own LangFlow is."""
+    """The stage of a graceful restart of the local LangFlow."""
 
     IDLE = "idle"
     CLAIM = "claim"
-    """It needs one, and says so, until everybody has heard it."""
+    """The node announces the restart until every peer has seen the claim."""
     DRAIN = "drain"
-    """It is out of traffic and finishes its work."""
+    """LangFlow gets no new requests and finishes its work."""
     RESTART = "restart"
 
 
@@ -54,7 +56,7 @@ class Owner:
 
 @dataclass(frozen=True, slots=True)
 class PeerView:
-    """What a peer says of itself at `/peer`."""
+    """The state that a peer reports at `/peer`."""
 
     name: str
     fit: bool
@@ -67,15 +69,15 @@ class PeerView:
     boot_id: str
     seq: int
     loop_age: float
-    """Age of the peer's last decision when it answered. A view that is too old is no view."""
+    """Age of the peer's last decision when it answered. A stale view is ignored."""
     stage: str | None = None
-    """A `Stage`; None from an agent that is older than that."""
+    """A `Stage`; None from older agents that lack this field."""
     carries: bool = True
-    """Whether its word lets balancers send it requests; True from an agent that is older than that."""
+    """Whether the peer's agent-check response allows traffic; True from older agents that lack this field."""
     steady: bool = True
-    """Whether its LangFlow does not end again and again; True from an agent that is older than that."""
+    """Whether the peer's LangFlow is not in a crash loop; True from older agents that lack this field."""
     owners: tuple[Owner, ...] = ()
-    """Others that hold the VIP, by their own word to this peer; none from an agent that is older than that."""
+    """Other VIP owners that reported directly to this peer; empty from older agents that lack this field."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,11 +90,11 @@ class Observation:
     detail: str = ""
     peer: PeerView | None = None
     refused: bool = False
-    """The connection was refused: the host is in reach, though nothing listens there."""
+    """The connection was refused: the host is reachable, but nothing listens on the port."""
     answered: bool = False
-    """It failed by an HTTP answer: the process is there."""
+    """The failure was an HTTP error response, so the process is running."""
     found: object = None
-    """What other probes than a peer's brought home, typed by whoever asked."""
+    """The probe's return value. Its type depends on the probe."""
 
     @property
     def ok(self) -> bool:
@@ -101,32 +103,32 @@ class Observation:
 
 @dataclass(frozen=True, slots=True)
 class Surroundings:
-    """What is looked up on every pass rather than probed: it costs microseconds."""
+    """Local facts that take microseconds to read, so they are read on every iteration instead of probed."""
 
     vip_held: bool
     maintenance: bool
     canary_weight: int | None = None
-    """Percent of a full share of traffic that the LangFlow here is to have; None: all of it."""
+    """Percentage of a full traffic share for the local LangFlow; None = a full share."""
     starved: bool = False
-    """Has this machine too few processors for what it is to do now?"""
+    """Whether the machine is currently short of CPU."""
 
 
 @dataclass(frozen=True, slots=True)
 class CheckState:
-    """A check between its observations. `up` is None until the first one."""
+    """The accumulated state of a check. `up` is None until the first observation."""
 
     up: bool | None = None
     successes: int = 0
     failures: int = 0
     """Consecutive failures of either kind."""
     refusals: int = 0
-    """Consecutive definite failures, counted apart because they prove more."""
+    """Consecutive definite failures, counted separately because they are stronger evidence."""
     reached: bool | None = None
-    """Is the host in reach? Rises and falls like `up`, but a refused connection is an answer."""
+    """Whether the host is reachable. Rises and falls like `up`, but a refused connection counts as a response."""
     answers: int = 0
-    """Consecutive observations that prove the host in reach."""
+    """Consecutive observations that show the host is reachable."""
     silences: int = 0
-    """Consecutive observations that do not."""
+    """Consecutive observations that do not show the host is reachable."""
     at: float = 0.0
     detail: str = ""
 
@@ -143,59 +145,59 @@ class Activity:
 
 @dataclass(frozen=True, slots=True)
 class Healing:
-    """Where the agent stands with its own LangFlow."""
+    """The state of hang and crash detection for the local LangFlow."""
 
     ready_before: bool = False
     hung_since: float | None = None
-    """Begin of an unbroken row of time-outs."""
+    """Start of the current series of consecutive timeouts."""
     active_at: float = float("-inf")
     """When it last answered on its metrics port or used CPU during a time-out."""
     cpu_sample: tuple[float, float] | None = None
-    """The last reading of its CPU time: when, and seconds."""
+    """The last CPU time sample: timestamp and CPU seconds."""
     busy: bool = False
     """Its event loop is blocked by work that is within its time limit, so it is not restarted."""
     starved_at: float = float("-inf")
-    """When the machine last had too few processors."""
+    """When the machine was last short of CPU."""
     alone_at: float = float("-inf")
-    """When last no other LangFlow was ready and got requests."""
+    """The last time that no other LangFlow was ready and receiving traffic."""
     ready_since: float | None = None
     """When LangFlow was first ready after its last start or hang."""
     attempts: tuple[float, ...] = ()
-    """Restarts asked for since it was last well for long."""
+    """Times of the restart requests since the last long healthy period."""
     exhausted: bool = False
     restarts: int | None = None
-    """How often systemd had started it again, when last asked; it counts anew when somebody starts it by hand."""
+    """systemd's automatic restart count at the last probe. A manual start resets it."""
     crashes: int = 0
-    """How often it ended by itself since it was last well for long."""
+    """Crashes since the last long healthy period."""
 
 
 @dataclass(frozen=True, slots=True)
 class Recycling:
-    """Where the agent stands with gentle restarts of its own LangFlow."""
+    """The state of graceful restarts of the local LangFlow."""
 
     stage: Stage = Stage.IDLE
     since: float = float("-inf")
     """When the stage began."""
     memory: int | None = None
-    """Bytes that LangFlow held when it was last looked at; None when that is not known."""
+    """LangFlow's memory use in bytes at the last probe; None if unknown."""
     over_since: float | None = None
-    """Since when these are above the bound, without a break."""
+    """Since when memory use has been continuously above the threshold."""
     in_flight: int | None = None
     counted_at: float = float("-inf")
-    """When that was counted."""
+    """When `in_flight` was measured."""
     wanted: bool = False
     hindrances: tuple[str, ...] = ()
     gone: bool = False
     """During a restart: the old process has ended."""
     failed: bool = False
-    """The last restart did not bring it back in time."""
+    """LangFlow did not become ready in time after the last restart."""
     attempts: tuple[float, ...] = ()
     exhausted: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class State:
-    """All that survives from one decision to the next."""
+    """The state carried from one decision to the next."""
 
     checks: dict[str, CheckState] = field(default_factory=dict)
     peers: dict[str, PeerView] = field(default_factory=dict)
@@ -211,17 +213,17 @@ class State:
     yielded_at: float = float("-inf")
     yield_for: float = 0.0
     handing_over: bool = False
-    """An unfit holder leaves the VIP to a fit peer, until it does not hold it any more."""
+    """True while an unfit owner releases the VIP to a fit peer."""
     handed_over_at: float = float("-inf")
     defied_since: float | None = None
-    """Since when the VIP is held in spite of a fault: its Keepalived does not listen."""
+    """Since when Keepalived has kept the VIP despite a fault."""
     defied_at: float = float("-inf")
-    """When the last kill of Keepalived was asked for."""
+    """When a kill of Keepalived was last requested."""
     agent_word: str = ""
 
 
 class Standing(StrEnum):
-    """A node's standing as a holder of the VIP."""
+    """A node's eligibility to own the VIP."""
 
     UNKNOWN = "unknown"
     FIT = "fit"
@@ -238,12 +240,12 @@ class Verdict:
     weight: int
     reasons: tuple[str, ...]
     agent_word: str
-    """The answer to HAProxy's agent check, without the newline."""
+    """The response to HAProxy's agent check, without the newline."""
     restart_langflow: bool = False
     recycle_langflow: bool = False
     kill_keepalived: bool = False
     canary_weight: int | None = None
-    """Shown to people, also while maintenance takes all traffic away."""
+    """Reported in the status even while maintenance drains the node."""
 
     @property
     def fit(self) -> bool:

@@ -1,6 +1,6 @@
-"""What speaks against taking the local LangFlow out of traffic. Pure.
+"""Conditions that block draining the local LangFlow. Pure.
 
-Asked before the agent does it by itself, and while it does: the others must be able to carry all.
+They are evaluated before and during an automatic drain, because the other nodes must be able to carry all traffic.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from langflow_ha.health.model import OUT, PeerView, Stage, State, Surroundings
 def hindrances(
     config: Config, state: State, around: Surroundings, *, isolated: bool
 ) -> Iterator[str]:
-    """Yield each reason; none means that the others are well and none of them is out."""
+    """Yield each blocker. Without blockers, all other nodes are healthy and serving."""
     if around.maintenance:
         yield "somebody works on this node"
     if isolated:
@@ -57,9 +57,9 @@ def _of_claims(config: Config, views: dict[str, PeerView]) -> Iterator[str]:
 
 
 def _of_balancers(config: Config, state: State, views: dict[str, PeerView]) -> Iterator[str]:
-    """The balancers decide who gets traffic, so they know best whether everybody does.
+    """Yield the blockers reported by the balancers, which know best whether every LangFlow gets traffic.
 
-    While this node is out itself they cannot say that any more.
+    The result is meaningless while this node is itself drained.
     """
     told = {name: view.checks.get(WHOLE) for name, view in views.items() if HAPROXY in view.checks}
     if config.haproxy:

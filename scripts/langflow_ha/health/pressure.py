@@ -1,4 +1,4 @@
-"""Whether this machine has too few processors for what it is to do at this moment."""
+"""Detect whether this machine is currently short of CPU."""
 
 from __future__ import annotations
 
@@ -7,13 +7,13 @@ from pathlib import Path
 from langflow_ha.node.files import read_small
 
 STARVED_PERCENT = 80.0
-"""A LangFlow that runs wild keeps its own processors busy; others still get theirs, and the share stays below this."""
+"""A runaway LangFlow occupies only its own CPUs. Other tasks still run, so the pressure stays below this value."""
 
 
 def starved(pressure: Path = Path("/proc/pressure/cpu")) -> bool:
-    """Did something wait for a processor nearly all of the last ten seconds? False where the kernel does not tell.
+    """Return whether tasks waited for a CPU for most of the last ten seconds, or False if the kernel does not report it.
 
-    The line is `some avg10=91.88 avg60=…`, in percent of the time (kernel documentation, accounting/psi).
+    The line has the form `some avg10=91.88 avg60=…`, in percent of the time (kernel documentation, accounting/psi).
     """
     try:
         some = read_small(pressure).splitlines()[0].split()

@@ -1,8 +1,7 @@
-"""Single questions to the world over raw sockets, each bounded by one time-out for the whole.
+"""Network probes over plain sockets, each with one timeout for the whole exchange.
 
-Raw sockets rather than `http.client`: some twenty questions a second must cost next to nothing
-on a machine that has LangFlow to run. Each function returns, or raises `OSError`
-(`TimeoutError` when the time is over).
+They avoid `http.client`, because about twenty probes a second must use almost no CPU on a machine that runs LangFlow. A failed probe raises
+`OSError`, or `TimeoutError` on a timeout.
 """
 
 from __future__ import annotations
@@ -24,14 +23,14 @@ _parsed = cache(ipaddress.ip_address)
 
 @dataclass(frozen=True, slots=True)
 class Reply:
-    """An HTTP answer: status code and body (empty unless asked for)."""
+    """An HTTP response: status code and body. The body is complete only if it was requested."""
 
     status: int
     body: bytes = b""
 
 
 class _Deadline:
-    """The time left for a whole conversation, however slowly the other side drips."""
+    """A deadline for a whole exchange, however slowly the other side sends."""
 
     def __init__(self, timeout: float) -> None:
         self._end = time.monotonic() + timeout
@@ -72,10 +71,10 @@ def _parse_reply(answer: bytes) -> Reply:
 
 
 def tcp_stays_open(address: str, port: int, timeout: float, linger: float = 0.1) -> None:
-    """Connect and see that the other side does not hang up within `linger` seconds.
+    """Connect and check that the other side does not close the connection within `linger` seconds.
 
-    A TCP proxy without a server behind it accepts and closes at once; a mere connect would call
-    that healthy. Nothing is sent: PostgreSQL does not log a client that says nothing.
+    A TCP proxy without a backend accepts and closes at once, which a plain connect would count as healthy. Nothing is sent, because
+    PostgreSQL does not log a silent client.
     """
     with socket.create_connection((address, port), timeout) as connection:
         connection.settimeout(min(linger, timeout))
@@ -85,7 +84,7 @@ def tcp_stays_open(address: str, port: int, timeout: float, linger: float = 0.1)
 
 
 def resp_ping(address: str, port: int, timeout: float) -> None:
-    """PING a Valkey. `-NOAUTH` is as good as `+PONG`: it answers, and needs no password here."""
+    """PING a Valkey. `-NOAUTH` counts as success like `+PONG`, so the probe needs no password."""
     deadline = _Deadline(timeout)
     with socket.create_connection((address, port), timeout) as connection:
         deadline.arm(connection)
@@ -97,15 +96,15 @@ def resp_ping(address: str, port: int, timeout: float) -> None:
 
 
 def host_answers(address: str, port: int, timeout: float) -> None:
-    """Is the host in reach? A refusal proves it as well as an open port does."""
+    """Check that the host is reachable. A refused connection counts as success."""
     with suppress(ConnectionRefusedError):
         socket.create_connection((address, port), timeout).close()
 
 
 def address_present(addresses: tuple[str, ...], proc: Path = Path("/proc/self/net")) -> bool:
-    """Does this machine have one of the addresses now? Read from the kernel's own tables.
+    """Return whether this machine has one of the addresses, according to the kernel's tables.
 
-    Not by binding a socket: `ip_nonlocal_bind` lets that succeed anywhere.
+    Binding a socket would prove nothing, because `ip_nonlocal_bind` lets that succeed on any node.
     """
     for address in map(_parsed, addresses):
         if address.version == 4:
@@ -121,6 +120,6 @@ def address_present(addresses: tuple[str, ...], proc: Path = Path("/proc/self/ne
 def _has_ipv6(table: str, wanted: str) -> bool:
     try:
         lines = read_small(table).splitlines()
-    except FileNotFoundError:  # IPv6 is switched off
+    except FileNotFoundError:  # IPv6 is disabled
         return False
     return any(line.startswith(wanted + " ") for line in lines)

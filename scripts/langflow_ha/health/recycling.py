@@ -1,11 +1,10 @@
-"""When a LangFlow that leaks is restarted gently: out of traffic, its work done, back again. Pure.
+"""Decide when to gracefully restart a LangFlow that leaks memory: drain, restart, return to service. Pure.
 
-One that holds more memory than its bound for long is restarted while it still works, before its unit's limits
-slow it down or kill it in the middle of its work. One node at a time, without anybody who could be down: a node
-first *claims*, for as long as it takes every other to hear of it, and goes on only while all others are seen,
-none of them has begun, and none of a lower number in the list of members claims too. Of two that claim together
-at least one has therefore seen the other's claim, and that of the higher number gives way. Who cannot see them
-all does nothing.
+A LangFlow that stays above its memory threshold is restarted while it still works, before its unit's limits throttle or kill it.
+
+Only one node restarts at a time, and no coordinator is needed. A node first *claims* the restart for long enough that every peer sees the
+claim. It proceeds only while it sees all peers, none is restarting, and no node earlier in the member list also claims. Two nodes that
+claim together therefore see the conflict, and the later one in the list backs off. A node that cannot see all peers does nothing.
 """
 
 from __future__ import annotations
@@ -18,7 +17,7 @@ from langflow_ha.health.knowledge import MEMORY, WORK
 from langflow_ha.health.model import Observation, Recycling, Stage
 
 _HEARD = 5.0
-"""Seconds after which every balancer has asked the agent, and its last requests have begun."""
+"""Seconds after which every balancer has polled the agent and its last requests to this node have started."""
 
 
 def recycle(
@@ -30,10 +29,10 @@ def recycle(
     hindrances: Sequence[str],
     now: float,
 ) -> tuple[Recycling, bool]:
-    """Return where recycling stands now, and whether to request the restart at this moment.
+    """Return the new recycling state and whether to request the restart now.
 
-    `news` are new observations of any check, oldest first. `ready`: LangFlow here is. `hindrances`:
-    what speaks against taking it out of traffic, or keeping it out while it still works.
+    `news` holds new observations of any check, oldest first. `ready` is the local LangFlow's readiness. `hindrances` are the blockers that
+    prevent or abort a drain.
     """
     current = before
     for observation in news:
@@ -53,13 +52,13 @@ def recycle(
 
 
 def forget(recycling: Recycling) -> Recycling:
-    """Forget what was seen before a sleep. A claim that nobody heard in the meantime is none."""
+    """Discard the observations from before a suspend, and any claim, which the peers could not see meanwhile."""
     stage = Stage.IDLE if recycling.stage is Stage.CLAIM else recycling.stage
     return replace(recycling, stage=stage, memory=None, over_since=None, in_flight=None)
 
 
 def wanted(rules: RecyclingRules, recycling: Recycling, now: float) -> bool:
-    """Has it held more than its bound for long enough?"""
+    """Return whether memory use has exceeded the threshold for long enough."""
     return recycling.over_since is not None and now - recycling.over_since >= rules.after
 
 
@@ -88,7 +87,7 @@ def _consider(rules: RecyclingRules, current: Recycling, *, ready: bool, now: fl
 
 
 def _drain(rules: RecyclingRules, current: Recycling, *, now: float) -> tuple[Recycling, bool]:
-    # Without its bound exceeded there is nothing left to mend: it ended by itself, or its work needed so much.
+    # Below the threshold, no restart is needed: the process has exited, or the memory belonged to work that has finished.
     if current.hindrances or current.over_since is None:
         return replace(current, stage=Stage.IDLE), False
     counted = current.counted_at - current.since >= _HEARD

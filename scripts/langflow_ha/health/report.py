@@ -1,6 +1,6 @@
-"""One node's facts for the controller's `status` command. Reads only; run as root.
+"""One node's report for the controller's `status` command. Read-only; runs as root.
 
-Every section is a value or `{"error": …}`; a piece that is not on this node has no section.
+Each section is a value or `{"error": …}`. A component that is not on this node has no section.
 """
 
 from __future__ import annotations
@@ -24,15 +24,15 @@ from langflow_ha.node import drills
 
 _TIMEOUT = 3.0
 _SPARE_TIMEOUT = 2.0
-"""MinIO asks its other servers first, and takes 10 s while one of them has no power."""
+"""MinIO queries its other servers first, which takes 10 s while one of them is powered off."""
 _MOST_EVENTS = 25
 _JOURNAL_TAIL = 16384
-"""Bytes that are read of each journal, some hundred events."""
+"""Bytes read from the end of each journal, about a hundred events."""
 Section = Callable[[], Any]
 
 
 def collect(config: Config) -> dict[str, Any]:
-    """All sections at once: the slowest bounds the whole, not the sum."""
+    """Collect all sections in parallel, so that the report takes only as long as the slowest one."""
     sections = dict(_sections(config))
     with ThreadPoolExecutor(max_workers=len(sections)) as pool:
         running = {name: pool.submit(_guarded, ask) for name, ask in sections.items()}
@@ -61,7 +61,7 @@ def _sections(config: Config) -> Iterator[tuple[str, Section]]:
         yield "langflow", lambda: _langflow(ready_url, report.langflow_version_url)
     if report.patroni_url:
         yield "patroni", lambda: _https_json(report, f"{report.patroni_url}/cluster")
-        # Without its etcd Patroni knows no cluster, but what it runs itself: it may be the primary that serves.
+        # Without etcd, Patroni cannot report the cluster. It still reports its own member, which may be the serving primary.
         yield "patroni_member", lambda: _https_json(report, f"{report.patroni_url}/patroni")
     if report.etcd_url:
         yield "etcd", lambda: _https_json(report, report.etcd_url)
@@ -83,7 +83,7 @@ def _sections(config: Config) -> Iterator[tuple[str, Section]]:
 
 
 def _run(*command: str) -> str:
-    # OpenSSL reads all of the system's authorities before anything else, which is three quarters of its work here.
+    # OpenSSL would first load all system CA certificates, which is three quarters of its run time here.
     environment = {**os.environ, "SSL_CERT_FILE": os.devnull}
     done = subprocess.run(
         command, capture_output=True, text=True, timeout=_TIMEOUT, check=False, env=environment
@@ -114,7 +114,7 @@ def _versions(packages: tuple[str, ...]) -> dict[str, str]:
 
 
 def _not_after(path: str) -> str:
-    """End of the validity of the first certificate in a PEM file, as OpenSSL prints it."""
+    """Return the expiry date of the first certificate in a PEM file, in OpenSSL's format."""
     if not Path(path).exists():
         raise FileNotFoundError(f"{path} is missing")
     text = _run("openssl", "x509", "-noout", "-enddate", "-in", path)
@@ -145,7 +145,7 @@ def _langflow(ready_url: str, version_url: str) -> dict[str, Any]:
 
 
 def _https(report: Report, url: str, timeout: float = _TIMEOUT) -> tuple[int, bytes]:
-    """GET over TLS, trusting the site's CA and showing this node's certificate."""
+    """GET over TLS, trusting the site's CA and presenting this node's certificate."""
     parts = urlsplit(url)
     context = ssl.create_default_context(cafile=report.ca_file)
     context.load_cert_chain(report.client_certificate, report.client_key)
@@ -163,7 +163,7 @@ def _https_json(report: Report, url: str) -> Any:
 
 
 def _minio_spare(report: Report, base: str) -> dict[str, bool]:
-    """`possible`: without this server the others have enough whole drives for reading and writing."""
+    """Report in `possible` whether the other servers have enough healthy drives for reads and writes without this one."""
     status, _ = _https(report, f"{base}/cluster?maintenance=true", _SPARE_TIMEOUT)
     if status not in (200, 412):
         raise ValueError(f"HTTP {status}")
@@ -187,15 +187,15 @@ def _valkey(report: Report) -> dict[str, str]:
 
 
 def _backup(file: Path) -> dict[str, Any]:
-    """What the keeper (`langflow-ha-backup`) wrote when it last looked; the list of all backups is left out."""
+    """Return the result of the last check by `langflow-ha-backup`, without the list of all backups."""
     told = json.loads(file.read_text(encoding="utf-8"))
     return {key: told[key] for key in ("at", "states", "problems")}
 
 
 def _disks(directories: tuple[str, ...]) -> dict[str, dict[str, int]]:
-    """Bytes of the file systems that directories are on, each once, under the first of its directories.
+    """Return the used and available bytes of each file system, keyed by the first of its directories.
 
-    `available_bytes` is for services: what the file system keeps for root is not in it.
+    `available_bytes` excludes the space reserved for root, which services cannot use.
     """
     first = {Path(path).stat().st_dev: path for path in reversed(directories)}
     seen = {path: os.statvfs(path) for path in directories if path in first.values()}
@@ -209,7 +209,7 @@ def _disks(directories: tuple[str, ...]) -> dict[str, dict[str, int]]:
 
 
 def _events(journals: list[Path]) -> list[dict[str, str]]:
-    """Return the last events of all daemons of the kit, newest first; one that is not here has none."""
+    """Return the latest events of all the kit's daemons, newest first. Missing journals are skipped."""
     found: list[dict[str, str]] = []
     for file in journals:
         if not file.exists():
@@ -220,7 +220,7 @@ def _events(journals: list[Path]) -> list[dict[str, str]]:
         for line in lines:
             with suppress(
                 ValueError, KeyError, TypeError
-            ):  # half a line at the seam, or at the end
+            ):  # the first or last line may be partial
                 told = json.loads(line)
                 found.append({key: str(told[key]) for key in ("time", "level", "event", "detail")})
     return sorted(found, key=lambda event: event["time"], reverse=True)[:_MOST_EVENTS]
@@ -240,7 +240,7 @@ def _haproxy_servers(path: str) -> list[dict[str, str]]:
 
 
 def admission(rows: list[dict[str, str]]) -> dict[str, Any] | None:
-    """Admission control by the rows of `show stat`; None where HAProxy's configuration has none."""
+    """Return the admission control state from the rows of `show stat`, or None if it is not configured."""
     runs = [row for row in rows if row["pxname"] in ("langflow_runs", "langflow_runs_alive")]
     if not runs:
         return None

@@ -1,7 +1,7 @@
-"""Answers every connection to a socket with a report, and reads nothing from it.
+"""Server that answers every connection to a socket with a node report, and reads no input.
 
-One process that stays, because most of what a report costs by itself is the start of Python and of systemd's sandbox. Each report is
-a child's: one that hangs in a mount is ended, and leaves no thread behind.
+The process is long-lived, because starting Python and systemd's sandbox costs more than the report itself. Each report runs in a child
+process, so that one blocked on a mount can be killed and leaves no thread behind.
 """
 
 from __future__ import annotations
@@ -18,9 +18,9 @@ LONGEST_S = 10
 
 
 class Reporter(ForkingMixIn, UnixStreamServer):
-    """A server on a socket that listens already. Whoever waits for longer than `longest_s` gets an empty answer."""
+    """A server on an already listening socket. A report that takes longer than `longest_s` gives an empty response."""
 
-    # The page asks once at a time.
+    # The status page sends one request at a time.
     max_children = 4
 
     def __init__(
@@ -31,8 +31,8 @@ class Reporter(ForkingMixIn, UnixStreamServer):
         self.socket, self._collect, self._longest_s = listening, collect, longest_s
 
     def finish_request(self, request: Any, client_address: Any) -> None:
-        """Answer; this is the child."""
+        """Send the report. This runs in the child process."""
         signal.alarm(self._longest_s)
-        # The page may have given up meanwhile.
+        # The status page may already have timed out.
         with suppress(ConnectionError):
             request.sendall(json.dumps(self._collect()).encode())

@@ -1,4 +1,4 @@
-"""The agent's two ports: HTTP for peers, people and Prometheus; TCP for HAProxy's agent check."""
+"""The agent's two ports: HTTP for peers, operators and Prometheus, and TCP for HAProxy's agent check."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _PAGES = {
 
 
 class Server(PageServer[Snapshot]):
-    """Serves the snapshot last published; until there is one, 503 and silence."""
+    """Serves the latest snapshot. Until there is one, HTTP returns 503 and the agent check gets no response."""
 
     def __init__(self, clock: Clock) -> None:
         super().__init__(_PAGES, clock)
@@ -35,21 +35,19 @@ class Server(PageServer[Snapshot]):
         threads.start(AGENT_CHECK, lambda: self._tell_balancers(listener))
 
     def _tell_balancers(self, listener: socket.socket) -> None:
-        """Answer agent checks, one after the other: nothing is read, so no client can hold up the next."""
+        """Answer agent checks sequentially. Nothing is read, so no client can block the next one."""
         while True:
             try:
                 connection, _ = listener.accept()
                 with connection:
                     connection.sendall(self._word())
-            except OSError:  # the balancer has hung up, or there are no descriptors left
+            except OSError:  # the balancer disconnected, or no file descriptors are left
                 time.sleep(0.1)
 
     def _word(self) -> bytes:
-        # No word, no line: after a restart the agent closes the connection in silence until it has
-        # seen LangFlow. HAProxy takes only a whole line for an answer; failing to get one changes
-        # nothing ("Failure to connect to the agent is not considered an error", `agent-check` in
-        # its manual), so a server keeps its state. "down" would throw out a healthy LangFlow, and
-        # "up" would bring back one that is ill: only the agent may take back its own "down".
+        # After a restart, the agent closes the connection without a response until it has probed LangFlow. HAProxy then keeps the server's
+        # state ("Failure to connect to the agent is not considered an error", `agent-check` in its manual). "down" would remove a healthy
+        # LangFlow, and "up" would restore an unhealthy one that the agent had marked down.
         snapshot = self.snapshot
         word = snapshot.decision.verdict.agent_word if snapshot else ""
         return f"{word}\n".encode() if word else b""

@@ -1,13 +1,11 @@
-"""Does the shared directory take writes? Asked through a process that hangs in the agent's stead.
+"""Probe whether the shared directory is writable, using a worker process that may hang instead of the agent.
 
-A file operation on a hung NFS mount does not end before the server is back: nothing can time it
-out, and while it lasts the process can perhaps not even be killed. So a worker does the writing,
-and the agent waits for its answer, never for its end.
+A file operation on a hung NFS mount blocks until the server returns. It cannot time out, and the process may be unkillable. A worker
+therefore does the write, and the agent waits only for its response, never for its exit.
 
-One worker stays for as long as it answers: a new interpreter every second would cost more than
-everything else that the agent does. One that has hung for long is killed and replaced, because it
-may hang for a reason that is gone (a mount that was given up by force); of those that not even a
-kill has ended there are never more than a few.
+The worker is reused while it responds, because a new interpreter every second would cost more than the rest of the agent. A worker that
+hangs for long is killed and replaced, because the cause may be gone, for example after a forced unmount. The number of unkillable workers
+is capped.
 """
 
 from __future__ import annotations
@@ -28,28 +26,28 @@ _LONGEST_ANSWER = 4096
 
 
 class Worker:
-    """A process that writes when it is told to."""
+    """A process that writes to the share on request."""
 
     def __init__(self, command: Sequence[str]) -> None:
-        # Packets, not a stream: an answer is whole, and none runs into the next.
+        # SOCK_SEQPACKET preserves message boundaries, so responses never split or merge.
         self.link, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
         with theirs:
             self.process = subprocess.Popen(command, stdin=theirs.fileno(), stdout=theirs.fileno())
         self.asked_at: float | None = None
-        """When it got the question that it has not answered; None: it has none."""
+        """When the pending request was sent; None if there is none."""
 
     def alive(self) -> bool:
-        """Has its process not ended? Collects what is left of one that has."""
+        """Return whether the process is running, and reap it if it has exited."""
         return self.process.poll() is None
 
     def ask(self, now: float) -> None:
-        """Tell it to write. One that has just died says so by its answer."""
+        """Request a write. If the worker has just died, `answer` reports that."""
         self.asked_at = now
         with suppress(BrokenPipeError):
             self.link.send(b"\n")
 
     def answer(self, left: float) -> str:
-        """What it says within `left` seconds; `TimeoutError` when that is nothing, "" when it is dead."""
+        """Return the response, or "" if the worker is dead. Raises `TimeoutError` after `left` seconds."""
         self.link.settimeout(max(left, 0.001))
         try:
             said = self.link.recv(_LONGEST_ANSWER)
@@ -59,13 +57,13 @@ class Worker:
         return said.decode("utf-8", "replace").strip()
 
     def give_up(self) -> None:
-        """Kill it without a wait: one in an uninterruptible sleep dies when it wakes."""
+        """Kill the worker without waiting. A process in uninterruptible sleep dies only when it wakes."""
         self.process.kill()
         self.link.close()
 
 
 class Writer:
-    """Writes to one file when asked. Used by one thread."""
+    """Writes to one file on request. Not thread-safe."""
 
     def __init__(
         self,
@@ -87,14 +85,14 @@ class Writer:
         end = self._clock() + timeout
         worker = self._ready_worker()
         if worker.asked_at is not None:
-            # What it answers now it was asked long ago: only the next answer counts.
+            # Discard the late response to an earlier request.
             worker.answer(end - self._clock())
         worker.ask(self._clock())
         code, _, text = worker.answer(end - self._clock()).partition(" ")
         if not code:
             raise ConnectionError("the process that writes to the share has died")
         if code != "0":
-            # Not OSError(code, …): a time-out that the server reports is an answer, not silence.
+            # Not OSError(code, …): ETIMEDOUT from the server would become a TimeoutError, which means no response.
             raise ConnectionError(text)
 
     def _ready_worker(self) -> Worker:
@@ -109,7 +107,7 @@ class Writer:
         return self._worker
 
     def _hopeless(self, worker: Worker) -> bool:
-        """Has it hung for long, and may there be one more?"""
+        """Return whether the worker has hung for long and the cap allows another one."""
         since = worker.asked_at
         long = since is not None and self._clock() - since >= _REPLACE_AFTER
         return long and len(self._given_up) + 1 < _MOST_WORKERS
@@ -118,7 +116,7 @@ class Writer:
 def write_through(path: str) -> None:
     """Write the time to the file and wait until the server has it on disk.
 
-    Creates the file, never its directory: a directory that is not there means that the share is not.
+    The directory is never created, because a missing directory means that the share is not mounted.
     """
     descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_CLOEXEC, 0o666)
     try:
@@ -129,7 +127,7 @@ def write_through(path: str) -> None:
 
 
 def explain(error: OSError) -> str:
-    """Say what an error of the file system means here."""
+    """Explain what a file system error means for the share."""
     meaning = {
         errno.ENOENT: "it is not mounted, or its directory health is gone",
         errno.ESTALE: "the server does not know it any more; mount it again",
@@ -141,8 +139,8 @@ def explain(error: OSError) -> str:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """The worker: one byte in, one write, one answer out (an errno, 0 for none, and its meaning)."""
-    # The agent writes, and so does root by hand, who is nobody on the server.
+    """Run the worker: for each input byte, write once and respond with 0, or with an errno and its explanation."""
+    # Both the agent and root (in a manual check) write the file, and the server maps root to nobody.
     os.umask(0)
     while os.read(0, 1):
         answer = "0"

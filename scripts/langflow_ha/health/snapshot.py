@@ -1,4 +1,4 @@
-"""What the agent shows of itself: to peers, to people, to Prometheus. Pure, no secrets in it."""
+"""The agent's output for peers, operators and Prometheus. Pure, and contains no secrets."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from langflow_ha.node.prometheus import counter, family, gauge, page
 
 @dataclass(frozen=True)
 class Snapshot:
-    """One decision, ready to be shown. `weight` is what stands in the tracked file."""
+    """One decision, ready to publish. `weight` is the value in the tracked file."""
 
     config: Config
     decision: Decision
@@ -31,7 +31,7 @@ class Snapshot:
 
     @cached_property
     def timeless(self) -> bytes:
-        """What peers are told whenever they ask, as JSON. They ask several times for each decision."""
+        """Return the time-independent part of `/peer` as JSON. It is cached, because peers poll several times per decision."""
         state, verdict = self.decision.state, self.decision.verdict
         peers = {n.removeprefix(PEER): c for n, c in state.checks.items() if n.startswith(PEER)}
         return as_json(
@@ -69,7 +69,7 @@ def peer_json(snap: Snapshot, now: float) -> bytes:
 
 
 def status_json(snap: Snapshot, now: float) -> bytes:
-    """All there is to know, for people and for the controller."""
+    """Render the full status for operators and the controller."""
     state, verdict = snap.decision.state, snap.decision.verdict
     return as_json(
         {
@@ -94,7 +94,7 @@ def status_json(snap: Snapshot, now: float) -> bytes:
 
 
 def metrics_text(snap: Snapshot, now: float) -> bytes:
-    """Prometheus' text format."""
+    """Render the metrics in Prometheus' text format."""
     return page(_metrics(snap, now))
 
 

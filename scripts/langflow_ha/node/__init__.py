@@ -1,4 +1,4 @@
-"""What the kit's programs on the nodes share: reading their configuration, the loop, journal and pages.
+"""Runtime shared by the kit's programs on the nodes: configuration, main loop, journal and HTTP endpoints.
 
-Standard library only, and nothing here knows what any of them watches or decides.
+It needs only the standard library, except for psycopg2 in `database`, and contains no logic specific to one daemon.
 """

@@ -6,9 +6,9 @@ import time
 from collections.abc import Callable
 
 Clock = Callable[[], float]
-"""Returns seconds; the tests put their own in place of `boottime`."""
+"""Returns the time in seconds. Tests replace `boottime` with a fake clock."""
 
 
 def boottime() -> float:
-    """Seconds since boot, sleep included."""
+    """Return the seconds since boot, including time spent suspended."""
     return time.clock_gettime(time.CLOCK_BOOTTIME)

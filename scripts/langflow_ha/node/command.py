@@ -1,4 +1,4 @@
-"""The command line of a daemon that has no other verb than to run. Exit codes: 0 well, 2 wrong call or configuration."""
+"""Command line for a daemon without subcommands. Exit codes: 0 success, 2 usage or configuration error."""
 
 from __future__ import annotations
 
@@ -21,15 +21,15 @@ def main(
     prepare: Callable[[C], Callable[[], None]],
     argv: Sequence[str] | None,
 ) -> int:
-    """Read the configuration with `load`, and run what `prepare` makes of it; returns the exit code.
+    """Load the configuration, run the function that `prepare` returns, and return the exit code.
 
-    Both may raise `ConfigError` or `OSError`. With --check-config only `load` is called.
+    `load` and `prepare` may raise `ConfigError` or `OSError`. With --check-config, only `load` is called.
     """
     parser = argparse.ArgumentParser(
         prog=program, description="Exit codes: 0 well, 2 wrong call or configuration."
     )
     parser.add_argument("--config", type=Path, default=default)
-    parser.add_argument("--check-config", action="store_true", help="read the file and exit")
+    parser.add_argument("--check-config", action="store_true", help="validate the file and exit")
     arguments = parser.parse_args(argv)
     try:
         settings = load(arguments.config)

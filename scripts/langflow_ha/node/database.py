@@ -1,4 +1,4 @@
-"""One connection to LangFlow's database, for daemons that ask it again and again."""
+"""A persistent connection to LangFlow's database, for daemons that poll it."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from typing import Any
 
 
 class Connection:
-    """Made when it is needed, and anew after any trouble. For one thread."""
+    """Connects on demand and reconnects after any error. Not thread-safe."""
 
     def __init__(self, url: str, timeout: float, **settings: str) -> None:
-        """`timeout`: seconds for a statement, and for a lock it waits for. `settings`: more of PostgreSQL's, for the session."""
+        """Set the statement and lock `timeout` in seconds, and any further PostgreSQL session `settings`."""
         milliseconds = str(round(1000 * timeout))
         settings = {"statement_timeout": milliseconds, "lock_timeout": milliseconds, **settings}
         self._url = url
@@ -20,11 +20,11 @@ class Connection:
 
     @contextmanager
     def cursor(self) -> Iterator[Any]:
-        """Give a cursor; any trouble ends the connection, and is an OSError with the server's words in one line.
+        """Yield a cursor. Any error closes the connection and raises OSError with the server's message on one line.
 
-        It is a ConnectionError where there was no connection, or the server's end is gone.
+        The error is a ConnectionError if connecting failed or the connection was lost.
         """
-        # A distribution package, which the controller need not have.
+        # Imported late: this distribution package may be missing on the controller.
         import psycopg2  # type: ignore[import-untyped,unused-ignore]
 
         try:
@@ -37,6 +37,6 @@ class Connection:
             connection, self._connection = self._connection, None
             kind = ConnectionError if connection is None or connection.closed else OSError
             if connection is not None:
-                with suppress(psycopg2.Error):  # it is gone either way
+                with suppress(psycopg2.Error):  # the connection is discarded anyway
                     connection.close()
             raise kind(" ".join(str(error).split()) or type(error).__name__) from error

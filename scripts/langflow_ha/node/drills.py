@@ -1,4 +1,4 @@
-"""What drills leave on every node about their last runs: metrics for its exporter, which its report reads, too."""
+"""Results of the last drill runs, stored on every node as metrics for the node exporter and the node report."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 COLLECTED = "/var/lib/prometheus/node-exporter"
-"""Where the nodes' exporters look for files of others (role node_exporter)."""
+"""The node exporter's textfile collector directory (role node_exporter)."""
 PREFIX = "langflow_ha_drill_"
 
 _SAMPLE = re.compile(
@@ -17,10 +17,10 @@ _SAMPLE = re.compile(
 
 
 def last_runs(directory: Path) -> list[dict[str, Any]]:
-    """Return what is told of each drill, by the metrics' names without their units.
+    """Return the metrics of each drill, keyed by metric name without the unit suffix.
 
-    A figure that is no finite number, as of what never ended, is left out: JSON has none for it. A site that was renamed
-    has the files of both its names, and so a drill perhaps twice.
+    Non-finite values, such as the length of an outage that never ended, are omitted because JSON cannot represent them. A renamed site has
+    files under both names, so a drill may appear twice.
     """
     found: dict[tuple[Path, str], dict[str, Any]] = {}
     for file in sorted(directory.glob(f"{PREFIX}*.prom")):

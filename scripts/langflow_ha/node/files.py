@@ -1,4 +1,4 @@
-"""Files by which a program on a node tells others something."""
+"""File helpers for the programs on a node."""
 
 from __future__ import annotations
 
@@ -8,9 +8,9 @@ from pathlib import Path
 
 
 def read_small(path: str | Path) -> str:
-    """Return the text of a small ASCII file, such as the kernel's tables. Raises `OSError`, and `ValueError` for other bytes.
+    """Read a small ASCII file, such as a kernel table. Raises `OSError`, or `ValueError` for non-ASCII content.
 
-    For loops: Python's layers of buffers and codecs cost more than the kernel's work for it.
+    This is meant for hot loops, where Python's buffering and codec layers cost more than the system calls.
     """
     handle = os.open(path, os.O_RDONLY)
     try:
@@ -20,9 +20,9 @@ def read_small(path: str | Path) -> str:
 
 
 def write_atomically(path: Path, text: str, mode: int = 0o644) -> None:
-    """Replace a file so that a reader sees the old or the new text, never half of one.
+    """Replace a file atomically, so that a reader never sees partial content.
 
-    The draft is open to nobody else until it is whole. Raises `OSError`, and leaves no draft then.
+    The temporary file is private until it is complete. On failure it is removed, and `OSError` is raised.
     """
     handle, name = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.")
     draft = Path(name)
@@ -36,8 +36,8 @@ def write_atomically(path: Path, text: str, mode: int = 0o644) -> None:
 
 
 def ask_systemd(request: Path) -> None:
-    """Have a path unit start what it watches this file for.
+    """Touch the file that triggers a systemd path unit.
 
-    The daemons have no privilege to kill anything; root's unit decides whether it may.
+    The daemons are unprivileged and cannot kill processes. The unit runs as root and decides whether to act.
     """
     request.touch()

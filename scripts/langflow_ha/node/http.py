@@ -1,4 +1,4 @@
-"""As much of HTTP/1.1 as the nodes' daemons speak: one request without a body, one answer, and the connection ends. Pure."""
+"""Minimal HTTP/1.1 for the node daemons: one request without a body and one response per connection. Pure."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ MOST_CONNECTIONS = 64
 
 
 def asked(head: bytes) -> tuple[bytes, bytes]:
-    """Return a request's method and its path without the query; ValueError for what is none."""
+    """Return a request's method and its path without the query. Raises ValueError for a malformed request."""
     method, path, _ = head.split(b"\r\n", 1)[0].split(b" ", 2)
     return method, path.partition(b"?")[0]
 
@@ -24,7 +24,7 @@ def answer(
     *,
     with_body: bool = True,
 ) -> bytes:
-    """Return a whole answer, further headers included; a HEAD's has no body."""
+    """Return a complete response with the extra `headers`. A response to HEAD needs `with_body=False`."""
     lines = [f"HTTP/1.1 {status}", f"Content-Type: {kind}", f"Content-Length: {len(body)}"]
     lines += [f"{name}: {value}" for name, value in headers]
     lines += ["Connection: close", "", ""]

@@ -1,4 +1,4 @@
-"""Events: what turned over, for people who ask later what happened."""
+"""Journal of state changes, for later troubleshooting."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ INFO, WARNING, PAGE = "info", "warning", "page"
 
 @dataclass(frozen=True, slots=True)
 class Event:
-    """A transition. `level` is info, warning, or page (a person is needed now)."""
+    """A state change. `level` is info, warning, or page (an operator must act now)."""
 
     level: str
     event: str
@@ -24,10 +24,10 @@ class Event:
 
 
 class Journal:
-    """Events, to stdout as JSON lines and to a file that never outgrows twice its bound.
+    """Writes events as JSON lines to stdout and to a rotated file, which uses at most twice `bound` bytes.
 
-    Written by a thread of its own: a hanging disk or a stuck journald must not stop the loop.
-    When it cannot keep up, events are dropped and counted rather than waited for.
+    A separate thread writes, so that a hung disk or journald cannot block the loop. If the thread falls behind, events are dropped and
+    counted.
     """
 
     def __init__(self, path: Path, bound: int, node: str) -> None:
@@ -39,7 +39,7 @@ class Journal:
         threading.Thread(target=self._write_all, name="journal", daemon=True).start()
 
     def record(self, event: Event) -> None:
-        """Note an event, with the wall clock: people compare it across nodes."""
+        """Record an event with the wall-clock time, so that operators can compare events across nodes."""
         stamp = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(now := time.time()))
         when = f"{stamp}.{int(now % 1 * 1000):03d}Z"
         line = json.dumps({"time": when, "node": self._node, **asdict(event)})
@@ -49,7 +49,7 @@ class Journal:
             self.dropped += 1
 
     def flush(self, timeout: float = 0.5) -> None:
-        """Give the writer a moment at a clean stop."""
+        """Wait briefly for pending events to be written at a clean shutdown."""
         end = time.monotonic() + timeout
         while self._lines.unfinished_tasks and time.monotonic() < end:
             time.sleep(0.01)
@@ -57,7 +57,7 @@ class Journal:
     def _write_all(self) -> None:
         while True:
             line = self._lines.get()
-            with suppress(OSError):  # a full disk costs the record, not the verdict
+            with suppress(OSError):  # a full disk loses the event but must not stop the daemon
                 print(line, flush=True, file=sys.stdout)
                 self._append(line)
             self._lines.task_done()

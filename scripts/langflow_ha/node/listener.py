@@ -1,6 +1,6 @@
-"""HTTP for answers that are at hand: one thread that waits for no client.
+"""Single-threaded, non-blocking HTTP server for responses that are available at once.
 
-Not asyncio's streams: peers ask a health agent eight times a second, and with these it took a third more processor time.
+It avoids asyncio streams, which use a third more CPU time at the eight peer requests a second that a health agent receives.
 """
 
 from __future__ import annotations
@@ -16,11 +16,11 @@ from langflow_ha.node import threads
 from langflow_ha.node.http import END_OF_HEAD, LONGEST_REQUEST, MOST_CONNECTIONS, asked
 
 PATIENCE = 1.0
-"""Seconds that a conversation may take."""
+"""Timeout in seconds for one request and its response."""
 
 
 def bound(address: str, port: int) -> socket.socket:
-    """Return a socket that listens (port 0 = any). Raises `OSError` when the port is taken."""
+    """Return a listening socket (port 0 = any). Raises `OSError` if the port is in use."""
     family = socket.AF_INET6 if ":" in address else socket.AF_INET
     return socket.create_server((address, port), family=family, backlog=MOST_CONNECTIONS)
 
@@ -29,12 +29,12 @@ def bound(address: str, port: int) -> socket.socket:
 class _Conversation:
     link: socket.socket
     waits: Iterator[int]
-    """Goes on as far as it can, and says for which event of the link it waits then."""
+    """Advances the exchange until it would block, then yields the socket event to wait for."""
     until: float
 
 
 class Listener:
-    """Ports whose requests `respond` answers: from method and path to the bytes of a whole answer."""
+    """Serves requests with `respond`, which maps a method and path to the bytes of a complete response."""
 
     def __init__(self, respond: Callable[[bytes, bytes], bytes]) -> None:
         self._respond = respond
@@ -43,20 +43,20 @@ class Listener:
         self._stopped = False
 
     def listen(self, address: str, port: int) -> int:
-        """Bind a port as `bound` does, before the thread runs; the port."""
+        """Bind a port as `bound` does, and return its number. Call this before `run`."""
         door = bound(address, port)
         door.setblocking(False)
-        # Woken once, when the request is there too.
+        # Wake the thread only once, when the request has arrived too.
         door.setsockopt(socket.IPPROTO_TCP, socket.TCP_DEFER_ACCEPT, 1)
         self._selector.register(door, selectors.EVENT_READ, door)
         return int(door.getsockname()[1])
 
     def run(self) -> None:
-        """Run the thread."""
+        """Start the server thread."""
         threads.start("server", self._serve)
 
     def stop(self) -> None:
-        """End the thread when it wakes next; for tests, the process' end does the same."""
+        """Stop the thread when it next wakes. Only tests need this, because the thread ends with the process."""
         self._stopped = True
 
     def _serve(self) -> None:
@@ -74,7 +74,7 @@ class Listener:
     def _accept(self, door: socket.socket) -> None:
         try:
             link, _ = door.accept()
-        except OSError:  # the client has hung up, or there are no descriptors left
+        except OSError:  # the client disconnected, or no file descriptors are left
             time.sleep(0.01)
             return
         link.setblocking(False)
@@ -86,12 +86,12 @@ class Listener:
         return conversation
 
     def _go_on(self, conversation: _Conversation) -> None:
-        """Only those that have to wait are bounded in number: who dawdles takes no place from a whole request."""
+        """Advance a connection. Only waiting connections are capped, so slow clients cannot lock out complete requests."""
         try:
             event = next(conversation.waits, None)
         except (OSError, ValueError):
             event = None
-        except Exception:  # a page with a bug must not end the others
+        except Exception:  # a bug in one endpoint must not stop the server
             traceback.print_exc()
             event = None
         if event and len(self._waiting) < MOST_CONNECTIONS:
@@ -114,7 +114,7 @@ class Listener:
         rest = memoryview(self._respond(*asked(head)))
         while rest:
             try:
-                # The end of the answer waits for the close, and is one packet with it.
+                # MSG_MORE holds back the end of the response, so that it shares a packet with the close.
                 rest = rest[link.send(rest, socket.MSG_MORE) :]
             except BlockingIOError:
                 yield selectors.EVENT_WRITE

@@ -1,4 +1,4 @@
-"""A daemon's loop as systemd knows it: ready, alive, stopping."""
+"""A daemon's main loop, with systemd's ready, watchdog and stopping notifications."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from langflow_ha.node.notify import Notifier
 
 
 class Loop:
-    """Repeats a step until SIGTERM or SIGINT, which end it from the moment it is made.
+    """Repeats a step until SIGTERM or SIGINT. The signal handlers are installed on construction.
 
-    A step that hangs sends no sign of life, so that systemd's watchdog ends the process.
+    A hung step sends no watchdog notification, so systemd kills the process.
     """
 
     def __init__(self) -> None:
@@ -25,7 +25,7 @@ class Loop:
     def run(self, step: Callable[[], str], pulse: float) -> None:
         """Repeat `step`, which returns the line that `systemctl status` shows.
 
-        Seconds from one sign of life to the next: `pulse`, a fraction of WatchdogSec. A new line is shown at once.
+        `pulse` is the interval between watchdog notifications in seconds, a fraction of WatchdogSec. A changed line is sent at once.
         """
         notifier, pulse_at, shown = Notifier(), 0.0, ""
         notifier.send("READY=1")

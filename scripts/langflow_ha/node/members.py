@@ -17,12 +17,12 @@ class Member:
 
 
 def majority(members: Sequence[Member]) -> int:
-    """Return how many members are more than half of all there are."""
+    """Return the number of members that form a majority."""
     return len(members) // 2 + 1
 
 
 def unique(members: Sequence[Member], what: str = "name") -> None:
-    """Refuse members of which two have the same `what`: name or address."""
+    """Reject members with a duplicate `what`, which is name or address."""
     values = [getattr(member, what) for member in members]
     if len(set(values)) != len(values):
         raise ConfigError("members", values, f"every {what} must be unique")

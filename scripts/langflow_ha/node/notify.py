@@ -7,7 +7,7 @@ import socket
 
 
 class Notifier:
-    """Sends READY, STATUS and WATCHDOG; silent when not started by systemd."""
+    """Sends READY, STATUS and WATCHDOG. Does nothing if systemd did not start the process."""
 
     def __init__(self, path: str | None = None) -> None:
         address = os.environ.get("NOTIFY_SOCKET", "") if path is None else path

@@ -1,7 +1,6 @@
-"""A process' own pages over HTTP, rendered from the snapshot that it last published.
+"""A daemon's HTTP endpoints, rendered from its latest snapshot.
 
-By a thread that never touches the loop that decides: a flood of requests or a client that dawdles
-can spoil an answer, not a verdict.
+They run in a separate thread, so a flood of requests or a slow client can delay a response but cannot block the decision loop.
 """
 
 from __future__ import annotations
@@ -20,12 +19,12 @@ S = TypeVar("S")
 
 
 def as_json(value: object) -> bytes:
-    """Return a page of type JSON."""
+    """Encode a value as a JSON response body."""
     return json.dumps(value).encode()
 
 
 class PageServer(Listener, Generic[S]):
-    """Serves `pages` (path: content type, renderer); until a snapshot is published, 503."""
+    """Serves `pages` (path: content type, renderer). Returns 503 until a snapshot is published."""
 
     def __init__(
         self, pages: Mapping[bytes, tuple[str, Callable[[S, float], bytes]]], clock: Clock
@@ -37,7 +36,7 @@ class PageServer(Listener, Generic[S]):
         self.http_port = 0
 
     def publish(self, snapshot: S) -> None:
-        """Show this from now on."""
+        """Replace the snapshot that is served."""
         self.snapshot = snapshot
 
     def serve(self, addresses: Sequence[str], http_port: int) -> None:

@@ -1,15 +1,15 @@
-"""Metrics in Prometheus' text format. What the kit tells of itself is named `langflow_ha_…`. Pure."""
+"""Metrics in Prometheus' text format. The kit's own metrics are named `langflow_ha_…`. Pure."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
 Sample = tuple[str, Mapping[str, str], float]
-"""What follows the metric's name ("_bucket", ""), labels, value."""
+"""Metric name suffix (such as "_bucket" or ""), labels and value."""
 
 
 def page(lines: Iterable[str]) -> bytes:
-    """Return the lines as a page."""
+    """Join the lines into a response body."""
     return "".join(f"{line}\n" for line in lines).encode()
 
 
@@ -26,7 +26,7 @@ def counter(name: str, text: str, value: float) -> Iterator[str]:
 def family(
     name: str, kind: str, text: str, label: str, values: dict[str, bool] | dict[str, int]
 ) -> Iterator[str]:
-    """Yield the lines of a metric that has one label, by the label's values."""
+    """Yield the lines of a metric with one label. `values` maps each label value to its sample."""
     samples = [("", {label: key}, value) for key, value in sorted(values.items())]
     yield from metric(f"langflow_ha_{name}", kind, text, samples)
 

@@ -1,7 +1,6 @@
-"""JSON files read strictly, into dataclasses.
+"""Strict parsing of JSON files into dataclasses.
 
-Every key must be there and no other: a misspelt key must not silently become a default on the
-node that holds the VIP.
+Missing and unknown keys are errors, so that a misspelt key cannot silently select a default on the node that owns the VIP.
 """
 
 from __future__ import annotations
@@ -19,7 +18,7 @@ Kind = TypeVar("Kind")
 
 
 class ConfigError(Exception):
-    """A value that is refused. The text names the key, the value and the mend."""
+    """An invalid configuration value. The message names the key, the value and the fix."""
 
     def __init__(self, key: str, value: object, fix: str) -> None:
         super().__init__(f"{key} = {json.dumps(value, default=str)}: {fix}")
@@ -40,7 +39,7 @@ def load(kind: type[Kind], path: Path) -> Kind:
 
 
 def build(kind: Any, raw: object, key: str = "") -> Any:
-    """Turn decoded JSON into the annotated type; `ConfigError` for what does not fit exactly."""
+    """Convert decoded JSON to the annotated type. Raises `ConfigError` on any mismatch."""
     origin = typing.get_origin(kind)
     if origin is types.UnionType:
         return None if raw is None else build(typing.get_args(kind)[0], raw, key)
@@ -71,7 +70,7 @@ def _dataclass(kind: Any, raw: object, key: str) -> Any:
 
 
 def literal_addresses(places: Iterable[tuple[str, str]]) -> None:
-    """Refuse a key whose value is a name: a resolver that hangs would hold up what asks there."""
+    """Reject values that are not IP literals, because a hung DNS lookup would block the caller."""
     for key, address in places:
         try:
             ipaddress.ip_address(address)
@@ -80,7 +79,7 @@ def literal_addresses(places: Iterable[tuple[str, str]]) -> None:
 
 
 def above_zero(key: str, group: Any) -> None:
-    """Refuse a dataclass of numbers, the value of `key`, with one that is zero or less."""
+    """Reject a dataclass of numbers, found under `key`, if any field is zero or negative."""
     for item in dataclasses.fields(group):
         if (value := getattr(group, item.name)) <= 0:
             raise ConfigError(f"{key}.{item.name}", value, "must be above 0")

@@ -1,4 +1,4 @@
-"""Threads that the kernel knows by name, as it does from Python 3.14 on: for `top -H` and `langflow-ha cost`."""
+"""Threads with kernel-visible names, for `top -H` and `langflow-ha cost`. Python sets such names itself only from 3.14."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
-"""Closes background runs that were queued in a LangFlow that is gone.
+"""Closes background runs that were queued in a LangFlow process that has ended.
 
-LangFlow 1.13 keeps its queue of background runs in its memory. Runs under execution have a heartbeat, and any
-living LangFlow fails those whose heartbeat stops. Queued ones have none: they stay `queued` for ever when their
-process ends (langflow/services/background_execution/service.py, `sweep_orphans_on_startup`). This package closes
-them, and only them, through LangFlow's own API.
+LangFlow 1.13 keeps its queue of background runs in memory. Executing runs have a heartbeat, and any live LangFlow fails a run whose
+heartbeat stops. Queued runs have none, so they stay `queued` forever when their process ends
+(langflow/services/background_execution/service.py, `sweep_orphans_on_startup`). This package closes only those runs, through LangFlow's
+API.
 """

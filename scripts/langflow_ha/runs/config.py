@@ -1,7 +1,6 @@
-"""The daemon's configuration: one JSON file, read strictly, and its secrets in another.
+"""The daemon's configuration: one strictly validated JSON file, and a second one for secrets.
 
-Addresses are literals, because a name would put a resolver that can hang between the daemon and
-its evidence.
+Addresses must be IP literals, because a hung DNS lookup would delay the evidence.
 """
 
 from __future__ import annotations
@@ -23,14 +22,14 @@ DEFAULT_PATH = Path("/etc/langflow-ha/runs.json")
 
 @dataclass(frozen=True, slots=True)
 class Limits(Times):
-    """Bounds of time, in seconds. Queued runs of a node are closed once it was `silent_for`."""
+    """Time limits in seconds. A node's queued runs are closed after it has been unreachable for `silent_for`."""
 
     call: float
-    """For one call of LangFlow's API."""
+    """Timeout of one call to LangFlow's API."""
     stagger: float
-    """How much longer the second living node waits than the first, the third than the second …"""
+    """Extra delay for each live node that comes earlier in name order."""
     retry: float
-    """From one attempt to close a run to the next."""
+    """Interval between attempts to close a run."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,10 +43,10 @@ class Config:
     """Every node that runs a health agent; the majority is counted over these."""
     agent_port: int
     langflows: tuple[Host, ...]
-    """The nodes that run a LangFlow, with what is tried there for a sign of life."""
+    """The LangFlow nodes, with the addresses and ports to probe for a sign of life."""
     langflow_port: int
     invocation: str
-    """The link by which systemd says which start of LangFlow runs here."""
+    """The systemd symlink that holds the invocation ID of the local LangFlow."""
     secrets: str
     """File with the database's URL and LangFlow's secret key."""
     limits: Limits
@@ -56,13 +55,13 @@ class Config:
 
     @property
     def majority(self) -> int:
-        """How many members are more than half of all there are."""
+        """Return the number of members that form a majority."""
         return majority(self.members)
 
 
 @dataclass(frozen=True, slots=True)
 class Secrets:
-    """What the daemon needs to read the queue, and to speak for the user of a run."""
+    """The credentials for reading the queue and for acting as the user who submitted a run."""
 
     database: str
     """libpq URL of LangFlow's database."""

@@ -1,4 +1,4 @@
-"""The loop: gather, decide, act. A daemon that is dead, frozen or in doubt closes nothing."""
+"""Main loop: gather, decide, act. A daemon that is dead, frozen or lacks evidence closes nothing."""
 
 from __future__ import annotations
 
@@ -23,18 +23,18 @@ from langflow_ha.runs.model import Closing, Decision, State
 from langflow_ha.runs.snapshot import Snapshot, metrics_text, status_json
 
 _PULSE = 0.5
-"""Seconds between two signs of life to systemd, a fraction of WatchdogSec."""
+"""Seconds between watchdog notifications to systemd, a fraction of WatchdogSec."""
 
 
 class Closes(Protocol):
-    """What the loop needs of a `Closer`; the tests put a fake in its place."""
+    """The part of `Closer` that the loop uses. Tests replace it with a fake."""
 
     def order(self, closings: Iterable[Closing]) -> None: ...
     def results(self) -> list[Observation]: ...
 
 
 class Daemon:
-    """One node's daemon. `step` is one pass; `run` repeats it until told to stop."""
+    """The daemon of one node. `step` is one iteration, and `run` repeats it until shutdown."""
 
     def __init__(self, config: Config, board: Board, suspects: Suspects, closer: Closes) -> None:
         self._config = config
@@ -46,9 +46,9 @@ class Daemon:
         self._closed = self._failed = 0
 
     def step(self, clock: Clock) -> Snapshot:
-        """Wait a tick for news, decide, act, and return what to show."""
+        """Wait up to one tick for observations, decide, act, and return the snapshot to publish."""
         news = self._board.collect(self._config.limits.tick)
-        # After the news, never before: a start that accepted one of the runs in it is there by now.
+        # Read this after the observations, so that it is at least as new as any invocation that accepted one of their runs.
         own_start = running_start(Path(self._config.invocation))
         before = self._last
         new = decide(self._config, before.state if before else State(), news, own_start, clock())
@@ -70,7 +70,7 @@ def run(config: Config, secrets: Secrets) -> None:
     """Run until SIGTERM or SIGINT."""
     loop, timeout, suspects = Loop(), config.limits.timeout, Suspects()
     database = Database(secrets.database, timeout)
-    # The own one first: it needs no network.
+    # Try the local LangFlow first, because it needs no network.
     hosts = sorted(config.langflows, key=lambda host: (host.name != config.node, host.name))
     addresses = [host.addresses[0] for host in hosts]
     sign = signer(secrets.secret_key)

@@ -1,15 +1,14 @@
-"""LangFlow's table `job`: which runs are queued, and who accepted each.
+"""Read the queued runs from LangFlow's `job` table, with the process that accepted each.
 
-A trigger of the kit's adds two things to a background run's free-form `job_metadata` that LangFlow 1.13 leaves out:
+The kit's trigger adds two fields that LangFlow 1.13 omits to a background run's free-form `job_metadata`:
 
-- On INSERT, who accepted it. LangFlow writes an owner into a row only when the run starts, so nothing in its
-  database says which process has a queued one. The trigger copies the connection's `application_name`, which the
-  unit `langflow.service` sets to `langflow/<start of the unit>/<node>`.
-- On the step from `queued` to `in_progress`, a first heartbeat. LangFlow writes its own in another transaction
-  (langflow/services/background_execution/runner.py, `run`), and a row under execution without one counts as lost: any
-  node's watchdog that looks in between fails a run that has just begun. Seen in a drill, once in some fifty runs.
+- On INSERT, the accepting process. LangFlow records an owner only when the run starts. The trigger copies the connection's
+  `application_name`, which `langflow.service` sets to `langflow/<invocation ID>/<node>`.
+- On the change from `queued` to `in_progress`, a first heartbeat. LangFlow writes its own in a separate transaction
+  (langflow/services/background_execution/runner.py, `run`), and an executing run without one counts as lost. Any node's watchdog that
+  checked between the two transactions would fail a run that had just started.
 
-It never makes a statement fail, and its definition names no column, so it is in the way of no migration.
+The trigger never makes a statement fail. Its definition names no column, so it blocks no migration.
 """
 
 from __future__ import annotations
@@ -20,10 +19,10 @@ from langflow_ha.node.database import Connection
 from langflow_ha.runs.model import Queued
 
 NAME = "langflow_ha_job"
-"""Of the trigger and of its function."""
+"""Name of the trigger and of its function."""
 KEY = "langflow_ha_accepted_by"
 VERSION = "1"
-"""To be raised with every change of `_MARK`: it is how an older trigger is told from this one."""
+"""Increase this with every change to `_MARK`, so that an outdated trigger is replaced."""
 MOST_RUNS = 5000
 
 _MARK = f"""
@@ -46,7 +45,7 @@ END $body$;
 CREATE OR REPLACE TRIGGER {NAME} BEFORE INSERT OR UPDATE ON job FOR EACH ROW EXECUTE FUNCTION {NAME}();
 COMMENT ON TRIGGER {NAME} ON job IS '{VERSION}';
 """
-# One at a time: CREATE OR REPLACE on two nodes at once fails on one of them.
+# Serialize the installation: concurrent CREATE OR REPLACE statements fail on one of the nodes.
 _ONE_AT_A_TIME = f"SELECT pg_advisory_xact_lock(hashtext('{NAME}'))"
 _MARKED = f"""
 SELECT pg_is_in_recovery(), to_regclass('job') IS NOT NULL,
@@ -63,15 +62,15 @@ ORDER BY created_timestamp LIMIT {MOST_RUNS}
 
 
 class Database:
-    """Reads the queue, and sees to the trigger. For one thread."""
+    """Reads the queue and keeps the trigger installed. Not thread-safe."""
 
     def __init__(self, url: str, timeout: float) -> None:
         self._connection = Connection(url, timeout)
 
     def queued(self) -> tuple[Queued, ...]:
-        """Return the queued background runs, oldest first, and see to the trigger.
+        """Return the queued background runs, oldest first, and install the trigger if it is missing or outdated.
 
-        Raises OSError with the server's words.
+        Raises OSError with the server's message.
         """
         with self._connection.cursor() as cursor:
             cursor.execute(_MARKED)

@@ -1,22 +1,19 @@
-"""From what was seen to the queued runs that are closed. Pure: no clock, no socket, no file.
+"""Decide which queued runs to close. Pure: no clock, socket or file access.
 
-A queued run is in the memory of the process that accepted it, and in no other. Which one that was is noted in its
-row (`database.py`): `langflow/<start of the unit>/<node>`. So it can never start once that start of LangFlow is
-over, and there are two ways to be certain of that:
+A queued run exists only in the memory of the process that accepted it. Its row records that process as `langflow/<invocation ID>/<node>`
+(`database.py`). The run can never start once that invocation of the unit has ended, which is certain in two cases:
 
-- **It is this node's own**, and systemd runs another start of LangFlow here, or none. systemd ends every process of
-  a start before it begins the next, and gives no number twice. No clock and no other node has a part in this.
-- **It is another node's**, and that node's host is dead, by the same evidence by which the failover of the database
-  calls a host dead (`failover/witnesses.py`): no answer to this node at any address and port, not even a refusal,
-  and a majority of all members that does not see it, for `silent_for` seconds without a break. A host that is only
-  cut off loses its runs under execution to LangFlow's leases in the same time; its queued ones are treated alike.
+- **The run belongs to this node**, and systemd runs a different invocation of LangFlow, or none. systemd ends all processes of an
+  invocation before it starts the next, and never reuses an ID. This needs no clock and no other node.
+- **The run belongs to another node** whose host is dead, by the same evidence as in fast failover (`failover/witnesses.py`). For
+  `silent_for` seconds, the host neither accepts nor refuses a connection at any address and port, and a majority of all members cannot
+  see it. A partitioned host loses its executing runs to LangFlow's leases in the same time, so its queued runs are treated alike.
 
-Everything else is left alone: a run that is noted for a start that runs, however long its queue is; one without a
-note, or with a note that fits no node or several; one that a LangFlow has claimed; and all of them while the
-queue cannot be read, or was read before the own start was looked up.
+Every other run is left alone: a run of a live invocation, however long its queue; a run whose record is missing or does not match exactly
+one node; and a run that a LangFlow has claimed. Nothing is closed while the queue data is unavailable or stale.
 
-Twice does no harm: LangFlow answers a second stop with "already cancelled". So that it is rare, the nodes that could
-act for a dead one do so in the order of their names, `stagger` seconds apart.
+Closing a run twice is harmless, because LangFlow answers "already cancelled". To keep that rare, the nodes act for a dead node in name
+order, `stagger` seconds apart.
 """
 
 from __future__ import annotations
@@ -33,7 +30,7 @@ from langflow_ha.runs.model import Closing, Decision, Queue, Queued, State, Verd
 QUEUE, CLOSE = "queue", "close"
 
 NAME_BYTES = 63
-"""PostgreSQL cuts an application_name off after this (NAMEDATALEN - 1)."""
+"""PostgreSQL truncates application_name to this length (NAMEDATALEN - 1)."""
 _NOTE = re.compile(r"langflow/([0-9a-f]{32})/.+", re.DOTALL)
 
 
@@ -44,10 +41,10 @@ def decide(
     start: str | None,
     now: float,
 ) -> Decision:
-    """Fold `observations` (oldest first) into the state and conclude, at time `now`.
+    """Merge `observations` (oldest first) into the state and return the decision at time `now`.
 
-    `start` is the start of LangFlow that runs on this node, "" for none, None when nobody could
-    tell. It must have been looked up after the observations were made.
+    `start` is the invocation ID of the local LangFlow, "" if it is not running, or None if unknown. It must be read after the observations
+    were made.
     """
     state, stall = before, config.limits.stall
     if before.decided_at is not None and now - before.decided_at > stall:
@@ -72,7 +69,7 @@ def _note(state: State, observation: Observation) -> State:
         return note(state, observation)
     if isinstance(observation.found, tuple):
         return replace(state, queue=Queue(observation.at, observation.found))
-    return state  # the last answer stands until it is stale
+    return state  # keep the last result until it is stale
 
 
 def _signs(config: Config, state: State, name: str, now: float) -> Iterator[str]:
@@ -89,7 +86,7 @@ def _signs(config: Config, state: State, name: str, now: float) -> Iterator[str]
 def _orphans(
     config: Config, state: State, start: str | None, now: float
 ) -> tuple[tuple[Closing, ...], int]:
-    """Return the runs that can never start, and how many belong to nobody that is known."""
+    """Return the runs that can never start, and the number of runs with an unknown owner."""
     queue = state.queue
     if queue is None or now - queue.at > config.limits.fresh:
         return (), 0
@@ -106,7 +103,7 @@ def _orphans(
 
 
 def accepted(config: Config, run: Queued) -> tuple[str, str]:
-    """Return the node that accepted a run and the start of its LangFlow; "" when that is not certain."""
+    """Return the node and the invocation ID that accepted a run, or empty strings if they are uncertain."""
     match = _NOTE.fullmatch(run.accepted_by)
     if match is None:
         return "", ""
@@ -116,14 +113,14 @@ def accepted(config: Config, run: Queued) -> tuple[str, str]:
 
 
 def noted(start: str, node: str) -> str:
-    """Return what PostgreSQL keeps of the application_name of this start of LangFlow."""
+    """Return the application_name of a LangFlow invocation, truncated as PostgreSQL does."""
     return f"langflow/{start}/{node}".encode()[:NAME_BYTES].decode(errors="ignore")
 
 
 def _why_never(
     config: Config, state: State, node: str, of: str, start: str | None, now: float
 ) -> str:
-    """Return why the LangFlow that accepted a run will never start it, "" when it may."""
+    """Return why the LangFlow that accepted a run will never start it, or "" if it still can."""
     if node == config.node:
         if start is None or start == of:
             return ""
@@ -135,7 +132,7 @@ def _why_never(
 
 
 def _turn(config: Config, state: State, now: float) -> float:
-    """Return the seconds by which this node lets others go first."""
+    """Return the seconds that this node waits so that other nodes can act first."""
     views = fresh_views(state, config.limits.fresh, now)
     earlier = [h for h in config.langflows if h.name < config.node and h.name in views]
     return len(earlier) * config.limits.stagger

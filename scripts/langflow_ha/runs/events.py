@@ -1,4 +1,4 @@
-"""What is worth a line in the journal. Pure."""
+"""Journal events for state changes and for attempts to close a run. Pure."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from langflow_ha.runs.model import Closing, Decision
 
 
 def transitions(old: Decision | None, new: Decision) -> Iterator[Event]:
-    """Yield an event for everything that turned over; steady states are silent."""
+    """Yield an event for each state change."""
     before = old.verdict if old else None
     for name in sorted(new.state.gone_since.keys() - (old.state.gone_since if old else {}).keys()):
         yield Event(WARNING, "node_silent", name)
@@ -24,7 +24,7 @@ def transitions(old: Decision | None, new: Decision) -> Iterator[Event]:
 
 
 def attempt(result: Observation) -> Event:
-    """The event of an attempt to close a run."""
+    """Return the event for an attempt to close a run."""
     closing = result.found
     what = json.dumps(asdict(closing)) if isinstance(closing, Closing) else ""
     if result.ok:

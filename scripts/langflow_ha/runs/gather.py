@@ -1,5 +1,7 @@
-"""The daemon's probes, on the health agent's board: the queue, every member's health agent, and,
-once it is silent, a LangFlow's host by every way. And the start of LangFlow that runs here."""
+"""The daemon's probes: the queue, every member's health agent, and all addresses and ports of a suspected host.
+
+This module also reads the invocation ID of the local LangFlow.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +20,7 @@ _START = re.compile(r"[0-9a-f]{32}")
 def probes_for(
     config: Config, transport: Transport, queued: Callable[[], object], suspects: Suspects
 ) -> tuple[Probe, ...]:
-    """Everything this node has to ask, its own agent included."""
+    """Return all probes for this node, including one for its own health agent."""
     timeout = config.limits.timeout
     others = [host for host in config.langflows if host.name != config.node]
     questions: list[Question] = [
@@ -30,15 +32,15 @@ def probes_for(
 
 
 def running_start(link: Path) -> str | None:
-    """Return the invocation of the unit that runs, "" for none, None when it cannot be told.
+    """Return the unit's current invocation ID, "" if it is not running, or None if unknown.
 
-    systemd keeps a dangling link with that name for as long as a unit is active, from before its
-    first process until after its last (systemd, `unit_export_invocation_id`).
+    systemd keeps a dangling symlink to the ID while a unit is active, from before its first process starts until after its last one exits
+    (systemd, `unit_export_invocation_id`).
     """
     try:
         start = str(link.readlink())
     except FileNotFoundError:
-        # Without its directory systemd says nothing about any unit.
+        # If the directory is missing too, the unit's state is unknown.
         return "" if link.parent.is_dir() else None
     except OSError:
         return None

@@ -1,8 +1,7 @@
-"""LangFlow's API: `POST /api/v2/workflows/stop`, in the name of the run's own user.
+"""Stop runs through LangFlow's `POST /api/v2/workflows/stop`, as the user who submitted the run.
 
-LangFlow looks a run up among those of the caller, so neither the superuser nor an API key of the kit's could stop
-it. The daemon signs an access token for its user, valid for a minute, with the key that LangFlow itself
-signs with; the node's root has that key anyway.
+LangFlow looks a run up only among the caller's runs, so neither the superuser nor an API key of the kit could stop it. The daemon therefore
+signs a one-minute access token for that user with LangFlow's secret key. Root on the node has that key anyway.
 """
 
 from __future__ import annotations
@@ -22,7 +21,7 @@ from langflow_ha.runs.model import Closing
 
 TOKEN_S = 60
 Sign = Callable[[str], str]
-"""From a user's id to an access token."""
+"""Maps a user ID to an access token."""
 
 
 def signer(secret_key: str) -> Sign:
@@ -37,7 +36,7 @@ def signer(secret_key: str) -> Sign:
 
 
 def stop(address: str, port: int, token: str, job: str, timeout: float) -> str:
-    """Ask one LangFlow to stop a run; return its words. Raises OSError when it did not."""
+    """Ask one LangFlow to stop a run, and return its message. Raises OSError on failure."""
     connection = http.client.HTTPConnection(address, port, timeout=timeout)
     try:
         connection.request(
@@ -58,9 +57,9 @@ def stop(address: str, port: int, token: str, job: str, timeout: float) -> str:
 
 
 class Closer:
-    """Closes runs in a thread of its own: a LangFlow that hangs must not stop the loop.
+    """Closes runs in a separate thread, so that a hung LangFlow cannot block the loop.
 
-    It knows only the latest orders: while it waits for one answer, the reason for the next may be gone.
+    It keeps only the latest list of runs, because the reason to close one may disappear while it waits for a response about another.
     """
 
     def __init__(
@@ -78,7 +77,7 @@ class Closer:
         threading.Thread(target=self._work, name="closer", daemon=True).start()
 
     def order(self, closings: Iterable[Closing]) -> None:
-        """Have these runs closed, and none of those before; what came of it is in `results` later."""
+        """Replace the list of runs to close. `results` returns the outcomes later."""
         with self._ordered:
             self._orders = tuple(closings)
             jobs = {closing.job for closing in self._orders}
@@ -86,7 +85,7 @@ class Closer:
             self._ordered.notify()
 
     def results(self) -> list[Observation]:
-        """Return what was done since the last call."""
+        """Return the outcomes since the last call."""
         return [self._done.get() for _ in range(self._done.qsize())]
 
     def _work(self) -> None:
@@ -94,7 +93,7 @@ class Closer:
             self._done.put(self.close(self._next()))
 
     def _next(self) -> Closing:
-        """Wait for an order that is due: first those never tried, then the one tried longest ago."""
+        """Wait for a run that is due. Untried runs come first, then the one tried longest ago."""
         with self._ordered:
             while True:
                 closing = max(self._orders, key=self._waited, default=None)
@@ -107,7 +106,7 @@ class Closer:
         return self._clock() - self._tried.get(closing.job, float("-inf"))
 
     def close(self, closing: Closing) -> Observation:
-        """Ask one LangFlow after the other; the one that answered is asked first the next time."""
+        """Try each LangFlow in turn. The one that succeeds is tried first next time."""
         began, trouble = self._clock(), []
         for address in tuple(self._addresses):
             try:

@@ -1,6 +1,6 @@
-"""What the daemon knows and what it concludes. Values only: nothing here acts or asks.
+"""Data types for the daemon's evidence, state and verdict. No I/O.
 
-Times are seconds of the daemon's clock (`CLOCK_BOOTTIME`).
+Times are seconds of `CLOCK_BOOTTIME`.
 """
 
 from __future__ import annotations
@@ -12,15 +12,15 @@ from langflow_ha.failover.model import Hosts
 
 @dataclass(frozen=True, slots=True)
 class Queued:
-    """A background run that waits for its turn, as LangFlow's table `job` has it."""
+    """A queued background run from LangFlow's `job` table."""
 
     job: str
     user: str
-    """Id of the user who submitted it: LangFlow lets nobody else stop it, not even a superuser."""
+    """ID of the submitting user. LangFlow lets nobody else stop the run, not even a superuser."""
     accepted_by: str
-    """`application_name` of the connection that submitted it, "" when it was not noted."""
+    """`application_name` of the submitting connection; "" if it was not recorded."""
     claimed: bool = False
-    """A LangFlow has put its name on it, to start it: its heartbeat will tell."""
+    """A LangFlow has claimed the run in order to start it, so LangFlow's heartbeat check covers it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,31 +43,31 @@ class Closing:
 
 @dataclass(frozen=True, slots=True)
 class State(Hosts):
-    """All that survives from one decision to the next."""
+    """The state carried from one decision to the next."""
 
     queue: Queue | None = None
     gone_since: dict[str, float] = field(default_factory=dict)
-    """Nodes without a sign of life, and since when without interruption."""
+    """For each node without a sign of life, the start of that period."""
     decided_at: float | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """What is to be done now, and what is left alone."""
+    """The runs to close now, and the reasons for leaving others alone."""
 
     close: tuple[Closing, ...]
-    """All queued runs that can never start, also those whose end was asked for a moment ago."""
+    """All queued runs that can never start, including those with a recent stop request."""
     suspects: frozenset[str]
-    """Hosts to try by every way from now on."""
+    """Hosts to probe at all addresses and ports from now on."""
     unknown: int
-    """Queued runs of which nobody can tell who has them. They are left alone."""
+    """Number of queued runs with an unknown owner. They are left alone."""
     signs: dict[str, tuple[str, ...]]
-    """By silent node: what speaks against its host being dead."""
+    """For each node whose agent does not answer, the evidence that its host may be alive."""
 
 
 @dataclass(frozen=True, slots=True)
 class Decision:
-    """A decision with the state it leaves behind."""
+    """A verdict and the resulting state."""
 
     state: State
     verdict: Verdict

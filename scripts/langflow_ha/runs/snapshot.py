@@ -1,4 +1,4 @@
-"""What the daemon shows of itself: to people, and to Prometheus. Pure, no secrets in it."""
+"""The daemon's output for operators and Prometheus. Pure, and contains no secrets."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from langflow_ha.runs.model import Decision
 
 @dataclass(frozen=True, slots=True)
 class Snapshot:
-    """One decision, ready to be shown, and how often the daemon acted since it started."""
+    """One decision, ready to publish, and the daemon's counters since it started."""
 
     config: Config
     decision: Decision
@@ -25,7 +25,7 @@ class Snapshot:
 
 
 def status_json(snap: Snapshot, now: float) -> bytes:
-    """All there is to know, for people."""
+    """Render the full status for operators."""
     state, verdict = snap.decision.state, snap.decision.verdict
     status = {
         "node": snap.config.node,
@@ -45,7 +45,7 @@ def status_json(snap: Snapshot, now: float) -> bytes:
 
 
 def metrics_text(snap: Snapshot, now: float) -> bytes:
-    """Prometheus' text format."""
+    """Render the metrics in Prometheus' text format."""
     return page(_metrics(snap, now))
 
 
@@ -62,7 +62,7 @@ def _metrics(snap: Snapshot, now: float) -> Iterator[str]:
 
 
 def _queued_here(snap: Snapshot, now: float) -> int | None:
-    """How many runs wait in the LangFlow that runs here, and end with it; None when that is not known."""
+    """Return the number of runs queued in the local LangFlow, which a restart would lose, or None if unknown."""
     queue, start = snap.decision.state.queue, snap.start
     if start is None or queue is None or now - queue.at > snap.config.limits.fresh:
         return None

@@ -1,1 +1,1 @@
-"""One view of a whole cluster: what every node reports, and whether it can fail over now."""
+"""Cluster status: the report of every node, and whether the cluster can fail over now."""

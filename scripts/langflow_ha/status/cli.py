@@ -1,6 +1,6 @@
-"""`langflow-ha status`: one page about a cluster.
+"""`langflow-ha status`: a one-page summary of a cluster.
 
-Exit codes: 0 it can fail over now; 1 it cannot; 2 the inventory cannot be used or no node answers.
+Exit codes: 0 the cluster can fail over now; 1 it cannot; 2 the inventory is unusable or no node answers.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from langflow_ha.status.remote import SshRemote
 from langflow_ha.status.render import show
 from langflow_ha.status.site import Site, SiteError, load_site
 
-app = typer.Typer(help="One page about a cluster, and whether it can fail over now.")
+app = typer.Typer(help="Show the cluster status and whether it can fail over now.")
 
 LabOption = Annotated[
     str, typer.Option("--name", "--lab", "-n", help="Name of a lab (default: demo).")
@@ -35,7 +35,7 @@ VaultOption = Annotated[
 
 
 def site_or_exit(lab: str, inventory: Path | None, vault: Path | None) -> Site:
-    """Return the site that the options name; prints the reason and exits with 2 when it cannot."""
+    """Return the site that the options select, or print the error and exit with code 2."""
     try:
         return load_site(lab=lab, inventory=inventory, vault_password_file=vault)
     except SiteError as error:
@@ -48,9 +48,9 @@ def status(
     name: LabOption = "",
     inventory: InventoryOption = None,
     vault_password_file: VaultOption = None,
-    as_json: Annotated[bool, typer.Option("--json", help="For programs.")] = False,
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False,
 ) -> None:
-    """Show the cluster. Exit code 0: can fail over now; 1: cannot; 2: nobody answers."""
+    """Show the cluster status. Exit code 0: can fail over now; 1: cannot; 2: no node answers."""
     site = site_or_exit(name, inventory, vault_password_file)
     view = asyncio.run(gather(site, SshRemote()))
     if as_json:

@@ -1,7 +1,7 @@
-"""Can the cluster fail over now? Pure: node reports in, verdict out.
+"""Decide from the node reports whether the cluster can fail over now. Pure.
 
-"Yes" means: whichever single node is lost next, everything goes on without a hand. So the rule is
-asked once for every node: take it away, and look for holes in what is left.
+"Yes" means that the service survives the loss of any single node without manual action. The check removes each node in turn and looks for
+requirements that the remaining nodes cannot meet.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from langflow_ha.status.model import NodeStatus, Verdict
 CERTIFICATE_WARNING_DAYS = 30.0
 DISK_WARNING_PERCENT = 80.0
 LOOK_S = 3600.0
-"""The nodes look every ten minutes."""
+"""Seconds after which a backup check is overdue. The nodes check every ten minutes."""
 LAG_WARNING_BYTES = 64 * 1024 * 1024
 
 
@@ -27,10 +27,9 @@ def _members(nodes: Sequence[NodeStatus], group: str) -> list[NodeStatus]:
 
 
 def holes(everybody: Sequence[NodeStatus], left: Sequence[NodeStatus]) -> list[str]:
-    """Return what `left`, the nodes that remain of `everybody`, could not do.
+    """Return the requirements that `left`, the remaining nodes of `everybody`, cannot meet.
 
-    Quorums count against all members that the inventory names: a member that has been down for a
-    week still counts.
+    Quorums are counted over all members in the inventory, including any that have been down for a long time.
     """
     found = []
     alive = [node for node in left if node.reachable]
@@ -55,7 +54,7 @@ def holes(everybody: Sequence[NodeStatus], left: Sequence[NodeStatus]) -> list[s
         total = len(_members(everybody, group))
         if total and len(healthy) < majority(total):
             found.append(f"{name}: {len(healthy)} of {total} members, {majority(total)} needed")
-        # Its servers may all answer while drives of theirs are broken.
+        # All MinIO servers can respond even though some of their drives have failed.
         elif group == "minio" and any(n.store_spare is False for n in everybody if n not in left):
             found.append(f"{name}: too few whole drives (others are broken, or still being filled)")
     if sentinels := [n for n in _members(everybody, "valkey") if n.sentinel is not None or n.error]:
@@ -66,7 +65,7 @@ def holes(everybody: Sequence[NodeStatus], left: Sequence[NodeStatus]) -> list[s
             )
     if total := len(_members(everybody, "valkey")):
         linked = [n for n in alive if n.valkey == "master" or n.valkey_link]
-        # Of more than two members a master takes writes only while it and its replicas are a majority.
+        # With more than two members, a master accepts writes only while it and its replicas form a majority.
         needed = majority(total) if total > 2 else 1
         if len(linked) < needed:
             found.append(f"Valkey: {len(linked)} of {total} members in touch, {needed} needed")
@@ -74,12 +73,12 @@ def holes(everybody: Sequence[NodeStatus], left: Sequence[NodeStatus]) -> list[s
 
 
 def silent(nodes: Sequence[NodeStatus]) -> dict[str, str]:
-    """Return by name what is to be said of each node that does not answer."""
+    """Return an error message for each node that does not answer, keyed by node name."""
     return {n.name: f"{n.name} does not answer: {n.error}" for n in nodes if n.error}
 
 
 def conflicts(nodes: Sequence[NodeStatus]) -> list[str]:
-    """Return of what there is not exactly one."""
+    """Return a message for each leader role (VIP owner, primary, master) that does not have exactly one holder."""
     found = []
     owners = [n.name for n in nodes if n.holds_vip]
     if _members(nodes, "balancer") and len(owners) != 1:
@@ -97,7 +96,7 @@ def conflicts(nodes: Sequence[NodeStatus]) -> list[str]:
 
 
 def suspended(nodes: Sequence[NodeStatus]) -> list[str]:
-    """Return which failover somebody has switched off, and how to switch it on again."""
+    """Return a message if automatic failover is paused, with the command to resume it."""
     if not any(node.patroni_paused for node in nodes):
         return []
     return [
@@ -106,17 +105,17 @@ def suspended(nodes: Sequence[NodeStatus]) -> list[str]:
 
 
 def wrong_now(nodes: Sequence[NodeStatus]) -> list[str]:
-    """Return what is wrong before anything is lost."""
+    """Return the problems that exist before any further node is lost."""
     return [*silent(nodes).values(), *conflicts(nodes), *suspended(nodes)]
 
 
 def warnings(nodes: Sequence[NodeStatus]) -> list[str]:
-    """Return what deserves a look and does not stop a failover."""
+    """Return the problems that need attention but do not prevent a failover."""
     found = []
     for node in nodes:
         if not node.reachable:
             continue
-        # No hole: it has no twin by design, and such a site would never be told of another one.
+        # Only a warning: the NFS server has no standby by design, and a permanent "no" would hide other problems.
         if "nfs_server" in node.groups:
             found.append(
                 f"{node.name}: all files are on it alone; without it they are away (docs/storage.md)"
@@ -152,7 +151,7 @@ def warnings(nodes: Sequence[NodeStatus]) -> list[str]:
 
 
 def backup_warnings(nodes: Sequence[NodeStatus], now: float) -> list[str]:
-    """Return what is wrong with the backups, as the node knows that looked last."""
+    """Return the backup problems found by the most recent check on any node."""
     looked = [node.backup for node in nodes if node.backup]
     if not looked:
         return []
@@ -164,7 +163,7 @@ def backup_warnings(nodes: Sequence[NodeStatus], now: float) -> list[str]:
 
 
 def losses(nodes: Sequence[NodeStatus]) -> dict[str, tuple[str, ...]]:
-    """Return by node: the holes that its loss would open, of those that are not open now."""
+    """Return, for each node, the additional requirements that its loss would break."""
     base = holes(nodes, nodes)
     return {
         lost.name: tuple(

@@ -1,4 +1,4 @@
-"""Asks every node of a site at once and puts the cluster together."""
+"""Query all nodes of a site in parallel and build the cluster view."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ TIMEOUT_S = 15.0
 
 
 async def ask(remote: Remote, node: Node) -> dict[str, Any] | str:
-    """Return a node's report, or why there is none."""
+    """Return a node's report, or an error message."""
     try:
         done = await remote.run(node, REPORT, timeout=TIMEOUT_S)
     except (RemoteError, OSError) as error:

@@ -1,4 +1,4 @@
-"""What one node says of itself, and what the cluster is as a whole. Values only."""
+"""Data types for the status of a node and of the cluster. No I/O."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class Kept:
     limit_hours: float
 
     def complaint(self, now: float) -> str:
-        """Return what is wrong with its age at a moment, "" when it is young enough."""
+        """Return a warning if the backup is missing or too old at `now`, or else an empty string."""
         if self.at is None:
             return f"there is no backup of the {self.kind}"
         hours = (now - self.at) / 3600
@@ -36,17 +36,17 @@ class Kept:
 
 @dataclass(frozen=True, slots=True)
 class BackupStatus:
-    """What one node found in the backup target when it last looked (`at`, epoch)."""
+    """The result of one node's last check of the backup target. `at` is the time of the check (epoch)."""
 
     at: float
     kept: tuple[Kept, ...]
     problems: tuple[str, ...]
-    """Gaps and damage; ages are told by `kept`."""
+    """Gaps and damage. Backup ages are in `kept`."""
 
 
 @dataclass(frozen=True, slots=True)
 class DrillStatus:
-    """What the last run of a drill came to."""
+    """The result of a drill's last run."""
 
     drill: str
     kind: str
@@ -54,7 +54,7 @@ class DrillStatus:
     outcome: str
     """`passed`, `failed` or `skipped`."""
     measured: float | None
-    """None: it was skipped, or what it measures never ended."""
+    """None if the drill was skipped, or the measured interval never ended."""
     budget: float
     lost_writes: int
     at: float
@@ -88,31 +88,31 @@ class NodeStatus:
     name: str
     groups: frozenset[str]
     error: str = ""
-    """Why the node could not be asked; all else is unknown then."""
+    """Why the node could not be queried. All other fields are then unknown."""
     holds_vip: bool = False
     standing: str = ""
-    """The health agent's word about the node as a holder of the VIP: fit, unfit, isolated, …"""
+    """The node's eligibility to own the VIP, according to its health agent: fit, unfit, isolated, …"""
     keepalived: bool | None = None
-    """Keepalived runs: without it the fittest node takes no VIP."""
+    """Keepalived is running. Without it, even a healthy node cannot take the VIP."""
     weight: int | None = None
     traffic: str = ""
     """State of this node's LangFlow in the balancers: UP, DRAIN, MAINT, DOWN."""
     declined: bool = False
-    """Its health agent told the balancers to send this LangFlow nothing, ready or not."""
+    """The health agent reports `down` to the balancers, whether or not LangFlow is ready."""
     langflow: bool | None = None
-    """LangFlow is ready: database included."""
+    """LangFlow is ready, including its database connection."""
     langflow_restarts: int = 0
-    """Times that LangFlow was started again by itself (a crash, a hang) since somebody started it."""
+    """Automatic restarts of LangFlow, after a crash or a hang, since its last manual start."""
     canary: int | None = None
-    """Percent of a full share of traffic that a node with another version has; None: it is no canary."""
+    """A canary's percentage of a full traffic share; None if the node is not a canary."""
     postgresql: str = ""
     """`primary` or `replica`, "" when PostgreSQL does not run."""
     postgresql_state: str = ""
     synchronous: bool = False
-    """A replica that every acknowledged commit has reached."""
+    """The replica has every acknowledged commit."""
     lag_bytes: int | None = None
     patroni_paused: bool = False
-    """Somebody paused Patroni, on all nodes at once, as this node knows."""
+    """This node reports that Patroni is paused, which applies to the whole cluster."""
     etcd: bool | None = None
     valkey: str = ""
     """`master` or `replica`."""
@@ -122,13 +122,13 @@ class NodeStatus:
     store: bool | None = None
     """The node's object store answers."""
     store_spare: bool | None = None
-    """The object store says that it can do without this node's drives."""
+    """The object store reports that it can operate without this node's drives."""
     share: bool | None = None
-    """The node's shared directory takes writes."""
+    """The node's shared directory is writable."""
     versions: dict[str, str] = field(default_factory=dict)
     certificate_days: float | None = None
     disks: dict[str, float] = field(default_factory=dict)
-    """Directories with data → how full the file system is that each is on, in percent."""
+    """Data directory → usage of its file system, in percent."""
     problems: tuple[str, ...] = ()
     backup: BackupStatus | None = None
     admission: Admission | None = None
@@ -140,12 +140,12 @@ class NodeStatus:
 
     @property
     def set_aside(self) -> bool:
-        """Tell whether somebody took this node's LangFlow out of the traffic, for maintenance."""
+        """Tell whether this node's LangFlow was drained or put into maintenance."""
         return not {"DRAIN", "MAINT"}.isdisjoint(self.traffic.split("/"))
 
     @property
     def in_traffic(self) -> bool:
-        """Tell whether this node's LangFlow gets requests once it is ready: nobody took it out."""
+        """Tell whether this node's LangFlow gets requests once it is ready: it is neither drained nor marked down."""
         return not self.declined and not self.set_aside
 
 
@@ -155,7 +155,7 @@ class Verdict:
 
     can_fail_over: bool
     because: tuple[str, ...]
-    """Empty when it can; otherwise one line per hole."""
+    """The reasons why the cluster cannot fail over, one line each; empty if it can."""
     warnings: tuple[str, ...] = ()
 
 
@@ -178,7 +178,7 @@ class ClusterView:
 
     @property
     def backup(self) -> BackupStatus | None:
-        """What the node knows that looked last; None when the site makes no backups."""
+        """The most recent backup check on any node; None if the site has no backups."""
         found = [n.backup for n in self.nodes if n.backup]
         return max(found, key=lambda backup: backup.at, default=None)
 
@@ -199,7 +199,7 @@ class ClusterView:
 
     @property
     def canaries(self) -> tuple[str, ...]:
-        """Nodes that try another version with a part of the traffic."""
+        """Nodes that test another version on part of the traffic."""
         return tuple(n.name for n in self.nodes if n.canary is not None)
 
     @property
@@ -214,7 +214,7 @@ class ClusterView:
 
     @property
     def versions(self) -> dict[str, tuple[str, ...]]:
-        """The versions in use of what people ask for, by name; more than one: the nodes differ."""
+        """The versions in use for each of `SHOWN_VERSIONS`. More than one means that the nodes differ."""
         found = {
             name: {n.versions[name] for n in self.nodes if name in n.versions}
             for name in SHOWN_VERSIONS
@@ -223,7 +223,7 @@ class ClusterView:
 
 
 def as_data(view: ClusterView) -> dict[str, Any]:
-    """Return the view as plain data for programs; the summary's names are the page's."""
+    """Return the view as plain data for JSON output. The summary uses the same names as the status page."""
     data = asdict(view)
     for node in data["nodes"]:
         node["groups"] = sorted(node["groups"])

@@ -1,4 +1,4 @@
-"""Running things on nodes: one shell script per call over SSH, and switching a node's power."""
+"""Run shell scripts on nodes over SSH, and power nodes off and on."""
 
 from __future__ import annotations
 
@@ -16,17 +16,17 @@ from langflow_ha.lab.engine import Engine
 from langflow_ha.lab.model import LabError
 from langflow_ha.status.site import Node
 
-# A command over SSH gets no login shell, so perhaps no sbin directories.
+# An SSH command gets no login shell, so its PATH may lack the sbin directories.
 SEARCH_PATH = "export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 
 class RemoteError(Exception):
-    """A command on a node failed or did not end in time; the text names node, command and output."""
+    """A command on a node failed or timed out. The message names the node, the command and its output."""
 
 
 @dataclass(frozen=True, slots=True)
 class Completed:
-    """What a command left behind."""
+    """The exit code and output of a command."""
 
     code: int
     stdout: str
@@ -34,19 +34,19 @@ class Completed:
 
 
 class Remote(Protocol):
-    """What the drills need of the machines; the tests put a fake in its place."""
+    """The node operations that the drills need. Tests replace them with a fake."""
 
     async def run(self, node: Node, script: str, *, timeout: float = 20.0) -> Completed:
         """Run a shell script as root. Never raises for an exit code; raises RemoteError on a time-out."""
 
     def stream(self, node: Node, command: str, stdin: str) -> AsyncIterator[str]:
-        """Feed `stdin` to a command and yield its lines until it ends or the link breaks."""
+        """Feed `stdin` to a command and yield its output lines until it exits or the connection breaks."""
 
     async def power_off(self, node: Node) -> float:
-        """Take the power away; return when it was gone (seconds since the epoch)."""
+        """Cut the node's power and return the time of the power loss (seconds since the epoch)."""
 
     async def power_on(self, node: Node) -> None:
-        """Give the power back; a node that is already on is left alone."""
+        """Power the node on, unless it is already on."""
 
 
 async def execute(argv: list[str], stdin: str = "", timeout: float = 20.0) -> Completed:
@@ -69,11 +69,10 @@ async def execute(argv: list[str], stdin: str = "", timeout: float = 20.0) -> Co
 
 
 async def _end(process: asyncio.subprocess.Process) -> None:
-    """End a process and wait until asyncio has its exit status.
+    """Kill a process and wait until asyncio has its exit status.
 
-    Not by `process.kill()`: it polls first (bpo-38630), which takes the status of a process that has
-    just ended away from asyncio's own waiter: "Unknown child process pid …, returncode 255". A
-    process that has ended keeps its id until the waiter has been there.
+    `process.kill()` polls first (bpo-38630), which can reap a process that has just exited before asyncio's watcher does: "Unknown child
+    process pid …, returncode 255". `os.kill` is safe, because the PID stays reserved until the watcher reaps the process.
     """
     if process.returncode is None:
         with contextlib.suppress(ProcessLookupError):
@@ -89,16 +88,16 @@ def _engine(*arguments: str) -> None:
 
 
 class SshRemote:
-    """`Remote` over SSH; power is the container engine's in a lab, SysRq on a real machine."""
+    """`Remote` over SSH. Power control uses the container engine in a lab, and SysRq on a real machine."""
 
     def __init__(self) -> None:
-        # Short: the path of a socket has at most 107 characters.
+        # Keep the prefix short: a socket path is limited to 107 characters.
         self._sockets = TemporaryDirectory(prefix="lfha-")
 
     async def run(self, node: Node, script: str, *, timeout: float = 20.0) -> Completed:
-        """See `Remote.run`. The script travels on standard input, so nothing shows in a process list.
+        """See `Remote.run`. The script is sent on standard input, so it does not appear in process lists.
 
-        Calls to a node share a connection: a login costs a small machine more than most scripts.
+        Calls to a node share one connection, because on a small machine a login costs more than most scripts.
         """
         ssh, *rest = node.command("/bin/bash -s")
         shared = ("ControlMaster=auto", f"ControlPath={self._sockets.name}/%C", "ControlPersist=20")
@@ -126,9 +125,8 @@ class SshRemote:
     async def power_off(self, node: Node) -> float:
         """See `Remote.power_off`.
 
-        SIGKILL to a container's init takes every process of the node away at once, its sockets
-        unclosed on the wire as with a pulled plug: the network namespace goes with it. A real
-        machine is reset through SysRq and comes back by itself.
+        SIGKILL to a container's init kills all its processes and removes its network namespace, so peers see no connection close, as in a
+        power loss. A real machine is reset through SysRq and reboots by itself.
         """
         if node.container:
             await asyncio.to_thread(_engine, "kill", node.container)

@@ -1,4 +1,4 @@
-"""The page for people: fits 80 columns, says everything in words as well as in colour."""
+"""Terminal output of the status. It fits 80 columns and never relies on colour alone."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def _row(node: NodeStatus) -> list[str]:
 
 def page(view: ClusterView) -> RenderableType:
     """Return the whole page."""
-    # No frame: its lines would cost the width that 80 columns do not have.
+    # No borders, because the table would not fit 80 columns.
     table = Table(
         title=f"{view.site}: VIP {', '.join(view.vips)}",
         title_justify="left",

@@ -1,7 +1,7 @@
-"""Reads a node's `langflow-ha report --json` into a `NodeStatus`. Pure.
+"""Parse the output of a node's `langflow-ha report --json` into a `NodeStatus`. Pure.
 
-Lenient on purpose: a section that is missing or is `{"error": …}` leaves its fields unknown and, if
-the inventory puts that part on the node, a problem to show. It must never stop the page.
+Parsing is lenient, so that a partial report never breaks the status output. A missing or `{"error": …}` section leaves its fields unknown.
+An error is also shown as a problem if the inventory puts that component on the node.
 """
 
 from __future__ import annotations
@@ -40,7 +40,7 @@ def _section(report: Mapping[str, Any], name: str) -> dict[str, Any]:
 
 
 def certificate_days(ends: Mapping[str, Any], now: datetime) -> float | None:
-    """Return the days until the first certificate ends; the dates are OpenSSL's (`Jan  2 03:04:05 2030 GMT`)."""
+    """Return the days until the first certificate expires. The dates are in OpenSSL's format (`Jan  2 03:04:05 2030 GMT`)."""
     days = []
     for text in ends.values():
         try:
@@ -76,7 +76,7 @@ def _patroni(name: str, section: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _backup(section: Mapping[str, Any]) -> BackupStatus | None:
-    """Return what the keeper found; None when the node makes no backups or has not looked yet."""
+    """Return the result of the last backup check, or None if the node makes no backups or has not checked yet."""
     if "states" not in section:
         return None
     kept = tuple(
@@ -100,9 +100,9 @@ def _admission(section: Mapping[str, Any]) -> Admission | None:
 
 
 def _complaint(unit: str, state: Mapping[str, Any]) -> str:
-    """Return what is wrong with a unit, "" when nothing is.
+    """Return the unit's problem, or an empty string if there is none.
 
-    To systemd a unit that ends again and again is `activating` for most of the time.
+    systemd reports a unit in a crash loop as `activating` most of the time.
     """
     active = state.get("active")
     if active == "activating" and str(state.get("sub", "")).startswith("auto-restart"):
@@ -111,7 +111,7 @@ def _complaint(unit: str, state: Mapping[str, Any]) -> str:
 
 
 def _disks(section: Mapping[str, Any]) -> dict[str, float]:
-    """Return how full (percent) each file system with data is; what only root may use counts as used up, as in df."""
+    """Return the usage of each data file system in percent. As in df, space reserved for root is not available."""
     found = {}
     for path, space in section.items():
         used, available = int(space["used_bytes"]), int(space["available_bytes"])
@@ -134,7 +134,7 @@ def traffic(reports: Mapping[str, Mapping[str, Any]]) -> dict[str, str]:
 
 
 def drills(reports: Iterable[Mapping[str, Any]]) -> tuple[DrillStatus, ...]:
-    """Return the last run of each drill, the newest first: a node that was away at the last run knows an older one."""
+    """Return the last run of each drill across all nodes, newest first. A node that missed the last run reports an older one."""
     told = [rows for report in reports if isinstance(rows := report.get("drills"), list)]
     runs = sorted((_drill(row) for rows in told for row in rows), key=lambda run: run.at)
     last = {run.drill: run for run in runs}
@@ -174,7 +174,7 @@ def node_status(
     if langflow.get("version"):
         versions["langflow"] = str(langflow["version"])
     problems = [text for unit, state in units.items() if (text := _complaint(unit, state))]
-    # Without an answer of systemd nothing is known about Keepalived, and the agent's word has to do.
+    # Without unit states from systemd, Keepalived's state is unknown and only the agent's standing counts.
     runs = _section(units, KEEPALIVED_UNIT).get("active") == "active" if units else None
     for group, section in SECTION_OF_GROUP.items():
         value = report.get(section)
@@ -226,9 +226,9 @@ def cluster_view(
     answers: Mapping[str, dict[str, Any] | str],
     at: float,
 ) -> ClusterView:
-    """Return the cluster at a moment (epoch) from the nodes' groups and their reports.
+    """Return the cluster view at time `at` (epoch) from the nodes' groups and reports.
 
-    Instead of its report a node may have the reason why there is none.
+    A node's entry in `answers` is either its report or an error message.
     """
     reports = {name: told for name, told in answers.items() if isinstance(told, dict)}
     states = traffic(reports)

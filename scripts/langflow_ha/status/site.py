@@ -1,7 +1,6 @@
-"""What an inventory says about a site, and how to reach its nodes.
+"""Load a site and the SSH access to its nodes from an inventory.
 
-Shared by `status`, `drill`, `demo`, `compare` and `browser`: they all start from an inventory
-directory, or from the name of a lab, which has one.
+`status`, `drill`, `demo`, `compare` and `browser` share this module. They all start from an inventory directory or the name of a lab.
 """
 
 from __future__ import annotations
@@ -29,16 +28,16 @@ GROUPS = (
 
 
 class SiteError(Exception):
-    """The inventory cannot be used; the text names the file or variable and the mend."""
+    """The inventory is unusable. The message names the file or variable and the fix."""
 
 
 @dataclass(frozen=True, slots=True)
 class Node:
-    """One machine: how Ansible reaches it and which parts it runs."""
+    """One machine: how Ansible connects to it and which components it runs."""
 
     name: str
     address: str
-    """Where SSH goes (`ansible_host`)."""
+    """The SSH address (`ansible_host`)."""
     cluster_address: str
     groups: frozenset[str]
     ssh: tuple[str, ...]
@@ -65,10 +64,10 @@ class Site:
     url: str
     """`https://<VIP>`, no slash at the end."""
     ca_file: Path | None
-    """PEM of the site's own CA, which signed the edge certificate unless that is the operator's."""
+    """PEM file of the site's CA, which signed the edge certificate unless the operator supplied one."""
     superuser: str
     credentials: Mapping[str, str]
-    """The superuser's `password` and, while a rotation is under way, the `former` one."""
+    """The superuser's `password` and, during a rotation, the previous one as `former`."""
     production: bool
     mode: str
     lab: Path | None
@@ -98,8 +97,8 @@ class Site:
 def _ssh_command(name: str, values: Mapping[str, Any], inventory: Path) -> tuple[str, ...]:
     """Build the ssh command that Ansible would use, without a pseudo terminal or any prompt.
 
-    Connections are not shared (`ControlPath=none`): a shared one to a node that has just lost its
-    power would hold up every later command.
+    Connections are not shared (`ControlPath=none`), because a shared connection to a node that has just lost power would block every later
+    command.
     """
     command = ["ssh", "-T", "-o", "BatchMode=yes", "-o", "ConnectTimeout=4"]
     command += ["-o", "ServerAliveInterval=2", "-o", "ServerAliveCountMax=2"]
@@ -120,10 +119,9 @@ def _ssh_command(name: str, values: Mapping[str, Any], inventory: Path) -> tuple
 def _inventory_variables(
     inventory: Path, vault_password_file: Path | None
 ) -> dict[str, dict[str, Any]]:
-    """Return the variables of every host with Ansible's own rules, templates rendered.
+    """Return the variables of every host, resolved by Ansible's rules and with templates rendered.
 
-    `ansible-inventory --list` leaves templates such as `{{ inventory_dir }}/ssh/id` as they are,
-    and an SSH key's path is exactly where one writes that.
+    `ansible-inventory --list` does not render templates such as `{{ inventory_dir }}/ssh/id`, which are common in SSH key paths.
     """
     from ansible.errors import AnsibleError
     from ansible.inventory.manager import InventoryManager
@@ -134,7 +132,7 @@ def _inventory_variables(
     from ansible.utils.collection_loader import AnsibleCollectionConfig
     from ansible.vars.manager import VariableManager
 
-    # Without it no variable can look a secret up through a collection, as in HashiCorp Vault.
+    # Variables need the plugin loader to look up secrets through a collection, such as the one for HashiCorp Vault.
     if AnsibleCollectionConfig.collection_finder is None:
         init_plugin_loader()
     wanted = re.compile(
@@ -180,7 +178,7 @@ def _bare(vip: Any) -> str:
 def build_site(
     inventory: Path, hosts: Mapping[str, Mapping[str, Any]], lab: Mapping[str, Any] | None = None
 ) -> Site:
-    """Make a `Site` of rendered host variables (`_inventory_variables`) and a lab's description."""
+    """Build a `Site` from rendered host variables (`_inventory_variables`) and a lab's description."""
     members = {name: values for name, values in hosts.items() if _is_member(values)}
     if not members:
         raise SiteError(
@@ -222,7 +220,7 @@ def build_site(
         ca_file=_ca_file(shared, lab),
         superuser=str(shared.get("langflow_superuser") or "admin"),
         credentials=credentials,
-        # Whatever is not said to be a laboratory is not treated as one; preflight refuses other words.
+        # A site is production unless it is explicitly marked as test. Preflight rejects unknown values.
         production=shared.get("site_environment") != "test",
         mode=str(shared.get("langflow_ha_mode") or "active_active"),
         lab=inventory.parent if lab else None,
@@ -249,10 +247,10 @@ def _ca_file(shared: Mapping[str, Any], lab: Mapping[str, Any] | None) -> Path |
 def load_site(
     *, lab: str = "", inventory: Path | None = None, vault_password_file: Path | None = None
 ) -> Site:
-    """Return the site of a lab's name or else of an inventory directory; raises SiteError.
+    """Load the site from a lab name or else from an inventory directory. Raises SiteError.
 
-    Inventory and vault password file may come from the environment, for another site. So a lab that is named wins over an
-    inventory, and its own password file over all others. The inventory of a lab stands for that lab.
+    The inventory and the vault password file may come from environment variables meant for another site. A named lab therefore overrides
+    the inventory, and the lab's password file overrides all others. A lab's inventory directory selects that lab.
     """
     description: dict[str, Any] | None = None
     if lab or inventory is None:

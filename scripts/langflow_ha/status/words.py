@@ -1,15 +1,15 @@
-"""Words that every view of a cluster uses. Pure."""
+"""Text formatting shared by all views of a cluster. Pure."""
 
 from __future__ import annotations
 
 import math
 
 UNITS = {"failed": "requests", "moves": "moves"}
-"""Kinds of a drill's budget that count; all others are seconds."""
+"""Units of the drill budgets that are counts. All other budgets are in seconds."""
 
 
 def age(seconds: float) -> str:
-    """Return an age for people: 3 h, 12 days."""
+    """Format an age for display: 3 h, 12 days."""
     hours = seconds / 3600
     if hours < 1:
         return f"{seconds / 60:.0f} min"
@@ -22,7 +22,7 @@ def slots(in_flight: int, limit: int | None) -> str:
 
 
 def figure(value: float, kind: str) -> str:
-    """Return a drill's figure for people: seconds with two digits, counts plain, "-" for none."""
+    """Format a drill measurement for display: seconds with two decimals, counts as integers, and "-" for no value."""
     if math.isnan(value):
         return "-"
     if math.isinf(value):
