@@ -1,16 +1,16 @@
 ---
-# Takes a single-node LangFlow with SQLite over into the running cluster; --check looks, judges and says what would happen.
-# docs/adopt.md. Up to 3 the cluster serves as before and the old instance runs; what fails then changes nothing.
+# Migrates a single-node LangFlow with SQLite into the running cluster: docs/adopt.md. --check validates and shows the plan.
+# Until step 3, the cluster and the old instance keep serving, and a failure changes nothing.
 - name: Refuse --limit
   ansible.builtin.import_playbook: whole_site.yml
 
-# It starts with these secrets only when the old instance has stopped.
-- name: "1a. See whether every node could start LangFlow afterwards"
+# Check now, because LangFlow first starts with these secrets after the old instance has stopped.
+- name: "1a. Check that every node could start LangFlow afterwards"
   hosts: langflow
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Refuse settings that LangFlow could not start with
+    - name: Validate the LangFlow settings and version
       ansible.builtin.include_role:
         name: langflow
         tasks_from: "{{ part }}"
@@ -24,54 +24,54 @@
   roles:
     - role: adopt
 
-- name: "2a. Rehearse: an empty database beside the one in use"
+- name: "2a. Rehearse: create an empty database beside the live one"
   hosts: postgresql
   become: true
   any_errors_fatal: true
   tasks: &spare
-    - name: Make the database
+    - name: Create the empty adoption database
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: spare
       vars:
         postgresql_spare_database: "{{ __adopt_spare }}"
 
-- name: "2b. Rehearse: convert a copy, while the old instance goes on"
+- name: "2b. Rehearse: convert a copy while the old instance runs"
   hosts: langflow[0]
   become: true
   tasks:
-    - name: Rehearse
+    - name: Convert a copy of the old instance's data
       ansible.builtin.include_role:
         name: adopt
         tasks_from: rehearse
       when: not ansible_check_mode
 
-- name: "3a. Move: the empty database again"
+- name: "3a. Migrate: recreate the empty database"
   hosts: postgresql
   become: true
   any_errors_fatal: true
   tasks: *spare
 
 # The rehearsal may have taken an hour.
-- name: "3b. Move: see whether every node still answers"
+- name: "3b. Migrate: check that every node still answers"
   hosts: langflow
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Reach
+    - name: Ping the LangFlow node
       ansible.builtin.ping:
 
-- name: "3c. Move: stop the old instance, convert its last copy"
+- name: "3c. Migrate: stop the old instance and convert the final copy"
   hosts: langflow[0]
   become: true
   tasks:
-    - name: Move
+    - name: Migrate the old instance's data
       ansible.builtin.include_role:
         name: adopt
         tasks_from: move
       when: not ansible_check_mode
 
-- name: "4a. Change over: LangFlow stops on all nodes"
+- name: "4a. Cut over: stop LangFlow on all nodes"
   hosts: langflow
   become: true
   any_errors_fatal: true
@@ -81,19 +81,19 @@
         name: langflow
         tasks_from: stop
 
-- name: "4b. Change over: the databases change places"
+- name: "4b. Cut over: swap the databases"
   hosts: postgresql
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Exchange
+    - name: Swap in the adopted database
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: exchange
       vars:
         postgresql_exchange: "{{ __adopt_exchange }}"
 
-- name: "4c. Change over: LangFlow starts, with the old instance's key"
+- name: "4c. Cut over: start LangFlow with the old instance's key"
   hosts: langflow
   become: true
   any_errors_fatal: true
@@ -103,21 +103,21 @@
         name: langflow
       when: not ansible_check_mode
 
-    # It signs for the users of runs with LangFlow's key.
-    - name: Give the key to the keeper of background runs
+    # The daemon uses LangFlow's key to sign tokens for the users who own the runs.
+    - name: Give the secret key to the background runs daemon
       ansible.builtin.include_role:
         name: background_runs
       when: not ansible_check_mode
 
-- name: "5. Verify"
+- name: "5. Verify the site"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: false}
 
-- name: "6. Remove the copies"
+- name: "6. Remove the temporary copies"
   hosts: langflow[0]
   become: true
   tasks:
-    - name: Clean
+    - name: Remove the copies of the old instance's data
       ansible.builtin.include_role:
         name: adopt
         tasks_from: clean

@@ -1,30 +1,30 @@
 ---
-# Gives the cluster back what it had before an adoption. Its secret key of then belongs into the vault first: docs/adopt.md.
+# Returns the cluster to its state before an adoption. Put the previous secret key back into the vault first: docs/adopt.md.
 - name: Refuse --limit
   ansible.builtin.import_playbook: whole_site.yml
 
-- name: "1. Ask"
+- name: "1. Confirm the rollback of the adoption"
   hosts: langflow[0]
   gather_facts: false
   tasks:
-    - name: Ask
+    - name: Prompt for confirmation
       ansible.builtin.include_role:
         name: adopt
         tasks_from: undo
 
-- name: "2. Look whether there is what it had"
+- name: "2. Check that the pre-adoption database exists"
   hosts: postgresql
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Look
+    - name: Check that the databases can be swapped
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: exchangeable
       vars:
         postgresql_exchange: "{{ __adopt_undo }}"
 
-- name: "3. LangFlow stops on all nodes"
+- name: "3. Stop LangFlow on all nodes"
   hosts: langflow
   become: true
   any_errors_fatal: true
@@ -34,19 +34,19 @@
         name: langflow
         tasks_from: stop
 
-- name: "4. The databases change places"
+- name: "4. Swap the databases"
   hosts: postgresql
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Exchange
+    - name: Swap in the pre-adoption database
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: exchange
       vars:
         postgresql_exchange: "{{ __adopt_undo }}"
 
-- name: "5. LangFlow starts"
+- name: "5. Start LangFlow on all nodes"
   hosts: langflow
   become: true
   any_errors_fatal: true
@@ -56,12 +56,12 @@
         name: langflow
       when: not ansible_check_mode
 
-    # It signs for the users of runs with LangFlow's key.
-    - name: Give the key to the keeper of background runs
+    # The daemon uses LangFlow's key to sign tokens for the users who own the runs.
+    - name: Give the secret key to the background runs daemon
       ansible.builtin.include_role:
         name: background_runs
       when: not ansible_check_mode
 
-- name: "6. Verify"
+- name: "6. Verify the site"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: false}

@@ -1,13 +1,13 @@
 ---
-# Makes the archive that this inventory's site deploys from without a network: docs/airgap.md. Reaches no node; with --check it
-# only says what the archive would be made of.
+# Builds the archive that deploys this inventory's site without network access: docs/airgap.md. Connects to no node.
+# --check only lists the contents.
 - name: Refuse --limit
   ansible.builtin.import_playbook: whole_site.yml
 
 - name: Check the inventory
   ansible.builtin.import_playbook: preflight_inventory.yml
 
-- name: Archive for a site without a network
+- name: Build the archive for an air-gapped site
   hosts: localhost
   connection: local
   gather_facts: false

@@ -1,146 +1,146 @@
 ---
-# One node gets the version that the inventory names (langflow_version), with a part of the traffic, and is compared with the rest:
-# docs/upgrade.md#canary. It stays until it is promoted (upgrade.yml) or aborted (upgrade_undo.yml); canary_decide does that by the verdict.
+# Upgrades one node to langflow_version, gives it a share of the traffic and compares it with the others: docs/upgrade.md#canary.
+# The canary stays until it is promoted (upgrade.yml) or aborted (upgrade_undo.yml). With canary_decide, the verdict chooses.
 #   ansible-playbook -i inventories/mysite playbooks/canary.yml -e canary_node=n3
-- name: "1. Look, judge, ask"
+- name: "1. Run the pre-checks and confirm the canary"
   hosts: langflow
   become: true
   any_errors_fatal: true
   pre_tasks:
-    - name: Refuse while new secrets are on their way
+    - name: Refuse to run during a secret rotation
       ansible.builtin.include_tasks: tasks/rotated.yml
 
-    - name: Look at the cluster
+    - name: Read the cluster status
       ansible.builtin.include_tasks: tasks/status.yml
   roles:
     - role: canary
     - role: upgrade
       upgrade_only_node: "{{ canary_node }}"
   post_tasks:
-    - name: Call nobody because of it
+    - name: Silence alerts for the upgrade
       ansible.builtin.include_tasks: tasks/silence.yml
       vars: {silence: silence, silenced: upgrade}
       when: __upgrade_moves
 
-- name: "2. The new release, beside the one that runs"
+- name: "2. Install the new release beside the running one"
   hosts: upgrade_roll_first:upgrade_roll_last
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Install it
+    - name: Install the new LangFlow release
       ansible.builtin.include_role:
         name: langflow
         tasks_from: install
 
-    - name: Show which settings would change
+    - name: Show which LangFlow settings would change
       ansible.builtin.include_role:
         name: langflow
         tasks_from: configure
       when: ansible_check_mode
 
-# Every node notes it: when the others follow, the upgrade has begun here.
-- name: "3. A restore point, and the way back"
+# Every node records the rollback data, because the upgrade of the other nodes continues from this point.
+- name: "3. Write a restore point and the rollback record"
   hosts: langflow
   become: true
   tasks:
-    - name: Leave it alone where nothing changes
+    - name: Skip the node if no version changes
       ansible.builtin.meta: end_host
       when: ansible_check_mode or not __upgrade_moves
 
-    - name: Name the moment
+    - name: Create the restore point for a rollback
       block:
-        - name: Write a restore point
+        - name: Write a database restore point
           ansible.builtin.include_role:
             name: upgrade
             tasks_from: point
       rescue: &remember
-        - name: Remember why
+        - name: Record the upgrade failure
           ansible.builtin.include_role:
             name: upgrade
             tasks_from: failed
 
-- name: "4. Its share of the traffic, before it has any"
+- name: "4. Set the canary's traffic share before the upgrade"
   hosts: canary_here
   become: true
   tasks:
-    - name: Leave it alone after a failure
+    - name: Skip the node after a failure
       ansible.builtin.meta: end_host
       when: __upgrade_failed or ansible_check_mode
 
-    - name: Give it its share
+    - name: Set the canary's traffic share
       block:
-        - name: Tell its health agent
+        - name: Pass the traffic share to the health agent
           ansible.builtin.include_role:
             name: canary
             tasks_from: put
       rescue: *remember
 
-- name: "5. Roll: this one node"
+- name: "5. Upgrade the canary node"
   ansible.builtin.import_playbook: upgrade_roll.yml
 
-# Whatever goes wrong from here on shall call somebody.
-- name: "6. Call whom it concerns again"
+# Any failure from here on must alert the operator.
+- name: "6. Re-enable alerts"
   hosts: langflow
   become: true
   tasks:
-    - name: Lift the silence
+    - name: Lift the upgrade silence
       ansible.builtin.include_tasks: tasks/silence.yml
       vars: {silence: lift, silenced: upgrade}
       when: __upgrade_moves
 
-- name: "7. Verify"
+- name: "7. Verify the site"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: "{{ __upgrade_switched }}"}
 
-- name: "8. Compare it with the rest"
+- name: "8. Compare the canary with the other nodes"
   hosts: canary_here
   become: true
   tasks:
-    - name: Compare
+    - name: Compare the canary's errors and latency
       ansible.builtin.include_role:
         name: canary
         tasks_from: compare
       when: not (__upgrade_failed or ansible_check_mode) and canary_minutes | default(10) | float > 0
 
-- name: "9. Abort, where that is to be decided here"
+- name: "9. Abort the canary on a bad verdict (canary_decide)"
   hosts: canary_abort
   become: true
   tasks:
-    # One that was put there by an earlier run has its way back in the record: upgrade_undo.yml.
-    - name: Leave it to a person
+    # A canary from an earlier run needs upgrade_undo.yml, which reads the rollback record.
+    - name: Skip the node if the operator must decide
       ansible.builtin.meta: end_host
       when: not __canary_decides or inventory_hostname not in groups['upgrade_through'] | default([])
 
-    - name: Call nobody because of the way back
+    - name: Silence alerts for the rollback
       ansible.builtin.include_tasks: tasks/silence.yml
       vars: {silence: silence, silenced: upgrade}
 
-    - name: Take the verdict for a failure
+    - name: Treat the abort verdict as an upgrade failure
       block:
         - name: Take the verdict
           ansible.builtin.fail:
             msg: "{{ (__canary_compared.stdout | from_json).lines | last }}"
       rescue: *remember
 
-- name: "9a. Abort: back"
+- name: "9a. Roll back the aborted canary"
   ansible.builtin.import_playbook: upgrade_roll_back.yml
 
-- name: "10. Say how it ended"
+- name: "10. Report the result"
   hosts: canary_here
   become: true
   tasks:
-    - name: Give it its full share, where it has the version before again
+    - name: Give the rolled-back node a full share of traffic
       ansible.builtin.include_role:
         name: canary
         tasks_from: lift
       when: __upgrade_failed and __upgrade_moves and not ansible_check_mode
 
-    - name: Call whom it concerns again
+    - name: Lift the upgrade silence after the rollback
       ansible.builtin.include_tasks: tasks/silence.yml
       vars: {silence: lift, silenced: upgrade}
       when: __upgrade_failed and __upgrade_moves
 
-    - name: Say why it is none
+    - name: Report why the canary failed
       ansible.builtin.include_role:
         name: upgrade
         tasks_from: tell
@@ -149,7 +149,7 @@
         upgrade_left_out: "{{ groups['upgrade_left_out'] | default([]) }}"
       when: __upgrade_failed
 
-    - name: Say how it goes on
+    - name: Report the next steps for the canary
       ansible.builtin.include_role:
         name: canary
         tasks_from: tell
@@ -159,7 +159,7 @@
           {{ groups['langflow'] | difference([inventory_hostname]) | map('extract', hostvars, '__upgrade_from_version') | first }}
       when: not ansible_check_mode
 
-- name: "11. Promote, where that is to be decided here"
+- name: "11. Promote the canary on a good verdict (canary_decide)"
   ansible.builtin.import_playbook: upgrade.yml
   vars:
     upgrade_yes: "{{ upgrade_site }}"

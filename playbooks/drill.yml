@@ -1,10 +1,10 @@
 ---
-# Breaks parts of the running site on purpose and measures what a client sees; --check only says what it would do.
-# On the controller, because any node may be the one that a drill takes down.
+# Injects faults into the running site and measures what a client sees. --check only shows the plan.
+# Runs on the controller, because a drill may take down any node.
 - name: Refuse --limit
   ansible.builtin.import_playbook: whole_site.yml
 
-- name: "Drill: break one thing at a time, and judge it by its budget"
+- name: "Drill: inject one fault at a time and check the budgets"
   hosts: localhost
   connection: local
   gather_facts: false

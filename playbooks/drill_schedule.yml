@@ -1,10 +1,10 @@
 ---
-# Sets up, or takes away, a monthly drill on the controller (drill_schedule_enabled). The controller and not a node: it has
-# the inventory and the keys, it is there to undo a fault, and no node gets power over its peers.
+# Installs or removes a monthly drill (drill_schedule_enabled). It runs on the controller, which has the inventory and the keys
+# and stays up to revert a fault. This way no node needs privileged access to its peers.
 - name: Refuse --limit
   ansible.builtin.import_playbook: whole_site.yml
 
-- name: "Schedule: a harmless drill every month, inside a maintenance window"
+- name: "Schedule: configure a harmless monthly drill in a maintenance window"
   hosts: localhost
   connection: local
   gather_facts: false

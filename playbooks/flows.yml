@@ -1,21 +1,21 @@
 ---
-# Flows as code: docs/flows.md. Without a verb it says how LangFlow's flows differ from the commit, and changes nothing.
+# Flows as code: docs/flows.md. Without flows_verb, it shows how LangFlow's flows differ from the commit and changes nothing.
 #   ansible-playbook -i inventories/mysite playbooks/flows.yml -e flows_repository=/srv/flows -e flows_verb=push
-# It works on the first LangFlow node; when that is down, -e flows_node=n2 names another.
+# It runs on the first LangFlow node. If that node is down, name another with -e flows_node=n2.
 - name: Refuse --limit
   ansible.builtin.import_playbook: whole_site.yml
 
-- name: "Flows: find the node"
+- name: "Flows: validate the target node"
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Refuse one without LangFlow
+    - name: Refuse a node without LangFlow
       ansible.builtin.assert:
         that: flows_node is undefined or flows_node in groups['langflow']
         fail_msg: "flows_node={{ flows_node | default('') }} has no LangFlow: name one of {{ groups['langflow'] | join(', ') }}."
         quiet: true
 
-- name: "Flows: judge, compare, push or pull"
+- name: "Flows: validate, compare, push or pull the flows"
   hosts: "{{ flows_node | default('langflow[0]') }}"
   become: true
   gather_facts: false

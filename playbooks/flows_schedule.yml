@@ -1,8 +1,8 @@
 ---
-# Sets up, or takes away, a timer that compares LangFlow's flows with Git (flows_schedule_enabled): docs/flows.md. On the controller
-# and not a node: it has the repository, the inventory and the keys.
+# Installs or removes a timer that compares LangFlow's flows with Git (flows_schedule_enabled): docs/flows.md.
+# It runs on the controller, which has the repository, the inventory and the keys.
 #   ansible-playbook -i inventories/mysite playbooks/flows_schedule.yml
-- name: "Schedule: compare flows with what was pushed last"
+- name: "Schedule: configure the timer that detects flow drift"
   hosts: localhost
   connection: local
   gather_facts: false
@@ -10,12 +10,12 @@
   roles:
     - role: flows_schedule
 
-- name: "Schedule: let Prometheus miss the timer, or forget it"
+- name: "Schedule: configure the monitoring of the drift timer"
   hosts: langflow
   become: true
   gather_facts: false
   tasks:
-    - name: Begin the figure, or take it away
+    - name: Create or remove the flow drift metric
       ansible.builtin.include_role:
         name: flows
         tasks_from: watch

@@ -1,11 +1,11 @@
 ---
-# Sets up, or takes away, the receiver of overload alerts on the controller (overload_enabled): docs/overload.md. The controller
-# and not a node: it has the inventory, the vault's password and the keys, and no node gets power over its peers.
+# Installs or removes the receiver of overload alerts (overload_enabled): docs/overload.md. It runs on the controller, which has
+# the inventory, the vault password and the keys. This way no node needs privileged access to its peers.
 #   ansible-playbook -i inventories/mysite playbooks/overload.yml
 - name: Refuse --limit
   ansible.builtin.import_playbook: whole_site.yml
 
-- name: "Overload: an alert adds a prepared spare node"
+- name: "Overload: configure the alert receiver that adds a spare node"
   hosts: localhost
   connection: local
   gather_facts: false

@@ -1,10 +1,10 @@
 ---
-# Puts the archive of packages on the nodes and has apt look at it alone (packages_from_archive), or has it look at the nodes' own
-# sources again. Nothing is installed: after it, `site.yml --check` can say what would be.
+# Copies the package archive to the nodes and makes it apt's only source (packages_from_archive), or restores the nodes' own sources.
+# Installs nothing. Afterwards, `site.yml --check` can show what would be installed.
 - name: Check the inventory
   ansible.builtin.import_playbook: preflight_inventory.yml
 
-- name: Package sources
+- name: Configure the apt sources
   hosts: cluster
   become: true
   any_errors_fatal: true

@@ -1,7 +1,7 @@
 ---
-# Checks the inventory alone and reaches no node, so it also runs on a laptop or before the machines exist.
-# "localhost" is there for an inventory without hosts, which has to be refused too.
-- name: Preflight of the inventory
+# Checks only the inventory and connects to no node, so it also runs on a laptop or before the machines exist.
+# "localhost" is included so that an inventory without hosts is refused too.
+- name: Run the preflight checks of the inventory
   hosts: all:localhost
   gather_facts: false
   any_errors_fatal: true

@@ -1,13 +1,13 @@
 ---
-# Reloads what holds a certificate in memory where it was renewed (group certificate_renewed). etcd, the exporters, Prometheus and
-# Alertmanager read theirs at every connection, MinIO looks for another one each minute.
-- name: "Reload: databases"
+# Reloads the services that keep a certificate in memory, on the nodes in the group certificate_renewed. etcd, the exporters,
+# Prometheus and Alertmanager read theirs for every connection. MinIO checks for a new one every minute.
+- name: "Reload: PostgreSQL and Patroni"
   hosts: certificate_renewed:&postgresql
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Reload
+    - name: Reload the PostgreSQL and Patroni certificate
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: reload
@@ -18,13 +18,14 @@
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Reload
+    - name: Reload HAProxy
       ansible.builtin.include_role:
         name: haproxy
         tasks_from: reload
 
-# The gate's unit names the certificate, so the role restarts it; nodes send again what that cuts off. Grafana's role compares the ages.
-- name: "Reload: gates of the log stores, Grafana"
+# The unit of the log store's proxy names the certificate, so the role restarts it. Log shippers resend interrupted requests.
+# The Grafana role restarts Grafana if the certificate is newer than the process.
+- name: "Reload: log store proxies and Grafana"
   hosts: certificate_renewed:&monitoring
   become: true
   any_errors_fatal: true
@@ -32,20 +33,20 @@
     - role: log_store
     - role: grafana
 
-# So does the collectors' unit. Where there is none, the role does nothing.
-- name: "Reload: collectors of traces"
+# The collector's unit also names the certificate. The role does nothing on a node without a collector.
+- name: "Reload: trace collectors"
   hosts: certificate_renewed
   become: true
   any_errors_fatal: true
   roles:
     - role: trace_collector
 
-- name: "Reload: prove that every daemon shows the renewed certificate"
+- name: "Reload: verify that every daemon serves the renewed certificate"
   hosts: certificate_renewed
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Prove
+    - name: Verify the served certificates
       ansible.builtin.include_role:
         name: tls
         tasks_from: prove

@@ -1,70 +1,71 @@
 ---
-# Takes the hosts of the group `removed` out of the cluster for good, alive or dead: docs/nodes.md. What was interrupted is run again.
+# Permanently removes the hosts of the group `removed`, alive or dead: docs/nodes.md. If interrupted, run it again.
 #   ansible-playbook -i inventories/mysite playbooks/remove_node.yml
 - name: Refuse --limit
   ansible.builtin.import_playbook: whole_site.yml
 
-- name: "1. Look, judge, ask"
+- name: "1. Run the pre-checks and confirm the removal"
   hosts: localhost
   connection: local
   gather_facts: false
   pre_tasks:
-    - name: Look at the cluster
+    - name: Read the cluster status
       ansible.builtin.include_tasks: tasks/status.yml
   roles:
     - role: removal
 
-# Without any_errors_fatal, which would end the run at a node that does not answer, before the judgement, which fails for all.
-- name: "2. See whether those that leave answer"
+# No any_errors_fatal: it would end the run at an unreachable node, before the evaluation, which fails all hosts.
+- name: "2. Check which departing nodes are reachable"
   hosts: removal_leaving
   become: true
   gather_facts: false
   tasks:
-    - name: Reach
+    - name: Check the connection to the departing node
       ansible.builtin.include_role:
         name: removal
         tasks_from: reach
 
-- name: "3. Preflight"
+- name: "3. Run the preflight checks"
   ansible.builtin.import_playbook: preflight.yml
 
-# Requests are held and drained by the balancers that stay, so they have to come by there.
-- name: "4a. The virtual IP moves on"
+# Only the remaining balancers queue and drain requests, so the traffic must pass through them.
+- name: "4a. Move the VIP off the departing nodes"
   hosts: removal_alive
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Hold it no more
+    - name: Stop Keepalived on the departing node
       ansible.builtin.include_role:
         name: removal
         tasks_from: leave
       vars:
         removal_units: [keepalived.service]
 
-- name: "4b. Out of traffic"
+- name: "4b. Drain the departing nodes"
   hosts: removal_langflow
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Take its LangFlow out of traffic
+    - name: Drain the LangFlow node
       ansible.builtin.include_tasks: tasks/drain.yml
 
-# Each stops before the next one's turn, which could give its duties back to it. By name: the group has them as they happened to answer.
-- name: "5a. Its duties go to others, and it stops"
+# Each node stops before the next one's switchover, which could otherwise hand a leader role back to it.
+# Sorted by name, because the group lists the nodes in the order in which they answered.
+- name: "5a. Move leader roles and stop the departing nodes"
   hosts: removal_alive
   order: sorted
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Let another be the primary
+    - name: Switch the PostgreSQL primary to another node
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: hand_over
       when: inventory_hostname in groups['removal_postgresql'] | default([])
 
-    - name: Let another be the Valkey master
+    - name: Switch the Valkey master to another node
       ansible.builtin.include_role:
         name: valkey
         tasks_from: hand_over
@@ -77,53 +78,53 @@
       vars:
         removal_units: [langflow.service]
 
-    - name: Have the background runs closed that it had queued
+    - name: Wait until the node's queued background runs are closed
       ansible.builtin.include_role:
         name: background_runs
         tasks_from: await
 
-    - name: Leave
+    - name: Stop the kit's services on the departing node
       ansible.builtin.include_role:
         name: removal
         tasks_from: leave
 
-# Before the others shut it out, so that they never wait for a member that cannot answer.
-- name: "5b. Out of etcd"
+# Runs before the firewalls block the node, so that etcd never waits for a member that cannot answer.
+- name: "5b. Remove the departing nodes from etcd"
   hosts: etcd
   become: true
   gather_facts: false
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Forget
+    - name: Remove the departing etcd members
       ansible.builtin.include_role:
         name: etcd
         tasks_from: forget
       vars:
         etcd_former_members: "{{ groups['removal_leaving'] }}"
 
-- name: "5c. Its etcd stops"
+- name: "5c. Stop etcd on the departing nodes"
   hosts: removal_alive
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Leave
+    - name: Stop etcd on the departing node
       ansible.builtin.include_role:
         name: etcd
         tasks_from: leave
 
-- name: "6. The whole site, in line with the inventory"
+- name: "6. Apply the inventory to the whole site"
   ansible.builtin.import_playbook: site.yml
 
-- name: "7. Look again"
+- name: "7. Report the result"
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: Look at the cluster
+    - name: Read the final cluster status
       ansible.builtin.include_tasks: tasks/status.yml
 
-    - name: Say how it ended
+    - name: Report the result of the removal
       ansible.builtin.include_role:
         name: removal
         tasks_from: tell

@@ -1,10 +1,10 @@
 ---
-# Renews the certificates of the nodes that have few days left, and brings a new one of your own to the balancers, without a restart:
-# docs/secrets.md. All at once, whatever is left: -e tls_renew_before_days=400
-- name: "1. Preflight of the inventory"
+# Renews node certificates that expire soon and installs a new edge certificate of your own, without a restart: docs/secrets.md.
+# To renew all certificates regardless of expiry: -e tls_renew_before_days=400
+- name: "1. Check the inventory"
   ansible.builtin.import_playbook: preflight_inventory.yml
 
-- name: "2. Certificates"
+- name: "2. Renew the certificates"
   hosts: cluster
   become: true
   any_errors_fatal: true
@@ -12,9 +12,9 @@
   roles:
     - role: tls
 
-- name: "3. Reload what shows a renewed one"
+- name: "3. Reload services with renewed certificates"
   ansible.builtin.import_playbook: reload_certificates.yml
 
-- name: "4. Verify"
+- name: "4. Verify the site"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: false}

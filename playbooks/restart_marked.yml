@@ -1,167 +1,166 @@
 ---
-# Restarts what handlers have only marked (group restart_<component>), one node at a time. Every restart waits until its
-# component is well again before the next node's turn. Who has a duty comes last and hands it over first: to one that has had its turn, so
-# that it moves once.
-- name: "Restart: Health agents"
+# Restarts the components that handlers marked (group restart_<component>), one node at a time. Each restart waits until the
+# component is healthy. A leader goes last and first switches over to a restarted node, so that its role moves only once.
+- name: "Restart: health agents"
   hosts: restart_health_agent
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Restart
+    - name: Restart the health agent
       ansible.builtin.include_role:
         name: health_agent
         tasks_from: restart
 
-- name: "Restart: Consensus"
+- name: "Restart: etcd"
   hosts: restart_etcd
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Restart
+    - name: Restart etcd
       ansible.builtin.include_role:
         name: etcd
         tasks_from: restart
 
-- name: See who is the primary
+- name: Find the PostgreSQL primary
   hosts: restart_postgresql
   become: true
   tasks:
-    - name: Group the databases by it
+    - name: Group the PostgreSQL nodes by role
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: locate
 
-- name: "Restart: Databases, the primary last"
+- name: "Restart: PostgreSQL, the primary last"
   hosts: postgresql_leader_false:postgresql_leader_true
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Restart
+    - name: Restart PostgreSQL
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: restart
 
-- name: See who is the Valkey master
+- name: Find the Valkey master
   hosts: restart_valkey
   become: true
   tasks:
-    - name: Group the queues by it
+    - name: Group the Valkey nodes by role
       ansible.builtin.include_role:
         name: valkey
         tasks_from: locate
 
-- name: "Restart: Queues, the master last"
+- name: "Restart: Valkey, the master last"
   hosts: valkey_master_false:valkey_master_true
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Restart
+    - name: Restart Valkey
       ansible.builtin.include_role:
         name: valkey
         tasks_from: restart
 
-- name: "Restart: Stores"
+- name: "Restart: MinIO"
   hosts: restart_minio
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Restart
+    - name: Restart MinIO
       ansible.builtin.include_role:
         name: minio
         tasks_from: restart
 
-# Its clients wait meanwhile and go on where they were: no node is taken out of traffic.
+# NFS clients block during the restart and then resume, so no node is drained.
 - name: "Restart: NFS server"
   hosts: restart_nfs_server
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Restart
+    - name: Restart the NFS server
       ansible.builtin.include_role:
         name: nfs_server
         tasks_from: restart
 
-- name: "Restart: The share, where only backups read it"
+- name: "Restart: NFS mounts that only backups use"
   hosts: restart_nfs_mount:!langflow
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Mount the share anew
+    - name: Remount the NFS share for backups
       ansible.builtin.include_role:
         name: nfs_mount
         tasks_from: restart
 
-- name: "Restart: LangFlow, its local proxy and the share below it, out of traffic meanwhile"
+- name: "Restart: LangFlow, backend proxy and NFS mount, with the node drained"
   hosts: restart_resumed:restart_langflow:restart_backend_proxy:restart_nfs_mount:&langflow
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Restart out of traffic
+    - name: Restart the services of the drained LangFlow node
       block:
-        - name: Note it, in case this run is cut off
+        - name: Write the drain marker for an interrupted run
           ansible.builtin.include_role:
             name: langflow
             tasks_from: turn
 
-        - name: Take the node out of traffic
+        - name: Drain the LangFlow node
           ansible.builtin.include_tasks: tasks/drain.yml
 
-        - name: Mount the share anew
+        - name: Remount the NFS share for LangFlow
           ansible.builtin.include_role:
             name: nfs_mount
             tasks_from: restart
           when: inventory_hostname in groups['restart_nfs_mount'] | default([])
 
-        - name: Restart its local proxy
+        - name: Restart the backend proxy
           ansible.builtin.include_role:
             name: backend_proxy
             tasks_from: restart
           when: inventory_hostname in groups['restart_backend_proxy'] | default([])
 
-        # It outlives a restart of the proxy, and is ready again when that has found the database.
-        - name: Restart, or wait where only the proxy was restarted
+        # LangFlow survives a proxy restart and is ready again once the proxy has found the database.
+        - name: Restart LangFlow, or wait for LangFlow after a proxy restart
           ansible.builtin.include_role:
             name: langflow
             tasks_from: >-
               {{ 'restart' if inventory_hostname in groups['restart_langflow'] | default([]) + groups['restart_nfs_mount'] | default([])
                  else 'start' }}
 
-      # Also after a failure: the balancers' own checks then decide, and no node stays forgotten.
+      # Also after a failure, so that no node stays drained. The balancers' health checks then decide.
       always:
-        - name: Give the node its traffic back
+        - name: Return the LangFlow node to traffic
           ansible.builtin.include_tasks: tasks/undrain.yml
 
-        - name: Forget the note
+        - name: Remove the drain marker
           ansible.builtin.include_role:
             name: langflow
             tasks_from: turn
           vars:
             langflow_turn_over: true
 
-- name: See who owns the virtual IP
+- name: Find the VIP owner
   hosts: restart_keepalived:restart_haproxy
   become: true
   tasks:
-    - name: Group the balancers by ownership
+    - name: Group the balancers by VIP ownership
       ansible.builtin.include_role:
         name: keepalived
         tasks_from: locate
 
-- name: "Restart: Balancers, the owner of the virtual IP last"
+- name: "Restart: balancers, the VIP owner last"
   hosts: vip_owner_false:vip_owner_true
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    # It hands the virtual IP over in a tenth of a second, so that no user meets the HAProxy that restarts.
+    # This moves the VIP within 0.1 s, so that no client reaches the restarting HAProxy.
     - name: Restart Keepalived
       ansible.builtin.include_role:
         name: keepalived

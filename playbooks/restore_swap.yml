@@ -1,115 +1,115 @@
 ---
-# The part of restore.yml in which nothing answers: from the end of the old database to the start of the restored one.
-- name: Look again who answers
+# The downtime part of restore.yml: from stopping the old database to starting the restored one.
+- name: Check again that the nodes are reachable
   ansible.builtin.import_playbook: restore_reach.yml
 
-- name: Look whether the cluster failed over meanwhile
+- name: Check for a failover during the restore
   hosts: restorer_true
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Look
+    - name: Check that the restored database still matches the WAL archive
       ansible.builtin.include_role:
         name: restore
         tasks_from: fits
 
-- name: Stop LangFlow
+- name: Stop LangFlow on all nodes
   hosts: langflow
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Stop it
+    - name: Stop LangFlow
       ansible.builtin.include_role:
         name: restore
         tasks_from: stop_application
 
-# The primary last: nobody shall be promoted.
+# The primary stops last, so that no standby is promoted.
 - name: Stop the standbys
   hosts: restorer_false
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Stop it
+    - name: Stop the PostgreSQL standby
       ansible.builtin.include_role:
         name: restore
         tasks_from: stop_database
 
-- name: Found the cluster anew on the restored files
+- name: Bootstrap PostgreSQL from the restored data
   hosts: restorer_true
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Stop the primary
+    - name: Stop the PostgreSQL primary
       ansible.builtin.include_role:
         name: restore
         tasks_from: stop_database
 
-    - name: Exchange the files
+    - name: Swap in the restored data directory
       ansible.builtin.include_role:
         name: restore
         tasks_from: swap
 
-    - name: Found the cluster
+    - name: Bootstrap the Patroni cluster
       ansible.builtin.include_role:
         name: restore
         tasks_from: found
 
-# Passwords are the inventory's, whatever they were when the backup was made.
-- name: Bring roles and databases up to date
+# Sets the inventory's passwords, which may differ from those in the backup.
+- name: Update the PostgreSQL roles and databases
   hosts: restorer_true
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Create what is missing
+    - name: Create missing PostgreSQL roles and databases
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: databases
 
-# Before LangFlow, so that they come back whatever becomes of its start; nor does one that is lost here keep LangFlow from starting.
-- name: Have the others clone it
+# Runs before LangFlow starts, so that the standbys return even if that fails. A standby lost here does not block LangFlow's start.
+- name: Clone the standbys from the restored primary
   hosts: restorer_false
   become: true
   tasks:
-    - name: Keep the present files
+    - name: Move the standby's data directory aside
       ansible.builtin.include_role:
         name: restore
         tasks_from: aside
 
-    - name: Join
+    - name: Join the standby to the cluster
       ansible.builtin.include_role:
         name: restore
         tasks_from: join
 
-# Before LangFlow starts: whoever comes back finds them.
-- name: Bring the files back
+# Runs before LangFlow starts, so that returning users find their files.
+- name: Restore the files before LangFlow starts
   hosts: restorer_true
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Bring them back
+    - name: Restore the files and tolerate a failure
       when: restore_what == 'all'
       block:
-        - name: Bring the files back
+        - name: Restore the files
           ansible.builtin.include_role:
             name: restore
             tasks_from: files
       rescue:
-        # Another backup under way is enough for that. LangFlow shall not stay away for it.
-        - name: Go on, and say it at the end
+        # A running backup is enough to fail this step. That must not keep LangFlow down.
+        - name: Record the failed file restore for the final report
           ansible.builtin.set_fact:
             __restore_without_files: true
 
-# A node that fails here does not keep the others from what follows.
-- name: Start LangFlow
+# A node that fails here does not stop the following plays.
+- name: Start LangFlow on all nodes
   hosts: langflow
   become: true
   tasks:
-    - name: Start it
+    - name: Start LangFlow
       ansible.builtin.include_role:
         name: langflow
         tasks_from: start
 
-- name: Save what was restored
+- name: Back up the restored database
   hosts: restorer_true
   become: true
   any_errors_fatal: true
@@ -119,13 +119,13 @@
         name: restore
         tasks_from: save
 
-# Last: how long a clone takes depends on the size, and nothing has to wait for it.
-- name: Wait for the clones
+# Runs last, because cloning time depends on the database size and no other step needs the clones.
+- name: Wait for the standbys
   hosts: restorer_false
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Wait
+    - name: Wait until the standby is cloned
       ansible.builtin.include_role:
         name: restore
         tasks_from: cloned

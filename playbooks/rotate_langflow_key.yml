@@ -1,19 +1,19 @@
 ---
-# Gives LangFlow another key of its own, with a stop on all nodes: docs/secrets.md. --check says whether it can; interrupted, run it again.
+# Rotates LangFlow's secret key, with downtime on all nodes: docs/secrets.md. --check runs the pre-checks. If interrupted, run it again.
 #   langflow-ha secrets rotate langflow-secret-key --inventory inventories/mysite
 #   ansible-playbook -i inventories/mysite playbooks/rotate_langflow_key.yml -e langflow_key_script=/path/to/migrate_secret_key.py
 - name: Refuse --limit
   ansible.builtin.import_playbook: whole_site.yml
 
-- name: "1. Look and judge"
+- name: "1. Run the rotation pre-checks"
   hosts: localhost
   connection: local
   gather_facts: false
   vars:
-    # LangFlow stops in any case, and an interrupted run has left it so.
+    # A stopped LangFlow is no blocker: this playbook stops it anyway, and an interrupted run leaves it stopped.
     __because: "{{ (__cluster_status.stdout | from_json).verdict.because | reject('search', 'no LangFlow that is ready') }}"
   pre_tasks:
-    - name: Look at the cluster
+    - name: Read the cluster status
       ansible.builtin.include_tasks: tasks/status.yml
   roles:
     - role: rotate_secrets
@@ -24,7 +24,7 @@
             can_fail_over: "{{ __because | length == 0 }}"
             because: "{{ __because }}"
 
-- name: "2. Try, while LangFlow serves"
+- name: "2. Test the key rotation while LangFlow serves"
   hosts: langflow
   become: true
   any_errors_fatal: true
@@ -32,11 +32,11 @@
   vars: &wanted
     langflow_secret_key: "{{ secret_langflow_secret_key }}"
   tasks:
-    - name: Leave a site alone that has no former key
+    - name: Skip a site without a previous key
       ansible.builtin.meta: end_play
       when: langflow_key_former_secret_key | length == 0
 
-    - name: Refuse settings that LangFlow could not start with
+    - name: Validate the LangFlow settings and version
       ansible.builtin.include_role:
         name: langflow
         tasks_from: "{{ part }}"
@@ -44,17 +44,17 @@
       loop_control: &part
         loop_var: part
 
-    - name: Ask the database which key it has
+    - name: Find out which key encrypts the database
       ansible.builtin.include_role:
         name: langflow_key
 
-    - name: Group the nodes that change
+    - name: Group the nodes for the key rotation
       ansible.builtin.group_by:
         key: langflow_key_changes
       changed_when: false
       when: not ansible_check_mode
 
-- name: "3. LangFlow stops on all nodes, over a boot too"
+- name: "3. Stop LangFlow on all nodes, also across reboots"
   hosts: langflow_key_changes
   become: true
   any_errors_fatal: true
@@ -67,73 +67,73 @@
         langflow_keep_stopped: true
       when: __langflow_key_state.key | length > 0
 
-- name: "4. Encrypt with the new key"
+- name: "4. Re-encrypt the database with the new key"
   hosts: langflow_key_changes
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Encrypt
+    - name: Re-encrypt LangFlow's stored secrets
       ansible.builtin.include_role:
         name: langflow_key
         tasks_from: change
       when: __langflow_key_state.key == 'former'
 
-- name: "5. LangFlow starts with the key that the database has"
+- name: "5. Start LangFlow with the key that matches the database"
   hosts: langflow_key_changes
   become: true
   any_errors_fatal: true
   gather_subset: [min]
   vars: *wanted
   tasks:
-    - name: Start it with the new key
+    - name: Start LangFlow with the new key
       ansible.builtin.include_role:
         name: "{{ part }}"
       loop: [langflow, background_runs]
       loop_control: *part
       when: __langflow_key_state.key == 'wanted'
 
-    # Also after a run that was interrupted: jobs that wait for LangFlow are in the way of another key.
-    - name: Start it as it was
+    # Also after an interrupted run: jobs that wait for LangFlow block the key rotation.
+    - name: Start LangFlow with the previous key
       ansible.builtin.include_role:
         name: langflow
         tasks_from: start
       when: __langflow_key_state.key != 'wanted'
 
-- name: "6. Prove that the new key opens everything"
+- name: "6. Verify that the new key decrypts all data"
   hosts: langflow_key_changes
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Prove
+    - name: Decrypt the stored secrets with the new key
       ansible.builtin.include_role:
         name: langflow_key
         tasks_from: prove
 
-- name: "7. Verify"
+- name: "7. Verify the site"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: false}
 
-- name: "8a. The former key ends: kept settings of LangFlow"
+- name: "8a. Remove the previous key from the saved LangFlow settings"
   hosts: langflow_key_changes
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Retire
+    - name: Delete the saved settings of other LangFlow releases
       ansible.builtin.include_role:
         name: langflow
         tasks_from: retire
 
-- name: "8b. The former key ends: the vault"
+- name: "8b. Remove the previous key from the vault"
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: Forget
+    - name: Delete the previous key from the vault
       ansible.builtin.include_role:
         name: rotate_secrets
         tasks_from: forget
 
-- name: "9. The saved configuration follows the vault"
+- name: "9. Update the configuration backup with the new vault"
   hosts: postgresql
   become: true
   any_errors_fatal: true

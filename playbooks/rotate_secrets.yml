@@ -1,28 +1,28 @@
 ---
-# Brings new values of secrets to the nodes, under load: docs/secrets.md. --check says what would change; interrupted, run it again.
+# Deploys new secret values under load: docs/secrets.md. --check shows what would change. If interrupted, run it again.
 #   langflow-ha secrets rotate database valkey store --inventory inventories/mysite
 #   ansible-playbook -i inventories/mysite playbooks/rotate_secrets.yml
 - name: Refuse --limit
   ansible.builtin.import_playbook: whole_site.yml
 
-- name: "1. Look and judge"
+- name: "1. Run the rotation pre-checks"
   hosts: localhost
   connection: local
   gather_facts: false
   pre_tasks:
-    - name: Look at the cluster
+    - name: Read the cluster status
       ansible.builtin.include_tasks: tasks/status.yml
   roles:
     - role: rotate_secrets
 
-# While a canary runs, or an upgrade was cut off, LangFlow's role refuses: better now than when the servers have changed.
-- name: "1a. Judge LangFlow's settings"
+# The LangFlow role refuses to run during a canary or after an interrupted upgrade. Find that out before any server changes.
+- name: "1a. Validate LangFlow's settings"
   hosts: langflow
   become: true
   any_errors_fatal: true
   gather_subset: [min]
   tasks:
-    - name: Refuse settings that LangFlow could not start with
+    - name: Validate the LangFlow settings and version
       ansible.builtin.include_role:
         name: langflow
         tasks_from: "{{ part }}"
@@ -30,8 +30,8 @@
       loop_control:
         loop_var: part
 
-# A server accepts the new value before anybody uses it, and the former one until everybody does.
-- name: "2a. Servers: database"
+# Servers accept the new value before any client uses it, and the previous value until all clients have switched.
+- name: "2a. Servers: update PostgreSQL"
   hosts: postgresql
   become: true
   any_errors_fatal: true
@@ -39,7 +39,7 @@
   roles:
     - role: postgresql
 
-- name: "2b. Servers: queue"
+- name: "2b. Servers: update Valkey"
   hosts: valkey
   become: true
   any_errors_fatal: true
@@ -47,7 +47,7 @@
   roles:
     - role: valkey
 
-- name: "2c. Servers: object store"
+- name: "2c. Servers: update MinIO"
   hosts: minio
   become: true
   any_errors_fatal: true
@@ -55,18 +55,18 @@
   roles:
     - role: minio
 
-- name: "2d. Servers: LangFlow's superuser"
+- name: "2d. Servers: update LangFlow's superuser"
   hosts: langflow
   become: true
   any_errors_fatal: true
   gather_subset: [min]
   tasks:
-    - name: Change the password, as that user
+    - name: Change the password of LangFlow's superuser
       ansible.builtin.include_role:
         name: langflow
         tasks_from: superuser
 
-- name: "3a. Clients: LangFlow and its proxies"
+- name: "3a. Clients: update LangFlow and the backend proxies"
   hosts: langflow
   become: true
   any_errors_fatal: true
@@ -75,7 +75,7 @@
     - role: backend_proxy
     - role: langflow
 
-- name: "3b. Clients: health agents"
+- name: "3b. Clients: update the health agents"
   hosts: cluster
   become: true
   any_errors_fatal: true
@@ -83,7 +83,7 @@
   roles:
     - role: health_agent
 
-- name: "3c. Clients: background runs"
+- name: "3c. Clients: update the background runs daemon"
   hosts: langflow
   become: true
   any_errors_fatal: true
@@ -91,7 +91,7 @@
   roles:
     - role: background_runs
 
-- name: "3d. Status page, balancers"
+- name: "3d. Update the status page and HAProxy"
   hosts: balancer
   become: true
   any_errors_fatal: true
@@ -100,7 +100,7 @@
     - role: status_page
     - role: haproxy
 
-- name: "3e. Clients: backups"
+- name: "3e. Clients: update the backup jobs"
   hosts: postgresql
   become: true
   any_errors_fatal: true
@@ -108,7 +108,7 @@
   roles:
     - role: backup
 
-- name: "3f. Clients: exporters"
+- name: "3f. Clients: update the exporters"
   hosts: cluster
   become: true
   any_errors_fatal: true
@@ -117,7 +117,7 @@
     - role: exporters
     - role: langflow_exporter
 
-- name: "3g. Prometheus, Alertmanager, Grafana, log stores"
+- name: "3g. Update Prometheus, Alertmanager, Grafana and the log stores"
   hosts: monitoring
   become: true
   any_errors_fatal: true
@@ -128,65 +128,65 @@
     - role: grafana
     - role: log_store
 
-- name: "4. Restart what the changes above marked, one node at a time"
+- name: "4. Restart marked services one node at a time"
   ansible.builtin.import_playbook: restart_marked.yml
 
-- name: "5. Prove that the new values work, before the former ones end"
+- name: "5. Verify the new values before revoking the former ones"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: false}
 
-- name: "6a. The former values end: database"
+- name: "6a. The former values end: revoke the PostgreSQL login"
   hosts: postgresql
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Retire
+    - name: Revoke the previous PostgreSQL login
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: retire
 
-- name: "6b. The former values end: queue"
+- name: "6b. Revoke the former Valkey password"
   hosts: valkey
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Retire
+    - name: Revoke the previous Valkey password
       ansible.builtin.include_role:
         name: valkey
         tasks_from: retire
 
-- name: "6c. The former values end: object store"
+- name: "6c. Revoke the former MinIO access keys"
   hosts: minio
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Retire
+    - name: Remove previous MinIO access keys
       ansible.builtin.include_role:
         name: minio
         tasks_from: retire
 
-- name: "6d. The former values end: kept settings of LangFlow"
+- name: "6d. Remove the former values from the saved LangFlow settings"
   hosts: langflow
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Retire
+    - name: Delete the saved settings of other LangFlow releases
       ansible.builtin.include_role:
         name: langflow
         tasks_from: retire
 
-- name: "7. The former values end: the vault"
+- name: "7. Remove the former values from the vault"
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: Forget
+    - name: Delete the previous secrets from the vault
       ansible.builtin.include_role:
         name: rotate_secrets
         tasks_from: forget
 
-- name: "8. The saved configuration follows the vault"
+- name: "8. Update the configuration backup with the new vault"
   hosts: postgresql
   become: true
   any_errors_fatal: true
@@ -194,6 +194,6 @@
   roles:
     - role: backup
 
-- name: "9. Verify"
+- name: "9. Verify the site"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: false}

@@ -1,27 +1,27 @@
 ---
-# The whole site, from bare nodes to a cluster that answers. Running it again changes nothing.
+# Deploys the whole site, from bare nodes to a serving cluster. A second run changes nothing.
 # A play without a tag runs only in a run without --tags.
-- name: "0. Look at the clock"
+- name: "Checks: record the deployment start time"
   hosts: cluster
   gather_facts: false
   tasks:
-    - name: Remember when the run began
+    - name: Record the deployment start time
       ansible.builtin.set_fact:
         __run_began: "{{ now().timestamp() }}"
 
-- name: "1. Preflight"
+- name: "Checks: run the preflight checks"
   ansible.builtin.import_playbook: preflight.yml
   tags: [always]
 
-# The roles ask for the distribution only; disks and networks would be carried along through every task.
-- name: "1a. Facts, and whether a run with tags is safe"
+# The roles need only the distribution facts. Disk and network facts would slow down every task.
+- name: "Checks: gather facts and check that a run with tags is safe"
   hosts: cluster
   tags: [always]
   become: true
   any_errors_fatal: true
   gather_subset: [min]
   tasks:
-    - name: Keep the groups' members as a fact
+    - name: Cache the group members as a fact
       ansible.builtin.set_fact:
         __members: "{{ __members_of_inventory }}"
       run_once: true # noqa: run-once[task]
@@ -31,36 +31,36 @@
         name: shared_settings
       when: not __all_tags
 
-- name: "1b. No pause of files that nobody has agreed to"
+- name: "Checks: refuse MinIO downtime that was not accepted"
   hosts: minio
   tags: [minio]
   become: true
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Look at what runs
+    - name: Inspect the running MinIO process
       ansible.builtin.include_role:
         name: minio
         tasks_from: running
 
-- name: "2a. Former balancers leave the virtual IP to the others"
+- name: "Edge: retire former balancers"
   hosts: cluster:!balancer
   tags: [haproxy, keepalived]
   become: true
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Give the address up
+    - name: Release the VIP and stop Keepalived
       ansible.builtin.include_role:
         name: keepalived
         tasks_from: leave
 
-    - name: Balance no more
+    - name: Stop HAProxy
       ansible.builtin.include_role:
         name: haproxy
         tasks_from: leave
 
-- name: "2b. Ground: packages, certificates, packet filter, host metrics"
+- name: "Base: set up packages, certificates, firewall and host metrics"
   hosts: cluster
   become: true
   any_errors_fatal: true
@@ -70,7 +70,7 @@
     - {role: firewall, tags: [firewall]}
     - {role: node_exporter, tags: [monitoring]}
 
-- name: "3a. Consensus"
+- name: "Data: deploy the etcd cluster"
   hosts: etcd
   tags: [etcd]
   become: true
@@ -78,7 +78,7 @@
   roles:
     - role: etcd
 
-- name: "3b. Database"
+- name: "Data: deploy the PostgreSQL cluster"
   hosts: postgresql
   tags: [postgresql]
   become: true
@@ -86,7 +86,7 @@
   roles:
     - role: postgresql
 
-- name: "4. Queue and rate limits"
+- name: "Data: deploy Valkey and Sentinel"
   hosts: valkey
   tags: [valkey]
   become: true
@@ -94,7 +94,7 @@
   roles:
     - role: valkey
 
-- name: "5a. Files: object store"
+- name: "Data: deploy MinIO object storage"
   hosts: minio
   tags: [minio]
   become: true
@@ -102,7 +102,7 @@
   roles:
     - role: minio
 
-- name: "5b. Files: NFS server"
+- name: "Data: deploy the NFS server"
   hosts: nfs_server
   tags: [nfs]
   become: true
@@ -110,7 +110,7 @@
   roles:
     - role: nfs_server
 
-- name: "5c. Files: the share, for LangFlow and for the backups"
+- name: "Data: mount the NFS share for LangFlow and backups"
   hosts: langflow:postgresql
   tags: [nfs]
   become: true
@@ -118,7 +118,7 @@
   roles:
     - role: nfs_mount
 
-- name: "6. LangFlow"
+- name: "Application: deploy LangFlow and the backend proxy"
   hosts: langflow
   tags: [langflow]
   become: true
@@ -127,16 +127,16 @@
     - role: backend_proxy
     - role: langflow
 
-- name: "7a. Health agents"
+- name: "Health: deploy the health agents"
   hosts: cluster
-  # The agent follows LangFlow's limits.
+  # The agent's configuration depends on LangFlow's limits.
   tags: [health, langflow]
   become: true
   any_errors_fatal: true
   roles:
     - role: health_agent
 
-- name: "7b. Fast failover of the database"
+- name: "Health: deploy PostgreSQL fast failover"
   hosts: etcd
   tags: [health]
   become: true
@@ -144,7 +144,7 @@
   roles:
     - role: fast_failover
 
-- name: "7c. Background runs of a LangFlow that is gone"
+- name: "Health: deploy the daemon that closes orphaned background runs"
   hosts: langflow
   tags: [health]
   become: true
@@ -152,7 +152,7 @@
   roles:
     - role: background_runs
 
-- name: "7d. Status page"
+- name: "Health: deploy the status page"
   hosts: cluster
   tags: [health]
   become: true
@@ -160,7 +160,7 @@
   roles:
     - role: status_page
 
-- name: "7e. Balancers and the virtual IP"
+- name: "Edge: deploy HAProxy and Keepalived"
   hosts: balancer
   become: true
   any_errors_fatal: true
@@ -168,8 +168,8 @@
     - {role: haproxy, tags: [haproxy]}
     - {role: keepalived, tags: [keepalived]}
 
-# After the store, the proxies and the code that they need; before it there is nothing to save.
-- name: "7f. Backups"
+# Backups need object storage, the backend proxies and the kit's node code, which the plays above deploy.
+- name: "Backup: deploy the backup jobs"
   hosts: postgresql
   tags: [backup]
   become: true
@@ -177,7 +177,7 @@
   roles:
     - role: backup
 
-- name: "7g. Exporters"
+- name: "Monitoring: deploy the metrics exporters"
   hosts: cluster
   tags: [monitoring]
   become: true
@@ -187,7 +187,7 @@
     - role: langflow_exporter
     - role: gpu_metrics
 
-- name: "7h. Prometheus, Alertmanager and Grafana"
+- name: "Monitoring: deploy Prometheus, Alertmanager and Grafana"
   hosts: monitoring
   tags: [monitoring]
   become: true
@@ -197,7 +197,7 @@
     - role: prometheus
     - role: grafana
 
-- name: "7i. Log stores"
+- name: "Monitoring: deploy the log stores"
   hosts: monitoring
   tags: [monitoring]
   become: true
@@ -205,7 +205,7 @@
   roles:
     - role: log_store
 
-- name: "7j. Logs of all nodes to the stores"
+- name: "Monitoring: deploy the log shippers"
   hosts: cluster
   tags: [monitoring]
   become: true
@@ -213,7 +213,7 @@
   roles:
     - role: log_shipper
 
-- name: "7k. Traces"
+- name: "Monitoring: deploy the trace collectors"
   hosts: langflow:monitoring
   tags: [monitoring]
   become: true
@@ -221,68 +221,68 @@
   roles:
     - role: trace_collector
 
-- name: "7l. Monitoring that has moved away"
+- name: "Monitoring: retire former monitoring nodes"
   hosts: cluster:!monitoring
   tags: [monitoring]
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Stop what would go on alerting
+    - name: Stop Prometheus, Alertmanager and Grafana
       ansible.builtin.include_role:
         name: removal
         tasks_from: moved
       vars:
         removal_moved_units: [prometheus-alertmanager.service, prometheus.service, langflow-ha-prometheus-long.service, grafana-server.service]
 
-- name: "8a. Reload what shows a renewed certificate"
+- name: "Rollout: reload services with renewed certificates"
   ansible.builtin.import_playbook: reload_certificates.yml
   tags: [always]
 
-- name: "8b. Restart what the changes above marked, one node at a time"
+- name: "Rollout: restart marked services one node at a time"
   ansible.builtin.import_playbook: restart_marked.yml
   tags: [always]
 
-- name: "8a. Sentinels forget who is gone for good"
+- name: "Rollout: remove departed members from Sentinel"
   hosts: valkey
   tags: [valkey]
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Forget
+    - name: Remove departed members from Sentinel
       ansible.builtin.include_role:
         name: valkey
         tasks_from: forget
 
-# Not with --limit or tags: a LangFlow that was left out still has the old key.
-- name: "8c. Take former keys of the store away"
+# Skipped with --limit or tags: a LangFlow that was left out still uses the previous key.
+- name: "Rollout: remove previous MinIO access keys"
   hosts: minio
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Retire
+    - name: Remove previous MinIO access keys
       ansible.builtin.include_role:
         name: minio
         tasks_from: retire
       when: ansible_limit is not defined and __all_tags
 
-- name: "8d. First backups"
+- name: "Backup: start the initial backups"
   hosts: postgresql
   tags: [backup]
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Begin them
+    - name: Start the initial backups
       ansible.builtin.include_role:
         name: backup
         tasks_from: first
       when: backup_enabled
 
-- name: "9. Verify"
+- name: "Checks: verify the deployed site"
   ansible.builtin.import_playbook: verify.yml
   vars: {verify_providers_record: /run/langflow-ha-verified-release}
 
-- name: "9a. Record the shared settings, for runs with tags"
+- name: "Checks: record the shared settings for runs with tags"
   hosts: cluster
   become: true
   gather_facts: false
@@ -293,12 +293,12 @@
         tasks_from: record
       when: __all_tags
 
-- name: "10. Leave how long it took as a metric"
+- name: "Monitoring: write the deployment duration metric"
   hosts: cluster
   become: true
   gather_facts: false
   tasks:
-    - name: Leave it
+    - name: Write the deployment duration metric
       ansible.builtin.include_role:
         name: node_exporter
         tasks_from: timed

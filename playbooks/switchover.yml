@@ -1,60 +1,60 @@
 ---
-# Moves a duty to another node on purpose: the virtual IP (0.1 s), the PostgreSQL primary, the Valkey master. docs/operations.md
+# Moves the VIP (0.1 s), the PostgreSQL primary or the Valkey master to another node: docs/operations.md.
 #   ansible-playbook -i inventories/mysite playbooks/switchover.yml -e switchover_what=primary
 - name: Refuse --limit
   ansible.builtin.import_playbook: whole_site.yml
 
-- name: "1. Look and judge"
+- name: "1. Run the switchover pre-checks"
   hosts: localhost
   gather_facts: false
   pre_tasks:
-    - name: Look at the cluster
+    - name: Read the cluster status
       ansible.builtin.include_tasks: tasks/status.yml
   roles:
     - role: switchover
   post_tasks:
-    - name: Call nobody because of it
+    - name: Silence alerts for the switchover
       ansible.builtin.include_tasks: tasks/silence.yml
       vars: {silence: silence, silenced: switchover}
 
-- name: "2a. The virtual IP"
+- name: "2a. Switch over the VIP"
   hosts: switchover_vip
   become: true
   tasks:
-    - name: Let another hold it
+    - name: Move the VIP to another balancer
       ansible.builtin.include_role:
         name: keepalived
         tasks_from: restart
 
-- name: "2b. The PostgreSQL primary"
+- name: "2b. Switch over the PostgreSQL primary"
   hosts: switchover_primary
   become: true
   tasks:
-    - name: Let another lead
+    - name: Switch the PostgreSQL primary to another node
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: hand_over
       vars:
         postgresql_successor: "{{ switchover_to | default('') }}"
 
-- name: "2c. The Valkey master"
+- name: "2c. Switch over the Valkey master"
   hosts: switchover_master
   become: true
   tasks:
-    - name: Let another be it
+    - name: Switch the Valkey master to another node
       ansible.builtin.include_role:
         name: valkey
         tasks_from: hand_over
 
-# Whatever goes wrong from here on shall call somebody.
-- name: "3. Alerts as before"
+# Any failure from here on must alert the operator.
+- name: "3. Re-enable alerts"
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Lift the silence
+    - name: Lift the switchover silence
       ansible.builtin.include_tasks: tasks/silence.yml
       vars: {silence: lift, silenced: switchover}
 
-- name: "4. Verify"
+- name: "4. Verify the site"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: false}

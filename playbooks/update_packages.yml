@@ -1,21 +1,21 @@
 ---
-# Brings the nodes' Debian packages up to date, one node after the other, and boots where that is needed: docs/updates.md.
-# --check says which packages, on which node. What was interrupted is run again.
+# Updates the Debian packages one node at a time and reboots where needed: docs/updates.md.
+# --check lists the packages of each node. If interrupted, run it again.
 #   ansible-playbook -i inventories/mysite playbooks/update_packages.yml
-- name: "1. Look, judge, ask"
+- name: "1. Run the pre-checks and confirm the update"
   hosts: cluster
   become: true
   any_errors_fatal: true
   pre_tasks:
-    - name: Refuse while new secrets are on their way
+    - name: Refuse to run during a secret rotation
       ansible.builtin.include_tasks: tasks/rotated.yml
 
-    - name: Look at the cluster
+    - name: Read the cluster status before the node's update
       ansible.builtin.include_tasks: tasks/status.yml
   roles:
     - role: update_packages
 
-- name: "2. Node by node, who has a duty late, the primary last"
+- name: "2. Update one node at a time, leaders late and the primary last"
   hosts: update_packages_out:update_packages_plain:update_packages_master:update_packages_vip:update_packages_primary
   become: true
   serial: 1
@@ -23,91 +23,92 @@
   vars:
     maintenance_node: "{{ inventory_hostname }}"
   tasks:
-    - name: Leave it alone in check mode
+    - name: Skip the node in check mode
       ansible.builtin.meta: end_host
       when: ansible_check_mode
 
-    - name: Look at the cluster
+    - name: Read the cluster status
       ansible.builtin.include_tasks: tasks/status.yml
 
-    - name: Refuse where the rest could not carry its loss
+    - name: Check that the cluster tolerates the loss of the node
       ansible.builtin.include_role:
         name: maintenance
       vars:
         maintenance_state: "on"
-        # One that was taken out before is the loss itself. The NFS server has to be updated too, and is away for a boot at most.
+        # A node already in maintenance is itself the reason for degraded health.
+        # The NFS server needs updates too, and is down for one reboot at most.
         maintenance_accept: >-
           {{ (['health'] if __update_packages_turn == 'out' else update_packages_accept | default([])) + ['files'] }}
         maintenance_accept_setting: update_packages_accept
 
-    - name: Install what finds services with files of before
+    - name: Install needrestart to find services that use outdated files
       ansible.builtin.include_role:
         name: update_packages
         tasks_from: install
 
-    - name: Change the node
+    - name: Update the node under maintenance
       block:
-        - name: Know that it may be out from now on
+        - name: Record that the node may be out of service
           ansible.builtin.set_fact:
             __update_packages_away: true
 
-        - name: Call nobody because of it
+        - name: Silence alerts for the maintenance
           ansible.builtin.include_tasks: tasks/silence.yml
           vars: {silence: silence, silenced: maintenance}
 
-        - name: Take it out
+        - name: Put the node into maintenance
           ansible.builtin.include_tasks: tasks/out.yml
 
-        - name: Bring its packages up to date
+        - name: Update the node's packages
           ansible.builtin.include_role:
             name: update_packages
             tasks_from: change
 
-        - name: Renew what uses files of before
+        - name: Restart services that use outdated files, or reboot
           ansible.builtin.include_tasks: tasks/renew.yml
 
-        - name: Bring it back
+        - name: Return the node to service
           ansible.builtin.include_tasks: tasks/back.yml
           vars:
             proved: true
 
-        - name: Forget that it was out
+        - name: Clear the node's maintenance state
           ansible.builtin.include_role:
             name: maintenance
             tasks_from: forget
 
-        - name: Know that it is back
+        - name: Record that the node is back in service
           ansible.builtin.set_fact:
             __update_packages_away: false
 
-        - name: Wait until any one node may be lost again
+        - name: Wait until the cluster can fail over again
           ansible.builtin.include_tasks: tasks/status.yml
           vars:
             awaited: true
 
-        - name: Call whom it concerns again
+        - name: Lift the maintenance silences
           ansible.builtin.include_tasks: tasks/silence.yml
           vars: {silence: lift, silenced: maintenance}
       rescue:
-        - name: Call whom it concerns again, where the node is back
+        - name: Lift the maintenance silences if the node is back in service
           ansible.builtin.include_tasks: tasks/silence.yml
           vars: {silence: lift, silenced: maintenance}
           when: not __update_packages_away
 
-        - name: Say what failed
+        - name: Report the failed package update
           ansible.builtin.include_role:
             name: update_packages
             tasks_from: failed
 
-- name: "3. Verify"
+- name: "3. Verify the site"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: false}
 
-- name: "4. Say what only a boot would renew"
+- name: "4. Report pending reboots"
   hosts: update_packages_out:update_packages_plain:update_packages_master:update_packages_vip:update_packages_primary
   gather_facts: false
   tasks:
-    - name: Say it
+    - name: Report the updates that need a reboot
       ansible.builtin.include_role:
         name: update_packages
         tasks_from: tell

@@ -1,65 +1,65 @@
 ---
-# Takes LangFlow to the version that the inventory names (langflow_version): docs/upgrade.md. --check says which way, and why.
-# Two ways: node by node under load, or an announced stop, where the migrations forbid two versions beside each other.
-- name: "0. Who answers"
+# Upgrades LangFlow to the inventory's langflow_version: docs/upgrade.md. --check shows the method and the reason.
+# The upgrade is rolling, or offline if the migrations do not allow two versions to run together.
+- name: "0. Check that the LangFlow nodes are reachable"
   ansible.builtin.import_playbook: upgrade_reach.yml
 
-- name: "1. Look, judge, ask"
+- name: "1. Run the pre-checks and confirm the upgrade"
   hosts: langflow
   become: true
   any_errors_fatal: true
   pre_tasks:
-    - name: Refuse while new secrets are on their way
+    - name: Refuse to run during a secret rotation
       ansible.builtin.include_tasks: tasks/rotated.yml
 
-    - name: Look at the cluster
+    - name: Read the cluster status
       ansible.builtin.include_tasks: tasks/status.yml
   roles:
     - role: upgrade
 
-# A restore refuses while a node is dead, and on the way back LangFlow is stopped already.
-- name: "1a. Who answers, where the way back is a restore"
+# A restore refuses to run while a node is dead. Check now, because LangFlow is already stopped during a rollback.
+- name: "1a. Check that the nodes are reachable if a rollback needs a restore"
   ansible.builtin.import_playbook: restore_reach.yml
   when: >-
     upgrade_backup_enabled
     and groups['upgrade_stop'] | default([]) | map('extract', hostvars, '__upgrade_migrates') | select | length > 0
 
-- name: "1b. Call nobody because of it"
+- name: "1b. Silence alerts"
   hosts: langflow
   become: true
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Silence what will be noticed
+    - name: Silence alerts for the upgrade
       ansible.builtin.include_tasks: tasks/silence.yml
       vars: {silence: silence, silenced: upgrade}
       when: __upgrade_moves
 
-- name: "2. The new release, beside the one that runs"
+- name: "2. Install the new release beside the running one"
   hosts: upgrade_stop:upgrade_roll_first:upgrade_roll_last
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Install it
+    - name: Install the new LangFlow release
       ansible.builtin.include_role:
         name: langflow
         tasks_from: install
 
-    - name: Show which settings would change
+    - name: Show which LangFlow settings would change
       ansible.builtin.include_role:
         name: langflow
         tasks_from: configure
       when: ansible_check_mode
 
-# From here on whatever fails is remembered, and later plays go back: an error that ended the run would leave LangFlow stopped.
-- name: "3. Stop: LangFlow on every node, over a boot too"
+# From here on, failures are recorded and later plays roll back. An error that ended the run would leave LangFlow stopped.
+- name: "3. Offline: stop LangFlow on all nodes, also across reboots"
   hosts: upgrade_stop
   become: true
   tasks:
-    - name: Stop
+    - name: Take the LangFlow node offline
       when: not ansible_check_mode
       block:
-        - name: Call nobody because of it
+        - name: Silence alerts for the planned downtime
           ansible.builtin.include_tasks: tasks/silence.yml
           vars: {silence: silence, silenced: upgrade_stop}
 
@@ -70,95 +70,95 @@
           vars:
             langflow_keep_stopped: true
 
-        # What people wrote on a node that is ready before the others are would be gone with the way back.
-        - name: Let nobody in before the new version is proved on every node
+        # A rollback would lose what users wrote through a node that became ready before the others.
+        - name: Drain the node until the new version is verified on all nodes
           ansible.builtin.include_tasks: tasks/drain.yml
           vars: {stopped: true}
 
-        - name: Count it
+        - name: Record that LangFlow is stopped on the node
           ansible.builtin.group_by:
             key: upgrade_stopped
           changed_when: false
       rescue: &remember
-        - name: Remember why
+        - name: Record the upgrade failure
           ansible.builtin.include_role:
             name: upgrade
             tasks_from: failed
 
-- name: "4. A restore point"
+- name: "4. Write a restore point"
   hosts: upgrade_stop:upgrade_roll_first:upgrade_roll_last
   become: true
   tasks:
-    - name: Leave it alone after a failure
+    - name: Skip the restore point after a failure
       ansible.builtin.meta: end_host
       when: __upgrade_failed or ansible_check_mode
 
-    - name: Name the moment
+    - name: Create the restore point for a rollback
       block:
-        - name: Refuse to migrate beside a LangFlow that may still run
+        - name: Refuse to migrate while a LangFlow may still be running
           ansible.builtin.assert:
             that: __upgrade_running | length == 0
             fail_msg: "{{ __upgrade_running | join(', ') }} was lost before its LangFlow was stopped"
             quiet: true
 
-        - name: Write a restore point
+        - name: Write a database restore point
           ansible.builtin.include_role:
             name: upgrade
             tasks_from: point
       rescue: *remember
 
-- name: "5. Migrate the database, once"
+- name: "5. Migrate the database on one node"
   hosts: upgrade_stop:upgrade_roll_first:upgrade_roll_last
   become: true
   tasks: &migrate
-    # Not a play for this one node: where it is lost meanwhile, the others go on.
-    - name: Leave it to the first node
+    # The play targets all nodes, so that the others continue if the first one is lost.
+    - name: Skip the migration on all but the first node
       ansible.builtin.meta: end_host
       when: >-
         __upgrade_failed or ansible_check_mode or not __upgrade_migrates or groups['upgrade_migrated'] is defined
         or inventory_hostname != ansible_play_hosts | first
 
-    - name: Know that the schema may be another one from now on
+    - name: Record that the schema migration has started
       ansible.builtin.group_by:
         key: upgrade_migrating
       changed_when: false
 
-    - name: Migrate
+    - name: Run the schema migration and record the outcome
       block:
         - name: Migrate the database
           ansible.builtin.include_role:
             name: langflow
             tasks_from: migrate
 
-        - name: Know that it is done
+        - name: Record that the schema migration has finished
           ansible.builtin.group_by:
             key: upgrade_migrated
           changed_when: false
       rescue: *remember
 
-# No reason to go back: a restore needs every database that is alive, and the node's may be. Its migration may go on, too; LangFlow lets only
-# one at a time into the database, and the second finds it done.
-- name: "5a. Migrate it from another node, where the first was lost"
+# A lost node is no reason to roll back: a restore needs every live database node, and the lost one may be alive.
+# Its migration may also still be running. LangFlow runs one migration at a time, so the second finds the work done.
+- name: "5a. Migrate the database on another node if the first was lost"
   hosts: upgrade_stop:upgrade_roll_first:upgrade_roll_last
   become: true
   tasks: *migrate
 
-- name: "6a. Roll: node by node"
+- name: "6a. Rolling: upgrade one node at a time"
   ansible.builtin.import_playbook: upgrade_roll.yml
 
-- name: "6b. Stop: start the new version on every node, and prove that a flow runs on it"
+- name: "6b. Offline: start and test the new version on all nodes"
   hosts: upgrade_stop
   become: true
   tasks:
-    # Also when the nodes that migrate were lost: a boot would migrate then. Not where no other version can start any more.
-    - name: Leave it alone after a failure
+    # Also skipped if the migrating nodes were lost, because a start would then migrate. Not skipped if no other version can start any more.
+    - name: Skip the start of the new version after a failure
       ansible.builtin.meta: end_host
       when: >-
         (__upgrade_failed and not __upgrade_resumes_migrated) or ansible_check_mode or (__upgrade_migrates and groups['upgrade_migrated'] is not defined)
 
-    - name: Start
+    - name: Start and test the new LangFlow version
       block:
-        - name: Switch to the new release
+        - name: Switch to the new LangFlow release
           ansible.builtin.include_role:
             name: langflow
             tasks_from: configure
@@ -167,35 +167,35 @@
           ansible.builtin.include_role:
             name: langflow
             tasks_from: start
-          # A node that was lost may have held the database, and LangFlow gives up its start while that moves.
+          # A lost node may have been the primary, and LangFlow aborts its start during a database failover.
           vars:
             langflow_start_tries: 2
 
-        - name: Let what uses its libraries follow
+        - name: Restart the services that use LangFlow's Python environment
           ansible.builtin.include_role:
             name: upgrade
             tasks_from: settle
 
-        - name: Run a flow
+        - name: Run a test flow on the node
           ansible.builtin.include_role:
             name: verify
             tasks_from: flow
           vars:
             verify_url: "{{ __upgrade_node_url }}"
 
-        - name: Count it
+        - name: Record that the new version runs on the node
           ansible.builtin.group_by:
             key: upgrade_started
           changed_when: false
       rescue: *remember
 
-# Not for a node that was lost alone: a restore around a member that may be alive is the greater harm, and the others are well.
-- name: "7. Stop: see whether it has to go back"
+# A lost node alone causes no rollback: the others are healthy, and a restore without a member that may be alive is riskier.
+- name: "7. Offline: decide whether to roll back"
   hosts: upgrade_stop
   become: true
   tasks:
-    # Over a migration there is no way back without a restore point. That of an earlier run is none: people may have worked since.
-    - name: Group the nodes for the way back
+    # Rolling back a migration needs a restore point from this run. Users may have written data since an earlier run's restore point.
+    - name: Group the nodes for the rollback
       ansible.builtin.group_by:
         key: "{{ item }}"
       loop: >-
@@ -205,31 +205,31 @@
       changed_when: false
       when: not ansible_check_mode and (__upgrade_failed or groups['upgrade_started'] is not defined)
 
-- name: "7a. Stop: back, after a failure"
+- name: "7a. Offline: roll back after a failure"
   ansible.builtin.import_playbook: upgrade_back.yml
 
-# Whatever goes wrong from here on shall call somebody.
-- name: "8. Call whom it concerns again"
+# Any failure from here on must alert the operator.
+- name: "8. Re-enable alerts"
   hosts: langflow
   become: true
   tasks:
-    - name: Lift the silence
+    - name: Lift the upgrade silence
       ansible.builtin.include_tasks: tasks/silence.yml
       vars: {silence: lift, silenced: upgrade}
       when: __upgrade_moves
 
-- name: "9. Verify"
+- name: "9. Verify the site"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: "{{ __upgrade_switched }}"}
 
-- name: "10. Say how it ended"
+- name: "10. Report the result"
   hosts: langflow
   become: true
   tasks:
-    - name: End a canary
+    - name: Give a former canary a full share of traffic
       ansible.builtin.include_tasks: tasks/full_share.yml
 
-    - name: Say it
+    - name: Report the result of the upgrade
       ansible.builtin.include_role:
         name: upgrade
         tasks_from: tell

@@ -1,33 +1,33 @@
 ---
-# From a stop back to the version before, on the database of before where that was migrated. For upgrade.yml and upgrade_undo.yml.
-- name: "Back: the version before in its place"
+# Offline rollback to the previous version. Restores the database if it was migrated. Imported by upgrade.yml and upgrade_undo.yml.
+- name: "Rollback: switch to the previous version"
   hosts: upgrade_back
   become: true
   tasks:
-    - name: Call nobody because of it
+    - name: Silence alerts for the planned downtime
       ansible.builtin.include_tasks: tasks/silence.yml
       vars: {silence: silence, silenced: upgrade_stop}
 
-    - name: Stop
+    - name: Stop LangFlow
       ansible.builtin.include_role:
         name: langflow
         tasks_from: stop
       vars:
         langflow_keep_stopped: true
 
-    # Not at the end: a restore that fails ends the run, and LangFlow may serve by then.
-    - name: Give the node the traffic back that a stop took from it
+    # Done early, because a failed restore ends the run and LangFlow may be serving by then.
+    - name: Undo the node's drain from the offline upgrade
       ansible.builtin.include_tasks: tasks/undrain.yml
 
-    # After an upgrade that failed with the settings of then; in an undo, which may come much later, with those of the inventory.
-    - name: Put the release before in its place
+    # A failed upgrade returns to the saved settings. An undo may come much later, so it uses the inventory's settings.
+    - name: Switch to the previous LangFlow release
       ansible.builtin.include_role:
         name: langflow
         tasks_from: "{{ __upgrade_back_by | default('go_back') }}"
       vars:
         langflow_former_release: "{{ __upgrade_back_to }}"
 
-- name: "Back: the database of before"
+- name: "Rollback: restore the database to the restore point"
   ansible.builtin.import_playbook: restore.yml
   vars:
     restore_what: database
@@ -37,30 +37,30 @@
     restore_confirm: "{{ restore_site_name }}"
   when: groups['upgrade_restore'] is defined
 
-- name: "Back: LangFlow starts"
+- name: "Rollback: start LangFlow"
   hosts: upgrade_back
   become: true
   tasks:
-    - name: Start
+    - name: Start LangFlow
       ansible.builtin.include_role:
         name: langflow
         tasks_from: start
 
-    - name: Let what uses its libraries follow
+    - name: Restart the services that use LangFlow's Python environment
       ansible.builtin.include_role:
         name: upgrade
         tasks_from: settle
 
-# Not one by one: a node that is lost in its turn would end the run, with the others out of traffic.
-- name: "Stop: traffic for every node that stays with the new version, and its end"
+# Not serial: a node lost during its batch would end the run and leave the others drained.
+- name: "Offline: return upgraded nodes to traffic and end the downtime"
   hosts: upgrade_stop:upgrade_back
   become: true
   tasks:
-    - name: Give the node its traffic back
+    - name: Return the LangFlow node to traffic
       ansible.builtin.include_tasks: tasks/undrain.yml
       when: inventory_hostname not in groups['upgrade_back'] | default([])
 
-    # Whatever is wrong from here on shall call somebody.
-    - name: Call whom it concerns again
+    # Any failure from here on must alert the operator.
+    - name: Lift the silence for the planned downtime
       ansible.builtin.include_tasks: tasks/silence.yml
       vars: {silence: lift, silenced: upgrade_stop}

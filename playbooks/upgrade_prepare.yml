@@ -1,30 +1,30 @@
 ---
-# In a quiet hour before upgrade.yml: a release gets onto the nodes, beside the one that runs, and says what it thinks of the flows in Git.
+# Run in a quiet hour before upgrade.yml. Installs a release beside the running one and validates the flows in Git with it.
 # Nothing is restarted: docs/flows.md#before-an-upgrade-of-langflow
 #   ansible-playbook -i inventories/mysite playbooks/upgrade_prepare.yml -e langflow_version=1.13.1 -e flows_repository=/srv/flows
-- name: "1. The new release, beside the one that runs"
+- name: "1. Install the new release beside the running one"
   hosts: langflow
   become: true
-  # It takes a processor for minutes: the others serve meanwhile.
+  # The installation uses one CPU for minutes. The other nodes serve meanwhile.
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Check the settings
+    - name: Validate the LangFlow settings
       ansible.builtin.include_role:
         name: langflow
         tasks_from: check
 
-    - name: Install it
+    - name: Install the new LangFlow release
       ansible.builtin.include_role:
         name: langflow
         tasks_from: install
 
-- name: "2. What it says of the flows in Git"
+- name: "2. Validate the flows in Git with the new release"
   hosts: langflow
   become: true
   gather_facts: false
   tasks:
-    - name: Ask it on one node
+    - name: Validate the flows on the first node
       ansible.builtin.include_role:
         name: upgrade
         tasks_from: old_flows

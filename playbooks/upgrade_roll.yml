@@ -1,99 +1,99 @@
 ---
-# One node after the other, out of traffic meanwhile, who is out already first, the holder of the virtual IP last. The first that fails goes back and ends it.
-# For upgrade.yml and upgrade_undo.yml: the role upgrade made the groups. An empty one makes an empty play.
-- name: "Roll: the next node"
+# Drains and upgrades one node at a time: drained nodes first, the VIP owner last. The first failure rolls back and ends the upgrade.
+# Imported by upgrade.yml, upgrade_undo.yml and canary.yml. The upgrade role creates the groups, which may be empty.
+- name: "Rolling: switch the next node to the target version"
   hosts: upgrade_roll_out:upgrade_roll_first:upgrade_roll_last
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    # __upgrade_done: a canary that this run promotes was rolled by it before.
-    - name: Leave it alone after a failure, or with the version already
+    # __upgrade_done: this run has already upgraded the canary that it now promotes.
+    - name: Skip the node after a failure or if already upgraded
       ansible.builtin.meta: end_host
       when: __upgrade_failed or ansible_check_mode or __upgrade_done
 
-    - name: Change over
+    - name: Switch the node to the target LangFlow version
       block:
-        - name: Take the node out of traffic
+        - name: Drain the LangFlow node
           ansible.builtin.include_tasks: tasks/drain.yml
 
-        - name: Know that it is no longer as it was
+        - name: Record that the node is being changed
           ansible.builtin.set_fact:
             __upgrade_touched: true
 
-        # Nor at boot: an old version must not meet a schema that it does not know.
-        - name: Stop
+        # Keep LangFlow stopped across reboots: an old version must not start on a schema that it does not know.
+        - name: Stop LangFlow on the failed node
           ansible.builtin.include_role:
             name: langflow
             tasks_from: stop
           vars:
             langflow_keep_stopped: true
 
-        - name: Switch to the new release
+        - name: Switch to the new LangFlow release
           ansible.builtin.include_role:
             name: langflow
             tasks_from: configure
 
-        - name: Start
+        - name: Start LangFlow
           ansible.builtin.include_role:
             name: langflow
             tasks_from: start
           vars:
             langflow_start_tries: 1
 
-        - name: Let what uses its libraries follow
+        - name: Restart the services that use LangFlow's Python environment
           ansible.builtin.include_role:
             name: upgrade
             tasks_from: settle
 
-        - name: Prove that a flow runs on it
+        - name: Run a test flow on the node
           ansible.builtin.include_role:
             name: verify
             tasks_from: flow
           vars:
             verify_url: "{{ __upgrade_node_url }}"
 
-        - name: Give the node its traffic back
+        - name: Return the LangFlow node to traffic
           ansible.builtin.include_tasks: tasks/undrain.yml
 
-        - name: Count it
+        - name: Record that the node is upgraded
           ansible.builtin.group_by:
             key: upgrade_through
           changed_when: false
 
       rescue:
-        - name: Remember why
+        - name: Record the upgrade failure
           ansible.builtin.include_role:
             name: upgrade
             tasks_from: failed
 
-        - name: Ask whether the release before may start
+        - name: Check whether the previous release recognises the schema
           ansible.builtin.include_role:
             name: upgrade
             tasks_from: may_return
 
-        - name: Give it its traffic back, where nothing else was done
+        - name: Return the unchanged node to traffic
           ansible.builtin.include_tasks: tasks/undrain.yml
           when: not __upgrade_touched | default(false)
 
-        - name: Go back
+        - name: Roll back the failed node
           ansible.builtin.include_tasks: tasks/return.yml
           when: __upgrade_touched | default(false) and __upgrade_known.rc == 0
 
-        - name: Leave it out, where the schema forbids that
+        - name: Keep the node drained if the schema prevents a rollback
           when: __upgrade_touched | default(false) and __upgrade_known.rc != 0
           block:
-            - name: Stop
+            - name: Stop LangFlow
               ansible.builtin.include_role:
                 name: langflow
                 tasks_from: stop
               vars:
                 langflow_keep_stopped: true
 
-            - name: Count it
+            - name: Record that the node stays out of service
               ansible.builtin.group_by:
                 key: upgrade_left_out
               changed_when: false
 
-- name: "Roll back"
+- name: Roll back the upgraded nodes after a failure
   ansible.builtin.import_playbook: upgrade_roll_back.yml

@@ -1,25 +1,25 @@
 ---
-# Those that have the new version go back to the release before, one by one. For upgrade_roll.yml and canary.yml.
-- name: "Roll back: those that were through, where the schema allows"
+# Returns upgraded nodes to the previous release, one at a time. Imported by upgrade_roll.yml and canary.yml.
+- name: "Rollback: revert the upgraded nodes if the schema allows"
   hosts: upgrade_through
   become: true
   serial: 1
   any_errors_fatal: true
   tasks:
-    - name: Leave it alone when all went well, or when it had the version before this began
+    - name: Skip the node if nothing failed or an earlier run upgraded the node
       ansible.builtin.meta: end_host
       when: not __upgrade_failed or __upgrade_done
 
-    - name: Ask whether the release before may start
+    - name: Check whether the previous release recognises the schema
       ansible.builtin.include_role:
         name: upgrade
         tasks_from: may_return
 
-    - name: Go back
+    - name: Drain and roll back the node
       when: __upgrade_known.rc == 0
       block:
-        - name: Take the node out of traffic
+        - name: Drain the LangFlow node
           ansible.builtin.include_tasks: tasks/drain.yml
 
-        - name: Go back
+        - name: Return the node to the previous LangFlow release
           ansible.builtin.include_tasks: tasks/return.yml

@@ -1,38 +1,38 @@
 ---
-# Takes LangFlow back to the version before the last upgrade: docs/upgrade.md. Set langflow_version to that version first. Node by node
-# where the schema is the same; else the database is restored to the moment before the upgrade, and what was changed since is gone.
-- name: "0. Who answers"
+# Rolls LangFlow back to the version before the last upgrade: docs/upgrade.md. Set langflow_version to that version first.
+# The rollback is rolling if the schema is unchanged. Otherwise it restores the pre-upgrade database, and all later changes are lost.
+- name: "0. Check that the LangFlow nodes are reachable"
   ansible.builtin.import_playbook: upgrade_reach.yml
 
-- name: "1. Look, judge, ask"
+- name: "1. Run the pre-checks and confirm the rollback"
   hosts: langflow
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Refuse while new secrets are on their way
+    - name: Refuse to run during a secret rotation
       ansible.builtin.include_tasks: tasks/rotated.yml
 
-    - name: Look at the cluster
+    - name: Read the cluster status
       ansible.builtin.include_tasks: tasks/status.yml
 
-    - name: Decide
+    - name: Choose the rollback method
       ansible.builtin.include_role:
         name: upgrade
         tasks_from: undo
 
-# It would refuse later too, with LangFlow stopped.
-- name: "1a. Who answers, where the way is a restore"
+# The restore would refuse later anyway, but with LangFlow already stopped.
+- name: "1a. Check that the nodes are reachable if the rollback needs a restore"
   ansible.builtin.import_playbook: restore_reach.yml
   when: groups['upgrade_restore'] is defined
 
-# It refuses where there is no room, where the backup is no longer kept, or while Patroni is paused.
-- name: "1b. What the restore would do, and what speaks against it"
+# A restore refuses to run if disk space is short, the backup has expired or Patroni is paused.
+- name: "1b. Plan the restore and check for blockers"
   hosts: postgresql
   become: true
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Ask before LangFlow stops
+    - name: Run the restore pre-checks before LangFlow stops
       ansible.builtin.include_role:
         name: restore
         tasks_from: foresee
@@ -43,55 +43,55 @@
         restore_backup: "{{ __upgrade_way_back.backup }}"
       when: groups['upgrade_restore'] is defined
 
-- name: "1c. Call nobody because of it"
+- name: "1c. Silence alerts"
   hosts: langflow
   become: true
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Silence what will be noticed
+    - name: Silence alerts for the rollback
       ansible.builtin.include_tasks: tasks/silence.yml
       vars: {silence: silence, silenced: upgrade}
       when: __upgrade_moves
 
-- name: "2. The release before, in case it was removed"
+- name: "2. Reinstall the previous release if missing"
   hosts: upgrade_back:upgrade_roll_first:upgrade_roll_last
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Install it
+    - name: Install the previous LangFlow release
       ansible.builtin.include_role:
         name: langflow
         tasks_from: install
 
-- name: "3a. Roll: node by node"
+- name: "3a. Rolling: roll back one node at a time"
   ansible.builtin.import_playbook: upgrade_roll.yml
 
-- name: "3b. Restore: the version and the database of before"
+- name: "3b. Offline: restore the previous version and database"
   ansible.builtin.import_playbook: upgrade_back.yml
 
-# Whatever goes wrong from here on shall call somebody.
-- name: "4. Call whom it concerns again"
+# Any failure from here on must alert the operator.
+- name: "4. Re-enable alerts"
   hosts: langflow
   become: true
   tasks:
-    - name: Lift the silence
+    - name: Lift the upgrade silence
       ansible.builtin.include_tasks: tasks/silence.yml
       vars: {silence: lift, silenced: upgrade}
       when: __upgrade_moves
 
-- name: "5. Verify"
+- name: "5. Verify the site"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: "{{ __upgrade_switched }}"}
 
-- name: "6. Say how it ended"
+- name: "6. Report the result"
   hosts: langflow
   become: true
   tasks:
-    - name: End a canary
+    - name: Give a former canary a full share of traffic
       ansible.builtin.include_tasks: tasks/full_share.yml
 
-    - name: Say it
+    - name: Report the result of the rollback
       ansible.builtin.include_role:
         name: upgrade
         tasks_from: tell

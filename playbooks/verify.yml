@@ -1,5 +1,5 @@
 ---
-# Proves that the cluster answers through the virtual IP. Changes nothing.
+# Verifies that the cluster answers through the virtual IP. Changes nothing.
 - name: "Verify: the cluster answers, a flow runs, the virtual IP has exactly one owner"
   hosts: balancer
   tags: [always]

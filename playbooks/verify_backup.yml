@@ -1,11 +1,11 @@
 ---
-# Proves the newest backup: restores it into a scratch database on a standby and compares it with the primary. Changes nothing else.
-- name: "Prove the newest backup"
+# Restore test: restores the latest backup into a scratch database on a standby and compares it with the primary. Changes nothing else.
+- name: Run a restore test of the latest backup
   hosts: postgresql
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Restore and compare
+    - name: Restore the backup and compare with the primary
       ansible.builtin.include_role:
         name: restore
         tasks_from: prove

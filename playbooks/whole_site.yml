@@ -1,7 +1,7 @@
 ---
-# First in the playbooks that look, judge or work on one machine for the whole site: --limit skips such a play, and the next ones go on without it.
-# "all" is there because --limit would skip a play for "localhost", and "localhost" because an inventory may have no other host.
-- name: Refuse to leave nodes out
+# Imported first by playbooks in which one host acts for the whole site: --limit would skip that play and let the later plays run.
+# "all" is needed because --limit skips a play for "localhost" alone. "localhost" covers an inventory without hosts.
+- name: Require a run on the whole site
   hosts: all:localhost
   gather_facts: false
   any_errors_fatal: true

@@ -3,7 +3,7 @@
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Do it
+    - name: Deploy the site from the air-gapped controller
       ansible.builtin.command:
         argv: ["{{ ansible_playbook_python }}", "{{ playbook_dir }}/lib/offline.py", deploy]
       changed_when: true

@@ -1,6 +1,6 @@
 ---
-# Three nodes and a controller whose way out is cut, and one signed archive: the whole site is deployed from it, as docs/airgap.md says.
-# An hour, and rules in this machine's packet filter, so `make test` does not call it: `make molecule S=airgap`.
+# Deploys three air-gapped nodes from an air-gapped controller and one signed archive, as docs/airgap.md describes.
+# Takes an hour and adds firewall rules on the host, so not part of `make test`: `make molecule S=airgap`.
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.62.0/24

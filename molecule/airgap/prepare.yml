@@ -1,9 +1,9 @@
 ---
-- name: Make the archive and cut the way out
+- name: Prepare the air-gapped lab
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Do it
+    - name: Build the archive and block outbound network access
       ansible.builtin.command:
         argv: ["{{ ansible_playbook_python }}", "{{ playbook_dir }}/lib/offline.py", prepare]
       changed_when: true

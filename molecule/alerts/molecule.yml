@@ -1,6 +1,6 @@
 ---
-# All that watches, with logs and traces: what it costs at rest, and whether every alert is told in its time, and its end.
-# Nearly two hours, most of it the patience of the rules, so `make test` does not call it: `make molecule S=alerts`.
+# Full monitoring with logs and traces: measures the idle overhead and checks that every alert fires in time and resolves.
+# Takes nearly two hours, mostly waiting for alert rules, so not part of `make test`: `make molecule S=alerts`.
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.28.0/24

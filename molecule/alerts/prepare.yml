@@ -1,16 +1,16 @@
 ---
-- name: Watch as a site does that has everything
+- name: Enable all monitoring features
   hosts: localhost
   gather_facts: false
   vars_files: [../shared/vars/operator.yml]
   tasks:
-    - name: Build the store of logs and the collector of traces
+    - name: Build the log store and the trace collector
       ansible.builtin.command:
         argv: [langflow-ha, bundle, build, --only=logs, --only=traces]
       changed_when: true
 
-    # Over the other scenarios' slow paces: with these, the cost would be less than a site's and alerts later.
-    - name: Turn both on, and leave all paces as they are on a site
+    # Overwrites the lab's longer check intervals, which would understate the overhead and delay the alerts.
+    - name: Enable logs and traces with production check intervals
       ansible.builtin.copy:
         content: |
           central_logs: true

@@ -1,23 +1,23 @@
 ---
-- name: See what watching costs, and that it tells
+- name: Measure the monitoring overhead and test the alerts
   hosts: localhost
   gather_facts: false
   vars_files: [../shared/vars/operator.yml]
   tasks:
-    # In this order: the deployment keeps two cores so busy that LangflowCpuBusy is on its way, and would come before its cause.
-    - name: Leave the nodes alone for ten minutes, then break them
+    # Idle first: the deployment keeps two cores so busy that LangflowCpuBusy is pending and would fire before its drill.
+    - name: Measure the idle nodes for ten minutes, then inject faults
       block:
-        - name: Look at the nodes at rest, and refuse more than the bounds
+        - name: Check the idle resource usage against the limits
           ansible.builtin.command:
             argv: [langflow-ha, cost, "--lab={{ lab }}"]
           register: cost
           changed_when: false
 
-        - name: Show what watching costs
+        - name: Show the monitoring overhead
           ansible.builtin.debug:
             msg: "{{ cost.stdout }}"
       always:
-        - name: Refuse an alert that is late, has no end, or could not be tried
+        - name: Check that every alert fires in time and resolves
           ansible.builtin.command:
             argv: [langflow-ha, drill, alerts, --all, "--lab={{ lab }}", "--report={{ noticed }}"]
           changed_when: true

@@ -1,9 +1,9 @@
 ---
-# A table is lost and comes back as of the moment before, seconds ago; then the newest backup is proven row for row.
-- name: Lose a table and bring it back
+# Drops a table and recovers it by point-in-time recovery (PITR). Then runs a restore test of the latest backup.
+- name: Drop a table and restore the database
   hosts: localhost
   gather_facts: false
-  # What is read from the output of other commands here must be plain.
+  # Command output is parsed here, so it must have no colour codes.
   environment:
     ANSIBLE_FORCE_COLOR: "0"
     ANSIBLE_NOCOLOR: "1"
@@ -29,7 +29,7 @@
       register: cluster
       changed_when: false
 
-    - name: Make a table and lose it
+    - name: Create and drop a test table
       ansible.builtin.command:
         argv: "{{ on_primary + ['--args', 'psql -d langflow -U langflow -v ON_ERROR_STOP=1 -Atc \"' ~ item ~ '\"'] }}"
       loop:
@@ -40,7 +40,7 @@
       register: lost
       changed_when: true
 
-    - name: Bring the database back to the moment between
+    - name: Restore the database to a time before the drop
       ansible.builtin.command:
         argv:
           - ansible-playbook
@@ -52,14 +52,14 @@
         # PostgreSQL writes +00 for an offset without minutes.
         moment: "{{ lost.results[1].stdout | regex_search('moment=(.*)', '\\1') | first | regex_replace('([+-]\\d\\d)$', '\\1:00') }}"
 
-    - name: Count its rows
+    - name: Count the rows of the restored table
       ansible.builtin.command:
         argv: "{{ on_primary + ['--args', 'psql -d langflow -U langflow -v ON_ERROR_STOP=1 -Atc \"SELECT count(*) FROM dear\"'] }}"
       register: counted
       changed_when: false
       failed_when: counted.rc != 0 or '1000' not in counted.stdout_lines
 
-    - name: Prove the newest backup
+    - name: Run a restore test of the latest backup
       ansible.builtin.command:
         argv: [ansible-playbook, "--inventory={{ inventory }}", "{{ project }}/playbooks/verify_backup.yml"]
       changed_when: false

@@ -1,9 +1,9 @@
 ---
-# Those that need neither minutes nor a quiet machine; `make drills` runs all of them.
-- name: Put the cluster under faults
+# Only the short drills that tolerate a busy host. `make drills` runs all of them.
+- name: Run fault drills on the cluster
   hosts: localhost
   gather_facts: false
-  # What is read from the output of other commands must be plain.
+  # Command output is parsed here, so it must have no colour codes.
   environment: {ANSIBLE_FORCE_COLOR: "0", ANSIBLE_NOCOLOR: "1"}
   vars:
     scenario: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
@@ -28,7 +28,7 @@
       vars:
         drills: [vip-power, haproxy-kill, keepalived-kill]
 
-    # Its load is wider, and more than two slow cores can serve even with every node up: no client would ever recover.
+    # This drill's full load is more than two slow cores can serve even with all nodes up, so no client would recover.
     - name: Run the drill of a killed LangFlow
       ansible.builtin.import_tasks: tasks/drill.yml
       vars:

@@ -1,5 +1,5 @@
 ---
-# Three converged nodes: everything from nothing, twice, under faults.
+# Three nodes that run every tier: a fresh deployment, an idempotence check, drills and a restore.
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.20.0/24
@@ -11,8 +11,8 @@ scenario:
     - converge
     - idempotence
     - side_effect drills.yml
-    # After the drills: it restarts every LangFlow, and the first flow that one runs is slow.
+    # After the drills, because the restore restarts every LangFlow and the first flow after a restart is slow.
     - side_effect backup.yml
-    # Once, after all that could break something.
+    # Runs once, after every step that could break something.
     - verify
     - destroy

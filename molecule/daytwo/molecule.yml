@@ -1,9 +1,9 @@
 ---
-# What an operator changes on a serving cluster, each under the load of clients, of whom nobody may notice it: settings, certificates, secrets,
-# maintenance, switchovers, packages, flows, nodes. What they did notice is in .lab/molecule-daytwo-noticed.md afterwards, as a table for
-# docs/benchmarks.md. About 90 minutes on two cores without other work, so not part of `make test`: `make molecule S=daytwo`.
-# Some of them, by a regular expression of their names: `OPERATIONS='flows|switchover' make molecule S=daytwo`.
-# Those of flows build on each other, and a removal on the addition before it: `OPERATIONS='one more|that node'`.
+# Day-two operations under load, which clients must not notice: settings, certificates, secrets, maintenance, switchovers, packages,
+# flows and nodes. The client impact is written to .lab/molecule-daytwo-noticed.md, as a table for docs/benchmarks.md.
+# Takes about 90 minutes on two idle cores, so not part of `make test`: `make molecule S=daytwo`.
+# Select operations by a regular expression on their names: `OPERATIONS='flows|switchover' make molecule S=daytwo`.
+# The flow operations build on each other, and the node removal needs the addition before it: `OPERATIONS='one more|that node'`.
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.27.0/24

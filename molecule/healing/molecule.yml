@@ -1,6 +1,6 @@
 ---
-# What a site does by itself: a spare joins when an alert fires, a timer finds flows that differ, two LangFlows that leak are restarted one after the other.
-# Half an hour, most of it the patience of the rules, so `make test` does not call it: `make molecule S=healing`.
+# Self-healing: a spare node joins when an alert fires, a timer detects flow drift, and two leaking LangFlows restart one after the other.
+# Takes half an hour, mostly waiting for alert rules, so not part of `make test`: `make molecule S=healing`.
 ansible:
   env:
     LAB_OPTIONS: --nodes 1 --subnet 198.18.26.0/24
@@ -13,7 +13,7 @@ scenario:
     - create
     - prepare
     - converge
-    # The tests act: they make the alert and the leaks.
+    # The tests themselves trigger the alert and the memory leaks.
     - verify
     - destroy
 verifier:

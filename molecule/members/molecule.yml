@@ -1,7 +1,7 @@
 ---
-# etcd and Valkey grow from three members to five and shrink again, under the load of clients, of whom nobody may notice it. What they did
-# notice is in .lab/molecule-members-noticed.md afterwards. Not part of `make test`: `make molecule S=members`.
-# Apart from `daytwo`, and without monitoring: five nodes with all parts of the kit fill two cores, and pages are late whatever is done to them.
+# etcd and Valkey grow from three members to five and shrink again under load, which clients must not notice.
+# The client impact is written to .lab/molecule-members-noticed.md. Not part of `make test`: `make molecule S=members`.
+# Separate from `daytwo` and without monitoring, because five nodes with all components saturate two cores and slow down page loads.
 ansible:
   env:
     LAB_OPTIONS: --topology unwatched --subnet 198.18.29.0/24

@@ -1,27 +1,26 @@
 ---
-# What NFS takes of a site, on virtual machines: they have a kernel of their own, and so an NFS client and server.
-# LangFlow would take minutes to start there; a small program stands for it (stand_in.py). The packet filter is left out:
-# Debian's user-mode Linux lacks nftables' family inet. No facts: the roles need none, and machines as slow as these gather
-# for a minute.
-- name: The server
+# Deploys the NFS parts of a site on virtual machines, whose own kernels provide the NFS client and server.
+# A stub (stand_in.py) replaces LangFlow, which would take minutes to start. There is no firewall, because Debian's user-mode Linux
+# lacks the nftables family inet. No facts are gathered: the roles need none, and gathering takes a minute on these machines.
+- name: Deploy the NFS server
   hosts: nfs_server
   gather_facts: false
   become: true
   roles:
     - role: nfs_server
 
-- name: What stands for LangFlow
+- name: Install the LangFlow stub
   hosts: langflow
   gather_facts: false
   become: true
   tasks:
-    - name: Create its group
+    - name: Create the langflow group
       ansible.builtin.group:
         name: langflow
         gid: "{{ langflow_user_id }}"
         system: true
 
-    - name: Create its user
+    - name: Create the langflow user
       ansible.builtin.user:
         name: langflow
         uid: "{{ langflow_user_id }}"
@@ -30,7 +29,7 @@
         home: /var/lib/langflow
         shell: /usr/sbin/nologin
 
-    - name: Install the program
+    - name: Install the stub program
       ansible.builtin.copy:
         src: stand_in.py
         dest: /usr/local/lib/stand_in.py
@@ -38,7 +37,7 @@
         group: root
         mode: "0755"
 
-    - name: Write its unit
+    - name: Write the stub's systemd unit
       ansible.builtin.template:
         src: langflow.service.j2
         dest: /etc/systemd/system/langflow.service
@@ -47,30 +46,30 @@
         mode: "0644"
       register: unit
 
-    - name: Enable it
+    - name: Enable the stub service
       ansible.builtin.systemd_service:
         name: langflow.service
         enabled: true
         daemon_reload: "{{ unit is changed }}"
 
-- name: The share
+- name: Mount the NFS share
   hosts: langflow
   gather_facts: false
   become: true
   roles:
     - role: nfs_mount
 
-- name: Start what stands for LangFlow
+- name: Start the LangFlow stub
   hosts: langflow
   gather_facts: false
   become: true
   tasks:
-    - name: Start it
+    - name: Start the stub service
       ansible.builtin.systemd_service:
         name: langflow.service
         state: started
 
-- name: Health agents
+- name: Deploy the health agents
   hosts: cluster
   gather_facts: false
   become: true
@@ -79,7 +78,7 @@
   roles:
     - role: health_agent
 
-- name: What the backups copy files with
+- name: Install the file copy tool for backups
   hosts: langflow
   gather_facts: false
   become: true

@@ -1,6 +1,6 @@
 ---
-# NFS between virtual machines: a real client and a real server, and what happens when one of them goes.
-# A quarter of an hour on a busy machine, so `make test` does not call it: `make molecule S=nfs`.
+# NFS between virtual machines: a real client and server, and the loss of either.
+# Takes about 15 minutes, so not part of `make test`: `make molecule S=nfs`.
 ansible:
   env:
     LAB_OPTIONS: --topology nfs --subnet 198.18.23.0/24 --memory 400
@@ -14,7 +14,7 @@ scenario:
     - create
     - converge
     - idempotence
-    # The faults are tests: each undoes what it did, and waits until all is well again.
+    # The tests inject the faults. Each test reverts its fault and waits until the nodes are healthy.
     - verify
     - destroy
 verifier:

@@ -1,5 +1,5 @@
 ---
-# Files and backups in an object store that is not MinIO, and not the site's: versitygw, over TLS by an authority of its own.
+# Files and backups in external object storage other than MinIO: versitygw, over TLS with its own CA.
 ansible:
   env:
     LAB_OPTIONS: --topology s3 --subnet 198.18.24.0/24

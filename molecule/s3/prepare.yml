@@ -1,9 +1,9 @@
 ---
-- name: Start the object store that the site finds
+- name: Provide external object storage
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Start it
+    - name: Start the external S3 server
       ansible.builtin.command:
         argv: ["{{ ansible_playbook_python }}", "{{ playbook_dir }}/lib/store.py"]
       changed_when: true

@@ -1,5 +1,5 @@
 ---
-# Takes an old instance over into the scenario's cluster, the way docs/adopt.md says it.
+# Adopts an old instance into the scenario's cluster, as docs/adopt.md describes.
 - name: Adopt an old instance
   hosts: localhost
   gather_facts: false
@@ -12,12 +12,12 @@
       - "--inventory={{ lab }}/inventory"
       - "--inventory={{ project }}/molecule/shared/old/hosts.yml"
   tasks:
-    - name: Make the old instance
+    - name: Create the old instance
       ansible.builtin.command:
         argv: "{{ playbook + [project ~ '/molecule/shared/old/make.yml'] }}"
       changed_when: true
 
-    - name: Try without its key
+    - name: Check that the adoption refuses to run without the old secret key
       ansible.builtin.command:
         argv: "{{ playbook + ['--check', project ~ '/playbooks/adopt.yml'] }}"
       register: refused
@@ -25,7 +25,7 @@
       # A message longer than a line is folded.
       failed_when: refused.rc == 0 or refused.stdout | regex_replace('\s+', ' ') is not search('langflow-ha secrets set langflow-secret-key')
 
-    - name: Take its key over
+    - name: Import the old instance's secret key
       ansible.builtin.command:
         argv:
           - langflow-ha
@@ -36,12 +36,12 @@
           - "--from-file={{ lab }}/old-secret-key"
       changed_when: true
 
-    - name: Adopt
+    - name: Run the adoption playbook
       ansible.builtin.command:
         argv: "{{ playbook + ['--extra-vars', 'adopt_yes=molecule-' ~ scenario, project ~ '/playbooks/adopt.yml'] }}"
       register: adopted
       changed_when: true
 
-    - name: Show how long it took
+    - name: Show the downtime of the adoption
       ansible.builtin.debug:
         msg: "{{ adopted.stdout_lines | select('search', 'from the stop of the old instance') | list }}"

@@ -1,5 +1,5 @@
 ---
-# Takes an adoption back, the way docs/adopt.md says it: each side has its own people again. The playbook's end sees a flow run.
+# Undoes an adoption as docs/adopt.md describes: the cluster and the old instance get their own users back. The playbook ends with a test flow.
 - name: Undo the adoption
   hosts: localhost
   gather_facts: false
@@ -8,17 +8,17 @@
     scenario: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
     inventory: "--inventory={{ project }}/.lab/molecule-{{ scenario }}/inventory"
   tasks:
-    - name: Give the cluster its own key again
+    - name: Restore the cluster's previous secret key
       ansible.builtin.command:
         argv: [langflow-ha, secrets, set, langflow-secret-key, --previous, "{{ inventory }}"]
       changed_when: true
 
-    - name: Give it its own database again
+    - name: Restore the cluster's previous database
       ansible.builtin.command:
         argv: [ansible-playbook, "{{ inventory }}", "--extra-vars=adopt_yes=molecule-{{ scenario }}", "{{ project }}/playbooks/adopt_undo.yml"]
       changed_when: true
 
-    - name: Go back to the old instance
+    - name: Return to the old instance
       ansible.builtin.command:
         argv: [ansible-playbook, "{{ inventory }}", "--inventory={{ project }}/molecule/shared/old/hosts.yml", "{{ project }}/molecule/shared/old/again.yml"]
       changed_when: true

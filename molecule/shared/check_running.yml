@@ -1,5 +1,5 @@
 ---
-# `--check --diff` of the site playbook on the cluster as it runs must find nothing to change.
+# `site.yml --check --diff` must report no change on the running cluster.
 - name: Check a running cluster
   hosts: localhost
   gather_facts: false
@@ -18,7 +18,7 @@
       register: check
       changed_when: false
 
-    - name: Refuse a cluster that differs from its inventory
+    - name: Check that the cluster matches the inventory
       ansible.builtin.assert:
         that: check.stdout is not search('changed=[1-9]')
         fail_msg: >-

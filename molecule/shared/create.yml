@@ -1,5 +1,5 @@
 ---
-- name: Create the machines
+- name: Create the lab machines
   hosts: localhost
   gather_facts: false
   vars:
@@ -7,17 +7,16 @@
     options: "{{ lookup('ansible.builtin.env', 'LAB_OPTIONS') | split }}"
     variables: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/.lab/molecule-{{ scenario }}/inventory/group_vars/all"
   tasks:
-    # Before the lab has a vault, which Ansible would read for every later task, without its password.
+    # Runs before the lab has a vault, which Ansible would try to read for every later task without the password.
     - name: Create the directory of the lab's variables
       ansible.builtin.file:
         path: "{{ variables }}"
         state: directory
         mode: "0755"
 
-    # All nodes share this machine's processors. On two slow cores three nodes used three quarters of them to ask each other whether they
-    # are well; when one came back from a power cut, no LangFlow had enough left to answer. A frozen LangFlow, a primary and a store that are
-    # gone are noticed later than their drills allow; the scenarios do not run these.
-    - name: Have the nodes ask less often than on a site, and wait longer for an answer
+    # All nodes share the host's CPUs. On two slow cores, health checks at production intervals starve LangFlow. With these intervals, a frozen
+    # LangFlow, a lost primary and lost object storage are detected later than their drills allow, so the scenarios do not run those drills.
+    - name: Set longer health check intervals and timeouts for the lab
       ansible.builtin.copy:
         content: |
           haproxy_check_inter_ms: 5000

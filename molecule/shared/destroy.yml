@@ -1,5 +1,5 @@
 ---
-- name: Remove the machines
+- name: Remove the lab machines
   hosts: localhost
   gather_facts: false
   vars:

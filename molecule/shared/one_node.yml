@@ -1,6 +1,6 @@
 ---
-# `--limit` to one node of a running cluster: it works without the others and undoes nothing.
-- name: Run on one node
+# A run with `--limit` on one node of a running cluster must succeed and change nothing.
+- name: Run site.yml on one node
   hosts: localhost
   gather_facts: false
   vars:
@@ -17,7 +17,7 @@
       register: run
       changed_when: run.stdout is search('changed=[1-9]')
 
-    - name: Refuse a change, for nothing was wanted
+    - name: Check that the limited run changed nothing
       ansible.builtin.assert:
         that: run is not changed
         fail_msg: "{{ run.stdout_lines | select('search', '^changed:|changed=[1-9]') | join('; ') }}"

@@ -1,5 +1,5 @@
 ---
-# Does what the scenario lists in its vars/operations.yml, each under the load of clients.
+# Runs each operation in the scenario's vars/operations.yml under client load.
 - name: Change a serving cluster
   hosts: localhost
   gather_facts: false
@@ -9,25 +9,25 @@
     wanted: "{{ lookup('ansible.builtin.env', 'OPERATIONS') }}"
     chosen: "{{ operations | selectattr('name', 'search', wanted) }}"
   tasks:
-    - name: Refuse to try nothing
+    - name: Check that at least one operation is selected
       ansible.builtin.assert:
         that: chosen | length > 0
         fail_msg: "OPERATIONS is '{{ wanted }}': give a regular expression that is in one of {{ operations | map(attribute='name') }}"
         quiet: true
 
-    - name: Begin a new table
+    - name: Remove the previous client impact table
       ansible.builtin.file:
         path: "{{ noticed }}"
         state: absent
 
-    - name: Try every operation
+    - name: Run the selected operations
       ansible.builtin.include_tasks: tasks/operation.yml
       loop: "{{ chosen }}"
       loop_control:
         loop_var: work
         label: "{{ work.name }}"
 
-    - name: Refuse a failure
+    - name: Check that no operation failed
       ansible.builtin.assert:
         that: failed_operations is undefined
         fail_msg: "Failed: {{ failed_operations | default([]) | join('; ') }}. What clients noticed: {{ noticed }}"

@@ -1,5 +1,5 @@
 ---
-# State on one Debian 13 node, LangFlow and balancers on two Debian 12 nodes, one of them serving.
+# The data tier on one Debian 13 node. LangFlow and balancers on two Debian 12 nodes, in active-standby mode.
 ansible:
   env:
     LAB_OPTIONS: --topology tiers --subnet 198.18.21.0/24

@@ -1,5 +1,5 @@
 ---
-- name: Remove what the scenario wrote into the kit
+- name: Remove the scenario's files from the kit
   hosts: localhost
   gather_facts: false
   tasks:
@@ -8,5 +8,5 @@
         path: "{{ playbook_dir }}/../../roles/langflow/files/requirements-1.12.7-cp313.txt"
         state: absent
 
-- name: Remove the machines
+- name: Remove the lab machines
   ansible.builtin.import_playbook: ../shared/destroy.yml

@@ -1,6 +1,6 @@
 ---
-# Three real releases of LangFlow: node by node under load and back, by the announced stop, one that cannot start, and back.
-# An hour, so not part of `make test`.
+# Uses three real LangFlow releases: a rolling upgrade and rollback under load, a release that cannot start, an offline upgrade and its rollback.
+# Takes an hour, so not part of `make test`.
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.22.0/24

@@ -1,6 +1,6 @@
 ---
-# A node that was out takes part again. Parameter: proved, whether a flow has to run on it before it gets traffic.
-- name: Tell the health agent
+# Returns a node from maintenance. Parameter: proved, whether a test flow must run on the node before it gets traffic.
+- name: Turn off maintenance mode in the health agent
   ansible.builtin.include_role:
     name: maintenance
     tasks_from: agent
@@ -13,7 +13,7 @@
     tasks_from: start
   when: __is.langflow
 
-- name: Prove that a flow runs on it
+- name: Run a test flow on the node
   ansible.builtin.include_role:
     name: verify
     tasks_from: flow
@@ -21,6 +21,6 @@
     verify_url: "{{ __upgrade_node_url }}"
   when: proved | default(false) and __is.langflow
 
-- name: Give it its traffic back
+- name: Return the LangFlow node to traffic
   ansible.builtin.include_tasks: undrain.yml
   when: __is.langflow

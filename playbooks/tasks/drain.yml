@@ -1,12 +1,12 @@
 ---
-# Parameter: stopped, whether LangFlow is already. Then there is no turn to leave: an agent that awaits its LangFlow would be awaited in vain.
-- name: Leave the turn to a LangFlow that restarts by itself
+# Parameter: stopped, whether LangFlow is already stopped. The wait is then skipped: an agent that waits for its LangFlow would never finish.
+- name: Wait until no health agent is restarting LangFlow
   ansible.builtin.include_role:
     name: health_agent
     tasks_from: await_others
   when: not stopped | default(false)
 
-- name: Take the node out of traffic on every balancer
+- name: Drain the node on every balancer
   ansible.builtin.include_role:
     name: haproxy
     tasks_from: drain

@@ -1,6 +1,6 @@
 ---
-# A version that every node has is no canary's any more. For upgrade.yml and upgrade_undo.yml.
-- name: Give the node its full share of traffic
+# The canary ends once all nodes run the same version. Included by upgrade.yml and upgrade_undo.yml.
+- name: Give the node a full share of traffic
   ansible.builtin.include_role:
     name: canary
     tasks_from: lift

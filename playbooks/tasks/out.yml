@@ -1,35 +1,35 @@
 ---
-# The node's traffic and duties go to others. For plays with serial: 1.
-- name: Take LangFlow out of traffic
+# Moves the node's traffic and leader roles to other nodes. For plays with serial: 1.
+- name: Drain the LangFlow node
   ansible.builtin.include_tasks: drain.yml
   when: __is.langflow
 
-- name: Tell the health agent
+- name: Turn on maintenance mode in the health agent
   ansible.builtin.include_role:
     name: maintenance
     tasks_from: agent
   vars:
     maintenance_state: "on"
 
-- name: Let another be the Valkey master
+- name: Switch the Valkey master to another node
   ansible.builtin.include_role:
     name: valkey
     tasks_from: hand_over
   when: __is.valkey
 
-- name: Let another be the primary
+- name: Switch the PostgreSQL primary to another node
   ansible.builtin.include_role:
     name: postgresql
     tasks_from: hand_over
   when: __is.postgresql
 
-- name: See whether it holds the virtual IP
+- name: Check whether the node owns the VIP
   ansible.builtin.include_role:
     name: keepalived
     tasks_from: locate
   when: __is.balancer
 
-- name: Let another hold it
+- name: Move the VIP to another balancer
   ansible.builtin.include_role:
     name: keepalived
     tasks_from: restart

@@ -1,5 +1,5 @@
 ---
-- name: Let them go on, on every balancer
+- name: Release the queued API requests on every balancer
   ansible.builtin.include_role:
     name: haproxy
     tasks_from: hold

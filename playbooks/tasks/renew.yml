@@ -1,26 +1,26 @@
 ---
-# What uses files that an update replaced: by a boot, or part by part, each well again before the next.
-- name: See what that is
+# Restarts the processes that use files replaced by an update: by a reboot, or one component at a time, each healthy before the next.
+- name: Find the services that use outdated files
   ansible.builtin.include_role:
     name: update_packages
     tasks_from: decide
 
-- name: Boot
+- name: Stop LangFlow and reboot the node
   when: __update_packages_boot
   block:
-    # While all that it needs to finish its work still runs.
+    # Stop LangFlow first, while its backends still run and it can finish its work.
     - name: Stop LangFlow
       ansible.builtin.include_role:
         name: langflow
         tasks_from: stop
       when: __is.langflow
 
-    - name: Boot the node
+    - name: Reboot the node
       ansible.builtin.include_role:
         name: update_packages
         tasks_from: boot
 
-- name: Restart the kit's parts
+- name: Restart the kit's components that use outdated files
   ansible.builtin.include_role:
     name: "{{ part.role }}"
     tasks_from: restart
@@ -30,12 +30,12 @@
     label: "{{ part.role }}"
   when: __update_packages_restart | intersect(part.units) | length > 0
 
-- name: Restart the others
+- name: Restart other services that use outdated files
   ansible.builtin.include_role:
     name: update_packages
     tasks_from: restart
 
-- name: Wait until every part is well
+- name: Wait until every component is healthy
   ansible.builtin.include_role:
     name: "{{ part.role }}"
     tasks_from: "{{ part.after_absence if part.after_absence is defined and __was_away else part.await }}"
@@ -44,6 +44,6 @@
     loop_var: part
     label: "{{ part.role }}"
   vars:
-    # Also in the run before, which may have ended before the part had what it missed.
+    # Includes downtime in an earlier run, which may have ended before the component caught up.
     __was_away: >-
       {{ __update_packages_turn == 'out' or __update_packages_boot or __update_packages_restart | intersect(part.units) | length > 0 }}

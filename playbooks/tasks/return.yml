@@ -1,26 +1,26 @@
 ---
-# The release before, on a node that is out of traffic, and its traffic again. For upgrade_roll.yml.
-- name: Stop
+# Starts the previous release on a drained node and returns it to traffic. Included by upgrade_roll.yml and upgrade_roll_back.yml.
+- name: Stop LangFlow
   ansible.builtin.include_role:
     name: langflow
     tasks_from: stop
 
-- name: Put the release before in its place
+- name: Switch to the previous LangFlow release
   ansible.builtin.include_role:
     name: langflow
     tasks_from: go_back
   vars:
     langflow_former_release: "{{ __upgrade_back_to }}"
 
-- name: Start
+- name: Start LangFlow
   ansible.builtin.include_role:
     name: langflow
     tasks_from: start
 
-- name: Let what uses its libraries follow
+- name: Restart the services that use LangFlow's Python environment
   ansible.builtin.include_role:
     name: upgrade
     tasks_from: settle
 
-- name: Give the node its traffic back
+- name: Return the LangFlow node to traffic
   ansible.builtin.include_tasks: undrain.yml

@@ -1,6 +1,6 @@
 ---
-# LangFlow would be configured, and tried, with values that the servers may not know yet: it could not start.
-- name: Refuse while new secrets are on their way
+# LangFlow would get secrets that the servers may not accept yet, and would fail to start.
+- name: Refuse to run during a secret rotation
   ansible.builtin.assert:
     that: rotate_secrets_former | length == 0
     fail_msg: >-

@@ -1,8 +1,8 @@
 ---
-# Parameters: silenced (an entry of __silences), silence ("silence" or "lift"). By one Alertmanager that answers; the others learn it from that one.
-# Not by run_once, which takes an Alertmanager that is not reached, ignored or not, for the loss of every node of the play.
-# Not for a play with `connection: local`: what it delegates to a node would run on the controller.
-- name: Tell Alertmanager
+# Parameters: silenced (a key of __silences), silence ("silence" or "lift"). One reachable Alertmanager is told, and it informs the others.
+# No run_once: it would treat an unreachable Alertmanager as the loss of every host in the play, even with ignore_unreachable.
+# Do not use in a play with `connection: local`: tasks delegated to a node would run on the controller.
+- name: Create or lift the Alertmanager silence
   ansible.builtin.include_role:
     name: alertmanager
     tasks_from: "{{ silence }}"
@@ -18,7 +18,7 @@
     alertmanager_silence_duration: "{{ __silences[silenced].duration }}"
   when: inventory_hostname == ansible_play_batch | first and __watcher | length > 0 and not ansible_check_mode
 
-- name: Say that there is nobody to tell
+- name: Report that no Alertmanager is reachable
   ansible.builtin.debug:
     msg: "Alerts and silences are as before: no host of the group monitoring answers"
   when: inventory_hostname == ansible_play_batch | first and __watcher | length == 0 and groups['monitoring'] | default([]) | length > 0

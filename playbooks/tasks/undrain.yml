@@ -1,5 +1,5 @@
 ---
-- name: Give the node its traffic back on every balancer
+- name: Return the node to traffic on every balancer
   ansible.builtin.include_role:
     name: haproxy
     tasks_from: undrain

@@ -1,7 +1,7 @@
 """Load filters and tests before Ansible's workers are forked.
 
-Each task on each host has a worker of its own, which would otherwise load every file of filters anew: a third of what a
-short task costs the controller.
+Each task on each host has its own worker, which would otherwise load every filter file again. That is a third of the
+controller's cost for a short task.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ description:
 
 
 class CallbackModule(CallbackBase):  # type: ignore[misc]
-    """What Ansible looks for in a callback file."""
+    """Provide the callback plugin under the class name that Ansible requires."""
 
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "aggregate"

@@ -1,4 +1,4 @@
-"""Shim: the filter lives in langflow_ha.filters, where it is typed and tested."""
+"""Expose the filter from langflow_ha.filters, where it is typed and tested."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def cluster_members(names: Any, hostvars: Any) -> list[dict[str, str]]:
 
 
 class FilterModule:
-    """What Ansible looks for in a filter file."""
+    """Provide the filter plugin under the class name that Ansible requires."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Return the filters of this file by name."""

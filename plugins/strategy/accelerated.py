@@ -1,4 +1,4 @@
-"""Ansible's linear strategy, run through Mitogen where that works.
+"""Run Ansible's linear strategy through Mitogen where possible.
 
 Mitogen keeps one Python process on each node instead of starting one for each task.
 """
@@ -47,7 +47,7 @@ def mixins() -> tuple[type, ...]:
 
 
 class StrategyModule(*mixins(), Linear):  # type: ignore[misc]
-    """What Ansible looks for in a strategy file."""
+    """Provide the strategy plugin under the class name that Ansible requires."""
 
     def run(self, iterator: Any, play_context: Any) -> Any:
         """Run one play."""

@@ -1,6 +1,6 @@
 ---
-# Runs `drills` once each.
-# What they leave behind is checked once for all of them: backup.yml proves a backup of it, with LangFlow's own check-integrity.
+# Runs each of `drills` once.
+# Data integrity is checked once for all drills: the restore test in backup.yml runs LangFlow's check-integrity.
 - name: Run each drill once
   ansible.builtin.command:
     argv: >-
@@ -9,13 +9,13 @@
          + (drills | map('regex_replace', '^', '--drill=') | list) }}
   register: run
   changed_when: true
-  # 1: one failed; 3: one was skipped, for the cluster was not well at that moment. Both are told below, in words.
+  # Exit code 1: a drill failed; 3: a drill was skipped because the cluster was unhealthy. The next task reports both.
   failed_when: run.rc not in [0, 1, 3]
   until: run.rc != 3
   retries: 3
   delay: 60
 
-- name: Refuse a drill that failed or was skipped
+- name: Check that no drill failed or was skipped
   ansible.builtin.assert:
     that: run.rc == 0
     fail_msg: "{{ run.stdout }}"

@@ -1,5 +1,5 @@
 ---
-# verify_data.yml looks for it afterwards.
+# verify_data.yml checks this data after the upgrade.
 - name: Store data before the upgrade
   hosts: localhost
   connection: local

@@ -8,15 +8,15 @@
     project: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
     had: "{{ lookup('ansible.builtin.file', project ~ '/.lab/molecule-' ~ scenario ~ '/old-instance.json') | from_json }}"
   tasks:
-    - name: Start it
+    - name: Start the old LangFlow service
       ansible.builtin.command:
         argv: "{{ adopt_source_start }}"
       changed_when: true
 
-    - name: Wait until it answers
+    - name: Wait until the old instance answers
       ansible.builtin.import_tasks: answers.yml
 
-    - name: Log in there as before, and no longer in the cluster
+    - name: Check that an old user can log in to the old instance but not to the cluster
       ansible.builtin.uri:
         url: "http://{{ item.at }}/api/v1/login"
         method: POST

@@ -1,5 +1,5 @@
 ---
-- name: Wait until it answers
+- name: Wait for the old instance's health check
   ansible.builtin.uri:
     url: http://127.0.0.1:7900/health_check
     timeout: 5

@@ -1,5 +1,5 @@
 ---
-# Beside the lab's inventory: the last LangFlow node is also the host of an old instance.
+# Extends the lab's inventory: the last LangFlow node also hosts an old instance.
 all:
   vars:
     adopt_source_directory: /srv/langflow-old

@@ -1,6 +1,6 @@
 ---
-# A LangFlow as people have it before they have a cluster: one service, SQLite, its own secret key, in use.
-- name: Make an old instance
+# A typical single-node LangFlow: one service, SQLite, its own secret key and user data.
+- name: Create an old instance
   hosts: adopt_source
   become: true
   gather_facts: false
@@ -10,7 +10,7 @@
     project: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
     password: "{{ lookup('ansible.builtin.password', '/dev/null', length=16) }}"
   tasks:
-    - name: Make its directory
+    - name: Create the old instance's directory
       ansible.builtin.file:
         path: "{{ old }}"
         state: directory
@@ -18,7 +18,7 @@
         group: langflow
         mode: "0700"
 
-    - name: Write its password
+    - name: Write the old instance's superuser password
       ansible.builtin.copy:
         content: "LANGFLOW_SUPERUSER_PASSWORD={{ password }}\n"
         dest: "{{ old }}/environment"
@@ -27,41 +27,41 @@
         mode: "0600"
         force: false
 
-    - name: Write its unit
+    - name: Write the old instance's systemd unit
       ansible.builtin.copy:
         src: langflow-old.service
         dest: /etc/systemd/system/langflow-old.service
         mode: "0644"
 
-    - name: Start it
+    - name: Start the old instance
       ansible.builtin.systemd_service:
         name: langflow-old.service
         state: started
         daemon_reload: true
 
-    - name: Wait until it answers
+    - name: Wait until the old instance answers
       ansible.builtin.import_tasks: answers.yml
 
-    - name: Copy what fills it
+    - name: Copy the test data script and flow
       ansible.builtin.copy:
         src: "{{ item }}"
         dest: "{{ old }}/"
         mode: "0644"
       loop: [fill.py, "{{ project }}/scripts/langflow_ha/drill/data/echo_flow.json"]
 
-    - name: Read its password
+    - name: Read the old instance's superuser password
       ansible.builtin.slurp:
         src: "{{ old }}/environment"
       register: environment_file
 
-    - name: Fill it
+    - name: Fill the old instance with test data
       ansible.builtin.command:
         argv: [python3, "{{ old }}/fill.py", http://127.0.0.1:7900, "{{ old }}/echo_flow.json", ann]
         stdin: "{{ (environment_file.content | b64decode).partition('=')[2] }}"
       register: filled
       changed_when: true
 
-    - name: Keep what has to be there later
+    - name: Save the expected data for later checks
       ansible.builtin.copy:
         content: "{{ filled.stdout }}"
         dest: "{{ project }}/.lab/molecule-{{ scenario }}/old-instance.json"
@@ -72,7 +72,7 @@
       vars:
         ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-    - name: Fetch its key, as an operator would
+    - name: Fetch the old instance's secret key
       ansible.builtin.fetch:
         src: "{{ old }}/secret_key"
         dest: "{{ project }}/.lab/molecule-{{ scenario }}/old-secret-key"

@@ -1,9 +1,9 @@
 ---
-- name: Try it, and go on when it fails
+- name: Run the operation and continue after a failure
   block:
-    - name: Do it under load
+    - name: Run the operation under load
       ansible.builtin.include_tasks: under_load.yml
   rescue:
-    - name: Remember the failure
+    - name: Record the failed operation
       ansible.builtin.set_fact:
         failed_operations: "{{ failed_operations | default([]) + [work.name] }}"

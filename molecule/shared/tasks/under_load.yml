@@ -1,7 +1,7 @@
 ---
-# Runs `work` under the drills' clients: its name, a playbook with arguments (`run`), commands without clients that come `first` or `then`,
-# options of `drill during`, and the words that it `fails_with` where it should. What clients noticed is added to the table `noticed`.
-- name: Make ready
+# Runs `work` under the drill load and adds the client impact to the table `noticed`. Keys of `work`: `name`, `run` (a playbook with arguments),
+# `first` and `then` (commands run without load), `options` (for `drill during`) and `fails_with` (the text of an expected failure).
+- name: Run the preparation commands
   ansible.builtin.command:
     argv: "{{ preparation }}"
   loop: "{{ work.first | default([]) }}"
@@ -19,16 +19,16 @@
     must_fail: ["{{ ansible_playbook_python }}", "{{ project }}/molecule/shared/lib/fails_with.py", "{{ work.fails_with }}"]
   register: worked
   changed_when: true
-  # 3: it did not begin, for the cluster has not settled, or its first backup is not made yet.
+  # Exit code 3: not started, because the cluster has not settled or has no backup yet.
   until: worked.rc != 3
   retries: 20
   delay: 15
 
-- name: Show what clients noticed
+- name: Show the client impact
   ansible.builtin.debug:
     msg: "{{ worked.stdout_lines[-12:] }}"
 
-- name: Tidy up
+- name: Run the cleanup commands
   ansible.builtin.command:
     argv: "{{ tidying }}"
   loop: "{{ work.then | default([]) }}"

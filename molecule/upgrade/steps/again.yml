@@ -1,18 +1,18 @@
 ---
-# There is nothing to do, and nothing changes.
-- name: Upgrade again
+# A repeated upgrade must change nothing.
+- name: Repeat the upgrade
   hosts: localhost
   gather_facts: false
   environment: "{{ plain }}"
   vars_files: [../../shared/vars/operator.yml, ../vars/steps.yml]
   tasks:
-    - name: Name the version
+    - name: Set the LangFlow version in the inventory
       ansible.builtin.copy:
         content: "---\nlangflow_version: 1.13.0\n"
         dest: "{{ version_file }}"
         mode: "0644"
 
-    - name: Run it
+    - name: Check that upgrade.yml changes nothing
       ansible.builtin.command:
         argv: "{{ playbook + [project ~ '/playbooks/upgrade.yml'] }}"
       register: again

@@ -1,12 +1,12 @@
 ---
-# Over the migrations, so by a restore; what was written since the upgrade is gone, which is what was asked for.
-- name: Go back
+# Rolling back the migrations needs a restore. Data written since the upgrade is lost, as intended.
+- name: Roll back the offline upgrade
   hosts: localhost
   gather_facts: false
   environment: "{{ plain }}"
   vars_files: [../../shared/vars/operator.yml, ../vars/steps.yml]
   tasks:
-    - name: Name the version
+    - name: Set the LangFlow version in the inventory
       ansible.builtin.copy:
         content: "---\nlangflow_version: 1.12.8\n"
         dest: "{{ version_file }}"

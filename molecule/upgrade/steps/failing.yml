@@ -1,19 +1,19 @@
 ---
-# Under load: an outage, no acknowledged write lost, and the older release serves again by itself.
+# Under load: expects an outage, no lost acknowledged write, and an automatic rollback to the older release.
 - name: Try a release that cannot start
   hosts: localhost
   gather_facts: false
   environment: "{{ plain }}"
   vars_files: [../../shared/vars/operator.yml, ../vars/steps.yml]
   tasks:
-    - name: Name the version
+    - name: Set the LangFlow version in the inventory
       ansible.builtin.copy:
         content: "---\nlangflow_version: 1.13.0\n"
         dest: "{{ version_file }}"
         mode: "0644"
 
-    # With a directory that it may not make, LangFlow ends at its start; the database is migrated by then.
-    - name: Upgrade, and see it go back
+    # LangFlow cannot create this directory and exits at startup, after the database has been migrated.
+    - name: Upgrade LangFlow and expect an automatic rollback
       ansible.builtin.include_tasks: "{{ project }}/molecule/shared/tasks/under_load.yml"
       vars:
         work:
@@ -22,7 +22,7 @@
           fails_with: The database is the one of the restore point
           run: [upgrade.yml, '--extra-vars={"langflow_extra_environment": {"LANGFLOW_CONFIG_DIR": "/proc/nowhere"}}']
 
-    - name: Name the version that runs
+    - name: Reset the inventory to the running LangFlow version
       ansible.builtin.copy:
         content: "---\nlangflow_version: 1.12.8\n"
         dest: "{{ version_file }}"

@@ -1,6 +1,6 @@
 ---
-# 1.12.7 to 1.12.8 and back, and there again by a canary's figures: no migration, so node by node, and no request may fail.
-- name: Upgrade node by node
+# Upgrades 1.12.7 to 1.12.8, rolls back, and upgrades again through a canary. There is no migration, so all steps are rolling and no request may fail.
+- name: Test rolling upgrades
   hosts: localhost
   gather_facts: false
   environment: "{{ plain }}"
@@ -8,7 +8,7 @@
   vars:
     canary: [canary.yml, --extra-vars=canary_node=n3 canary_share=25 canary_minutes=2 canary_decide=true]
   tasks:
-    - name: Roll
+    - name: Run each rolling step
       ansible.builtin.include_tasks: ../tasks/roll_once.yml
       loop:
         - version: 1.12.8
@@ -16,7 +16,7 @@
           run: [upgrade_prepare.yml, "--extra-vars=flows_repository={{ flows }}"]
         - {version: 1.12.8, run: [upgrade.yml]}
         - {version: 1.12.7, run: [upgrade_undo.yml]}
-        # What it has in flight ends with it.
+        # Requests in flight fail when the canary crashes.
         - version: 1.12.8
           name: "`canary.yml` to a release that crashes, and back by itself"
           first: ["{{ run_script + ['--args=' ~ playbook_dir ~ '/../files/crash_once.sh 1.12.8', 'n3'] }}"]

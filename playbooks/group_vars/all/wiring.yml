@@ -1,10 +1,9 @@
 ---
-# How the inventory becomes the variables of roles: the only file that knows both group names and role variables.
-# Operators set the site variables (docs/reference.md) in their inventory; role variables that are not wired here can be
-# set there too. What is wired here wins over the inventory's `all` group on purpose: it follows from the topology. So no
-# variable of operators may have its default here.
+# Maps the inventory's groups and site variables (docs/reference.md) to role variables, so that roles need no group names.
+# Operators can also set role variables that are not wired here. Values here follow from the topology and override the inventory's
+# `all` group on purpose. So never define an operator's variable here: read it with `default()`.
 
-# Where the kit lies. A playbook elsewhere than in playbooks/ has to say it itself.
+# The kit's root directory. A playbook outside playbooks/ must set this itself.
 __project: "{{ playbook_dir }}/.."
 
 # The large files are compressed already. Compressing a bundle again costs a minute of CPU for each node.
@@ -24,7 +23,7 @@ __members_of_inventory:
   minio: "{{ (groups['minio'] | default([]) if __storage == 'minio' else []) | cluster_members(hostvars) }}"
   nfs_server: "{{ (groups['nfs_server'] | default([]) if __storage == 'nfs' else []) | cluster_members(hostvars) }}"
   monitoring: "{{ groups['monitoring'] | default([]) | cluster_members(hostvars) }}"
-# Hosts that are to leave: in no other group, so that nobody takes them for members (playbooks/remove_node.yml).
+# Hosts to be removed (playbooks/remove_node.yml). They are in no other group, so that no role treats them as members.
 __removed: "{{ groups['removed'] | default([]) | cluster_members(hostvars) }}"
 __monitored: "{{ __members.monitoring | length > 0 }}"
 __bracketed: "{{ '[%s]' | format(__address) if ':' in __address else __address }}"
@@ -60,7 +59,7 @@ base_no_proxy: "{{ no_proxy_hosts | default([]) }}"
 base_extra_ca_certificates: "{{ extra_ca_certificates | default([]) }}"
 base_time_sync_enabled: "{{ time_sync_enabled | default(true) }}"
 base_ntp_servers: "{{ ntp_servers | default([]) }}"
-# The public name too: the nodes prove the cluster by it, also before it is in the DNS.
+# Includes the public name: the nodes verify the cluster through it, even before it is in DNS.
 base_hosts: >-
   {{ __members.cluster
      + ([{'name': __public_name, 'address': __vip_addresses[0]}] if __public_name not in __vip_addresses else []) }}
@@ -85,13 +84,13 @@ tls_shown_at: >-
      + ([{'port': 4318}] if trace_collector_store_enabled else [])
      + [{'port': 9100}] }}
 
-# --- firewall: who talks to whom ---
+# --- firewall: allowed connections ---
 __firewall_map:
-  # Both, for a port that a router in front hands on to 22 is not the node's own.
+  # Both ports, because ansible_port may belong to a router that forwards to port 22.
   - {name: ssh, ports: [22, "{{ ansible_port | default(22) }}"], sources: "{{ __operators }}", at: cluster}
   - {name: web, ports: [80, 443], sources: "{{ client_networks | default(['0.0.0.0/0', '::/0']) }}", at: balancer}
   - {name: web from the cluster itself, ports: [80, 443], from: cluster, at: balancer}
-  # Where the virtual IP is in another network than the cluster's addresses, nodes ask it from the addresses that they have there.
+  # If the VIP is in a different network from the cluster addresses, nodes connect to it from their addresses in that network.
   - {name: web from beside the virtual IP, ports: [80, 443], sources: "{{ __vips if vip_interface | default('') else [] }}", at: balancer}
   - {name: virtual IP, protocol: vrrp, sources: "{{ __members.balancer | map(attribute='address') }}", at: balancer}
   - {name: langflow from the balancers, ports: [7860], from: balancer, at: langflow}
@@ -135,7 +134,7 @@ etcd_members: "{{ __members.etcd }}"
 etcd_node_name: "{{ inventory_hostname }}"
 etcd_address: "{{ __address }}"
 etcd_cluster_token: "{{ site_name | default('langflow') }}"
-# The second only serves metrics, to who has a certificate of the site: Prometheus need not reach the keys.
+# The second URL serves only metrics and requires a site certificate, so Prometheus needs no access to etcd's keys.
 etcd_metrics_urls: "{{ ['http://127.0.0.1:2381'] + (['https://%s:2381' | format(__bracketed)] if __monitored else []) }}"
 postgresql_members: "{{ __members.postgresql }}"
 postgresql_node_name: "{{ inventory_hostname }}"
@@ -144,7 +143,7 @@ postgresql_scope: "{{ site_name | default('langflow') }}"
 postgresql_before_hand_over: "{{ playbook_dir }}/tasks/hold.yml"
 postgresql_after_hand_over: "{{ playbook_dir }}/tasks/release.yml"
 postgresql_etcd_hosts: "{{ __members.etcd | map(attribute='address') | map('regex_replace', '$', ':2379') | list }}"
-# A lost host must cost Patroni no time-out on the etcd member there, or the fast failover would be none.
+# Patroni must not wait for a timeout on a lost host's etcd member, or fast failover would gain nothing.
 postgresql_etcd_own_member_alone: "{{ __fast_failover }}"
 postgresql_archive_command: "{{ 'pgbackrest --stanza=%s archive-push %%p' | format(backup_site_name) if backup_enabled else '' }}"
 postgresql_writable_paths: "{{ [backup_directory] if __backup_target == 'directory' else [] }}"
@@ -153,7 +152,7 @@ postgresql_replication_password: "{{ secret_postgresql_replication_password }}"
 postgresql_rewind_password: "{{ secret_postgresql_rewind_password }}"
 postgresql_rest_password: "{{ secret_patroni_rest_password }}"
 postgresql_client_networks: "{{ __members.langflow | map(attribute='address') | map('regex_replace', '$', '/32') | list }}"
-# The owner is `langflow`; who logs in changes with each new password, so that the former login works until nobody uses it.
+# The owner is `langflow`. The login role changes with each new password, so the previous login works until all clients have switched.
 __database_login: "{{ database_login | default('langflow') }}"
 postgresql_roles: "{{ [__database_owner] + ([__database_login_role] if __database_login != 'langflow' else []) }}"
 __database_owner:
@@ -177,26 +176,26 @@ valkey_former_password: "{{ secret_valkey_password_former | default('') }}"
 valkey_before_hand_over: "{{ postgresql_before_hand_over }}"
 valkey_after_hand_over: "{{ postgresql_after_hand_over }}"
 
-# --- langflow and its local proxy ---
+# --- langflow and the backend proxy ---
 backend_proxy_address: "{{ __address }}"
 backend_proxy_postgresql_members: "{{ __members.postgresql }}"
 backend_proxy_valkey_members: "{{ __members.valkey }}"
 backend_proxy_valkey_password: "{{ secret_valkey_password }}"
 backend_proxy_minio_members: "{{ __members.minio }}"
-# Whoever has taken the pause of a new root user need not say it twice.
+# An operator who accepted the downtime of a MinIO root password rotation need not accept it twice.
 minio_accept: "{{ rotate_secrets_accept | default([]) }}"
 langflow_address: "{{ __address }}"
 langflow_public_url: "https://{{ __public_name }}"
 langflow_superuser_password: "{{ secret_langflow_superuser_password }}"
 langflow_superuser_former_password: "{{ secret_langflow_superuser_password_former | default('') }}"
-# While the database may still have the former key, no other playbook brings the new one.
+# While the database may still be encrypted with the previous key, no other playbook may deploy the new one.
 langflow_secret_key: >-
   {{ undef(hint="LangFlow's own key is being changed: run playbooks/rotate_langflow_key.yml first.")
      if secret_langflow_secret_key_former is defined else secret_langflow_secret_key }}
 langflow_cache_signing_key: "{{ secret_langflow_cache_signing_key }}"
 langflow_database_user: "{{ __database_login }}"
 langflow_database_password: "{{ secret_langflow_database_password }}"
-# Longer than the local proxy lets a connection wait for a primary.
+# Longer than the backend proxy lets a connection wait for a primary.
 langflow_database_connect_timeout: "{{ backend_proxy_database_wait_seconds | default(15) | int + 5 }}"
 langflow_max_upload_megabytes: "{{ [haproxy_max_body_bytes | default(268435456) | int // 1048576, 1] | max }}"
 langflow_job_queue: "{{ 'redis' if __members.valkey else 'asyncio' }}"
@@ -217,14 +216,14 @@ __packages_inventory: >-
   {{ ansible_inventory_sources | first
      if groups['langflow'] | default([]) and hostvars[groups['langflow'] | first].langflow_extra_requirements | default([]) else '' }}
 
-# --- the share: of the group nfs_server, of a filer, or mounted already ---
+# --- the NFS share: from the group nfs_server, from an external server, or already mounted ---
 __share_directory: "{{ external_shared_directory | default('') or '/srv/langflow' }}"
 nfs_server_address: "{{ __address }}"
 # The backups read the share on the database nodes.
 nfs_server_clients: "{{ (__members.langflow + __members.postgresql) | map(attribute='address') | unique | list }}"
 nfs_server_directory: "{{ nfs_exported_directory | default('/srv/nfs/langflow') }}"
 nfs_server_owner_id: "{{ shared_files_owner_id | default(860) }}"
-# Databases read it for the backups alone.
+# Database nodes need the share only for backups.
 __needs_share: "{{ __storage == 'nfs' and (__is.langflow or (__is.postgresql and __backup_target != 'none')) }}"
 nfs_mount_enabled: "{{ __needs_share }}"
 nfs_mount_managed: "{{ not external_shared_directory | default('') }}"
@@ -254,7 +253,7 @@ minio_further_buckets: >-
      if __backup_target == 'minio' else [] }}
 
 # --- backup, restore ---
-# By name, for pgBackRest looks for no address in a certificate; by the local proxy where there is one, for it finds a live member.
+# Uses a host name, because pgBackRest does not match IP addresses in certificates. Prefers the backend proxy, which finds a live member.
 __store_for_databases: >-
   {{ 'https://localhost:9010' if __is.langflow
      else 'https://' ~ (inventory_hostname if __is.minio else (__members.minio | map(attribute='name') | first | default(''))) ~ ':9000' }}
@@ -308,7 +307,7 @@ keepalived_served_by: haproxy.service
 # Keepalived must track the file that the agent writes.
 keepalived_tracked_file: /run/langflow-ha/vip-weight
 health_agent_weight_file: "{{ keepalived_tracked_file }}"
-# With the hand-over itself (slower with rare adverts) it has to be done within the second after which clients try to connect again.
+# The drain and the VIP move (slower with less frequent adverts) must finish within 1 s, when clients retry their connection.
 keepalived_leave_command: [/usr/local/libexec/langflow-ha-haproxy, leave, "{{ '0.3' if keepalived_timing == 'conservative' else '0.5' }}"]
 
 # --- health agent ---
@@ -369,7 +368,7 @@ health_agent_report_data_directories: >-
 health_agent_report_valkey_address: "{{ __address if __is.valkey else '' }}"
 health_agent_report_valkey_password: "{{ secret_valkey_password if __is.valkey else '' }}"
 
-# --- fast failover: with fewer members the survivors have no majority ---
+# --- fast failover: needs three members, or the survivors have no majority ---
 __fast_failover: >-
   {{ (fast_failover | default(true) | bool) and __members.etcd | length >= 3 and __members.cluster | length >= 3 }}
 fast_failover_enabled: "{{ __fast_failover }}"
@@ -477,9 +476,9 @@ __upgrade_failed: "{{ groups['upgrade_failed'] is defined }}"
 __upgrade_switched: >-
   {{ not __upgrade_failed
      and group_names | intersect(['upgrade_through', 'upgrade_started', 'upgrade_back']) | length > 0 }}
-# Also when a node was lost on the way, which no rescue notices.
+# Includes nodes that became unreachable during the upgrade, which no rescue block catches.
 __upgrade_lost: "{{ groups['upgrade_stop'] | default([]) | difference(groups['upgrade_started'] | default([])) }}"
-# Whose LangFlow nobody has seen stopped, in a stop.
+# Nodes of an offline upgrade whose LangFlow is not confirmed as stopped.
 __upgrade_running: "{{ groups['upgrade_stop'] | default([]) | difference(groups['upgrade_stopped'] | default([])) }}"
 __upgrade_way_back: "{{ hostvars[groups['upgrade_restore'] | default(['localhost']) | first].__upgrade_record | default({}) }}"
 
@@ -494,10 +493,10 @@ __canary_decides: "{{ canary_decide | default(false) | bool }}"
 maintenance_nodes: "{{ groups['cluster'] | default([]) }}"
 maintenance_status: "{{ __cluster_status.stdout | from_json }}"
 switchover_status: "{{ __cluster_status.stdout | from_json }}"
-# Times that a playbook asks, every five seconds, whether a node that is back lets another go.
+# How many times a playbook polls, every 5 s, for the cluster to be able to fail over again after a node returns.
 __patience: 60
-# What of the kit an update of packages may restart, in this order: by its role's entry `restart`, when one of the units uses files of before.
-# `await` waits until it is well, `after_absence` is taken instead where it was down.
+# Components that a package update may restart, in this order. The role's `restart` tasks run if one of the units uses outdated files.
+# `await` names the tasks that wait until the component is healthy. `after_absence` replaces them if the component was down.
 __parts:
   - {role: etcd, here: "{{ __is.etcd }}", units: [etcd.service], await: await}
   - {role: postgresql, here: "{{ __is.postgresql }}", units: [patroni.service], await: await}
@@ -522,12 +521,12 @@ removal_site: "{{ site_name | default('langflow') }}"
 removal_nodes: "{{ groups['removed'] | default([]) }}"
 removal_status: "{{ __cluster_status.stdout | from_json }}"
 
-# Whoever can be asked and was not lost since, rather another than the one that is worked on.
+# Monitoring nodes that answered and have not been lost since. __watcher prefers one that is not in maintenance.
 __watchers: >-
   {{ (__cluster_status.stdout | from_json).nodes | rejectattr('error') | map(attribute='name')
      | select('in', groups['monitoring'] | default([])) | reject('in', ansible_play_hosts_all | difference(ansible_play_hosts)) | list }}
 __watcher: "{{ (__watchers | reject('eq', maintenance_node | default('')) | list + __watchers) | first | default('') }}"
-# What users feel is never silenced, except while LangFlow is stopped on purpose.
+# Alerts on user-visible symptoms are never silenced, except during planned LangFlow downtime.
 __of_a_missing_node: 'alertname=~"LangflowFailoverImpossible|LangflowStoreDegraded|LangflowQueueUnreplicated"'
 __of_a_restart: 'alertname=~"LangflowHealthCheckFailing|LangflowTargetDown|LangflowUnitFailed|LangflowFailoverImpossible"'
 __of_a_stop: 'alertname=~"LangflowApiTimeout|LangflowErrorBudgetBurn|LangflowExporterBlind"'
@@ -544,13 +543,13 @@ __silences:
     name: upgrade
     matchers: [["{{ __of_a_restart }}"]]
     duration: 2h
-  # Should nobody lift it, for the controller died: a site that serves nobody has to call somebody soon.
+  # Short, in case the controller dies before it lifts the silence: a site that is down must alert soon.
   upgrade_stop:
     name: stop for an upgrade
     matchers: [["{{ __of_a_stop }}"]]
     duration: 30m
 
-# --- new secrets ---
+# --- secret rotation ---
 rotate_secrets_former: "{{ query('ansible.builtin.varnames', '^(secret_.+|database_login)_former$') }}"
 rotate_secrets_pauses:
   secret_minio_root_password_former: members of the object store know each other by it and restart at once, so files are away for some seconds
@@ -589,7 +588,7 @@ preflight_minio_drives: "{{ minio_drives | default(['/var/lib/minio/drive1', '/v
 preflight_own_disks: "{{ [] if minio_allow_root_disk | default(false) | bool else preflight_minio_drives }}"
 preflight_backup_directory: >-
   {{ backup_directory if __backup_target == 'directory' and __is.postgresql and __members.postgresql | length > 1 else '' }}
-# Not the key, should it be in the same file.
+# Only the certificates, because the file may also contain the private key.
 preflight_edge_certificates: >-
   {{ lookup('ansible.builtin.file', edge_certificate_file) | regex_findall('-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----')
      if edge_certificate_file | default('') else [] }}
@@ -626,7 +625,7 @@ bundle_debs: "{{ [grafana_package] if grafana_package | default('') else [] }}"
 # --- node_exporter ---
 node_exporter_address: "{{ __address }}"
 
-# --- monitoring: nothing of it without hosts in the group ---
+# --- monitoring: disabled if the group has no hosts ---
 exporters_address: "{{ __address }}"
 exporters_postgresql_enabled: "{{ __monitored and __is.postgresql }}"
 exporters_valkey_enabled: "{{ __monitored and __is.valkey }}"
@@ -635,18 +634,18 @@ exporters_valkey_password: "{{ secret_valkey_password }}"
 exporters_probe_enabled: "{{ __is.monitoring }}"
 exporters_probe_server_name: "{{ __public_name if __public_name not in __vip_addresses else '' }}"
 gpu_metrics_enabled: "{{ __monitored }}"
-# All tell the same, so two are enough.
+# All flow exporters report the same data, so two are enough.
 __flow_exporters: "{{ __members.langflow[:2] if __monitored else [] }}"
 langflow_exporter_enabled: "{{ inventory_hostname in __flow_exporters | map(attribute='name') }}"
 langflow_exporter_listen_addresses: "{{ __metrics_addresses }}"
 langflow_exporter_database_user: "{{ __database_login }}"
 langflow_exporter_database_password: "{{ secret_langflow_database_password }}"
-# The pages ask every node for its report, which costs each some tenths of a second: two of them, every two minutes.
+# A status page queries every node, which costs each some tenths of a second. So only two pages are scraped, every two minutes.
 __status_pages: "{{ __members.balancer[:2] }}"
-# 30s: no alert of the level `seconds` reads them, and each answer costs processor time.
+# Jobs with a 30s interval feed no alert of the level `seconds`, and each scrape costs CPU time.
 __scrape_map:
   - {name: node, members: "{{ __members.cluster }}", port: 9100, scheme: https, client_certificate: true, parameters: {"exclude[]": [systemd]}}
-  # To ask systemd is three quarters of a node exporter's work. That of Debian 12 excludes nothing: who reads units names this job.
+  # The systemd collector is three quarters of a node exporter's work. Debian 12's exporter ignores exclude[], so unit queries must name this job.
   - name: units
     members: "{{ __members.cluster }}"
     port: 9100
@@ -673,7 +672,7 @@ __scrape_map:
   - {name: ship, members: "{{ __members.cluster if __central_logs else [] }}", port: 7956, interval: 30s, timeout: 10s}
   - {name: traces, members: "{{ __trace_collectors }}", port: 7957, interval: 30s, timeout: 10s}
   - {name: logs, members: "{{ __members.monitoring if __central_logs else [] }}", port: 9428, scheme: https, password: true, interval: 30s, timeout: 10s}
-  # A certificate that every node shows, and what browsers see.
+  # Probes the certificate that every node serves. __probe_map covers the one that browsers see.
   - {name: probe_certificates, members: "{{ __members.cluster }}", port: 9100, probe: certificate, interval: 5m, timeout: 10s}
 __probe_map:
   - name: probe_api
@@ -729,7 +728,7 @@ grafana_prometheus: >-
 grafana_logs_url: "{{ 'https://' ~ __bracketed ~ ':9428' if __central_logs else '' }}"
 alertmanager_deadman_url: "{{ alert_deadman_url | default('') }}"
 
-# --- logs in one place ---
+# --- central logs ---
 __central_logs: "{{ __monitored and (central_logs | default(false) | bool) }}"
 __log_store_version: >-
   {{ (lookup('ansible.builtin.file', __project ~ '/scripts/langflow_ha/bundle/pins.json') | from_json).victorialogs.version }}
@@ -749,7 +748,7 @@ log_shipper_stores: >-
   {%- endfor -%}
   {{- stores -}}
 
-# --- traces: each LangFlow node has a collector, which delivers to those that keep them and to one of your own ---
+# --- traces: each LangFlow node has a collector, which sends to the monitoring nodes and to an optional external collector ---
 __traces: "{{ traces_enabled | default(false) | bool }}"
 __trace_collectors: >-
   {{ (__members.langflow + (__members.monitoring | rejectattr('name', 'in', __members.langflow | map(attribute='name'))))
@@ -777,5 +776,5 @@ haproxy_trace_sample_percent: "{{ (trace_sample_percent | default(1.0) | float) 
 haproxy_trace_flows: "{{ trace_flows | default([]) if __traces else [] }}"
 langflow_trace_endpoint: "{{ 'http://127.0.0.1:4318/v1/traces' if __traces else '' }}"
 langflow_trace_sample_ratio: "{{ (trace_sample_percent | default(1.0) | float) / 100 }}"
-# The store finds a request's lines on all nodes by it.
+# The log store uses the trace ID to find a request's log lines on all nodes.
 langflow_trace_ids: "{{ __central_logs }}"
