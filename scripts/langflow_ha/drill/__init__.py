@@ -1,1 +1,1 @@
-"""Drills: inject one fault, watch it as a client and on the nodes, and judge it by its budget."""
+"""Drills: inject one fault, observe it from clients and nodes, and compare the result with a budget."""

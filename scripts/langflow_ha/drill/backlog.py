@@ -1,9 +1,8 @@
-"""Slow background runs in one LangFlow's executor and in its queue behind that, before it is taken away.
+"""Fill one LangFlow's executor and queue with slow background runs before the fault.
 
-The target gets more than it executes at once, and so does another LangFlow, whose queue must come through untouched.
-Event readers sit at that other one. Then the client does what a careful client does: at once after the fault it
-submits every run again under the same idempotency key, which must find the same run; and whatever was
-closed without having begun it submits once more, which must run once.
+The target gets more runs than it can execute at once. So does a second LangFlow, whose queue must be unaffected and which serves the event
+readers. Right after the fault, the client resubmits the target's runs with their idempotency keys, which must return the same runs. It
+later resubmits each run that was cancelled before it started, which must then execute once.
 """
 
 from __future__ import annotations
@@ -28,36 +27,36 @@ from langflow_ha.status.site import Node, Site
 
 PORT = 7860
 AT_ONCE = 5
-"""What a LangFlow executes at once (LANGFLOW_BACKGROUND_MAX_CONCURRENCY)."""
+"""Runs that one LangFlow executes concurrently (LANGFLOW_BACKGROUND_MAX_CONCURRENCY)."""
 BEHIND = 2
-"""How many wait behind these."""
+"""Additional runs that wait in the queue."""
 SLOW_S = 40
-"""How long one run takes: longer than the budget, so that a living LangFlow's queue is as long at its end."""
+"""Duration of one run. It exceeds the budget, so a healthy LangFlow's queue does not shrink during the measurement."""
 BEGIN_S = 60.0
-"""How long the first ones may take to begin."""
+"""Timeout for the first runs to start."""
 POLL_S = 1.0
 PATIENCE_S = 30.0
-"""How long the client submits a run again while nobody takes it: a database takes some seconds to find a primary."""
+"""How long the client retries a submission; a database failover takes several seconds."""
 READ_S = 100.0
-"""An event stream that is silent for so long hangs (LangFlow sends a sign of life every 15 s)."""
+"""Read timeout of an event stream. LangFlow sends a keep-alive every 15 s."""
 
 
 class BacklogError(Exception):
-    """The runs could not be brought into place; the text says why."""
+    """The background runs could not be set up; the message says why."""
 
 
 def slow_flow(seconds: int = SLOW_S) -> dict[str, Any]:
-    """Return the echo flow whose input, once it has stored its message, waits for so many seconds."""
+    """Return an echo flow whose input component sleeps for `seconds` after storing its message."""
     return flows.echo_that("import asyncio", f"await asyncio.sleep({seconds})")
 
 
 class Backlog:
-    """What a cluster without LangFlow can put into one: nothing. `runs` and `readers` are what the judge sees."""
+    """The empty backlog of a cluster without LangFlow. `judge.py` evaluates `runs` and `readers`."""
 
     def __init__(self) -> None:
         self.runs: list[BackgroundRun] = []
         self.mine: list[BackgroundRun] = []
-        """Those that the target has."""
+        """The target's runs."""
         self.readers: list[Reader] = []
 
     async def fill(self, target: str) -> None:
@@ -69,17 +68,17 @@ class Backlog:
 
     @property
     def settled(self) -> bool:
-        """Whether every run of the target has a definite state; true where none was wanted."""
+        """Whether all of the target's runs have a final state; true if there are none."""
         return all(run.state in DEFINITE for run in self.mine)
 
     async def retry(self) -> None:
-        """Submit the target's runs once more under the same keys, right after the fault."""
+        """Resubmit the target's runs with the same idempotency keys, right after the fault."""
 
     async def start_over(self) -> None:
-        """Submit anew what was closed before it had begun: the client has learnt that it may."""
+        """Resubmit the runs that were cancelled before they started."""
 
     async def stop(self) -> None:
-        """Follow and read no longer; `verify.settle` takes over."""
+        """Stop polling and reading; `verify.settle` takes over."""
 
 
 class LangflowBacklog(Backlog):
@@ -123,7 +122,7 @@ class LangflowBacklog(Backlog):
             raise BacklogError(f"LangFlow on {node.name} took {accepted} of {len(tokens)} runs")
 
     async def _on(self, node: Node, **options: Any) -> AsyncIterator[dict[str, Any]]:
-        """Yield what `node_runs.py` says on a node; the key travels on standard input."""
+        """Run `node_runs.py` on a node and yield its output; the API key is passed on standard input."""
         url = f"http://{node.cluster_address}:{PORT}"
         source = files("langflow_ha.drill").joinpath("node_runs.py").read_text("utf-8")
         text = json.dumps({"url": url, "key": self.api.key, **options})
@@ -133,7 +132,7 @@ class LangflowBacklog(Backlog):
                 yield json.loads(line)
 
     async def _begun(self) -> None:
-        """Wait until each place executes what it can, and note which runs wait behind."""
+        """Wait until both LangFlows execute `AT_ONCE` runs, and mark the queued runs."""
         places = {run.node for run in self.runs}
         limit = time.monotonic() + BEGIN_S
         while time.monotonic() < limit:
@@ -151,7 +150,7 @@ class LangflowBacklog(Backlog):
         raise BacklogError(f"the slow runs did not begin within {BEGIN_S:g} s")
 
     async def _read(self, node: Node) -> None:
-        """Read one run under execution and one in the queue, at another LangFlow than theirs."""
+        """Read the events of one running and one queued run of the target through another LangFlow."""
         chosen = [next(run for run in self.mine if run.waiting is waits) for waits in (False, True)]
         self.readers = [Reader(run.job, node.name) for run in chosen]
         jobs = [reader.job for reader in self.readers]
@@ -169,7 +168,7 @@ class LangflowBacklog(Backlog):
             run.retried = job
 
     async def _again(self, run: BackgroundRun) -> str:
-        """Submit a run once more under its key until somebody takes it; return the job's id, "" when nobody did."""
+        """Resubmit a run until it is accepted; return the job id, or "" on timeout."""
         limit = time.monotonic() + PATIENCE_S
         while time.monotonic() < limit:
             with contextlib.suppress(httpx.HTTPError, OSError, ValueError, KeyError):
@@ -179,9 +178,9 @@ class LangflowBacklog(Backlog):
         return ""
 
     async def start_over(self) -> None:
-        """Submit anew what was closed before it had begun: the client has learnt that it may.
+        """Resubmit the runs that were cancelled before they started.
 
-        Where the closing was faster than the retry, that one was the new submission already.
+        If a run was cancelled before `retry`, that retry already created the new run.
         """
         for run in self.mine:
             if run.waiting and run.state == "cancelled":

@@ -1,7 +1,7 @@
-"""`langflow-ha drill`: list the drills, run them, report on them, measure throughput.
+"""`langflow-ha drill`: list and run drills, write reports and measure throughput.
 
-Exit codes of `run`: 0 all passed; 1 one failed; 2 it could not start; 3 none failed, but one was skipped.
-With `--plan`: 0 all would run now; 2 the site cannot be used; 3 one would be skipped.
+Exit codes of `run`: 0 all passed; 1 a drill failed; 2 the run could not start; 3 none failed, but one was skipped. With `--plan`: 0 all
+would run now; 2 the site cannot be used; 3 one would be skipped.
 """
 
 from __future__ import annotations
@@ -54,7 +54,7 @@ from langflow_ha.status.remote import SshRemote
 from langflow_ha.status.site import Site
 
 app = typer.Typer(
-    help="Break one thing at a time and measure what a client sees.", no_args_is_help=True
+    help="Inject one fault at a time and measure what clients see.", no_args_is_help=True
 )
 app.command("soak")(soak_cli.soak)
 app.command("alerts")(alerts)
@@ -95,13 +95,13 @@ def run(
         list[str] | None,
         typer.Option("--drill", "-d", help="Id of a drill (repeatable); default: the profile."),
     ] = None,
-    repeat: Annotated[int, typer.Option(help="Repetitions; 0: what the catalogue says.")] = 1,
+    repeat: Annotated[int, typer.Option(help="Repetitions; 0 uses the catalogue's.")] = 1,
     profile: Annotated[str, typer.Option(help="short, full (includes short) or kernel.")] = "short",
     every: Annotated[
         bool, typer.Option("--all", help="The full profile, with the repetitions of the catalogue.")
     ] = False,
     only_plan: Annotated[
-        bool, typer.Option("--plan", help="Print what would be done now, and do nothing.")
+        bool, typer.Option("--plan", help="Print the plan without changing anything.")
     ] = False,
     report: Annotated[Path | None, typer.Option(help="Write the Markdown summary here.")] = None,
     textfile: TextfileOption = None,
@@ -115,7 +115,7 @@ def run(
         bool,
         typer.Option(
             "--safety-only",
-            help="Judge safety and recovery, but no duration, rate or share; wait longer for recovery.",
+            help="Check only safety and recovery, with longer timeouts; ignore timings and failure rates.",
         ),
     ] = False,
     yes_production: ProductionOption = "",
@@ -193,12 +193,12 @@ def write_report(
     inventory: InventoryOption = None,
     vault_password_file: VaultOption = None,
     output: Annotated[
-        Path | None, typer.Option(help="The page; default: report.html beside the records.")
+        Path | None, typer.Option(help="Output file; default: report.html next to the records.")
     ] = None,
     textfile: TextfileOption = None,
     directory: DirectoryOption = None,
 ) -> None:
-    """Make the HTML page of all drills that were ever run on the site."""
+    """Write the HTML report of all recorded drills of the site."""
     site = site_or_exit(name, inventory, vault_password_file)
     journal = record.Journal(directory or site.state_directory)
     try:
@@ -213,13 +213,13 @@ def write_report(
 
 @app.command("window")
 def maintenance_window(
-    calendar: Annotated[str, typer.Option(help="When it opens, as systemd's OnCalendar.")],
-    minutes: Annotated[int, typer.Option(min=1, help="How long it stays open.")],
-    needs: Annotated[int, typer.Option(min=0, help="How many of them have to be left.")] = 0,
+    calendar: Annotated[str, typer.Option(help="Window start, in systemd's OnCalendar format.")],
+    minutes: Annotated[int, typer.Option(min=1, help="Window length in minutes.")],
+    needs: Annotated[int, typer.Option(min=0, help="Minutes that must remain.")] = 0,
 ) -> None:
-    """Tell a schedule whether it may run. Exit code 0: yes; 1: shut; 255: bad expression.
+    """Check whether the maintenance window is open. Exit codes: 0 open; 1 closed or too little time left; 255 invalid expression.
 
-    The codes are those of systemd's ExecCondition: 1 skips the unit, 255 fails it.
+    The codes match systemd's ExecCondition: 1 skips the unit, 255 fails it.
     """
     now = time.time()
     try:
@@ -234,25 +234,25 @@ def maintenance_window(
 
 @app.command("during")
 def during_command(
-    command: Annotated[list[str], typer.Argument(help="What is run, after `--`.")],
+    command: Annotated[list[str], typer.Argument(help="The command to run, after `--`.")],
     name: LabOption = "",
     inventory: InventoryOption = None,
     vault_password_file: VaultOption = None,
     outage: Annotated[
         float | None,
-        typer.Option(min=0, help="Seconds that clients may be without; default: no request fails."),
+        typer.Option(min=0, help="Allowed downtime in seconds; default: no request may fail."),
     ] = None,
     mends: Annotated[
         bool,
         typer.Option(
             "--mends",
-            help="Begin although the cluster is not well: the command mends it, as replace_node.yml does.",
+            help="Start on a degraded cluster, for a command that repairs it, such as replace_node.yml.",
         ),
     ] = False,
     load: LoadOption = 1.0,
-    title: Annotated[str, typer.Option(help="What this is; default: the command.")] = "",
+    title: Annotated[str, typer.Option(help="Name of the run; default: the command.")] = "",
     table: Annotated[
-        Path | None, typer.Option(help="Markdown file: add what clients noticed to its table.")
+        Path | None, typer.Option(help="Append the result to the table in this Markdown file.")
     ] = None,
     yes_production: ProductionOption = "",
 ) -> None:
@@ -277,7 +277,7 @@ async def _during(
     site: Site, command: list[str], judged: Drill, load: float, *, mends: bool
 ) -> Record:
     async with session(site, speaker(), load=load) as engine:
-        # Without LangFlow's own check: the versions before 1.13 have none.
+        # Skip `check-integrity`, which LangFlow versions before 1.13 lack.
         return await during.During(engine, command, mends=mends).run(judged, integrity=False)
 
 
@@ -286,9 +286,9 @@ def remove_leftovers(
     name: LabOption = "",
     inventory: InventoryOption = None,
     vault_password_file: VaultOption = None,
-    check: Annotated[bool, typer.Option("--check", help="Only say what there is.")] = False,
+    check: Annotated[bool, typer.Option("--check", help="Only count the leftovers.")] = False,
 ) -> None:
-    """Remove the flows, files, API keys and messages that killed drills have left; while no drill runs."""
+    """Remove the flows, files, API keys and messages left by killed drills. Use only while no drill is running."""
     site = site_or_exit(name, inventory, vault_password_file)
     try:
         found = asyncio.run(_clean(site, check=check))
@@ -315,10 +315,10 @@ def measure_throughput(
     name: LabOption = "",
     inventory: InventoryOption = None,
     vault_password_file: VaultOption = None,
-    count: Annotated[int, typer.Option(help="Flow runs on each way.")] = 300,
-    concurrency: Annotated[int, typer.Option(help="Clients at a time.")] = 4,
+    count: Annotated[int, typer.Option(help="Flow runs per route.")] = 300,
+    concurrency: Annotated[int, typer.Option(help="Concurrent clients.")] = 4,
 ) -> None:
-    """Compare flow runs through the VIP, TLS and HAProxy with runs straight at a LangFlow."""
+    """Compare flow runs through the VIP, TLS and HAProxy with runs sent directly to one LangFlow."""
     site = site_or_exit(name, inventory, vault_password_file)
     try:
         results = asyncio.run(throughput.compare(site, count, concurrency))
@@ -333,11 +333,11 @@ def measure_files(
     name: LabOption = "",
     inventory: InventoryOption = None,
     vault_password_file: VaultOption = None,
-    count: Annotated[int, typer.Option(help="Files.")] = 200,
-    clients: Annotated[int, typer.Option(help="Clients at a time.")] = 4,
+    count: Annotated[int, typer.Option(help="Number of files.")] = 200,
+    clients: Annotated[int, typer.Option(help="Concurrent clients.")] = 4,
     size: Annotated[int, typer.Option(help="Size of a file in bytes.")] = 1 << 20,
 ) -> None:
-    """Upload files through the VIP, read them back, compare them, and delete them; exit code 1: one failed."""
+    """Measure file uploads and downloads through the VIP, then delete the files. Exit code 1 if a transfer failed."""
     site = site_or_exit(name, inventory, vault_password_file)
     results = carry_out(file_rates.measure(site, count, clients, size))
     console.print(file_rates.table(results, size, clients))

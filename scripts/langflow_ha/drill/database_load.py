@@ -1,7 +1,7 @@
-"""Clients of a cluster that has databases and no LangFlow: rows, committed wherever PostgreSQL takes writes.
+"""Client load for a cluster without LangFlow: commit rows on whichever node is the PostgreSQL primary.
 
-On every database node a writer commits over the local socket as soon as its server is the primary, so what
-is measured is the database's own failover: the way from a client to the primary is no part of it.
+A writer on every database node commits over the local socket while its server is the primary. This measures the database failover only,
+without the network path from a client.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ ALL_ROWS = f"select id from {TABLE} where not pg_is_in_recovery()"  # noqa: S608
 
 
 class DatabaseLoad:
-    """`Clients` of the database alone; only successes are seen, so there is no failed request."""
+    """`Clients` that use only the database. Writers report only successes, so no request counts as failed."""
 
     def __init__(self, site: Site, remote: Remote) -> None:
         self.requests: list[Request] = []
@@ -65,7 +65,7 @@ class DatabaseLoad:
             await asyncio.sleep(1)
 
     async def missing(self) -> list[Acknowledged]:
-        """See `Clients.missing`: what the primary does not have. Raises RemoteError when there is none."""
+        """Return the acknowledged rows that the primary lacks. Raises RemoteError if there is no primary."""
         rows = await self._primary(ALL_ROWS)
         return [write for write in self.acknowledged if write.id not in rows]
 
@@ -79,10 +79,10 @@ class DatabaseLoad:
         return Backlog()
 
     async def settle(self, runs: Sequence[BackgroundRun], seconds: float) -> None:
-        """See `Clients.settle`: nothing is ever open."""
+        """See `Clients.settle`: there are no runs to wait for."""
 
     async def _primary(self, statement: str) -> frozenset[str]:
-        """Run a statement on the node where it succeeds; a standby has no rows and drops nothing."""
+        """Try a statement on each node until it succeeds; on a standby it returns no rows or fails."""
         asked = shlex.quote(statement)
         command = f"cd / && runuser -u postgres -- psql -XAtqc {asked} postgres"
         trouble = "no database node"
@@ -99,7 +99,7 @@ class DatabaseLoad:
 
 
 def parse(line: str) -> tuple[str, float, float] | None:
-    """Return id, begin and end of the commit in one line, None for anything else that a login may print."""
+    """Return the id, start and end of the commit in a line; None for other output, such as a login banner."""
     try:
         values = json.loads(line)
         return str(values["id"]), float(values["start"]), float(values["end"])

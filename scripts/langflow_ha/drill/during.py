@@ -1,6 +1,6 @@
-"""A command under the drills' client load, judged as a drill is: an upgrade, a switchover, any planned work.
+"""Run a command, such as an upgrade or a switchover, under client load and evaluate it like a drill.
 
-The command stands in the place of the fault, and its end in the place of the undo. All else is the engine's.
+The command replaces the fault, and its exit replaces the undo. The engine does the rest.
 """
 
 from __future__ import annotations
@@ -23,11 +23,11 @@ from langflow_ha.drill.select import disturbed
 from langflow_ha.status.model import ClusterView
 
 STOP_S = 30.0
-"""How long an interrupted command may take to end by itself."""
+"""Timeout for an interrupted command to exit."""
 
 
 def drill(command: Sequence[str], outage_s: float | None, title: str = "") -> Drill:
-    """Return what is judged: no failed request; or, where an outage is allowed, no gap longer than `outage_s`."""
+    """Return a drill that allows no failed request or, if `outage_s` is given, no longer gap than that."""
     budget = (
         Budget(BudgetKind.FAILED, 0, ALL)
         if outage_s is None
@@ -41,13 +41,13 @@ def drill(command: Sequence[str], outage_s: float | None, title: str = "") -> Dr
         budget=budget,
         repetitions=1,
         classes=ALL,
-        # Planned work may move the virtual IP, at a moment that nobody here knows.
+        # Planned work may move the VIP at any time.
         handover_s=math.inf,
     )
 
 
 class During(PartialLoadEngine):
-    """An engine whose fault is a command on this machine. One that `mends` may begin on a cluster that is not well."""
+    """An engine whose fault is a command on the controller. With `mends`, it may start on a degraded cluster."""
 
     def __init__(self, engine: Engine, command: Sequence[str], *, mends: bool = False) -> None:
         super().__init__(

@@ -1,8 +1,8 @@
-"""The skeleton that every drill runs through; what differs is data (`catalogue/`, `faults/`).
+"""The steps common to all drills; `catalogue/` and `faults/` hold the differences as data.
 
-precheck → client load and watchers → arm the self-undo and inject → hold → undo → steady state →
-verify → judge → record. The undo runs whatever happens in between, Ctrl-C included, and the timer
-on the node runs it when this process is gone.
+precheck → start client load and watchers → arm the undo timer and inject → hold → undo → steady state → verify → evaluate → record.
+
+The undo runs after any error or Ctrl-C. If this process dies, the timer on the node runs the undo.
 """
 
 from __future__ import annotations
@@ -43,13 +43,13 @@ from langflow_ha.status.site import Node, Site
 
 WARM_UP_S = 3.0
 WARM_UP_MAX_S = 30.0
-"""How long to wait for a first success: a LangFlow that has just started loads what its first flow needs, 10 s of CPU."""
+"""Timeout for the first success. A freshly started LangFlow needs about 10 s of CPU to load its first flow."""
 POLL_S = 2.0
 VERIFY_S = 60.0
 SETTLE_S = 60.0
-"""How long a prepared cluster, or the open background runs after a drill, may take to come to rest."""
+"""Timeout for the cluster to stabilise after a preparation, and for background runs to finish after a drill."""
 SLOW_MACHINE = 4
-"""Factor on the waits for warm-up and recovery when only safety is judged."""
+"""Multiplier for the warm-up and recovery timeouts with `--safety-only`."""
 INTEGRITY = "/usr/local/lib/langflow-ha/langflow-admin check-integrity"
 INTEGRITY_S = 240.0
 STARTING = "systemctl list-units --state=activating --no-legend langflow.service"
@@ -61,7 +61,7 @@ MakeLoad = Callable[[], Clients]
 
 
 def for_safety_only(drill: Drill) -> Drill:
-    """Return the drill as it runs on a machine of any speed."""
+    """Return a variant of the drill whose result does not depend on machine speed."""
     return replace(drill, safety_only=True, steady_s=SLOW_MACHINE * drill.steady_s)
 
 
@@ -89,7 +89,7 @@ class Engine:
         self.seed = seed
 
     async def run(self, drill: Drill, repetition: int = 1, *, integrity: bool = True) -> Record:
-        """Run one repetition and return its record; never raises for what the cluster does."""
+        """Run one repetition and return its record; cluster failures are recorded, not raised."""
         started = time.time()
         drill = drawn(suited(drill, self.site.nodes), self.seed, repetition)
         random = randomness(drill, self.seed, repetition)
@@ -125,18 +125,18 @@ class Engine:
         return timed(judge(evidence), evidence.requests)
 
     async def _refusal(self, drill: Drill, view: ClusterView) -> str:
-        """Return why the drill must not begin now, "" when it may."""
+        """Return why the drill must not start now, or "" if it may."""
         return not_now(drill, view, await self.active())
 
     async def _warm_up(self, drill: Drill, load: Clients) -> None:
-        """Let the load run, and wait until each class has had a success, or for as long as is bearable."""
+        """Run the load until every class has had a success or the warm-up times out."""
         limit = time.monotonic() + _wait_s(drill, WARM_UP_MAX_S)
         await asyncio.sleep(WARM_UP_S)
         while time.monotonic() < limit and unfit(load.requests, drill):
             await asyncio.sleep(POLL_S)
 
     async def _prepare(self, drill: Drill, names: tuple[str, ...]) -> str:
-        """Bring the targets into the state that the drill is about; return why that cannot be, "" when it is."""
+        """Run the drill's preparation on the targets; return the error, or "" on success."""
         if not drill.prepare:
             return ""
         for name in names:
@@ -152,7 +152,7 @@ class Engine:
         return f"after its preparation {reason}" if reason else ""
 
     async def _healthy_again(self, drill: Drill) -> str:
-        """Wait until what was moved has settled; return why it has not, "" when it has."""
+        """Wait until the cluster is healthy again; return why it is not, or "" on success."""
         until = time.monotonic() + _wait_s(drill, SETTLE_S)
         while reason := refusal(drill, await self.view(), []):
             if time.monotonic() > until:
@@ -215,7 +215,7 @@ class Engine:
         )
 
     async def _invocations(self, drill: Drill) -> dict[str, str]:
-        """Return which start of LangFlow runs on each node, where the drill cares; nodes without an answer lack."""
+        """Return LangFlow's systemd invocation id per reachable node, if the drill forbids restarts."""
         found = {}
         for node in self.site.nodes:
             if drill.no_restart and "langflow" in node.groups:
@@ -224,11 +224,11 @@ class Engine:
         return found
 
     async def active(self) -> list[str]:
-        """Return the traces of a fault that is active on any node, each with the node's name."""
+        """Return the signs of an active fault on any node, each with the node's name."""
         return await active_faults(self.site, self.remote)
 
     async def _inject(self, drill: Drill, names: tuple[str, ...], undo: Undo) -> float:
-        """Break the targets; return when the first of them broke."""
+        """Inject the fault on all targets and return the earliest injection time."""
         fault = FAULTS[drill.fault]
         moments: list[float] = []
         for phase in phases(self.site, fault, names, undo_after_s(drill)):
@@ -238,7 +238,7 @@ class Engine:
         return min(moments, default=time.time())
 
     async def _break_all(self, orders: list[Order], undo: Undo) -> list[float]:
-        """Carry out orders at once, each noted as broken before; return when each began. Raises what the first to fail did."""
+        """Register the orders for the undo, run them concurrently and return their start times. Raises the first error."""
         undo.broken += orders
         tried = await asyncio.gather(*map(self._break, orders), return_exceptions=True)
         for outcome in tried:
@@ -250,8 +250,8 @@ class Engine:
         limit = undo_after_s(drill)
         undo.guards = [guard for node in nodes if (guard := power_guard(node, limit))]
         undo.without_power = nodes
-        # Before the order, not after: the power is gone half a second before its report is back.
-        # A gap is taken between successes, so an early time only places it.
+        # Take the time first, because the command returns about 0.5 s after the power is cut. Gaps are measured between successes, so an
+        # early timestamp does not change them.
         ordered = time.time()
         await asyncio.gather(*(self.remote.power_off(node) for node in nodes))
         return ordered
@@ -265,7 +265,7 @@ class Engine:
         return float(done.stdout.split()[0])
 
     async def _fill(self, drill: Drill, names: tuple[str, ...], backlog: Backlog) -> str:
-        """Give the target its background runs; return why that cannot be, "" when it is done or not wanted."""
+        """Submit the target's background runs if the drill uses them; return the error, or "" on success."""
         if drill.backlog:
             try:
                 await backlog.fill(names[0])
@@ -274,9 +274,9 @@ class Engine:
         return ""
 
     async def _hold(self, drill: Drill, load: Clients, fault_at: float, backlog: Backlog) -> None:
-        """Keep the fault for its time; longer, up to the bound, until the client has recovered.
+        """Hold the fault for `hold_s`, then until the clients recover or `hold_max_s` has passed.
 
-        Successes before that time is over say nothing: an outage may begin long after its fault.
+        Successes before `hold_s` do not count as recovery, because an outage may start long after its fault.
         """
         classes = drill.budget.classes or drill.classes
         held = fault_at + drill.hold_s
@@ -287,7 +287,7 @@ class Engine:
 
     @contextlib.asynccontextmanager
     async def _mending(self, undo: Undo) -> AsyncIterator[None]:
-        """Make sure that the undo has been tried when this block is left, however that happens."""
+        """Attempt the undo on leaving this block, even after an error or cancellation."""
         try:
             yield
         finally:
@@ -298,12 +298,12 @@ class Engine:
                     self._say_if_read(f"NOT undone, and left to its timer: {trouble}")
 
     def _say_if_read(self, text: str) -> None:
-        """The reader of the output may be gone, for which rich ends the program."""
+        """Print a line and ignore errors: rich exits the program if its output pipe is closed."""
         with contextlib.suppress(Exception, SystemExit):
             self.say(text)
 
     async def _undo(self, undo: Undo) -> str:
-        """Mend what is broken; return what went wrong with that, "" if nothing did."""
+        """Revert all injected faults; return the errors, or "" if there were none."""
         trouble = []
         for node in undo.without_power:
             try:
@@ -335,13 +335,13 @@ class Engine:
             settled = recovered and not await self._langflow_is_starting(names)
             if settled and not refusal(drill, await self.view(), []):
                 return time.time() - since, ""
-            # The nodes work for their answers, which a small machine has to spare for what is starting there.
+            # Polling costs CPU on the nodes. Back off so that services can start on a small machine.
             await asyncio.sleep(max(POLL_S, 3 * (time.time() - asked)))
         reason = refusal(drill, await self.view(), []) or "the client has not recovered"
         return None, f"not within {drill.steady_s:g} s: {reason}"
 
     async def _langflow_is_starting(self, names: tuple[str, ...]) -> bool:
-        """Ask the targets alone: a view of the cluster costs every node half a second of CPU."""
+        """Query only the targets, because a full cluster view costs every node 0.5 s of CPU."""
         for name in names:
             with contextlib.suppress(RemoteError, OSError):
                 if (await self.remote.run(self.site.node(name), STARTING)).stdout.strip():
@@ -349,7 +349,7 @@ class Engine:
         return False
 
     async def _verify(self, evidence: Evidence, load: Clients, *, integrity: bool) -> Evidence:
-        """Ask the cluster for everything that it acknowledged, and for its own integrity check."""
+        """Read back all acknowledged writes, wait for background runs and run LangFlow's integrity check."""
         lost, unverified = await self._missing(load, _wait_s(evidence.drill, VERIFY_S))
         await load.settle(evidence.runs, _wait_s(evidence.drill, SETTLE_S))
         found: str | None = None

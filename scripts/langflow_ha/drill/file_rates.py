@@ -1,4 +1,4 @@
-"""Uploads and downloads per second through the VIP, whatever the files are stored in."""
+"""Measure uploads and downloads per second through the VIP, with any storage backend."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ Operation = Callable[[int], Awaitable[bool]]
 
 @dataclass(frozen=True, slots=True)
 class Rate:
-    """One operation: rate (1/s) and latency (ms) of what went well, and how many did not."""
+    """Rate (1/s) and latency (ms) of one operation's successful requests, and the number of failures."""
 
     operation: str
     per_second: float
@@ -34,7 +34,7 @@ class Rate:
 
 
 def rate(operation: str, latencies: Sequence[float], failed: int, seconds: float) -> Rate:
-    """Return the figures of one operation; latencies are seconds. Pure."""
+    """Compute the `Rate` of one operation from latencies in seconds."""
     return Rate(
         operation,
         len(latencies) / seconds if seconds else 0.0,
@@ -69,7 +69,7 @@ async def _run(name: str, count: int, clients: int, operation: Operation) -> Rat
 
 
 async def measure(site: Site, count: int, clients: int, size: int) -> list[Rate]:
-    """Measure a site; raises SessionError when nobody can log in."""
+    """Measure a site; raises SessionError if the login fails."""
     return await rates(await logged_in(site), count, clients, size)
 
 

@@ -1,4 +1,4 @@
-"""The flows that the clients run: documents as LangFlow's editor exports them."""
+"""The flows that the clients run, in the export format of LangFlow's editor."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ def echo() -> dict[str, Any]:
 
 
 def echo_that(*statements: str) -> dict[str, Any]:
-    """Return the echo flow whose input executes `statements` once it has stored its message.
+    """Return an echo flow whose input component executes `statements` after storing its message.
 
-    Raises ValueError when its code is another than is known here.
+    Raises ValueError if the component's code lacks the expected lines.
     """
     document = echo()
     last = "        self.status = message\n        return message"
@@ -48,6 +48,6 @@ def webhook() -> dict[str, Any]:
     }
     edge["data"]["sourceHandle"] = source
     edge["source"] = node["id"]
-    # The editor writes handles as JSON with another quotation mark.
+    # The editor writes handles as JSON with "œ" in place of the quotation mark.
     edge["sourceHandle"] = json.dumps(source).replace('"', "œ")
     return {**document, "data": {**document["data"], "nodes": [node, output]}}

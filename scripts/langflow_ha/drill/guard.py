@@ -1,4 +1,4 @@
-"""The question before a site that people depend on is broken: which one it is, typed or given."""
+"""Require the operator to confirm a production site by name or address before a drill."""
 
 from __future__ import annotations
 
@@ -14,25 +14,25 @@ ProductionOption = Annotated[
     typer.Option(
         "--yes-production",
         metavar="SITE",
-        help="The site's name or virtual IPv4 address: run although site_environment is production, without asking.",
+        help="Confirm a production site by its name or virtual IPv4 address, without a prompt.",
     ),
 ]
 SHIPPED_NAME = "langflow"
-"""What `site_name` is in every new inventory, so it does not say which one this is."""
+"""The default `site_name` of every new inventory, which therefore identifies no site."""
 
 
 def proof(site: Site) -> tuple[str, str]:
-    """Return what is asked for, and the right answer."""
+    """Return what the prompt asks for, and the expected answer."""
     if site.name == SHIPPED_NAME:
         return "virtual address (vip_ipv4)", site.vip4
     return "name", site.name
 
 
 def objection(site: Site, given: str, *, terminal: bool) -> str:
-    """Return why the site must not be broken, "" when it may or when a person can still be asked.
+    """Return why drills must not run on the site, or "" if they may or a prompt is still possible.
 
-    `given` is the name or address from the command line. Not a yes: it says *which* site, so an
-    inventory taken by mistake is not confirmed with the rest of a repeated command line.
+    `given` is the name or address from the command line. Unlike a plain yes, it identifies the site, so a reused command line does not
+    confirm the wrong inventory.
     """
     what, answer = proof(site)
     if not site.production or given in (answer, site.vip4):
@@ -50,7 +50,7 @@ def objection(site: Site, given: str, *, terminal: bool) -> str:
 
 
 def confirm_production(site: Site, given: str) -> None:
-    """Return when the site may be broken; exits with 2 otherwise. Asks when there is a terminal."""
+    """Exit with 2 unless drills may run on the site; prompt for confirmation if there is a terminal."""
     refusal = objection(site, given, terminal=sys.stdin.isatty())
     if not refusal and site.production and not given:
         typer.secho(

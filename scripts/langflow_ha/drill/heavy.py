@@ -1,7 +1,6 @@
-"""The clients whose work leaves something to follow: logins, changes, streams and background runs.
+"""The clients for logins, updates, large files, streams, webhooks and background runs.
 
-Their actions are scheduled by `load.py`. What they leave behind (`updates`, `runs`, `hooks`) is verified
-after the drill by `verify.py`.
+`load.py` schedules their requests. `verify.py` checks `updates`, `runs` and `hooks` after the drill.
 """
 
 from __future__ import annotations
@@ -22,21 +21,21 @@ from langflow_ha.drill.model import DEFINITE, Acknowledged, Answer, BackgroundRu
 
 STREAM_S = 15.0
 PATIENCE_S = 8.0
-"""How long a client watches its background run before it calls that a failure."""
+"""How long a client waits for its background run before it counts a failure."""
 POLL_S = 0.5
 LARGE_PREFIX = f"{FLOW_PREFIX}large-"
 LARGE_BYTES = 1024 * 1024
-"""More than the store keeps inside an object's description (MinIO: 128 KiB, 16 KiB with versions)."""
+"""Larger than what MinIO stores inline in an object's metadata (128 KiB, or 16 KiB with versioning)."""
 
 
 def judged(answer: httpx.Response, retries: int = 0) -> Answer:
-    """Make an `Answer` of a response: 2xx is a success."""
+    """Convert a response to an `Answer`; 2xx is a success."""
     ok = 200 <= answer.status_code < 300
     return Answer(ok, answer.status_code, "" if ok else f"HTTP {answer.status_code}", retries)
 
 
 class HeavyClients:
-    """The actions, and what they leave: `updates`, `runs`, `hooks`; acknowledged writes go to the load's list."""
+    """The requests and their results (`updates`, `runs`, `hooks`). Acknowledged writes go to the load's list."""
 
     def __init__(self, api: Api, acknowledged: list[Acknowledged]) -> None:
         self.api = api
@@ -50,19 +49,19 @@ class HeavyClients:
         self._followers: set[asyncio.Task[None]] = set()
 
     def stop(self) -> None:
-        """Follow no run any longer; `verify.settle` takes over."""
+        """Stop polling the runs; `verify.settle` takes over."""
         for follower in self._followers:
             follower.cancel()
 
     async def login(self) -> Answer:
-        """Log in anew. 429 is an answer that only a working rate limiter gives, so it is none of the failures."""
+        """Log in again. A 429 shows that the rate limiter works, so it is not a failure."""
         answer = await self.api.log_in_again()
         if answer.status_code == 429:
             return Answer(True, 429, "limited")
         return judged(answer)
 
     async def update(self) -> Answer:
-        """Change the description of a flow of this load to something that was never there before."""
+        """Set the description of this load's test flow to a unique value."""
         async with self._creating:
             if not self._flow:
                 name = f"{FLOW_PREFIX}{uuid.uuid4()}"
@@ -85,7 +84,7 @@ class HeavyClients:
         return judged(answer)
 
     async def large(self) -> Answer:
-        """Upload one file that the store keeps in parts, and read it back at every turn after that."""
+        """Upload one large file on the first call, and read it back on every later call."""
         async with self._creating:
             if not self._large:
                 content = secrets.token_hex(LARGE_BYTES // 2).encode()
@@ -120,7 +119,7 @@ class HeavyClients:
         return Answer(False, 200, "the stream broke off")
 
     async def webhook(self) -> Answer:
-        """Trigger a flow as another system does: accepted is all that it learns."""
+        """Trigger a flow by webhook; the response only confirms acceptance."""
         token = f"hook-{uuid.uuid4().hex}"
         answer = await self.api.post_webhook(token)
         if 200 <= answer.status_code < 300:
@@ -128,10 +127,9 @@ class HeavyClients:
         return judged(answer)
 
     async def background(self) -> Answer:
-        """Submit a background run and watch it end.
+        """Submit a background run and wait for it to finish.
 
-        Without an answer it is submitted once more under the same idempotency key, as a careful
-        client does: that must not run it twice.
+        After a transport error, retry once with the same idempotency key. The run must not execute twice.
         """
         token = f"{FLOW_PREFIX}run-{uuid.uuid4().hex}"
         retries = 0
@@ -156,7 +154,7 @@ class HeavyClients:
 
 
 async def follow(api: Api, run: BackgroundRun, every_s: float = POLL_S) -> None:
-    """Ask for a run's state until it is definite, and note when that was seen."""
+    """Poll a run until it has a final state, and record when that state was seen."""
     while run.state not in DEFINITE:
         with contextlib.suppress(httpx.HTTPError, OSError, ValueError):
             run.state = await api.background_state(run.job)

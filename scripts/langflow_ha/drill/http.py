@@ -1,4 +1,4 @@
-"""The client's ways to the cluster: one light request over a fresh connection, and the API."""
+"""HTTP clients for the cluster: a lightweight request on a new connection, and LangFlow's API."""
 
 from __future__ import annotations
 
@@ -20,24 +20,26 @@ from langflow_ha.drill.model import Acknowledged
 from langflow_ha.models.client import Client, Flow, Streamed
 
 CONNECT_S = 2.5
-"""A first packet that is lost is sent again after 1 s (RFC 6298, 2.1), and browsers and SDKs wait for that. Gaps are told by who gets
-through, so this does not shorten them."""
+"""Connect timeout. A lost SYN is retransmitted after 1 s (RFC 6298, 2.1), and browsers and SDKs wait for that.
+
+Gaps are measured between successful requests, so this timeout does not shorten them.
+"""
 REQUEST_S = 10.0
 PAGE_S = 3.0
 FLOW_PREFIX = "drill-"
 KEY_NAME = f"{FLOW_PREFIX}key"
 RENEWED_EVERY_S = 1200.0
-"""LangFlow's tokens last an hour: one renewal may fail, as the cluster is broken on purpose meanwhile."""
+"""LangFlow's tokens last an hour. This interval allows one renewal to fail during a fault."""
 SESSIONS_AT_ONCE = 500
-"""What LangFlow takes in one request (langflow/api/v1/monitor.py)."""
+"""Maximum number of sessions that LangFlow accepts per request (langflow/api/v1/monitor.py)."""
 MESSAGES_AT_ONCE = 200
-"""What LangFlow tells in one answer (the same file)."""
+"""Maximum number of messages that LangFlow returns per response (langflow/api/v1/monitor.py)."""
 DELETED_AT_ONCE = 20
-"""By one request: LangFlow deletes the runs of each flow with it; one for 200 ended without an answer."""
+"""Batch size for deletions. LangFlow also deletes each flow's runs, so a batch of 200 can go unanswered."""
 
 
 class ApiError(Exception):
-    """LangFlow refused something that must work before a drill; the text has the call and the answer."""
+    """LangFlow rejected a call that the drill needs; the message has the request and the response."""
 
     def __init__(self, text: str, status: int = 0) -> None:
         super().__init__(text)
@@ -45,7 +47,7 @@ class ApiError(Exception):
 
 
 def tls_context(ca_file: Path | None) -> ssl.SSLContext:
-    """Return a verifying TLS context: balancers show a certificate of the site's own CA, or one that the system trusts."""
+    """Return a TLS context that trusts the system's CAs and the site's own CA."""
     context = ssl.create_default_context()
     if ca_file:
         context.load_verify_locations(ca_file)
@@ -54,10 +56,10 @@ def tls_context(ca_file: Path | None) -> ssl.SSLContext:
 
 
 async def fetch_fresh(url: str, context: ssl.SSLContext | None) -> int:
-    """GET `url` over a connection of its own, as a new user does; return the status.
+    """GET `url` on a new connection, like a new user, and return the status.
 
-    Written on bare streams: twenty TLS clients a second must not cost more than the cluster's own
-    work on a small machine. Raises OSError (TimeoutError included) and ValueError.
+    Raw streams keep twenty TLS requests per second from costing more CPU than the cluster itself on a small machine. Raises OSError
+    (including TimeoutError) and ValueError.
     """
     parts = urlsplit(url)
     host = parts.hostname or ""
@@ -78,29 +80,29 @@ async def fetch_fresh(url: str, context: ssl.SSLContext | None) -> int:
         except asyncio.IncompleteReadError as error:
             raise ConnectionResetError("closed before the answer") from error
         finally:
-            # The transport alone: waiting for the TLS farewell of a dead balancer takes 30 s.
+            # Abort the transport, because a TLS shutdown with a dead balancer takes 30 s.
             with contextlib.suppress(OSError, RuntimeError):
                 writer.transport.abort()
     return int(head.split()[1])
 
 
 def client(url: str, ca_file: Path | None) -> httpx.AsyncClient:
-    """Return a keep-alive HTTP/1.1 client with the load's time-outs, blind to proxy variables."""
+    """Return a keep-alive HTTP/1.1 client with the load's timeouts that ignores proxy variables."""
     return httpx.AsyncClient(
         base_url=url,
         verify=tls_context(ca_file),
         timeout=httpx.Timeout(REQUEST_S, connect=CONNECT_S),
-        # No limit: waiting for a connection inside the client would hide how long the cluster takes.
+        # No limit, because queueing for a connection in the client would distort the cluster's latency.
         limits=httpx.Limits(max_connections=None, max_keepalive_connections=10),
         trust_env=False,
     )
 
 
 def background_state(status: int, body: Any) -> str:
-    """Return what LangFlow's answer about a background run says of its state, "" for nothing.
+    """Return a background run's state from LangFlow's response, or "" if the response has none.
 
-    A run that failed or timed out is told by an error (langflow/api/v2/workflow.py,
-    `get_workflow_status`); any other error is not about the run.
+    LangFlow reports a failed or timed-out run as an HTTP error (`get_workflow_status` in langflow/api/v2/workflow.py). Errors with other
+    codes say nothing about the run.
     """
     if not isinstance(body, dict):
         return ""
@@ -126,10 +128,10 @@ class Api:
         self.echo_id = ""
         self.webhook_id = ""
         self.model_flow: Flow | None = None
-        """Basic Prompting, where the site has a model server."""
+        """The Basic Prompting flow, if the site has a model server."""
         self._echo_data = flows.echo()["data"]
         self.made: set[str] = set()
-        """Names of all flows and files that it was told to make, answered or not; of files without their extension."""
+        """Names of all flows and files (without extension) that this client tried to create."""
         self._credentials: dict[str, str] = {}
         self._others: dict[str, str] = {}
 
@@ -151,16 +153,16 @@ class Api:
         return answer
 
     async def login(self, user: str, password: str, former: str = "") -> None:
-        """Log in and keep the token for all that follows, as logins are rate-limited.
+        """Log in and keep the token, because logins are rate-limited.
 
-        `former` is the password of before a rotation: it counts until the rotation's playbook has run, perhaps under this load.
+        `former` is the password before a rotation. It stays valid until the rotation playbook has run, which may happen under this load.
         """
         self._credentials = {"username": user, "password": password}
         self._others = self._credentials | {"password": former} if former else {}
         await self._get_token()
 
     async def stay_logged_in(self) -> None:
-        """Renew the token again and again; never returns."""
+        """Renew the token periodically; never returns."""
         while True:
             await asyncio.sleep(RENEWED_EVERY_S)
             with contextlib.suppress(httpx.HTTPError, ApiError, ValueError):
@@ -177,11 +179,11 @@ class Api:
         self.token = str(answer.json()["access_token"])
 
     async def log_in_again(self) -> httpx.Response:
-        """Log in as another browser would and return the whole answer; the session keeps its token."""
+        """Log in like a second browser and return the response, without replacing this client's token."""
         return await self.http.post("/api/v1/login", data=self._credentials)
 
     async def prepare(self) -> None:
-        """Make an API key and the flows for the load. Needs a login."""
+        """Create an API key and the flows for the load. Requires a login."""
         answer = await self._call(
             "POST", "/api/v1/api_key/", headers=self.bearer, json={"name": KEY_NAME}
         )
@@ -195,7 +197,7 @@ class Api:
     async def import_flow(
         self, name: str, *, replace: bool = False, document: dict[str, Any] | None = None
     ) -> str:
-        """Import a flow, by default the echo flow, as `name` and return its id; an existing one is used as it is."""
+        """Import a flow (default: the echo flow) as `name` and return its id; with `replace`, reuse an existing flow of that name."""
         if replace and (found := (await self.flow_names()).get(name)):
             return found
         answer = await self._call(
@@ -207,7 +209,7 @@ class Api:
         return str(answer.json()["id"])
 
     async def run_echo(self, text: str, flow: str = "") -> httpx.Response:
-        """Run a flow, by default the echo flow, through the API key and return the whole answer, whatever its status."""
+        """Run a flow (default: the echo flow) with the API key and return the response, whatever its status."""
         return await self.http.post(
             f"/api/v1/run/{flow or self.echo_id}",
             params={"stream": "false"},
@@ -216,7 +218,7 @@ class Api:
         )
 
     def stream_echo(self, text: str) -> AbstractAsyncContextManager[httpx.Response]:
-        """Run the echo flow as a stream of events; the context holds the answer, unread."""
+        """Run the echo flow as an event stream; the context manager yields the unread response."""
         return self.http.stream(
             "POST",
             f"/api/v1/run/{self.echo_id}",
@@ -230,7 +232,7 @@ class Api:
         return await self.client.run_in_editor(Flow(self.echo_id, self._echo_data), text)
 
     async def post_webhook(self, token: str) -> httpx.Response:
-        """Trigger the webhook flow; the answer comes before the run, and names none."""
+        """Trigger the webhook flow. LangFlow responds before it runs the flow and returns no run id."""
         return await self.http.post(
             f"/api/v1/webhook/{self.webhook_id}",
             headers={"x-api-key": self.key},
@@ -238,7 +240,7 @@ class Api:
         )
 
     async def webhook_messages(self) -> list[str]:
-        """Return what the webhook flow has stored: one text for each time it ran."""
+        """Return the webhook flow's stored messages, one per execution."""
         answer = await self._call(
             "GET",
             "/api/v1/monitor/messages",
@@ -262,14 +264,14 @@ class Api:
         )
 
     async def background_state(self, job: str) -> str:
-        """Return the state of a background run; "" when LangFlow could not say it now."""
+        """Return the state of a background run, or "" if LangFlow cannot report it now."""
         answer = await self.http.get(
             "/api/v2/workflows", params={"job_id": job}, headers={"x-api-key": self.key}
         )
         return background_state(answer.status_code, answer.json())
 
     async def stop_background(self, job: str) -> None:
-        """End a background run, whether it waits or is being executed."""
+        """Cancel a queued or running background run."""
         await self._call(
             "POST",
             "/api/v2/workflows/stop",
@@ -278,7 +280,7 @@ class Api:
         )
 
     async def executions(self, token: str) -> int:
-        """Return how often the run with this input ran: an execution stores one message per speaker."""
+        """Count the executions of the run with this input; each execution stores one message per sender."""
         answer = await self._call(
             "GET",
             "/api/v1/monitor/messages",
@@ -289,7 +291,7 @@ class Api:
         return max(speakers.values(), default=0)
 
     async def forget_sessions(self, tokens: Sequence[str]) -> None:
-        """Delete what background runs stored as messages."""
+        """Delete the messages of the given sessions."""
         for start in range(0, len(tokens), SESSIONS_AT_ONCE):
             await self.http.request(
                 "DELETE",
@@ -312,7 +314,7 @@ class Api:
             await self._call("DELETE", "/api/v1/monitor/messages", headers=self.bearer, json=ids)
 
     async def post_flow(self, name: str) -> httpx.Response:
-        """Create an empty flow and return the whole answer."""
+        """Create an empty flow and return the response."""
         self.made.add(name)
         return await self.http.post(
             "/api/v1/flows/",
@@ -321,7 +323,7 @@ class Api:
         )
 
     async def upload(self, name: str, content: bytes) -> httpx.Response:
-        """Store a file and return the whole answer; the store's object has the same name."""
+        """Upload a file and return the response; the stored object gets the same name."""
         self.made.add(Path(name).stem)
         return await self.http.post(
             "/api/v2/files/",
@@ -330,7 +332,7 @@ class Api:
         )
 
     async def describe(self, flow: str, text: str) -> httpx.Response:
-        """Set a flow's description and return the whole answer."""
+        """Set a flow's description and return the response."""
         return await self.http.patch(
             f"/api/v1/flows/{flow}", headers=self.bearer, json={"description": text}
         )
@@ -384,7 +386,7 @@ class Api:
         return lost
 
     async def clean(self, writes: list[Acknowledged]) -> None:
-        """Delete what a drill wrote, so that a hundred drills leave no heap behind."""
+        """Delete the flows and files that a drill wrote."""
         for kind, path in (("flow", "/api/v1/flows/"), ("file", "/api/v2/files/batch/")):
             ids = [write.id for write in writes if write.kind == kind]
             for start in range(0, len(ids), DELETED_AT_ONCE):
@@ -392,7 +394,7 @@ class Api:
                 await self._call("DELETE", path, headers=self.bearer, json=some)
 
     async def close(self) -> None:
-        """Remove the API key and close the connections; a cluster that is away does not matter here."""
+        """Delete the API key and close the connections, ignoring an unreachable cluster."""
         with contextlib.suppress(httpx.HTTPError, ApiError):
             if self.key_id:
                 await self.forget_key(self.key_id)

@@ -1,4 +1,4 @@
-"""From what was seen to a verdict. Pure functions over `measure.py`."""
+"""Evaluate a drill's observations with pure functions built on `measure.py`."""
 
 from __future__ import annotations
 
@@ -23,20 +23,20 @@ from langflow_ha.drill.model import (
 )
 
 SECOND_GAP_S = 1.5
-"""What the return of a node may cost the clients where the drill's own budget is about something else."""
+"""Longest `ui` gap allowed when a node returns, if the drill's budget does not cover `ui`."""
 FAILED_SHARE = 0.1
 """The share of a class's requests that may fail outside the fault's outage."""
 FAILED_FEW = 5
-"""So many failures are never a large share: slow classes send few requests."""
+"""Failures tolerated regardless of their share, because slow classes send few requests."""
 OUTAGE_S = 30.0
-"""The longest outage of a class that a fault excuses, unless the drill allows more: a failover by Patroni's TTL."""
+"""Longest tolerated outage of a class, unless the drill allows more. It covers a failover by Patroni's TTL."""
 SLOW_HANDOVER = 5
-"""Factor on the failover windows when only safety is judged."""
+"""Multiplier for the failover windows with `--safety-only`."""
 
 
 @dataclass(frozen=True, slots=True)
 class Evidence:
-    """All that one run left to judge by; times are seconds since the epoch."""
+    """All observations of one run; times are seconds since the epoch."""
 
     drill: Drill
     site: str
@@ -45,14 +45,14 @@ class Evidence:
     targets: tuple[str, ...]
     nodes: frozenset[str]
     without_power: frozenset[str]
-    """Targets that lost their power: they cannot be asked who holds the VIP."""
+    """Targets that lost power and therefore cannot report whether they own the VIP."""
     fault_at: float
     undo_at: float
     load_end: float
     steady_s: float | None
     """None: the steady state was not reached in time."""
     unsteady: str = ""
-    """Why it was not."""
+    """Why the steady state was not reached."""
     requests: Sequence[Request] = ()
     samples: Sequence[Sample] = ()
     acknowledged: Sequence[Acknowledged] = ()
@@ -62,13 +62,13 @@ class Evidence:
     integrity: str | None = None
     """Output of a failed integrity check, "" for a clean one, None when it was not run."""
     runs: Sequence[BackgroundRun] = ()
-    """Background runs that were accepted, with what became of them."""
+    """Accepted background runs and their results."""
     hooks: Sequence[Hook] = ()
     """Webhook calls that were accepted."""
     readers: Sequence[Reader] = ()
-    """Clients that read events at a LangFlow that stays."""
+    """Clients that read events through a LangFlow that is not a target."""
     restarted: Sequence[str] = ()
-    """LangFlow nodes whose process is another one than before."""
+    """Nodes whose LangFlow restarted during the drill."""
     trouble: str = ""
     """What went wrong with the drill itself (injection, undo)."""
     seed: int = 0
@@ -76,7 +76,7 @@ class Evidence:
 
 
 def measured(evidence: Evidence) -> float | None:
-    """Return the figure that the drill's budget limits; None when it could not be taken."""
+    """Return the value that the drill's budget limits, or None if it could not be measured."""
     budget, e = evidence.drill.budget, evidence
     if budget.kind is BudgetKind.GAP:
         return max(
@@ -98,7 +98,7 @@ def measured(evidence: Evidence) -> float | None:
 
 
 def checks(evidence: Evidence) -> tuple[Check, ...]:
-    """Return everything that must hold besides the budget."""
+    """Return the results of all checks other than the budget."""
     e = evidence
     line = [p for p in measure.holders(e.samples, "vip") if p.at >= e.fault_at - 2]
     found = [
@@ -130,7 +130,7 @@ def checks(evidence: Evidence) -> tuple[Check, ...]:
 
 
 def _owner_checks(e: Evidence, line: Sequence[Holders]) -> list[Check]:
-    """Judge who owned the VIP, where there are balancers for one."""
+    """Check VIP ownership, if the site has balancers."""
     if not e.nodes:
         return []
     factor = SLOW_HANDOVER if e.drill.safety_only else 1
@@ -142,10 +142,10 @@ def _owner_checks(e: Evidence, line: Sequence[Holders]) -> list[Check]:
     wrong = measure.wrong_owner_counts(powered, e.nodes, windows)
     wrong += measure.wrong_owner_counts(in_fault, e.nodes - e.without_power, windows)
     if e.without_power == e.nodes:
-        # Nobody is there to own it until the steady state; two owners stay wrong all the time.
+        # With all nodes off, the VIP has no owner until the steady state. Two owners are always an error.
         wrong = measure.several(line)
     if e.drill.safety_only:
-        # How long nobody owned it is a duration; the steady state proves that somebody does again.
+        # Time without an owner is a duration and is ignored. The steady state proves that there is an owner again.
         wrong = measure.several(wrong)
     return [
         Check("VIP owners were watched", len(line) > 0, f"{len(line)} samples"),
@@ -154,7 +154,7 @@ def _owner_checks(e: Evidence, line: Sequence[Holders]) -> list[Check]:
 
 
 def _one_database(e: Evidence) -> Check:
-    """Judge the writable databases; where an old primary thaws, those that would acknowledge a commit."""
+    """Check for split brain. With `may_linger`, count only databases that would acknowledge a commit."""
     if e.drill.may_linger:
         both = measure.several(measure.acknowledging(e.samples))
         return Check("never two databases that acknowledge", not both, _points(both, e.fault_at))
@@ -163,7 +163,7 @@ def _one_database(e: Evidence) -> Check:
 
 
 def _client_checks(e: Evidence) -> list[Check]:
-    """Judge what the clients went through besides the budget."""
+    """Check the results of background runs and webhooks."""
     found = []
     if e.runs:
         wrong = [trouble for run in e.runs if (trouble := measure.run_trouble(run))]
@@ -180,7 +180,7 @@ def _client_checks(e: Evidence) -> list[Check]:
 
 
 def _service_checks(e: Evidence) -> list[Check]:
-    """Judge the clients' shares of failures and their waiting times."""
+    """Check the clients' failure rates and response times."""
     found = [_failed_share(e)]
     if e.drill.wait_s:
         queued_until = e.fault_at + e.drill.queued_s
@@ -198,7 +198,7 @@ def _service_checks(e: Evidence) -> list[Check]:
 
 
 def _failed_share(e: Evidence) -> Check:
-    """Fail a run in which any class had many failures besides the outage that the fault explains."""
+    """Check that no class had many failures outside the fault's outage."""
     ok, figures = True, []
     for cls in e.drill.classes:
         latest_end = measure.outage_end(e.requests, cls, e.undo_at, e.load_end)
@@ -227,9 +227,9 @@ def _excused_s(drill: Drill, cls: str) -> float:
 
 
 def _hooks_check(e: Evidence) -> Check:
-    """No accepted webhook may run twice; where none may fail, each must have run.
+    """Check that no accepted webhook ran twice and, if the budget covers webhooks, that each ran.
 
-    LangFlow runs it after its answer and keeps no record that would outlive the process.
+    LangFlow runs a webhook after responding and does not persist it, so a crash can lose it.
     """
     every = "webhook" in e.drill.budget.classes
     allowed = (1,) if every else (0, 1)
@@ -243,7 +243,7 @@ def _hooks_check(e: Evidence) -> Check:
 
 
 def _backlog_checks(e: Evidence) -> list[Check]:
-    """Judge what became of the runs that were put into the target, and of those beside it."""
+    """Check the background runs submitted to the target and to the second LangFlow."""
     if not e.drill.backlog:
         return []
     mine = [run for run in e.runs if run.node in e.targets]
@@ -251,7 +251,7 @@ def _backlog_checks(e: Evidence) -> list[Check]:
     waiting = sum(run.waiting for run in mine)
     spoilt = [f"{run.state or 'open'}" for run in others if run.state != "completed"]
     never = [run for run in mine if run.waiting and run.state == "cancelled"]
-    # A retry that comes after the closing is a new run, and rightly so.
+    # A retry after the cancellation correctly creates a new run.
     other = [
         run for run in mine if run.retried != run.job and (run not in never or not run.retried)
     ]
@@ -285,7 +285,7 @@ def _backlog_checks(e: Evidence) -> list[Check]:
 
 
 def _return_is_judged(e: Evidence) -> bool:
-    """Tell whether a target held the VIP or lost its power; not when all did, as somebody must get the VIP then."""
+    """Tell whether a target owned the VIP or lost power. False if all balancers are targets, since one must take the VIP."""
     everybody = frozenset(e.targets) >= e.nodes
     if e.drill.fault == "none" or everybody:
         return False
@@ -293,11 +293,11 @@ def _return_is_judged(e: Evidence) -> bool:
 
 
 def _return_checks(e: Evidence, line: Sequence[Holders]) -> list[Check]:
-    """Judge the return of a node (row L8): it keeps off the VIP and costs no second gap."""
+    """Check that a returning node neither takes the VIP back nor causes a second gap (row L8)."""
     if not _return_is_judged(e):
         return []
     back = measure.took_back(line, frozenset(e.targets), e.undo_at)
-    # A target that still had it at the undo (healed in place within the budget) took nothing back.
+    # A target that recovered in place and still owned the VIP at the undo has not taken it back.
     before = [p for p in line if p.at <= e.undo_at]
     kept = bool(before) and bool(before[-1].owners & frozenset(e.targets))
     found = [
@@ -324,7 +324,7 @@ def _points(points: Sequence[Holders], origin: float) -> str:
 
 
 def judge(evidence: Evidence) -> Record:
-    """Return the record of a run that took place: passed only if every check and the budget hold."""
+    """Return the record of a completed run; it passes only if every check and the budget hold."""
     e = evidence
     figure = measured(e)
     results = checks(e)
@@ -376,7 +376,7 @@ def _rounded(value: float | None) -> float | None:
 
 
 def skipped(drill: Drill, site: str, repetition: int, started: float, reason: str) -> Record:
-    """Return the record of a run that could not take place; it is not a passed one."""
+    """Return the record of a skipped run, which does not count as passed."""
     return Record(
         drill=drill.id,
         title=drill.title,

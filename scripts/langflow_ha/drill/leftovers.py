@@ -1,4 +1,4 @@
-"""What drills have left in LangFlow: flows, files and API keys of the superuser, and the messages of their runs."""
+"""Find and remove what drills left in LangFlow: the superuser's flows, files, API keys and messages."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pathlib import Path
 from langflow_ha.drill.http import FLOW_PREFIX, KEY_NAME, Api
 from langflow_ha.drill.model import Acknowledged
 
-# Prefix, kind, and a UUID: nobody names a flow of theirs like this. The echo flow, which stays, has none.
+# A prefix, an optional kind and a UUID, which no user's flow name will match. The echo flow has no UUID and is kept.
 _MADE = re.compile(
     rf"{FLOW_PREFIX}([a-z]+-)?[0-9a-f]{{8}}-?([0-9a-f]{{4}}-?){{3}}[0-9a-f]{{12}}(\.[a-z]+)?"
 )
@@ -18,7 +18,7 @@ _MADE = re.compile(
 
 @dataclass(frozen=True)
 class Leftovers:
-    """Ids of what can go."""
+    """Ids of the objects to delete."""
 
     flows: tuple[str, ...] = ()
     files: tuple[str, ...] = ()
@@ -29,9 +29,9 @@ class Leftovers:
 
 
 def left(flows: Mapping[str, str], files: Mapping[str, str], keys: Mapping[str, str]) -> Leftovers:
-    """Return what drills made, of mappings from id to name.
+    """Select the objects that drills created from mappings of id to name.
 
-    Only while no drill runs: what one has made and still needs looks the same.
+    Use only while no drill is running, because its objects look like leftovers.
     """
 
     def made(named: Mapping[str, str]) -> tuple[str, ...]:
@@ -43,28 +43,28 @@ def left(flows: Mapping[str, str], files: Mapping[str, str], keys: Mapping[str, 
 
 
 async def find(api: Api) -> Leftovers:
-    """Ask LangFlow; raises `ApiError` and `httpx.HTTPError`. The key of `api` itself is none."""
+    """Query LangFlow for leftovers other than the key of `api`. Raises `ApiError` and `httpx.HTTPError`."""
     flows = {id_: name for name, id_ in (await api.flow_names()).items()}
     keys = {id_: name for id_, name in (await api.key_names()).items() if id_ != api.key_id}
     return left(flows, await api.file_names(), keys)
 
 
 async def remove(api: Api, found: Leftovers) -> None:
-    """Delete it, and all messages of the drills' runs; raises as `find` does. What was interrupted is begun again."""
+    """Delete the leftovers and the messages of the drills' runs. Safe to repeat; raises like `find`."""
     await _delete(api, found)
     for flow in (api.echo_id, api.webhook_id):
         await api.forget_messages(flow_id=flow)
 
 
 async def remove_own(api: Api) -> None:
-    """Delete what `api` made and nobody has deleted, as after a skipped drill; raises as `find` does.
+    """Delete the remaining objects that `api` created, for example after a skipped drill; raises like `find`.
 
-    Nothing else: another controller's drill may be under way, and count what it wrote.
+    Other objects are kept, because a drill on another controller may still need to verify them.
     """
     flows = [id_ for name, id_ in (await api.flow_names()).items() if name in api.made]
     files = [id_ for id_, name in (await api.file_names()).items() if Path(name).stem in api.made]
     await _delete(api, Leftovers(tuple(flows), tuple(files)))
-    # The session of runs that were given none: nobody counts its messages.
+    # Runs without a session id use the flow's id. No check counts these messages.
     await api.forget_messages(session_id=api.echo_id)
 
 

@@ -1,8 +1,7 @@
-"""The client load: classes of requests on fixed schedules, through the VIP and nowhere else.
+"""The client load: classes of requests sent through the VIP on fixed schedules.
 
-Open loop: each class starts a request every `interval_s` whether or not the earlier ones have
-come back, so a stall shows as what it is. Bounded twice: by the time of the drill and by
-`OUTSTANDING` requests per class; one that could not be sent counts as failed.
+The load is open-loop: each class starts a request at every interval, even if earlier ones are pending, so a stall is always visible. At
+most `OUTSTANDING` requests per class are pending. A request that cannot be sent counts as failed.
 """
 
 from __future__ import annotations
@@ -31,16 +30,18 @@ from langflow_ha.status.site import Site
 
 OUTSTANDING = 120
 UI_PATH = "/health"
-"""Answered by LangFlow in 3 ms, without a database: the gap is the balancers' and LangFlow's alone."""
+"""LangFlow answers this in 3 ms without the database, so the gap reflects only the balancers and LangFlow."""
 UI_SLOWEST_S = 0.2
-"""Seconds between requests of `ui` beside the heavy classes. With 50 ms, two cores that carry all three nodes had nothing left
-for the start of the LangFlow that was killed, and the drill measured the machine. No gap of `ui` is asked for there."""
+"""Interval of `ui` when heavy classes run, where `ui` has no gap budget.
+
+At 50 ms, three nodes sharing two cores have no CPU left to restart a killed LangFlow.
+"""
 UI_SPARSE_S = 0.1
-"""The same where only a share of the load is sent. A gap looks longer by it: with 200 ms, one of 1.4 s stood against a budget of 1.5 s."""
+"""Longest interval of `ui` under reduced load. The interval adds to the measured gap, so it must be small relative to the budget."""
 MODEL_DELAYS = "wait 0.2 s, stream for 0.2 s"
 """Read by the scripted model server. Short, so that a healthy run stays below `measure.SLOW_S`."""
 HEAVY = frozenset({"update", "large", "stream", "background", "webhook"})
-"""Classes beside which `ui` is slowed. None of the default classes belongs here."""
+"""Classes that slow `ui` to `UI_SLOWEST_S`. Do not add any default class here."""
 
 
 class Clients(Protocol):
@@ -58,28 +59,29 @@ class Clients(Protocol):
         """Return the webhook calls that were accepted."""
 
     def backlog(self, site: Site, remote: Remote) -> Backlog:
-        """Return what can put runs into one node before it is taken away."""
+        """Return a `Backlog` that can fill one node with background runs before the fault."""
 
     def start(self, classes: Collection[str]) -> None:
-        """Begin to send; returns at once."""
+        """Start sending and return immediately."""
 
     async def stop(self) -> float:
-        """Stop sending, wait for what is on its way (bounded); return when sending ended."""
+        """Stop sending, wait a limited time for pending requests, and return when sending stopped."""
 
     async def missing(self) -> list[Acknowledged]:
-        """Return the acknowledged writes that are not there; raises what its way to them raises."""
+        """Return the acknowledged writes that are missing; errors from reading them propagate."""
 
     async def clean(self, writes: list[Acknowledged]) -> None:
         """Delete what was written."""
 
     async def settle(self, runs: Sequence[BackgroundRun], seconds: float) -> None:
-        """Follow what is still open to its end, at most for that long, and count how often each thing ran."""
+        """Wait up to `seconds` for unfinished runs, then count the executions of runs and webhooks."""
 
 
 class Load:
     """`Clients` of LangFlow.
 
-    `share`: of the usual requests. Of `ui` at least ten a second stay: what lies between two of them is how finely a gap is seen.
+    `share` scales the request rate. Without heavy classes, `ui` stays at ten or more requests per second, because its interval is the
+    resolution of the gap.
     """
 
     def __init__(
@@ -108,7 +110,7 @@ class Load:
             "stream": (3.0, self.heavy.stream),
             "background": (3.0, self.heavy.background),
             "webhook": (3.0, self.heavy.webhook),
-            # LangFlow allows one address five logins a minute, and the session has made one.
+            # LangFlow allows five logins per minute per address, and the drill's own login uses one.
             "login": (20.0, self.heavy.login),
         }
 
@@ -147,7 +149,7 @@ class Load:
             await asyncio.wait(waiting, timeout=15)
         for task in waiting:
             task.cancel()
-        # Those that are still on their way note themselves as failed.
+        # Cancelled requests record themselves as failed.
         await asyncio.gather(*waiting, return_exceptions=True)
         self.heavy.stop()
         return ended
@@ -180,7 +182,7 @@ class Load:
                 self.requests.append(
                     Request(cls, now, now, False, note="not sent: too many waiting")
                 )
-            # After a long stall of this very process the missed ticks are dropped, not made up.
+            # If this process stalls, drop the missed ticks instead of catching up.
             due = max(due + interval, time.monotonic() - interval)
             await asyncio.sleep(max(0.0, due - time.monotonic()))
 
@@ -190,7 +192,7 @@ class Load:
         try:
             answer = await action()
         except Exception as error:
-            # Whatever kept the client from its answer is a failure, and none may end the schedule.
+            # Any exception counts as a failed request and must not stop the schedule.
             answer = Answer(False, getattr(error, "status", 0), type(error).__name__)
         finally:
             self.requests.append(
@@ -204,10 +206,10 @@ class Load:
         return Answer(status == 200, status, "" if status == 200 else f"HTTP {status}")
 
     async def _api(self) -> Answer:
-        """List the projects; one more try on a fresh connection when the kept one proved dead.
+        """List the projects, retrying once if the persistent connection is dead.
 
-        That is what every browser does (RFC 9110, 9.2.2: a client may repeat an idempotent request
-        when the connection broke before an answer). It never hides an answer of the balancer.
+        Browsers do the same (RFC 9110, 9.2.2: a client may repeat an idempotent request if the connection broke before a response). An
+        error response from the balancer is never retried.
         """
         path, headers = "/api/v1/projects/", self.api.bearer
         try:
@@ -254,7 +256,7 @@ class Load:
         )
 
     async def _build(self) -> Answer:
-        """Start a build by the v1 API: it needs the job queue, so Valkey's master."""
+        """Build a flow through the v1 API, which needs the job queue on the Valkey master."""
         answer = await self.api.http.post(
             f"/api/v1/build/{self.api.echo_id}/flow",
             params={"event_delivery": "polling", "log_builds": "false"},

@@ -1,4 +1,4 @@
-"""Figures from requests and samples. Pure functions: no clock, no I/O."""
+"""Compute measurements from requests and samples. Pure functions: no clock, no I/O."""
 
 from __future__ import annotations
 
@@ -17,18 +17,21 @@ from langflow_ha.drill.model import (
 )
 
 STALE_S = 0.4
-"""A node not heard of for this long is unknown: eight missed samples."""
+"""A node's state is unknown after this long without a sample (eight missed VIP samples)."""
 SLOW_S = 1.5
-"""A request that took longer was held up, whatever its answer."""
+"""A request that takes longer counts as delayed, whatever its response."""
 REFUSED_S = 8.0
-"""A refusal that came later was no clean one. LangFlow asks Valkey several times before it gives up, one after another, and
-until the checks have taken the dead server out each try costs up to 1 s: `timeout connect` of the node's own proxy."""
+"""Longest time for a clean 503.
+
+LangFlow tries Valkey several times in sequence. Until health checks remove the dead server, each try costs up to 1 s (`timeout connect` of
+the node's local proxy).
+"""
 IDEMPOTENT = ("ui", "api")
-"""Classes that a client, or the balancer in its name, may repeat without harm."""
+"""Classes that a client or the balancer can safely retry."""
 RARE = ("login", "editor", "model")
-"""Classes sent so seldom that one success has to do where others need several in a row."""
+"""Infrequent classes, for which one success counts as recovery."""
 OPTIONAL = ("model",)
-"""Classes that a site may be unable to serve, so that a run has no request of them."""
+"""Classes that some sites cannot serve, so a run may have no such requests."""
 
 
 def quantile(values: Sequence[float], q: float) -> float:
@@ -43,7 +46,7 @@ def quantile(values: Sequence[float], q: float) -> float:
 
 
 def sent(requests: Iterable[Request], classes: Sequence[str]) -> tuple[str, ...]:
-    """Return `classes` without the optional ones of which there is no request."""
+    """Return `classes` without the optional classes that sent no request."""
     seen = {r.cls for r in requests}
     return tuple(cls for cls in classes if cls in seen or cls not in OPTIONAL)
 
@@ -51,12 +54,11 @@ def sent(requests: Iterable[Request], classes: Sequence[str]) -> tuple[str, ...]
 def longest_gap(requests: Iterable[Request], cls: str, since: float, until: float) -> float:
     """Return the longest time (s) that a client of `cls` went without a success.
 
-    It is the longest interval between two consecutive successful completions that overlaps
-    [since, until]: the one that straddles the fault counts in full, from the last success before
-    it. Requests are sent on a fixed schedule whatever becomes of the earlier ones, so a stall of
-    the cluster cannot hide as a pause of the client. `until` itself closes the last interval: a
-    client that never recovers has a gap up to the end. It includes the client's own interval
-    (50 ms for `ui`), so the figure is an upper bound of what the cluster did.
+    This is the longest interval between consecutive successful completions that overlaps [since, until]. An interval that spans the fault
+    counts in full. `until` closes the last interval, so a client that never recovers has a gap up to the end.
+
+    Requests follow a fixed schedule, so a cluster stall cannot look like a client pause. The gap includes the request interval (50 ms for
+    `ui`) and is therefore an upper bound on downtime.
     """
     ends = sorted(r.end for r in requests if r.cls == cls and r.ok and r.end <= until)
     edges = [*ends, until]
@@ -69,9 +71,9 @@ def longest_gap(requests: Iterable[Request], cls: str, since: float, until: floa
 
 
 def outage_end(requests: Sequence[Request], cls: str, at: float, until: float) -> float:
-    """Return when the outage ended that clients of `cls` had at the moment `at`; `at` itself when they had none.
+    """Return the end of the outage that `cls` had at time `at`, or `at` if there was none.
 
-    They had one when what was sent since their last success had not come to anything by then.
+    An outage exists if requests were sent since the last success and none had succeeded by `at`.
     """
     ends = [r.end for r in requests if r.cls == cls and r.ok and r.end <= until]
     last = max((end for end in ends if end <= at), default=-math.inf)
@@ -101,10 +103,10 @@ def outside_outage(
 def exposure(
     requests: Iterable[Request], classes: Sequence[str], fault_at: float, until: float
 ) -> float:
-    """Return how long (s) after the fault the cluster still gave requests to the broken part.
+    """Return how long (s) after the fault requests still reached the faulty component.
 
-    The start of the last request in [fault, until] that failed or took longer than `SLOW_S`,
-    relative to the fault; 0 when there was none.
+    This is the start of the last request in [fault, until] that failed or took longer than `SLOW_S`, relative to the fault. It is 0 if
+    there was none.
     """
     bad = [
         r.start - fault_at
@@ -121,7 +123,7 @@ def recovered(
 ) -> bool:
     """Tell whether each class had `streak` successes in a row, all *started* after `since`.
 
-    One is enough of a class in `RARE`.
+    A class in `RARE` needs only one success.
     """
     classes = sent(requests, classes)
     seen = dict.fromkeys(classes, 0)
@@ -133,14 +135,14 @@ def recovered(
 
 
 def longest_wait(requests: Iterable[Request], classes: Sequence[str], since: float) -> float:
-    """Return how long (s) a client of `classes` waited at most for an answer of any kind."""
+    """Return the longest time (s) that a request of `classes` waited, whatever its result."""
     return max(
         (r.end - r.start for r in requests if r.cls in classes and r.end >= since), default=0
     )
 
 
 def unclean(requests: Iterable[Request], classes: Sequence[str], since: float) -> list[Request]:
-    """Return the failures of `classes` after `since` that were no 503 within `REFUSED_S`."""
+    """Return the failures of `classes` after `since` that were not a 503 within `REFUSED_S`."""
     return [
         r
         for r in requests
@@ -152,10 +154,10 @@ def unclean(requests: Iterable[Request], classes: Sequence[str], since: float) -
 
 
 def admissible(updates: Iterable[Update]) -> frozenset[str]:
-    """Return the revisions that a flow may have now, after these changes.
+    """Return the revisions that a flow may validly have after these updates.
 
-    A change is out of date when an acknowledged one began after it had ended. One that was never
-    answered may have taken effect at any time, and of two at the same time either may be the last.
+    An update is superseded if an acknowledged update started after it ended. An unanswered update may have taken effect at any time, and
+    either of two concurrent updates may be the last.
     """
     known = list(updates)
     last_start = max((u.start for u in known if u.ok), default=-math.inf)
@@ -176,9 +178,9 @@ def run_trouble(run: BackgroundRun) -> str:
 
 
 def settling(runs: Iterable[BackgroundRun], fault_at: float) -> float | None:
-    """Return the longest time (s) that a run took to its definite state, from the later of fault and submission.
+    """Return the longest time (s) from the later of fault and submission to a run's final state.
 
-    Runs that had ended before the fault do not count; None without any other.
+    Runs that ended before the fault are ignored. Returns None if no run remains.
     """
     times = [
         run.settled - max(run.submitted, fault_at)
@@ -189,7 +191,7 @@ def settling(runs: Iterable[BackgroundRun], fault_at: float) -> float | None:
 
 
 def settled_last(runs: Iterable[BackgroundRun], nodes: Sequence[str], fault_at: float) -> float:
-    """Return how long (s) after the fault the last run of these nodes was definite; infinity for an open one."""
+    """Return the time (s) from the fault until all runs on `nodes` had a final state; infinity if one has none."""
     return max(
         (
             (math.inf if run.settled is None else run.settled) - fault_at
@@ -218,10 +220,10 @@ def stats(requests: Sequence[Request], cls: str, since: float, until: float) -> 
 
 
 def holders(samples: Iterable[Sample], kind: str, stale_s: float = STALE_S) -> list[Holders]:
-    """Merge the watchers' samples into one line: who held `kind` at every sample.
+    """Merge the watchers' samples into one timeline of the nodes that held the role `kind`.
 
-    A node's last word counts for `stale_s`; after that the node is unknown and holds nothing: it
-    has no power, or it is frozen and cannot answer for anything either.
+    A node's last sample is valid for `stale_s`. After that the node is unknown and holds no role, because it is powered off or frozen and
+    cannot serve.
     """
     latest: dict[str, Sample] = {}
     line = []
@@ -239,10 +241,9 @@ def holders(samples: Iterable[Sample], kind: str, stale_s: float = STALE_S) -> l
 
 
 def acknowledging(samples: Iterable[Sample], stale_s: float = STALE_S) -> list[Holders]:
-    """Return at every sample which databases would acknowledge a commit.
+    """Return a timeline of the databases that would acknowledge a commit.
 
-    A standby that is open for writes itself receives from nobody any more, so it answers for no
-    commit elsewhere, whatever a primary that has just woken up still lists.
+    A promoted standby no longer replicates. It cannot confirm commits, even if a primary that has just resumed still lists it.
     """
     opened: dict[str, Sample] = {}
     latest: dict[str, Sample] = {}
@@ -266,7 +267,7 @@ def acknowledging(samples: Iterable[Sample], stale_s: float = STALE_S) -> list[H
 def successors(
     samples: Iterable[Sample], kind: str, targets: Sequence[str], start: float, end: float
 ) -> list[Sample]:
-    """Return the samples in [start, end] at which a node that is no target held `kind`."""
+    """Return the samples in [start, end] in which a node other than a target held `kind`."""
     return [
         s
         for s in samples
@@ -285,7 +286,7 @@ def changes(line: Sequence[Holders], origin: float) -> tuple[tuple[float, tuple[
 
 
 def moves(line: Iterable[Holders], since: float) -> int:
-    """Count how often the single owner after `since` was another one than before; a moment without one is no move."""
+    """Count the changes of the sole owner after `since`, ignoring samples with no owner or several."""
     owner: frozenset[str] = frozenset()
     count = 0
     for point in line:
@@ -301,8 +302,7 @@ def wrong_owner_counts(
 ) -> list[Holders]:
     """Return the samples outside `windows` at which the VIP did not have exactly one owner.
 
-    Two owners are wrong whoever else is visible. No owner is only known when every node of
-    `expected` (those with power) was seen at that moment.
+    Two owners are always an error. No owner is an error only if every node in `expected` (those with power) was observed at that time.
     """
     return [
         point
@@ -313,12 +313,12 @@ def wrong_owner_counts(
 
 
 def several(line: Iterable[Holders]) -> list[Holders]:
-    """Return the samples at which more than one node held it (two writable databases)."""
+    """Return the samples at which more than one node held the role (split brain)."""
     return [point for point in line if len(point.owners) > 1]
 
 
 def release(samples: Iterable[Sample], node: str, fault_at: float) -> float:
-    """Return how long (s) after the fault `node` kept the VIP; infinity when it never let go."""
+    """Return how long (s) after the fault `node` kept the VIP; infinity if it never released it."""
     own = sorted((s for s in samples if s.kind == "vip" and s.node == node), key=lambda s: s.at)
     after = [s for s in own if s.at >= fault_at and s.value is not None]
     if not any(s.value is False for s in after):

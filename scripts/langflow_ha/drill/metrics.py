@@ -18,12 +18,12 @@ def file_name(site: str) -> str:
 
 
 def escaped(value: str) -> str:
-    """Return a label's value as the text format wants it."""
+    """Escape a label value for the Prometheus text format."""
     return value.replace("\\", r"\\").replace('"', r"\"").replace("\n", r"\n")
 
 
 def number(value: float) -> str:
-    """Return a value as the text format wants it."""
+    """Format a value for the Prometheus text format."""
     if math.isnan(value):
         return "NaN"
     if math.isinf(value):
@@ -32,15 +32,15 @@ def number(value: float) -> str:
 
 
 def judged(summary: Summary) -> float:
-    """Return the figure that the verdict rests on; NaN when nothing ran."""
+    """Return the value that is compared with the budget; NaN if nothing ran."""
     return summary.p95 if summary.runs >= MANY else summary.maximum
 
 
 def exposition(records: Sequence[TimedRecord], site: str) -> str:
-    """Return the metrics of every drill that has ever been run on the site, as text format 0.0.4.
+    """Return the metrics of every recorded drill of the site in text format 0.0.4.
 
-    A drill that was skipped has no success: an alert on `success != 1` catches it too. Drills
-    judged by a count have `_requests` instead of `_seconds`.
+    A skipped drill has `success` 0, so an alert on `success != 1` catches it too. Drills whose budget is a count have `_requests` instead
+    of `_seconds`.
     """
     summaries = summarise(latest(records))
     timed = [s for s in summaries if s.kind not in UNITS]

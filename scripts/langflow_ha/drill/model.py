@@ -1,4 +1,4 @@
-"""The plain values that drills are made of. No behaviour, no I/O; times are seconds since the epoch."""
+"""Data types of the drills, without behaviour or I/O; times are seconds since the epoch."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from enum import StrEnum
 
 
 class Outcome(StrEnum):
-    """How one run of a drill ended. A skipped drill is never a passed one."""
+    """The result of one run of a drill. A skipped drill has not passed."""
 
     PASSED = "passed"
     FAILED = "failed"
@@ -22,20 +22,20 @@ class BudgetKind(StrEnum):
     FAILED = "failed"
     """Failed requests of the given classes, a count."""
     EXPOSURE = "exposure"
-    """How long after the fault requests were still sent to their ruin (failed or slow), seconds."""
+    """Time from the fault to the start of the last failed or slow request, seconds."""
     RELEASE = "release"
     """How long the target kept the VIP, seconds."""
     RECOVERY = "recovery"
-    """From the undo (giving the power back, say) to the steady state, seconds."""
+    """Time from the undo (such as restoring power) to the steady state, seconds."""
     SETTLED = "settled"
-    """From the fault to the definite state of the last background run that the target had, seconds."""
+    """Time from the fault until all of the target's background runs have a final state, seconds."""
     MOVES = "moves"
-    """How often the VIP, the primary or the Valkey master went to another node, whichever did most, a count."""
+    """How often the VIP, the primary or the Valkey master moved, whichever moved most."""
 
 
 @dataclass(frozen=True, slots=True)
 class Budget:
-    """The limit that a drill is judged by: `measured <= limit`."""
+    """The limit that a drill must meet: `measured <= limit`."""
 
     kind: BudgetKind
     limit: float
@@ -44,7 +44,7 @@ class Budget:
 
 @dataclass(frozen=True, slots=True)
 class Drill:
-    """One row of the catalogue: everything that distinguishes it from the other drills."""
+    """One entry of the drill catalogue."""
 
     id: str
     title: str
@@ -58,40 +58,40 @@ class Drill:
     row: str = ""
     """Row of the fault catalogue that it covers."""
     profile: str = "short"
-    """`short` drills belong to every run, `full` ones only to a full run, `kernel` ones to neither."""
+    """`short` drills run by default, `full` ones only in the full profile, and `kernel` ones only in their own."""
     hold_s: float = 8.0
-    """How long the fault lasts at least."""
+    """Minimum duration of the fault."""
     hold_max_s: float = 30.0
-    """How long it lasts at most, while the client has not recovered."""
+    """Maximum duration of the fault if the clients have not recovered."""
     hold_drawn: bool = False
-    """The fault lasts a time drawn from these two, whatever the client sees: each repetition meets another moment."""
+    """Use a random duration between `hold_s` and `hold_max_s`, regardless of recovery, so that repetitions differ in timing."""
     prepare: str = ""
-    """What is done on the targets before the load, see `faults/prepare.py`; where it fails the drill is skipped."""
+    """Preparation to run on the targets before the load (`faults/prepare.py`). If it fails, the drill is skipped."""
     steady_s: float = 300.0
-    """How long the way back to the steady state may take."""
+    """Timeout for reaching the steady state after the undo."""
     watch_s: float = 0.0
-    """How long the undo itself is watched before a steady state counts: it may be a fault too."""
+    """Observation time after the undo before a steady state counts, because the undo can be disruptive too."""
     handover_s: float = 2.0
     """How long after the fault the VIP may have no owner or two."""
     return_s: float = 0.0
-    """The same after the undo, where a target comes back in the belief that it owns the VIP."""
+    """Like `handover_s`, but after the undo, for a target that returns still acting as the VIP owner."""
     no_successor: str = ""
-    """Kind of sample (`pg`, `valkey`) that no other node than a target may show while the fault lasts."""
+    """Role (`pg`, `valkey`) that only a target may hold while the fault lasts."""
     needs_standby: bool = True
     wait_s: float = 0.0
-    """How long a client of an idempotent class may wait for any answer at all; 0: not judged."""
+    """Longest response time allowed for an idempotent class; 0 disables the check."""
     queued_s: float = 0.0
-    """Requests sent this long after the fault are exempt from `wait_s`: HAProxy queues them while there is no primary."""
+    """Requests sent within this time after the fault are exempt from `wait_s`, because HAProxy queues them while there is no primary."""
     clean: tuple[str, ...] = ()
-    """Classes whose failures must be answers with status 503, and come soon: the client knows where it stands."""
+    """Classes whose failures must be prompt 503 responses."""
     no_restart: bool = False
-    """Whether LangFlow must have come through with the processes that it had."""
+    """Whether the drill fails if a LangFlow restarts."""
     backlog: bool = False
-    """Whether the target gets slow background runs to execute, and to queue, before the fault (`backlog.py`)."""
+    """Whether the target is filled with slow background runs before the fault (`backlog.py`)."""
     may_linger: bool = False
-    """Whether an old primary may wake up open for a moment, as long as it acknowledges nothing."""
+    """Whether the previous primary may briefly stay writable, provided that it acknowledges no commit."""
     safety_only: bool = False
-    """Judge safety and recovery, but no duration, rate or share."""
+    """Check only safety and recovery; ignore timings and failure rates."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,12 +108,12 @@ class Request:
     """Why it failed."""
     retries: int = 0
     server: str = ""
-    """The node that took a commit; clients of LangFlow are not told who answers."""
+    """The node that accepted a commit; unknown for LangFlow clients."""
 
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """What one attempt of a client came to."""
+    """The result of one client attempt."""
 
     ok: bool
     status: int
@@ -123,78 +123,78 @@ class Answer:
 
 @dataclass(frozen=True, slots=True)
 class Acknowledged:
-    """A write that the cluster confirmed to the client: it must be there for ever after."""
+    """A write that the cluster acknowledged and must never lose."""
 
     kind: str
     """`flow`, `file` or `update`."""
     id: str
     at: float
     proof: str
-    """The flow's name, the file's SHA-256, or what the flow was changed to."""
+    """The flow's name, the file's SHA-256, or the flow's new description."""
 
 
 @dataclass(frozen=True, slots=True)
 class Update:
-    """One change of a flow's content, answered or not."""
+    """One attempted update of a flow."""
 
     flow: str
     revision: str
     start: float
     end: float
-    """Infinity while nobody knows: a change without an answer may still take effect."""
+    """Infinity if the outcome is unknown, because an unanswered update may still take effect."""
     ok: bool
 
 
 DEFINITE = ("completed", "failed", "cancelled", "timed_out")
-"""States that a background run does not leave any more."""
+"""Final states of a background run."""
 
 
 @dataclass(slots=True)
 class BackgroundRun:
-    """One background run that LangFlow accepted, and what became of it."""
+    """One accepted background run and its result."""
 
     job: str
     token: str
     """Its unique input, which is also its session and its idempotency key."""
     submitted: float
     state: str = ""
-    """The first definite state that was seen; else the last word about it, "" for none."""
+    """The first final state seen; otherwise the latest state, or "" if none is known."""
     settled: float | None = None
-    """When the definite state was seen."""
+    """When the final state was seen."""
     later: str = ""
-    """The state at a second look."""
+    """The state when queried again during verification."""
     executions: int = -1
-    """How often it ran, by the messages that it stored; -1: could not be counted."""
+    """Number of executions, counted from stored messages; -1 if unknown."""
     node: str = ""
-    """The node whose LangFlow took it; "" where the balancer chose one."""
+    """The node whose LangFlow accepted the run; "" if the balancer chose it."""
     waiting: bool = False
-    """Whether it was still queued when the fault came; only known where `node` is."""
+    """Whether the run was still queued at the fault; known only if `node` is set."""
     retried: str | None = None
-    """The job that a retry right after the fault found under the same key; "" without an answer."""
+    """The job id returned by the retry right after the fault; "" if there was no response."""
 
 
 @dataclass(slots=True)
 class Reader:
-    """One client that reads a run's events at a LangFlow that does not have the run."""
+    """One client that reads a run's events through a LangFlow that does not own the run."""
 
     job: str
     node: str
     attached: float | None = None
     ended: float | None = None
-    """When its stream ended; None: it hangs."""
+    """When the stream ended; None if it hangs."""
     error: str = ""
     last: str = ""
-    """The last line that it got."""
+    """The last line received."""
 
 
 @dataclass(slots=True)
 class Hook:
-    """One webhook call that LangFlow accepted. The answer names no run: its traces are all there is."""
+    """One accepted webhook call. The response has no run id, so only stored messages show that it ran."""
 
     token: str
     """Its unique content."""
     executions: int = -1
-    """How often it ran, by the messages that it stored; -1: could not be counted."""
+    """Number of executions, counted from stored messages; -1 if unknown."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -208,12 +208,12 @@ class Sample:
     value: bool | None
     """None: the watcher could not tell."""
     by: tuple[str, ...] = ()
-    """Of `pg_ack`: the standbys that its word rests on; () when it needs none, or cannot name them."""
+    """For `pg_ack`: the standbys that would confirm a commit; () if none is needed or they are unknown."""
 
 
 @dataclass(frozen=True, slots=True)
 class Holders:
-    """Which nodes held something at one moment, and which nodes could be seen at all."""
+    """The nodes that held a role at one time, and the nodes whose state was known."""
 
     at: float
     owners: frozenset[str]
@@ -231,7 +231,7 @@ class Check:
 
 @dataclass(frozen=True, slots=True)
 class ClassStats:
-    """Figures of one class of requests between the fault and the end of the load."""
+    """Statistics of one request class between the fault and the end of the load."""
 
     total: int
     failed: int
@@ -239,7 +239,7 @@ class ClassStats:
     p50_ms: float
     p99_ms: float
     notes: dict[str, int] = field(default_factory=dict)
-    """How often each reason of failure was seen."""
+    """Number of failures per reason."""
     first_failed_at: float = 0.0
     last_failed_at: float = 0.0
     """When the first and the last request that failed were sent, in Unix seconds; 0 when none did."""
@@ -247,7 +247,7 @@ class ClassStats:
 
 @dataclass(frozen=True, slots=True)
 class Record:
-    """The lasting result of one run; what the JSON line holds."""
+    """The saved result of one run, stored as one JSON line."""
 
     drill: str
     title: str
@@ -261,7 +261,7 @@ class Record:
     fault_at: float = 0.0
     undo_at: float = 0.0
     seed: int = 0
-    """What the drawn times and orders came from; the same seed draws the same."""
+    """The seed for random durations and orders, which reproduces them."""
     measured: float | None = None
     budget_kind: str = ""
     limit: float = 0.0
@@ -279,13 +279,13 @@ class Record:
     writable: tuple[tuple[float, tuple[str, ...]], ...] = ()
     """Changes of the writable database, likewise."""
     masters: tuple[tuple[float, tuple[str, ...]], ...] = ()
-    """Changes of the Valkey masters that take writes, likewise."""
+    """Changes of the writable Valkey masters, likewise."""
     runs: int = 0
     """Background runs that were accepted."""
     runs_wrong: int = 0
-    """Those that did not end in one definite state, or did not run once."""
+    """Background runs that did not reach exactly one final state or did not execute exactly once."""
     runs_settled_s: float | None = None
-    """The longest time from the later of fault and submission to a run's definite state."""
+    """The longest time from the later of fault and submission to a run's final state."""
     samples: int = 0
     safety_only: bool = False
-    """The budget and the checks of durations and shares were not judged."""
+    """The budget, timings and failure rates were not evaluated."""

@@ -1,7 +1,7 @@
-"""Submits background runs straight to this node's LangFlow, and reads the events of others' runs there.
+"""Submit background runs directly to this node's LangFlow, or read other nodes' run events through it.
 
-Streamed to `python3 -u -` on a node (standard library only), because only the nodes may reach a LangFlow directly, and
-a run has to be in a certain LangFlow for the drill.
+The drill must place runs on a specific LangFlow, and only nodes can reach one directly. This file is therefore streamed to `python3 -u -`
+on a node and uses only the standard library.
 """
 
 from __future__ import annotations
@@ -60,6 +60,6 @@ def _read(options: dict[str, Any], job: str) -> None:
 
 
 def main(text: str) -> None:
-    """Do what `do` says: submit or read."""
+    """Run the action named by the option `do`: submit or read."""
     options = json.loads(text)
     {"submit": submit, "read": read}[options["do"]](options)

@@ -1,7 +1,7 @@
-"""Measures flow runs from a node: through the VIP and straight at a LangFlow, taking turns.
+"""Measure flow runs from a node, alternating between the VIP and a direct connection to LangFlow.
 
-Streamed to `python3 -u -` on a node (standard library only), because only the nodes may reach a
-LangFlow directly, and both ways must be walked by the same client on the same machine.
+Only nodes can reach LangFlow directly, and both routes need the same client on the same machine. This file is therefore streamed to
+`python3 -u -` on a node and uses only the standard library.
 """
 
 from __future__ import annotations
@@ -14,11 +14,11 @@ import urllib.request
 from typing import Any
 
 BLOCK = 25
-"""Runs before the other way has its turn: a slow minute of the machine hits both."""
+"""Runs per route before switching, so that a temporary slowdown affects both routes."""
 
 
 def one(url: str, options: dict[str, Any], context: ssl.SSLContext) -> tuple[float, bool]:
-    """Run the flow once; return the time (s) and whether the answer was the right one."""
+    """Run the flow once; return the time (s) and whether the response was correct."""
     body = {"input_value": "throughput", "input_type": "chat", "output_type": "chat"}
     request = urllib.request.Request(  # noqa: S310 - the caller gives http(s) URLs
         f"{url}/api/v1/run/{options['flow']}?stream=false",
@@ -63,7 +63,7 @@ def block(url: str, options: dict[str, Any], count: int) -> tuple[float, list[fl
 
 
 def main(text: str) -> None:
-    """Measure and print one JSON line: way → seconds, latencies, failures."""
+    """Measure and print one JSON line: route → seconds, latencies, failures."""
     options = json.loads(text)
     totals: dict[str, dict[str, Any]] = {
         way: {"seconds": 0.0, "latencies": [], "failed": 0} for way in options["urls"]

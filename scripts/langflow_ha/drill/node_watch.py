@@ -1,9 +1,8 @@
-"""The watcher that runs on a node: who holds the VIP, is PostgreSQL writable, is Valkey a writable master.
+"""Sample on a node whether it owns the VIP, has a writable PostgreSQL and has a writable Valkey master.
 
-Streamed to `python3 -u - <json>` over SSH, so it needs nothing but the standard library there;
-psycopg2 is used when the node has it (Patroni does), Patroni's REST API otherwise. Prints one JSON
-line per sample, stamped by the node's own clock (seconds since the epoch) as it was at the start: a clock that is
-set meanwhile does not move the samples.
+This file is streamed to `python3 -u - <json>` over SSH and needs only the standard library. It uses psycopg2 if installed (as it is with
+Patroni), and Patroni's REST API otherwise. It prints one JSON line per sample. Timestamps are seconds since the epoch, anchored to the
+node's clock at startup, so a later clock change does not shift them.
 """
 
 from __future__ import annotations
@@ -27,16 +26,15 @@ from typing import Any
 VIP_INTERVAL_S = 0.05
 ROLE_INTERVAL_S = 0.15
 TOGETHER_S = 0.25
-"""Below the time after which a silent node is unknown (`measure.STALE_S`)."""
+"""Flush interval. It must be below `measure.STALE_S`, after which a silent node is unknown."""
 CLOCK_S = time.time() - time.monotonic()
 LIFETIME_S = 3600
-"""A watcher that lost its controller ends by itself."""
+"""The watcher exits after this time in case the controller is gone."""
 
 
-# Open for writes, whether a commit waits for nobody, and which standbys would answer for it: a
-# primary that wants a synchronous standby and has none lets its clients wait. A standby that has
-# been silent for 15 s (its status comes every 10 s) is none: after a freeze its process is still
-# listed for a moment.
+# Returns whether the server is writable, whether commits need no standby, and which standbys would confirm them. A primary that lacks its
+# synchronous standby blocks commits. Standbys report every 10 s; those silent for 15 s are excluded, because they are still listed briefly
+# after a freeze.
 POSTGRES = """\
 select not pg_is_in_recovery() and not current_setting('transaction_read_only')::bool,
   current_setting('synchronous_standby_names') = '',
@@ -45,8 +43,10 @@ select not pg_is_in_recovery() and not current_setting('transaction_read_only'):
 
 
 class Lines:
-    """Sends samples on: a change at once, the rest together. Each write goes through SSH, and forty a second from every node
-    took a fifth of two cores that carried the whole cluster."""
+    """Sends changed samples immediately and batches the rest.
+
+    Each write goes through SSH. Forty writes per second from every node would use a fifth of a two-core lab's CPU.
+    """
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
@@ -55,7 +55,7 @@ class Lines:
         self._sent = 0.0
 
     def add(self, kind: str, value: bool | None, by: Sequence[str]) -> None:
-        """Take one sample; a single short write, so lines of several processes do not mix."""
+        """Add one sample; output is a single short write, so that lines from several processes do not interleave."""
         now = time.monotonic()
         sample = {"at": CLOCK_S + now, "kind": kind, "value": value, "by": list(by)}
         with self._lock:
@@ -97,7 +97,7 @@ def holds(vips: list[str]) -> bool:
 
 
 def watch_vip(vips: list[str]) -> None:
-    """Sample for ever at a fixed rate."""
+    """Sample VIP ownership at a fixed rate; never returns."""
     while True:
         began = time.monotonic()
         try:
@@ -108,7 +108,7 @@ def watch_vip(vips: list[str]) -> None:
 
 
 def postgres_by_socket(directory: str) -> None:
-    """Sample through one kept connection, as user postgres; returns only when that cannot work."""
+    """Sample over a persistent connection as user postgres; return only if psycopg2 is missing or authentication fails."""
     try:
         import psycopg2  # type: ignore[import-not-found,import-untyped,unused-ignore]
     except ImportError:
@@ -146,7 +146,7 @@ def postgres_by_socket(directory: str) -> None:
 def postgres_by_rest(url: str) -> None:
     """Sample Patroni's `/primary`: 200 only on a running primary that holds the leader's lock."""
     context = ssl.create_default_context()
-    # It asks its own machine for its own role; the certificate is not the point here.
+    # This only reads the local node's role, so the certificate is not verified.
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
     while True:
@@ -157,7 +157,7 @@ def postgres_by_rest(url: str) -> None:
             primary = False if error.code == 503 else None
         except OSError:
             primary = None
-        # It cannot be asked for more; whoever has the lock is taken for one that acknowledges.
+        # The REST API has no more detail, so assume that the holder of the leader lock acknowledges commits.
         emit("pg", primary)
         emit("pg_ack", primary)
         time.sleep(2 * ROLE_INTERVAL_S)
@@ -182,7 +182,7 @@ def takes_writes(replication: str, wanted: int) -> bool:
 
 
 def watch_valkey(host: str, password: str) -> None:
-    """Sample over one kept connection whether this server is a master that takes writes."""
+    """Sample over a persistent connection whether this server is a writable master."""
     link: socket.socket | None = None
     wanted = 0
     while True:
@@ -223,11 +223,11 @@ def drop_to(user: str) -> bool:
 
 
 def main() -> None:
-    """Start the samplers that this node has parts for; end with the link or after `LIFETIME_S`."""
+    """Start a sampler for each service on this node; exit when the connection closes or after `LIFETIME_S`."""
     options = json.loads(sys.argv[1])
     emit("hello", None)
     if options.get("postgresql") and os.fork() == 0:
-        # Its own process: the local socket lets only the user postgres in without a password.
+        # A separate process, because only user postgres can use the local socket without a password.
         if drop_to("postgres"):
             threading.Timer(LIFETIME_S, os._exit, [0]).start()
             postgres_by_socket("/var/run/postgresql")

@@ -1,8 +1,8 @@
-"""The writer that runs on a database node: commits a row after another wherever PostgreSQL takes writes.
+"""Commit rows on a database node while its PostgreSQL is the primary.
 
-Streamed to `python3 -u - <json>` over SSH as `node_watch.py` is, with psycopg2 (Patroni has it) and the
-local socket. Prints one JSON line per commit that was acknowledged: begin and end on the node's clock as
-it was at the start (seconds since the epoch), and the row's id.
+This file is streamed to `python3 -u - <json>` over SSH, like `node_watch.py`. It uses psycopg2 (installed with Patroni) and the local
+socket. It prints one JSON line per acknowledged commit, with the row's id and the start and end times. Times are seconds since the epoch,
+anchored to the node's clock at startup.
 """
 
 from __future__ import annotations
@@ -19,11 +19,11 @@ from typing import Any
 
 CLOCK_S = time.time() - time.monotonic()
 LIFETIME_S = 3600
-"""A writer that lost its controller ends by itself."""
+"""The writer exits after this time in case the controller is gone."""
 
 
 def primary(psycopg2: Any, create: str) -> Any:
-    """Return a connection to this node's server with the table made, None when it takes no writes."""
+    """Connect to the local server and create the table; return the connection, or None on a standby."""
     connection = psycopg2.connect(
         host="/var/run/postgresql", dbname="postgres", user="postgres", connect_timeout=2
     )
@@ -38,7 +38,7 @@ def primary(psycopg2: Any, create: str) -> Any:
 
 
 def main() -> None:
-    """Write at a fixed rate until the link breaks or `LIFETIME_S` is over."""
+    """Write at a fixed rate until the SSH connection closes or `LIFETIME_S` has passed."""
     import psycopg2  # type: ignore[import-not-found,import-untyped,unused-ignore]
 
     options = json.loads(sys.argv[1])

@@ -1,4 +1,4 @@
-"""What is run where by a fault, and the dead-man switches that undo it without the controller."""
+"""The scripts that a fault runs on each node, and the dead-man switches that revert it without the controller."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from langflow_ha.status.site import Node, Site
 
 @dataclass(frozen=True, slots=True)
 class Order:
-    """What is run as root on one node to break it, and to mend it."""
+    """The scripts, run as root, that inject and revert a fault on one node."""
 
     node: Node
     fault: Fault
@@ -26,24 +26,24 @@ class Order:
 
 @dataclass
 class Undo:
-    """What has been broken and not yet mended."""
+    """The faults that are injected and not yet reverted."""
 
     broken: list[Order] = field(default_factory=list)
-    """In the order in which they were broken; mended the other way round."""
+    """In injection order; reverted in reverse order."""
     without_power: list[Node] = field(default_factory=list)
     guards: list[subprocess.Popen[bytes]] = field(default_factory=list)
     done: bool = False
 
 
 def undo_after_s(drill: Drill) -> int:
-    """Return after how many seconds the fault mends itself when the controller is gone."""
+    """Return the seconds after which the fault is reverted automatically if the controller is gone."""
     return int(drill.hold_max_s + 60)
 
 
 def phases(site: Site, fault: Fault, names: Sequence[str], undo_after: int) -> list[list[Order]]:
-    """Return what is run where, all of a phase at once; a fault's power is taken after that.
+    """Return the orders grouped into phases that each run concurrently; power is cut after the last phase.
 
-    `undo_after`: after so many seconds a node mends itself when nobody else has.
+    `undo_after` is the number of seconds after which a node reverts the fault itself.
     """
 
     def order(fault: Fault, node: Node) -> Order:
@@ -77,7 +77,7 @@ def phases(site: Site, fault: Fault, names: Sequence[str], undo_after: int) -> l
 
 
 def drawn(drill: Drill, seed: int, repetition: int) -> Drill:
-    """Return the drill as this repetition runs it: with the hold that the seed gives it."""
+    """Return the drill with this repetition's fault duration, derived from the seed."""
     if not drill.hold_drawn:
         return drill
     hold = round(randomness(drill, seed, repetition).uniform(drill.hold_s, drill.hold_max_s), 2)
@@ -85,12 +85,12 @@ def drawn(drill: Drill, seed: int, repetition: int) -> Drill:
 
 
 def randomness(drill: Drill, seed: int, repetition: int) -> Random:
-    """Return the random numbers of one repetition: they depend on no other drill of the run."""
+    """Return a random generator for one repetition, independent of the other drills in the run."""
     return Random(f"{seed} {drill.id} {repetition}")  # noqa: S311 - times and orders, no secret
 
 
 def power_guard(node: Node, seconds: int) -> subprocess.Popen[bytes] | None:
-    """Start the dead-man switch of a container's power: it outlives this process. None on real nodes."""
+    """Start a detached process that restarts the node's container after `seconds`; return None for a real machine."""
     if not node.container:
         return None
     start = shlex.join([*ContainerEngine().prefix, "start", node.container])

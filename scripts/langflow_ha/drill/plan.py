@@ -1,4 +1,4 @@
-"""What a drill would do now: target, commands, time. Pure but for `gathered`, which only asks."""
+"""Dry run of a drill: targets, commands and duration. Pure except for `gathered`, which only reads."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ class Plan:
     usual_s: float
     """Median time of earlier repetitions; NaN when there were none."""
     most_s: float
-    """Most that one repetition can take from the start of the load to the steady state."""
+    """Upper bound for one repetition, from the start of the load to the steady state."""
 
 
 def planned(
@@ -56,10 +56,10 @@ def planned(
     active: list[str],
     past: Sequence[TimedRecord],
 ) -> Plan:
-    """Return what `drill` would do on a cluster that is in the state of `view`.
+    """Return what `drill` would do on a cluster in the state `view`.
 
-    `active` are traces of other faults, `past` all records of the site. The choice of nodes is
-    that of `select.targets`; where it is random (`everybody`), the order may differ in the run.
+    `active` lists signs of other faults, and `past` holds all records of the site. `select.targets` chooses the nodes. If their order is
+    random (`everybody`), it may differ in the real run.
     """
     drill = suited(drill, site.nodes)
     refused = not_now(drill, view, active)
@@ -104,14 +104,14 @@ def _power(drill: Drill, node: Node) -> Command:
 
 
 def limit(drill: Drill) -> str:
-    """Return a drill's budget for people: "gap ui <= 1.50 s"."""
+    """Format a drill's budget, as in "gap ui <= 1.50 s"."""
     budget = drill.budget
     words = (str(budget.kind), ",".join(budget.classes), "<=")
     return " ".join(filter(None, (*words, figure(budget.limit, str(budget.kind)))))
 
 
 def duration(seconds: float) -> str:
-    """Return a time for people: "25 s", "7 min"."""
+    """Format a duration, as in "25 s" or "7 min"."""
     return f"{seconds:.0f} s" if seconds < 120 else f"{math.ceil(seconds / 60)} min"
 
 

@@ -1,4 +1,4 @@
-"""What is left after drills besides the records: the page and the metrics, made of the records."""
+"""Generate the HTML report and the metrics from the drill records."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def write_atomically(path: Path, text: str) -> None:
     Raises OSError when the directory cannot be made or written.
     """
     path.parent.mkdir(parents=True, exist_ok=True)
-    # A name that no collector takes for a finished file, and in the same file system as the target.
+    # A name that the collector ignores, on the target's file system so that the rename is atomic.
     descriptor, name = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.")
     temporary = Path(name)
     try:
@@ -41,7 +41,7 @@ def write_atomically(path: Path, text: str) -> None:
 
 
 def write_page(journal: Journal, site: str, output: Path | None = None) -> Path:
-    """Write the page about all records, beside them or to `output`; return where. Raises OSError."""
+    """Write the report of all records to `output` or next to the journal, and return its path. Raises OSError."""
     path = output or journal.file.parent / PAGE
     write_atomically(path, page(journal.read(), site, time.time()))
     return path
@@ -55,10 +55,10 @@ def write_metrics(journal: Journal, site: str, directory: Path) -> Path:
 
 
 async def send_metrics(journal: Journal, site: Site, remote: Remote) -> dict[str, str]:
-    """Leave the metrics on every node of the site, for its exporter; return by name why a node has not got them."""
+    """Write the metrics for the node exporter on every node; return the errors by node name."""
     text = base64.b64encode(exposition(journal.read(), site.name).encode()).decode()
     name = file_name(site.name)
-    # A name that no collector takes for a finished file, and then the whole file at once.
+    # Write to a name that the collector ignores, then rename atomically.
     script = (
         f"set -e; cd {COLLECTED}; echo {text} | base64 -d >.{name}; chmod 0644 .{name}; "
         f"mv -f .{name} {name}"

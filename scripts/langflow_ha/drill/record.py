@@ -1,4 +1,4 @@
-"""What remains of drills: JSON lines, a table for the terminal, a Markdown summary."""
+"""Save and summarise drill results as JSON lines, a terminal table and Markdown."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ from langflow_ha.drill.series import Series, TimedRecord, Timeline
 from langflow_ha.status.words import figure
 
 MANY = 10
-"""From so many repetitions on the 95th percentile is judged, the maximum below."""
+"""With at least this many repetitions, the budget applies to the 95th percentile; with fewer, to the maximum."""
 NOT_JUDGED = ", not judged"
 
 
 @dataclass(frozen=True, slots=True)
 class Summary:
-    """All repetitions of one drill, judged together."""
+    """The combined result of all repetitions of one drill."""
 
     drill: str
     title: str
@@ -46,16 +46,15 @@ class Summary:
 
     @property
     def budget(self) -> str:
-        """The budget for people."""
+        """The budget, formatted for display."""
         return f"{self.kind} {figure(self.limit, self.kind)}{NOT_JUDGED * self.safety_only}"
 
 
 def summarise(records: Iterable[Record]) -> list[Summary]:
     """Return one summary per drill, in the order of first appearance.
 
-    A drill has failed if a check failed in any repetition, or if the judged figure (p95 of ten or
-    more, else the maximum) is over a budget that was judged. It has passed only if at least one repetition ran and
-    none was skipped.
+    A drill fails if a check failed in any repetition, or if its measurement exceeds an enforced budget. The measurement is the p95 of ten
+    or more repetitions, and otherwise the maximum. A drill passes only if at least one repetition ran and none was skipped.
     """
     groups: dict[str, list[Record]] = {}
     for record in records:
@@ -107,7 +106,7 @@ def exit_code(summaries: Sequence[Summary]) -> int:
 
 
 def table(summaries: Sequence[Summary]) -> Table:
-    """Return the table for the terminal; it fits 80 columns, and a longer figure is folded, never cut."""
+    """Return a terminal table that fits 80 columns; long values are wrapped, never truncated."""
     result = Table(box=None, pad_edge=False, padding=(0, 1, 0, 0))
     result.add_column("drill\nbudget", overflow="fold")
     for name in ("median", "p95", "max", "failed\n/total", "lost\n/acked", "passed\n/runs"):
@@ -160,7 +159,7 @@ class Journal:
         self.file = directory / "drills.jsonl"
 
     def add(self, record: Record) -> None:
-        """Write one record and flush it: a later crash must not take it away."""
+        """Append one record and flush it, so that it survives a later crash."""
         self.file.parent.mkdir(parents=True, exist_ok=True)
         with self.file.open("a", encoding="utf-8") as stream:
             stream.write(json.dumps(asdict(record)) + "\n")
@@ -168,8 +167,7 @@ class Journal:
     def read(self) -> list[TimedRecord]:
         """Return all records, oldest first; [] when there are none yet.
 
-        A line that is no record (cut off by a crash) is left out: what is known of the other
-        drills must not depend on it.
+        Invalid lines, such as one truncated by a crash, are skipped so that the other records stay readable.
         """
         if not self.file.exists():
             return []
@@ -201,7 +199,7 @@ def _record(line: str) -> TimedRecord | None:
 
 
 def _known(kind: type[Any], data: dict[str, Any]) -> dict[str, Any]:
-    """Return the values that this release has fields for: records outlive releases."""
+    """Drop keys that this release has no field for, because another release may have written the record."""
     names = {f.name for f in fields(kind)}
     return {name: value for name, value in data.items() if name in names}
 
@@ -219,9 +217,9 @@ def _timeline(data: dict[str, Any]) -> Timeline:
 
 
 def runs(records: Iterable[TimedRecord]) -> dict[str, list[list[TimedRecord]]]:
-    """Return the runs of each drill, each the list of its repetitions, oldest first.
+    """Group the records by drill and by run, oldest first.
 
-    A run's repetitions are numbered from 1, so one whose number is not higher begins another run.
+    Repetitions are numbered from 1, so a number that does not increase starts a new run.
     """
     found: dict[str, list[list[TimedRecord]]] = {}
     for record in records:
@@ -233,5 +231,5 @@ def runs(records: Iterable[TimedRecord]) -> dict[str, list[list[TimedRecord]]]:
 
 
 def latest(records: Iterable[TimedRecord]) -> list[TimedRecord]:
-    """Return of each drill the records of its last run, oldest first."""
+    """Return the records of each drill's last run, oldest first."""
     return [record for each in runs(records).values() for record in each[-1]]

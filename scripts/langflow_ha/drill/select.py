@@ -1,4 +1,4 @@
-"""Which nodes a drill breaks, and whether it may run at all. Pure."""
+"""Select a drill's target nodes and decide whether the drill may run. Pure."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ from langflow_ha.status.site import Node
 
 
 class NoTarget(Exception):  # noqa: N818 - it is an answer, not an error
-    """The cluster has no node that fits; the text says why, and the drill is skipped."""
+    """The cluster has no suitable target, so the drill is skipped; the message says why."""
 
 
 def targets(selector: str, view: ClusterView, random: Random) -> tuple[str, ...]:
-    """Return the names of the nodes that `selector` means now, in the order in which they return.
+    """Return the names of the nodes that `selector` matches now, in the order in which they are restored.
 
-    `all of GROUP` and `one of GROUP` mean an inventory group; of one, the node with the fewest other roles.
+    `all of GROUP` and `one of GROUP` refer to an inventory group. `one of` picks the node with the fewest leader roles.
     """
     if selector == "nobody":
         return ()
@@ -41,7 +41,7 @@ def targets(selector: str, view: ClusterView, random: Random) -> tuple[str, ...]
     if selector == "valkeys":
         return _some(_members(view, "valkey"), "Valkey")
     if selector == "etcd":
-        # The primary's own member is the one whose loss its Patroni feels first.
+        # Prefer the primary's local member, whose loss affects its Patroni first.
         members = _some(_members(view, "etcd"), "etcd member")
         return (next((name for name in members if name in view.primaries), members[0]),)
     if selector == "etcd_majority":
@@ -69,7 +69,7 @@ def targets(selector: str, view: ClusterView, random: Random) -> tuple[str, ...]
 
 
 def _langflows(view: ClusterView) -> tuple[str, ...]:
-    """Return the LangFlow nodes that are ready, the plainest first; NoTarget when one could not stand in."""
+    """Return the ready LangFlow nodes, fewest leader roles first; raises NoTarget if there are fewer than two."""
     ready = _plainest_first(view, view.ready_langflows)
     if len(ready) < 2:
         raise NoTarget("fewer than two LangFlow nodes are ready")
@@ -81,7 +81,7 @@ def _members(view: ClusterView, group: str) -> tuple[str, ...]:
 
 
 def _plainest_first(view: ClusterView, names: tuple[str, ...]) -> tuple[str, ...]:
-    """Sort by how much else a node is: a fault must not be mixed with others."""
+    """Sort nodes by their number of leader roles, so that a fault triggers as few other failovers as possible."""
     roles = (view.vip_owners, view.primaries, view.valkey_masters)
     return tuple(
         sorted(names, key=lambda name: (sum(name in r for r in roles), name in roles[0], name))
@@ -101,22 +101,22 @@ def _single(names: tuple[str, ...], what: str) -> tuple[str, ...]:
 
 
 def suited(drill: Drill, nodes: Sequence[Node]) -> Drill:
-    """Return the drill with the clients that the site has: of LangFlow, or of its database alone."""
+    """Return the drill unchanged, or with database-only clients if the site has no LangFlow."""
     if any("langflow" in node.groups for node in nodes):
         return drill
     return replace(drill, classes=DATABASE)
 
 
 def disturbed(active: Sequence[str]) -> str:
-    """Return why nothing must be measured now: `active` are traces of another fault on the nodes."""
+    """Return a reason to skip the drill if `active` lists signs of another fault on the nodes."""
     return f"another fault is active: {active[0]}" if active else ""
 
 
 def not_now(drill: Drill, view: ClusterView, active: list[str]) -> str:
-    """Return why the drill must not begin now, "" when it may: `refusal`, or a node in maintenance.
+    """Return why the drill must not start now (`refusal`, or a node in maintenance), or "" if it may.
 
-    Having the least to do, that node would be the target of many drills: nobody would notice its loss, and some would
-    give it traffic again.
+    A node in maintenance has the fewest roles, so many drills would target it. Its loss would not affect clients, and some drills would
+    send it traffic again.
     """
     if reason := refusal(drill, view, active):
         return reason
@@ -126,10 +126,9 @@ def not_now(drill: Drill, view: ClusterView, active: list[str]) -> str:
 
 
 def refusal(drill: Drill, view: ClusterView, active: list[str]) -> str:
-    """Return why the drill must not run now, "" when it may.
+    """Return why the drill must not run now, or "" if it may.
 
-    `active` as for `disturbed`. A drill on a cluster that is not healthy would measure the illness and
-    could make it worse.
+    `active` is as for `disturbed`. On an unhealthy cluster, a drill would measure the existing problem and could make it worse.
     """
     if alien := [cls for cls in drill.budget.classes if cls not in drill.classes]:
         return f"its budget is about {', '.join(alien)}, and this cluster has no LangFlow"
@@ -156,7 +155,7 @@ def refusal(drill: Drill, view: ClusterView, active: list[str]) -> str:
 
 
 def unfit(requests: list[Request], drill: Drill) -> str:
-    """Return why the load is no base for a measurement: a class without success before the fault."""
+    """Return a reason to skip the drill if a request class had no success before the fault."""
     for cls in drill.classes:
         mine = [r for r in requests if r.cls == cls]
         if not any(r.ok for r in mine):

@@ -1,4 +1,4 @@
-"""Requests per moment, small enough to stay in the record: what the timelines are drawn from. Pure."""
+"""Request counts per time bucket, compact enough to store in the record and used to draw timelines. Pure."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ MOST = 1200
 
 @dataclass(frozen=True, slots=True)
 class Series:
-    """Requests of one class by the moment at which they ended."""
+    """Request counts of one class, bucketed by end time."""
 
     ok: tuple[int, ...]
     failed: tuple[int, ...]
@@ -26,7 +26,7 @@ class Timeline:
     """All classes on one axis: bucket i is [start_s + i * width_s, start_s + (i + 1) * width_s)."""
 
     start_s: float = 0.0
-    """Begin of the first bucket, seconds after the fault (negative: before)."""
+    """Start of the first bucket, in seconds relative to the fault."""
     width_s: float = WIDTH_S
     classes: dict[str, Series] = field(default_factory=dict)
 
@@ -39,7 +39,7 @@ class TimedRecord(Record):
 
 
 def timeline(requests: Sequence[Request], fault_at: float) -> Timeline:
-    """Return the requests in buckets of `WIDTH_S`, or of the multiple of it that needs at most `MOST`."""
+    """Bucket the requests by `WIDTH_S`, or by a multiple of it that gives at most `MOST` buckets."""
     if not requests:
         return Timeline()
     ends = [r.end - fault_at for r in requests]
@@ -59,6 +59,6 @@ def timeline(requests: Sequence[Request], fault_at: float) -> Timeline:
 
 
 def timed(record: Record, requests: Sequence[Request]) -> TimedRecord:
-    """Return the record with the timeline of the requests that it was judged by."""
+    """Return the record with a timeline of its requests."""
     values = {f.name: getattr(record, f.name) for f in fields(Record)}
     return TimedRecord(**values, timeline=timeline(requests, record.fault_at))

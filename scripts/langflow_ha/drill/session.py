@@ -1,4 +1,4 @@
-"""Puts an engine together for a site: login, load, watchers, a lock that keeps others out."""
+"""Build an engine for a site: login, client load and a lock against concurrent drills."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from langflow_ha.status.site import Site
 
 ATTEMPTS = 6
 TIDY_S = 60.0
-"""How long the end of a session may take; `langflow-ha drill clean` removes the rest."""
+"""Timeout for the cleanup at the end; `langflow-ha drill clean` removes what remains."""
 
 
 class SessionError(Exception):
@@ -73,7 +73,7 @@ async def logged_in(site: Site) -> Api:
 
 
 def _interrupt_on_signals() -> None:
-    """Let a polite end from outside, or of the terminal, be an interruption: the fault is undone first."""
+    """Treat SIGTERM and SIGHUP like Ctrl-C, so that the fault is reverted before exit."""
     task = asyncio.current_task()
 
     def interrupt() -> None:
@@ -82,7 +82,7 @@ def _interrupt_on_signals() -> None:
             task.cancel()
 
     for number in (signal.SIGTERM, signal.SIGHUP):
-        # `nohup` has a signal ignored, and means it.
+        # Leave a signal ignored if `nohup` set it so.
         if signal.getsignal(number) is not signal.SIG_IGN:
             asyncio.get_running_loop().add_signal_handler(number, interrupt)
 

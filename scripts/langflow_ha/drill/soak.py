@@ -1,7 +1,6 @@
-"""A soak: drills one after another in an order that a seed gives, until the time is over.
+"""The soak test: run drills in a seeded random order until the time is up.
 
-Each is a whole run of the skeleton, with a load of its own: so every repetition is verified and judged
-before the next fault comes, and a finding belongs to one fault. The control run closes it.
+Each drill has its own load and is verified before the next starts, so every finding belongs to one fault. The control run comes last.
 """
 
 from __future__ import annotations
@@ -24,20 +23,20 @@ POOL: tuple[Drill, ...] = tuple(
     for drill in CATALOGUE
     if drill is not CONTROL and (drill.profile == "short" or drill in safety.DRILLS)
 )
-"""Faults that the cluster survives in service. Not the whole site's power, nor a lost quorum."""
+"""Faults that the cluster survives while serving. This excludes a site-wide power loss and a lost quorum."""
 
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One drill of a soak, with its hold as drawn."""
+    """One drill of a soak test, with its fault duration chosen."""
 
     drill: Drill
     repetition: int
-    """The how many-th run of this drill in the soak, from 1 on."""
+    """The number of this drill's run within the soak test, starting at 1."""
 
 
 def steps(seed: int, pool: Sequence[Drill] = POOL) -> Iterator[Step]:
-    """Yield the order for ever: all drills of the pool in any order, then all again in another."""
+    """Yield steps endlessly, in rounds that each contain the whole pool in random order."""
     random = Random(f"{seed} soak")  # noqa: S311 - an order, no secret
     repetition = 0
     while True:
@@ -47,7 +46,7 @@ def steps(seed: int, pool: Sequence[Drill] = POOL) -> Iterator[Step]:
 
 
 def planned(seed: int, minutes: float) -> list[Step]:
-    """Return the steps that `minutes` can hold at most: none is shorter than its warm-up and its hold."""
+    """Return the most steps that could start within `minutes`, given each one's warm-up and fault duration."""
     least = 0.0
 
     def fits(step: Step) -> bool:
@@ -65,10 +64,9 @@ async def soak(
     note: Callable[[Record], None],
     clock: Callable[[], float] = time.monotonic,
 ) -> None:
-    """Run drills until `minutes` are over, the last one to its end, and the control run after them.
+    """Start drills until `minutes` have passed, then finish with the control run.
 
-    It stops at the first repetition that is not safe, as what comes after would be about the damage,
-    and when no drill could run for a whole round.
+    Stop early after a failed check, because later results would only reflect that damage. Also stop after a whole round of skipped drills.
     """
     until = clock() + 60 * minutes
     idle = 0
@@ -85,10 +83,10 @@ async def soak(
 
 
 def verdict(records: Sequence[Record]) -> tuple[Outcome, list[str]]:
-    """Return how a soak ended, and why in lines for people; `records` end with the control run.
+    """Return the soak test's outcome and summary lines; `records` must end with the control run.
 
-    Budgets are judged by `drill run`; here a figure over budget is told and fails nothing. A soak
-    without a single fault, or without its control run, proves nothing and is skipped.
+    An exceeded budget is reported but does not fail the test; `drill run` enforces budgets. If no fault was injected or the control run was
+    skipped, the outcome is skipped.
     """
     *faults, control = records
     ran = [record for record in faults if record.outcome is not Outcome.SKIPPED]

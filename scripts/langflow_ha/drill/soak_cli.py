@@ -1,4 +1,4 @@
-"""`langflow-ha drill soak`: random drills for some time. Exit codes are those of `drill run`."""
+"""`langflow-ha drill soak`: run random drills for a set time. Exit codes are those of `drill run`."""
 
 from __future__ import annotations
 
@@ -35,17 +35,17 @@ def soak(
     inventory: InventoryOption = None,
     vault_password_file: VaultOption = None,
     minutes: Annotated[
-        float, typer.Option(min=0.1, help="After this no further fault; the last runs to its end.")
+        float, typer.Option(min=0.1, help="Start no new drill after this many minutes.")
     ] = 30.0,
     seed: SeedOption = 0,
     only_plan: Annotated[
-        bool, typer.Option("--plan", help="Print the order that the seed gives, and do nothing.")
+        bool, typer.Option("--plan", help="Print the drill order for the seed and run nothing.")
     ] = False,
     textfile: TextfileOption = None,
     directory: DirectoryOption = None,
     yes_production: ProductionOption = "",
 ) -> None:
-    """Run random drills one after another, and the control run at the end."""
+    """Run drills in random order, followed by the control run."""
     seed = seed or fresh_seed()
     if only_plan:
         console.print(f"seed {seed}; a drill that finds no fitting node then is skipped")

@@ -1,4 +1,4 @@
-"""Tasks that run beside a drill until it is over."""
+"""Background tasks that run for the duration of a drill."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import asyncio
 
 
 async def end(tasks: list[asyncio.Task[None]]) -> None:
-    """Cancel the tasks, wait until they are over, and empty the list."""
+    """Cancel the tasks, wait for them to finish and clear the list."""
     for task in tasks:
         task.cancel()
     await asyncio.gather(*tasks, return_exceptions=True)

@@ -1,4 +1,4 @@
-"""What the commands that run drills share: options, words on the terminal, what is written at the end."""
+"""Options, terminal output and result files shared by the drill commands."""
 
 from __future__ import annotations
 
@@ -29,12 +29,12 @@ DirectoryOption = Annotated[
     Path | None, typer.Option(help="Directory of the records; default: the lab's drills/.")
 ]
 SeedOption = Annotated[
-    int, typer.Option(help="What drawn times come from; the same draws the same. 0: any.")
+    int, typer.Option(help="Seed for random durations and orders; 0 picks a new one.")
 ]
 LoadOption = Annotated[
     float,
     typer.Option(
-        min=0.1, max=10, help="Client load, as a share of the usual: less for small machines."
+        min=0.1, max=10, help="Multiplier for the client load; lower it on small machines."
     ),
 ]
 
@@ -46,9 +46,9 @@ Result = TypeVar("Result")
 
 
 def carry_out(work: Coroutine[Any, Any, Result]) -> Result:
-    """Run drills, and return what they return.
+    """Run the coroutine and return its result.
 
-    A refusal ends the command with 2, Ctrl-C or SIGTERM with 130: by then every undo has been tried.
+    Exit with 2 on SessionError, and with 130 on Ctrl-C or SIGTERM. Every undo has been attempted by then.
     """
     try:
         return asyncio.run(work)
@@ -61,7 +61,7 @@ def carry_out(work: Coroutine[Any, Any, Result]) -> Result:
 
 
 def speaker() -> Callable[[str], None]:
-    """Return what prints a line with the seconds since now before it."""
+    """Return a function that prints a line prefixed with the elapsed seconds."""
     began = time.monotonic()
 
     def say(text: str) -> None:
@@ -71,12 +71,12 @@ def speaker() -> Callable[[str], None]:
 
 
 def fresh_seed() -> int:
-    """Return a seed that is short enough to be typed again."""
+    """Return a random seed that is short enough to retype."""
     return secrets.randbelow(10**6) + 1
 
 
 def outcome_line(result: Record, count: int = 0) -> str:
-    """Return one line about one run, of `count` when that is known."""
+    """Return a one-line result of a repetition; `count` is the total number of repetitions, if known."""
     number = f"{result.repetition}/{count}" if count else str(result.repetition)
     head = f"{result.drill} {number}: {result.outcome.upper()}"
     if result.outcome is Outcome.SKIPPED:
@@ -91,7 +91,7 @@ def outcome_line(result: Record, count: int = 0) -> str:
 
 
 def class_lines(result: Record) -> list[str]:
-    """Return one line for each kind of request of which some failed, with what was seen instead of an answer."""
+    """Return one line per request class with failures, including their reasons."""
     return [
         f"  {cls}: {stats.failed} of {stats.total} failed ("
         + ", ".join(f"{count} {note}" for note, count in stats.notes.items())
@@ -102,13 +102,13 @@ def class_lines(result: Record) -> list[str]:
 
 
 def failure_lines(results: Iterable[Record]) -> list[str]:
-    """Return why runs failed, for the end of the output: their own lines are long out of sight by then."""
+    """Return the details of failed runs, to repeat at the end of a long output."""
     failed = (result for result in results if result.outcome is Outcome.FAILED)
     return [line for result in failed for line in (outcome_line(result), *class_lines(result))]
 
 
 def _clock(moment: float) -> str:
-    """In local time, which Ansible prints above each task."""
+    """Format a time in the local zone, to match what Ansible prints above each task."""
     return time.strftime("%H:%M:%S", time.localtime(moment))
 
 
@@ -117,12 +117,12 @@ def _gaps(result: Record) -> str:
 
 
 def span_line(result: Record) -> str:
-    """Return how long planned work took, and the longest time that each kind of client went without a success, its own pauses included."""
+    """Return the duration of planned work and each class's longest gap, which includes its request interval."""
     return f"  took {result.undo_at - result.fault_at:.0f} s; longest without a success: {_gaps(result)}"
 
 
 def add_row(table: Path, result: Record) -> None:
-    """Add planned work to a Markdown table, which is begun when there is none. What did not begin has no figures."""
+    """Append the result of planned work to a Markdown table, creating the table if needed; ignore skipped runs."""
     if result.outcome is Outcome.SKIPPED:
         return
     title = result.title if result.outcome is Outcome.PASSED else f"FAILED: {result.title}"
@@ -141,7 +141,7 @@ def add_row(table: Path, result: Record) -> None:
 
 
 def publish(site: Site, journal: record.Journal, textfile: Path | None) -> None:
-    """Write what is made of the records; a full disk must not hide how the drills ended."""
+    """Write the report and the metrics; errors are only warnings, so that a full disk does not hide the results."""
     console.print(f"records: {journal.file}", markup=False, soft_wrap=True)
     try:
         console.print(f"page: {write_page(journal, site.name)}", markup=False, soft_wrap=True)

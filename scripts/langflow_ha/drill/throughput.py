@@ -1,4 +1,4 @@
-"""Requests per second through the VIP against straight at one LangFlow."""
+"""Compare requests per second through the VIP with requests sent directly to one LangFlow."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ WAYS = {"vip": "VIP + TLS + HAProxy", "direct": "straight at one LangFlow"}
 
 
 class ThroughputError(Exception):
-    """The measurement did not take place; the text has what the node said."""
+    """The measurement failed; the message contains the node's output."""
 
 
 @dataclass(frozen=True, slots=True)
 class Throughput:
-    """One way at one concurrency."""
+    """The result for one route at one concurrency."""
 
     way: str
     concurrency: int
@@ -36,7 +36,7 @@ class Throughput:
 async def compare(
     site: Site, count: int, concurrency: int, remote: Remote | None = None
 ) -> list[Throughput]:
-    """Measure one client (latency) and `concurrency` clients (rate), each way, taking turns."""
+    """Measure both routes alternately, with one client (latency) and with `concurrency` clients (rate)."""
     api = await logged_in(site)
     node = next(node for node in site.nodes if "langflow" in node.groups)
     source = files("langflow_ha.drill").joinpath("node_throughput.py").read_text("utf-8")
@@ -50,7 +50,7 @@ async def compare(
                 "count": count,
                 "concurrency": clients,
             }
-            # The key travels on standard input, never in an argument.
+            # Pass the API key on standard input, never as an argument.
             program = f"{source}\nmain({json.dumps(options)!r})\n"
             output = [
                 line async for line in (remote or SshRemote()).stream(node, "python3 -u -", program)
@@ -62,7 +62,7 @@ async def compare(
 
 
 def parse(output: list[str], clients: int) -> list[Throughput]:
-    """Return the figures of the node's last line; raises ThroughputError when there is none."""
+    """Parse the results from the node's last output line; raises ThroughputError if there are none."""
     try:
         totals = json.loads(output[-1])
     except (IndexError, ValueError):

@@ -1,4 +1,4 @@
-"""Traces of a fault that is active on a node."""
+"""Detect faults that are still active on the nodes."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from langflow_ha.status.site import Site
 
 
 async def active_faults(site: Site, remote: Remote) -> list[str]:
-    """Return a line for every trace on any node, each with the node's name; silent nodes have none."""
+    """Return one line per sign of an active fault, prefixed with the node's name; skip unreachable nodes."""
     found = []
     for node in site.nodes:
         with contextlib.suppress(RemoteError):

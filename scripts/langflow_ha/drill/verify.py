@@ -1,4 +1,4 @@
-"""After a drill: is everything there that was acknowledged, and did every background run end once."""
+"""Verify after a drill that no acknowledged write was lost and that every background run executed once."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from langflow_ha.drill.http import Api, ApiError
 from langflow_ha.drill.model import DEFINITE, Acknowledged, BackgroundRun, Hook, Update
 
 HOOKS_S = 10.0
-"""How long the last webhook runs may take to end."""
+"""Timeout for the last webhook runs to finish."""
 
 
 async def missing(
@@ -28,7 +28,7 @@ async def missing(
 async def _outdated(
     api: Api, writes: Sequence[Acknowledged], updates: Sequence[Update]
 ) -> list[Acknowledged]:
-    """Return the last acknowledged change of each flow whose content is an older one."""
+    """Return the last acknowledged update of each flow that now has older content."""
     last = {write.id: write for write in writes if write.kind == "update"}
     return [
         write
@@ -39,9 +39,9 @@ async def _outdated(
 
 
 async def settle(api: Api, runs: Sequence[BackgroundRun], seconds: float) -> None:
-    """Follow the open runs to their end (bounded), look at each a second time and count its executions.
+    """Wait up to `seconds` for unfinished runs, then query each run again and count its executions.
 
-    What could not be found out stays as it is in the run, which is then not in order.
+    Values that cannot be read keep their defaults, which fails the run's check.
     """
     still_open = [run for run in runs if run.state not in DEFINITE]
     with contextlib.suppress(TimeoutError):
@@ -56,7 +56,7 @@ async def settle(api: Api, runs: Sequence[BackgroundRun], seconds: float) -> Non
 
 
 async def count_hooks(api: Api, hooks: Sequence[Hook]) -> None:
-    """Count how often each accepted webhook ran; those that have not run get a moment (`HOOKS_S`)."""
+    """Count the executions of each accepted webhook, waiting up to `HOOKS_S` for those that have not run."""
     limit = time.monotonic() + HOOKS_S
     while hooks:
         with contextlib.suppress(httpx.HTTPError, ApiError, ValueError):

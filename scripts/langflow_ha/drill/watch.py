@@ -1,4 +1,4 @@
-"""The controller's end of the watchers: one per node, restarted whenever the node comes back."""
+"""Run a watcher on each node and collect its samples, reconnecting when a node comes back."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from langflow_ha.status.remote import Remote, RemoteError
 from langflow_ha.status.site import Node, Site
 
 OFFSET_S = 0.25
-"""Clocks further apart than this are corrected; below it, the link's delay is the larger error."""
+"""Larger clock offsets are corrected. Below this, network delay is the larger error."""
 
 
 class Watchers:
@@ -29,7 +29,7 @@ class Watchers:
         self._source = files("langflow_ha.drill").joinpath("node_watch.py").read_text("utf-8")
 
     async def start(self, timeout: float = 15.0) -> list[str]:
-        """Start them and return the names of the nodes that did not answer within `timeout` seconds."""
+        """Start the watchers and return the nodes that sent no sample within `timeout` seconds."""
         self._tasks = [asyncio.create_task(self._watch(node)) for node in self._site.nodes]
         limit = time.monotonic() + timeout
         names = {node.name for node in self._site.nodes}
@@ -38,7 +38,7 @@ class Watchers:
         return sorted(names - self._seen.keys())
 
     async def stop(self) -> None:
-        """End them."""
+        """Stop the watchers."""
         await tasks.end(self._tasks)
 
     async def _watch(self, node: Node) -> None:
@@ -69,13 +69,13 @@ class Watchers:
 
 
 def correction(node_clock: float, controller_clock: float) -> float:
-    """Return what to add to the node's stamps: nothing while the clocks agree within `OFFSET_S`."""
+    """Return the offset to add to the node's timestamps; 0 if the clocks agree within `OFFSET_S`."""
     offset = controller_clock - node_clock
     return offset if abs(offset) > OFFSET_S else 0.0
 
 
 def parse(node: str, line: str, offset: float = 0.0) -> Sample | None:
-    """Return the sample of one line, None for anything else that a login may print."""
+    """Parse one sample; return None for other output, such as a login banner."""
     try:
         values = json.loads(line)
         value = values["value"]

@@ -1,4 +1,4 @@
-"""Is the maintenance window open? systemd says when it opened, `remaining` is pure."""
+"""Determine whether the maintenance window is open, using systemd to evaluate the calendar expression."""
 
 from __future__ import annotations
 
@@ -16,10 +16,9 @@ class WindowError(Exception):
 
 
 def remaining(opens_at: float | None, length_s: float, now: float) -> float:
-    """Return for how many seconds the window stays open; 0 when it is shut.
+    """Return how many seconds the window stays open; 0 if it is closed.
 
-    `opens_at` is the first opening after `now - length_s` (seconds since the epoch): an opening
-    that lies before `now` is the one of a window that is open.
+    `opens_at` is the first opening after `now - length_s`, in seconds since the epoch. If it is before `now`, the window is open.
     """
     if opens_at is None or opens_at > now:
         return 0.0
@@ -27,7 +26,7 @@ def remaining(opens_at: float | None, length_s: float, now: float) -> float:
 
 
 def parsed(output: str) -> float | None:
-    """Return the moment in the output of `systemd-analyze calendar`; None when it never comes again."""
+    """Return the next time in the output of `systemd-analyze calendar`, or None if there is none."""
     found = OPENED.search(output)
     if not found:
         return None

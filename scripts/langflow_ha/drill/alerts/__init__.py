@@ -1,5 +1,5 @@
-"""`langflow-ha drill alerts`: brings about the cause of each alert, and sees the message arrive and end.
+"""`langflow-ha drill alerts`: trigger each alert and verify its firing and resolved notifications.
 
-`catalogue.py` is data: what is broken where, and which alerts have to tell of it. `faults.py` and `traffic.py` break it,
-`alertmanager.py` and `ears.py` hear what Alertmanager sends, `judge.py` decides, `alarms.py` runs it.
+`catalogue.py` lists the causes and their expected alerts. `faults.py` and `traffic.py` inject the causes. `alertmanager.py` and `ears.py`
+receive the notifications, `judge.py` evaluates them, and `alarms.py` runs the drill.
 """

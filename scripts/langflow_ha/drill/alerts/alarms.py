@@ -1,4 +1,4 @@
-"""Runs the causes, as many side by side as may be, and follows the messages. What it breaks is undone as in every drill."""
+"""Inject the causes, concurrently where possible, and track the notifications. Faults are reverted as in every drill."""
 
 from __future__ import annotations
 
@@ -32,12 +32,12 @@ from langflow_ha.status.remote import RemoteError
 
 POLL_S = 0.5
 CLEAR_S = 90.0
-"""How long after an undo the next in order waits for the end of an alert, which may be told later than it is there."""
+"""Longest time after an undo that dependent causes wait for the resolved notification, which can lag behind the alert."""
 RECENT_S = 5.0
 LATE_S = 60.0
-"""How long a message may be late and still be noted."""
+"""How long after its deadline a notification is still recorded."""
 LONGEST_S = 2 * 3600
-"""After this the nodes' Alertmanagers forget the drill by themselves."""
+"""After this time, the nodes restore their Alertmanager configuration even without the controller."""
 NOT_INJECTED = (NoTarget, RemoteError, ApiError, httpx.HTTPError, OSError, ValueError)
 
 Note = Callable[[Result], None]
@@ -45,7 +45,7 @@ Note = Callable[[Result], None]
 
 @dataclass
 class Told:
-    """One alert on its way from the message that it fires to the one that it is over."""
+    """One alert, tracked from its firing notification to its resolved notification."""
 
     result: Result
     fades: bool
@@ -53,15 +53,15 @@ class Told:
 
     @property
     def last_moment(self) -> float:
-        """Until when the first message is waited for."""
+        """The time at which to stop waiting for the firing notification."""
         return self.result.began + self.result.limit_s + LATE_S
 
     def ends_from(self, undone: float) -> float:
-        """Return the moment from which a message of its end counts."""
+        """Return the time from which a resolved notification counts."""
         return self.message.at if self.fades and self.message else undone
 
     def awaits_end(self, undone: float) -> bool:
-        """Whether the end is still to be told, and may be."""
+        """Whether a resolved notification is still expected and its deadline has not passed."""
         limit = self.result.end_limit_s
         return (
             self.message is not None
@@ -72,14 +72,14 @@ class Told:
 
 
 class Alarms(Engine):
-    """An engine for causes: no client load, no budget of requests, many faults at once."""
+    """An engine that injects many faults at once, without client load or request budgets."""
 
     def __init__(self, engine: Engine, note: Note) -> None:
         super().__init__(
             engine.site, Few(engine.remote), engine.view, engine.make_load, engine.say, engine.seed
         )
         self.note = note
-        """Gets each result as soon as it is known."""
+        """Called with each result as soon as it is known."""
         self.rules = judge.rules()
         self.paces: dict[str, Pace] = {}
         nodes = [node for node in self.site.nodes if "monitoring" in node.groups]
@@ -90,9 +90,9 @@ class Alarms(Engine):
         self._seen: ClusterView | None = None
 
     async def sound(self, causes: Sequence[Cause]) -> str:
-        """Bring about `causes`; return why the cluster is less well than before, "" when it is not.
+        """Inject `causes`; return why the cluster is unhealthy afterwards, or "" if it recovered.
 
-        Raises SessionError when it cannot begin, or no message comes at all.
+        Raises SessionError if the drill cannot start or no notification arrives at all.
         """
         if not self._watchers:
             raise SessionError("the site has no Alertmanager: its group monitoring is empty")
@@ -110,7 +110,7 @@ class Alarms(Engine):
 
     @contextlib.asynccontextmanager
     async def _listening(self) -> AsyncIterator[None]:
-        """Have every Alertmanager tell this drill too, as long as the block lasts."""
+        """Make every Alertmanager also notify this drill for the duration of the block."""
         undo = Undo()
         try:
             if deaf := await self.ears.start():
@@ -131,14 +131,14 @@ class Alarms(Engine):
             await self.ears.stop()
 
     async def _switch_is_heard(self) -> bool:
-        """Wait for the alert that fires always, whatever else was asked for: it says that the way is open."""
+        """Wait for the always-firing dead man's switch, which proves that notifications arrive."""
         (told,) = await self._told(SWITCH, SWITCH.alerts, (), time.time())
         result = judge.judged(told.result)
         self.note(result)
         return result.outcome is Outcome.PASSED
 
     async def _run(self, cause: Cause) -> None:
-        """Run one cause when its time has come; never raises for what the cluster does."""
+        """Run one cause after its predecessors; cluster failures are recorded, not raised."""
         try:
             for before in cause.after:
                 if event := self._over.get(before):
@@ -167,7 +167,7 @@ class Alarms(Engine):
                 began = time.time()
                 fault = FAULTS[cause.fault]
                 for orders in phases(self.site, fault, names, int(max(limits)) + 120):
-                    # By the node: the way there may have been long.
+                    # Use the node's timestamp, because the command may have reached it late.
                     began = min(await self._break_all(orders, undo), default=began)
                 found = await self._told(cause, new, names, began)
                 undone = time.time()
@@ -180,7 +180,7 @@ class Alarms(Engine):
     async def _told(
         self, cause: Cause, alerts: Sequence[Expected], names: tuple[str, ...], began: float
     ) -> list[Told]:
-        """Wait until each alert was told, or is too late."""
+        """Wait until each alert's firing notification arrives or times out."""
         found = [
             Told(
                 Result(
@@ -211,7 +211,7 @@ class Alarms(Engine):
         return found
 
     async def _ended(self, cause: Cause, found: list[Told], undone: float) -> list[Result]:
-        """Wait until the end of each alert that was told is told too; the next in order does not wait that long."""
+        """Wait for the resolved notification of each fired alert; let dependent causes start after `CLEAR_S`."""
         while open_ := [t for t in found if t.awaits_end(undone)]:
             await asyncio.sleep(POLL_S)
             if time.time() > undone + CLEAR_S:
@@ -223,7 +223,7 @@ class Alarms(Engine):
         return [judge.judged(one.result) for one in found]
 
     async def _recent_view(self) -> ClusterView:
-        """Return the state of the cluster; many causes begin at once, and every look costs each node something."""
+        """Return a cached cluster view, because many causes start at once and each query costs CPU on every node."""
         async with self._looking:
             if self._seen is None or time.time() - self._seen.at > RECENT_S:
                 self._seen = await self.view()
@@ -243,7 +243,7 @@ class Alarms(Engine):
 
     @contextlib.asynccontextmanager
     async def _traffic(self, cause: Cause) -> AsyncIterator[None]:
-        """Do beside the block what the cause wants of users."""
+        """Generate the cause's client traffic for the duration of the block."""
         if not cause.traffic:
             yield
             return

@@ -1,8 +1,8 @@
-"""Alertmanager's configuration with two more receivers in it, and what it says about time. Pure.
+"""Add the drill's two receivers to Alertmanager's configuration, and read its timings. Pure.
 
-The drill listens beside the site's own receivers, which go on to be told: copies of the site's routes lead to it, with
-the same gathering and, up to `SOON_S`, the same pauses, behind the same inhibitions. The receiver has another name in each run, because
-Alertmanager remembers for days by the name what it has told whom, and would not say it again.
+The site's own receivers are still notified. Copies of the site's routes lead to the drill, with the same grouping, inhibitions and
+intervals (capped at `SOON_S`). The receiver's name differs in each run, because Alertmanager remembers for days what it sent to each
+receiver and would not send it again.
 """
 
 from __future__ import annotations
@@ -14,16 +14,16 @@ from typing import Any
 from langflow_ha.drill.alerts.model import Pace
 
 OVERLOAD = "overload"
-"""The receiver that adds a spare node: it must not for the sake of a drill."""
+"""The receiver that adds a spare node. A drill must not trigger it."""
 PREFIX = "langflow-ha-drill-"
 SOON_S = 300.0
-"""The longest pause before the drill is told of an end: nobody waits for the hour that a level may have."""
+"""Cap on the drill's `group_interval`, so that it does not wait up to an hour for a resolved notification."""
 
 _UNITS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600, "d": 86400, "w": 604800, "y": 31536000}
 
 
 def seconds(text: str) -> float:
-    """Return a duration of Prometheus's ("1h30m") in seconds; raises ValueError for anything else."""
+    """Convert a Prometheus duration ("1h30m") to seconds; raises ValueError if it is invalid."""
     parts = re.findall(r"(\d+)(ms|[smhdwy])", text)
     if not parts or "".join(number + unit for number, unit in parts) != text:
         raise ValueError(f"{text!r} is no duration")
@@ -33,7 +33,7 @@ def seconds(text: str) -> float:
 def overheard(config: Mapping[str, Any], run: str, url: str, refusing: str) -> dict[str, Any]:
     """Return the configuration with a receiver for all alerts at `url`, and one at `refusing` for the dead man's switch.
 
-    The latter may refuse what it gets: the switch is sent every minute, so failures go on.
+    The second receiver can reject notifications. The switch is sent every minute, so deliveries then keep failing.
     """
     route = dict(config["route"])
     own = [r for r in route.get("routes", []) if r.get("receiver") != OVERLOAD]
@@ -53,7 +53,7 @@ def overheard(config: Mapping[str, Any], run: str, url: str, refusing: str) -> d
 
 
 def _led(route: Mapping[str, Any], receiver: str) -> dict[str, Any]:
-    """Return a copy of a route and all below it that leads to `receiver`."""
+    """Return a copy of a route and its children that sends to `receiver`."""
     below = {"routes": [_led(r, receiver) for r in route["routes"]]} if "routes" in route else {}
     late = seconds(route.get("group_interval", "0s")) > SOON_S
     soon = {"group_interval": f"{SOON_S:.0f}s"} if late else {}
@@ -61,7 +61,7 @@ def _led(route: Mapping[str, Any], receiver: str) -> dict[str, Any]:
 
 
 def paces(config: Mapping[str, Any]) -> dict[str, Pace]:
-    """Return by level how long alerts are gathered, before the first message to the drill and before another."""
+    """Return the drill's `group_wait` and `group_interval` for each alert level."""
     return dict(_paces(config["route"]))
 
 

@@ -1,7 +1,7 @@
-"""What sets off which alert. Every alert of the rules is here once (a test sees to it).
+"""The cause that triggers each alert. A test ensures that every alert rule appears here once.
 
-What users feel goes one after another, in the order of `after`: two such faults at once are more than a cluster has to bear. And it
-comes after the causes that it would mask, keep from being brought about, or whose alerts it sets off itself. All else lasts side by side.
+Faults that affect users run one at a time, ordered by `after`, because the cluster need not survive two at once. They also run after any
+cause that they would mask or block, or whose alerts they would trigger. All other causes run concurrently.
 """
 
 from __future__ import annotations
@@ -16,13 +16,13 @@ SWITCH = Cause(
     "none: it fires always",
     (Expected("LangflowDeadMansSwitch", seen_s=60, ends_s=None),),
 )
-"""Comes first: when this one is not heard, nothing is broken."""
+"""Runs first. If its notification does not arrive, no fault is injected."""
 
 _LONG = "lasts {} before it is told"
 
 CAUSES: tuple[Cause, ...] = (
     SWITCH,
-    # --- what users feel ---
+    # --- user-facing faults ---
     Cause(
         "haproxy",
         "HAProxy frozen on a balancer without the virtual IP",
@@ -66,7 +66,7 @@ CAUSES: tuple[Cause, ...] = (
     Cause(
         "crashes",
         "A LangFlow that is killed after every start",
-        # Four ends, with pauses of up to half a minute between them. They count for a quarter of an hour.
+        # Needs four exits, up to 30 s apart. They count towards the alert for 15 minutes.
         (Expected("LangflowCrashLoop", seen_s=90, ends_s=960),),
         "langflow_crashes",
         "langflow",
@@ -78,13 +78,13 @@ CAUSES: tuple[Cause, ...] = (
         (Expected("LangflowApiTimeout", seen_s=20),),
         "probe_cut",
         "all of monitoring",
-        # Nobody holding the virtual IP, or no primary, speaks for this one.
+        # The alerts for a VIP without an owner and for a missing primary inhibit this one.
         after=("crashes",),
     ),
     Cause(
         "hangs",
         "A LangFlow that hangs again after every restart",
-        # Three restarts, each after 20 s without an answer and the time of a start. Over when it was ready for 300 s.
+        # Needs three restarts, each after 20 s without a response plus the startup time. Resolves after 300 s of readiness.
         (Expected("LangflowRestartedTooOften", seen_s=420, ends_s=420),),
         "langflow_hangs",
         "langflow",
@@ -104,7 +104,7 @@ CAUSES: tuple[Cause, ...] = (
         "MinIO stopped on one node",
         (
             Expected("LangflowStoreDegraded", seen_s=60),
-            # The status is asked every two minutes.
+            # The cluster status is polled every two minutes.
             Expected("LangflowFailoverImpossible", seen_s=150, ends_s=180),
         ),
         "minio_lost",
@@ -122,7 +122,7 @@ CAUSES: tuple[Cause, ...] = (
         "queue",
         "Background runs of half an hour, more than LangFlow executes at once",
         (
-            # Over when no more have come for ten minutes, five of which had passed when it was told.
+            # Resolves ten minutes after the last submission, five of which have passed when it fires.
             Expected("LangflowQueueGrowing", seen_s=150, ends_s=420, fades=True),
             Expected("LangflowQueueStuck", seen_s=690, ends_s=120),
         ),
@@ -153,8 +153,8 @@ CAUSES: tuple[Cause, ...] = (
     Cause(
         "processors",
         "All processors of the LangFlow nodes busy",
-        # A rate over five minutes is as high only when they are nearly over. With other work on the machine, as that of this
-        # drill, it falls only when nothing of this is left in them.
+        # The five-minute rate reaches the threshold only near the end of its window. With other load on the machine, such as this drill, it
+        # drops below only when the fault has left the window.
         (
             Expected("LangflowCpuBusy", seen_s=360, ends_s=390),
             Expected("LangflowOverloaded", seen_s=380, ends_s=390),
@@ -165,7 +165,7 @@ CAUSES: tuple[Cause, ...] = (
     Cause(
         "memory",
         "85 % of a node's memory in use",
-        # The filling is part of the time: 13 GiB took two and a half minutes beside busy processors.
+        # Includes the time to fill memory: about 2.5 minutes for 13 GiB while the CPUs are busy.
         (Expected("LangflowMemoryFull", seen_s=300, ends_s=120),),
         "memory_full",
         "one of monitoring",
@@ -180,7 +180,7 @@ CAUSES: tuple[Cause, ...] = (
     Cause(
         "disk-busy",
         "A disk that is always busy",
-        # A rate over five minutes, as that of the processors.
+        # A five-minute rate, as for the CPU alerts.
         (Expected("LangflowDiskBusy", seen_s=360, ends_s=180),),
         "disk_busy",
         "one of monitoring",
@@ -216,7 +216,7 @@ CAUSES: tuple[Cause, ...] = (
         (Expected("LangflowRecycleWaits"),),
         "recycle_waits",
         "one of monitoring",
-        # Who has had all its restarts waits for none.
+        # A LangFlow that has used up its restarts does not count as waiting for one.
         after=("recycled",),
         made_up=True,
         left_out=_LONG.format("30 min"),
@@ -224,7 +224,7 @@ CAUSES: tuple[Cause, ...] = (
     Cause(
         "certificate",
         "A certificate that ends in five days",
-        # The rule goes by the last fifteen minutes, in which the made-up one still is.
+        # The rule looks back 15 minutes, so the synthetic sample still counts after the undo.
         (Expected("LangflowCertificateEnds", ends_s=990),),
         "certificate_old",
         "one of monitoring",
@@ -236,7 +236,7 @@ CAUSES: tuple[Cause, ...] = (
         "A flow that fails, every two seconds",
         (
             Expected("LangflowFlowFailing", seen_s=150, ends_s=720),
-            # Until no failure is left in the last five minutes.
+            # Resolves when the last five minutes contain no failure.
             Expected("LangflowErrorBudgetBurn", seen_s=90, ends_s=360),
         ),
         traffic="failing_runs",
@@ -247,7 +247,7 @@ CAUSES: tuple[Cause, ...] = (
         (Expected("LangflowP99OverBaseline"),),
         "flow_slower",
         "one of monitoring",
-        # Nobody here has a week: what is recorded of this week and of the last is made up.
+        # A drill cannot wait for a week of data, so both the current value and the baseline are synthetic.
         made_up=True,
         left_out=_LONG.format("30 min"),
     ),
@@ -338,7 +338,7 @@ CAUSES: tuple[Cause, ...] = (
         (Expected("LangflowExporterBlind", seen_s=75),),
         "exporter_cut",
         "all of langflow",
-        # Nobody counts runs meanwhile.
+        # No flow runs are counted during this fault.
         after=("flow",),
     ),
     Cause(
@@ -359,15 +359,15 @@ CAUSES: tuple[Cause, ...] = (
 
 
 def _before(cause: Cause) -> tuple[str, ...]:
-    """Return all that it comes after, by way of others too: these may be left out."""
+    """Return a cause's direct and transitive predecessors, because intermediate ones may not be selected."""
     further = (id_ for other in CAUSES if other.id in cause.after for id_ in _before(other))
     return tuple(dict.fromkeys((*cause.after, *further)))
 
 
 def chosen(names: Collection[str]) -> tuple[list[Cause], list[Cause]]:
-    """Return the causes that run, and those that are left out: by themselves, or where `names` are given not at all.
+    """Return the causes to run and those left out by default; with `names`, return only the causes of these alerts.
 
-    Raises KeyError with a name that no alert has.
+    Raises KeyError for an unknown alert name.
     """
     known = {expected.name for cause in CAUSES for expected in cause.alerts}
     for name in names:

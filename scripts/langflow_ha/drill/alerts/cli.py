@@ -1,7 +1,7 @@
-"""`langflow-ha drill alerts`: do the alerts arrive, and how fast?
+"""`langflow-ha drill alerts`: test whether alerts are delivered, and how fast.
 
-Exit codes: 0 every alert that was tried was told of in time, and its end too; 1 one was not, or the cluster did not
-recover; 2 it could not start; 3 none failed, but one could not be tried here. What the catalogue leaves out by itself counts for none of them.
+Exit codes: 0 all firing and resolved notifications arrived in time; 1 one did not, or the cluster did not recover; 2 the drill could not
+start; 3 none failed, but one could not be tested on this site. Alerts that the catalogue leaves out by default do not affect the exit code.
 """
 
 from __future__ import annotations
@@ -38,16 +38,16 @@ def alerts(
         ),
     ] = None,
     everything: Annotated[
-        bool, typer.Option("--all", help="The slowest too: more than an hour.")
+        bool, typer.Option("--all", help="Include the slowest alerts; takes over an hour.")
     ] = False,
     only_plan: Annotated[
-        bool, typer.Option("--plan", help="Print what would be done now, and do nothing.")
+        bool, typer.Option("--plan", help="Print the plan without changing anything.")
     ] = False,
     report: Annotated[Path | None, typer.Option(help="Write the table as Markdown here.")] = None,
     directory: DirectoryOption = None,
     yes_production: ProductionOption = "",
 ) -> None:
-    """Bring about what alerts warn of, and see the messages arrive. People are told too."""
+    """Trigger alerts and verify that their notifications arrive. The site's own receivers are notified too."""
     rules = judge.rules()
     try:
         causes, left_out = chosen(rules if everything else alert or [])

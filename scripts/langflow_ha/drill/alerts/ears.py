@@ -1,4 +1,4 @@
-"""The controller's end of the receivers: one beside each Alertmanager, for as long as the drill lasts."""
+"""Run a test webhook receiver next to each Alertmanager for the duration of the drill."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ BEFORE = f"{FILE}.before-drill"
 
 
 class Ears:
-    """Collects what the Alertmanagers say."""
+    """Collects the notifications from all Alertmanagers."""
 
     def __init__(self, nodes: Sequence[Node], remote: Remote) -> None:
         self.heard: list[Heard] = []
@@ -35,7 +35,7 @@ class Ears:
         self._listening: set[str] = set()
 
     async def start(self, timeout: float = 15.0) -> list[str]:
-        """Start them and return the names of the nodes where none listens after `timeout` seconds."""
+        """Start the receivers and return the nodes where none is listening after `timeout` seconds."""
         self._tasks = [asyncio.create_task(self._listen(node)) for node in self._nodes]
         limit = time.monotonic() + timeout
         names = {node.name for node in self._nodes}
@@ -44,7 +44,7 @@ class Ears:
         return sorted(names - self._listening)
 
     async def stop(self) -> None:
-        """End them."""
+        """Stop the receivers."""
         await tasks.end(self._tasks)
 
     async def _listen(self, node: Node) -> None:
@@ -61,7 +61,7 @@ class Ears:
 
 
 def parse(line: str, at: float) -> list[Heard]:
-    """Return the alerts in one line, [] for anything else that a login may print."""
+    """Parse the alerts in one line; return [] for other output, such as a login banner."""
     try:
         return [Heard(at, bool(a["firing"]), dict(a["labels"])) for a in json.loads(line)]
     except (ValueError, KeyError, TypeError):
@@ -69,8 +69,8 @@ def parse(line: str, at: float) -> list[Heard]:
 
 
 async def configuration(remote: Remote, node: Node) -> dict[str, Any]:
-    """Return Alertmanager's configuration as the site has it; raises RemoteError."""
-    # Where a node lost its power in the middle of a drill, that drill's is still in the file's place.
+    """Return the site's own Alertmanager configuration; raises RemoteError."""
+    # Prefer the backup: if the node lost power during a drill, the main file still has that drill's configuration.
     done = await remote.run(node, f"cat {BEFORE} 2>/dev/null || cat {FILE}")
     if done.code:
         raise RemoteError(f"{node.name}: {done.stderr.strip()[-200:]}")
@@ -79,7 +79,7 @@ async def configuration(remote: Remote, node: Node) -> dict[str, Any]:
 
 
 def told(config: dict[str, Any], run: str) -> Fault:
-    """Return what makes an Alertmanager with this configuration tell the drill too, and its undo."""
+    """Return a `Fault` that makes an Alertmanager with this configuration also notify the drill."""
     url = f"http://127.0.0.1:{PORT}"
     text = yaml.safe_dump(
         alertmanager.overheard(config, run, f"{url}/", f"{url}/refusing"), sort_keys=False

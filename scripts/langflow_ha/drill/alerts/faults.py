@@ -1,6 +1,6 @@
-"""Causes that no other drill has. All of them may be there at once, so each has its own files, units and tables.
+"""Faults used only by the alert drill. All can be active at once, so each has its own files, units and tables.
 
-Shell text as in `drill/faults/`: armed with an undo on the node, which may run twice.
+As in `drill/faults/`, each is a shell script with an idempotent undo that is armed on the node.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from langflow_ha.drill.faults.script import DATABASE_DISK, DIRECTORY, FILLER, TA
 from langflow_ha.node.drills import COLLECTED
 
 DEAF = f"{DIRECTORY}/deaf"
-"""While this file is there, the second of the two receivers refuses what it is told (`node_ear.py`)."""
+"""While this file exists, the second receiver rejects notifications (`node_ear.py`)."""
 
 _PSQL = "runuser -u postgres -- psql -XAtq"
 _PRIMARY = f"""test "$({_PSQL} -c 'select not pg_is_in_recovery()' </dev/null)" = t"""
@@ -22,9 +22,9 @@ _REPLAY = "pkill -u postgres -f '^postgres: .*startup '"
 
 
 def _made_up(id_: str, *samples: str) -> Fault:
-    """Give the node exporter samples that nobody measured; `$(…)` in them is the shell's."""
+    """Give the node exporter synthetic samples; the shell expands `$(…)` in them."""
     names = dict.fromkeys(sample.partition("{")[0].split()[0] for sample in samples)
-    # The exporter leaves a metric out that two files describe in different words.
+    # Reuse the existing HELP line, because the exporter drops a metric whose help text differs between files.
     heads = [
         f"$(grep -hm1 '^# HELP {name} ' {COLLECTED}/*.prom || true)\n# TYPE {name} gauge"
         for name in names
@@ -39,7 +39,7 @@ def _made_up(id_: str, *samples: str) -> Fault:
 
 
 def _set_back(id_: str, file: str, stamp: str, needed: str = "true") -> Fault:
-    """Say on a node that what `stamp` tells of was 17 days ago, whatever its file says; `needed` may refuse."""
+    """Set the metric `stamp` in `file` to 17 days ago; `needed` is a precondition that can abort the fault."""
     before = f"$DIRECTORY/{id_}.before"
     return Fault(
         id_,
@@ -62,7 +62,7 @@ def _working(
     *,
     modest: bool = True,
 ) -> Fault:
-    """Run a program in a unit of its own until the undo; `modest`: with what others leave of the processors."""
+    """Run a program in its own unit until the undo; `modest` gives it the lowest CPU priority."""
     share = " --nice=19 --property=CPUWeight=1" if modest else ""
     unit, file = f"langflow-ha-drill-{id_.replace('_', '-')}", f"$DIRECTORY/{id_}.program"
     return Fault(
@@ -85,7 +85,7 @@ def _stopped(id_: str, *units: str) -> Fault:
 
 
 def _filtered(id_: str, *rules: str) -> Fault:
-    """Drop or refuse some of what leaves the node."""
+    """Drop or reject outgoing packets that match `rules`."""
     table, lines = f"{TABLE}_{id_}", "\n    ".join(rules)
     return Fault(
         id_,
@@ -103,13 +103,13 @@ RULES""",
 
 
 def _more_wal(segments: int) -> str:
-    """A segment that is hardly used counts as a whole one. One psql: forty took more than a minute beside busy processors."""
+    """Switch WAL segments, each of which counts in full. One psql call does all, because many calls are slow on busy CPUs."""
     switch = "select pg_logical_emit_message(false, 'drill', ''); select pg_switch_wal();"
     return f'for _ in $(seq {segments}); do echo "{switch}"; done | {_PSQL} -v ON_ERROR_STOP=1 >/dev/null'
 
 
 def _looked(*pauses: int) -> str:
-    """Look at the backups now and then; the kit's own timer does it every ten minutes."""
+    """Check the backups after each of `pauses`, because the kit's timer does so only every ten minutes."""
     times = " ".join(map(str, pauses))
     look = f"for pause in {times}; do sleep $pause; langflow-ha-backup list >/dev/null 2>&1; done"
     return (
@@ -121,8 +121,8 @@ def _looked(*pauses: int) -> str:
 _TOLD = f"{COLLECTED}/langflow_ha_backup.prom"
 _BACKUPS = "/etc/langflow-ha/backup.json"
 _MAKES_BACKUPS = f"""test -e {_BACKUPS} || {{ echo "this site makes no backups" >&2; exit 1; }}"""
-# A directory that is not mounted: there, empty, and not to be written to. The database, which archives, has mounts of its
-# own; where the host's reach it, it has this one already.
+# Simulates an unmounted directory: present, empty and read-only. PostgreSQL archives from its own mount namespace, which needs the mount
+# too unless it propagates from the host.
 _PLACES = """\
 inside() { nsenter --target "$1" --mount bash -c "$2"; }
 views="1 $(systemctl show --property=MainPID --value patroni.service | grep -vx 0 || true)\""""
@@ -164,7 +164,8 @@ test ! -s {_TIMERS} || systemctl start $(cat {_TIMERS})
 rm -f {_TIMERS}
 {_looked(1)}"""
 
-# On `lo`, where Keepalived does not look; the agents do, and make all but one yield, which ends nothing here.
+# Adds the VIP to `lo`, which Keepalived does not manage. The health agents see it and make all but one node yield, but that does not remove
+# these addresses.
 _VIP_BY_HAND = """\
 echo "$VIPS4" | tr -d , > $DIRECTORY/vip_by_hand.addresses
 for vip in $(cat $DIRECTORY/vip_by_hand.addresses); do ip address add "$vip/32" dev lo; done"""
@@ -172,7 +173,7 @@ _VIP_TAKEN_OFF = """\
 for vip in $(cat $DIRECTORY/vip_by_hand.addresses 2>/dev/null); do ip address delete "$vip/32" dev lo 2>/dev/null; done
 rm -f $DIRECTORY/vip_by_hand.addresses"""
 
-# Once for each start, and not before the agent has seen it ready.
+# Freezes LangFlow once per start, after the health agent has seen it ready.
 _HANGS = """\
 while sleep 1; do
   start=$(systemctl show --property=InvocationID --value langflow.service)
@@ -196,14 +197,14 @@ systemctl is-failed --quiet {_SCRUB} || {{ echo "the scrub could not be made to 
 
 _PROMETHEUS = "/etc/prometheus/prometheus.yml"
 
-# As `df` counts: what is kept for root belongs to nobody.
+# Computes usage like `df`, which excludes the blocks reserved for root.
 _DISK_FILLED = f"""\
 {OWN_DISK}
 read -r blocks free available size <<< "$(stat -f -c '%b %f %a %S' {DATABASE_DISK})"
 more=$(((available - (blocks - free + available) * 15 / 100) * size))
 test $more -le 0 || fallocate -o 0 -l $more {FILLER}"""
 
-# One processor in 24000 small reads a second kept a fast disk busy for half of the time: no way to treat a machine.
+# A synthetic metric, because really saturating a fast disk would put too much load on the machine.
 _DISK_BUSY = f"""\
 file={COLLECTED}/langflow_ha_made_up_disk_busy.prom
 while :; do
@@ -239,7 +240,7 @@ FAULTS: dict[str, Fault] = faults.FAULTS | {
             "true",
             first=Fault(
                 "replay_stopped",
-                # Patroni ends a pause that PostgreSQL itself is asked for.
+                # Use a signal, because Patroni resumes a replay that was paused through PostgreSQL.
                 f"{_REPLAY} --signal STOP",
                 f"{_REPLAY} --signal CONT || true",
             ),
@@ -254,7 +255,7 @@ FAULTS: dict[str, Fault] = faults.FAULTS | {
             "systemctl reset-failed langflow-ha-drill-fails.service 2>/dev/null || true",
         ),
         _pressure("processors_busy", "processors", modest=True),
-        # Beside busy processors it would not have filled the memory by the time that the alert is due.
+        # At low priority on busy CPUs, this would not fill the memory before the alert is due.
         _pressure("memory_full", "memory", modest=False),
         Fault("disk_filled", _DISK_FILLED, f"rm -f {FILLER}"),
         _working(
@@ -314,4 +315,4 @@ FAULTS: dict[str, Fault] = faults.FAULTS | {
         _stopped("log_store_stopped", "langflow-ha-log-store"),
     )
 }
-"""Also those of all other drills."""
+"""Includes the faults of all other drills."""

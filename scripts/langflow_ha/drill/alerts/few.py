@@ -1,4 +1,4 @@
-"""A way to the nodes for many tasks at once: sshd turns connections away when ten of them are not yet logged in."""
+"""Limit concurrent SSH commands, because sshd drops connections once ten are unauthenticated."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ AT_ONCE = 6
 
 
 class Few:
-    """`Remote` that runs only a few scripts at a time; the others wait their turn, and no time-out runs meanwhile."""
+    """A `Remote` that runs at most `AT_ONCE` scripts at a time. Time spent waiting does not count towards the timeout."""
 
     def __init__(self, remote: Remote) -> None:
         self._remote = remote

@@ -1,4 +1,4 @@
-"""From what was heard to what became of an alert. Pure, but for the rules, which are read from the kit's own files."""
+"""Evaluate each alert from the received notifications. Pure, except for reading the kit's rule files."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from langflow_ha.drill.model import Outcome
 
 RULES = ROOT / "roles/prometheus/files/rules"
 MARGIN_S = 20.0
-"""For the evaluation that comes next (15 s), and the way of a message."""
+"""Allows for the next rule evaluation (15 s) and the delivery of the notification."""
 
 
 def rules() -> dict[str, Rule]:
-    """Return the kit's alerts by name; of several with one name the first, which is the one that is expected."""
+    """Return the kit's alert rules by name; if several share a name, the drill expects the first."""
     found: dict[str, Rule] = {}
     for file in sorted(RULES.glob("*.yml")):
         for group in yaml.safe_load(file.read_text("utf-8"))["groups"]:
@@ -30,47 +30,48 @@ def rules() -> dict[str, Rule]:
 
 
 def limit_s(expected: Expected, rule: Rule, pace: Pace) -> float:
-    """Return how long after its cause an alert may be told of at most."""
+    """Return the longest allowed time from the cause to the firing notification."""
     return expected.seen_s + rule.lasts_s + pace.wait_s + MARGIN_S
 
 
 def end_limit_s(expected: Expected, pace: Pace) -> float | None:
-    """Return how long after the undo its end may be told of at most; None: it never ends."""
+    """Return the longest allowed time from the undo to the resolved notification; None if the alert never resolves."""
     if expected.ends_s is None:
         return None
     return expected.ends_s + pace.again_s + MARGIN_S
 
 
 def _about(heard: Heard, name: str, nodes: Collection[str]) -> bool:
-    """Whether this is the alert of that name, and of one of these nodes where it is of any."""
+    """Tell whether the alert has this name and, if it has a node label, concerns one of `nodes`."""
     place = heard.labels.get("node")
     return heard.labels.get("alertname") == name and (not nodes or not place or place in nodes)
 
 
 def told(heard: Sequence[Heard], name: str, nodes: Collection[str], since: float) -> Heard | None:
-    """Return the first message after `since` that an alert fires."""
+    """Return the first firing notification after `since`."""
     return next((h for h in heard if h.at >= since and h.firing and _about(h, name, nodes)), None)
 
 
 def over(heard: Sequence[Heard], name: str, nodes: Collection[str], since: float) -> float | None:
-    """Return when the first end was told after `since`.
+    """Return the time of the first resolved notification after `since`.
 
-    Not that of the alert that was told first: on a site whose own backups are too old as well that is one of theirs.
+    It need not match the first firing notification, which can be for a real alert of the same name, such as for the site's own outdated
+    backups.
     """
     ends = (h.at for h in heard if h.at >= since and not h.firing and _about(h, name, nodes))
     return next(ends, None)
 
 
 def fires(heard: Sequence[Heard], name: str, nodes: Collection[str]) -> bool:
-    """Whether the last word about any such alert is that it fires."""
+    """Tell whether any matching alert is firing according to its latest notification."""
     last = {tuple(sorted(h.labels.items())): h.firing for h in heard if _about(h, name, nodes)}
     return any(last.values())
 
 
 def judged(result: Result) -> Result:
-    """Return the result with its outcome: told within its time, and its end too where that was waited for.
+    """Set the outcome: passed if the firing notification and any expected resolved notification arrived in time.
 
-    One that is told sooner than its rule allows was on its way before the cause, and proves nothing about it.
+    An alert that fires sooner than its rule allows was pending before the cause. It proves nothing and is skipped.
     """
     if result.told_s is not None and result.told_s < result.soonest_s:
         reason = f"something else set it off: told after {result.told_s:.0f} s"
@@ -89,5 +90,5 @@ def judged(result: Result) -> Result:
 
 
 def left_out(cause: Cause, alert: str, rule: Rule, reason: str) -> Result:
-    """Return the result of an alert whose cause was not brought about."""
+    """Return the result of an alert whose cause was not injected."""
     return Result(alert, cause.title, rule.level, Outcome.SKIPPED, reason, made_up=cause.made_up)

@@ -1,4 +1,4 @@
-"""The plain values that the drill of alerts is made of. Times are seconds, moments seconds since the epoch."""
+"""Data types of the alert drill. Durations are in seconds, and timestamps in seconds since the epoch."""
 
 from __future__ import annotations
 
@@ -10,20 +10,20 @@ from langflow_ha.drill.model import Outcome
 
 @dataclass(frozen=True, slots=True)
 class Expected:
-    """One alert that a cause must set off."""
+    """One alert that a cause must trigger."""
 
     name: str
     seen_s: float = 45.0
-    """How long after the cause its rule may take to see it: a scrape, a recorded series, the window of a rate."""
+    """Time allowed for the rule to detect the cause, covering scrapes, recording rules and rate windows."""
     ends_s: float | None = 90.0
-    """The same after the undo; None: it never ends."""
+    """Time allowed for the rule to clear after the undo; None if the alert never resolves."""
     fades: bool = False
-    """Whether it ends by itself while the cause lasts: its end then counts from its message, not from the undo."""
+    """Whether the alert resolves while the cause lasts. Resolution is then timed from the firing notification, not the undo."""
 
 
 @dataclass(frozen=True, slots=True)
 class Cause:
-    """One thing that is brought about, and the alerts that have to tell of it."""
+    """One injected condition and the alerts that it must trigger."""
 
     id: str
     title: str
@@ -33,43 +33,43 @@ class Cause:
     target: str = "nobody"
     """A selector, see `drill/select.py`."""
     traffic: str = ""
-    """What the controller does meanwhile, see `traffic.py`."""
+    """Client traffic that the controller generates meanwhile, see `traffic.py`."""
     after: tuple[str, ...] = ()
-    """Ids of causes that must be over before: they would mask or disturb this one."""
+    """Ids of causes that must finish first, because they would mask or disturb this one."""
     elsewhere: bool = False
-    """Whether the alerts are about other nodes than the targets."""
+    """Whether the alerts concern nodes other than the targets."""
     made_up: bool = False
-    """Whether the metric is made up, and not what it tells of. Everything behind the metric is real."""
+    """Whether the metric is synthetic. The rule and the delivery are always real."""
     left_out: str = ""
-    """Why it only runs when one of its alerts is named."""
+    """Why the cause is skipped unless one of its alerts is requested."""
 
     def about(self, targets: tuple[str, ...]) -> tuple[str, ...]:
-        """Return the nodes of which its alerts have to tell; (): any."""
+        """Return the nodes that the alerts must concern; () means any node."""
         return () if self.elsewhere else targets
 
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """What the rules say about an alert."""
+    """The relevant settings of an alert rule."""
 
     level: str
     lasts_s: float
-    """`for`."""
+    """The rule's `for` duration."""
 
 
 @dataclass(frozen=True, slots=True)
 class Pace:
-    """What Alertmanager does at one level."""
+    """Alertmanager's timings for one alert level."""
 
     wait_s: float
-    """How long it gathers alerts before the first message."""
+    """`group_wait`: the delay before the first notification."""
     again_s: float
-    """How long before a message about more of the same, its end included."""
+    """`group_interval`: the delay before further notifications, including the resolved one."""
 
 
 @dataclass(frozen=True, slots=True)
 class Heard:
-    """One alert in one message of Alertmanager's."""
+    """One alert in one Alertmanager notification."""
 
     at: float
     firing: bool
@@ -78,7 +78,7 @@ class Heard:
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """What became of one alert."""
+    """The result of testing one alert."""
 
     alert: str
     cause: str
@@ -90,11 +90,11 @@ class Result:
     targets: tuple[str, ...] = ()
     began: float = 0.0
     told_s: float | None = None
-    """From the cause to the message."""
+    """Time from the cause to the firing notification."""
     limit_s: float = 0.0
     ended_s: float | None = None
-    """From the undo to the message that it is over; from the first message, for an alert that fades."""
+    """Time to the resolved notification, from the undo or, with `fades`, from the firing notification."""
     end_limit_s: float | None = None
-    """None: its end was not waited for."""
+    """None if no resolved notification was expected."""
     soonest_s: float = 0.0
-    """Its rule's `for`."""
+    """The rule's `for` duration."""

@@ -1,7 +1,7 @@
-"""The receiver that runs on a node beside Alertmanager: prints what it is told, one JSON line a message.
+"""A webhook receiver that runs next to Alertmanager and prints one JSON line per notification.
 
-Streamed to `python3 -u -` over SSH, with the port and the path of a file as arguments. It listens on 127.0.0.1 only, so
-no packet filter has to let anybody in. While the file exists, what comes to `/refusing` is refused.
+This file is streamed to `python3 -u -` over SSH, with a port and a file path as arguments. It listens only on 127.0.0.1, so it needs no
+firewall rule. While the file exists, requests to `/refusing` are rejected.
 """
 
 from __future__ import annotations
@@ -15,11 +15,11 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 SIGN_S = 5.0
-"""Seconds between two signs of life; the first that nobody reads ends the program."""
+"""Heartbeat interval. The program exits when a heartbeat cannot be written."""
 
 
 def say(value: object) -> None:
-    """Print one line; ends the program when the controller is gone, so that Alertmanager tries again later."""
+    """Print one line, or exit if the controller is gone so that Alertmanager retries later."""
     try:
         os.write(1, (json.dumps(value) + "\n").encode())
     except OSError:
@@ -27,12 +27,12 @@ def say(value: object) -> None:
 
 
 class Ear(BaseHTTPRequestHandler):
-    """Takes the messages."""
+    """Handles Alertmanager's notifications."""
 
     deaf: Path
 
     def do_POST(self) -> None:
-        """Pass a message on, or refuse it."""
+        """Forward a notification to the controller, or reject it."""
         body = self.rfile.read(int(self.headers["Content-Length"]))
         refusing = self.path == "/refusing"
         if not refusing:
@@ -43,7 +43,7 @@ class Ear(BaseHTTPRequestHandler):
         self.end_headers()
 
     def log_message(self, format: str, *args: object) -> None:  # noqa: A002 - http.server's name
-        """Log nothing: standard error is nobody's."""
+        """Log nothing, because standard error is not read."""
 
 
 def main(port: int, deaf: str) -> None:

@@ -1,6 +1,6 @@
-"""Uses up a node's processors or memory, but for a rest. Runs on the node, on its own, until it is stopped.
+"""Use most of a node's CPU or memory until stopped. Runs standalone on the node.
 
-It gives back at once what others need: on a machine that is short of something by itself it takes nothing.
+It immediately releases what other processes need, and takes nothing on a machine that is already above the target.
 """
 
 from __future__ import annotations
@@ -10,22 +10,22 @@ import time
 from pathlib import Path
 
 BUSY = 0.96
-"""Share of the processors' time in use, over what the alerts ask for (0.9)."""
+"""Target CPU utilisation, above the alert threshold of 0.9."""
 USED = 0.85
-"""Share of the memory in use (0.8)."""
+"""Target memory utilisation, above the alert threshold of 0.8."""
 STEP_S = 0.2
 CHUNK = 64 * 1024 * 1024
-"""Bytes that are taken or given back at once."""
+"""Bytes allocated or released per step."""
 
 
 def _ticks() -> tuple[int, int]:
-    """Return the ticks of all processors since the start, and how many of them were idle."""
+    """Return the total and idle ticks of all CPUs since boot."""
     numbers = [int(word) for word in Path("/proc/stat").read_text().split("\n")[0].split()[1:9]]
     return sum(numbers), numbers[3]
 
 
 def processors() -> None:
-    """Keep the machine's processors busy for `BUSY` of the time, whoever uses them."""
+    """Keep total CPU utilisation, including that of other processes, at `BUSY`."""
     for _ in range((os.cpu_count() or 1) - 1):
         if os.fork() == 0:
             break
@@ -38,7 +38,7 @@ def processors() -> None:
         before, idle_before = total, idle
         total, idle = _ticks()
         others_leave = (idle - idle_before) / max(1, total - before) - (1 - BUSY)
-        # A third, because several of these may share the processors and see the same.
+        # Correct by only a third, because several instances may share the CPUs and react to the same reading.
         mine = min(1.0, max(0.0, mine + others_leave / 3))
 
 

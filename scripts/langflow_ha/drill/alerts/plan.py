@@ -1,4 +1,4 @@
-"""What the drill of alerts would do now. Asks the nodes, changes nothing."""
+"""Dry run of the alert drill, which queries the nodes and changes nothing."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from langflow_ha.status.site import Site
 async def planned(
     site: Site, remote: Remote, causes: Sequence[Cause], *, commands: bool
 ) -> list[str]:
-    """Return a few lines for each cause: where it would be, which alerts it is for, and with `commands` what would be run."""
+    """Describe each cause's targets and alerts and, with `commands`, its scripts."""
     view = await gather(site, remote)
     rules = judge.rules()
     lines = []

@@ -1,4 +1,4 @@
-"""The results for people: a table for the terminal, the same as Markdown, and lines of JSON that stay. Pure, but for those."""
+"""Format the results as a terminal table or Markdown, and save them as JSON lines. Pure except for `keep`."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ FILE = "alerts.jsonl"
 
 
 def in_order(results: Sequence[Result]) -> list[Result]:
-    """Sort by level, then by the time that it took; what was not injected comes last."""
+    """Sort by level, then by time to notification; alerts without a notification come last in their level."""
 
     def key(result: Result) -> tuple[int, bool, float, str]:
         told = result.told_s
@@ -29,7 +29,7 @@ def in_order(results: Sequence[Result]) -> list[Result]:
 
 
 def _time(seconds: float | None) -> str:
-    """Return a time for people: "8 s", "12 min 5 s"."""
+    """Format a duration, as in "8 s" or "12 min 5 s"."""
     if seconds is None:
         return "-"
     minutes, rest = divmod(round(seconds), 60)
@@ -37,7 +37,7 @@ def _time(seconds: float | None) -> str:
 
 
 def cells(result: Result) -> tuple[str, str, str, str, str]:
-    """Return alert, cause, time to the message, most that it may be, and time to the message of its end."""
+    """Return the alert, the cause, the time to the firing notification, its limit and the time to the resolved notification."""
     cause = f"{result.cause} (made-up metric)" if result.made_up else result.cause
     if result.outcome is Outcome.SKIPPED:
         return result.alert, cause, f"not injected: {result.reason}", "-", "-"
@@ -69,7 +69,7 @@ def markdown(results: Sequence[Result]) -> str:
 
 
 def summary(results: Sequence[Result]) -> str:
-    """Return one line: how many alerts did what."""
+    """Return one line with the number of alerts per outcome."""
     counts = Counter(result.outcome for result in results)
     return (
         f"{counts[Outcome.PASSED]} alerts told in time, {counts[Outcome.FAILED]} failed, "

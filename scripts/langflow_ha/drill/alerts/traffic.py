@@ -1,4 +1,4 @@
-"""Causes that are no fault of a node: what users do. Ends with the controller, so it needs no undo on a node."""
+"""Causes that consist of client traffic. They stop with the controller, so they need no undo on a node."""
 
 from __future__ import annotations
 
@@ -18,18 +18,18 @@ from langflow_ha.drill.model import Acknowledged
 from langflow_ha.status.site import Site
 
 PAUSE_S = 2.0
-"""Between two runs that fail."""
+"""Pause between two failing runs."""
 WAITING = 25
-"""Runs that wait at each LangFlow: one or two may be lost meanwhile, and more than 20 have to be left."""
+"""Runs queued per LangFlow. More than 20 must remain even if one or two are lost."""
 TRIES = 8
-"""To submit one run, with longer and longer pauses: half a minute."""
+"""Attempts to submit one run, with increasing pauses that total about 30 s."""
 SLEEP_S = 1800
-"""How long one of them would take: longer than the drill."""
+"""Duration of one slow run, which must outlast the drill."""
 
 
 @contextlib.asynccontextmanager
 async def _flow(api: Api, name: str, document: dict[str, object]) -> AsyncIterator[str]:
-    """Yield the id of a flow that is there for this block only."""
+    """Yield the id of a flow that exists only for the duration of the block."""
     flow = await api.import_flow(f"{FLOW_PREFIX}{name}", replace=True, document=document)
     try:
         yield flow
@@ -40,7 +40,7 @@ async def _flow(api: Api, name: str, document: dict[str, object]) -> AsyncIterat
 
 @contextlib.asynccontextmanager
 async def failing_runs(api: Api, _: Site) -> AsyncIterator[None]:
-    """Run a flow that fails, again and again, as long as the block lasts. Raises httpx.HTTPError and ApiError."""
+    """Run a failing flow repeatedly for the duration of the block. Raises httpx.HTTPError and ApiError."""
 
     async def call() -> None:
         while True:
@@ -57,7 +57,7 @@ async def failing_runs(api: Api, _: Site) -> AsyncIterator[None]:
 
 
 async def _submitted(api: Api, token: str, flow: str) -> str:
-    """Return the job of a new run. Other causes keep the nodes busy meanwhile, so one refusal is none."""
+    """Submit a run and return its job id, with retries because other causes keep the nodes busy."""
     for attempt in range(TRIES):
         try:
             answer = await api.submit_background(token, flow)
@@ -72,7 +72,7 @@ async def _submitted(api: Api, token: str, flow: str) -> str:
 
 @contextlib.asynccontextmanager
 async def queued_runs(api: Api, site: Site) -> AsyncIterator[None]:
-    """Submit more slow background runs than are executed at once, and end them after the block. Raises as above."""
+    """Queue slow background runs and cancel them after the block. Raises httpx.HTTPError and ApiError."""
     places = sum("langflow" in node.groups for node in site.nodes)
     tokens = [f"{FLOW_PREFIX}slow-{uuid.uuid4().hex}" for _ in range(places * (AT_ONCE + WAITING))]
     jobs: list[str] = []
@@ -82,7 +82,7 @@ async def queued_runs(api: Api, site: Site) -> AsyncIterator[None]:
                 jobs.append(await _submitted(api, token, flow))
             yield
         finally:
-            # The last first: what waits would begin when one ends.
+            # Cancel in reverse order, because a queued run would start as soon as a running one ends.
             for job in reversed(jobs):
                 with contextlib.suppress(httpx.HTTPError, ApiError):
                     await api.stop_background(job)

@@ -1,7 +1,6 @@
 """The drills as data, one module per section of the table in `docs/drills.md`.
 
-Adding one is adding a row (and a fault in `faults/` if it is new). Budgets are the kit's own; rows
-are those of that table.
+To add a drill, add an entry here and a row to that table. A new fault goes in `faults/`. The budgets are the kit's own targets.
 """
 
 from __future__ import annotations
@@ -22,14 +21,14 @@ from langflow_ha.drill.model import Drill
 __all__ = ["ALL", "CATALOGUE", "PROFILES", "QUEUE", "WIDE", "chosen"]
 
 PROFILES = ("short", "full", "kernel")
-"""`kernel`: drills that most labs would have to skip, as their nodes share a kernel."""
+"""`kernel` holds the drills that most labs would skip, because their nodes share a kernel."""
 
 CATALOGUE: tuple[Drill, ...] = tuple(
     drill
     for section in (site, edge, langflow, database, safety, queue, store, kernel)
     for drill in section.DRILLS
 )
-"""In the order in which they run: the control run first, then the edge."""
+"""In execution order: the control run and site-wide drills first, then the load balancers."""
 
 
 def chosen(ids: list[str], profile: str) -> tuple[Drill, ...]:

@@ -1,4 +1,4 @@
-"""The usual choices of client requests that run during a drill."""
+"""Common sets of request classes for drills."""
 
 from __future__ import annotations
 
@@ -7,5 +7,5 @@ FREQUENT = ("ui", "api", "write", "upload", "run")
 ALL = (*FREQUENT, "editor", "model")
 WIDE = (*ALL, "update", "stream", "background", "webhook")
 DATABASE = ("sql",)
-"""Where there is no LangFlow, whatever a drill says."""
+"""Replaces a drill's classes on a site without LangFlow."""
 QUEUE = ("ui", "api", "write", "build", "background")

@@ -115,7 +115,7 @@ DRILLS: tuple[Drill, ...] = (
         row="D8",
         hold_max_s=60,
     ),
-    # The third replica may lack acknowledged writes: it must not be promoted, and nobody writes until one is back.
+    # The third node may lack acknowledged writes and must not be promoted. Writes stop until one of the targets is back.
     Drill(
         "postgres-majority",
         "The primary's and the synchronous standby's PostgreSQL down",

@@ -1,4 +1,4 @@
-"""What needs a kernel of the node's own (D7 with a watchdog, D13, D14, N2): skipped where nodes share one."""
+"""Drills that need a separate kernel per node (D7 with a watchdog, D13, D14, N2); skipped in containers."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def _clock(id_: str, title: str, fault: str) -> Drill:
         profile="kernel",
         hold_s=40,
         hold_max_s=60,
-        # Putting a clock right is a step too, the other way; ttl and a fence's time tell what it did.
+        # Restoring the clock is a second jump. Its effect shows only after Patroni's ttl and the fencing time.
         watch_s=40,
         prepare="own_clock",
     )
@@ -68,7 +68,7 @@ DRILLS: tuple[Drill, ...] = (
         ALL,
         row="D7",
         profile="kernel",
-        # Longer than ttl and a boot: the reset mends the fault, and the undo meets a host that is back.
+        # Longer than ttl plus a reboot: the watchdog reset clears the fault, and the host is back before the undo.
         hold_s=120,
         hold_max_s=180,
         steady_s=600,

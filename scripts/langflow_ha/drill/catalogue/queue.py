@@ -26,7 +26,7 @@ DRILLS: tuple[Drill, ...] = (
         QUEUE,
         row="R1",
         hold_max_s=60,
-        # With the primary's host lost too it would be another drill (`node-power`).
+        # Losing the primary's host as well is a separate drill (`node-power`).
         prepare="primary_elsewhere",
     ),
     Drill(

@@ -1,8 +1,7 @@
-"""What the safety of the fast failover rests on: the primary's host goes away and comes back at any moment.
+"""Safety drills for fast failover: the primary's host disappears and returns at arbitrary times.
 
-The timing varies from one repetition to the next. Each is judged by the databases that would
-*acknowledge* a write: for some seconds two may be open (docs/fast-failover.md), as long as one of
-them acknowledges nothing.
+The timing varies between repetitions. Freezes and partitions count only databases that would *acknowledge* a write. Two may be writable for
+a few seconds (docs/fast-failover.md), provided that one of them acknowledges nothing.
 """
 
 from __future__ import annotations
@@ -12,7 +11,7 @@ from langflow_ha.drill.model import Budget, BudgetKind, Drill
 
 
 def _host_frozen(seconds: int, shortest: float, longest: float, repetitions: int) -> Drill:
-    """The host stands still as a virtual machine does, and goes on about `seconds` later."""
+    """Return a drill that pauses the primary's host like a VM for about `seconds`."""
     return Drill(
         f"host-freeze-{seconds}",
         f"The primary's host frozen for about {seconds} s",
@@ -51,7 +50,7 @@ def _cut(id_: str, title: str, fault: str, shortest: float, longest: float) -> D
 
 
 DRILLS: tuple[Drill, ...] = (
-    # Before, about, and after the moment at which the lease is ended; the last is longer than any ttl.
+    # These resume before, around and after the revocation of the leader lease. The last is longer than any ttl.
     _host_frozen(3, 2.0, 4.0, 5),
     _host_frozen(5, 4.0, 6.0, 5),
     _host_frozen(10, 8.0, 12.0, 5),
@@ -61,8 +60,8 @@ DRILLS: tuple[Drill, ...] = (
     _cut(
         "primary-mute", "The primary hears its peers, and nothing it sends arrives", "mute", 8, 40
     ),
-    # Its commits wait for the standby until that is given up (10 s); with etcd's leader at the other end of the link the
-    # primary has lost etcd too, and the others elect when its lease has run out.
+    # Commits block until the standby is dropped (10 s). If the standby's node is the etcd leader, the primary loses etcd too, and the other
+    # nodes elect a new primary when its lease expires.
     _cut("link-cut", "The primary cut off from its synchronous standby only", "link_cut", 15, 40),
     Drill(
         "etcd-leader-power",
@@ -77,7 +76,7 @@ DRILLS: tuple[Drill, ...] = (
         hold_max_s=90,
         prepare="etcd_leader_here",
     ),
-    # Longer than Patroni's own ttl: neither way may find a new primary.
+    # Longer than Patroni's ttl: neither fast failover nor Patroni may promote a new primary.
     Drill(
         "paused-power",
         "The primary's host loses power while Patroni is paused",

@@ -1,4 +1,4 @@
-"""The control run, and what concerns the whole site (N, O and several rows at once)."""
+"""The control run and the site-wide drills (N, O and combinations of rows)."""
 
 from __future__ import annotations
 

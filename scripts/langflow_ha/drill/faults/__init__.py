@@ -1,4 +1,4 @@
-"""The faults: what breaks on a node, and what mends it again; one module per section of the catalogue."""
+"""The scripts that inject and revert faults, with one module per section of the catalogue."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What several faults are made of."""
+"""Building blocks shared by several faults."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from langflow_ha.drill.faults.script import DATABASE_DISK, TABLE, Fault
 
 NO_TABLE = f"nft delete table inet {TABLE} 2>/dev/null || true"
 
-# Never the disk of somebody else: its own file system, the whole of it (no directory of a larger one), mounted nowhere else.
+# Refuses any disk that may be shared. It must be a whole, dedicated file system that is mounted nowhere else.
 OWN_DISK = f"""\
 set -eu
 refuse() {{ echo "$1, and what else is there must not run out of space" >&2; exit 1; }}
@@ -22,7 +22,7 @@ test "$(stat -c %d "$data")" = "$(stat -c %d {DATABASE_DISK})" || refuse "the da
 
 
 def killed(unit: str) -> Fault:
-    """Kill every process of a unit at once, children and keepers included."""
+    """Kill every process of a unit at once, including child and supervisor processes."""
     return Fault(
         f"{unit}_killed",
         f"systemctl kill --signal=KILL {unit}.service",
@@ -31,7 +31,7 @@ def killed(unit: str) -> Fault:
 
 
 def frozen(unit: str) -> Fault:
-    """Stop every process of a unit: its sockets stay open and the kernel still accepts for it."""
+    """Freeze every process of a unit; its sockets stay open and the kernel still accepts connections."""
     return Fault(
         f"{unit}_frozen",
         f"systemctl kill --signal=STOP {unit}.service",
@@ -40,7 +40,7 @@ def frozen(unit: str) -> Fault:
 
 
 def lost(unit: str) -> Fault:
-    """Kill every process of a unit and keep it from coming back, until the undo."""
+    """Kill every process of a unit and keep the unit stopped until the undo."""
     return Fault(
         f"{unit}_lost",
         f"systemctl kill --signal=KILL {unit}.service; systemctl stop {unit}.service",

@@ -5,8 +5,8 @@ from __future__ import annotations
 from langflow_ha.drill.faults.common import NO_TABLE, OWN_DISK, lost
 from langflow_ha.drill.faults.script import DATABASE_DISK, FILLER, TABLE, Fault
 
-# Patroni runs as user postgres and etcd as its own: this node's Patroni loses every member, the local
-# one too, while etcd, PostgreSQL, its replication and its clients notice nothing.
+# Filters by user postgres, so that this node's Patroni loses all etcd members, including the local one. etcd runs as another user and is
+# unaffected, as are PostgreSQL, replication and clients.
 _ETCD_CUT = f"""\
 owner=$(id -u postgres)
 nft -f - <<RULES
@@ -20,8 +20,8 @@ RULES"""
 
 _PATRONICTL = "patronictl -c /etc/patroni/patronictl.yaml"
 _IS_PAUSED = f"{_PATRONICTL} show-config | grep -q '^pause: true'"
-# Every spare does it, in case one of them is lost too; a second pause or resume is refused, so the
-# configuration in etcd tells how it ended.
+# Runs on every other database node, in case one of them is lost too. Patroni rejects a second pause or resume, so the result is read from
+# the configuration in etcd.
 _PAUSED = Fault(
     "patroni_paused",
     f"{_PATRONICTL} pause --wait </dev/null >/dev/null 2>&1 || true; {_IS_PAUSED}",
@@ -31,9 +31,9 @@ _PAUSED = Fault(
     undo_s=60,
 )
 
-# Whatever was asked before, this fills nothing but a disk of its own. To the last block, the ones kept for root too: PostgreSQL never gets those. Space that fallocate takes is not written to,
-# so this is quick whatever the size. PostgreSQL writes on as long as it finds room in its files; a checkpoint needs a new one
-# (CheckPointReplicationOrigin panics without it) and would come within checkpoint_timeout, 5 min.
+# Checks again that the disk is dedicated, then fills it, including the blocks reserved for root. fallocate writes no data, so this is fast
+# at any size. PostgreSQL keeps running while its existing files have free space. The checkpoint needs a new file and panics in
+# CheckPointReplicationOrigin; forcing it avoids waiting for checkpoint_timeout (5 min).
 _DISK_FULL = f"""\
 {OWN_DISK}
 touch {FILLER}
@@ -47,13 +47,13 @@ test $free -le 16 || {{ echo "$free blocks are still free" >&2; exit 1; }}
 timeout 15 runuser -u postgres -- psql -XAtqc checkpoint postgres </dev/null >/dev/null 2>&1 || true"""
 
 FAULTS: tuple[Fault, ...] = (
-    # The postmaster is the oldest process of that name; its children die of its death.
+    # The postmaster is the oldest process with that name. Its children exit when it dies.
     Fault(
         "postgres_killed",
         "kill -KILL $(pgrep -o -u postgres -x postgres)",
         "systemctl start --no-block patroni.service",
     ),
-    # Its children stay: the unit has KillMode=process.
+    # PostgreSQL keeps running, because the unit has KillMode=process.
     Fault(
         "patroni_killed",
         "systemctl kill --kill-who=main --signal=KILL patroni.service",
@@ -71,7 +71,7 @@ FAULTS: tuple[Fault, ...] = (
         "pkill -CONT -u postgres -x postgres; systemctl start --no-block patroni.service",
     ),
     Fault("etcd_cut", _ETCD_CUT, NO_TABLE),
-    # As root, with the certificates and the password of its own configuration, like the kit's restarts.
+    # Runs as root with the certificates and password in patronictl.yaml, like the kit's own restarts.
     Fault(
         "switchover",
         "patronictl -c /etc/patroni/patronictl.yaml switchover --force >/dev/null",
@@ -85,7 +85,7 @@ FAULTS: tuple[Fault, ...] = (
         inject_s=60,
     ),
     lost("etcd"),
-    # PostgreSQL with it: a signal to the unit reaches all of its processes.
+    # This kills PostgreSQL too, because the signal goes to all processes of the unit.
     lost("patroni"),
     Fault(
         "power_while_paused",

@@ -41,13 +41,13 @@ FAULTS: tuple[Fault, ...] = (
         "true",
     ),
     Fault("haproxy_misconfigured", _MISCONFIGURED, _CONFIGURED),
-    # A clean end: it says goodbye to its peers. The unit starts it again.
+    # A clean shutdown, in which Keepalived notifies its peers. systemd then restarts it.
     Fault(
         "keepalived_ended",
         "systemctl kill --kill-who=main --signal=TERM keepalived.service",
         "systemctl start --no-block keepalived.service",
     ),
-    # As playbooks do, and who works on a node by hand.
+    # The same restart that playbooks and operators use.
     Fault("keepalived_restarted", "systemctl restart keepalived.service", "true"),
     Fault("vrrp_cut", _VRRP_CUT, NO_TABLE, needs_second=True),
 )

@@ -1,4 +1,4 @@
-"""Whole nodes: their power, their network, their standing still, and none of it."""
+"""Faults of a whole node: power loss, network partitions and freezes, plus the no-op fault of the control run."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from langflow_ha.drill.faults.script import TABLE, Fault
 
 
 def _cut(*ways: str) -> str:
-    """Drop what comes from the peers (`input`), goes to them (`output`), or both.
+    """Drop packets from the peers (`input`), to the peers (`output`), or both.
 
-    Established connections too; clients and SSH are not peers and pass.
+    This includes established connections. Clients and SSH are unaffected.
     """
     side = {"input": "saddr", "output": "daddr"}
     chains = "".join(
@@ -30,8 +30,8 @@ table inet {TABLE} {{
 RULES"""
 
 
-# The peer whose loss the database feels most: the standby that it waits for. TCP alone, because with
-# VRRP cut between two of three nodes both of them may own the VIP, which is another fault.
+# Cuts the link to the synchronous standby, the peer that commits depend on. Only TCP is blocked, because cutting VRRP between two of three
+# nodes is a separate fault that affects VIP ownership.
 _LINK_CUT = f"""\
 peer=$(runuser -u postgres -- psql -XAtd postgres -c \\
   "select host(client_addr) from pg_stat_replication where sync_state in ('sync', 'quorum') limit 1" </dev/null)
@@ -50,9 +50,8 @@ table inet {TABLE} {{
 }}
 RULES"""  # noqa: S608 - a query without a parameter
 
-# What a virtual machine that stands still looks like from outside: no packet to or from its peers,
-# and nobody answers for the VIP, not even to ARP, which the kernel would do for frozen processes.
-# systemd stays awake for the timer, and SSH for the controller.
+# Simulates a paused VM on the network: no packets to or from peers, and no replies for the VIP. ARP is blocked too, because the kernel
+# would still answer it. systemd keeps running for the undo timer, and SSH for the controller.
 _SILENT = f"""\
 six() {{ test -z "$PEERS6" || echo "ip6 $1 {{ $PEERS6 }} drop"; }}
 vip6() {{
@@ -83,11 +82,10 @@ table arp {TABLE} {{
   }}
 }}
 RULES"""
-# The drill's own watchers of this node: they come over SSH and would go on.
+# Matches the drill's watchers, which run over SSH and would otherwise keep sampling.
 _WATCHERS = """-f 'python3 -u - [{]"vips"'"""
-# SIGSTOP to every process of every running service. Not `systemctl freeze` nor the freezer: systemd
-# drives it on cgroup v2 alone, while signals reach the processes of a unit under v1 too.
-# A service's watchdog is systemd's, which does not sleep: it would kill what stands still.
+# Sends SIGSTOP to every process of every running service. `systemctl freeze` needs cgroup v2, whereas signals also work with v1. Service
+# watchdogs are disabled, because systemd keeps running and would kill the frozen services.
 _FROZEN = f"""\
 units=$(systemctl list-units --type=service --state=running --plain --no-legend | awk \\
   '$1 !~ /^(ssh|dbus|systemd-|user@|langflow-ha-drill)/ {{ print $1 }}')

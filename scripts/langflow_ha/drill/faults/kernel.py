@@ -1,4 +1,4 @@
-"""What needs a kernel of the node's own: delay and loss on its links, its clock, its watchdog."""
+"""Faults that need a separate kernel per node: network delay, packet loss and clock changes."""
 
 from __future__ import annotations
 
@@ -6,9 +6,9 @@ from langflow_ha.drill.faults.script import Fault
 
 
 def _poor_link(emulation: str, *ports: int) -> str:
-    """Give packets to the peers `emulation` (tc-netem); only those from or to TCP `ports`, when there are any.
+    """Apply `emulation` (tc-netem) to packets sent to the peers, limited to TCP `ports` if any are given.
 
-    The fourth band has no other traffic: clients and SSH are not peers and keep their speed.
+    Only these packets use the fourth band, so clients and SSH are unaffected.
     """
     ways = [f"match ip {side} {port} 0xffff" for port in ports for side in ("sport", "dport")]
     matches = "\n".join(
@@ -33,9 +33,9 @@ rm -f $DIRECTORY/device"""
 
 
 def _clock(seconds: int) -> str:
-    """Set the clock `seconds` ahead (behind, when negative), and keep what it was against the uptime.
+    """Shift the clock by `seconds`, and save the original time with the uptime for the undo.
 
-    Whoever keeps the clock right is stopped: the drill is about the time until that would act.
+    Time synchronisation is stopped, because the drill tests the period before it would correct the clock.
     """
     return f"""\
 echo "$(date +%s.%N) $(cut -d' ' -f1 /proc/uptime)" > $DIRECTORY/clock

@@ -1,12 +1,12 @@
-"""A: LangFlow's processes, and its way to the database."""
+"""A: LangFlow's processes and its database connection."""
 
 from __future__ import annotations
 
 from langflow_ha.drill.faults.common import NO_TABLE, frozen, killed, lost
 from langflow_ha.drill.faults.script import TABLE, Fault
 
-# Patroni's and PostgreSQL's own traffic is user postgres's and goes on: only what this node's
-# clients send to a database is lost without a trace, so connections hang instead of failing.
+# Traffic of user postgres (Patroni and PostgreSQL) still passes. Packets from this node's database clients are dropped silently, so their
+# connections hang instead of failing.
 _DATABASE_CUT = f"""\
 owner=$(id -u postgres 2>/dev/null || echo 4294967294)
 nft -f - <<RULES
@@ -20,7 +20,7 @@ table inet {TABLE} {{
 RULES"""
 
 _DRAIN = "/usr/local/libexec/langflow-ha-haproxy"
-# What the kit's own restart play does: no new requests, what is in flight ends, a restart, and back.
+# Mirrors the kit's rolling restart: drain the node, restart LangFlow, then send it traffic again.
 _DRAINED = Fault(
     "langflow_drained",
     f"for name in $TARGETS; do {_DRAIN} drain $name 15 >/dev/null; done",

@@ -1,6 +1,6 @@
-"""States that a drill brings its targets into, or asks of them, before the load starts; nothing is broken by them.
+"""Scripts that set up or check a drill's preconditions on its targets before the load starts.
 
-Shell text, run as root by bash. A failure is a reason to skip the drill, so it says why on stderr.
+bash runs them as root, and they inject no fault. A failing script skips the drill and prints the reason on stderr.
 """
 
 from __future__ import annotations
@@ -8,9 +8,9 @@ from __future__ import annotations
 from langflow_ha.drill.faults.common import OWN_DISK
 
 PREPARE_S = 240.0
-"""How long a preparation may take: up to six planned switchovers."""
+"""Timeout for a preparation, which can take up to six planned switchovers."""
 
-# With all members as endpoints etcdctl finds the one that leads and asks it; who leads already stays.
+# With all members as endpoints, etcdctl finds the leader itself. Nothing changes if this member already leads.
 _ETCD_LEADER_HERE = """\
 set -eu
 test -r /etc/etcd/etcdctl.env || { echo "no etcd member on this node" >&2; exit 1; }
@@ -35,8 +35,8 @@ synchronous() {
 }
 """
 
-# Only the synchronous standby may succeed. Another replica becomes that when the old primary restarts
-# as one: hand over, until it is this node's turn.
+# Only the synchronous standby can be promoted. Another replica can take that role while the previous primary restarts, so switch over
+# repeatedly until this node is the primary.
 _PRIMARY_HERE = f"""\
 {_PATRONI}
 for _ in $(seq 6); do
@@ -59,7 +59,7 @@ synchronous
 test "$(role)" != Leader || {{ echo "PostgreSQL's primary could not be brought elsewhere" >&2; exit 1; }}
 """
 
-# Sentinel takes the replica of the lowest priority, as it last read it: it asks every 10 s.
+# Sentinel promotes the replica with the lowest priority value, and refreshes these values every 10 s.
 _MASTER_HERE = """\
 for name in valkey redis none; do test ! -r /etc/$name/langflow-ha-start.conf || break; done
 test $name != none || { echo "no Valkey on this node" >&2; exit 1; }
@@ -82,27 +82,27 @@ fi
 leads || { echo "Valkey's master could not be brought here" >&2; exit 1; }
 """
 
-# In a network namespace that ends with the command: nothing of the node is touched.
+# Tests netem in a temporary network namespace, so the node is unaffected.
 _NETEM = """\
 try="tc qdisc add dev lo root handle 1: prio bands 4 && tc qdisc add dev lo parent 1:4 netem delay 1ms \\
   && tc filter add dev lo parent 1: protocol ip u32 match ip dst 192.0.2.1 flowid 1:4"
 why=$(unshare --net sh -c "$try" 2>&1) || { echo "this kernel cannot delay packets: $why" >&2; exit 1; }
 """
 
-# A container that may set the clock sets its host's.
+# Setting the clock in a container would set the host's clock.
 _OWN_CLOCK = """\
 ! systemd-detect-virt --quiet --container || { echo "a container shares its host's clock" >&2; exit 1; }
 date -s "@$(date +%s.%N)" >/dev/null
 """
 
-# The primary's Patroni has it open; a standby's never does.
+# Only the primary's Patroni holds the watchdog device open.
 _WATCHDOG = """\
 pid=$(systemctl show --property=MainPID --value patroni.service)
 find /proc/$pid/fd -lname '/dev/watchdog*' 2>/dev/null | grep -q . \\
   || { echo "Patroni holds no watchdog device (postgresql_watchdog_mode, postgresql_watchdog_device)" >&2; exit 1; }
 """
 
-# A lab's MinIO had 2700 objects on an empty drive again in the four minutes that the undo waits.
+# MinIO in a lab heals about 2700 objects in the four minutes that the undo waits.
 REFILLED = 2000
 _REFILLABLE = f"""\
 drives=$(systemctl show --property=ReadWritePaths --value minio.service)

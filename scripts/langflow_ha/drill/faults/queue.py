@@ -5,8 +5,7 @@ from __future__ import annotations
 from langflow_ha.drill.faults.common import NO_TABLE
 from langflow_ha.drill.faults.script import TABLE, Fault
 
-# Debian 12 has Redis under its own name, newer ones have Valkey. The name is that of the unit
-# and of the process.
+# Debian 12 ships Redis, and newer releases ship Valkey. The unit and the process have the same name.
 _VALKEY = "valkey-server valkey redis-server"
 _SENTINEL = "valkey-sentinel redis-sentinel"
 
@@ -19,7 +18,7 @@ def _each(units: str, command: str) -> str:
 
 
 def _lost(id_: str, units: str, first: Fault | None = None) -> Fault:
-    """Kill whichever of `units` the node has, and keep it from coming back until the undo."""
+    """Kill those `units` that exist on the node, and keep them stopped until the undo."""
     return Fault(
         id_,
         _each(
@@ -32,7 +31,7 @@ def _lost(id_: str, units: str, first: Fault | None = None) -> Fault:
     )
 
 
-# Whoever began the connection: Valkey's and Sentinel's ports are on this side or on the other.
+# Matches both source and destination ports, to cut connections opened from either side.
 _VALKEY_CUT = f"""\
 nft -f - <<RULES
 table inet {TABLE} {{
@@ -62,7 +61,7 @@ FAULTS: tuple[Fault, ...] = (
         + _each(_VALKEY, "systemctl start --no-block $unit.service"),
     ),
     _lost("valkey_lost", _VALKEY),
-    # The master's own Sentinel stays: alone it is no majority.
+    # The master's own Sentinel keeps running, but has no majority alone.
     _lost("valkey_lost_unseen", _VALKEY, first=_lost("sentinel_lost", _SENTINEL)),
     Fault("valkey_cut", _VALKEY_CUT, NO_TABLE, needs_second=True),
 )

@@ -1,11 +1,11 @@
-"""The faults: what breaks on the node, and what mends it again. Shell text, run as root by bash.
+"""Build the shell scripts that inject and revert a fault; bash runs them as root on the node.
 
-Every fault on a live node is armed with its own undo first: a transient systemd timer on that
-node runs the mend even if the controller dies in the meantime (the dead-man switch). The shell
-text may use `$PEERS4` and `$PEERS6`, the other nodes' addresses, `$VIPS4` and `$VIPS6`, the virtual
-ones, all separated by commas, `$TARGETS`, the names of the drill's targets, separated by spaces, and
-`$DIRECTORY`, a place for what the undo needs. An undo that mended the node, but not as it should have
-been, says so in `$trouble`.
+Before a fault is injected on a running node, a transient systemd timer is armed there. This dead-man switch runs the undo even if the
+controller dies.
+
+An inject script can use `$PEERS4` and `$PEERS6` (the other nodes' addresses) and `$VIPS4` and `$VIPS6` (the virtual IPs), all
+comma-separated. Both scripts can use `$TARGETS` (the space-separated target names) and `$DIRECTORY` (for state that the undo needs). An
+undo that restored the node, but not in the expected way, reports that in `$trouble`.
 """
 
 from __future__ import annotations
@@ -19,35 +19,35 @@ DIRECTORY = "/run/langflow-ha-drill"
 TABLE = "langflow_ha_drill"
 DATABASE_DISK = "/var/lib/postgresql"
 FILLER = f"{DATABASE_DISK}/langflow-ha-drill.filler"
-"""What fills a disk. Unlike the undo in DIRECTORY it is still there when the node has lost its power."""
+"""The file that fills a disk. Unlike the undo script in DIRECTORY, it survives a power loss."""
 
 
 @dataclass(frozen=True, slots=True)
 class Fault:
-    """One way to break a node. Its scripts come on standard input: what might read that gets /dev/null."""
+    """One fault. Its scripts arrive on standard input, so commands that might read it need `</dev/null`."""
 
     id: str
     inject: str = ""
     undo: str = ""
     power: bool = False
-    """Take the node's power instead of running `inject`."""
+    """Cut the node's power instead of running `inject`."""
     needs_second: bool = False
     """`$PEERS4` must not be empty."""
     first: Fault | None = None
-    """What is done on other nodes before `inject` (or before the power is taken), and undone after `undo`."""
+    """A fault that is injected before `inject` (or the power cut) and reverted after `undo`."""
     first_group: str = "balancer"
-    """The nodes on which it is done: those of this group."""
+    """The inventory group on whose nodes `first` is injected."""
     first_on_targets: bool = True
-    """Whether targets are among them."""
+    """Whether `first` is also injected on the targets."""
     inject_s: float = 20.0
-    """How long `inject` may take."""
+    """Timeout for `inject`."""
     undo_s: float = 30.0
-    """How long `undo` may take."""
+    """Timeout for `undo`."""
 
 
 @dataclass(frozen=True, slots=True)
 class Around:
-    """What a script on a node may want to know of the site."""
+    """The site's addresses and the target names that are available to a fault script."""
 
     peers4: Sequence[str] = ()
     peers6: Sequence[str] = ()
@@ -57,10 +57,10 @@ class Around:
 
 
 def injection_script(fault: Fault, around: Around, undo_after_s: int) -> str:
-    """Return the script that arms the undo timer, prints the time and breaks the node.
+    """Return the script that arms the undo timer, prints the time and injects the fault.
 
-    Nothing is broken unless the timer is armed: `set -e` ends the script before. The time printed
-    (seconds since the epoch) is taken immediately before the fault.
+    `set -e` prevents the injection if the timer cannot be armed. The printed time (seconds since the epoch) is taken immediately before the
+    fault.
     """
     undo = undo_file(fault, around.targets)
     return f"""\
@@ -84,10 +84,9 @@ date +%s.%N
 
 
 def undo_file(fault: Fault, targets: Sequence[str] = ()) -> str:
-    """Return the text of the undo script; running it twice does no harm.
+    """Return the text of the idempotent undo script.
 
-    An injection that was interrupted still runs on the node, and would break again what is mended: it is ended first, with
-    all that it started.
+    It first kills an interrupted injection and its children, which may still be running and would inject the fault again.
     """
     return f"""\
 TARGETS={shlex.quote(" ".join(targets))}
@@ -100,9 +99,9 @@ rm -f {DIRECTORY}/{fault.id}.pid {DIRECTORY}/{fault.id}.sh
 
 
 def undo_script(fault: Fault, targets: Sequence[str] = ()) -> str:
-    """Return the script that mends the node now and disarms the timer.
+    """Return the script that reverts the fault now and disarms the timer.
 
-    The timer last: it must still be there when the link breaks in the middle of a long mend.
+    The timer is disarmed last, in case the connection breaks during a long undo.
     """
     return f"""\
 {undo_file(fault, targets)}systemctl stop {UNIT}-{fault.id}.timer 2>/dev/null || true
@@ -111,7 +110,7 @@ test -z "${{trouble:-}}" || {{ echo "$trouble" >&2; exit 1; }}
 
 
 def active_script() -> str:
-    """Return a script that prints a line for every trace of a drill that is under way on the node."""
+    """Return a script that prints one line for each sign of an active drill on the node."""
     return f"""\
 for file in {DIRECTORY}/*.sh; do test ! -e "$file" || echo "$file exists"; done
 systemctl is-active -q '{UNIT}-*.timer' && echo "a timer {UNIT}-* runs"

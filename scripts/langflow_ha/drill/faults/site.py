@@ -1,4 +1,4 @@
-"""What watches the site."""
+"""Faults of the site's monitoring services."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ _UNITS = (
     "langflow-ha-log-store",
     "langflow-ha-traces",
 )
-"""A site has those of them that it wants."""
+"""A site may run only some of these units."""
 _WATCHING = " ".join(f"{unit}.service" for unit in _UNITS)
 _STOPPED = "$DIRECTORY/watching_stopped.units"
 

@@ -6,9 +6,8 @@ from langflow_ha.drill.faults.common import lost
 from langflow_ha.drill.faults.script import Fault
 from langflow_ha.drill.heavy import LARGE_PREFIX
 
-# The unit may write to the drives and nowhere else. A small object would lie inside xl.meta; the file
-# of the clients' class `large` has a part of its own on each drive. Behind the 32 bytes of its first
-# checksum, the byte is one of the object's or of its parity.
+# The unit's ReadWritePaths are exactly the drives. Small objects are stored inside xl.meta, but the file of the `large` class has a part
+# file on each drive. The flipped byte lies after the first 32-byte checksum, so it is data or parity.
 _BIT_ROT = f"""\
 drives=$(systemctl show --property=ReadWritePaths --value minio.service)
 read -r _ part within < <(find $drives -path '*/{LARGE_PREFIX}*/part.1' -printf '%T@ %p %P\\n' | sort -n | tail -n 1) || true
@@ -17,7 +16,7 @@ cp "$part" $DIRECTORY/bit_rot.part
 echo "$part $within" > $DIRECTORY/bit_rot.path
 byte=$(od -An -tu1 -j4096 -N1 "$part")
 printf "\\\\x$(printf %02x $((byte ^ 255)))" | dd of="$part" bs=1 seek=4096 conv=notrunc status=none"""
-# The weekly scrub, of this one object: reads alone mend nothing. A file that was deleted needs no healing.
+# Runs the weekly scrub on this one object, because reads alone do not repair it. A deleted file needs no repair.
 _HEALED = """\
 if test -e $DIRECTORY/bit_rot.path; then
   read -r part within < $DIRECTORY/bit_rot.path
@@ -30,15 +29,14 @@ if test -e $DIRECTORY/bit_rot.path; then
   fi
   rm -f $DIRECTORY/bit_rot.part $DIRECTORY/bit_rot.path
 fi"""
-# What a new disk in the place of a broken one looks like: the directory, and nothing in it. MinIO may be
-# writing there, so what came meanwhile is taken at a second go.
+# Simulates a replaced disk by emptying its directory. MinIO may write meanwhile, so a failed deletion is retried.
 _EMPTIED = """\
 drives=$(systemctl show --property=ReadWritePaths --value minio.service)
 drive=${drives##* }
 test -e "$drive/.minio.sys/format.json" || { echo "$drive is no drive of MinIO's" >&2; exit 1; }
 echo "$drive" > $DIRECTORY/drive_emptied.path
 find "$drive" -mindepth 1 -delete 2>/dev/null || find "$drive" -mindepth 1 -delete 2>/dev/null || true"""
-# MinIO formats an empty drive and fills it from the others. What clients stored in the last minute may still be on its way.
+# MinIO formats the empty drive and heals it from the others. Objects from the last minute may still be in flight and are ignored.
 _FILLED = """\
 if drive=$(cat $DIRECTORY/drive_emptied.path 2>/dev/null); then
   drives=$(systemctl show --property=ReadWritePaths --value minio.service)

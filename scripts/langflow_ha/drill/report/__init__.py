@@ -1,1 +1,1 @@
-"""The drill report: one HTML page made of the records alone."""
+"""The drill report: one HTML page generated from the records."""

@@ -1,4 +1,4 @@
-"""What the report shows, as numbers and words. Pure: records in, figures out; no SVG, no HTML."""
+"""Compute the report's numbers and texts from the records. Pure, with no SVG or HTML."""
 
 from __future__ import annotations
 
@@ -15,22 +15,22 @@ from langflow_ha.status.words import figure
 OWNER_CHECK = "exactly one VIP owner outside the hand-over"
 WRITABLE_CHECKS = ("never two writable databases", "never two databases that acknowledge")
 COLUMNS = 300
-"""Columns of one timeline: more could not be told apart on a screen."""
+"""Maximum columns per timeline; more would not be distinguishable on a screen."""
 MOST_POINTS = 300
 MOST_RUNS = 24
-"""Runs that the table under a history lists."""
+"""Maximum number of runs in the table below a history plot."""
 
 
 @dataclass(frozen=True, slots=True)
 class Axis:
-    """A linear scale with round numbers on it."""
+    """A linear scale with ticks at round numbers."""
 
     low: float
     high: float
     ticks: tuple[float, ...]
 
     def share(self, value: float) -> float:
-        """Return where a value lies: 0 at `low`, 1 at `high`, never outside."""
+        """Return a value's position from 0 at `low` to 1 at `high`, clamped to that range."""
         return min(1.0, max(0.0, (value - self.low) / (self.high - self.low)))
 
 
@@ -42,13 +42,13 @@ class Lane:
     ok: tuple[float, ...]
     failed: tuple[float, ...]
     peak: float
-    """The larger of both, and at least 1: the height of the lane."""
+    """The lane's height: the highest rate in `ok` or `failed`, and at least 1."""
     text: str
 
 
 @dataclass(frozen=True, slots=True)
 class Hold:
-    """A stretch of time with the same holders; seconds after the fault. No names: nobody."""
+    """A period, in seconds after the fault, with the same role holders. Empty `names` means no holder."""
 
     start: float
     end: float
@@ -57,7 +57,7 @@ class Hold:
 
 @dataclass(frozen=True, slots=True)
 class Track:
-    """Who held something (the VIP, the writable database) over the time of a timeline."""
+    """The holders of one role (VIP owner or writable database) over a timeline."""
 
     name: str
     holds: tuple[Hold, ...]
@@ -66,7 +66,7 @@ class Track:
 
 @dataclass(frozen=True, slots=True)
 class Marker:
-    """A moment worth a line: fault, undo, steady state."""
+    """An event drawn as a vertical line: fault, undo or steady state."""
 
     at: float
     name: str
@@ -74,11 +74,11 @@ class Marker:
 
 @dataclass(frozen=True, slots=True)
 class TimelineFigure:
-    """One repetition as a picture."""
+    """The data for one repetition's timeline plot."""
 
     axis: Axis
     start: float
-    """Begin of the first column, seconds after the fault."""
+    """Start of the first column, in seconds after the fault."""
     column_s: float
     lanes: tuple[Lane, ...]
     tracks: tuple[Track, ...]
@@ -98,12 +98,12 @@ class Repetition:
     targets: str
     reason: str
     timeline: TimelineFigure | None
-    """None: it was skipped, or recorded by a release that kept no series."""
+    """None if the repetition was skipped or its record has no series."""
 
 
 @dataclass(frozen=True, slots=True)
 class Point:
-    """One measured figure of the past; `value` is None when the client never recovered."""
+    """One past measurement; `value` is None if the clients never recovered."""
 
     at: float
     value: float | None
@@ -124,7 +124,7 @@ class PastRun:
 
 @dataclass(frozen=True, slots=True)
 class History:
-    """All measured figures of a drill against its present budget."""
+    """A drill's past measurements and its current budget."""
 
     points: tuple[Point, ...]
     values: Axis
@@ -155,9 +155,9 @@ class Section:
     acknowledged: int
     lost: int
     owners_wrong: int
-    """Repetitions with a moment at which not exactly one node held the VIP."""
+    """Repetitions in which the VIP at some point did not have exactly one owner."""
     writable_wrong: int
-    """Repetitions with two writable databases, or two that acknowledge where an old one may linger."""
+    """Repetitions that failed the database split-brain check."""
     reasons: tuple[str, ...]
     repetitions: tuple[Repetition, ...]
     history: History | None
@@ -177,7 +177,7 @@ class Report:
 
 
 def moment(at: float) -> str:
-    """Return a time for people, to the minute, in the zone of this machine."""
+    """Format a time to the minute in the local time zone."""
     return time.strftime("%Y-%m-%d %H:%M", time.localtime(at))
 
 
@@ -193,7 +193,7 @@ def axis(low: float, high: float, wanted: int = 6) -> Axis:
 
 
 def grouped(counts: Sequence[int], size: int) -> tuple[int, ...]:
-    """Return the sums of `size` neighbours each; the last group may be shorter."""
+    """Sum each group of `size` consecutive counts; the last group may be shorter."""
     return tuple(sum(counts[i : i + size]) for i in range(0, len(counts), size))
 
 
@@ -203,7 +203,7 @@ def span(seconds: float) -> str:
 
 
 def lane(name: str, series: Series, line: Timeline, size: int) -> Lane:
-    """Return one class in columns of `size` buckets, with what its picture says in words."""
+    """Return one class in columns of `size` buckets, with a text description."""
     width = line.width_s * size
     ok = tuple(n / width for n in grouped(series.ok, size))
     bad = tuple(n / width for n in grouped(series.failed, size))
@@ -219,7 +219,7 @@ def lane(name: str, series: Series, line: Timeline, size: int) -> Lane:
 def track(
     name: str, changes: Sequence[tuple[float, tuple[str, ...]]], low: float, high: float
 ) -> Track:
-    """Return who held something from one change to the next, cut to [low, high]."""
+    """Return the holders of a role between consecutive changes, clipped to [low, high]."""
     holds = []
     for index, (at, names) in enumerate(changes):
         until = changes[index + 1][0] if index + 1 < len(changes) else high
@@ -230,7 +230,7 @@ def track(
 
 
 def timeline_figure(record: TimedRecord, nodes: tuple[str, ...]) -> TimelineFigure | None:
-    """Return the picture of one repetition; None when the record has no series."""
+    """Return one repetition's timeline data, or None if the record has no series."""
     line = record.timeline
     length = max((len(series.ok) for series in line.classes.values()), default=0)
     if not length:
@@ -256,7 +256,7 @@ def timeline_figure(record: TimedRecord, nodes: tuple[str, ...]) -> TimelineFigu
 
 
 def history(past: Sequence[Sequence[TimedRecord]], now: float) -> History | None:
-    """Return the drill's earlier figures, the latest run's included; None when nothing was measured."""
+    """Return the drill's measurements, including the latest run; None if there are none."""
     ran = [r for run in past for r in run if r.outcome is not Outcome.SKIPPED][-MOST_POINTS:]
     if not ran:
         return None
@@ -282,7 +282,7 @@ def _finite(value: float | None) -> float | None:
 
 
 def _dates(times: Axis, now: float) -> tuple[tuple[float, str], ...]:
-    """Return a few moments of the axis with their names: days, or times of day within two days."""
+    """Return labelled ticks for the time axis: dates, or times of day if the axis spans less than two days."""
     pattern = "%H:%M" if times.high - times.low < 2 * 86400 else "%d %b"
     if now - times.low > 300 * 86400:
         pattern = "%b %Y"
@@ -352,9 +352,9 @@ def _section(past: Sequence[Sequence[TimedRecord]], nodes: tuple[str, ...], now:
 
 
 def report(records: Sequence[TimedRecord], site: str, now: float) -> Report:
-    """Return the figures of a page about all drills of a site; `now` is when it is made (epoch).
+    """Return the report data for all drills of a site; `now` is the creation time in seconds since the epoch.
 
-    Each drill is judged by its last run; the runs before are its history.
+    Each drill's result is that of its last run. Earlier runs form its history.
     """
     holders = {
         name

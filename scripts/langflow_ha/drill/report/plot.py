@@ -1,7 +1,7 @@
-"""Figures as SVG. Pure: the only module that knows pixels; colours are classes that the page styles.
+"""Draw the report's plots as SVG. Pure; only this module uses pixels, and the page's CSS sets the colours.
 
-Every picture has a title and a description in words, and no meaning rests on colour alone: failed
-requests point down, holders are named, verdicts differ in shape.
+Every plot has a title and a text description. No meaning depends on colour alone: failed requests point down, role holders are labelled,
+and results differ in shape.
 """
 
 from __future__ import annotations
@@ -32,9 +32,9 @@ HEAD = 20
 FOOT = 34
 HISTORY_HEIGHT = 190
 COLOURS = 6
-"""Node colours that the page has; more nodes begin again."""
+"""Number of node colours in the page's CSS; they repeat for more nodes."""
 CHARACTER = 7
-"""Width of a character of the labels, generously."""
+"""Generous estimate of a label character's width."""
 
 
 def number(value: float) -> str:
@@ -177,7 +177,7 @@ def _point(point: Point, history: History, bottom: float, top: float) -> str:
 
 
 def history(figure: History, id_: str, title: str, unit: str) -> Markup:
-    """Return the plot of a drill's figures over time, with the budget as a line."""
+    """Return the plot of a drill's measurements over time, with the budget as a line."""
     top, bottom = 14.0, HISTORY_HEIGHT - FOOT
     body: list[str] = []
     for tick in figure.values.ticks:

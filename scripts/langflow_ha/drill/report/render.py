@@ -1,4 +1,4 @@
-"""The page: figures and pictures put into `templates/drill_report.html.j2`."""
+"""Render the report's data and plots with `templates/drill_report.html.j2`."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ TEMPLATES = ROOT / "templates"
 
 
 def page(records: Sequence[TimedRecord], site: str, now: float) -> str:
-    """Return the report as one HTML page that loads nothing; `now` is seconds since the epoch."""
+    """Return the report as a self-contained HTML page; `now` is seconds since the epoch."""
     environment = Environment(
         loader=FileSystemLoader(TEMPLATES),
         autoescape=True,
