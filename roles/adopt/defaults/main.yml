@@ -7,7 +7,7 @@ adopt_source_stop: []
 adopt_source_start: []
 adopt_source_work_directory: /var/tmp
 
-# --- What may happen to the cluster ---
+# --- Permitted changes to the cluster ---
 adopt_yes: ""
 adopt_replace: false
 adopt_accept: []

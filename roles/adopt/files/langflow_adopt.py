@@ -1,16 +1,15 @@
 #!/usr/bin/env python3
-"""Judge the copy of a single-node LangFlow against the cluster that shall take it over.
+"""Validate the copy of a single-node LangFlow against the cluster that will adopt it.
 
-Runs in LangFlow's virtual environment with the service's settings (langflow-admin). It writes to the
-copy alone: an older schema is migrated there, with LangFlow's own migrations, and the user of AUTO_LOGIN
-made ready for the cluster.
+Runs in LangFlow's virtual environment with the service's settings (langflow-admin). It writes only to
+the copy: it applies LangFlow's migrations to an older schema, and prepares the AUTO_LOGIN user for the cluster.
 
     langflow_adopt.py judge    --copy DIR --database NEW --aside OLD --mark COMMENT [--replace] [--accept WORD …]
     langflow_adopt.py settings --copy DIR --database NEW --secret-key FILE
 
-`judge` prints one JSON object: refusals, warnings, a summary. `settings` prints one with the text of two
-environment files: source.env makes LangFlow's commands see the copy, target.env the new database.
-Exit codes: 0 done (with `judge`, also when it refuses), 1 failed.
+`judge` prints a JSON object with refusals, warnings and a summary. `settings` prints a JSON object with two
+environment files: source.env points LangFlow's commands at the copy, and target.env at the new database.
+Exit codes: 0 success (also when `judge` reports refusals), 1 failure.
 """
 
 import argparse
@@ -27,24 +26,24 @@ from typing import Any
 from urllib.parse import urlsplit, urlunsplit
 
 DEFAULT_SUPERUSER = "langflow"
-"""LangFlow's own name for it (lfx/services/settings/constants.py); a start claims one that never signed in."""
+"""LangFlow's default (lfx/services/settings/constants.py). At startup, LangFlow claims this account if it never signed in."""
 KNOWLEDGE_BASES = "knowledge_bases"
-"""The word in adopt_accept for those that only the old instance's disk has."""
+"""The adopt_accept entry that permits losing knowledge bases stored only on the old instance's disk."""
 RESERVE = 256 << 20
-"""Bytes that stay free in a shared directory: every node's uploads need some."""
+"""Bytes to keep free in a shared directory for uploads."""
 COUNTED = ("flow", "file", "variable", "apikey", "message")
 """Tables whose rows the summary counts."""
 
 
 @dataclass(frozen=True)
 class User:
-    """A row of the table `user`, as far as the judgement needs it."""
+    """The columns of the `user` table that validation needs."""
 
     name: str
     superuser: bool = False
     signed_in: bool = True
     password_fits: bool = False
-    """Whether the site's superuser password opens this account."""
+    """Whether the site's superuser password is valid for this account."""
 
 
 @dataclass(frozen=True)
@@ -56,40 +55,40 @@ class Copy:
     rows: Mapping[str, int] = field(default_factory=dict)
     knowledge_bases: int = 0
     knowledge_bases_listed: bool = True
-    """Whether its version had a table of them; before LangFlow 1.10 they were on disk alone."""
+    """Whether the schema has a knowledge base table. Before LangFlow 1.10, knowledge bases were only on disk."""
     files_bytes: int = 0
-    """Of the files that the cluster's shared directory does not have yet."""
+    """Size of the files that are not yet in the cluster's shared directory."""
 
 
 @dataclass(frozen=True)
 class Cluster:
-    """The cluster's LangFlow. `databases` has the comment of each database of the server."""
+    """The cluster's LangFlow. `databases` maps each database on the server to its comment."""
 
     users: tuple[str, ...]
     flows: int
     databases: Mapping[str, str]
     superuser: str
     known: frozenset[str]
-    """Schema revisions that its version knows."""
+    """Schema revisions known to the cluster's LangFlow version."""
     free_bytes: int | None = None
-    """In the shared directory. None with an object store, which does not say."""
+    """Free space in the shared directory. None with object storage, which does not report it."""
 
 
 @dataclass(frozen=True)
 class Wanted:
-    """What the operator asked for: names of databases, and whether users of the cluster may be replaced."""
+    """The operator's options: database names, and whether the cluster's users may be replaced."""
 
     database: str
     aside: str
     mark: str
-    """Comment of a database that an unfinished adoption made, so that the next one may drop it."""
+    """Database comment that marks an unfinished adoption, so that the next run may drop the database."""
     replace: bool = False
     accepted: tuple[str, ...] = ()
-    """What the operator knows and takes."""
+    """Failed checks that the operator accepts."""
 
 
 def schema_refusal(revision: str, known: frozenset[str]) -> str:
-    """Return why the schema cannot be taken over, "" when it can (an older one is migrated). Pure."""
+    """Return why the schema cannot be adopted, or "" if it can (an older schema is migrated). Pure."""
     if not revision:
         return (
             "the old database has no schema of LangFlow's; is adopt_source_database the right file?"
@@ -104,7 +103,7 @@ def schema_refusal(revision: str, known: frozenset[str]) -> str:
 
 
 def judge(copy: Copy, cluster: Cluster, wanted: Wanted) -> tuple[list[str], list[str]]:
-    """Return (refusals, warnings), each a whole sentence that says how to mend it. Pure."""
+    """Return (refusals, warnings) as full sentences that include the fix. Pure."""
     refusals = _cluster_refusals(cluster, wanted)
     warnings = []
     if refusal := schema_refusal(copy.revision, cluster.known):
@@ -183,7 +182,7 @@ def _cluster_refusals(cluster: Cluster, wanted: Wanted) -> list[str]:
 
 
 def summary(copy: Copy, cluster: Cluster) -> str:
-    """One line about what would be taken over and what is there. Pure."""
+    """Return a one-line summary of the old instance and the cluster. Pure."""
     rows = ", ".join(f"{count} {table}s" for table, count in copy.rows.items())
     return (
         f"old instance: {len(copy.users)} users, {rows}; cluster: {len(cluster.users)} users,"
@@ -224,7 +223,7 @@ def password_check(password: str) -> Callable[[str], bool]:
 
 
 def read_copy(database: Path, superuser: str, fits: Callable[[str], bool]) -> Copy:
-    """Read a copy whose schema is this LangFlow's; only the superuser's hash is put to the test."""
+    """Read a copy with the current schema, checking only the superuser's password hash."""
     connection = sqlite3.connect(database)
     try:
         users = tuple(
@@ -252,7 +251,7 @@ def _tables(connection: sqlite3.Connection) -> set[str]:
 
 
 def _count(connection: sqlite3.Connection, table: str) -> int:
-    # The names are this file's own, never a user's.
+    # Table names are constants in this file, never user input.
     (count,) = connection.execute(f'SELECT count(*) FROM "{table}"').fetchone()  # noqa: S608
     return int(count)
 
@@ -267,7 +266,7 @@ def bytes_to_come(files: Path, share: Path) -> int:
 
 
 def read_cluster(environment: Mapping[str, str], known: frozenset[str]) -> Cluster:
-    """Read the cluster's own database. Raises psycopg2.Error when it does not answer."""
+    """Read the cluster's database. Raises psycopg2.Error if it is unreachable."""
     import psycopg2  # type: ignore[import-untyped,unused-ignore]
 
     connection = psycopg2.connect(environment["LANGFLOW_DATABASE_URL"])
@@ -295,7 +294,7 @@ def read_cluster(environment: Mapping[str, str], known: frozenset[str]) -> Clust
 
 
 def shared_directory(environment: Mapping[str, str]) -> Path | None:
-    """Return where the cluster's files are, None with an object store."""
+    """Return the cluster's shared directory, or None with object storage."""
     local = environment["LANGFLOW_STORAGE_TYPE"] == "local"
     return Path(environment["LANGFLOW_CONFIG_DIR"]) if local else None
 
@@ -310,7 +309,7 @@ def known_revisions() -> tuple[frozenset[str], str]:
 
 
 def migrate(database: Path) -> None:
-    """Bring the copy's schema to this LangFlow's, with LangFlow's own migrations."""
+    """Upgrade the copy's schema with LangFlow's migrations."""
     from langflow.services.database.sqlite_to_postgres import (  # type: ignore[import-not-found]
         upgrade_to_head,
     )
@@ -319,10 +318,10 @@ def migrate(database: Path) -> None:
 
 
 def let_start_claim(database: Path) -> None:
-    """Let the cluster's first start give the default superuser the site's password.
+    """Make the cluster's first start set the site's password on the default superuser.
 
-    LangFlow does so for one that never signed in (`teardown_superuser`), but each visit under AUTO_LOGIN
-    counts as a sign-in, and the password of such an account is one that nobody knows.
+    LangFlow does this only for an account that never signed in (`teardown_superuser`). Under AUTO_LOGIN,
+    every visit counts as a sign-in, although nobody knows the account's password.
     """
     with closing(sqlite3.connect(database)) as connection, connection:
         connection.execute(
@@ -331,14 +330,14 @@ def let_start_claim(database: Path) -> None:
 
 
 def with_database(url: str, name: str) -> str:
-    """Return the connection URL with another database in it."""
+    """Return the connection URL with the database name replaced."""
     return urlunsplit(urlsplit(url)._replace(path=f"/{name}"))
 
 
 def settings(
     environment: Mapping[str, str], copy: Path, secret_key: Path, database: str
 ) -> dict[str, dict[str, str]]:
-    """Return what is in the two environment files, by name. Pure."""
+    """Return the variables of both environment files, by file name. Pure."""
     target = with_database(environment["LANGFLOW_DATABASE_URL"], database)
     source = f"sqlite:///{copy}/langflow.db"
     return {
@@ -364,7 +363,7 @@ def _escaped(value: str) -> str:
 
 
 def run_judge(copy: Path, wanted: Wanted) -> dict[str, Any]:
-    """Gather, migrate the copy where that is needed, and judge."""
+    """Gather the facts, migrate the copy if needed, and validate it."""
     database = copy / "langflow.db"
     environment = os.environ
     known, head = known_revisions()
@@ -372,7 +371,7 @@ def run_judge(copy: Path, wanted: Wanted) -> dict[str, Any]:
     found = revision = read_revision(database)
     seen = Copy(revision)
     if not schema_refusal(revision, known):
-        # Before the migration, which makes an empty table.
+        # Check before the migration, which creates an empty table.
         listed = lists_knowledge_bases(database)
         if revision != head:
             migrate(database)
@@ -395,7 +394,7 @@ def run_judge(copy: Path, wanted: Wanted) -> dict[str, Any]:
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Parse the arguments and do the one thing that was asked."""
+    """Parse the arguments and run the command."""
     parser = argparse.ArgumentParser(
         description=__doc__, formatter_class=argparse.RawTextHelpFormatter
     )
@@ -409,7 +408,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     parser.add_argument("--accept", nargs="*", default=[])
     options = parser.parse_args(arguments)
     if options.command == "settings":
-        # What LangFlow takes for its configuration directory; of an instance without files nothing was unpacked there.
+        # LangFlow uses this as its configuration directory. Unpacking does not create it if the instance has no files.
         (options.copy / "files").mkdir(exist_ok=True)
         files = settings(os.environ, options.copy, options.secret_key, options.database)
         print(json.dumps({name: environment_file(values) for name, values in files.items()}))

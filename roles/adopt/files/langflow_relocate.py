@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""Run LangFlow's `relocate-files` with a shared directory in the place of the bucket.
+"""Run LangFlow's `relocate-files` with a shared directory instead of a bucket.
 
     langflow_relocate.py relocate-files --bucket DIRECTORY [OPTION …]
 
-LangFlow copies into object stores only, and its backend for directories cannot take a file piece by piece.
-With that added, everything else is LangFlow's: what is copied, compared and refused, the paths in chat
-history that are set right, the report and the exit code.
+LangFlow copies only to object storage, and its directory backend cannot write a stream. This script adds
+that. LangFlow still does the rest: it copies, compares and rejects files, fixes the paths in the chat
+history, and produces the report and the exit code.
 Runs in LangFlow's virtual environment with the service's settings (langflow-admin).
 Source: langflow/api/utils/file_relocation.py, ``_target_storage``.
 """
@@ -27,16 +27,16 @@ from langflow.services.storage.local import (  # type: ignore[import-not-found]
 
 
 class SharedDirectory(LocalStorageService):  # type: ignore[misc]
-    """LangFlow's own layout, with what an object store can do and the copy needs."""
+    """LangFlow's local storage, plus the object storage methods that the copy needs."""
 
     async def save_file_stream(
         self, flow_id: str, file_name: str, chunks: AsyncIterator[bytes]
     ) -> int:
-        """Write a file; returns its size."""
+        """Write a file and return its size."""
         path = await self._validated_path(flow_id, file_name)
         await path.parent.mkdir(exist_ok=True)
-        # It gets its name when it is whole: what a copy that was cut off left would be refused as another file.
-        # The next try writes over this one.
+        # Rename only when complete: a partial file from an interrupted copy would be rejected as a conflict.
+        # The next attempt overwrites the temporary file.
         partial = self.data_dir / f".adopting-{uuid5(UUID(flow_id), file_name)}"
         size = 0
         async with await partial.open("wb") as stream:
@@ -46,12 +46,12 @@ class SharedDirectory(LocalStorageService):  # type: ignore[misc]
         return size
 
     async def get_file_md5(self, flow_id: str, file_name: str) -> str:
-        """Read it: the same size alone does not make it the same file."""
+        """Hash the content, because files of equal size can differ."""
         return str(await file_relocation._streamed_md5(self, flow_id, file_name))
 
 
 def shared_directory(directory: str, *_: object) -> SharedDirectory:
-    """Return the storage of the cluster, which the settings do not name: they are the source's."""
+    """Return the cluster's storage. The current settings describe the source instead."""
     current = get_settings_service()
     settings = current.settings.model_copy(update={"config_dir": directory})
     return SharedDirectory(get_session_service(), SettingsService(settings, current.auth_settings))

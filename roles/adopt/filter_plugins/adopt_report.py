@@ -1,4 +1,4 @@
-"""What LangFlow's `--json` commands say at their end, as sentences."""
+"""Turn the final reports of LangFlow's `--json` commands into sentences."""
 
 from __future__ import annotations
 
@@ -7,13 +7,13 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 SOURCE = "source: "
-"""How migration-preflight marks the integrity checks that it makes on the old instance."""
+"""The prefix that migration-preflight gives to its integrity checks of the old instance."""
 WITHOUT_BYTES = {"no_source_bytes", "attachment_unmatched"}
-"""Codes of relocate-files for what the check `files` is about."""
+"""The relocate-files codes that correspond to the `files` check."""
 
 
 def _events(stdout: str) -> list[dict[str, Any]]:
-    """Return the events; lines of logs are left out."""
+    """Return the events, skipping log lines."""
     found = []
     for line in stdout.splitlines():
         if line.startswith('{"event": '):
@@ -32,10 +32,9 @@ def _checks(events: Sequence[dict[str, Any]], status: str, accepted: Sequence[st
 
 
 def adopt_findings(stdout: str, accepted: Sequence[str] = ()) -> list[str]:
-    """Return what speaks against going on, [] when nothing does.
+    """Return the findings that block the adoption, or [] if there are none.
 
-    `accepted` names checks whose failures the operator knows and takes. A command that ended without
-    a report is a finding itself.
+    `accepted` names the checks whose failures the operator accepts. A missing report is itself a finding.
     """
     events = _events(stdout)
     reports = [event for event in events if event["event"] == "report"]
@@ -54,12 +53,12 @@ def adopt_findings(stdout: str, accepted: Sequence[str] = ()) -> list[str]:
 
 
 def adopt_warnings(stdout: str) -> list[str]:
-    """Return what an operator should know although it does not stop the move."""
+    """Return the warnings, which do not block the adoption."""
     return _checks(_events(stdout), "warn", ())
 
 
 def adopt_conflicts(stdout: str) -> list[str]:
-    """Return the keys under which the bucket has another content than the old instance."""
+    """Return the keys whose content differs between the bucket and the old instance."""
     return [
         item["key"]
         for event in _events(stdout)
@@ -70,7 +69,7 @@ def adopt_conflicts(stdout: str) -> list[str]:
 
 
 class FilterModule:
-    """Ansible's way to find filters."""
+    """Ansible's entry point for filters."""
 
     def filters(self) -> dict[str, Callable[..., list[str]]]:
         return {

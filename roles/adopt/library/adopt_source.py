@@ -1,9 +1,9 @@
 #!/usr/bin/python
-"""Ansible module: look at a LangFlow that keeps its state in SQLite, and pack a copy of it.
+"""Ansible module: inspect a LangFlow that uses SQLite, and pack a copy of it.
 
-Writes nothing beside the instance's own files: a database that a process has open is read through
-that process's shared memory, one that nobody has open is copied first and only the copy is opened
-(SQLite leaves files behind when it opens a database in WAL mode, even for reading).
+Creates no files in the instance's directories. An open database is read through the shared memory of
+the process that has it open. A closed database is copied first and only the copy is opened, because
+SQLite leaves files behind when it opens a database in WAL mode, even read-only.
 Standard library only; runs with the Python of the old host.
 """
 
@@ -73,15 +73,15 @@ archive_bytes:
 """
 
 BESIDE = ("-wal", "-journal")
-"""Files beside a database that hold part of it; the -shm file is only a cache."""
+"""Suffixes of the files that hold part of a database. The -shm file is only a cache."""
 LOCK_TIMEOUT_S = 10.0
 RESERVE = 64 << 20
-"""Bytes that stay free on the file system of the archive."""
+"""Bytes to keep free on the archive's file system."""
 
 
 @dataclass(frozen=True)
 class Seen:
-    """What was found. Sizes are bytes, `looked` is seconds since the epoch by the host's own clock."""
+    """The inspection result. Sizes are in bytes; `looked` is seconds since the epoch on the host's clock."""
 
     database: str
     directory: str
@@ -91,7 +91,7 @@ class Seen:
     files_bytes: int = 0
     open_by: tuple[str, ...] = ()
     elsewhere: tuple[str, ...] = ()
-    """Databases of this name below the directory, when the one that was named is not there."""
+    """LangFlow databases found under the directory, if the specified database does not exist."""
     free_bytes: int | None = None
     looked: float = field(default_factory=time.time)
 
@@ -128,7 +128,7 @@ def refusals(seen: Seen, *, must_be_closed: bool) -> list[str]:
 
 
 def holders(database: Path) -> tuple[str, ...]:
-    """Return "name (pid)" of every process that has the database open, containers' included."""
+    """Return "name (pid)" of every process that has the database open, including those in containers."""
     wanted = database.stat()
     found = []
     for process in Path("/proc").glob("[0-9]*"):
@@ -138,7 +138,7 @@ def holders(database: Path) -> tuple[str, ...]:
                 name = (process / "comm").read_text("utf-8").strip()
                 found.append(f"{name} ({process.name})")
         except OSError:
-            # The process ended meanwhile.
+            # The process has exited.
             continue
     return tuple(sorted(found))
 
@@ -162,7 +162,7 @@ def _is_id(name: str) -> bool:
 
 
 def stored_files(directory: Path) -> Iterator[tuple[Path, os.stat_result]]:
-    """Yield every regular file of the namespaces; one that goes meanwhile is left out."""
+    """Yield every regular file in the namespaces, skipping files that are deleted during the walk."""
     for namespace in namespaces(directory):
         for place, _, names in os.walk(namespace):
             for name in sorted(names):
@@ -176,7 +176,7 @@ def stored_files(directory: Path) -> Iterator[tuple[Path, os.stat_result]]:
 
 
 def look(database: Path, directory: Path, archive: Path | None) -> Seen:
-    """Observe the instance; opens nothing."""
+    """Inspect the instance without opening its files."""
     exists = directory.is_dir()
     sizes = [found.st_size for _, found in stored_files(directory)] if exists else []
     there = database.is_file()
@@ -210,11 +210,11 @@ def copy_database(database: Path, copy: Path, *, is_open: bool) -> None:
                 shutil.copyfile(beside, source.with_name(source.name + suffix))
     mode = "ro" if is_open else "rw"
     with _connect(f"{source.as_uri()}?mode={mode}") as reader, _connect(copy.as_uri()) as writer:
-        # The backup itself would wait for a lock without end; with a read begun it meets none.
+        # The backup would wait for a lock forever. Inside a read transaction it does not have to wait.
         reader.execute("BEGIN")
         reader.execute("SELECT count(*) FROM sqlite_master").fetchone()
         reader.backup(writer)
-        # One file, whatever the journal of the original was.
+        # Produce a single file, regardless of the original's journal mode.
         writer.execute("PRAGMA journal_mode=DELETE")
         answers = [str(row[0]) for row in writer.execute("PRAGMA integrity_check(5)")]
     if answers != ["ok"]:
@@ -222,7 +222,7 @@ def copy_database(database: Path, copy: Path, *, is_open: bool) -> None:
 
 
 class _connect:  # noqa: N801 - a context manager that reads like the function it wraps
-    """A connection that is closed at the end (sqlite3's own only ends the transaction)."""
+    """A connection that closes on exit (sqlite3's context manager only ends the transaction)."""
 
     def __init__(self, uri: str) -> None:
         self._connection = sqlite3.connect(uri, uri=True, timeout=LOCK_TIMEOUT_S)
@@ -235,7 +235,7 @@ class _connect:  # noqa: N801 - a context manager that reads like the function i
 
 
 def pack(seen: Seen, archive: Path, changed_since: float) -> int:
-    """Write the archive; returns the number of files in it, the database not counted."""
+    """Write the archive and return the number of files in it, excluding the database."""
     owner = archive.parent.stat()
     packed = 0
     with tempfile.TemporaryDirectory(dir=archive.parent) as place:
@@ -257,7 +257,7 @@ def pack(seen: Seen, archive: Path, changed_since: float) -> int:
 
 
 def _anonymous(member: tarfile.TarInfo) -> tarfile.TarInfo:
-    """Leave owner and mode of the old host behind; who unpacks decides."""
+    """Strip the old host's owner and mode from an archive member."""
     member.uid = member.gid = 0
     member.uname = member.gname = ""
     member.mode = 0o600
@@ -265,7 +265,7 @@ def _anonymous(member: tarfile.TarInfo) -> tarfile.TarInfo:
 
 
 def main() -> None:
-    """Look, refuse or pack. Nothing of the instance is changed, so check mode does the same."""
+    """Inspect the instance, then refuse or pack it. The instance is not changed, so check mode does the same."""
     module = AnsibleModule(
         argument_spec={
             "database": {"type": "path", "required": True},

@@ -1,18 +1,18 @@
 ---
 argument_specs:
   main:
-    short_description: Takes a single-node LangFlow with SQLite over into the cluster
+    short_description: Migrate a single-node LangFlow with SQLite into the cluster
     description:
       - >-
-        Runs on one LangFlow node. The entry C(main) looks, copies and judges; C(rehearse) and C(move) convert, C(clean)
-        removes what was needed for it. playbooks/adopt.yml has their order.
+        Runs on one LangFlow node. C(main) inspects, copies and validates the old instance. C(rehearse) and C(move) convert it, and C(clean) removes
+        the temporary files. playbooks/adopt.yml defines the order.
     options: &options
       adopt_site:
-        description: Name of the site that takes the instance over.
+        description: Name of the site that adopts the instance.
         type: str
         required: true
       adopt_yes:
-        description: Name of the site, to go on without being asked.
+        description: Set to the site name to skip the confirmation prompt.
         type: str
         default: ""
       adopt_source_host:
@@ -21,58 +21,56 @@ argument_specs:
         default: ""
       adopt_source_directory:
         description: >-
-          Its configuration directory (LANGFLOW_CONFIG_DIR); the files are below it. Of a container the directory of its
-          volume on that host.
+          Configuration directory of the old instance (LANGFLOW_CONFIG_DIR), which contains its files. For a container, the volume's directory on the host.
         type: str
         default: ""
       adopt_source_database:
-        description: Its SQLite database on that host.
+        description: Path of the SQLite database on the old host.
         type: str
         default: "{{ adopt_source_directory }}/langflow.db"
       adopt_source_stop:
         description: >-
-          Command that stops the old instance, such as [systemctl, stop, langflow]. Empty means that it is stopped
-          already; while a process has the database open, nothing is moved.
+          Command that stops the old instance, such as [systemctl, stop, langflow]. Empty means that it is already stopped. Nothing is moved while a
+          process has the database open.
         type: list
         elements: str
         default: []
       adopt_source_start:
-        description: Command that starts it again when the move fails, such as [docker, start, langflow]. Empty leaves that to you.
+        description: Command that starts the old instance again if the move fails, such as [docker, start, langflow]. If empty, start it manually.
         type: list
         elements: str
         default: []
       adopt_source_work_directory:
-        description: Directory on the old host with room for a copy of database and files.
+        description: Directory on the old host with enough free space for a copy of the database and files.
         type: path
         default: /var/tmp
       adopt_replace:
-        description: >-
-          Whether a cluster with users of its own is replaced. What it had stays in the database `adopt_aside_database`.
+        description: Whether to replace the data of a cluster that already has users. The previous data is kept in the database `adopt_aside_database`.
         type: bool
         default: false
       adopt_accept:
         description: >-
-          Checks of LangFlow's whose failure is known and taken, by the name before the colon, such as files (rows whose
-          bytes are missing). Also knowledge_bases, to leave behind those of an instance before LangFlow 1.10, which only its disk has.
+          Failed LangFlow checks to accept, by the name before the colon, such as files (rows whose file content is missing). Add knowledge_bases to
+          leave behind the disk-only knowledge bases of an instance older than LangFlow 1.10.
         type: list
         elements: str
         default: []
       adopt_drop_orphans:
         description: >-
-          Whether rows that point at deleted rows are left out or their reference is cleared, as PostgreSQL would have
-          done it. SQLite never did, so old instances have some.
+          Whether to drop rows that reference deleted rows, or clear the reference, as PostgreSQL would have done. SQLite does neither, so old
+          instances contain such rows.
         type: bool
         default: false
       adopt_database:
-        description: Database that the old instance is converted into before the two change places.
+        description: Database that the old instance is converted into before the databases are swapped.
         type: str
         required: true
       adopt_aside_database:
-        description: Name under which the cluster's database of before is kept.
+        description: Name under which the cluster's previous database is kept.
         type: str
         required: true
       adopt_mark:
-        description: Comment of the database `adopt_database` until it is in use. One without it is not dropped.
+        description: Comment that marks `adopt_database` until it is in use. A database without this comment is never dropped.
         type: str
         required: true
       adopt_undone_database:
@@ -84,7 +82,7 @@ argument_specs:
         type: str
         required: true
       adopt_secret_key:
-        description: The cluster's secret key. It has to be the old instance's.
+        description: The cluster's secret key. Must equal the old instance's key.
         type: str
         required: true
         no_log: true
@@ -93,16 +91,16 @@ argument_specs:
         type: str
         required: true
       adopt_superuser_password:
-        description: Its password.
+        description: Password of the cluster's superuser.
         type: str
         required: true
         no_log: true
       adopt_shared_directory:
-        description: Directory of LangFlow's files that all its nodes share. Empty with an object store.
+        description: Shared directory for LangFlow's files. Empty with object storage.
         type: str
         default: ""
       adopt_bucket:
-        description: Bucket that files are copied into, where they are in an object store.
+        description: Bucket that the files are copied to when the cluster uses object storage.
         type: str
         required: true
       adopt_prefix:
@@ -114,14 +112,14 @@ argument_specs:
         type: bool
         default: true
   rehearse:
-    short_description: Converts the copy, while the old instance goes on
+    short_description: Convert the copy while the old instance keeps running
     options: *options
   move:
-    short_description: Stops the old instance, takes a last copy, converts it and checks the result
+    short_description: Stop the old instance, take a final copy, convert it and check the result
     options: *options
   clean:
-    short_description: Removes the copies
+    short_description: Remove the copies
     options: *options
   undo:
-    short_description: Asks whether an adoption may be undone
+    short_description: Prompt for confirmation before undoing an adoption
     options: *options

@@ -1,12 +1,12 @@
 ---
-# Parameter: __adopt_question. A name and not a yes, so that an inventory taken by mistake is not confirmed.
-- name: Ask
+# Parameter: __adopt_question. Asks for the site name instead of "yes", which catches a wrong inventory.
+- name: Prompt for confirmation of the site name
   ansible.builtin.pause:
     prompt: "{{ __adopt_question }} Type the site's name to go on"
   register: __adopt_answer
   when: adopt_yes | length == 0 and not ansible_check_mode
 
-- name: Refuse to go on without the site's name
+- name: Require the site name as confirmation
   ansible.builtin.assert:
     that: (adopt_yes or __adopt_answer.user_input | default('')) == adopt_site
     fail_msg: >-

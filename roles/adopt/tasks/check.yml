@@ -1,5 +1,5 @@
 ---
-- name: Check that the old instance is named
+- name: Validate the settings for the old instance
   ansible.builtin.assert:
     that: item.that
     fail_msg: "{{ item.message }}"

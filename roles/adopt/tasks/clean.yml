@@ -1,8 +1,8 @@
 ---
-- name: Remove the copies
+- name: Remove the copies of the old instance
   ansible.builtin.import_tasks: remove.yml
 
-- name: Say how long users were without, and what is left to do
+- name: Report the downtime and the remaining manual steps
   ansible.builtin.debug:
     msg:
       - "{{ (now(utc=true).timestamp() - __adopt_stop_time | float) | round | int }} s from the stop of the old instance until the cluster answered."

@@ -1,5 +1,5 @@
 ---
-- name: Convert the copy
+- name: Convert the SQLite copy to PostgreSQL
   ansible.builtin.command:
     argv: >-
       {{ [__adopt_admin] + __adopt_at_source + ['convert-sqlite-to-postgres', '--json']
@@ -8,7 +8,7 @@
   failed_when: __adopt_converted.rc not in __adopt_reported
   changed_when: true
 
-- name: Refuse a conversion that is not whole
+- name: Fail if the database conversion is incomplete
   ansible.builtin.assert:
     that:
       - __adopt_found | length == 0

@@ -1,9 +1,9 @@
 ---
-# Parameters: __adopt_changed_since (epoch; files that are older are on the node already), __adopt_stopped.
-- name: Carry a copy of the old instance to this node
+# Parameters: __adopt_changed_since (epoch; older files are already on the node), __adopt_stopped.
+- name: Transfer a copy of the old instance to this node
   block:
-    # The one who logs in owns it, so that the archive can be streamed; root would have it sent as one lump of memory.
-    - name: Make a directory on the old host
+    # The login user owns the directory so that fetch can stream the archive. With become, fetch loads it into memory.
+    - name: Create a temporary directory on the old host
       ansible.builtin.tempfile:
         state: directory
         path: "{{ adopt_source_work_directory }}"
@@ -14,7 +14,7 @@
       changed_when: false
       check_mode: false
 
-    - name: Make a directory on the controller
+    - name: Create a temporary directory on the controller
       ansible.builtin.tempfile:
         state: directory
         prefix: langflow-adopt-
@@ -27,7 +27,7 @@
       vars:
         ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-    - name: Pack database and files
+    - name: Pack the old instance's database and files
       adopt_source:
         database: "{{ adopt_source_database }}"
         directory: "{{ adopt_source_directory }}"
@@ -39,7 +39,7 @@
       changed_when: false
       check_mode: false
 
-    - name: Make the directories on this node
+    - name: Create the adoption work directories on this node
       ansible.builtin.file:
         path: "{{ item.path }}"
         state: directory
@@ -54,10 +54,10 @@
       changed_when: false
       check_mode: false
 
-    - name: See whether there is room for it
+    - name: Check the free disk space for the archive
       ansible.builtin.import_tasks: room.yml
 
-    - name: Fetch the archive
+    - name: Fetch the archive from the old host
       ansible.builtin.fetch:
         src: "{{ __adopt_there.path }}/langflow.tar"
         dest: "{{ __adopt_here.path }}/langflow.tar"
@@ -67,7 +67,7 @@
       changed_when: false
       check_mode: false
 
-    - name: Bring the archive to this node
+    - name: Copy the archive to this node
       ansible.builtin.copy:
         src: "{{ __adopt_here.path }}/langflow.tar"
         dest: "{{ __adopt_archive }}"
@@ -77,13 +77,13 @@
       changed_when: false
       check_mode: false
 
-    - name: Unpack it as the user who may write there
+    - name: Unpack the archive as the langflow user
       ansible.builtin.command:
         argv: [runuser, -u, langflow, --, tar, --extract, "--file={{ __adopt_archive }}", "--directory={{ __adopt_copy }}"]
       changed_when: false
       check_mode: false
 
-    - name: Make room
+    - name: Remove the unpacked archive from this node
       ansible.builtin.file:
         path: "{{ __adopt_archive }}"
         state: absent

@@ -1,6 +1,6 @@
 ---
-# Parameters: __adopt_environment (whose rows name the files), __adopt_dry_run.
-- name: Copy the files to the cluster's, or see whether they could be
+# Parameters: __adopt_environment (selects the database that lists the files), __adopt_dry_run.
+- name: Copy the files to the cluster's storage, or do a dry run
   ansible.builtin.command:
     argv: >-
       {{ [__adopt_admin] + __adopt_environment + __adopt_relocate + (['--dry-run'] if __adopt_dry_run else []) }}
@@ -8,7 +8,7 @@
   failed_when: __adopt_relocated.rc not in __adopt_reported
   changed_when: not __adopt_dry_run
 
-- name: Refuse to leave files behind
+- name: Fail if any file cannot be copied
   ansible.builtin.assert:
     that:
       - __adopt_found | length == 0
@@ -23,7 +23,7 @@
     __adopt_conflicts: >-
       {{ __adopt_relocated.stdout | adopt_conflicts
          | map('regex_replace', '^', '' if adopt_shared_directory else 'ha/' ~ adopt_bucket ~ '/') | map('quote') | list }}
-    # Root is nobody on a share.
+    # Root is squashed to nobody on an NFS share.
     __adopt_delete: >-
       {{ 'on a LangFlow node: runuser -u langflow -- rm' if adopt_shared_directory
          else 'with MinIO on one of its nodes: minio-client --config-dir /etc/minio/client rm' }}

@@ -1,5 +1,5 @@
 ---
-- name: Install the script that judges, and the one for a shared directory
+- name: Install the validation and file relocation scripts
   ansible.builtin.copy:
     src: "{{ item | basename }}"
     dest: "{{ item }}"
@@ -10,7 +10,7 @@
   changed_when: false
   check_mode: false
 
-- name: Write the settings of the site
+- name: Write the site's environment file
   ansible.builtin.template:
     src: site.env.j2
     dest: "{{ __adopt_work }}/site.env"
@@ -21,8 +21,8 @@
   changed_when: false
   check_mode: false
 
-# A file, because LangFlow wants the other side's key as one, without a line's end.
-- name: Write the key
+# LangFlow reads the target's key from a file without a trailing newline.
+- name: Write the cluster's secret key file
   ansible.builtin.copy:
     content: "{{ adopt_secret_key }}"
     dest: "{{ __adopt_key }}"
@@ -33,10 +33,10 @@
   changed_when: false
   check_mode: false
 
-- name: Compare the copy with the cluster
+- name: Compare the old instance's copy with the cluster
   ansible.builtin.include_tasks: compare.yml
 
-- name: Ask for the settings of the copy and of the new database
+- name: Generate the environment for the copy and the new database
   ansible.builtin.command:
     argv: >-
       {{ [__adopt_admin] + __adopt_at_site
@@ -46,8 +46,8 @@
   changed_when: false
   check_mode: false
 
-# systemd reads them as root, whatever they point at.
-- name: Write them where only root can
+# systemd reads these files as root and follows symlinks, so only root may write them.
+- name: Write the source and target environment files
   ansible.builtin.copy:
     content: "{{ item.value }}"
     dest: "{{ __adopt_work }}/{{ item.key }}"
@@ -61,7 +61,7 @@
   changed_when: false
   check_mode: false
 
-- name: Let LangFlow judge the move
+- name: Run LangFlow's migration preflight
   ansible.builtin.command:
     argv: "{{ [__adopt_admin] + __adopt_at_source + ['migration-preflight', '--json', '--target-version', adopt_version] }}"
   register: __adopt_preflight
@@ -69,7 +69,7 @@
   changed_when: false
   check_mode: false
 
-- name: Refuse what LangFlow refuses
+- name: Fail if the migration preflight found problems
   ansible.builtin.assert:
     that:
       - __adopt_found | length == 0
@@ -83,6 +83,6 @@
   vars:
     __adopt_found: "{{ __adopt_preflight.stdout | adopt_findings(adopt_accept) }}"
 
-- name: Show what to know
+- name: Show the adoption warnings
   ansible.builtin.debug:
     msg: "{{ __adopt_judgement.warnings + (__adopt_preflight.stdout | adopt_warnings) }}"

@@ -1,21 +1,21 @@
 ---
-# Nothing of the old instance and nothing that users of the cluster see is changed here, so check mode does it all.
-- name: Copy and judge
+# Nothing here changes the old instance or the cluster's data, so all of it also runs in check mode.
+- name: Copy and validate the old instance
   block:
-    - name: Copy the old instance while it runs
+    - name: Copy the running old instance
       ansible.builtin.include_tasks: copy.yml
       vars:
         __adopt_changed_since: 0
         __adopt_stopped: false
 
-    - name: Remember when that was, by the old host's clock
+    - name: Record the time of the first copy on the old host's clock
       ansible.builtin.set_fact:
         __adopt_first_look: "{{ __adopt_copied.source.looked }}"
 
-    - name: Judge the copy
+    - name: Validate the copy of the old instance
       ansible.builtin.include_tasks: judge.yml
 
-    - name: Say what happens next
+    - name: Show the adoption plan
       ansible.builtin.debug:
         msg:
           - "{{ __adopt_judgement.summary }}"
@@ -30,13 +30,13 @@
             {{ adopt_database }} takes its place.
 
   rescue:
-    - name: Remove the copy
+    - name: Remove the copy after the failed validation
       ansible.builtin.include_tasks: remove.yml
 
-    - name: Tell why nothing is taken over
+    - name: Report why the adoption was refused
       ansible.builtin.fail:
         msg: "{{ __adopt_reason }}"
 
-- name: Remove the copy that only check mode wanted
+- name: Remove the copy made in check mode
   ansible.builtin.include_tasks: remove.yml
   when: ansible_check_mode

@@ -1,13 +1,13 @@
 ---
-- name: Check the variables
+- name: Validate the adoption variables
   ansible.builtin.import_tasks: check.yml
 
-- name: Ask
+- name: Confirm the adoption
   ansible.builtin.import_tasks: ask.yml
   vars:
     __adopt_question: >-
       {{ adopt_source_directory }} on {{ adopt_source_host }} will take the place of what the site {{ adopt_site }} has now.
       Both stop for some minutes.
 
-- name: Look at the old instance and at the cluster
+- name: Inspect the old instance and the cluster
   ansible.builtin.import_tasks: look.yml

@@ -1,7 +1,7 @@
 ---
-- name: Move
+- name: Move the old instance's data to the cluster
   block:
-    - name: Remember when users lose the old instance
+    - name: Record the start of the downtime
       ansible.builtin.set_fact:
         __adopt_stop_time: "{{ now(utc=true).timestamp() }}"
 
@@ -12,32 +12,32 @@
       changed_when: true
       when: adopt_source_stop | length > 0
 
-    - name: Copy what changed since the first copy
+    - name: Copy the changes made since the first copy
       ansible.builtin.include_tasks: copy.yml
       vars:
         __adopt_changed_since: "{{ __adopt_first_look }}"
         __adopt_stopped: true
 
-    - name: Compare the last copy; it is migrated where its schema is older
+    - name: Validate the final copy and migrate an older schema
       ansible.builtin.include_tasks: compare.yml
 
-    - name: Convert the copy
+    - name: Convert the final copy to PostgreSQL
       ansible.builtin.include_tasks: convert.yml
 
-    - name: Copy the files
+    - name: Copy the files to the cluster's storage
       ansible.builtin.include_tasks: files.yml
       vars:
         __adopt_environment: "{{ __adopt_at_source + __adopt_at_target }}"
         __adopt_dry_run: false
 
-    - name: Let LangFlow check what the cluster will see
+    - name: Run LangFlow's integrity check on the new database
       ansible.builtin.command:
         argv: "{{ [__adopt_admin] + __adopt_at_target + ['check-integrity', '--json'] }}"
       register: __adopt_integrity
       failed_when: __adopt_integrity.rc not in __adopt_reported
       changed_when: false
 
-    - name: Refuse a result that is not whole
+    - name: Fail if the integrity check found problems
       ansible.builtin.assert:
         that:
           - __adopt_found | length == 0
@@ -47,8 +47,8 @@
       vars:
         __adopt_found: "{{ __adopt_integrity.stdout | adopt_findings(adopt_accept) }}"
 
-    # The vault keeps one earlier value of a secret, which is a wrong one after a second try.
-    - name: Keep the cluster's secrets of before, for an undo
+    # The vault keeps only one previous value per secret, and a second attempt overwrites the right one.
+    - name: Save the cluster's previous secrets for a rollback
       ansible.builtin.copy:
         src: /etc/langflow/langflow.env
         dest: "{{ __adopt_settings_before }}"
@@ -66,10 +66,10 @@
       changed_when: true
       when: adopt_source_start | length > 0
 
-    - name: Remove the copy
+    - name: Remove the copy after the failed move
       ansible.builtin.include_tasks: remove.yml
 
-    - name: Tell why nothing is taken over
+    - name: Report why the move failed
       ansible.builtin.fail:
         msg: >-
           {{ __adopt_reason }} The cluster goes on as before;

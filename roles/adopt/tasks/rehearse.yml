@@ -1,20 +1,20 @@
 ---
-# What would fail with the old instance stopped shall fail before that.
-- name: Rehearse with the copy
+# Find failures before the old instance is stopped.
+- name: Rehearse the adoption with the copy
   block:
-    - name: Convert the copy
+    - name: Convert the first copy to PostgreSQL
       ansible.builtin.include_tasks: convert.yml
 
-    - name: See whether the files can be copied
+    - name: Test the file copy with a dry run
       ansible.builtin.include_tasks: files.yml
       vars:
         __adopt_environment: "{{ __adopt_at_source }}"
         __adopt_dry_run: true
 
   rescue:
-    - name: Remove the copy
+    - name: Remove the copy after the failed rehearsal
       ansible.builtin.include_tasks: remove.yml
 
-    - name: Tell why nothing is taken over
+    - name: Report why the rehearsal failed
       ansible.builtin.fail:
         msg: "{{ __adopt_reason }} Nothing was stopped or changed."

@@ -1,5 +1,5 @@
 ---
-- name: Remove the copies from this node
+- name: Remove the adoption copies and scripts from this node
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent

@@ -1,6 +1,6 @@
 ---
-# A full disk would stop more than this: the node serves.
-- name: Ask for the room on the controller
+# This node serves traffic, so a full disk would break more than the adoption.
+- name: Read the free disk space on the controller
   ansible.builtin.command:
     argv: [df, -Pk, "{{ __adopt_here.path }}"]
   register: __adopt_room_here
@@ -12,7 +12,7 @@
   vars:
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: Ask for the room on this node
+- name: Read the free disk space on this node
   ansible.builtin.command:
     argv: [df, -Pk, "{{ __adopt_work }}"]
   register: __adopt_room
@@ -33,7 +33,7 @@
     - where: "{{ __adopt_work }} on {{ inventory_hostname }}"
       mend: Make room there, or mount a larger file system.
       df: "{{ __adopt_room.stdout }}"
-      # The archive, and what is unpacked from it.
+      # The archive and its unpacked content.
       copies: 2
   loop_control:
     label: "{{ item.where }}"

@@ -1,5 +1,5 @@
 ---
-- name: Ask
+- name: Confirm the rollback of the adoption
   ansible.builtin.import_tasks: ask.yml
   vars:
     __adopt_question: >-

@@ -2,23 +2,22 @@
 __adopt_admin: /usr/local/lib/langflow-ha/langflow-admin
 __adopt_script: /usr/local/lib/langflow-ha/langflow_adopt.py
 __adopt_to_share: /usr/local/lib/langflow-ha/langflow_relocate.py
-# Root's own: flows, which run as user langflow too, must not choose what root reads and writes here.
+# Owned by root: flows also run as user langflow, and must not control what root reads and writes here.
 __adopt_work: /var/lib/langflow-adopt
-# Where LangFlow's commands may write, so root does nothing below it.
+# Writable by LangFlow's commands, so root never works inside it.
 __adopt_copy: "{{ __adopt_work }}/copy"
 __adopt_archive: "{{ __adopt_work }}/langflow.tar"
-# MiB that stay free on the controller and on the node.
+# MiB to keep free on the controller and on the node.
 __adopt_reserve: 256
 __adopt_key: "{{ __adopt_work }}/secret_key"
-# Not below /var/lib/langflow-adopt, which is removed at the end. docs/adopt.md names it.
+# Outside /var/lib/langflow-adopt, which is removed at the end. docs/adopt.md refers to this path.
 __adopt_settings_before: /etc/langflow/langflow.env.before-adoption
-# Exit codes of LangFlow's commands with a whole report, good or bad. After any other (a signal, a wrong call) there may be one that
-# is not whole.
+# Exit codes with which LangFlow's commands print a complete report. After any other (a signal, a usage error), the report may be incomplete.
 __adopt_reported: [0, 1]
 __adopt_at_site: [--environment, "{{ __adopt_work }}/site.env"]
 __adopt_at_source: "{{ __adopt_at_site + ['--environment', __adopt_work ~ '/source.env'] }}"
 __adopt_at_target: "{{ __adopt_at_site + ['--environment', __adopt_work ~ '/target.env'] }}"
-# The last line: LangFlow's libraries may log before it.
+# Use the last line, because LangFlow's libraries may log before it.
 __adopt_judgement: "{{ __adopt_judged.stdout_lines | last | from_json }}"
 __adopt_judge: >-
   {{ [__adopt_admin] + __adopt_at_site
@@ -28,6 +27,6 @@ __adopt_judge: >-
 __adopt_relocate: >-
   {{ (['script', __adopt_to_share] if adopt_shared_directory else [])
      + ['relocate-files', '--json', '--bucket', adopt_shared_directory or adopt_bucket, '--prefix', adopt_prefix] }}
-# For a rescue: what failed, in its own words. Of a command the last line that it wrote.
+# For rescue blocks: the failure message, plus the last line of stderr if a command failed.
 __adopt_reason: >-
   {{ ([ansible_failed_result.msg | default(ansible_failed_result)] + (ansible_failed_result.stderr_lines | default([]))[-1:]) | join(': ') }}

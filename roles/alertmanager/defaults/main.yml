@@ -17,11 +17,11 @@ alertmanager_webhook_urls: []
 alertmanager_slack_url: ""
 alertmanager_slack_channel: ""
 alertmanager_deadman_url: ""
-# The receiver that adds a spare node; alerts with the label scale="out" go there too.
+# The receiver that adds a spare node. It also gets alerts with the label scale="out".
 alertmanager_overload_url: ""
 alertmanager_overload_token: ""
 
-# wait: how long alerts are gathered before the first message. again: before a message about more of the same. repeat: while they last.
+# Alertmanager's timers by urgency. wait: group_wait. again: group_interval. repeat: repeat_interval.
 alertmanager_levels:
   seconds: {wait: 5s, again: 30s, repeat: 1h}
   minutes: {wait: 30s, again: 5m, repeat: 4h}
@@ -32,7 +32,7 @@ alertmanager_tls_directory: /etc/langflow-ha/tls
 alertmanager_tls_group: langflow-ha-tls
 alertmanager_no_log: true
 
-# Planned work: tasks/silence.yml and tasks/lift.yml.
+# Planned maintenance: tasks/silence.yml and tasks/lift.yml.
 alertmanager_silence_matchers: []
 alertmanager_silence_duration: 2h
 alertmanager_silence_comment: planned work

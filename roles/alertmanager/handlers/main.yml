@@ -1,12 +1,12 @@
 ---
-# Before a restart: a signal must not meet a process that has only just begun.
+# Must come before the restart handler: the reload signal must not reach a process that is still starting.
 - name: Reload Alertmanager
   ansible.builtin.systemd_service:
     name: prometheus-alertmanager.service
     state: reloaded
   when: not ansible_check_mode
 
-# The other members tell meanwhile: it is restarted at once.
+# Restarts immediately, because the other members deliver alerts in the meantime.
 - name: Restart Alertmanager
   systemd_service:
     name: prometheus-alertmanager.service

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Alertmanager as a cluster
+    short_description: Run an Alertmanager cluster
     options:
       alertmanager_address:
         description: Address on which Alertmanager listens.
@@ -12,7 +12,7 @@ argument_specs:
         type: str
         required: true
       alertmanager_site:
-        description: Name of the site, for the messages.
+        description: Site name shown in notifications.
         type: str
         required: true
       alertmanager_members:
@@ -29,7 +29,7 @@ argument_specs:
         required: true
         no_log: true
       alertmanager_port:
-        description: Port for Prometheus, the status page and people.
+        description: Port for Prometheus, the status page and operators.
         type: int
         default: 9093
       alertmanager_cluster_port:
@@ -37,7 +37,7 @@ argument_specs:
         type: int
         default: 9094
       alertmanager_user:
-        description: User who may ask, and silence.
+        description: User who may query and silence alerts.
         type: str
         default: operator
       alertmanager_mail_to:
@@ -54,7 +54,7 @@ argument_specs:
         type: str
         default: ""
       alertmanager_smtp_user:
-        description: User at the mail server. Empty means none.
+        description: SMTP user name. Empty disables authentication.
         type: str
         default: ""
       alertmanager_smtp_password:
@@ -72,16 +72,16 @@ argument_specs:
         elements: str
         default: []
       alertmanager_slack_url:
-        description: Incoming webhook of Slack, or of what understands the same. Whoever has it may write there.
+        description: Incoming webhook URL of Slack or a compatible service. Anyone who has the URL can post to it.
         type: str
         default: ""
         no_log: true
       alertmanager_slack_channel:
-        description: Channel, if it is not the webhook's own.
+        description: Slack channel, if different from the webhook's default.
         type: str
         default: ""
       alertmanager_deadman_url:
-        description: URL of a service outside that is told every minute that the alerting works, and calls when it is not. Empty for none.
+        description: URL of an external dead man's switch. It gets a heartbeat every minute and alerts you when the heartbeats stop. Empty disables it.
         type: str
         default: ""
         no_log: true
@@ -90,13 +90,13 @@ argument_specs:
         type: str
         default: ""
       alertmanager_overload_token:
-        description: Token that it wants.
+        description: Token for the overload receiver.
         type: str
         default: ""
       alertmanager_levels:
         description: >-
-          By level: `wait`, how long alerts are gathered before the first message, `again`, before a message about more of the same,
-          `repeat`, while they last.
+          Notification timers by urgency level. `wait` is the delay before a group's first notification, `again` the delay before a notification about
+          changes in the group, and `repeat` the interval of reminders.
         type: dict
         default:
           seconds: {wait: 5s, again: 30s, repeat: 1h}
@@ -119,47 +119,47 @@ argument_specs:
         type: bool
         default: true
   silence:
-    short_description: Silence alerts while planned work lasts
+    short_description: Silence alerts during planned maintenance
     description:
-      - Asks by C(amtool) on a node with an Alertmanager. What this work has silenced already stays as it is.
+      - Runs C(amtool) on an Alertmanager node. Existing silences with the same name are left unchanged.
     options:
       alertmanager_address:
         description: Address on which Alertmanager listens.
         type: str
         required: true
       alertmanager_port:
-        description: Port for Prometheus, the status page and people.
+        description: Port for Prometheus, the status page and operators.
         type: int
         default: 9093
       alertmanager_silence_name:
-        description: Name of the work, by which its silences are found again.
+        description: Name of the maintenance, which identifies its silences.
         type: str
         required: true
       alertmanager_silence_matchers:
-        description: One silence for each; all its matchers have to fit, as in `[['node="n2"']]`.
+        description: One list of matchers per silence, as in `[['node="n2"']]`. An alert must match the whole list.
         type: list
         elements: list
         default: []
       alertmanager_silence_duration:
-        description: How long they last, should nobody lift them.
+        description: Time after which the silences expire if they are not lifted.
         type: str
         default: 2h
       alertmanager_silence_comment:
-        description: What people read beside them.
+        description: Comment shown with the silences.
         type: str
         default: planned work
   lift:
-    short_description: Lift the silences of planned work
+    short_description: Lift the silences of planned maintenance
     options:
       alertmanager_address:
         description: Address on which Alertmanager listens.
         type: str
         required: true
       alertmanager_port:
-        description: Port for Prometheus, the status page and people.
+        description: Port for Prometheus, the status page and operators.
         type: int
         default: 9093
       alertmanager_silence_name:
-        description: Name of the work, by which its silences are found again.
+        description: Name of the maintenance, which identifies its silences.
         type: str
         required: true

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: alertmanager
   author: LangFlow HA contributors
-  description: Alertmanager as a cluster, with routes by how soon somebody has to know.
+  description: An Alertmanager cluster that routes alerts by urgency.
   license: MIT
   min_ansible_version: "2.17"
   platforms:

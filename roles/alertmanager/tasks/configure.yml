@@ -1,5 +1,5 @@
 ---
-- name: Create the directory
+- name: Create Alertmanager's drop-in directory
   ansible.builtin.file:
     path: /etc/systemd/system/prometheus-alertmanager.service.d
     state: directory
@@ -7,8 +7,8 @@
     group: root
     mode: "0755"
 
-# By the C library of the node; the password goes by stdin.
-- name: Hash the password
+# Uses the node's C library. The password is passed on stdin.
+- name: Hash the Alertmanager password
   ansible.builtin.command:
     cmd: perl -e 'chomp(my ($word, $salt) = <STDIN>); print crypt($word, $salt)'
     stdin: "{{ alertmanager_password }}\n{{ __alertmanager_salt }}"
@@ -17,8 +17,8 @@
   check_mode: false
   no_log: "{{ alertmanager_no_log }}"
 
-# Read anew at every connection: no reload.
-- name: Write who may ask
+# Alertmanager rereads this file on every connection, so no reload is needed.
+- name: Write Alertmanager's TLS and authentication settings
   ansible.builtin.template:
     src: web.yml.j2
     dest: /etc/prometheus/alertmanager-web.yml
@@ -28,7 +28,7 @@
     validate: promtool check web-config %s
   no_log: "{{ alertmanager_no_log }}"
 
-- name: Write whom to tell
+- name: Write Alertmanager's routes and receivers
   ansible.builtin.template:
     src: alertmanager.yml.j2
     dest: /etc/prometheus/alertmanager.yml
@@ -39,7 +39,7 @@
   no_log: "{{ alertmanager_no_log }}"
   notify: Reload Alertmanager
 
-- name: Write how root asks by the command
+- name: Write amtool's client settings for root
   ansible.builtin.template:
     src: amtool-http.yml.j2
     dest: /etc/prometheus/amtool-http.yml
@@ -48,7 +48,7 @@
     mode: "0600"
   no_log: "{{ alertmanager_no_log }}"
 
-- name: Write the settings of the unit
+- name: Write Alertmanager's cluster and unit settings
   ansible.builtin.template:
     src: "{{ item.src }}.j2"
     dest: "{{ item.dest }}"

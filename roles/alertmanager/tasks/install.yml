@@ -1,6 +1,6 @@
 ---
-# promtool, which checks the web settings, comes with Prometheus.
-- name: Install the packages
+# The prometheus package provides promtool, which validates the web configuration.
+- name: Install the Alertmanager packages
   ansible.builtin.apt:
     name: "{{ __alertmanager_packages }}"
     state: present
@@ -11,8 +11,8 @@
     __alertmanager_packages: [prometheus-alertmanager, prometheus]
   when: __alertmanager_packages is not subset(ansible_facts['packages'] | default({}))
 
-# A check of a first run has neither the package's user nor its checker.
-- name: See whether the package is there
+# In check mode on a new node, the package's user and validator do not exist.
+- name: Check whether Alertmanager is installed
   ansible.builtin.stat:
     path: /usr/lib/systemd/system/prometheus-alertmanager.service
   register: __alertmanager_unit

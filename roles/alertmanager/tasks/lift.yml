@@ -1,5 +1,5 @@
 ---
-- name: Look for the silences of this work
+- name: Find the silences of this maintenance
   ansible.builtin.command:
     argv: "{{ __alertmanager_amtool + ['silence', 'query', '--quiet', '--created-by', alertmanager_silence_name] }}"
   register: __alertmanager_silences
@@ -7,7 +7,7 @@
   failed_when: false
   check_mode: false
 
-- name: End them
+- name: Expire the silences of this maintenance
   ansible.builtin.command:
     argv: "{{ __alertmanager_amtool + ['silence', 'expire'] + __alertmanager_silences.stdout_lines }}"
   register: __alertmanager_told
@@ -15,7 +15,7 @@
   failed_when: false
   when: __alertmanager_silences.stdout | default('') | length > 0
 
-- name: Say that they were not lifted, and why
+- name: Report why the silences were not lifted
   ansible.builtin.debug:
     msg: "Silences stay until they expire: {{ __alertmanager_why }}"
   when: __alertmanager_refused | length > 0

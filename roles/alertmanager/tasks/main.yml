@@ -10,8 +10,8 @@
   ansible.builtin.import_tasks: service.yml
   when: not ansible_check_mode or __alertmanager_unit.stat.exists
 
-# Now: until then the package's own settings run.
-- name: Apply what was configured
+# Flush now, because Alertmanager runs with the package's defaults until then.
+- name: Apply the Alertmanager configuration
   ansible.builtin.meta: flush_handlers
 
 - name: Wait until Alertmanager answers

@@ -1,7 +1,7 @@
 ---
-# Where an Alertmanager runs; the others learn it from this one. A silence ends by itself, should nobody lift it.
-# Nothing here fails, so nothing is rescued: it is no reason to leave the work undone.
-- name: See whether this work has silences already
+# Runs on one Alertmanager node, which replicates the silences to the others. A silence expires if it is not lifted.
+# These tasks never fail, because a missing silence must not block the maintenance.
+- name: Check for existing silences of this maintenance
   ansible.builtin.command:
     argv: "{{ __alertmanager_amtool + ['silence', 'query', '--quiet', '--created-by', alertmanager_silence_name] }}"
   register: __alertmanager_silences
@@ -9,7 +9,7 @@
   failed_when: false
   check_mode: false
 
-- name: Silence what the work sets off
+- name: Silence the alerts that the maintenance triggers
   ansible.builtin.command:
     argv: >-
       {{ __alertmanager_amtool + ['silence', 'add', '--author', alertmanager_silence_name, '--comment', alertmanager_silence_comment,
@@ -20,7 +20,7 @@
   loop: "{{ alertmanager_silence_matchers }}"
   when: __alertmanager_silences.rc | default(1) == 0 and __alertmanager_silences.stdout | length == 0
 
-- name: Say that nobody was silenced, and why
+- name: Report why the alerts were not silenced
   ansible.builtin.debug:
     msg: "Alerts are as before: {{ __alertmanager_why }}"
   when: __alertmanager_refused | length > 0

@@ -1,5 +1,5 @@
 ---
-- name: Wait until it answers
+- name: Wait until Alertmanager is ready
   ansible.builtin.uri:
     url: https://{{ __alertmanager_host }}:{{ alertmanager_port }}/-/ready
     ca_path: "{{ alertmanager_tls_directory }}/ca.crt"

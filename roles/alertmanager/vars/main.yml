@@ -1,13 +1,13 @@
 ---
 __alertmanager_host: "{{ '[%s]' | format(alertmanager_address) if ':' in alertmanager_address else alertmanager_address }}"
-# A salt has to differ between passwords and to stay the same between runs; it is no secret.
+# The salt must differ between passwords and stay the same between runs. It is not secret.
 __alertmanager_salt: "$2b$10${{ ((alertmanager_site ~ alertmanager_node_name ~ 'alertmanager') | hash('sha256'))[:21] }}u"
 __alertmanager_amtool:
   - amtool
   - --alertmanager.url=https://{{ __alertmanager_host }}:{{ alertmanager_port }}
   - --http.config.file=/etc/prometheus/amtool-http.yml
   - --timeout=10s
-# What a node that is not reached has is a message only.
+# Select by msg, because the result for an unreachable node has no other field.
 __alertmanager_refused: >-
   {{ ([__alertmanager_silences] + __alertmanager_told.results | default([__alertmanager_told]))
      | rejectattr('skipped', 'defined') | selectattr('msg', 'defined') | selectattr('msg') }}

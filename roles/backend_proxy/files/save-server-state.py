@@ -1,9 +1,9 @@
 #!/usr/bin/python3
-"""Save what the running backend proxy knows about its servers, for the worker that replaces it.
+"""Save the backend proxy's server states for the worker that replaces it.
 
-Without this a fresh worker takes every server for up until its first check, and the first connections
-after a reload may reach a replica. Failing is harmless (that short window comes back), so the exit
-code is always 0 and a reload never depends on it.
+Without them, a new worker treats every server as up until its first check, so the first connections
+after a reload may reach a replica. A failure only reopens that short window, so the exit code is
+always 0 and never blocks a reload.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ def read_states(path: Path) -> bytes:
 
 
 def main() -> int:
-    """Replace the state file in one step, so that a reader never sees half of it."""
+    """Replace the state file atomically, so that a reader never sees a partial file."""
     try:
         states = read_states(RUNTIME / "admin.sock")
         new = RUNTIME / "server-state.new"

@@ -1,5 +1,5 @@
 ---
-# Zero loss: the old worker keeps its connections, the new one inherits listeners and states.
+# A reload loses nothing: the old worker keeps its connections, and the new one inherits the listeners and server states.
 - name: Reload the backend proxy
   ansible.builtin.systemd_service:
     name: backend-proxy.service

@@ -1,16 +1,16 @@
 ---
 argument_specs:
   main:
-    short_description: Local HAProxy that leads LangFlow to the primary, the master and a live store
+    short_description: Local HAProxy that routes LangFlow to the PostgreSQL primary, the Valkey master and a live MinIO
     options: &options
       backend_proxy_node_name:
         type: str
         default: '{{ inventory_hostname }}'
-        description: This node's name, to prefer its own store.
+        description: This node's name, used to prefer the local MinIO.
       backend_proxy_address:
         type: str
         default: ''
-        description: Own address, for the metrics.
+        description: This node's address, for the metrics.
       backend_proxy_no_log:
         type: bool
         default: true
@@ -19,7 +19,7 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: PostgreSQL nodes; empty, and 127.0.0.1:5432 is not offered.
+        description: PostgreSQL nodes. If empty, the proxy does not listen on 127.0.0.1:5432.
         options:
           name:
             type: str
@@ -33,7 +33,7 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: Valkey nodes; empty, and 127.0.0.1:6379 is not offered.
+        description: Valkey nodes. If empty, the proxy does not listen on 127.0.0.1:6379.
         options:
           name:
             type: str
@@ -47,7 +47,7 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: MinIO nodes; empty, and 127.0.0.1:9010 is not offered.
+        description: MinIO nodes. If empty, the proxy does not listen on 127.0.0.1:9010.
         options:
           name:
             type: str
@@ -68,7 +68,7 @@ argument_specs:
       backend_proxy_database_wait_seconds:
         type: int
         default: 15
-        description: How long after the loss of the primary new connections wait for the next one. With 0 they fail at once.
+        description: How long new connections wait for a new primary after the old one is lost. With 0 they fail immediately.
       backend_proxy_patroni_port:
         type: int
         default: 8008
@@ -84,7 +84,7 @@ argument_specs:
       backend_proxy_valkey_require_replica:
         type: bool
         default: '{{ (backend_proxy_valkey_members | length) > 2 }}'
-        description: Take only a master with a replica in touch. False where min-replicas-to-write is 0.
+        description: Route only to a master with a connected replica. Set to false if min-replicas-to-write is 0.
       backend_proxy_minio_port:
         type: int
         default: 9000
@@ -92,11 +92,11 @@ argument_specs:
       backend_proxy_minio_listen_port:
         type: int
         default: 9010
-        description: Port of MinIO on loopback. MinIO itself takes its own port there.
+        description: Loopback port for MinIO. It must differ from MinIO's own port, which MinIO also binds on loopback.
       backend_proxy_ca_file:
         type: str
         default: /etc/langflow-ha/tls/ca.crt
-        description: CA of the certificates that MinIO and Patroni's REST API show.
+        description: CA that signs the certificates of MinIO and Patroni's REST API.
       backend_proxy_check_interval_ms:
         type: int
         default: 500
@@ -108,19 +108,19 @@ argument_specs:
       backend_proxy_check_timeout_ms:
         type: int
         default: 1000
-        description: Milliseconds before a check has failed.
+        description: Health check timeout in milliseconds.
       backend_proxy_idle_timeout:
         type: str
         default: 24h
-        description: Longest silence on a connection, HAProxy notation.
+        description: Idle timeout of a connection, in HAProxy's time format.
       backend_proxy_maxconn:
         type: int
         default: 4000
-        description: Most connections at a time.
+        description: Maximum number of concurrent connections.
       backend_proxy_stats_port:
         type: int
         default: 8405
-        description: Port of statistics (loopback) and metrics (own address).
+        description: Port for statistics (on loopback) and metrics (on the node's address).
   restart:
     short_description: Restart the proxy of this node
     options: *options

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: backend_proxy
   author: langflow-ha
-  description: Local HAProxy that leads LangFlow to the primary, the master and a live store
+  description: Local HAProxy that routes LangFlow to the PostgreSQL primary, the Valkey master and a live MinIO
   license: MIT
   min_ansible_version: "2.17"
   platforms:

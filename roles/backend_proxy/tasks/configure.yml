@@ -9,7 +9,7 @@
   when: __backend_proxy_haproxy.stat.exists or not ansible_check_mode
   notify: Reload the backend proxy
 
-- name: Write the configuration
+- name: Write the backend proxy's configuration
   ansible.builtin.template:
     src: haproxy.cfg.j2
     dest: /etc/backend-proxy/haproxy.cfg

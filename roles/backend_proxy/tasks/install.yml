@@ -1,11 +1,11 @@
 ---
-- name: Read whether HAProxy is there already
+- name: Check whether HAProxy is already installed
   ansible.builtin.stat:
     path: /usr/sbin/haproxy
   register: __backend_proxy_haproxy
 
-# The package starts and enables haproxy.service with the packaged configuration. If another role
-# has installed it, haproxy.service is that role's. If not, nobody wants it (yet).
+# The package starts and enables haproxy.service with its default configuration. If another role installed the package, that role manages
+# haproxy.service. Otherwise the service must stay off.
 - name: Install HAProxy without starting haproxy.service
   when: not __backend_proxy_haproxy.stat.exists and not ansible_check_mode
   block:
@@ -26,12 +26,12 @@
         cache_valid_time: 86400
         lock_timeout: 600
   always:
-    - name: Take the mask away
+    - name: Unmask haproxy.service
       ansible.builtin.file:
         path: /run/systemd/system/haproxy.service
         state: absent
 
-- name: Leave haproxy.service off at boot, for the role that wants it to switch on
+- name: Disable haproxy.service until the haproxy role needs the unit
   systemd_service:
     name: haproxy.service
     enabled: false
@@ -45,7 +45,7 @@
     lock_timeout: 600
   when: ansible_check_mode and not __backend_proxy_haproxy.stat.exists
 
-- name: Create the directories
+- name: Create the backend proxy's directories
   ansible.builtin.file:
     path: "{{ item.path }}"
     state: directory
@@ -59,7 +59,7 @@
     label: "{{ item.path }}"
   when: __backend_proxy_haproxy.stat.exists or not ansible_check_mode
 
-- name: Install the tool that carries the servers' states over a reload
+- name: Install the script that preserves server states across reloads
   ansible.builtin.copy:
     src: save-server-state.py
     dest: /usr/local/libexec/backend-proxy-save-state
@@ -68,7 +68,7 @@
     mode: "0755"
   when: __backend_proxy_haproxy.stat.exists or not ansible_check_mode
 
-- name: Write the unit
+- name: Write the backend proxy's unit
   ansible.builtin.template:
     src: backend-proxy.service.j2
     dest: /etc/systemd/system/backend-proxy.service

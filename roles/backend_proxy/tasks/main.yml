@@ -1,14 +1,14 @@
 ---
-- name: Check the variables of this role
+- name: Validate the backend proxy's variables
   ansible.builtin.import_tasks: validate.yml
-- name: Install HAProxy and the unit
+- name: Install HAProxy and the backend proxy's unit
   ansible.builtin.import_tasks: install.yml
-- name: Configure
+- name: Configure the backend proxy
   ansible.builtin.import_tasks: configure.yml
-- name: Start
+- name: Start the backend proxy
   ansible.builtin.import_tasks: service.yml
 
-- name: Look for a unit that no restart has followed
+- name: Check for a pending restart of the backend proxy
   ansible.builtin.import_role:
     name: unread
   vars:
@@ -16,8 +16,8 @@
     unread_since: /run/systemd/units/invocation:backend-proxy.service
     unread_notify: Mark for a restart
 
-# HAProxy writes its process id anew at each reload.
-- name: Look for a configuration that no reload has followed
+# HAProxy rewrites its PID file on every reload.
+- name: Check for a pending reload of the backend proxy
   ansible.builtin.import_role:
     name: unread
   vars:

@@ -1,11 +1,11 @@
 ---
-# For a play with serial 1. Cuts this node's connections to database and queue: drain LangFlow first.
+# For a play with serial: 1. Closes this node's database and queue connections, so drain LangFlow first.
 - name: Restart the backend proxy
   systemd_service:
     name: backend-proxy.service
     state: restarted
     daemon_reload: true
 
-- name: Wait until it answers
+- name: Wait for the backend proxy after the restart
   ansible.builtin.import_tasks: wait.yml
   when: not ansible_check_mode

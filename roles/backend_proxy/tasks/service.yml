@@ -1,5 +1,5 @@
 ---
-- name: Start the backend proxy, and at boot
+- name: Start and enable the backend proxy
   systemd_service:
     name: backend-proxy.service
     state: started
@@ -8,6 +8,6 @@
   register: __backend_proxy_started
   when: __backend_proxy_haproxy.stat.exists or not ansible_check_mode
 
-- name: Wait until it answers
+- name: Wait for the backend proxy to start
   ansible.builtin.import_tasks: wait.yml
   when: not ansible_check_mode

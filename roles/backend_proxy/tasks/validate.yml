@@ -1,5 +1,5 @@
 ---
-- name: Refuse variables that cannot work
+- name: Validate the backend proxy's address and Valkey password
   ansible.builtin.assert:
     that:
       - backend_proxy_address | length > 0

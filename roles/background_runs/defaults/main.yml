@@ -6,7 +6,7 @@ background_runs_listen_addresses: [127.0.0.1]
 background_runs_http_port: 7953
 background_runs_agent_port: 7950
 background_runs_langflow_port: 7860
-# What is tried on a silent node: LangFlow, the health agent, SSH.
+# Ports probed on an unresponsive node: LangFlow, the health agent, SSH.
 background_runs_ports: [7860, 7950, 22]
 
 background_runs_database_host: 127.0.0.1
@@ -28,7 +28,7 @@ background_runs_limits:
   retry: 3.0
   stall: 2.0
 
-# Its link exists while the unit is active, and names the start that runs.
+# This link exists while the unit is active and holds its invocation ID.
 background_runs_invocation: /run/systemd/units/invocation:langflow.service
 background_runs_code: /opt/langflow-ha/lib/langflow-ha.pyz
 background_runs_python: /opt/langflow/current/venv/bin/python

@@ -1,5 +1,5 @@
 ---
-# No traffic depends on the daemon, so it is restarted at once: a run that is orphaned in that second is closed a second later.
+# Restarts immediately, because no traffic depends on the daemon. A run orphaned during the restart is closed a second later.
 - name: Restart the closing of background runs
   systemd_service:
     name: langflow-ha-runs.service

@@ -1,9 +1,9 @@
 ---
 argument_specs:
   main:
-    short_description: Close background runs that were queued in a LangFlow that is gone
+    short_description: Close background runs that were queued in a LangFlow process that has ended
     description:
-      - A run is closed through LangFlow's own API, and only when the LangFlow that accepted it can never start it.
+      - A run is closed through LangFlow's API, and only when the process that accepted it can never start it.
     options:
       background_runs_node_name:
         description: This node's name, one of the LangFlow nodes.
@@ -53,12 +53,12 @@ argument_specs:
         type: int
         default: 7860
       background_runs_ports:
-        description: Ports that are tried on the host of a silent node. Any answer, also a refusal, is a sign of life.
+        description: Ports probed on an unresponsive node. Any response, including a refused connection, shows that the host is alive.
         type: list
         elements: int
         default: [7860, 7950, 22]
       background_runs_database_host:
-        description: Address of LangFlow's database, that of the local proxy.
+        description: Address of LangFlow's database, normally the local backend proxy.
         type: str
         default: 127.0.0.1
       background_runs_database_port:
@@ -82,7 +82,7 @@ argument_specs:
         type: path
         default: /etc/langflow-ha/tls/ca.crt
       background_runs_limits:
-        description: Bounds of time in seconds; each is explained in the daemon's config.py.
+        description: Time limits in seconds. The daemon's config.py describes each one.
         type: dict
         default:
           tick: 0.2
@@ -95,7 +95,7 @@ argument_specs:
           retry: 3.0
           stall: 2.0
       background_runs_invocation:
-        description: The link by which systemd says which start of LangFlow runs on the node.
+        description: The systemd link that holds the invocation ID of the running LangFlow.
         type: path
         default: /run/systemd/units/invocation:langflow.service
       background_runs_code:
@@ -107,7 +107,7 @@ argument_specs:
         type: path
         default: /opt/langflow/current/venv/bin/python
       background_runs_journal_bytes:
-        description: Size at which the journal of events is rotated; one old file is kept.
+        description: Size at which the event journal is rotated. One old file is kept.
         type: int
         default: 1048576
       background_runs_no_log:
@@ -116,6 +116,6 @@ argument_specs:
         default: true
 
   await:
-    short_description: Wait, on a node whose LangFlow was stopped for good, until the runs are closed that it had queued
+    short_description: Wait until the runs queued on a permanently stopped LangFlow are closed
     options:
       background_runs_http_port: *port

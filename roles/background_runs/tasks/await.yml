@@ -1,9 +1,9 @@
 ---
-# For a node whose LangFlow was stopped for good: while the others see its host alive, nobody but this daemon closes them.
-- name: See that nobody waits for what was queued here
+# For a node whose LangFlow was stopped permanently. While the host is alive, only its own daemon closes its runs.
+- name: Ensure that no background run stays queued on this node
   block:
-    # A daemon that does not run has nothing to wait for.
-    - name: Wait until the daemon has closed what was queued here
+    # If the daemon is not running, there is nothing to wait for.
+    - name: Wait until langflow-ha-runs has closed this node's queued runs
       ansible.builtin.uri:
         url: http://127.0.0.1:{{ background_runs_http_port }}/status
         status_code: [200, -1]
@@ -15,7 +15,7 @@
       delay: 2
       when: not ansible_check_mode
   rescue:
-    - name: Say that some are left
+    - name: Report the background runs that remain queued
       ansible.builtin.debug:
         msg: >-
           Background runs that were queued here could not be closed, and stay "queued":

@@ -1,5 +1,5 @@
 ---
-- name: Write the configuration
+- name: Write the langflow-ha-runs configuration
   ansible.builtin.template:
     src: runs.json.j2
     dest: /etc/langflow-ha/runs.json
@@ -11,7 +11,7 @@
   when: not ansible_check_mode or __background_runs_code.stat.exists
   notify: Restart the closing of background runs
 
-- name: Write the secrets
+- name: Write the langflow-ha-runs secrets
   ansible.builtin.template:
     src: runs.secrets.j2
     dest: /etc/langflow-ha/runs.secrets
@@ -22,7 +22,7 @@
   when: not ansible_check_mode or __background_runs_code.stat.exists
   notify: Restart the closing of background runs
 
-- name: Write the unit
+- name: Write the langflow-ha-runs unit
   ansible.builtin.template:
     src: langflow-ha-runs.service.j2
     dest: /etc/systemd/system/langflow-ha-runs.service

@@ -1,14 +1,14 @@
 ---
-- name: Install the daemon
+- name: Install langflow-ha-runs
   ansible.builtin.import_tasks: install.yml
 
-- name: Configure the daemon
+- name: Configure langflow-ha-runs
   ansible.builtin.import_tasks: configure.yml
 
-- name: Run the daemon
+- name: Run langflow-ha-runs
   ansible.builtin.import_tasks: service.yml
 
-- name: Look for settings that no restart has followed
+- name: Check for a pending restart of langflow-ha-runs
   ansible.builtin.import_role:
     name: unread
   vars:

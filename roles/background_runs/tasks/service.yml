@@ -1,12 +1,12 @@
 ---
-# A check of a first run has no unit yet.
-- name: Look for the unit
+# In check mode on a new node, the unit does not exist yet.
+- name: Check whether the langflow-ha-runs unit exists
   ansible.builtin.stat:
     path: /etc/systemd/system/langflow-ha-runs.service
   register: __background_runs_unit
   when: ansible_check_mode
 
-- name: Start the daemon
+- name: Start and enable langflow-ha-runs
   systemd_service:
     name: langflow-ha-runs.service
     enabled: true

@@ -2,14 +2,14 @@
 # Required when enabled, so without a default here: backup_site_name, backup_passphrase, backup_patroni_url, backup_langflow_version.
 backup_enabled: false
 
-# Where backups go: a directory that every database node has mounted, or a bucket. Exactly one of them.
+# The backup target: either a directory mounted on every database node, or a bucket.
 backup_target_directory: ""
 backup_target_s3: {}
-# What LangFlow's files are in: a bucket, or a directory.
+# The location of LangFlow's files: a bucket or a directory.
 backup_files_s3: {}
 backup_files_directory: ""
 backup_files_owner_id: 0
-# On the controller. Its vault stays as encrypted as it is; keys in plain text and password files are left out.
+# On the controller. The vault stays encrypted; plaintext keys and password files are excluded.
 backup_configuration_directory: ""
 
 backup_database_version: "17"
@@ -21,7 +21,7 @@ backup_tls_ca_file: /etc/langflow-ha/tls/ca.crt
 backup_tls_certificate_file: /etc/langflow-ha/tls/node.crt
 backup_tls_key_file: /etc/langflow-ha/tls/node.key
 
-# Days and not a number of backups: those made by hand and by upgrades would push out what others are kept for.
+# Retention is in days, not a count, so that manual and pre-upgrade backups do not displace scheduled ones.
 backup_retention_database_days: 28
 backup_retention_days: 14
 backup_retention_weeks: 8
@@ -38,16 +38,16 @@ backup_verify_calendar: Sat *-*-* 05:00
 backup_prove_calendar: Sun *-*-* 05:00
 backup_random_delay_minutes: 10
 
-# Older than this is an alert. A day and a bit: the next run must have had the time to end.
+# An older backup raises an alert. The limits exceed the schedule's interval, so that the next run has time to finish.
 backup_maximum_age_hours:
   database: 30
   files: 30
   flows: 3
   config: 30
 
-# WAL that may wait for a target that is away. Beyond this pgBackRest drops it, so that the database goes on and its disk stays free:
-# recovery to a point in time then has a gap until the next backup. As much as a standby that is away may hold back
-# (postgresql_max_slot_wal_keep_size); it is the same WAL, so both together need the space once.
+# WAL that may queue while the target is unavailable. Beyond this, pgBackRest drops WAL to keep the database running and its disk free, which leaves a
+# gap in point-in-time recovery until the next backup. Equals the WAL that an offline standby may retain (postgresql_max_slot_wal_keep_size). Both
+# retain the same WAL, so the space is needed only once.
 backup_archive_queue_max: 4GiB
 backup_process_max: 2
 

@@ -1,4 +1,4 @@
-"""What is saved of an inventory directory: no more than is needed, so that no key and no password gets in unnoticed."""
+"""Select the inventory files to back up, using an allowlist so that no key or password is included by accident."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ _VARIABLES = {"group_vars", "host_vars"}
 _VAULT = b"$ANSIBLE_VAULT;"
 _PRIVATE_KEY = re.compile(rb"-----BEGIN [A-Z0-9 ]*PRIVATE KEY")
 _ONE_WORD = re.compile(rb"\s*[^\s{\[]\S*\s*")
-"""All of a file that holds a password, and of none that Ansible could use."""
+"""Matches the whole content of a password file, but no valid inventory file."""
 
 
 def is_saved(path: Path, content: bytes) -> bool:
-    """Tell whether a file, named from the inventory directory on, belongs into the backup."""
+    """Tell whether a file belongs in the backup. `path` is relative to the inventory directory."""
     if content.startswith(_VAULT):
         return True
     bare = not path.suffix and (path.name == "hosts" or not _VARIABLES.isdisjoint(path.parts))
@@ -27,7 +27,7 @@ def is_saved(path: Path, content: bytes) -> bool:
 
 
 def _files(directory: Path) -> Iterator[Path]:
-    """Yield all files that are not hidden; directories may be links, even in a circle."""
+    """Yield all non-hidden files, following directory symlinks and tolerating cycles."""
     seen = set()
     for here, directories, names in os.walk(directory, followlinks=True):
         if (real := os.path.realpath(here)) in seen:
@@ -39,7 +39,7 @@ def _files(directory: Path) -> Iterator[Path]:
 
 
 def backup_configuration(directory: str) -> list[str]:
-    """Return the files of an inventory directory that are saved, named from there on."""
+    """Return the files to back up, relative to the inventory directory."""
     root = Path(directory)
     if not root.is_dir():
         raise AnsibleFilterError(
@@ -52,8 +52,8 @@ def backup_configuration(directory: str) -> list[str]:
 
 
 class FilterModule:
-    """Ansible's way to find filters."""
+    """Ansible's entry point for filters."""
 
     def filters(self) -> dict[str, Callable[[str], list[str]]]:
-        """The one filter of this role."""
+        """Return the role's filter."""
         return {"backup_configuration": backup_configuration}

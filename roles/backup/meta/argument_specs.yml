@@ -3,42 +3,42 @@ argument_specs:
   main:
     short_description: Backups of database, files, flows and configuration
     description:
-      - pgBackRest for the database (full, differential, WAL), restic for all else; both encrypted with one passphrase.
-      - Runs on every database node; the timers act on the one that is Patroni's primary.
+      - Uses pgBackRest for the database (full, differential, WAL) and restic for everything else. One passphrase encrypts both.
+      - Runs on every database node. The timers act only on the Patroni primary.
     options: &options
       backup_enabled:
         type: bool
         default: false
-        description: Whether backups are made. Without them the role removes its timers.
+        description: Whether to take backups. If false, the role removes its timers.
       backup_site_name:
         type: str
         required: true
-        description: Name of the site; the stanza of pgBackRest and the host of restic's snapshots.
+        description: Site name, used as the pgBackRest stanza and as the host of restic's snapshots.
       backup_passphrase:
         type: str
         required: true
         no_log: true
-        description: Passphrase that encrypts all backups. Without it they are lost.
+        description: Passphrase that encrypts all backups. They cannot be restored without it.
       backup_patroni_url:
         type: str
         required: true
-        description: This node's own Patroni REST API; it says whether this node is the primary.
+        description: URL of the local Patroni REST API, which reports whether this node is the primary.
       backup_langflow_version:
         type: str
         required: true
-        description: LangFlow release that the cluster runs; noted in each backup, and compared before a restore.
+        description: LangFlow release that the cluster runs. It is recorded in each backup and compared before a restore.
       backup_target_directory:
         type: str
         default: ""
-        description: Directory for backups, the same on every database node and on storage of its own, such as an NFS mount.
+        description: Backup directory on separate storage, such as an NFS mount. All database nodes must share it.
       backup_target_s3:
         type: dict
         default: {}
-        description: Bucket for backups. Empty means none; otherwise all but region and ca_file are needed.
+        description: Backup bucket. Empty means none. Otherwise all keys except region and ca_file are required.
         options: &store
           endpoint:
             type: str
-            description: URL, https for backups.
+            description: Endpoint URL. The backup target requires https.
           region:
             type: str
             default: us-east-1
@@ -56,7 +56,7 @@ argument_specs:
           ca_file:
             type: str
             default: ""
-            description: CA of the endpoint. Empty means the system's store.
+            description: CA of the endpoint. Empty means the system trust store.
       backup_files_s3:
         type: dict
         default: {}
@@ -65,17 +65,17 @@ argument_specs:
       backup_files_directory:
         type: str
         default: ""
-        description: Directory with LangFlow's files, when they are in no bucket.
+        description: Directory with LangFlow's files, if they are not in a bucket.
       backup_files_owner_id:
         type: int
         default: 0
-        description: Number of the user and of the group that this directory belongs to. A share's server may give root no rights.
+        description: UID and GID of the owner of that directory. An NFS server may deny access to root.
       backup_configuration_directory:
         type: str
         default: ""
         description: >-
-          Inventory directory on the controller. Its vault stays as encrypted as it is; private keys in plain text and files with
-          passwords are left out, see docs/backup.md. Empty means none.
+          Inventory directory on the controller. The vault stays encrypted. Plaintext private keys and password files are excluded; see
+          docs/backup.md. Empty means none.
       backup_database_version:
         type: str
         default: "17"
@@ -95,7 +95,7 @@ argument_specs:
       backup_database_login:
         type: str
         default: langflow
-        description: Role that LangFlow logs in to its database with. The system's user postgres must get in as it over the socket.
+        description: LangFlow's database role. The system user postgres must be able to log in as this role over the Unix socket.
       backup_tls_ca_file:
         type: str
         default: /etc/langflow-ha/tls/ca.crt
@@ -111,19 +111,19 @@ argument_specs:
       backup_retention_database_days:
         type: int
         default: 28
-        description: Days back to which the database can be restored, to any moment, however many backups that takes.
+        description: Point-in-time recovery window in days, regardless of the number of backups.
       backup_retention_days:
         type: int
         default: 14
-        description: Days of which the last snapshot of files, flows and configuration is kept.
+        description: Number of daily snapshots of files, flows and configuration to keep.
       backup_retention_weeks:
         type: int
         default: 8
-        description: Weeks of which it is kept.
+        description: Number of weekly snapshots to keep.
       backup_retention_months:
         type: int
         default: 12
-        description: Months of which it is kept.
+        description: Number of monthly snapshots to keep.
       backup_full_calendar:
         type: str
         default: Sun *-*-* 02:00
@@ -147,31 +147,31 @@ argument_specs:
       backup_check_calendar:
         type: str
         default: "*:0/10"
-        description: When the way to the archive, gaps and ages are checked, and metrics written.
+        description: When to check WAL archiving, gaps and backup ages, and write the metrics.
       backup_verify_calendar:
         type: str
         default: Sat *-*-* 05:00
-        description: When every byte in the target is read and checked.
+        description: When to read and verify all data in the target.
       backup_prove_calendar:
         type: str
         default: Sun *-*-* 05:00
-        description: When the newest backup is restored beside the primary and compared with it.
+        description: When to run the restore test, which restores the newest backup next to the primary and compares the two.
       backup_random_delay_minutes:
         type: int
         default: 10
-        description: By how much at most a backup begins later, so that sites do not begin together.
+        description: Maximum random delay of a backup, so that sites do not start at the same time.
       backup_maximum_age_hours:
         type: dict
         default: {database: 30, files: 30, flows: 3, config: 30}
-        description: Kinds of backups that are made, and how old the newest of each may be.
+        description: The kinds of backup to take, and the maximum age of the newest backup of each kind.
       backup_archive_queue_max:
         type: str
         default: 4GiB
-        description: WAL that may wait for a target that is away before it is dropped. See docs/backup.md.
+        description: WAL that may queue while the target is unavailable. Further WAL is dropped. See docs/backup.md.
       backup_process_max:
         type: int
         default: 2
-        description: Processes that compress and send.
+        description: Number of processes for compression and transfer.
       backup_textfile_directory:
         type: str
         default: /var/lib/prometheus/node-exporter
@@ -183,11 +183,11 @@ argument_specs:
       backup_work_directory:
         type: str
         default: /var/lib/langflow-ha-backup
-        description: Copies that snapshots are taken of, and records. Needs the space of LangFlow's files when those are in a bucket.
+        description: Directory for staging copies and records. If LangFlow's files are in a bucket, it needs enough space for all of them.
       backup_scratch_port:
         type: int
         default: 5499
-        description: Port on 127.0.0.1 for a database that is restored beside the running one.
+        description: Port on 127.0.0.1 for a temporary database restored next to the running one.
       backup_memory_max:
         type: str
         default: 1G
@@ -197,5 +197,5 @@ argument_specs:
         default: true
         description: Hide tasks that handle secrets.
   first:
-    short_description: Begin a backup of each kind that has none
+    short_description: Start an initial backup of each kind that has none
     options: *options

@@ -1,5 +1,5 @@
 ---
-- name: Copy what is saved of the inventory
+- name: Copy the inventory files to the backup staging directory
   ansible.builtin.copy:
     src: "{{ backup_configuration_directory }}/{{ item }}"
     dest: "{{ backup_work_directory }}/config/{{ item | dirname }}/"
@@ -11,7 +11,7 @@
   diff: false
   loop: "{{ __backup_configuration }}"
 
-- name: Look for what is there besides
+- name: List the staged inventory files
   ansible.builtin.find:
     paths: "{{ backup_work_directory }}/config"
     recurse: true
@@ -19,8 +19,8 @@
     file_type: any
   register: __backup_configuration_there
 
-# Gone from the inventory, or never to be saved: what lies here is in the next backup.
-- name: Remove it
+# Everything in this directory goes into the next backup, so remove files that were deleted or are excluded.
+- name: Remove obsolete staged inventory files
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent

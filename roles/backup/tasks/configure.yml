@@ -1,11 +1,11 @@
 ---
-- name: Read whether the database's user is there (it is not in check mode on a fresh node)
+- name: Look up the postgres user (missing in check mode on a new node)
   ansible.builtin.getent:
     database: passwd
     key: postgres
     fail_key: false
 
-- name: Create the directories
+- name: Create the backup directories
   ansible.builtin.file:
     path: "{{ item.path }}"
     state: directory
@@ -21,19 +21,19 @@
     label: "{{ item.path }}"
   when: not ansible_check_mode or ansible_facts['getent_passwd']['postgres'] is not none
 
-- name: Prepare a directory as the target
+- name: Prepare the backup target directory
   ansible.builtin.import_tasks: target.yml
   when:
     - backup_target_directory | length > 0
     - not ansible_check_mode or ansible_facts['getent_passwd']['postgres'] is not none
 
-- name: See which directories are there
+- name: Check whether pgBackRest's configuration directory exists
   ansible.builtin.stat:
     path: /etc/pgbackrest
   register: __backup_pgbackrest
   when: ansible_check_mode
 
-- name: Configure what needs them
+- name: Configure the backup tools and units
   when: not ansible_check_mode or __backup_pgbackrest.stat.exists
   block:
     - name: Write pgBackRest's configuration
@@ -57,7 +57,7 @@
       diff: false
       no_log: "{{ backup_no_log }}"
 
-    - name: Write the keeper's configuration
+    - name: Write the langflow-ha-backup configuration
       ansible.builtin.template:
         src: backup.json.j2
         dest: /etc/langflow-ha/backup.json
@@ -69,11 +69,11 @@
       no_log: "{{ backup_no_log }}"
       when: not ansible_check_mode or __backup_code.stat.exists
 
-    - name: Put the site's configuration where it is saved from
+    - name: Stage the site's inventory for backup
       ansible.builtin.include_tasks: configuration.yml
       when: backup_configuration_directory | length > 0
 
-- name: Write the services
+- name: Write the backup service units
   ansible.builtin.template:
     src: langflow-ha-backup.service.j2
     dest: "/etc/systemd/system/{{ item.name }}"
@@ -85,7 +85,7 @@
     label: "{{ item.name }}"
   register: __backup_service_units
 
-- name: Write the timers
+- name: Write the backup timer units
   ansible.builtin.template:
     src: langflow-ha-backup.timer.j2
     dest: "/etc/systemd/system/langflow-ha-backup-{{ item.name }}.timer"

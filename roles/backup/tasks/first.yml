@@ -1,7 +1,7 @@
 ---
-# A new site must not be without one until the timers come round. After the restarts: PostgreSQL archives only from then on where backups
-# were switched on later, and pgBackRest refuses a backup before.
-- name: Ask which kinds have no backup yet
+# A new site needs backups before the timers first fire. Runs after the restarts: if backups were enabled later, PostgreSQL archives WAL only after a
+# restart, and pgBackRest refuses to back up until then.
+- name: List the existing backups
   ansible.builtin.command:
     cmd: "{{ __backup_command }} list"
   register: __backup_told
@@ -9,8 +9,8 @@
   run_once: true
   when: not ansible_check_mode
 
-# Only the primary's goes on from here.
-- name: Begin the first backups
+# The services do nothing except on the primary.
+- name: Start the initial backups
   ansible.builtin.systemd_service:
     name: "{{ item.service }}"
     state: started

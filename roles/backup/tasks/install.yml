@@ -1,5 +1,5 @@
 ---
-- name: Refuse settings that cannot work
+- name: Validate the backup settings
   ansible.builtin.assert:
     that: item.that
     fail_msg: "{{ item.message }}"
@@ -27,7 +27,7 @@
     __backup_packages: [pgbackrest, restic, rclone]
   when: __backup_packages is not subset(ansible_facts['packages'] | default({}))
 
-- name: See whether the kit's code is here
+- name: Check whether the kit's code is installed
   ansible.builtin.stat:
     path: "{{ backup_code }}"
   register: __backup_code
@@ -41,7 +41,7 @@
     group: root
     mode: "0755"
 
-- name: Install the checker of pgBackRest's configuration
+- name: Install the pgBackRest configuration validator
   ansible.builtin.copy:
     src: pgbackrest-check-config
     dest: /usr/local/lib/langflow-ha/pgbackrest-check-config
@@ -51,7 +51,7 @@
   # In check mode the directory may not be there yet.
   when: not ansible_check_mode or __backup_code.stat.exists
 
-- name: Install the command
+- name: Install the langflow-ha-backup command
   ansible.builtin.template:
     src: langflow-ha-backup.j2
     dest: "{{ __backup_command }}"

@@ -1,20 +1,20 @@
 ---
-- name: Install
+- name: Install the backup tools
   ansible.builtin.include_tasks: install.yml
   when: backup_enabled
 
-- name: Configure
+- name: Configure the backups
   ansible.builtin.include_tasks: configure.yml
   when: backup_enabled
 
-- name: Make the repositories
+- name: Create the backup repositories
   ansible.builtin.include_tasks: repositories.yml
   when: backup_enabled
 
-- name: Start the timers
+- name: Start the backup timers
   ansible.builtin.include_tasks: service.yml
   when: backup_enabled
 
-- name: Remove the timers
+- name: Remove the backup timers
   ansible.builtin.include_tasks: remove.yml
   when: not backup_enabled

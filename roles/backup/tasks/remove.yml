@@ -1,11 +1,11 @@
 ---
-- name: Look for units
+- name: Find the backup units
   ansible.builtin.find:
     paths: /etc/systemd/system
     patterns: ["langflow-ha-backup*.service", "langflow-ha-backup*.timer"]
   register: __backup_leftover
 
-- name: Stop the timers
+- name: Stop the backup timers
   ansible.builtin.systemd_service:
     name: "{{ item.path | basename }}"
     state: stopped
@@ -14,7 +14,7 @@
   loop_control:
     label: "{{ item.path | basename }}"
 
-- name: Remove the units
+- name: Remove the backup units
   ansible.builtin.file:
     path: "{{ item.path }}"
     state: absent

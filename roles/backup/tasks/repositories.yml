@@ -1,6 +1,6 @@
 ---
-# Only the primary answers with anything but "nothing to do".
-- name: Ask what the target lacks
+# Every node except the primary answers "nothing to do".
+- name: Check the backup target for missing repositories
   ansible.builtin.command:
     cmd: "{{ __backup_command }} init --check"
   register: __backup_lacks
@@ -8,7 +8,7 @@
   check_mode: false
   when: not ansible_check_mode or __backup_code.stat.exists and __backup_pgbackrest.stat.exists
 
-- name: Make the repositories
+- name: Create the backup repositories
   ansible.builtin.command:
     cmd: "{{ __backup_command }} init"
   changed_when: true
@@ -16,7 +16,7 @@
     - "'changed' in __backup_lacks.stdout | default('')"
     - not ansible_check_mode
 
-- name: See that every node reads the same target
+- name: Check that every node reads the same backup target
   ansible.builtin.command:
     cmd: "{{ __backup_command }} reach"
   changed_when: false

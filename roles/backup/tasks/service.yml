@@ -1,13 +1,13 @@
 ---
-# One question for all of them instead of a module each.
-- name: Ask which timers run, and at boot
+# One systemctl call is faster than one module call per timer.
+- name: Read the state of the backup timers
   ansible.builtin.command:
     argv: "{{ ['systemctl', 'show', '--property=Id,ActiveState,UnitFileState'] + __backup_timer_names }}"
   register: __backup_states
   changed_when: false
   check_mode: false
 
-- name: Start the timers
+- name: Start and enable the backup timers
   ansible.builtin.systemd_service:
     name: "langflow-ha-backup-{{ item.name }}.timer"
     state: started

@@ -1,11 +1,11 @@
 ---
-- name: See whose the database's backups are
+- name: Read the owner of the pgBackRest repository
   ansible.builtin.stat:
     path: "{{ backup_target_directory }}/pgbackrest"
     follow: true
   register: __backup_shared_directory
 
-- name: Refuse to take them from the other nodes
+- name: Check that the postgres UID matches the repository's owner
   ansible.builtin.assert:
     that: __backup_shared_directory.stat.uid in [0, ansible_facts['getent_passwd']['postgres'][1] | int]
     fail_msg: >-
@@ -15,8 +15,8 @@
     quiet: true
   when: __backup_shared_directory.stat.exists
 
-# No group: its number may differ from node to node.
-- name: Create the directories in the target
+# Sets no group, because the GID may differ between nodes.
+- name: Create the directories in the backup target
   ansible.builtin.file:
     path: "{{ backup_target_directory }}/{{ item.name }}"
     state: directory

@@ -12,7 +12,7 @@ __backup_jobs:
 __backup_timer_names: >-
   {{ __backup_jobs | map(attribute='name') | map('regex_replace', '^', 'langflow-ha-backup-') | map('regex_replace', '$', '.timer') }}
 __backup_configuration: "{{ backup_configuration_directory | backup_configuration }}"
-# One for all backups, one for the commands that look at them; which one is the instance's name.
+# One template unit takes backups, and the other checks them. The instance name selects the job.
 __backup_services:
   - {name: langflow-ha-backup-run@.service, command: run %i}
   - {name: langflow-ha-backup@.service, command: "%i"}
@@ -25,7 +25,7 @@ __backup_wanted_jobs: >-
   {{- jobs -}}
 __backup_store_defaults: {region: us-east-1, ca_file: ""}
 __backup_store_keys: [endpoint, region, bucket, access_key, secret_key, ca_file]
-# Of each bucket that is given, which of the keys that it needs are there.
+# For each configured bucket, the required keys that are present.
 __backup_stores: >-
   {%- set found = [] -%}
   {%- for store in [backup_target_s3, backup_files_s3] if store -%}

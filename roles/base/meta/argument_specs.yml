@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: What every node needs before a component is installed
+    short_description: Prepare a node before any component is installed
     options:
       base_packages:
         description: Packages installed on every node.
@@ -12,7 +12,7 @@ argument_specs:
           - iproute2
           - sudo
       base_operators:
-        description: Accounts for the people who run the site. They may use sudo.
+        description: Accounts for the site's operators, with sudo access.
         type: list
         elements: dict
         default: []
@@ -26,17 +26,17 @@ argument_specs:
             type: str
             required: true
       base_apt_mirror:
-        description: Debian mirror (URI without the release). Empty leaves the node's package sources as they are, also after a mirror.
+        description: Debian mirror (URI without the release). Empty leaves the node's package sources unchanged, even if a mirror was set earlier.
         type: str
         default: ""
       base_apt_security_mirror:
-        description: Mirror of Debian's security archive. Empty leaves it out when a mirror is set.
+        description: Mirror of Debian's security archive. If this is empty and base_apt_mirror is set, the security archive is not used.
         type: str
         default: ""
       base_package_archive:
         description: >-
-          Tar on the controller with a signed flat package repository, and its `.sha256` beside it. It is copied to the node, and apt
-          uses nothing else while this is set. Empty for none.
+          Tar file on the controller with a signed flat package repository, next to its `.sha256` file. It is copied to the node and becomes apt's
+          only source. Empty means none.
         type: str
         default: ""
       base_http_proxy:
@@ -49,12 +49,12 @@ argument_specs:
         elements: str
         default: []
       base_extra_ca_certificates:
-        description: PEM files on the controller with certificate authorities that the nodes shall trust. A file may hold several.
+        description: PEM files on the controller with CA certificates for the nodes to trust. A file may contain several certificates.
         type: list
         elements: str
         default: []
       base_time_sync_enabled:
-        description: Whether chrony keeps the clock. Leases and certificates depend on it; switch it off only where the hypervisor does it.
+        description: Whether chrony synchronises the clock. Leases and certificates depend on it, so disable it only if the hypervisor sets the time.
         type: bool
         default: true
       base_ntp_servers:
@@ -78,9 +78,8 @@ argument_specs:
             required: true
       base_sysctl:
         description: >-
-          Kernel settings. tcp_retries2 8 gives up on a silent peer after about 100 s instead of 15 minutes,
-          so that connections to a lost host do not linger; listening queues hold a burst of reconnects after a failover;
-          overcommit lets a store fork to save its data while memory is well used.
+          Kernel parameters. tcp_retries2=8 drops connections to a lost host after about 100 s instead of 15 minutes. somaxconn absorbs the burst of
+          reconnects after a failover. overcommit_memory lets Valkey fork to save its data when memory use is high.
         type: dict
         default:
           net.core.somaxconn: "4096"
@@ -88,7 +87,7 @@ argument_specs:
           vm.overcommit_memory: "1"
       base_session_cpu_weight:
         description: >-
-          CPU weight of all that comes by SSH: playbooks, drills, people. It counts on a busy node only. With systemd's 100,
-          a playbook takes half of such a node from all services together.
+          CPU weight of SSH sessions, including playbooks and drills. It matters only on a busy node. With systemd's default of 100, a playbook gets
+          as much CPU as all services together.
         type: int
         default: 50

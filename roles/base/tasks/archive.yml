@@ -1,6 +1,6 @@
 ---
-# Packages from an archive that lies on the node: nothing has to listen anywhere, and no node needs another one for it.
-- name: Read the archive and its digest on the controller
+# Each node has a local copy of the package archive, so it needs no repository server and no other node.
+- name: Read the package archive's checksum on the controller
   ansible.builtin.stat:
     path: "{{ base_package_archive }}"
     checksum_algorithm: sha256
@@ -12,7 +12,7 @@
   vars:
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: Refuse an archive that is not the promised one
+- name: Verify the package archive's checksum
   ansible.builtin.assert:
     that: __base_archive_source.stat.checksum | default('missing') == __base_archive_sha256
     fail_msg: >-
@@ -22,13 +22,13 @@
       Open the kit's archive again (docs/airgap.md); it has to be made with `--os` for every operating system of the nodes.
     quiet: true
 
-- name: See whether the node has it complete
+- name: Check whether the package archive is fully unpacked on the node
   ansible.builtin.stat:
     path: "{{ __base_archive_directory }}/.complete"
   register: __base_archive_complete
 
-# Without it apt could only say what it would install from elsewhere.
-- name: Refuse a check before the node has it
+# Without the archive, apt would report packages from other sources.
+- name: Refuse check mode until the package archive is on the node
   ansible.builtin.assert:
     that: __base_archive_complete.stat.exists
     fail_msg: >-
@@ -37,7 +37,7 @@
     quiet: true
   when: ansible_check_mode
 
-- name: Create its directory
+- name: Create the package archive's directory
   ansible.builtin.file:
     path: "{{ __base_archive_directory }}"
     state: directory
@@ -45,7 +45,7 @@
     group: root
     mode: "0755"
 
-- name: Copy and unpack the archive
+- name: Copy and unpack the package archive
   ansible.builtin.unarchive:
     src: "{{ base_package_archive }}"
     dest: "{{ __base_archive_directory }}"
@@ -53,9 +53,8 @@
     group: root
   when: not __base_archive_complete.stat.exists
 
-# In a directory of its own, and apt looks at that alone: the node's own sources stay as they are, for the day that the
-# variable is emptied.
-- name: Create the directory of its source
+# apt reads only this separate directory. The node's own sources stay untouched, and apply again when the variable is cleared.
+- name: Create the apt sources directory for the package archive
   ansible.builtin.file:
     path: "{{ __base_archive_sources }}"
     state: directory
@@ -63,7 +62,7 @@
     group: root
     mode: "0755"
 
-- name: Point apt at the archive
+- name: Point apt at the package archive
   ansible.builtin.template:
     src: archive.sources.j2
     dest: "{{ __base_archive_sources }}/archive.sources"
@@ -71,7 +70,7 @@
     group: root
     mode: "0644"
 
-- name: Switch the other sources off
+- name: Disable the other apt sources
   ansible.builtin.template:
     src: apt-archive.conf.j2
     dest: "{{ __base_archive_switch }}"
@@ -79,13 +78,13 @@
     group: root
     mode: "0644"
 
-- name: Look for older archives
+- name: Find older package archives
   ansible.builtin.find:
     paths: "{{ __base_archive_root }}"
     file_type: directory
   register: __base_archive_all
 
-- name: Remove older archives
+- name: Remove older package archives
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent

@@ -1,5 +1,5 @@
 ---
-- name: Create the directory of the site's authorities
+- name: Create the directory for the site's CA certificates
   ansible.builtin.file:
     path: "{{ __base_authorities }}"
     state: directory
@@ -7,7 +7,7 @@
     group: root
     mode: "0755"
 
-- name: Install the extra certificate authorities
+- name: Install the extra CA certificates
   ansible.builtin.copy:
     src: "{{ item.0 }}"
     dest: "{{ item.1 }}"
@@ -18,20 +18,21 @@
   loop_control:
     label: "{{ item.0 }}"
 
-- name: Look for those of before
+- name: Find the installed site CA certificates
   ansible.builtin.find:
     paths: "{{ __base_authorities }}"
     patterns: site-*.crt
   register: __base_authorities_there
 
-- name: Remove those that the inventory no longer has
+- name: Remove CA certificates that are no longer in the inventory
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent
   loop: "{{ __base_authorities_there.files | map(attribute='path') | difference(__base_authority_files) }}"
 
-# The directory is as old as the last file that came or went. Where the package ca-certificates is missing nothing is found: it reads them when it comes.
-- name: Look for a change that the system's list has not followed
+# The directory's mtime changes when a file is added or removed. Without the ca-certificates package this finds nothing; the package reads the files
+# when it is installed.
+- name: Check for a pending update of the system trust store
   ansible.builtin.import_role:
     name: unread
   vars:

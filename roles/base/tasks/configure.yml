@@ -18,11 +18,11 @@
     label: "{{ item.name }}"
   when: not ansible_check_mode
 
-- name: Import the names of the nodes
+- name: Configure the cluster's host names
   ansible.builtin.import_tasks: names.yml
   when: base_hosts | length > 0
 
-- name: Import the share of logins
+- name: Configure the CPU weight of SSH sessions
   ansible.builtin.import_tasks: sessions.yml
 
 - name: Set the kernel parameters
@@ -37,7 +37,7 @@
   loop_control:
     label: "{{ item.key }}"
 
-- name: Name the time servers
+- name: Configure chrony's time servers
   ansible.builtin.copy:
     dest: /etc/chrony/sources.d/site.sources
     content: |
@@ -52,7 +52,7 @@
     - base_ntp_servers | length > 0
   notify: Reread the time servers
 
-- name: Forget those that the inventory no longer has
+- name: Remove time servers that are no longer in the inventory
   ansible.builtin.file:
     path: /etc/chrony/sources.d/site.sources
     state: absent

@@ -1,5 +1,5 @@
 ---
-# Apt takes a second to say that nothing is missing. With this fact the roles ask it only when something is.
+# apt takes a second even when nothing is missing. With these facts, roles call apt only for missing packages.
 - name: Read which packages are installed
   ansible.builtin.package_facts:
     manager: apt

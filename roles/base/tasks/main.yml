@@ -1,12 +1,12 @@
 ---
-- name: Import the package sources
+- name: Configure the package sources
   ansible.builtin.import_tasks: sources.yml
 
-- name: Import the installation
+- name: Install the base packages
   ansible.builtin.import_tasks: install.yml
 
-- name: Import the configuration
+- name: Configure the base system
   ansible.builtin.import_tasks: configure.yml
 
-- name: Import the services
+- name: Start the base services
   ansible.builtin.import_tasks: service.yml

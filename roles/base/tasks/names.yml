@@ -1,11 +1,11 @@
 ---
-# With `manage_etc_hosts` cloud-init writes the hosts file anew from its template at every start of the node.
+# With `manage_etc_hosts`, cloud-init regenerates the hosts file from its template on every boot.
 - name: Look for cloud-init's template of the hosts file
   ansible.builtin.stat:
     path: "{{ __base_hosts_template }}"
   register: __base_cloud_hosts
 
-- name: Write the names of the nodes
+- name: Write the node names to the hosts file
   # Written in place: a container's hosts file is a mount point, which cannot be replaced.
   ansible.builtin.blockinfile:
     path: "{{ item }}"

@@ -1,6 +1,6 @@
 ---
-# The address may have a password in it. apt reads this as root and hands it to those who fetch; other users are told that they cannot.
-- name: Write the proxy that apt uses
+# The URL may contain a password. apt reads the file as root and passes it to its download helpers; other users get a permission warning.
+- name: Write apt's proxy configuration
   ansible.builtin.template:
     src: apt-proxy.conf.j2
     dest: "{{ __base_proxy_file }}"
@@ -10,7 +10,7 @@
   diff: false
   when: base_http_proxy | length > 0
 
-- name: Remove the one that the inventory no longer has
+- name: Remove apt's proxy configuration if no proxy is set
   ansible.builtin.file:
     path: "{{ __base_proxy_file }}"
     state: absent

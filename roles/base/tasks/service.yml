@@ -1,11 +1,11 @@
 ---
-- name: Look for the time service
+- name: Check whether chrony is installed
   ansible.builtin.stat:
     path: /usr/lib/systemd/system/chrony.service
   register: __base_chrony
   when: ansible_check_mode
 
-- name: Keep the clock
+- name: Start and enable chrony
   ansible.builtin.systemd_service:
     name: chrony.service
     state: started

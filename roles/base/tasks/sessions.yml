@@ -1,6 +1,6 @@
 ---
-# Without pam_systemd a login stays in the SSH server's unit; with it, it moves to the users' slice.
-- name: Create the directories for the share of logins
+# Without pam_systemd, a session stays in ssh.service. With it, the session moves to user.slice.
+- name: Create the drop-in directories for SSH sessions
   ansible.builtin.file:
     path: /etc/systemd/system/{{ item }}.d
     state: directory
@@ -9,7 +9,7 @@
     mode: "0755"
   loop: [ssh.service, user.slice]
 
-- name: Let playbooks and logins give way to what serves
+- name: Lower the CPU weight of SSH sessions and playbooks
   ansible.builtin.template:
     src: sessions.conf.j2
     dest: /etc/systemd/system/{{ item }}.d/langflow-ha.conf

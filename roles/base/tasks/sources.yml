@@ -1,9 +1,9 @@
 ---
-# The authorities come first: a mirror inside the site is often signed by one of them.
-- name: Import the extra certificate authorities
+# CA certificates come first, because an internal mirror often uses one of them.
+- name: Configure the extra CA certificates
   ansible.builtin.import_tasks: authorities.yml
 
-- name: Trust them before the first download
+- name: Update the trust store before the first download
   ansible.builtin.meta: flush_handlers
 
 - name: Point apt at the mirror
@@ -21,14 +21,14 @@
     state: absent
   when: base_apt_mirror | length > 0
 
-- name: Import the proxy that apt uses
+- name: Configure apt's proxy
   ansible.builtin.import_tasks: proxy.yml
 
-- name: Import the package archive
+- name: Configure the offline package archive
   ansible.builtin.import_tasks: archive.yml
   when: base_package_archive | length > 0
 
-- name: Switch the node's own sources on again without an archive
+- name: Restore the node's own apt sources if no archive is set
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent
@@ -44,7 +44,7 @@
     patterns: "*_Packages*"
   register: __base_package_lists
 
-# By their age, which also tells what a run changed that was cut off before it came here.
+# Comparing mtimes also detects changes made by an interrupted run.
 - name: Look for package sources that apt has not read
   ansible.builtin.command:
     argv: [find, "{{ __base_apt_settings }}", -newer, "{{ __base_apt_lists }}"]
@@ -53,7 +53,7 @@
   failed_when: __base_sources_unread.rc not in [0, 1]
   check_mode: false
 
-# Also in check mode: fresh cloud images come without lists, and apt could then not say what it would install.
+# Also runs in check mode: new cloud images have no package lists, and apt needs them to report what it would install.
 - name: Refresh the package lists
   ansible.builtin.apt:
     update_cache: true

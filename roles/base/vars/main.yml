@@ -10,7 +10,7 @@ __base_archive_root: /var/lib/langflow-ha-packages
 __base_archive_sha256: >-
   {{ (lookup('ansible.builtin.file', base_package_archive ~ '.sha256') if (base_package_archive ~ '.sha256') is file else '')
      | split | first | default('') }}
-# By its digest: another archive never meets files of the one before.
+# Named by checksum, so that files from different archives never mix.
 __base_archive_directory: "{{ __base_archive_root }}/{{ __base_archive_sha256[:12] }}"
 __base_archive_sources: /etc/apt/langflow-ha-sources.d
 __base_archive_switch: /etc/apt/apt.conf.d/80-langflow-ha-packages

@@ -1,7 +1,7 @@
 ---
 # Required, so without a default here: bundle_command.
 
-# Empty is refused, with the way to a key.
+# An empty value fails with instructions for creating a key.
 bundle_key: ""
 bundle_systems: [debian13]
 bundle_controller_systems: [debian13]

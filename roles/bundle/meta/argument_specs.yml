@@ -1,10 +1,10 @@
 ---
 argument_specs:
   main:
-    short_description: One signed archive that a site without a network deploys from
+    short_description: Build a signed archive for deploying an air-gapped site
     options:
       bundle_key:
-        description: SSH key that signs the archive (file on the controller), or its public half when an agent or a token has the key.
+        description: SSH key file on the controller that signs the archive. Give the public key if an agent or a hardware token holds the private key.
         type: str
         default: ""
       bundle_command:
@@ -22,21 +22,21 @@ argument_specs:
         elements: str
         default: [debian13]
       bundle_components:
-        description: Parts of the site that packages and programs are for. Empty for all but the store of logs and the collector of traces.
+        description: Components to include packages and binaries for. Empty means all except the log store and the trace collector.
         type: list
         elements: str
         default: []
       bundle_langflow_versions:
-        description: Releases of LangFlow. Empty for the kit's own.
+        description: LangFlow releases to include. Empty means the kit's default.
         type: list
         elements: str
         default: []
       bundle_inventory:
-        description: Inventory of a site with Python packages of its own. Empty for stock LangFlow.
+        description: Inventory of a site that has extra Python packages. Empty means stock LangFlow.
         type: str
         default: ""
       bundle_packages:
-        description: Further Debian packages, such as `linux-image-amd64` for updates of the nodes' kernel.
+        description: Additional Debian packages, such as `linux-image-amd64` for kernel updates.
         type: list
         elements: str
         default: []
@@ -46,10 +46,10 @@ argument_specs:
         elements: str
         default: []
       bundle_output:
-        description: The archive's path. Empty for a name below `.artefacts/archives`.
+        description: Path of the archive. Empty means a generated name in `.artefacts/archives`.
         type: str
         default: ""
       bundle_again:
-        description: Whether to make an archive again, with today's packages, when it is there.
+        description: Whether to rebuild an existing archive with the current packages.
         type: bool
         default: false

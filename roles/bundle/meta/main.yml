@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: bundle
   author: langflow-ha
-  description: Makes one signed archive that a site without a network deploys from
+  description: Builds a signed archive for deploying an air-gapped site
   license: Apache-2.0
   min_ansible_version: "2.19"
   platforms:

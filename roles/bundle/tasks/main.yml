@@ -1,3 +1,3 @@
 ---
-- name: Import the making of the archive
+- name: Build the offline bundle
   ansible.builtin.import_tasks: make.yml

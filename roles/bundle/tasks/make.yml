@@ -1,5 +1,5 @@
 ---
-- name: Check that there is a key
+- name: Check that the bundle's signing key exists
   ansible.builtin.assert:
     that: bundle_key is file
     fail_msg: >-
@@ -7,15 +7,15 @@
       `ssh-keygen -t ed25519 -f KEY`, give the playbook `-e bundle_key=KEY`, and carry KEY.pub to the site by a way that you trust.
     quiet: true
 
-- name: Make the archive
+- name: Build the signed bundle archive
   ansible.builtin.command:
     argv: "{{ __bundle_argv + (['--plan'] if ansible_check_mode else []) }}"
-  # The variable may name another site than this run's.
+  # Clear the variable, because it may point to a different site.
   environment: {ANSIBLE_INVENTORY: ""}
   register: __bundle_made
   changed_when: "' would be made' in __bundle_made.stdout or 'carry it over' in __bundle_made.stdout"
   check_mode: false
 
-- name: Tell what it is made of
+- name: Show the bundle's contents
   ansible.builtin.debug:
     msg: "{{ __bundle_made.stdout_lines }}"

@@ -2,7 +2,7 @@
 canary_node: ""
 # Percent of all requests.
 canary_share: 10
-# 0 = put it there and compare later (langflow-ha canary).
+# 0 = deploy the canary now and compare later (langflow-ha canary).
 canary_minutes: 10
 canary_requests: 200
 canary_decide: false

@@ -1,28 +1,28 @@
 ---
 argument_specs:
   main:
-    short_description: Decides whether a node may be a canary
+    short_description: Check whether a node can be a canary
     description:
       - Runs on the LangFlow nodes, changes nothing, and puts the node into the group C(canary_here).
     options: &options
       canary_node:
-        description: Name of the node that tries the version.
+        description: Name of the node that runs the new version.
         type: str
         default: ""
       canary_share:
-        description: Percent of all requests that it gets, from 1 to less than an equal share.
+        description: Percentage of all requests that the canary gets. At least 1, and less than an equal share.
         type: float
         default: 10
       canary_minutes:
-        description: How long it is used before it is compared with the rest; 0 compares nothing.
+        description: Minutes that the canary serves before it is compared with the other nodes. 0 skips the comparison.
         type: float
         default: 10
       canary_requests:
-        description: Requests to it, and to the rest, without which there is no verdict but "undecided".
+        description: Minimum number of requests to the canary, and to the other nodes. With fewer, the verdict is "undecided".
         type: int
         default: 200
       canary_decide:
-        description: Whether playbooks/canary.yml promotes or aborts by the verdict itself. It fails where that is undecided.
+        description: Whether playbooks/canary.yml promotes or aborts automatically. It fails if the verdict is "undecided".
         type: bool
         default: false
       canary_nodes:
@@ -31,11 +31,11 @@ argument_specs:
         elements: str
         default: []
       canary_policy:
-        description: How the balancers deal out requests (C(haproxy_backend_policy)). Only with balance there are shares.
+        description: Load balancing policy (C(haproxy_backend_policy)). Only balance supports traffic shares.
         type: str
         default: balance
       canary_agent:
-        description: The command on the nodes that speaks to the health agent.
+        description: The health agent's command on the nodes.
         type: path
         default: /usr/local/bin/langflow-ha
       canary_command:
@@ -43,31 +43,31 @@ argument_specs:
         type: path
         required: true
       canary_inventory:
-        description: The inventory that it is given.
+        description: Inventory passed to C(canary_command).
         type: path
         required: true
   put:
-    short_description: Tell the node's health agent its share
+    short_description: Set the canary's traffic share in its health agent
     options: *options
   compare:
-    short_description: Wait, and compare the node with the rest
+    short_description: Wait, then compare the canary with the other nodes
     options: *options
   tell:
-    short_description: Say by which commands it goes on; fails when canary_decide is set and nothing was decided
+    short_description: Show the commands to promote or abort; fail if canary_decide is set and nothing was decided
     options:
       <<: *options
       canary_version:
-        description: Version that the node tries.
+        description: Version that the canary runs.
         type: str
         default: ""
       canary_former_version:
-        description: Version that the others have.
+        description: Version that the other nodes run.
         type: str
         default: ""
   lift:
-    short_description: Give the node its full share back
+    short_description: Restore the node's full traffic share
     options:
       canary_agent:
-        description: The command on the nodes that speaks to the health agent.
+        description: The health agent's command on the nodes.
         type: path
         default: /usr/local/bin/langflow-ha

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: canary
   author: langflow-ha
-  description: The share of traffic of a node that tries another version, and the comparison with the rest
+  description: Sets the traffic share of a canary node and compares it with the other nodes
   license: Apache-2.0
   min_ansible_version: "2.19"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Refuse what cannot be a canary
+- name: Validate the canary settings
   ansible.builtin.assert:
     that: item.that
     fail_msg: "Nothing was changed. {{ item.message }}"

@@ -1,10 +1,10 @@
 ---
-- name: Let people use it
+- name: Wait while the canary serves traffic
   ansible.builtin.pause:
     seconds: "{{ (canary_minutes | float * 60) | int }}"
 
-# Exit codes: 0 promote, 1 abort, 3 undecided; 2: a balancer could not be asked, which is no reason to leave an operator without a word.
-- name: Compare it with the rest
+# Exit codes: 0 promote, 1 abort, 3 undecided. 2 means that a balancer could not be queried; continue, so that the operator still gets a report.
+- name: Compare the canary with the other nodes
   ansible.builtin.command:
     argv:
       - "{{ canary_command }}"
@@ -20,7 +20,7 @@
   become: false
   delegate_to: localhost
 
-- name: Say what was seen
+- name: Show the canary comparison
   ansible.builtin.debug:
     msg: "{{ __canary_lines }}"
 

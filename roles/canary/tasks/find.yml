@@ -1,5 +1,5 @@
 ---
-- name: Ask its health agent
+- name: Query the health agent for the canary state
   ansible.builtin.command:
     argv: ["{{ canary_agent }}", canary, show]
   register: __canary_shown
@@ -7,7 +7,7 @@
   changed_when: false
   check_mode: false
 
-- name: Refuse an agent that knows no shares
+- name: Refuse a health agent without canary support
   ansible.builtin.assert:
     that: __canary_shown.rc == 0
     fail_msg: >-
@@ -15,7 +15,7 @@
       run playbooks/site.yml first, with langflow_version as it was.
     quiet: true
 
-- name: Group it
+- name: Add the canary node to the canary_here group
   ansible.builtin.group_by:
     key: canary_here
   changed_when: false

@@ -1,13 +1,13 @@
 ---
-# The agent of an older kit knows no shares, so that node has all of its own.
-- name: Ask the node's health agent
+# An agent from an older kit has no canary support, so its node already has a full share.
+- name: Query the health agent for the canary state
   ansible.builtin.command:
     argv: ["{{ canary_agent }}", canary, show]
   register: __canary_shown
   failed_when: false
   changed_when: false
 
-- name: Tell it that the share is a full one
+- name: Restore the node's full traffic share
   ansible.builtin.command:
     argv: ["{{ canary_agent }}", canary, "off"]
   changed_when: true

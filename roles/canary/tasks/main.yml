@@ -1,7 +1,7 @@
 ---
-- name: Check the variables
+- name: Validate the canary variables
   ansible.builtin.import_tasks: check.yml
 
-- name: Find the node
+- name: Find the canary node
   ansible.builtin.include_tasks: find.yml
   when: inventory_hostname == canary_node

@@ -1,5 +1,5 @@
 ---
-- name: Ask its health agent
+- name: Query the health agent for the canary state
   ansible.builtin.command:
     argv: ["{{ canary_agent }}", canary, show]
   register: __canary_shown

@@ -1,6 +1,6 @@
 ---
 # Parameters: canary_version, canary_former_version.
-- name: Say how it goes on
+- name: Show the commands to promote or abort the canary
   ansible.builtin.debug:
     msg:
       - >-
@@ -12,7 +12,7 @@
         (and set langflow_version back in the inventory)
       - "compare again: langflow-ha canary --inventory {{ canary_inventory }} --minutes 60"
 
-- name: Fail where it should have been decided and was not
+- name: Fail if the automatic canary decision was inconclusive
   ansible.builtin.assert:
     that: not canary_decide | bool or __canary_verdict == 'promote'
     fail_msg: >-

@@ -1,5 +1,5 @@
 ---
-# What the agent answers is a percentage of a full share, and the others have one each.
+# The agent reports its weight as a percentage of a full share. Every other node has a full share.
 __canary_weight: >-
   {{ [1, (100 * (canary_share | float) * (canary_nodes | length - 1) / (100 - (canary_share | float))) | round | int] | max }}
 __canary_equal: "{{ (100 / ([canary_nodes | length, 1] | max)) | round(1) }}"

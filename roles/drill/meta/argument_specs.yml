@@ -1,32 +1,31 @@
 ---
 argument_specs:
   main:
-    short_description: Runs drills from the controller and says how they ended
+    short_description: Run drills from the controller and report the results
     options:
       drill_ids:
         description: >-
-          Drills to run, by the names that `langflow-ha drill list` shows; on a command line separated by commas. Empty
-          means those of `drill_profile`.
+          Drills to run, as named by `langflow-ha drill list`. Separate them with commas on the command line. Empty means the drills of `drill_profile`.
         type: list
         elements: str
         default: []
       drill_profile:
-        description: Which drills, when none is named.
+        description: Set of drills to run if `drill_ids` is empty.
         type: str
         choices: [short, full]
         default: short
       drill_repeat:
-        description: Repetitions of each drill. With 0 as many as the catalogue says.
+        description: Repetitions of each drill. 0 uses the catalogue's number.
         type: int
         default: 1
       drill_yes_production:
         description: >-
-          Name or virtual IPv4 address of the site, to run on a production site without being asked. A playbook cannot ask. The
-          name langflow, which every new inventory has, is not enough.
+          Site name or virtual IPv4 address that confirms a run on a production site, because the playbook cannot prompt. The default site name,
+          langflow, is not accepted.
         type: str
         default: ""
       drill_inventory:
-        description: Inventory of the site that is put to the test.
+        description: Inventory of the site to test.
         type: path
         required: true
       drill_command:
@@ -34,6 +33,6 @@ argument_specs:
         type: path
         required: true
       drill_vault_password_file:
-        description: File with the vault's password on the controller. Empty means the one that the environment names.
+        description: Vault password file on the controller. Empty means the file set in the environment.
         type: str
         default: ""

@@ -1,5 +1,5 @@
 ---
-# Check mode is the drills' own --plan: it asks the nodes, breaks nothing, and its exit codes mean the same.
+# Check mode maps to --plan, which queries the nodes, injects no fault and uses the same exit codes.
 - name: Run the drills, or plan them in check mode
   ansible.builtin.command:
     argv: >-
@@ -10,18 +10,18 @@
          + (['--vault-password-file', drill_vault_password_file] if drill_vault_password_file else [])
          + (['--plan'] if ansible_check_mode else []) }}
   environment:
-    # The table of results is made for a terminal of this width.
+    # The results table is formatted for this terminal width.
     COLUMNS: "110"
   register: __drill_run
   check_mode: false
   changed_when: not ansible_check_mode and __drill_run.rc != 2
   failed_when: __drill_run.rc not in [0, 1, 2, 3]
 
-- name: Show what happened
+- name: Show the drill results
   ansible.builtin.debug:
     msg: "{{ __drill_run.stdout_lines + __drill_run.stderr_lines }}"
 
-- name: Judge the drills
+- name: Fail unless all drills passed
   ansible.builtin.assert:
     that: __drill_run.rc == 0
     quiet: true

@@ -1,14 +1,14 @@
 ---
 argument_specs:
   main:
-    short_description: Runs a harmless drill every month, inside a maintenance window
+    short_description: Run a low-risk drill every month in a maintenance window
     options:
       drill_schedule_enabled:
         description: Whether the timer runs. Turning it off stops the timer and leaves the units.
         type: bool
         default: false
       drill_schedule_drill:
-        description: Which drill. Only those whose fault systemd mends within a second can be chosen.
+        description: The drill to run. Only drills from which systemd recovers within a second are allowed.
         type: str
         choices: [none, haproxy-kill, keepalived-kill, langflow-kill]
         default: haproxy-kill
@@ -21,19 +21,19 @@ argument_specs:
         type: str
         default: Sun *-*-01..07 03:00:00
       drill_schedule_window_minutes:
-        description: How long the window stays open. A drill that could not end inside it is skipped.
+        description: Length of the window. A drill that could not finish within it is skipped.
         type: int
         default: 120
       drill_schedule_random_delay_minutes:
-        description: The drill begins at a random moment within so many minutes after the window opens.
+        description: Maximum random delay between the start of the window and the start of the drill.
         type: int
         default: 60
       drill_schedule_limit_minutes:
-        description: How long one run may take. After it the drill is told to stop, and undoes its fault.
+        description: Time limit of one run. When it expires, the drill is stopped and reverts its fault.
         type: int
         default: 30
       drill_schedule_site:
-        description: Name of the site; it is in the unit's name.
+        description: Site name, used in the unit names.
         type: str
         required: true
       drill_schedule_vip:

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: drill_schedule
   author: langflow-ha
-  description: Runs a harmless drill every month, inside a maintenance window
+  description: Runs a low-risk drill every month in a maintenance window
   license: Apache-2.0
   min_ansible_version: "2.19"
   platforms:

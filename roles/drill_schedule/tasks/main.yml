@@ -1,9 +1,9 @@
 ---
-- name: Refuse what cannot work
+- name: Validate the drill schedule
   ansible.builtin.import_tasks: validate.yml
 
-# Late by a suspended machine or by hand: outside the window, or without the time to end inside it, nothing is broken.
-- name: Run the drill by a timer
+# The condition skips a late start (after a suspend, or by hand) that is outside the window or could not finish within it.
+- name: Schedule the drill with a systemd timer
   ansible.builtin.import_role:
     name: schedule
   vars:

@@ -1,5 +1,5 @@
 ---
-- name: Refuse a window that is too short
+- name: Refuse a maintenance window that is too short
   ansible.builtin.assert:
     that: >-
       drill_schedule_random_delay_minutes | int + drill_schedule_limit_minutes | int
@@ -10,14 +10,14 @@
       ({{ drill_schedule_limit_minutes }}) do not fit into drill_schedule_window_minutes
       ({{ drill_schedule_window_minutes }}): late drills would always be skipped. Make the window longer.
 
-- name: Look for the directory of the metrics
+- name: Check whether the drill metrics directory exists
   ansible.builtin.stat:
     path: "{{ drill_schedule_textfile_directory }}"
   register: __drill_schedule_textfile
   when: drill_schedule_textfile_directory | length > 0
 
-# One that is there belongs to the exporter's package and keeps its owner.
-- name: Create the directory of the metrics
+# An existing directory belongs to the exporter's package and keeps its owner.
+- name: Create the drill metrics directory
   ansible.builtin.file:
     path: "{{ drill_schedule_textfile_directory }}"
     state: directory
@@ -27,7 +27,7 @@
     - drill_schedule_textfile_directory | length > 0
     - not __drill_schedule_textfile.stat.exists
 
-- name: See whether the account may write there
+- name: Test write access to the drill metrics directory
   ansible.builtin.command:
     argv: [runuser, -u, "{{ drill_schedule_user }}", --, test, -w, "{{ drill_schedule_textfile_directory }}"]
   register: __drill_schedule_writable
@@ -38,7 +38,7 @@
     - drill_schedule_textfile_directory | length > 0
     - __drill_schedule_textfile.stat.exists
 
-- name: Refuse metrics that nobody could write
+- name: Fail if the drill metrics directory is not writable
   ansible.builtin.assert:
     that: __drill_schedule_writable is skipped or __drill_schedule_writable.rc == 0
     quiet: true

@@ -1,5 +1,5 @@
 ---
-# A restart of a quorum member is the business of a later play, one node after the other.
+# A later play restarts the quorum members one at a time.
 - name: Mark etcd for a restart
   ansible.builtin.group_by:
     key: restart_etcd

@@ -3,7 +3,7 @@ argument_specs:
   main:
     short_description: An etcd member with TLS and client certificates
     description:
-      - Installs etcd, joins or founds the cluster and waits for quorum.
+      - Installs etcd, joins or bootstraps the cluster and waits for quorum.
       - A member that has data is never bootstrapped again; a member that lost its data is replaced.
     options: &options
       etcd_members:
@@ -36,7 +36,7 @@ argument_specs:
       etcd_data_dir:
         type: path
         default: /var/lib/etcd/langflow-ha
-        description: Data directory. Another path means an empty member.
+        description: Data directory. Changing it starts the member without data.
       etcd_cluster_token:
         type: str
         default: langflow-ha
@@ -53,7 +53,7 @@ argument_specs:
         type: list
         elements: str
         default: ["http://127.0.0.1:2381"]
-        description: Where /health and /metrics are served, with https to who has a certificate of the site.
+        description: URLs that serve /health and /metrics. With https, clients need a certificate from the site's CA.
       etcd_tls_ca_file:
         type: path
         default: /etc/langflow-ha/tls/ca.crt
@@ -107,7 +107,7 @@ argument_specs:
       etcd_cpu_weight:
         type: int
         default: 500
-        description: CPU weight of the unit; above 100 so that a busy neighbour cannot cost an election.
+        description: CPU weight of the unit. Above 100, so that other busy services cannot trigger an election.
       etcd_io_weight:
         type: int
         default: 500
@@ -131,9 +131,9 @@ argument_specs:
     options: *options
 
   forget:
-    short_description: Remove members that are to leave, dead or alive.
+    short_description: Remove departing members, whether or not they are running.
     options: *options
 
   leave:
-    short_description: Stop etcd on a node that the others have removed, and remove its data.
+    short_description: Stop etcd and delete its data on a node that was removed from the cluster.
     options: *options

@@ -1,6 +1,6 @@
 ---
-# After a restart, or a boot.
-- name: Wait until all members are healthy
+# Used after a restart or a reboot.
+- name: Wait until all etcd members are healthy
   ansible.builtin.command:
     cmd: etcdctl endpoint health
   environment: "{{ __etcd_all_members_environment }}"

@@ -1,5 +1,5 @@
 ---
-- name: Create the directory for the settings
+- name: Create the etcd configuration directory
   ansible.builtin.file:
     path: /etc/etcd
     state: directory
@@ -7,8 +7,8 @@
     group: root
     mode: "0755"
 
-# etcd has no checker for its settings; the argument specification and the assertions in install.yml stand in for it.
-- name: Write the settings
+# etcd has no configuration validator, so the argument specs and the assertions in install.yml validate the settings.
+- name: Write the etcd configuration
   ansible.builtin.template:
     src: etcd.env.j2
     dest: /etc/etcd/etcd.env
@@ -25,7 +25,7 @@
     group: root
     mode: "0644"
 
-- name: Create the directory for the unit's drop-in
+- name: Create the etcd drop-in directory
   ansible.builtin.file:
     path: /etc/systemd/system/etcd.service.d
     state: directory
@@ -33,7 +33,7 @@
     group: root
     mode: "0755"
 
-- name: Write the unit's drop-in
+- name: Write the etcd unit's drop-in
   ansible.builtin.template:
     src: unit.conf.j2
     dest: /etc/systemd/system/etcd.service.d/langflow-ha.conf
@@ -42,7 +42,7 @@
     mode: "0644"
   notify: Mark etcd for a restart
 
-- name: Create the data directory
+- name: Create the etcd data directory
   ansible.builtin.file:
     path: "{{ etcd_data_dir }}"
     state: directory

@@ -1,11 +1,11 @@
 ---
-# For members that stay, one after the other. Parameter: etcd_former_members. What the first has done the next ones find done.
-- name: See whether this member has data
+# Runs on the remaining members, one at a time; later members find nothing left to do. Parameter: etcd_former_members.
+- name: Check whether this etcd member has data
   ansible.builtin.stat:
     path: "{{ etcd_data_dir }}/member/wal"
   register: __etcd_data
 
-- name: Ask for the members
+- name: List the etcd members
   ansible.builtin.command:
     cmd: etcdctl member list --write-out=json
   environment: "{{ __etcd_own_environment }}"
@@ -14,8 +14,8 @@
   check_mode: false
   when: __etcd_data.stat.exists
 
-# Refused by etcd while another member has only just come or gone: it waits for five seconds of calm.
-- name: Remove who leaves
+# Retried, because etcd refuses a removal for five seconds after another member connects or disconnects.
+- name: Remove the departing etcd members
   ansible.builtin.command:
     cmd: etcdctl member remove {{ '%x' | format(item.ID | int) }}
   environment: "{{ __etcd_own_environment }}"

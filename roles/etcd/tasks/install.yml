@@ -1,5 +1,5 @@
 ---
-- name: Refuse settings that cannot work
+- name: Validate the etcd settings
   ansible.builtin.assert:
     that: item.that
     fail_msg: "{{ item.message }}"
@@ -19,8 +19,8 @@
   loop_control:
     label: "{{ item.message | truncate(40) }}"
 
-# The package would start the daemon with its own settings; policy-rc.d keeps it down.
-- name: Install etcd without starting it
+# policy-rc.d stops the package from starting etcd with its default settings.
+- name: Install etcd without starting the service
   ansible.builtin.apt:
     name: "{{ etcd_packages }}"
     state: present
@@ -31,18 +31,18 @@
     lock_timeout: 600
   when: etcd_packages is not subset(ansible_facts['packages'] | default({}))
 
-- name: See whether etcd is installed
+- name: Check whether etcd is installed
   ansible.builtin.stat:
     path: /usr/lib/systemd/system/etcd.service
   register: __etcd_unit
   when: ansible_check_mode
 
-- name: See whether this member has data
+- name: Check whether this etcd member has data
   ansible.builtin.stat:
     path: "{{ etcd_data_dir }}/member/wal"
   register: __etcd_data
 
-- name: See whether etcd was running already
+- name: Check whether etcd is already running
   ansible.builtin.command:
     cmd: systemctl status etcd.service
   register: __etcd_active

@@ -1,5 +1,5 @@
 ---
-- name: Add this member
+- name: Add this node to the etcd cluster
   ansible.builtin.command:
     cmd: etcdctl member add {{ etcd_node_name }} --peer-urls={{ __etcd_peer_url }}
   environment: "{{ __etcd_other_members_environment }}"
@@ -8,19 +8,19 @@
   until: __etcd_add.rc == 0
   retries: 15
   delay: 2
-  # One that was added but never started has no name yet and can stay.
+  # A member that was added but never started has no name yet, and can be reused.
   when: >-
     (__etcd_cluster.stdout | from_json).members | rejectattr('name', 'defined')
     | selectattr('peerURLs', 'contains', __etcd_peer_url) | length == 0
 
-- name: List the members
+- name: List the etcd members
   ansible.builtin.command:
     cmd: etcdctl member list --write-out=json
   environment: "{{ __etcd_other_members_environment }}"
   register: __etcd_list
   changed_when: false
 
-- name: Write how to join
+- name: Write the etcd bootstrap settings for joining
   ansible.builtin.template:
     src: bootstrap.env.j2
     dest: /etc/etcd/bootstrap.env
@@ -38,7 +38,7 @@
       {%- endfor -%}
       {{ peers | join(',') }}
 
-- name: Start the new member
+- name: Start the new etcd member
   systemd_service:
     name: etcd.service
     state: restarted
@@ -46,7 +46,7 @@
     daemon_reload: true
     no_block: true
 
-- name: Wait until the new member is healthy
+- name: Wait until the new etcd member is healthy
   ansible.builtin.command:
     cmd: etcdctl endpoint health
   environment: "{{ __etcd_own_environment }}"

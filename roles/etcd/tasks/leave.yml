@@ -1,19 +1,19 @@
 ---
-# For a node that the others have removed already.
-- name: See whether etcd is installed
+# For a node that has already been removed from the cluster.
+- name: Check whether etcd is installed
   ansible.builtin.stat:
     path: /usr/lib/systemd/system/etcd.service
   register: __etcd_unit
 
-- name: Stop etcd for good
+- name: Stop and disable etcd
   ansible.builtin.systemd_service:
     name: etcd.service
     state: stopped
     enabled: false
   when: __etcd_unit.stat.exists
 
-# A member that was removed can never come back with its data; without it the node may join again, as a new one.
-- name: Remove its data
+# A removed member cannot rejoin with its old data. Without the data, the node can join as a new member.
+- name: Remove the etcd data directory
   ansible.builtin.file:
     path: "{{ etcd_data_dir }}"
     state: absent

@@ -1,16 +1,16 @@
 ---
-- name: Install the packages
+- name: Install etcd
   ansible.builtin.import_tasks: install.yml
 
-- name: Configure the member
+- name: Configure the etcd member
   ansible.builtin.import_tasks: configure.yml
   when: not ansible_check_mode or __etcd_unit.stat.exists
 
-- name: Start the member
+- name: Start the etcd member
   ansible.builtin.import_tasks: service.yml
   when: not ansible_check_mode or __etcd_unit.stat.exists
 
-- name: Look for settings that no restart has followed
+- name: Check for a pending restart of etcd
   ansible.builtin.import_role:
     name: unread
   vars:

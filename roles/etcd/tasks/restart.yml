@@ -1,6 +1,6 @@
 ---
-# For a play with serial: 1. Nobody is restarted while another member is missing.
-- name: Wait until all other members are healthy
+# For a play with serial: 1. No member is restarted while another is down.
+- name: Wait until all other etcd members are healthy
   ansible.builtin.command:
     cmd: etcdctl endpoint health
   environment: "{{ __etcd_other_members_environment }}"
@@ -13,13 +13,13 @@
     - etcd_members | length > 1
     - not ansible_check_mode
 
-# On SIGTERM a leader hands over to another member by itself.
+# On SIGTERM, a leader transfers leadership to another member.
 - name: Restart etcd
   systemd_service:
     name: etcd.service
     state: restarted
     daemon_reload: true
 
-- name: Wait until all members are healthy
+- name: Wait for the etcd cluster after the restart
   ansible.builtin.import_tasks: await.yml
   when: not ansible_check_mode

@@ -1,7 +1,6 @@
 ---
-# Only a member without data has anything to decide. The others keep the identity that is in their data, whatever
-# the inventory says.
-- name: Ask the other members whether the cluster is there already
+# Only a member without data must choose between bootstrapping and joining. The others keep the identity in their data, regardless of the inventory.
+- name: Query the other members for an existing etcd cluster
   ansible.builtin.command:
     cmd: etcdctl member list --write-out=json
   environment: "{{ __etcd_other_members_environment }}"
@@ -13,9 +12,9 @@
     - not __etcd_data.stat.exists
     - etcd_members | length > 1
 
-# An empty member that founded a cluster of the same name would be taken by the others, once they are back, for the one that
-# knows what it had acknowledged to them.
-- name: Without an answer, see whether another member has data
+# If an empty member bootstrapped a cluster of the same name, returning members would mistake it for the old member and assume that it still has the
+# entries it acknowledged.
+- name: Check the other etcd members for data if none answers
   ansible.builtin.stat:
     path: "{{ etcd_data_dir }}/member/wal"
   delegate_to: "{{ item.name }}"
@@ -29,7 +28,7 @@
     - not __etcd_data.stat.exists
     - __etcd_cluster.rc | default(1) != 0
 
-- name: Refuse to found a cluster while a member may hold the old one
+- name: Refuse to bootstrap etcd while another member may have data
   ansible.builtin.assert:
     that: __etcd_in_doubt | length == 0
     fail_msg: >-
@@ -43,7 +42,7 @@
       {{ (__etcd_others.results | selectattr('unreachable', 'defined') | selectattr('unreachable')
           + __etcd_others.results | selectattr('stat', 'defined') | selectattr('stat.exists')) | map(attribute='item.name') | list }}
 
-- name: Found a cluster
+- name: Write the bootstrap settings for a new etcd cluster
   ansible.builtin.template:
     src: bootstrap.env.j2
     dest: /etc/etcd/bootstrap.env
@@ -57,9 +56,9 @@
     - not __etcd_data.stat.exists
     - __etcd_cluster.rc | default(1) != 0
 
-# Known by its name, but its data is gone: the node was replaced. A member must not come back with less than it
-# acknowledged, so the old identity goes; those of all empty members before any joins, for etcd adds nobody while it misses one.
-- name: Remove the member that lost its data
+# A listed member without data is a replaced node. It must not return with less than it acknowledged, so its old identity is removed. All empty
+# members are removed before any joins, because etcd adds no member while one is down.
+- name: Remove the old identity of an etcd member without data
   ansible.builtin.command:
     cmd: etcdctl member remove {{ '%x' | format(item.ID | int) }}
   environment: "{{ __etcd_other_members_environment }}"
@@ -74,8 +73,8 @@
     - not __etcd_data.stat.exists
     - not ansible_check_mode
 
-# One after the other: etcd refuses the next member until the one before has started.
-- name: Join the cluster that is there
+# One at a time, because etcd refuses a new member until the previous one has started.
+- name: Join the existing etcd cluster
   ansible.builtin.include_tasks: join.yml
   loop: "{{ etcd_members | map(attribute='name') }}"
   loop_control:
@@ -86,7 +85,7 @@
     - __etcd_cluster.rc | default(1) == 0
     - not ansible_check_mode
 
-# The unit reports ready once there is quorum. Not to wait for that here is what lets the members start in any order.
+# The unit becomes ready only with quorum. no_block lets the members start in any order.
 - name: Start etcd
   systemd_service:
     name: etcd.service
@@ -95,7 +94,7 @@
     daemon_reload: true
     no_block: true
 
-- name: Wait until this member answers with a quorum behind it
+- name: Wait until this etcd member has quorum
   ansible.builtin.command:
     cmd: etcdctl endpoint health
   environment: "{{ __etcd_own_environment }}"

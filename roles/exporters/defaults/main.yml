@@ -13,7 +13,7 @@ exporters_valkey_password: ""
 
 exporters_probe_enabled: false
 exporters_probe_port: 9115
-# The name that the certificate of the edge has to be for; empty: the one that is asked.
+# The name that the balancer's certificate must match. Empty: the host in the probed URL.
 exporters_probe_server_name: ""
 
 exporters_tls_directory: /etc/langflow-ha/tls

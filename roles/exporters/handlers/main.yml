@@ -1,5 +1,5 @@
 ---
-# No quorum and no traffic depends on the exporters, so they are restarted at once.
+# Restarts immediately, because no quorum or traffic depends on the exporters.
 - name: Restart the exporters
   systemd_service:
     name: prometheus-{{ item }}-exporter.service

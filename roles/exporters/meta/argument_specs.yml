@@ -1,18 +1,18 @@
 ---
 argument_specs:
   main:
-    short_description: Exporters of PostgreSQL and Valkey, and probes
+    short_description: PostgreSQL, Valkey and blackbox exporters
     options:
       exporters_address:
         description: Address on which the exporters listen.
         type: str
         required: true
       exporters_postgresql_enabled:
-        description: Whether PostgreSQL runs on this node and is told of.
+        description: Whether to export metrics of a PostgreSQL on this node.
         type: bool
         default: false
       exporters_postgresql_port:
-        description: Port of the exporter of PostgreSQL.
+        description: Port of the PostgreSQL exporter.
         type: int
         default: 9187
       exporters_postgresql_socket:
@@ -20,11 +20,11 @@ argument_specs:
         type: path
         default: /var/run/postgresql
       exporters_valkey_enabled:
-        description: Whether Valkey runs on this node and is told of.
+        description: Whether to export metrics of a Valkey on this node.
         type: bool
         default: false
       exporters_valkey_port:
-        description: Port of the exporter of Valkey.
+        description: Port of the Valkey exporter.
         type: int
         default: 9121
       exporters_valkey_server:
@@ -37,15 +37,15 @@ argument_specs:
         default: ""
         no_log: true
       exporters_probe_enabled:
-        description: Whether this node probes, for its own Prometheus.
+        description: Whether to run the blackbox exporter for this node's Prometheus.
         type: bool
         default: false
       exporters_probe_port:
-        description: Port of the probes on 127.0.0.1.
+        description: Port of the blackbox exporter on 127.0.0.1.
         type: int
         default: 9115
       exporters_probe_server_name:
-        description: Name that the certificate of the edge has to be for. Empty means the one in the URL.
+        description: Name that the balancer's certificate must match. Empty means the host in the probed URL.
         type: str
         default: ""
       exporters_tls_directory:

@@ -1,5 +1,5 @@
 ---
-- name: Create the directories
+- name: Create the exporters' directories
   ansible.builtin.file:
     path: "{{ item }}"
     state: directory
@@ -11,7 +11,7 @@
     __exporters_units: >-
       {{ __exporters_wanted | map('regex_replace', '^(.*)$', '/etc/systemd/system/prometheus-\1-exporter.service.d') | list }}
 
-- name: Write how they serve
+- name: Write the exporters' web configuration
   ansible.builtin.template:
     src: exporters-web.yml.j2
     dest: /etc/prometheus/exporters-web.yml
@@ -20,7 +20,7 @@
     mode: "0644"
   notify: Restart the exporters
 
-- name: Write what is probed how
+- name: Write the blackbox exporter's probe modules
   ansible.builtin.template:
     src: blackbox.yml.j2
     dest: /etc/prometheus/blackbox.yml
@@ -31,19 +31,19 @@
   when: exporters_probe_enabled
   notify: Restart the exporters
 
-- name: Write the settings
+- name: Write the exporters' environment files
   ansible.builtin.template:
     src: "{{ item }}.j2"
     dest: /etc/default/prometheus-{{ item }}-exporter
     owner: root
     group: root
-    # systemd reads it as root; the exporter of Valkey finds its password there.
+    # systemd reads the file as root. It contains the Valkey exporter's password.
     mode: "0600"
   loop: "{{ __exporters_wanted }}"
   no_log: "{{ exporters_no_log }}"
   notify: Restart the exporters
 
-- name: Confine the units
+- name: Write the exporters' hardening drop-ins
   ansible.builtin.template:
     src: unit.conf.j2
     dest: /etc/systemd/system/prometheus-{{ item }}-exporter.service.d/langflow-ha.conf

@@ -1,5 +1,5 @@
 ---
-- name: See whether this is the primary
+- name: Check whether this node is the PostgreSQL primary
   ansible.builtin.command:
     cmd: psql --no-psqlrc --tuples-only --no-align --host={{ exporters_postgresql_socket }} --command='SELECT pg_is_in_recovery()'
   become: true
@@ -7,15 +7,15 @@
   register: __exporters_recovery
   changed_when: false
   check_mode: false
-  # After a failover the former primary has no server until it is rewound.
+  # After a failover, PostgreSQL is down on the previous primary until it is rewound.
   until: __exporters_recovery.rc == 0 or ansible_check_mode
   retries: 60
   delay: 3
   # Before the first installation there is no server yet.
   failed_when: __exporters_recovery.rc != 0 and not ansible_check_mode
 
-# The name of the daemon's user: the socket lets it in by that alone (peer).
-- name: Create the role on the primary
+# The role is named after the exporter's system user, for peer authentication on the socket.
+- name: Create the exporter's PostgreSQL role on the primary
   community.postgresql.postgresql_user:
     name: prometheus
     role_attr_flags: LOGIN,NOSUPERUSER,NOCREATEDB,NOCREATEROLE,NOREPLICATION
@@ -26,7 +26,7 @@
   become_user: postgres
   when: __exporters_recovery.stdout == 'f'
 
-- name: Let it read statistics, and nothing else
+- name: Grant pg_monitor to the exporter's role
   community.postgresql.postgresql_membership:
     groups: [pg_monitor]
     target_roles: [prometheus]

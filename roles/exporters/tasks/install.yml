@@ -1,5 +1,5 @@
 ---
-- name: Install the packages
+- name: Install the exporter packages
   ansible.builtin.apt:
     name: "{{ __exporters_packages }}"
     state: present
@@ -10,8 +10,8 @@
     __exporters_packages: "{{ __exporters_wanted | map('regex_replace', '^(.*)$', 'prometheus-\\1-exporter') | list }}"
   when: __exporters_packages is not subset(ansible_facts['packages'] | default({}))
 
-# A check of a first run has neither the packages' user nor their units.
-- name: See whether all packages are there
+# In check mode on a new node, the packages' user and units do not exist.
+- name: Check whether the exporters are installed
   ansible.builtin.stat:
     path: /usr/lib/systemd/system/prometheus-{{ __exporters_wanted | last }}-exporter.service
   register: __exporters_user

@@ -3,7 +3,7 @@
   ansible.builtin.import_tasks: install.yml
   when: __exporters_wanted | length > 0
 
-- name: Let the exporter read PostgreSQL
+- name: Give the exporter access to PostgreSQL
   ansible.builtin.import_tasks: database.yml
   when: exporters_postgresql_enabled and (not ansible_check_mode or __exporters_user.stat.exists)
 
@@ -15,7 +15,7 @@
   ansible.builtin.import_tasks: service.yml
   when: __exporters_wanted | length > 0 and (not ansible_check_mode or __exporters_user.stat.exists)
 
-- name: Look for settings that no restart has followed
+- name: Check for a pending restart of the exporters
   ansible.builtin.include_role:
     name: unread
   loop: "{{ __exporters_wanted }}"

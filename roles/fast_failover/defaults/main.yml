@@ -3,20 +3,20 @@
 # fast_failover_hosts.
 
 fast_failover_enabled: true
-# Stop the database of a leader that is cut off, before the others elect.
+# Stop the database of an isolated leader before the other nodes elect a new one.
 fast_failover_fence: true
 
 fast_failover_listen_addresses: [127.0.0.1]
 fast_failover_http_port: 7952
 fast_failover_agent_port: 7950
 fast_failover_etcd_port: 2379
-# What is tried on a silent leader's host: the health agent, PostgreSQL, Patroni, etcd, SSH.
+# Ports probed on an unresponsive leader's host: the health agent, PostgreSQL, Patroni, etcd, SSH.
 fast_failover_ports: [7950, 5432, 8008, 2379, 2380, 22]
 
 fast_failover_scope: langflow
 fast_failover_namespace: /service/
 
-# Seconds. not_renewed_for has to be above Patroni's loop_wait by at least one.
+# Seconds. not_renewed_for must exceed Patroni's loop_wait by at least 1.
 fast_failover_limits:
   tick: 0.1
   poll: 0.4

@@ -1,6 +1,6 @@
 ---
-# No quorum and no traffic depends on the daemon, so it is restarted at once: a primary that dies in that second costs
-# Patroni's ttl, as it would without the daemon.
+# Restarts immediately, because no quorum or traffic depends on the daemon. If the primary dies during the restart, the failover takes Patroni's ttl,
+# as it would without the daemon.
 - name: Restart the failover daemon
   systemd_service:
     name: langflow-ha-failover.service

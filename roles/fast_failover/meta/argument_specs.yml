@@ -1,9 +1,9 @@
 ---
 argument_specs:
   main:
-    short_description: Spare Patroni the wait for the lease of a dead leader
+    short_description: Revoke a dead leader's lease so that Patroni fails over sooner
     description:
-      - Patroni alone decides who is primary; the daemon only ends a lease that a dead host cannot renew.
+      - Only Patroni chooses the primary. The daemon revokes a lease that a dead host cannot renew.
     options:
       fast_failover_node_name:
         description: This node's name, one of the members.
@@ -30,11 +30,11 @@ argument_specs:
           name: {description: Name of the node in Patroni., type: str, required: true}
           addresses: {description: IPv4 and IPv6 addresses., type: list, elements: str, required: true}
       fast_failover_enabled:
-        description: Whether the daemon runs. If not, its units are stopped and removed.
+        description: Whether to run the daemon. If false, its units are stopped and removed.
         type: bool
         default: true
       fast_failover_fence:
-        description: Whether a leader that is cut off from the majority has its database stopped at once.
+        description: Whether to stop the database immediately on a leader that is isolated from the majority.
         type: bool
         default: true
       fast_failover_listen_addresses:
@@ -51,11 +51,11 @@ argument_specs:
         type: int
         default: 7950
       fast_failover_etcd_port:
-        description: Port of the local etcd member for clients.
+        description: Client port of the local etcd member.
         type: int
         default: 2379
       fast_failover_ports:
-        description: Ports that are tried on the host of a silent leader. Any answer, also a refusal, is a sign of life.
+        description: Ports probed on an unresponsive leader's host. Any response, including a refused connection, shows that the host is alive.
         type: list
         elements: int
         default: [7950, 5432, 8008, 2379, 2380, 22]
@@ -68,9 +68,7 @@ argument_specs:
         type: str
         default: /service/
       fast_failover_limits:
-        description: >-
-          Bounds of time in seconds; each is explained in the daemon's config.py. `not_renewed_for` has to be
-          above Patroni's loop_wait by at least one.
+        description: Time limits in seconds. The daemon's config.py describes each one. `not_renewed_for` must exceed Patroni's loop_wait by at least 1.
         type: dict
         default:
           tick: 0.1
@@ -91,7 +89,7 @@ argument_specs:
         type: path
         default: /etc/langflow-ha/tls/ca.crt
       fast_failover_tls_certificate_file:
-        description: Certificate with which etcd is asked.
+        description: Client certificate for etcd.
         type: path
         default: /etc/langflow-ha/tls/node.crt
       fast_failover_tls_key_file:
@@ -103,6 +101,6 @@ argument_specs:
         type: str
         default: langflow-ha-tls
       fast_failover_journal_bytes:
-        description: Size at which the journal of events is rotated; one old file is kept.
+        description: Size at which the event journal is rotated. One old file is kept.
         type: int
         default: 1048576

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: fast_failover
   author: LangFlow HA contributors
-  description: Ends the etcd lease of a PostgreSQL leader whose host is dead.
+  description: Revokes the etcd lease of a PostgreSQL leader whose host is dead.
   license: MIT
   min_ansible_version: "2.17"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Write the configuration
+- name: Write the fast failover configuration
   ansible.builtin.template:
     src: failover.json.j2
     dest: /etc/langflow-ha/failover.json
@@ -11,7 +11,7 @@
   when: not ansible_check_mode or __fast_failover_code.stat.exists
   notify: Restart the failover daemon
 
-- name: Write the unit
+- name: Write the fast failover unit
   ansible.builtin.template:
     src: langflow-ha-failover.service.j2
     dest: /etc/systemd/system/langflow-ha-failover.service
@@ -20,7 +20,7 @@
     mode: "0644"
   notify: Restart the failover daemon
 
-- name: Write the units of the fence
+- name: Write the fencing units
   ansible.builtin.template:
     src: "{{ item }}.j2"
     dest: /etc/systemd/system/{{ item }}

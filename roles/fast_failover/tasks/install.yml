@@ -1,10 +1,10 @@
 ---
-- name: Create the group
+- name: Create the langflow-ha-failover group
   ansible.builtin.group:
     name: langflow-ha-failover
     system: true
 
-- name: Create the user
+- name: Create the langflow-ha-failover user
   ansible.builtin.user:
     name: langflow-ha-failover
     group: langflow-ha-failover
@@ -13,7 +13,7 @@
     create_home: false
     shell: /usr/sbin/nologin
 
-- name: Read the digest of the code
+- name: Read the checksum of the fast failover code
   ansible.builtin.stat:
     path: "{{ fast_failover_code }}"
     checksum_algorithm: sha256

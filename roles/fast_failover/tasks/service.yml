@@ -1,13 +1,13 @@
 ---
-# A check of a first run has no unit yet, a node without a database may never have had that of the fence.
-- name: Look for the units
+# In check mode on a new node, the units do not exist yet. A node without a database may never have had the fencing unit.
+- name: Check whether the fast failover units exist
   ansible.builtin.stat:
     path: /etc/systemd/system/{{ item }}
   loop: [langflow-ha-failover.service, langflow-ha-fence.path]
   register: __fast_failover_unit_files
   when: ansible_check_mode or not fast_failover_fence
 
-- name: Start the daemon
+- name: Start and enable the fast failover daemon
   systemd_service:
     name: langflow-ha-failover.service
     enabled: true
@@ -15,7 +15,7 @@
     daemon_reload: true
   when: not ansible_check_mode or __fast_failover_unit_files.results[0].stat.exists
 
-- name: Wait for requests of a fence
+- name: Start and enable the fencing path unit
   systemd_service:
     name: langflow-ha-fence.path
     enabled: true
@@ -25,7 +25,7 @@
     - fast_failover_fence
     - not ansible_check_mode or __fast_failover_unit_files.results[1].stat.exists
 
-- name: Stop waiting for a fence
+- name: Stop and disable the fencing path unit
   ansible.builtin.systemd_service:
     name: langflow-ha-fence.path
     enabled: false

@@ -1,2 +1,2 @@
 ---
-# Changed rules are loaded by tasks/apply.yml: they need the way back, which a handler could not give in time.
+# tasks/apply.yml loads changed rules, because a handler could not set up their automatic rollback in time.

@@ -1,20 +1,20 @@
 ---
 argument_specs:
   main:
-    short_description: What may reach this node
+    short_description: Default-deny firewall for inbound traffic
     options:
       firewall_enabled:
         description: False removes the kit's table and leaves the rest of the node's rules alone.
         type: bool
         default: true
       firewall_rules:
-        description: What is let in; everything else that comes from outside is dropped.
+        description: Allowed inbound traffic. All other inbound traffic is dropped.
         type: list
         elements: dict
         default: []
         options:
           name:
-            description: What the rule is for; becomes the comment in the rule set.
+            description: Purpose of the rule, used as its nftables comment.
             type: str
             required: true
           protocol:

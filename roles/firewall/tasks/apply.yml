@@ -1,25 +1,25 @@
 ---
-# The unit deletes the table when it stops; disabled, it does not load these rules at the next start of the node either.
+# Stopping the unit deletes the table. Disabling it also keeps these rules from loading at the next boot.
 - name: Arm the way back
   ansible.builtin.command: >-
     systemd-run --collect --unit=langflow-ha-firewall-undo --on-active={{ firewall_undo_seconds }}
     systemctl disable --now langflow-ha-firewall.service
   changed_when: true
 
-- name: Load the rule set
+- name: Load the firewall rules
   systemd_service:
     name: langflow-ha-firewall.service
     daemon_reload: true
     state: reloaded
 
-- name: Forget the connection that the old rules let in
+- name: Close the SSH connection opened under the old rules
   ansible.builtin.meta: reset_connection
 
-- name: Reach the node through the new rules
+- name: Reconnect to the node through the new firewall rules
   ansible.builtin.wait_for_connection:
     timeout: "{{ firewall_undo_seconds // 2 }}"
 
-- name: Disarm the way back
+- name: Cancel the firewall rollback timer
   ansible.builtin.systemd_service:
     name: langflow-ha-firewall-undo.timer
     state: stopped

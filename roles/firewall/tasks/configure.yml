@@ -1,5 +1,5 @@
 ---
-- name: Create the directory of the rule set
+- name: Create the directory for the firewall rules
   ansible.builtin.file:
     path: /etc/langflow-ha
     state: directory
@@ -7,7 +7,7 @@
     group: root
     mode: "0755"
 
-- name: Write the rule set
+- name: Write the firewall rules
   ansible.builtin.template:
     src: firewall.nft.j2
     dest: /etc/langflow-ha/firewall.nft
@@ -15,11 +15,11 @@
     group: root
     mode: "0600"
     validate: nft --check --file %s
-  # A node that is to have no packet filter need not be able to check one: some kernels cannot.
+  # Skipped when the firewall is disabled, because some kernels cannot validate nftables rules.
   when: firewall_enabled
   register: __firewall_rules
 
-- name: Create the directory for the drop-in of the distribution's unit
+- name: Create the drop-in directory for nftables.service
   ansible.builtin.file:
     path: /etc/systemd/system/nftables.service.d
     state: directory
@@ -27,8 +27,8 @@
     group: root
     mode: "0755"
 
-- name: Install the unit that loads it, and what loads it again
-  # The distribution's nftables.service flushes every table, other programs' ones too.
+- name: Install the firewall unit and the nftables.service drop-in
+  # The distribution's nftables.service flushes every table, including those of other programs.
   ansible.builtin.template:
     src: "{{ item.src }}"
     dest: /etc/systemd/system/{{ item.dest }}

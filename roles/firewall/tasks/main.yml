@@ -1,9 +1,9 @@
 ---
-- name: Import the installation
+- name: Install the firewall
   ansible.builtin.import_tasks: install.yml
 
-- name: Import the configuration
+- name: Configure the firewall
   ansible.builtin.import_tasks: configure.yml
 
-- name: Import the service
+- name: Apply the firewall
   ansible.builtin.import_tasks: service.yml

@@ -1,6 +1,6 @@
 ---
-# The way back, or a `flush ruleset` of somebody else, takes the rules away and leaves file and unit as they were.
-- name: Look whether the rules are loaded
+# A rollback or an external `flush ruleset` removes the rules without changing the file or the unit.
+- name: Check whether the firewall rules are loaded
   ansible.builtin.command:
     argv: [nft, list, table, inet, langflow_ha]
   register: __firewall_loaded
@@ -9,14 +9,14 @@
   check_mode: false
   when: firewall_enabled
 
-- name: Load a changed or lost rule set with a way back
+- name: Load a changed or missing firewall rule set with automatic rollback
   ansible.builtin.include_tasks: apply.yml
   when:
     - firewall_enabled
     - __firewall_rules is changed or __firewall_unit is changed or __firewall_loaded.rc != 0
     - not ansible_check_mode
 
-- name: Load the rule set at every start of the node
+- name: Enable or disable the firewall unit
   ansible.builtin.systemd_service:
     name: langflow-ha-firewall.service
     enabled: "{{ firewall_enabled }}"

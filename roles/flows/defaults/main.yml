@@ -2,15 +2,15 @@
 # Required, so without a default here: flows_site, flows_url, flows_password.
 
 flows_repository: ""
-# plan: what a push would do. check: the tree alone. push: bring LangFlow to the commit. pull: LangFlow's flows into the work tree.
-# drift: fail when LangFlow is not what was pushed last.
+# plan: preview a push. check: validate the tree only. push: deploy the commit to LangFlow. pull: write LangFlow's flows to the work tree.
+# drift: fail if LangFlow differs from the last push.
 flows_verb: plan
 flows_directory: flows
-# What git rev-parse understands. `deployed/<site>@{1}` is what was there before the last push.
+# Any revision that git rev-parse accepts. `deployed/<site>@{1}` is the commit before the last push.
 flows_commit: HEAD
-# Name of the site that a commit must have been pushed to before; empty: of none.
+# Site that a commit must be pushed to first; empty: no such requirement.
 flows_promoted_from: ""
-# Remove flows that are in a project of the tree, but not in the tree.
+# Remove flows that are missing from the tree, in the projects that the tree contains.
 flows_prune: false
 # Projects to pull; empty: all.
 flows_pull_projects: []
@@ -20,7 +20,7 @@ flows_ca_file: ""
 flows_lfx: /opt/langflow/current/venv/bin/lfx
 flows_code: /opt/langflow-ha/lib/langflow-ha.pyz
 flows_run_as: langflow
-# Leave how many flows differ to the node exporter.
+# Export the number of differing flows through the node exporter.
 flows_watched: false
 flows_textfile_directory: /var/lib/prometheus/node-exporter
 flows_no_log: true

@@ -3,22 +3,22 @@ argument_specs:
   main:
     short_description: Flows as code
     description:
-      - Brings LangFlow's flows to a commit of a Git repository on the controller, or takes them into its work tree.
-      - Runs on one LangFlow node, for all of them.
+      - Deploys flows from a commit of a Git repository on the controller, or pulls them into its work tree.
+      - Runs on one LangFlow node and applies to the whole cluster.
     options:
       flows_verb:
         description: >-
-          plan: say what a push would do; check: judge the tree alone; push: bring LangFlow to the commit; pull: take its flows into the work tree;
-          drift: fail when LangFlow is not what was pushed last.
+          plan: preview a push. check: validate the tree only. push: deploy the commit to LangFlow. pull: write LangFlow's flows to the work tree.
+          drift: fail if LangFlow differs from the last push.
         type: str
         default: plan
         choices: [plan, check, push, pull, drift]
       flows_site:
-        description: Name of this environment. The branch `deployed/<name>` of the repository says what was pushed to it.
+        description: Name of this environment. The repository's branch `deployed/<name>` records what was pushed to it.
         type: str
         required: true
       flows_repository:
-        description: Git work tree on the controller. It has to be named.
+        description: Git work tree on the controller. Must be set.
         type: str
         default: ""
       flows_directory:
@@ -27,16 +27,15 @@ argument_specs:
         default: flows
       flows_commit:
         description: >-
-          The commit to push, as `git rev-parse` understands it. `deployed/<site>@{1}` is what was there before the last push. The verb drift
-          takes `deployed/<site>`.
+          The commit to push, in `git rev-parse` syntax. `deployed/<site>@{1}` is the commit before the last push. The verb drift uses `deployed/<site>`.
         type: str
         default: HEAD
       flows_promoted_from:
-        description: 'Name of the environment that the commit, or a later one, must have been pushed to before. Empty: of none.'
+        description: Environment that the commit, or a later one, must be pushed to first. Empty means no such requirement.
         type: str
         default: ""
       flows_prune:
-        description: Whether a push removes flows that are in a project of the tree, but not in the tree.
+        description: Whether a push removes flows that are missing from the tree, in the projects that the tree contains.
         type: bool
         default: false
       flows_pull_projects:
@@ -45,15 +44,15 @@ argument_specs:
         elements: str
         default: []
       flows_canary_project:
-        description: Project in LangFlow that changed flows are tried in first. It is removed after that, with all that is in it.
+        description: LangFlow project in which changed flows are tested first. It is then deleted with all its content.
         type: str
         default: flows canary
       flows_url:
-        description: Address of a LangFlow, as the node reaches it.
+        description: URL of a LangFlow that the node can reach.
         type: str
         required: true
       flows_ca_file:
-        description: 'File on the node with the authorities that vouch for it; empty: the system''s.'
+        description: CA file on the node for that URL. Empty means the system trust store.
         type: str
         default: ""
       flows_user:
@@ -74,15 +73,15 @@ argument_specs:
         type: path
         default: /opt/langflow-ha/lib/langflow-ha.pyz
       flows_run_as:
-        description: User on the node who judges the flows.
+        description: User on the node that validates the flows.
         type: str
         default: langflow
       flows_watched:
-        description: Whether each drift and push leaves how many flows differ to the node exporter of the node.
+        description: Whether drift and push export the number of differing flows through the node exporter.
         type: bool
         default: false
       flows_textfile_directory:
-        description: Where that node exporter reads metrics of others.
+        description: Directory of the node exporter's textfile collector.
         type: path
         default: /var/lib/prometheus/node-exporter
       flows_no_log:
@@ -90,4 +89,4 @@ argument_specs:
         type: bool
         default: true
   watch:
-    short_description: Begin the figure that a drift renews, or take it away
+    short_description: Create or remove the flow drift metric

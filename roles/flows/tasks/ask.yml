@@ -1,5 +1,5 @@
 ---
-- name: Let the user in who judges
+- name: Give the validating user access to the work directory
   ansible.builtin.file:
     path: "{{ __flows_tree.path }}"
     state: directory
@@ -9,8 +9,8 @@
   check_mode: false
   changed_when: false
 
-# The password goes in by standard input: an argument, or the environment of a remote command, is in the process list.
-- name: Ask
+# The password is passed on stdin, because the arguments and environment of a remote command show in the process list.
+- name: Run the flows command against LangFlow
   ansible.builtin.command:
     argv: "{{ __flows_command }}"
     stdin: "{{ flows_password }}"
@@ -20,18 +20,18 @@
   check_mode: false
   no_log: "{{ flows_no_log }}"
 
-- name: Read the answer
+- name: Parse the output of the flows command
   ansible.builtin.set_fact:
     __flows_said: "{{ __flows_answer.stdout | from_json if __flows_answer.stdout is match('{')
       else {'refused': [__flows_answer.stderr | default('no answer', true)]} }}"
   no_log: "{{ flows_no_log }}"
 
-- name: Say what differs, what was done, and what lfx has to say
+- name: Show the flow differences, actions and lfx messages
   ansible.builtin.debug:
     msg: "{{ __flows_told }}"
   when: __flows_told | length > 0
 
-- name: Stop at what was refused
+- name: Fail if the flows command refused the operation
   ansible.builtin.assert:
     that: __flows_said.refused is not defined
     fail_msg: "{{ __flows_said.refused | default([]) | join('\n') }}"

@@ -1,5 +1,5 @@
 ---
-- name: Find the commit
+- name: Resolve the commit in the flows repository
   ansible.builtin.command:
     argv: [git, -C, "{{ flows_repository }}", rev-parse, --verify, --end-of-options, "{{ __flows_wanted }}^{commit}"]
   register: __flows_commit
@@ -9,7 +9,7 @@
   delegate_to: localhost
   become: false
 
-- name: Refuse what is no commit
+- name: Fail if the flows commit does not exist
   ansible.builtin.assert:
     that: __flows_commit.rc == 0
     fail_msg: >-
@@ -17,7 +17,7 @@
       ({{ 'made by the first push' if flows_verb == 'drift' else 'flows_commit' }}): {{ __flows_commit.stderr }}
     quiet: true
 
-- name: Look whether the commit was pushed to the environment before this one
+- name: Check whether the commit was pushed to the preceding environment
   ansible.builtin.command:
     argv: [git, -C, "{{ flows_repository }}", merge-base, --is-ancestor, "{{ __flows_commit.stdout }}", "deployed/{{ flows_promoted_from }}"]
   register: __flows_promoted
@@ -28,7 +28,7 @@
   become: false
   when: flows_promoted_from | length > 0 and flows_verb != 'drift'
 
-- name: Refuse what was not
+- name: Refuse a commit that skipped the preceding environment
   ansible.builtin.assert:
     that: __flows_promoted is skipped or __flows_promoted.rc == 0
     fail_msg: >-
@@ -36,7 +36,7 @@
       the branch deployed/{{ flows_promoted_from }} if another controller did. {{ __flows_promoted.stderr | default('') }}
     quiet: true
 
-- name: Make a file for the package
+- name: Create a temporary file for the flows archive
   ansible.builtin.tempfile:
     prefix: langflow-ha-flows.
     suffix: .tar
@@ -61,7 +61,7 @@
   delegate_to: localhost
   become: false
 
-- name: Unpack them on the node
+- name: Unpack the flows on the node
   ansible.builtin.unarchive:
     src: "{{ __flows_packed.path }}"
     dest: "{{ __flows_tree.path }}"
@@ -69,7 +69,7 @@
   check_mode: false
   changed_when: false
 
-- name: Remove the package
+- name: Remove the flows archive from the controller
   ansible.builtin.file:
     path: "{{ __flows_packed.path }}"
     state: absent

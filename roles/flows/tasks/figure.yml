@@ -1,6 +1,6 @@
 ---
-# No change: it says when somebody looked.
-- name: Write how many flows differ
+# Not reported as a change, because the file's timestamp metric differs on every run.
+- name: Write the flow drift metric
   ansible.builtin.template:
     src: langflow_ha_flows.prom.j2
     dest: "{{ __flows_figure }}"

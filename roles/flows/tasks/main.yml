@@ -1,6 +1,6 @@
 ---
-- name: Refuse what cannot work
+- name: Validate the flows variables
   ansible.builtin.import_tasks: validate.yml
 
-- name: Judge, compare, push or pull
+- name: Validate, compare, push or pull the flows
   ansible.builtin.import_tasks: work.yml

@@ -1,5 +1,5 @@
 ---
-- name: Look for edits that are not committed
+- name: Check the flows work tree for uncommitted changes
   ansible.builtin.command:
     argv: [git, -C, "{{ flows_repository }}", status, --porcelain, --, "{{ flows_directory }}"]
   register: __flows_edited
@@ -8,7 +8,7 @@
   delegate_to: localhost
   become: false
 
-- name: Refuse to write over them
+- name: Refuse to overwrite uncommitted flow changes
   ansible.builtin.assert:
     that: __flows_edited.stdout | length == 0
     fail_msg: >-
@@ -16,8 +16,8 @@
       {{ __flows_edited.stdout }}
     quiet: true
 
-# What has an id there keeps its file.
-- name: Bring the work tree's flows to the node
+# A flow whose ID is already in the tree keeps its file name.
+- name: Copy the work tree's flows to the node
   ansible.builtin.copy:
     src: "{{ flows_repository }}/{{ flows_directory }}/"
     dest: "{{ __flows_tree.path }}/"

@@ -1,6 +1,6 @@
 ---
-# The reflog of this branch is the history of the environment; what was there before is deployed/<site>@{1}.
-- name: Read what was pushed before
+# The branch's reflog is the environment's deployment history. The previous commit is deployed/<site>@{1}.
+- name: Read the previously deployed flows commit
   ansible.builtin.command:
     argv: [git, -C, "{{ flows_repository }}", rev-parse, --verify, --quiet, "{{ __flows_branch }}"]
   register: __flows_before
@@ -9,7 +9,7 @@
   delegate_to: localhost
   become: false
 
-- name: Move the branch of the environment
+- name: Move the environment's branch to the deployed commit
   ansible.builtin.command:
     argv: [git, -C, "{{ flows_repository }}", update-ref, --create-reflog, -m, flows, "{{ __flows_branch }}", "{{ __flows_commit.stdout }}"]
   when: __flows_before.stdout != __flows_commit.stdout

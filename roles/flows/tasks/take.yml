@@ -1,6 +1,6 @@
 ---
-# They come from a process of the user that runs flows, and name files on the controller.
-- name: Refuse names that are no place for a flow
+# The paths are untrusted: they come from the user that runs flows, and they name files on the controller.
+- name: Validate the paths of the pulled flows
   ansible.builtin.assert:
     that: __flows_strange | length == 0
     fail_msg: >-
@@ -10,7 +10,7 @@
   vars:
     __flows_strange: "{{ __flows_said.written | reject('match', '[^./][^/]*/[^./][^/]*\\.json\\Z') | list }}"
 
-- name: Make the projects' directories
+- name: Create the project directories in the work tree
   ansible.builtin.file:
     path: "{{ flows_repository }}/{{ flows_directory }}/{{ item }}"
     state: directory
@@ -19,7 +19,7 @@
   delegate_to: localhost
   become: false
 
-- name: Write the flow into the work tree
+- name: Write the pulled flows to the work tree
   ansible.builtin.copy:
     content: "{{ item.value }}"
     dest: "{{ flows_repository }}/{{ flows_directory }}/{{ item.key }}"

@@ -1,6 +1,6 @@
 ---
-# With the timer and not with its first look: one that never comes shall be missed, too.
-- name: Begin the figure
+# Created with the timer, so that the alert also fires if the first comparison never runs.
+- name: Create the initial flow drift metric
   ansible.builtin.template:
     src: langflow_ha_flows.prom.j2
     dest: "{{ __flows_figure }}"
@@ -9,7 +9,7 @@
   run_once: true
   when: flows_watched
 
-- name: Take the figure away
+- name: Remove the flow drift metric
   ansible.builtin.file:
     path: "{{ __flows_figure }}"
     state: absent

@@ -1,7 +1,7 @@
 ---
-- name: Work in a directory that is removed at the end
+- name: Process the flows in a temporary directory
   block:
-    - name: Make the directory
+    - name: Create the temporary flows directory
       ansible.builtin.tempfile:
         state: directory
         prefix: langflow-ha-flows.
@@ -9,30 +9,30 @@
       check_mode: false
       changed_when: false
 
-    - name: Look at the commit and bring its flows to the node
+    - name: Check the commit and copy the flows to the node
       ansible.builtin.include_tasks: commit.yml
       when: flows_verb != 'pull'
 
-    - name: Bring the files of the work tree to the node
+    - name: Copy the work tree's flows to the node
       ansible.builtin.include_tasks: pull.yml
       when: flows_verb == 'pull'
 
-    - name: Ask LangFlow
+    - name: Run the flows command
       ansible.builtin.include_tasks: ask.yml
 
-    - name: Bring the flows to the work tree
+    - name: Write the pulled flows to the work tree
       ansible.builtin.include_tasks: take.yml
       when: flows_verb == 'pull' and not ansible_check_mode
 
-    - name: Note what was pushed
+    - name: Record the deployed flows commit
       ansible.builtin.include_tasks: record.yml
       when: flows_verb == 'push' and not ansible_check_mode
 
-    - name: Leave the figure to the node exporter
+    - name: Export the flow drift metric
       ansible.builtin.include_tasks: figure.yml
       when: flows_watched and flows_verb in ['drift', 'push']
 
-    - name: Fail when LangFlow is not what was pushed last
+    - name: Fail if LangFlow's flows differ from the last push
       ansible.builtin.assert:
         that: __flows_said.different == 0
         fail_msg: >-
@@ -41,7 +41,7 @@
         quiet: true
       when: flows_verb == 'drift'
   always:
-    - name: Remove the directory
+    - name: Remove the temporary flows directory
       ansible.builtin.file:
         path: "{{ __flows_tree.path }}"
         state: absent

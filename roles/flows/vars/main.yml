@@ -1,7 +1,7 @@
 ---
 # A dry run of a push is a plan.
 __flows_will: "{{ 'plan' if flows_verb == 'push' and ansible_check_mode else flows_verb }}"
-# -s: the home of this user belongs to the flows, and Python would run a usercustomize.py from there.
+# -s: flows can write to this user's home, and Python would run a usercustomize.py from there.
 __flows_command: >-
   {{ ['runuser', '-u', flows_run_as, '--', 'env', 'PYTHONPATH=' ~ flows_code,
       '/usr/bin/python3', '-s', '-m', 'langflow_ha.flows', __flows_will, '--tree=' ~ __flows_tree.path, '--lfx=' ~ flows_lfx,

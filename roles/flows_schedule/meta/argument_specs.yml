@@ -1,22 +1,22 @@
 ---
 argument_specs:
   main:
-    short_description: Compares LangFlow's flows with Git by a timer
+    short_description: Compare LangFlow's flows with Git on a schedule
     options:
       flows_schedule_enabled:
         description: Whether the timer runs. Turning it off stops the timer and leaves the units.
         type: bool
         default: false
       flows_schedule_calendar:
-        description: When it compares, as systemd's OnCalendar; at least once a day, or an alert says that nobody looks.
+        description: Schedule in systemd's OnCalendar syntax. It must run at least once a day, or LangflowFlowsUnwatched fires.
         type: str
         default: hourly
       flows_schedule_site:
-        description: Name of the site; it is in the units' name.
+        description: Site name, used in the unit names.
         type: str
         required: true
       flows_schedule_repository:
-        description: Git work tree with the flows, by its whole path.
+        description: Absolute path of the Git work tree with the flows.
         type: str
         required: true
       flows_schedule_inventory:
@@ -24,7 +24,7 @@ argument_specs:
         type: path
         required: true
       flows_schedule_playbook:
-        description: The playbook that compares.
+        description: The playbook that runs the comparison.
         type: path
         required: true
       flows_schedule_command:

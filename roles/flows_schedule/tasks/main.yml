@@ -1,9 +1,9 @@
 ---
-- name: Refuse what cannot work
+- name: Validate the flow drift schedule
   ansible.builtin.import_tasks: validate.yml
   when: flows_schedule_enabled | bool
 
-- name: Compare by a timer
+- name: Schedule the flow drift check with a systemd timer
   ansible.builtin.import_role:
     name: schedule
   vars:
@@ -12,7 +12,7 @@
     schedule_description: "Compare the flows of {{ flows_schedule_site }} with Git"
     schedule_calendar: "{{ flows_schedule_calendar }}"
     schedule_user: "{{ flows_schedule_user }}"
-    # Where ansible.cfg is.
+    # The directory that contains ansible.cfg.
     schedule_directory: "{{ flows_schedule_playbook | dirname | dirname }}"
     schedule_command: >-
       {{ [flows_schedule_command, '-i', flows_schedule_inventory, flows_schedule_playbook,

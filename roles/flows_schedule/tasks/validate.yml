@@ -1,5 +1,5 @@
 ---
-- name: Refuse a repository that a timer would not find
+- name: Require an absolute path for the flows repository
   ansible.builtin.assert:
     that: flows_schedule_repository is match('/')
     fail_msg: >-
@@ -7,8 +7,8 @@
       flows_repository: /srv/flows
     quiet: true
 
-# As the unit will: Git refuses the repository of another account.
-- name: Look into it as the account that compares
+# Test as the unit's user, because Git refuses a repository owned by another account.
+- name: Open the flows repository as the timer's user
   ansible.builtin.command:
     argv:
       - runuser
@@ -21,7 +21,7 @@
   changed_when: false
   failed_when: false
 
-- name: Refuse one that it may not read
+- name: Fail if the timer's user cannot read the flows repository
   ansible.builtin.assert:
     that: __flows_schedule_look.rc == 0
     fail_msg: >-

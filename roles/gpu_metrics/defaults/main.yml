@@ -1,8 +1,8 @@
 ---
-# Off: what an earlier run set up is taken away.
+# If false, the role removes an existing installation.
 gpu_metrics_enabled: false
 gpu_metrics_command: /usr/bin/nvidia-smi
-# Seconds between two looks at the cards.
+# Seconds between GPU polls.
 gpu_metrics_interval: 15
 gpu_metrics_textfile_directory: /var/lib/prometheus/node-exporter
 gpu_metrics_code: /opt/langflow-ha/lib/langflow-ha.pyz

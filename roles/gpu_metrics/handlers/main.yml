@@ -1,5 +1,5 @@
 ---
-# Nothing depends on the daemon, and it remembers the cards: it is restarted at once.
+# Restarts immediately, because nothing depends on the daemon and it persists its list of GPUs.
 - name: Restart the metrics of GPUs
   systemd_service:
     name: langflow-ha-gpu.service

@@ -1,22 +1,22 @@
 ---
 argument_specs:
   main:
-    short_description: Metrics of NVIDIA's cards, where there are any
+    short_description: Export NVIDIA GPU metrics on nodes that have a GPU
     options:
       gpu_metrics_enabled:
-        description: Whether cards are looked for and told of. Where there is none, nothing is set up.
+        description: Whether to detect GPUs and export their metrics. Nothing is installed on a node without a GPU.
         type: bool
         default: false
       gpu_metrics_command:
-        description: NVIDIA's program on the node, which comes with the driver.
+        description: Path of nvidia-smi, which comes with the driver.
         type: path
         default: /usr/bin/nvidia-smi
       gpu_metrics_interval:
-        description: Seconds between two looks at the cards.
+        description: Seconds between GPU polls.
         type: int
         default: 15
       gpu_metrics_textfile_directory:
-        description: Where the node exporter reads metrics of others.
+        description: Directory of the node exporter's textfile collector.
         type: path
         default: /var/lib/prometheus/node-exporter
       gpu_metrics_code:

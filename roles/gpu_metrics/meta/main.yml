@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: gpu_metrics
   author: LangFlow HA contributors
-  description: Metrics of NVIDIA's cards, where there are any.
+  description: Exports NVIDIA GPU metrics on nodes that have a GPU.
   license: MIT
   min_ansible_version: "2.17"
   platforms:

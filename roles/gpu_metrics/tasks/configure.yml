@@ -1,5 +1,5 @@
 ---
-- name: Write the unit
+- name: Write the GPU exporter's unit
   ansible.builtin.template:
     src: langflow-ha-gpu.service.j2
     dest: /etc/systemd/system/langflow-ha-gpu.service
@@ -8,8 +8,8 @@
     mode: "0644"
   notify: Restart the metrics of GPUs
 
-# That directory is root's, and the daemon is not root.
-- name: Show the node exporter where it writes
+# The textfile directory belongs to root, and the daemon is unprivileged.
+- name: Link the GPU metrics into the node exporter's textfile directory
   ansible.builtin.file:
     src: "{{ __gpu_metrics_state }}/metrics.prom"
     dest: "{{ __gpu_metrics_link }}"

@@ -1,20 +1,20 @@
 ---
-- name: Look for NVIDIA's program
+- name: Check whether nvidia-smi is installed
   ansible.builtin.stat:
     path: "{{ gpu_metrics_command }}"
     get_checksum: false
     get_mime: false
   register: __gpu_metrics_program
 
-- name: Look for the unit
+- name: Check whether the GPU exporter's unit exists
   ansible.builtin.stat:
     path: /etc/systemd/system/langflow-ha-gpu.service
     get_checksum: false
     get_mime: false
   register: __gpu_metrics_unit
 
-# An image for all nodes may have the program on nodes without a card. Where cards were told of, a lost one is no reason to stop.
-- name: Ask for cards
+# A shared image may include nvidia-smi on nodes without a GPU. Once installed, the exporter stays even if a GPU disappears.
+- name: List the node's GPUs
   ansible.builtin.command:
     argv: [timeout, --kill-after=5, "30", "{{ gpu_metrics_command }}", --list-gpus]
   register: __gpu_metrics_cards
@@ -23,7 +23,7 @@
   check_mode: false
   when: gpu_metrics_enabled and __gpu_metrics_program.stat.exists and not __gpu_metrics_unit.stat.exists
 
-- name: Read the digest of the code
+- name: Read the checksum of the GPU exporter's code
   ansible.builtin.stat:
     path: "{{ gpu_metrics_code }}"
     checksum_algorithm: sha256

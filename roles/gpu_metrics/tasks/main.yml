@@ -1,15 +1,15 @@
 ---
-- name: Look for cards
+- name: Detect GPUs
   ansible.builtin.import_tasks: install.yml
 
-- name: Configure the metrics of GPUs
+- name: Configure the GPU exporter
   ansible.builtin.import_tasks: configure.yml
   when: __gpu_metrics_wanted
 
-- name: Run the metrics of GPUs
+- name: Run the GPU exporter
   ansible.builtin.import_tasks: service.yml
   when: __gpu_metrics_wanted
 
-- name: Take away what tells of cards no more
+- name: Remove the GPU exporter if no longer needed
   ansible.builtin.import_tasks: remove.yml
   when: __gpu_metrics_unit.stat.exists and not __gpu_metrics_wanted

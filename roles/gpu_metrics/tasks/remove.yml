@@ -1,12 +1,12 @@
 ---
-- name: Stop the metrics of GPUs
+- name: Stop the GPU exporter
   ansible.builtin.systemd_service:
     name: langflow-ha-gpu.service
     state: stopped
     enabled: false
 
-# The node exporter would go on to tell what stands in the file, and the cards that are remembered would be missed by the next ones.
-- name: Take its files away
+# Otherwise the node exporter keeps serving stale metrics, and a later installation reports the old GPUs as lost.
+- name: Remove the GPU exporter's files
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent

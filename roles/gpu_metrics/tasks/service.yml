@@ -1,6 +1,6 @@
 ---
-# A check of a first run has no unit yet.
-- name: Start the metrics of GPUs
+# In check mode on a new node, the unit does not exist yet.
+- name: Start and enable the GPU exporter
   systemd_service:
     name: langflow-ha-gpu.service
     enabled: true

@@ -1,7 +1,7 @@
 ---
 # Required, so without a default here: grafana_address, grafana_password.
 
-# The distribution has no Grafana: a .deb on the controller, and what it must hash to. Empty: no Grafana, and nothing is done.
+# Debian has no Grafana package, so supply a .deb on the controller and its checksum. Empty: the role does nothing.
 grafana_package: ""
 grafana_package_sha256: ""
 
@@ -9,7 +9,7 @@ grafana_port: 3000
 grafana_user: operator
 grafana_prometheus: []
 grafana_prometheus_user: operator
-# Where curves link to the logs: https://ADDRESS:PORT of a store. Empty: no links.
+# https://ADDRESS:PORT of the log store that graphs link to. Empty: no links.
 grafana_logs_url: ""
 # Names of files/dashboards/*.yml.
 grafana_dashboards: [cluster, langflow, balancers, database, storage, nodes, drills]

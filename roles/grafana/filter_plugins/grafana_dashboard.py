@@ -1,4 +1,4 @@
-"""From a short description of a dashboard to what Grafana reads: layout, ids and repetition are made here."""
+"""Expand a short dashboard description into Grafana's JSON model, adding layout, IDs and boilerplate."""
 
 from __future__ import annotations
 
@@ -11,16 +11,17 @@ WIDTH = 24
 HEIGHT = {"stat": 4, "timeseries": 8, "table": 9}
 SOURCE = {"type": "prometheus", "uid": "${source}"}
 AROUND = "_time:[${__value.time},2100Z] offset 5m _time:[1970Z,${__value.time}] offset -5m"
-"""The store's question for what was logged five minutes before and after a point. Grafana fills in its time, in milliseconds, which the
-store takes in a range only, and moves by an offset."""
+"""Log store query for the five minutes before and after a data point. Grafana fills in the time in milliseconds. The log store
+accepts that format only in a range, so the query uses two ranges with offsets.
+"""
 
 
 def grafana_dashboard(described: dict[str, Any], logs_url: str = "") -> dict[str, Any]:
-    """Return the dashboard's JSON model. With `logs_url`, the store's, each point of a curve links its logs.
+    """Return the dashboard's JSON model. With `logs_url`, each data point of a graph links to the log store.
 
-    `described` has `uid`, `title`, `rows` (each a `title` and `panels` that share its width) and perhaps `choices`: name
-    of a variable → PromQL that finds its values. A panel has `title`, `queries` (legend → PromQL) and perhaps `kind` (timeseries,
-    stat, table), `unit`, `max`, and `empty`: what it says when there is rightly nothing to show.
+    `described` has `uid`, `title`, `rows` (each with a `title` and `panels` that share its width) and optionally `choices`,
+    which maps a variable name to the PromQL for its values. A panel has `title`, `queries` (legend → PromQL) and optionally
+    `kind` (timeseries, stat, table), `unit`, `max`, and `empty`, the text shown when an empty result is normal.
     """
     return {
         "uid": described["uid"],
@@ -70,7 +71,7 @@ def _panels(rows: list[dict[str, Any]], logs_url: str) -> Iterator[dict[str, Any
 
 
 def _logs(logs_url: str, legends: Iterable[str]) -> dict[str, Any]:
-    """Return a link to the logs around a point: of its node, or of all where the curves are of no node."""
+    """Return a link to the logs around a data point: of its node, or of all nodes if the series are not per node."""
     of_nodes = all("{{node}}" in legend for legend in legends)
     question = f'{{node="${{__field.labels.node}}"}} {AROUND}' if of_nodes else AROUND
     return {
@@ -113,7 +114,7 @@ def _panel(panel: dict[str, Any], logs_url: str) -> dict[str, Any]:
 
 
 class FilterModule:
-    """Ansible's way to find filters."""
+    """Ansible's entry point for filters."""
 
     def filters(self) -> dict[str, Callable[..., dict[str, Any]]]:
         return {"grafana_dashboard": grafana_dashboard}

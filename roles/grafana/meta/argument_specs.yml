@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Grafana with the dashboards of the kit
+    short_description: Grafana with the kit's dashboards
     options:
       grafana_address:
         description: Address on which Grafana listens.
@@ -17,19 +17,19 @@ argument_specs:
         type: str
         default: ""
       grafana_package_sha256:
-        description: SHA-256 of that package, hexadecimal, from where you got it.
+        description: Hexadecimal SHA-256 of that package, as published by its source.
         type: str
         default: ""
       grafana_port:
-        description: Port for people, TLS.
+        description: HTTPS port of the web interface.
         type: int
         default: 3000
       grafana_user:
-        description: Who may log in. Grafana makes this account at its first start.
+        description: Login name. Grafana creates this account on its first start.
         type: str
         default: operator
       grafana_prometheus:
-        description: Every Prometheus, the first is the default.
+        description: The Prometheus servers. The first is the default data source.
         type: list
         elements: dict
         default: []
@@ -37,11 +37,11 @@ argument_specs:
           name: {description: Name of the node., type: str, required: true}
           url: {description: "https://ADDRESS:PORT.", type: str, required: true}
       grafana_prometheus_user:
-        description: As whom Grafana asks Prometheus.
+        description: User name with which Grafana queries Prometheus.
         type: str
         default: operator
       grafana_logs_url:
-        description: Where curves link to the logs, https://ADDRESS:PORT of a store. Empty means no links.
+        description: URL (https://ADDRESS:PORT) of the log store that graphs link to. Empty means no links.
         type: str
         default: ""
       grafana_dashboards:

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: grafana
   author: LangFlow HA contributors
-  description: Grafana with the dashboards of the kit.
+  description: Grafana with the kit's dashboards.
   license: MIT
   min_ansible_version: "2.17"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Create the directories
+- name: Create Grafana's directories
   ansible.builtin.file:
     path: "{{ item.path }}"
     state: directory
@@ -15,7 +15,7 @@
   loop_control:
     label: "{{ item.path }}"
 
-- name: Write the password
+- name: Write Grafana's password file
   ansible.builtin.copy:
     content: "{{ grafana_password }}"
     dest: "{{ __grafana_provisioning }}/password"
@@ -25,7 +25,7 @@
   no_log: "{{ grafana_no_log }}"
   notify: Restart Grafana
 
-- name: Write the settings
+- name: Write Grafana's configuration
   ansible.builtin.template:
     src: "{{ item.src }}.j2"
     dest: "{{ item.dest }}"
@@ -41,8 +41,8 @@
     label: "{{ item.dest }}"
   notify: Restart Grafana
 
-# Grafana looks for changes of them by itself.
-- name: Write the dashboards
+# Grafana picks up dashboard changes without a restart.
+- name: Write the Grafana dashboards
   ansible.builtin.copy:
     content: "{{ lookup('ansible.builtin.file', 'dashboards/' ~ item ~ '.yml') | from_yaml | grafana_dashboard(grafana_logs_url) | to_nice_json(sort_keys=true) }}\n"
     dest: /var/lib/langflow-ha-grafana/{{ item }}.json
@@ -51,13 +51,13 @@
     mode: "0644"
   loop: "{{ grafana_dashboards }}"
 
-- name: List the dashboards that are there
+- name: List the installed Grafana dashboards
   ansible.builtin.find:
     paths: /var/lib/langflow-ha-grafana
     file_type: any
   register: __grafana_present
 
-- name: Remove dashboards that are no longer wanted
+- name: Remove obsolete Grafana dashboards
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent

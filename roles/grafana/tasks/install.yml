@@ -1,5 +1,5 @@
 ---
-- name: Read the package on the controller
+- name: Read the Grafana package's checksum on the controller
   ansible.builtin.stat:
     path: "{{ grafana_package }}"
     checksum_algorithm: sha256
@@ -11,7 +11,7 @@
   vars:
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: Refuse a package that is not the promised one
+- name: Verify the Grafana package's checksum
   ansible.builtin.assert:
     that: __grafana_package.stat.checksum | default('missing') == grafana_package_sha256
     fail_msg: >-
@@ -20,7 +20,7 @@
       grafana_package for no Grafana.
     quiet: true
 
-- name: Create the directory of the package
+- name: Create the cache directory for the Grafana package
   ansible.builtin.file:
     path: /var/cache/langflow-ha
     state: directory
@@ -28,7 +28,7 @@
     group: root
     mode: "0755"
 
-- name: Copy the package
+- name: Copy the Grafana package to the node
   ansible.builtin.copy:
     src: "{{ grafana_package }}"
     dest: /var/cache/langflow-ha/grafana.deb
@@ -36,14 +36,14 @@
     group: root
     mode: "0644"
 
-- name: Install the package
+- name: Install the Grafana package
   ansible.builtin.apt:
     deb: /var/cache/langflow-ha/grafana.deb
     install_recommends: false
     lock_timeout: 600
   when: not ansible_check_mode
 
-- name: See whether the package is there
+- name: Check whether Grafana is installed
   ansible.builtin.stat:
     path: /usr/lib/systemd/system/grafana-server.service
   register: __grafana_unit

@@ -6,8 +6,8 @@
     enabled: true
     daemon_reload: true
 
-# It reads its certificate when it starts. With `certs_watch_interval` too, whoever asks by an address is shown the former one.
-- name: Look for a certificate that no restart has followed
+# Grafana loads its certificate at startup. Even with `certs_watch_interval`, clients that connect by IP address get the old one.
+- name: Check whether Grafana needs a restart for a new certificate
   ansible.builtin.import_role:
     name: unread
   vars:
@@ -15,10 +15,10 @@
     unread_since: /run/systemd/units/invocation:grafana-server.service
     unread_notify: Restart Grafana
 
-- name: Apply what was configured
+- name: Apply the Grafana configuration
   ansible.builtin.meta: flush_handlers
 
-- name: Wait until it answers
+- name: Wait until Grafana is healthy
   ansible.builtin.uri:
     url: https://{{ __grafana_host }}:{{ grafana_port }}/api/health
     ca_path: "{{ grafana_tls_directory }}/ca.crt"

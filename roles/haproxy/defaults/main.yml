@@ -1,5 +1,5 @@
 ---
-# This node, as it appears in haproxy_servers where it runs LangFlow too.
+# This node's name in haproxy_servers, if it also runs LangFlow.
 haproxy_node_name: "{{ inventory_hostname }}"
 # LangFlow's nodes: [{name: n1, address: 192.0.2.11}, ...]
 haproxy_servers: []
@@ -9,53 +9,53 @@ haproxy_backend_policy: balance
 # Port of the health agent on LangFlow's nodes that answers agent checks; 0 = none.
 haproxy_agent_port: 7951
 haproxy_agent_inter_ms: 1000
-# A request with this header goes to the node that it names, when that one is up and not drained; "" = no such header.
+# A request with this header goes to the named node, if that node is up and not drained; "" = disabled.
 haproxy_node_header: x-langflow-node
 # Certificate, chain and key in one file; must be there before the role runs.
 haproxy_certificate_file: /etc/langflow-ha/tls/edge.pem
 haproxy_bind_ipv6: true
-# Not with HAProxy 2.6: when LangFlow dies in a request, it tells HTTP/2 clients that the request is safe to
-# send again, also a POST that was already carried out (haproxy#3414).
+# Off with HAProxy 2.6: if LangFlow dies during a request, it tells HTTP/2 clients that a retry is safe,
+# even for a POST that was already executed (haproxy#3414).
 haproxy_http2: "{{ ansible_facts['distribution_major_version'] is version('13', '>=') }}"
 haproxy_http_port: 80
 haproxy_https_port: 443
-# Inner port: /metrics, /stats (user admin), /live, /usable; on haproxy_address and 127.0.0.1.
+# Internal port: /metrics, /stats (user admin), /live, /usable; on haproxy_address and 127.0.0.1.
 haproxy_stats_port: 8404
-# The status page: where it is served, [{name: n1, address: 192.0.2.11}, ...]; [] = there is none.
+# Nodes that serve the status page: [{name: n1, address: 192.0.2.11}, ...]; [] = no status page.
 haproxy_status_servers: []
 haproxy_status_port: 7954
-# Who may see it: addresses in these networks, with this name and password.
+# Access to the status page requires an address in these networks, and this user and password.
 haproxy_status_networks: []
 haproxy_status_user: operator
 haproxy_status_password: ""
-# Which requests LangFlow shall record as traces: so many percent of those whose client has not decided it by a
-# traceparent, and all of these flows (by id or by the name in their path) and paths (with a slash at their beginning).
+# Trace sampling: this percentage of the requests without a traceparent from the client, and all requests to these flows
+# (by ID or by the name in the path) and paths (starting with a slash).
 haproxy_trace_sample_percent: 0
 haproxy_trace_flows: []
 # Strict-Transport-Security; 0 = no header.
 haproxy_hsts_seconds: 31536000
 haproxy_maxconn: 4000
-# A frozen LangFlow is out after at most
+# A frozen LangFlow is marked down after at most
 #   inter + check_timeout + (fall - 1) * (fastinter + check_timeout) = 3.0 s;
-# a busy one (its check answers within 1 s) stays.
+# a busy one stays up if its check answers within 1 s.
 haproxy_check_inter_ms: 800
-# The same for the second question, whether a LangFlow that is not ready is alive: it decides only when none is ready.
+# The liveness check of a LangFlow that is not ready. It matters only when no LangFlow is ready.
 haproxy_alive_inter_ms: 2000
 haproxy_alive_timeout_ms: 5000
 haproxy_check_fastinter_ms: 200
 haproxy_check_timeout_ms: 1000
 haproxy_check_fall: 2
 haproxy_check_rise: 2
-# A server that returns gets its full share after this time.
+# A recovered server reaches its full share after this time.
 haproxy_slowstart_seconds: 10
 haproxy_connect_timeout_ms: 1000
-# Longest silence of a flow's run or a stream: above the longest silent step (300 s).
+# Inactivity timeout of a flow run or a stream. Must exceed the longest step without output (300 s).
 haproxy_server_timeout_seconds: 330
-# Longest silence of a plain read (GET, no stream); then another server is asked.
+# Inactivity timeout of a plain read (GET, no stream), which is then retried on another server.
 haproxy_read_timeout_seconds: 30
-# WebSocket without traffic.
+# Inactivity timeout of a WebSocket.
 haproxy_tunnel_timeout_seconds: 3600
-# After a reload, the old process finishes its requests for this long at most.
+# Maximum time that the old process gets to finish its requests after a reload.
 haproxy_hard_stop_seconds: 360
 # How long drain.yml waits for requests in flight.
 haproxy_drain_seconds: 330

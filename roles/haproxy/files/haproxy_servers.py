@@ -1,15 +1,15 @@
 #!/usr/bin/python3 -IS
-"""Servers of this HAProxy, through its admin socket: drain, undrain, save their state.
+"""Drain and undrain this HAProxy's servers, and save their state, through the admin socket.
 
-    langflow-ha-haproxy drain NAME SECONDS   # no new requests; those in flight have so long to end
+    langflow-ha-haproxy drain NAME SECONDS   # send no new requests; give those in flight SECONDS to finish
     langflow-ha-haproxy undrain NAME
-    langflow-ha-haproxy hold SECONDS         # requests to the API wait, for so long at most; 0 ends it
-    langflow-ha-haproxy leave SECONDS        # answers close their connections; back when no request is in flight
+    langflow-ha-haproxy hold SECONDS         # queue API requests for at most SECONDS; 0 releases them
+    langflow-ha-haproxy leave SECONDS        # close connections after each response; wait for requests in flight
     langflow-ha-haproxy save-state
 
-``drain`` and ``undrain`` print JSON: ``{"changed": bool}``. Exit code 0 when the wanted state is
-reached, 1 with the reason on stderr when not, 3 when no HAProxy runs here. Sessions that an
-older process still serves after a reload are not seen. Standard library only, Python 3.11.
+``drain`` and ``undrain`` print JSON: ``{"changed": bool}``. The exit code is 0 on success, 1 on
+failure (with the reason on stderr), and 3 if HAProxy is not running. Sessions that an old process
+still serves after a reload are not counted. Standard library only, Python 3.11.
 """
 
 from __future__ import annotations
@@ -23,8 +23,8 @@ from pathlib import Path
 
 SOCKET = "/run/haproxy/admin.sock"
 STATE_FILE = Path("/var/lib/haproxy/state/servers")
-# What "drained" is in each backend. A cookie still leads clients to a server in state
-# drain, so the backends with a cookie need maint, which leaves running requests alone too.
+# The state that drains a server in each backend. In state drain, a cookie still routes clients to the
+# server, so backends with a cookie need maint, which also lets running requests finish.
 DRAINED = {
     "langflow": "drain",
     "langflow_sticky": "maint",
@@ -39,15 +39,15 @@ FORCED = {"maint": 0x01, "drain": 0x08}
 
 
 class RefusedError(Exception):
-    """HAProxy did not do what was asked; the text says what."""
+    """HAProxy rejected a command; the message gives the details."""
 
 
 class StoppedError(Exception):
-    """Nobody answers at the socket: no process, so no requests either."""
+    """Nothing listens on the socket, so HAProxy is stopped and has no requests."""
 
 
 def ask(command: str) -> str:
-    """Send one command, return the whole answer."""
+    """Send one command and return the full response."""
     with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM) as link:
         link.settimeout(5)
         try:
@@ -62,19 +62,19 @@ def ask(command: str) -> str:
 
 
 def order(command: str) -> None:
-    """Send a command that is answered only when it is refused."""
+    """Send a command that produces output only on failure."""
     if answer := ask(command).strip():
         raise RefusedError(f"{command}: {answer}")
 
 
 def rows(statistics: str, name: str) -> dict[str, dict[str, str]]:
-    """Rows of ``show stat`` about server ``name``, by backend."""
+    """Return the ``show stat`` rows of server ``name``, by backend."""
     lines = csv.DictReader(statistics.removeprefix("# ").splitlines())
     return {row["pxname"]: row for row in lines if row["svname"] == name}
 
 
 def servers(name: str) -> dict[str, dict[str, str]]:
-    """State of the server in every backend of the edge."""
+    """Return the server's state in every LangFlow backend."""
     found = rows(ask("show stat"), name)
     missing = [backend for backend in DRAINED if backend not in found]
     if missing:
@@ -85,7 +85,7 @@ def servers(name: str) -> dict[str, dict[str, str]]:
 
 
 def admin_states(name: str) -> dict[str, int]:
-    """Administrative flags of the server by backend (column srv_admin_state)."""
+    """Return the server's administrative flags by backend (column srv_admin_state)."""
     lines = ask("show servers state").splitlines()
     columns = next(line for line in lines if line.startswith("#"))[1:].split()
     table = (dict(zip(columns, line.split(" "), strict=False)) for line in lines)
@@ -100,22 +100,21 @@ def save_state() -> None:
 
 
 def change(name: str, wanted: dict[str, str]) -> None:
-    """Set the server's administrative state in each backend, and keep it over a restart."""
+    """Set the server's administrative state in each backend, and persist it across restarts."""
     for backend, state in wanted.items():
         order(f"set server {backend}/{name} state {state}")
     save_state()
 
 
 def sessions(name: str) -> int:
-    """Requests that the server works on."""
+    """Return the number of requests in flight on the server."""
     return sum(int(row["scur"]) for row in servers(name).values())
 
 
 def drain(name: str, seconds: float) -> None:
-    """Drain, wait at most ``seconds`` for the requests in flight, and end what is left then.
+    """Drain the server, wait at most ``seconds`` for requests in flight, then close the remaining sessions.
 
-    The stream that an open browser tab holds has no end of its own, and the browser opens it
-    again elsewhere.
+    The stream of an open browser tab never ends by itself. The browser reopens it on another server.
     """
     servers(name)
     flags = admin_states(name)
@@ -133,7 +132,7 @@ def drain(name: str, seconds: float) -> None:
 
 
 def undrain(name: str) -> None:
-    """Give the server back to its health checks."""
+    """Return the server to the control of its health checks."""
     servers(name)
     forced = sum(FORCED.values())
     changed = any(flags & forced for flags in admin_states(name).values())
@@ -143,20 +142,20 @@ def undrain(name: str) -> None:
 
 
 def hold(seconds: float) -> None:
-    """Let requests to the API wait at the edge for at most ``seconds``; 0 lets them go."""
+    """Queue API requests in HAProxy for at most ``seconds``; 0 releases them."""
     order(f"hold requests {seconds:g}")
 
 
 def in_flight(statistics: str) -> int:
-    """Requests that any backend works on, from ``show stat``. One that a client waits for at the edge (hold) is in none."""
+    """Count the requests in flight in all backends, from ``show stat``. Requests queued by ``hold`` are not in a backend."""
     lines = csv.DictReader(statistics.removeprefix("# ").splitlines())
     return sum(int(row["scur"]) for row in lines if row["svname"] == "BACKEND")
 
 
 def leave(seconds: float) -> None:
-    """Say goodbye to the clients, before the virtual IP goes: wait at most ``seconds`` for what is in flight.
+    """Drain the clients before the VIP moves, waiting at most ``seconds`` for requests in flight.
 
-    Each answer closes its connection from now on, for ``seconds`` and as long again while the address moves.
+    Every response closes its connection for twice ``seconds``, which also covers the move itself.
     """
     order(f"leave clients {2 * seconds:g}")
     deadline = time.monotonic() + seconds

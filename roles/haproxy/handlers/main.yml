@@ -1,6 +1,5 @@
 ---
-# The new process takes over the listening sockets and the servers' state; the old one
-# finishes its requests. No request is lost.
+# The new process takes over the listening sockets and the server states, and the old one finishes its requests. No request is lost.
 - name: Reload haproxy
   ansible.builtin.systemd_service:
     name: haproxy.service

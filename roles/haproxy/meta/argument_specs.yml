@@ -1,16 +1,16 @@
 ---
 argument_specs:
   main:
-    short_description: The edge, TLS and balancing in front of LangFlow.
+    short_description: TLS termination and load balancing in front of LangFlow.
     options:
       haproxy_node_name:
         type: str
         default: "{{ inventory_hostname }}"
-        description: This node, as it appears in C(haproxy_servers) where it runs LangFlow too.
+        description: This node's name in C(haproxy_servers), if it also runs LangFlow.
       haproxy_address:
         type: str
         required: true
-        description: Own inner address; statistics and metrics listen on it.
+        description: This node's internal address, for statistics and metrics.
       haproxy_servers:
         type: list
         elements: dict
@@ -46,8 +46,7 @@ argument_specs:
         type: str
         default: x-langflow-node
         description: >-
-          A request with this header goes to the node that it names, when that one is up and not drained; any other value
-          changes nothing. Empty means no such header.
+          A request with this header goes to the named node, if that node is up and not drained. Other values are ignored. Empty disables the header.
       haproxy_certificate_file:
         type: path
         default: /etc/langflow-ha/tls/edge.pem
@@ -60,7 +59,7 @@ argument_specs:
         type: bool
         default: "{{ ansible_facts['distribution_major_version'] is version('13', '>=') }}"
         description: >-
-          Offer HTTP/2. Not with HAProxy 2.6 (Debian 12), which tells clients that a POST on which LangFlow died is safe to send again.
+          Whether to offer HTTP/2. Off with HAProxy 2.6 (Debian 12), which tells clients that a POST is safe to retry after LangFlow died processing it.
       haproxy_http_port:
         type: int
         default: 80
@@ -72,7 +71,7 @@ argument_specs:
       haproxy_stats_port:
         type: int
         default: 8404
-        description: Inner port of metrics, statistics, liveness and usability.
+        description: Internal port for metrics, statistics, /live and /usable.
       haproxy_stats_password:
         type: str
         required: true
@@ -103,29 +102,27 @@ argument_specs:
       haproxy_status_user:
         type: str
         default: operator
-        description: Name that the status page asks for.
+        description: User name for the status page.
       haproxy_status_password:
         type: str
         default: ""
         no_log: true
-        description: Password of that name.
+        description: Password for the status page.
       haproxy_trace_sample_percent:
-        description: >-
-          How many percent of the requests LangFlow shall record as traces, 0 to 100, of those whose client has not decided
-          by a `traceparent` of its own.
+        description: Percentage (0 to 100) of requests that LangFlow traces, among those without a `traceparent` from the client.
         type: float
         default: 0
       haproxy_trace_flows:
         description: >-
-          Flows of which every request is recorded, whatever its client says, by id or by the name in the path; with a slash at
-          its beginning, the beginning of a path.
+          Flows whose requests are always traced, regardless of the client's decision. Give the ID or the name in the path. An entry that starts with
+          a slash is a path prefix.
         type: list
         elements: str
         default: []
       haproxy_hsts_seconds:
         type: int
         default: 31536000
-        description: Age in Strict-Transport-Security; 0 means no header.
+        description: max-age of Strict-Transport-Security; 0 means no header.
       haproxy_admission_control:
         type: bool
         default: true
@@ -145,15 +142,15 @@ argument_specs:
       haproxy_database_wait_seconds:
         type: int
         default: 15
-        description: How long after the loss of the primary API requests are queued; then they get 503 at once. 0 turns the queue off.
+        description: How long API requests are queued after the primary is lost. After that they get 503 immediately. 0 disables the queue.
       haproxy_max_waiting_requests:
         type: int
         default: 1000
-        description: Most API requests that wait for a primary or a switchover; further ones get 503.
+        description: Maximum number of API requests that wait for a primary or a switchover; further ones get 503.
       haproxy_database_probe_port:
         type: int
         default: 8405
-        description: Port of the LangFlow nodes' local proxies, which tell whether they reach a primary.
+        description: Port on which the LangFlow nodes' backend proxies report whether they reach a primary.
       haproxy_max_body_bytes:
         type: int
         default: 268435456
@@ -190,7 +187,7 @@ argument_specs:
       haproxy_maxconn:
         type: int
         default: 4000
-        description: Connections of clients at once.
+        description: Maximum number of concurrent client connections.
       haproxy_check_inter_ms:
         type: int
         default: 800
@@ -198,51 +195,51 @@ argument_specs:
       haproxy_alive_inter_ms:
         type: int
         default: 2000
-        description: Milliseconds between checks whether a LangFlow that is not ready is alive; it decides only when none is ready.
+        description: Milliseconds between liveness checks of a LangFlow that is not ready. They matter only when no LangFlow is ready.
       haproxy_alive_timeout_ms:
         type: int
         default: 5000
-        description: One that takes longer to say that it is alive is taken for dead. Long, because on overloaded machines all are slow.
+        description: Timeout of the liveness check. It is long because every LangFlow is slow under overload.
       haproxy_check_fastinter_ms:
         type: int
         default: 200
-        description: The same while a server is changing state.
+        description: Milliseconds between health checks while a server is changing state.
       haproxy_check_timeout_ms:
         type: int
         default: 1000
-        description: A health check that takes longer has failed.
+        description: Timeout of a health check.
       haproxy_check_fall:
         type: int
         default: 2
-        description: Failed checks in a row that take a server out.
+        description: Consecutive failed checks that mark a server down.
       haproxy_check_rise:
         type: int
         default: 2
-        description: Good checks in a row that take it back.
+        description: Consecutive successful checks that mark a server up.
       haproxy_slowstart_seconds:
         type: int
         default: 10
-        description: A server that returns gets its full share after this time.
+        description: A recovered server reaches its full share after this time.
       haproxy_connect_timeout_ms:
         type: int
         default: 1000
-        description: Longest connect to LangFlow.
+        description: Timeout for connecting to LangFlow.
       haproxy_server_timeout_seconds:
         type: int
         default: 330
-        description: "Longest silence of a flow's run or a stream."
+        description: Inactivity timeout of a flow run or a stream.
       haproxy_read_timeout_seconds:
         type: int
         default: 30
-        description: Longest silence of a plain read; then another server is asked.
+        description: Inactivity timeout of a plain read, which is then retried on another server.
       haproxy_tunnel_timeout_seconds:
         type: int
         default: 3600
-        description: Longest silence of a WebSocket.
+        description: Inactivity timeout of a WebSocket.
       haproxy_hard_stop_seconds:
         type: int
         default: 360
-        description: After a reload, the old process finishes its requests for this long at most.
+        description: Maximum time that the old process gets to finish its requests after a reload.
       haproxy_drain_seconds:
         type: int
         default: 330
@@ -253,7 +250,7 @@ argument_specs:
         description: Hide tasks that handle the password.
 
   drain:
-    short_description: Take a server out of this balancer and wait for its requests.
+    short_description: Drain a server on this balancer and wait for its requests.
     options:
       haproxy_server:
         type: str
@@ -265,7 +262,7 @@ argument_specs:
         description: How long drain.yml waits for requests in flight.
 
   undrain:
-    short_description: Give a server back to this balancer.
+    short_description: Return a drained server to service on this balancer.
     options:
       haproxy_server:
         type: str
@@ -273,17 +270,17 @@ argument_specs:
         description: Name of the server, as in C(haproxy_servers).
 
   hold:
-    short_description: Let requests to the API wait while a duty is handed over, for a bounded time.
+    short_description: Queue API requests for a limited time during a switchover.
     options:
       haproxy_hold_on:
         type: list
         elements: str
         required: true
-        description: Inventory names of the balancers; one that does not answer is passed over.
+        description: Inventory names of the balancers. Unreachable balancers are skipped.
       haproxy_hold_seconds:
         type: int
         required: true
-        description: For how long at most, up to 30. It ends before, when LangFlow was not ready for a moment and is again; 0 ends it now.
+        description: Maximum time to queue requests, up to 30. Queueing ends earlier when LangFlow becomes unready and then ready again. 0 ends it now.
 
   restart:
     short_description: Restart HAProxy and wait until it answers.
@@ -291,12 +288,12 @@ argument_specs:
       haproxy_stats_port:
         type: int
         default: 8404
-        description: Inner port of metrics, statistics, liveness and usability.
+        description: Internal port for metrics, statistics, /live and /usable.
 
   reload:
-    short_description: Read configuration and certificates anew, without losing a request.
+    short_description: Reload the configuration and certificates without losing a request.
     options: {}
 
   leave:
-    short_description: Stop HAProxy for good on a node that is no balancer any more.
+    short_description: Stop and disable HAProxy on a node that is no longer a balancer.
     options: {}

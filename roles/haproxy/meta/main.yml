@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: haproxy
   author: langflow-ha
-  description: The edge, TLS and balancing in front of LangFlow.
+  description: TLS termination and load balancing in front of LangFlow.
   license: MIT
   min_ansible_version: "2.17"
   platforms:

@@ -1,11 +1,11 @@
 ---
-- name: Refuse an edge without servers
+- name: Require at least one HAProxy backend server
   ansible.builtin.assert:
     that: haproxy_servers | length > 0
     fail_msg: haproxy_servers is empty. List LangFlow's nodes in it, each with name and address.
     quiet: true
 
-- name: Refuse a status page for everybody
+- name: Require access control for the status page
   ansible.builtin.assert:
     that: not haproxy_status_servers or (haproxy_status_password | length > 0 and haproxy_status_networks | length > 0)
     fail_msg: >-
@@ -24,16 +24,16 @@
                        haproxy_min_body_bytes_per_second, haproxy_connections_per_address, haproxy_uploads_per_address]
     __haproxy_too_low: "{{ __haproxy_limits | zip(query('ansible.builtin.vars', *__haproxy_limits) | map('int')) | selectattr(1, 'lt', 1) | list }}"
 
-# With `ipv6.disable=1` there is none, and HAProxy would not start.
-- name: Look whether the kernel has IPv6
+# With `ipv6.disable=1`, HAProxy would fail to bind an IPv6 address and not start.
+- name: Check whether the kernel supports IPv6
   ansible.builtin.stat:
     path: /proc/sys/net/ipv6
   register: __haproxy_ipv6
 
-- name: Write the configuration
+- name: Write HAProxy's configuration files
   when: not ansible_check_mode or __haproxy_binary.stat.exists
   block:
-    - name: Create directories
+    - name: Create HAProxy's directories
       ansible.builtin.file:
         path: "{{ item }}"
         state: directory
@@ -46,7 +46,7 @@
         - /usr/local/libexec
         - /var/lib/haproxy/state
 
-    - name: Write the answers for an outage
+    - name: Write HAProxy's outage responses
       ansible.builtin.template:
         src: unavailable.map.j2
         dest: /etc/haproxy/pages/unavailable.map
@@ -65,7 +65,7 @@
       loop: [admission.lua, bodies.lua, hold.lua]
       notify: Reload haproxy
 
-    - name: Install the command that drains servers and saves their state
+    - name: Install the langflow-ha-haproxy command
       ansible.builtin.copy:
         src: haproxy_servers.py
         dest: /usr/local/libexec/langflow-ha-haproxy
@@ -84,7 +84,7 @@
       no_log: "{{ haproxy_no_log }}"
       notify: Reload haproxy
 
-    - name: Write the unit's drop-in
+    - name: Write the HAProxy unit's drop-in
       ansible.builtin.template:
         src: unit.conf.j2
         dest: /etc/systemd/system/haproxy.service.d/50-langflow-ha.conf

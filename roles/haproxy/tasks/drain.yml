@@ -1,21 +1,21 @@
 ---
-# Parameter haproxy_server. No new requests for the server from this balancer; those in flight have haproxy_drain_seconds to end, and
-# what is left then is ended. Run it on every balancer. One that is dead, stopped, or not deployed yet has no requests: it is passed over.
-- name: Drain {{ haproxy_server }}
+# Parameter: haproxy_server. This balancer sends the server no new requests. Requests in flight get haproxy_drain_seconds to finish and are then
+# closed. Run it on every balancer. A balancer that is down, stopped or not yet deployed has no requests and is skipped.
+- name: Drain HAProxy server {{ haproxy_server }}
   ansible.builtin.command:
     argv: [/usr/local/libexec/langflow-ha-haproxy, drain, "{{ haproxy_server }}", "{{ haproxy_drain_seconds }}"]
   register: __haproxy_drain
   changed_when: __haproxy_drain.rc == 0 and (__haproxy_drain.stdout | from_json).changed
-  # 2: there is no such command; it has no exit code 2 of its own. 3: no HAProxy runs there.
+  # 2: the command is not installed (it never exits with 2 itself). 3: HAProxy is not running.
   failed_when: __haproxy_drain.rc not in [0, 2, 3]
   ignore_unreachable: true
-  # True, as plays have it, ends the play for whoever does not answer, ignored or not. A failure ends one with serial: 1 all the same.
+  # The plays set this to true, which ends the play on an unreachable host even if ignored. A failure still ends a play with serial: 1.
   any_errors_fatal: false
-  # Each writes down the state of all servers.
+  # Each call writes the state of all servers.
   throttle: 1
   when: not ansible_check_mode
 
-- name: Say what had to be ended, or why the balancer was passed over
+- name: Report closed sessions or a skipped balancer
   ansible.builtin.debug:
     msg: >-
       {{ __haproxy_drain.stderr if __haproxy_drain.rc | default(2) == 0

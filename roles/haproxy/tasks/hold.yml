@@ -1,6 +1,6 @@
 ---
-# Parameters haproxy_hold_on, haproxy_hold_seconds. A balancer that is down must not stop a hand-over: it has no requests that could wait.
-- name: "{{ 'Let requests wait' if haproxy_hold_seconds | int > 0 else 'Let requests go on' }}"
+# Parameters: haproxy_hold_on, haproxy_hold_seconds. A balancer that is down has no requests to queue, and must not block a switchover.
+- name: "{{ 'Queue API requests in HAProxy' if haproxy_hold_seconds | int > 0 else 'Release the API requests queued in HAProxy' }}"
   ansible.builtin.command:
     argv: [/usr/local/libexec/langflow-ha-haproxy, hold, "{{ haproxy_hold_seconds }}"]
   delegate_to: "{{ balancer }}"
@@ -15,7 +15,7 @@
   any_errors_fatal: false
   when: not ansible_check_mode
 
-- name: Say where that did not work
+- name: Report balancers on which the hold command failed
   ansible.builtin.debug:
     msg: "{{ refused.balancer }}: {{ refused.stderr | default('', true) or refused.msg | default('') }}"
   loop: "{{ __haproxy_hold.results | selectattr('rc', 'defined') | rejectattr('rc', 'eq', 0) }}"

@@ -1,5 +1,5 @@
 ---
-- name: Look whether haproxy was running before
+- name: Check whether HAProxy is already running
   ansible.builtin.command:
     argv: [systemctl, is-active, haproxy.service]
   register: __haproxy_was
@@ -8,7 +8,7 @@
   check_mode: false
 
 # policy_rc_d: the package must not start the daemon with its own configuration.
-- name: Install the package
+- name: Install the HAProxy package
   ansible.builtin.apt:
     name: "{{ __haproxy_packages }}"
     state: present
@@ -19,7 +19,7 @@
     __haproxy_packages: [haproxy, python3]
   when: __haproxy_packages is not subset(ansible_facts['packages'] | default({}))
 
-- name: Look for haproxy
+- name: Check whether HAProxy is installed
   ansible.builtin.stat:
     path: /usr/sbin/haproxy
   register: __haproxy_binary

@@ -1,18 +1,18 @@
 ---
-- name: Install
+- name: Install HAProxy
   ansible.builtin.import_tasks: install.yml
 
-- name: Configure
+- name: Configure HAProxy
   ansible.builtin.import_tasks: configure.yml
 
-# Now, not at the end of the play: a run that is cut off between leaves nothing to change for the next, which would never reload.
-- name: Apply what was configured
+# Flush now: if the run were interrupted before the end of the play, the next run would see no change and never reload.
+- name: Apply the HAProxy configuration
   ansible.builtin.meta: flush_handlers
 
-- name: Service
+- name: Run HAProxy
   ansible.builtin.import_tasks: service.yml
 
-- name: Look for a unit that no restart has followed
+- name: Check for a pending restart of HAProxy
   ansible.builtin.import_role:
     name: unread
   vars:

@@ -1,5 +1,5 @@
 ---
-# A new process takes the sockets over, with what is on disk now; the old one finishes its requests.
+# A new process loads the current files and takes over the sockets. The old one finishes its requests.
 - name: Reload haproxy
   ansible.builtin.systemd_service:
     name: haproxy.service

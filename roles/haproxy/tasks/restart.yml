@@ -1,13 +1,13 @@
 ---
-# A restart cuts this balancer's connections: restart the holder of the VIP last, after
-# the VIP has moved. A changed configuration needs no restart, only a reload.
+# A restart closes this balancer's connections, so restart the VIP owner last, after the VIP has moved.
+# A configuration change needs only a reload.
 - name: Restart haproxy
   systemd_service:
     name: haproxy.service
     state: restarted
     daemon_reload: true
 
-- name: Wait until it answers
+- name: Wait until HAProxy answers
   ansible.builtin.uri:
     url: http://127.0.0.1:{{ haproxy_stats_port }}/live
   register: __haproxy_live

@@ -1,6 +1,6 @@
 ---
-# Parameter haproxy_server. Its health checks still decide whether it gets requests. Who is passed over: as in drain.yml.
-- name: Undrain {{ haproxy_server }}
+# Parameter: haproxy_server. Health checks still decide whether the server gets requests. Balancers are skipped as in drain.yml.
+- name: Undrain HAProxy server {{ haproxy_server }}
   ansible.builtin.command:
     argv: [/usr/local/libexec/langflow-ha-haproxy, undrain, "{{ haproxy_server }}"]
   register: __haproxy_undrain
@@ -11,8 +11,8 @@
   throttle: 1
   when: not ansible_check_mode
 
-# A drain outlives a restart and a boot of the balancer.
-- name: Say what is left to do where the balancer was passed over
+# A drain persists across restarts and reboots of the balancer.
+- name: Report the manual undrain step for a skipped balancer
   ansible.builtin.debug:
     msg: >-
       passed over: {{ 'its HAProxy is stopped' if __haproxy_undrain.rc is defined else 'it does not answer' }}.

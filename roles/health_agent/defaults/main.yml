@@ -3,7 +3,7 @@ health_agent_http_port: 7950
 health_agent_agent_check_port: 7951
 health_agent_weight_file: /run/langflow-ha/vip-weight
 
-# "" or [] = that piece is not on this node.
+# "" or [] = that component is not on this node.
 health_agent_vip_addresses: []
 health_agent_tie_breakers: []
 health_agent_haproxy_live_url: ""
@@ -20,8 +20,8 @@ health_agent_runs_url: ""
 health_agent_backends: []
 health_agent_share_directory: ""
 
-# Seconds, and how many results in a row are believed. `fall` counts refusals, which are certain;
-# `fall_timeout` counts failures of any kind, because a time-out may only mean a busy machine.
+# Times in seconds, and the consecutive results that change a check's state. `fall` counts refusals, which are conclusive.
+# `fall_timeout` counts failures of any kind, because a timeout may only mean a busy machine.
 health_agent_paces:
   haproxy: {interval: 0.2, timeout: 0.25, retry: 0.05, fall: 2, fall_timeout: 3, rise: 3}
   usable: {interval: 0.5, timeout: 0.25, retry: 0.5, fall: 2, fall_timeout: 3, rise: 2}
@@ -39,7 +39,7 @@ health_agent_limits:
   yield_hold: 30.0
   release_grace: 1.0
   blind_grace: 12.0
-# A frozen agent is killed, and the node unfit, after this long.
+# After this time, a frozen agent is killed and the node is marked unhealthy.
 health_agent_watchdog_seconds: 2
 health_agent_healing:
   hung_after: 20.0
@@ -47,9 +47,9 @@ health_agent_healing:
   backoff: 10.0
   tries: 3
   window: 300.0
-# A gentle restart of a LangFlow that holds more than this share of its MemoryHigh; above that the kernel slows it down. 0 = never.
+# Restart LangFlow gracefully above this percentage of its MemoryHigh, the limit at which the kernel throttles it. 0 = never.
 health_agent_recycle_percent: 80
-# Seconds. A big run ends within `after`, a leak does not.
+# Seconds. A large run frees its memory within `after`; a leak does not.
 health_agent_recycling:
   after: 300.0
   claim: 30.0

@@ -1,4 +1,4 @@
-"""The node-side code as one file: thirty copies cost minutes on a busy node, one costs a second."""
+"""Pack the node-side code into one file, because copying many files to a busy node takes minutes."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ _EPOCH = (1980, 1, 1, 0, 0, 0)
 
 
 def archive(sources: list[str]) -> bytes:
-    """A zip of each source's *.py as a sub-package of `langflow_ha`, for `PYTHONPATH`.
+    """Return a zip, for `PYTHONPATH`, with each source's *.py files as a sub-package of `langflow_ha`.
 
-    A source is a package, or one module of a package that is for the controller otherwise.
+    A source is a package, or a single module of a controller-side package.
 
-    Equal sources give equal bytes, on every controller: sorted, uncompressed, and without times
-    and modes. So a second run changes nothing.
+    The zip is reproducible on every controller (sorted, uncompressed, fixed times and modes),
+    so a second run changes nothing.
     """
     content = {f"{_PACKAGE}/__init__.py": b""}
     for source in map(Path, sources):
@@ -46,7 +46,7 @@ def archive(sources: list[str]) -> bytes:
 
 
 def health_agent_archive(sources: list[str]) -> str:
-    """Write the archive to Ansible's own temporary directory of this run; returns its path."""
+    """Write the archive to Ansible's temporary directory for this run and return its path."""
     data = archive(sources)
     path = Path(constants.DEFAULT_LOCAL_TMP) / f"{hashlib.sha256(data).hexdigest()}.pyz"
     draft = path.with_suffix(f".{os.getpid()}")  # forks build it at the same time
@@ -56,7 +56,7 @@ def health_agent_archive(sources: list[str]) -> str:
 
 
 class FilterModule:
-    """Ansible's way to find filters."""
+    """Ansible's entry point for filters."""
 
     def filters(self) -> dict[str, Callable[[list[str]], str]]:
         return {"health_agent_archive": health_agent_archive}

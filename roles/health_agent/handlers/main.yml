@@ -1,5 +1,5 @@
 ---
-# A just-started agent already runs what was just installed: only one that ran before is marked.
+# Marks only an agent that was already running. A newly started agent has the new files.
 - name: Mark health agent for restart
   ansible.builtin.group_by:
     key: restart_health_agent

@@ -5,9 +5,8 @@ argument_specs:
     options: &options
       health_agent_sources:
         description: >-
-          Directories on the controller with Python files: the agent's, what it shares with other programs on the
-          nodes, and further packages that nodes run; or single modules (*.py) of a package that is for the controller
-          otherwise. All go into one archive on the node.
+          Python sources on the controller that are packed into one archive on the node. Each is a package directory (the agent, shared code, other
+          node daemons) or a single module (*.py) of a controller-side package.
         type: list
         elements: path
         required: true
@@ -32,7 +31,7 @@ argument_specs:
         type: int
         default: 7950
       health_agent_agent_check_port:
-        description: Port of the answers to HAProxy's agent check.
+        description: Port for HAProxy's agent check.
         type: int
         default: 7951
       health_agent_vip_addresses:
@@ -53,11 +52,11 @@ argument_specs:
         type: str
         default: ""
       health_agent_haproxy_usable_url:
-        description: Answers 200 while the local HAProxy reaches a LangFlow that is alive; empty = not asked.
+        description: Answers 200 while the local HAProxy reaches a live LangFlow; empty = not checked.
         type: str
         default: ""
       health_agent_haproxy_whole_url:
-        description: Answers 200 while every LangFlow gets traffic from the local HAProxy; empty = not asked, and no LangFlow is restarted gently.
+        description: Answers 200 while the local HAProxy sends traffic to every LangFlow; empty = not checked, which disables graceful restarts.
         type: str
         default: ""
       health_agent_langflow_ready_url:
@@ -75,7 +74,7 @@ argument_specs:
         type: int
         default: 300
       health_agent_langflow_unit:
-        description: The unit that is killed, and so restarted, when LangFlow hangs; in system.slice.
+        description: The unit in system.slice that is killed, and so restarted, when LangFlow hangs.
         type: str
         default: langflow.service
       health_agent_langflow_memory_high:
@@ -83,25 +82,25 @@ argument_specs:
         type: str
         default: 3G
       health_agent_langflow_graceful_timeout:
-        description: Seconds that its work may take to finish.
+        description: Seconds that LangFlow may take to finish its work.
         type: int
         default: 300
       health_agent_langflow_start_timeout:
-        description: Seconds that its start may take.
+        description: Seconds that LangFlow may take to start.
         type: int
         default: 420
       health_agent_runs_url:
-        description: Where the daemon for background runs tells how many wait in the local LangFlow; empty = not asked.
+        description: URL at which langflow-ha-runs reports the number of runs queued in the local LangFlow; empty = not checked.
         type: str
         default: ""
       health_agent_backends:
-        description: Local paths to what LangFlow depends on. Kind tcp stays connected, resp answers PING.
+        description: Local endpoints of LangFlow's backends. Kind tcp checks that a connection stays open, and kind resp sends PING.
         type: list
         elements: dict
         default: []
         options:
           name: {description: Name of the check., type: str, required: true}
-          kind: {description: How it is asked., type: str, required: true, choices: [tcp, resp]}
+          kind: {description: Type of the check., type: str, required: true, choices: [tcp, resp]}
           address: {description: Local address., type: str, required: true}
           port: {description: Local port., type: int, required: true}
       health_agent_share_directory:
@@ -112,9 +111,8 @@ argument_specs:
         default: ""
       health_agent_paces:
         description: >-
-          Per kind of check its interval, time-out and retry (the interval after a first failure) in
-          seconds, and the results in a row that turn it (fall for refusals, fall_timeout for
-          failures of any kind, rise for successes).
+          Timing for each kind of check. interval, timeout and retry (the interval after a first failure) are in seconds. fall (refusals),
+          fall_timeout (failures of any kind) and rise (successes) are the consecutive results that change the state.
         type: dict
         default:
           haproxy: {interval: 0.2, timeout: 0.25, retry: 0.05, fall: 2, fall_timeout: 3, rise: 3}
@@ -125,7 +123,7 @@ argument_specs:
           share: {interval: 1.0, timeout: 1.5, retry: 0.25, fall: 2, fall_timeout: 2, rise: 2}
           burden: {interval: 10.0, timeout: 2.0, retry: 5.0, fall: 2, fall_timeout: 2, rise: 1}
       health_agent_limits:
-        description: Bounds of time in seconds; each is explained in the agent's config.py.
+        description: Time limits in seconds. The agent's config.py describes each one.
         type: dict
         default:
           tick: 0.2
@@ -141,14 +139,14 @@ argument_specs:
         type: path
         default: /run/langflow-ha/vip-weight
       health_agent_watchdog_seconds:
-        description: A frozen agent is killed, and the node unfit, after this many seconds.
+        description: Seconds after which a frozen agent is killed and the node is marked unhealthy.
         type: int
         default: 2
       health_agent_healing:
         description: >-
-          When the agent asks for a restart of a hung LangFlow. Seconds, and how many (tries) before it is left to you. They count anew when
-          LangFlow has neither ended nor hung for so many seconds (window). One that crashes so often meanwhile gets no requests while
-          another can have them. While no other LangFlow serves, start_grace stands for hung_after.
+          Restarts of a hung LangFlow; times are in seconds. The agent gives up after `tries` restarts. The count resets when LangFlow has neither
+          exited nor hung for `window`. A LangFlow that crashes that often gets no requests while another can serve them. While no other LangFlow
+          serves, `start_grace` replaces `hung_after`.
         type: dict
         default:
           hung_after: 20.0
@@ -158,14 +156,14 @@ argument_specs:
           window: 300.0
       health_agent_recycle_percent:
         description: >-
-          A LangFlow that holds more than this share of its MemoryHigh for long, page cache not counted, is restarted gently: out of
-          traffic, its work finished. 0 means never; at most 95.
+          Memory threshold as a percentage of MemoryHigh, excluding page cache. A LangFlow that stays above it is drained and restarted gracefully. 0
+          means never; at most 95.
         type: int
         default: 80
       health_agent_recycling:
         description: >-
-          Gentle restarts. Seconds above the bound (after), seconds that all others must be well before one begins (claim), and how
-          many (tries) within how many seconds (window) before somebody is called instead.
+          Graceful restarts; times are in seconds. `after` is the time above the threshold, and `claim` is how long all other nodes must be healthy
+          first. After `tries` restarts within `window`, an alert fires instead.
         type: dict
         default:
           after: 300.0
@@ -173,7 +171,7 @@ argument_specs:
           tries: 3
           window: 86400.0
       health_agent_journal_bytes:
-        description: Size at which the journal of events is rotated; one old file is kept.
+        description: Size at which the event journal is rotated. One old file is kept.
         type: int
         default: 1048576
       health_agent_report_units:
@@ -210,7 +208,7 @@ argument_specs:
           - valkey-server
           - redis-server
       health_agent_report_certificates:
-        description: PEM files whose end of validity the report shows.
+        description: PEM files whose expiry date the report shows.
         type: list
         elements: path
         default: []
@@ -219,7 +217,7 @@ argument_specs:
         type: path
         default: /etc/langflow-ha/tls/ca.crt
       health_agent_report_client_certificate:
-        description: Certificate with which the report asks etcd.
+        description: Client certificate with which the report queries etcd.
         type: path
         default: /etc/langflow-ha/tls/node.crt
       health_agent_report_client_key:
@@ -239,13 +237,13 @@ argument_specs:
         type: str
         default: ""
       health_agent_report_langflow_version_url:
-        description: LangFlow's /api/v1/version on this node; empty = not asked.
+        description: LangFlow's /api/v1/version on this node; empty = not checked.
         type: str
         default: ""
       health_agent_report_backup_file:
         type: str
         default: ""
-        description: What the keeper found in the backup target (JSON). Empty means that this node makes no backups.
+        description: JSON file in which the backup tool records the state of the backup target. Empty means that this node takes no backups.
       health_agent_report_data_directories:
         description: Directories with data; the report shows how full their file systems are.
         type: list
@@ -258,9 +256,9 @@ argument_specs:
           - /var/lib/langflow-ha/events.jsonl
           - /var/lib/langflow-ha-failover/events.jsonl
           - /var/lib/langflow-ha-runs/events.jsonl
-        description: Event journals of the kit's daemons, of which the last events are reported. What is not on this node is left out.
+        description: Event journals of the kit's daemons, whose latest events the report shows. Missing files are skipped.
       health_agent_report_haproxy_socket:
-        description: Admin socket of the local HAProxy; empty = not asked.
+        description: Admin socket of the local HAProxy; empty = not checked.
         type: str
         default: ""
       health_agent_report_valkey_address:
@@ -280,7 +278,7 @@ argument_specs:
         type: bool
         default: true
   await:
-    short_description: Wait until the agent calls its node fit.
+    short_description: Wait until the agent reports its node as healthy.
     options: *options
   restart:
     short_description: Restart the agent without moving the VIP.

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: health_agent
   author: LangFlow HA contributors
-  description: The node's health agent, which decides who may hold the virtual IP.
+  description: The node's health agent, which decides whether the node may own the virtual IP.
   license: MIT
   min_ansible_version: "2.17"
   platforms:

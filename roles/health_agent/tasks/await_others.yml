@@ -1,8 +1,8 @@
 ---
-# Entry for plays that take a LangFlow out of traffic, run before they do: an agent that has taken its own out, or is about
-# to, goes first. None begins afterwards, because it then sees that not every LangFlow gets traffic.
-# An agent that does not answer restarts nothing gently: its node is not seen by the others, and so neither do they.
-- name: Wait until no agent restarts its LangFlow gently
+# Run this before a play drains a LangFlow, so that a graceful restart that has started or is about to start finishes first. None starts after the
+# drain, because the agents then see that a LangFlow gets no traffic. An unreachable agent can be ignored: it restarts nothing, and the others do not
+# restart while they cannot reach it.
+- name: Wait until no health agent is gracefully restarting LangFlow
   ansible.builtin.uri:
     url: http://{{ "[%s]" % item.address if ":" in item.address else item.address }}:{{ health_agent_http_port }}/peer
     return_content: true

@@ -11,7 +11,7 @@
     - not ansible_check_mode or __health_agent_lib.stat.exists
   no_log: "{{ health_agent_no_log }}"
 
-- name: Write the configuration
+- name: Write the health agent's configuration
   ansible.builtin.template:
     src: agent.json.j2
     dest: /etc/langflow-ha/agent.json
@@ -22,7 +22,7 @@
   when: not ansible_check_mode or __health_agent_lib.stat.exists
   notify: Mark health agent for restart
 
-- name: Write the units
+- name: Write the health agent's units
   ansible.builtin.template:
     src: "{{ item }}.j2"
     dest: /etc/systemd/system/{{ item }}

@@ -1,6 +1,6 @@
 ---
 # systemd keeps this link (a dangling one) while the unit is active.
-- name: See whether the agent runs already
+- name: Check whether the health agent is already running
   ansible.builtin.stat:
     path: /run/systemd/units/invocation:langflow-ha-agent.service
   register: __health_agent_before
@@ -14,12 +14,12 @@
     __health_agent_packages: [python3, openssl]
   when: __health_agent_packages is not subset(ansible_facts['packages'] | default({}))
 
-- name: Create the group
+- name: Create the langflow-ha group
   ansible.builtin.group:
     name: langflow-ha
     system: true
 
-- name: Create the user
+- name: Create the langflow-ha user
   ansible.builtin.user:
     name: langflow-ha
     group: langflow-ha
@@ -28,7 +28,7 @@
     create_home: false
     shell: /usr/sbin/nologin
 
-- name: Create the directories
+- name: Create the health agent's directories
   ansible.builtin.file:
     path: "{{ item }}"
     state: directory
@@ -40,13 +40,13 @@
     - /opt/langflow-ha/bin
     - /opt/langflow-ha/lib
 
-- name: See whether the directories exist
+- name: Check whether the health agent's directories exist
   ansible.builtin.stat:
     path: /opt/langflow-ha/lib
   register: __health_agent_lib
   when: ansible_check_mode
 
-- name: Install the code
+- name: Install the kit's node-side code
   ansible.builtin.copy:
     src: "{{ health_agent_sources | health_agent_archive }}"
     dest: /opt/langflow-ha/lib/langflow-ha.pyz
@@ -56,7 +56,7 @@
   when: not ansible_check_mode or __health_agent_lib.stat.exists
   notify: Mark health agent for restart
 
-- name: Install the scripts that systemd runs
+- name: Install the health agent's systemd helper scripts
   ansible.builtin.template:
     src: "{{ item }}.j2"
     dest: /opt/langflow-ha/bin/{{ item }}
@@ -69,7 +69,7 @@
     - recycle-requested
   when: not ansible_check_mode or __health_agent_lib.stat.exists
 
-- name: Install the command
+- name: Install the langflow-ha command
   ansible.builtin.copy:
     src: langflow-ha
     dest: /usr/local/bin/langflow-ha

@@ -1,14 +1,14 @@
 ---
-- name: Install the agent
+- name: Install the health agent
   ansible.builtin.import_tasks: install.yml
 
-- name: Configure the agent
+- name: Configure the health agent
   ansible.builtin.import_tasks: configure.yml
 
-- name: Run the agent
+- name: Run the health agent
   ansible.builtin.import_tasks: service.yml
 
-- name: Look for settings that no restart has followed
+- name: Check for a pending restart of the health agent
   ansible.builtin.import_role:
     name: unread
   vars:

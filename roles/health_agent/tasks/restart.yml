@@ -1,6 +1,6 @@
 ---
-# Does not move the VIP: the new agent goes on from the weight that the old one left.
-- name: Restart the agent and the wait for its requests
+# Does not move the VIP, because the new agent starts from the old agent's weight.
+- name: Restart the health agent and langflow-ha-restart.path
   systemd_service:
     name: "{{ item }}"
     state: restarted
@@ -9,7 +9,7 @@
     - langflow-ha-agent.service
     - langflow-ha-restart.path
 
-- name: Wait for the verdict of the new agent
+- name: Wait until the restarted health agent reports the node's state
   ansible.builtin.uri:
     url: http://{{ "[%s]" % health_agent_address if ":" in health_agent_address else health_agent_address }}:{{ health_agent_http_port }}/status
     return_content: true

@@ -1,5 +1,5 @@
 ---
-- name: Start the agent and wait for restart requests
+- name: Start and enable the health agent and langflow-ha-restart.path
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     enabled: true
