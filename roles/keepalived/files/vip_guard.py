@@ -1,15 +1,15 @@
 #!/usr/bin/python3 -IS
-"""Guard of the virtual IP around keepalived's life: before its start, after its end.
+"""Guard the virtual IP before Keepalived starts and after it stops.
 
     langflow-ha-vip-guard prepare TRACKED_FILE [AGENT_UNIT]
     langflow-ha-vip-guard resign SOURCE ROUTER_ID VIP ADVERT_SECONDS PEER...
 
-``prepare`` (ExecStartPre) makes the tracked file fit for a start. A keepalived that
-starts holds no VIP, so a bonus for the holder (a value above 0) is void; without a
-live health agent, and without a readable value, the node is unfit (fails closed).
+``prepare`` (ExecStartPre) writes a safe starting weight to the tracked file. A starting
+Keepalived owns no VIP, so the owner's bonus (a value above 0) is dropped. Without a
+running health agent or a readable value, the node counts as unhealthy (fails closed).
 
-``resign`` tells the peers, with VRRP adverts of priority 0 (RFC 5798 section 5.2.4),
-that they need not wait for three missing adverts. Only after the VIP is gone here.
+``resign`` sends VRRP adverts with priority 0 (RFC 5798 section 5.2.4), so that the peers
+do not wait for three missed adverts. Run it only after the VIP is removed from this node.
 
 Exit code 0, or 1 with the reason on stderr. Standard library only, Python 3.11, and
 few imports: every millisecond of ``resign`` is a millisecond without the VIP.
@@ -24,12 +24,12 @@ import sys
 
 UNFIT = -100
 VRRP_PROTOCOL = 112
-# How many times the last word is said: an advert is a datagram, one may get lost.
+# An advert is a datagram and can be lost, so it is sent several times.
 REPEATS = 3
 
 
 def starting_weight(written: str | None, agent_alive: bool, has_agent: bool) -> int:
-    """Weight a keepalived may start with, from the tracked file's text (None = no file)."""
+    """Return Keepalived's starting weight, given the tracked file's text (None = no file)."""
     if not has_agent:
         return 0
     if written is None or not agent_alive:
@@ -62,7 +62,7 @@ def resignation(source: str, peer: str, router_id: int, vip: str, advert_seconds
 
 
 def resign(source: str, router_id: str, vip: str, advert_seconds: str, *peers: str) -> None:
-    """Send the resignation to every peer, from the address that they know."""
+    """Send the priority 0 advert to every peer, from this node's configured address."""
     with socket.socket(socket.AF_INET, socket.SOCK_RAW, VRRP_PROTOCOL) as raw:
         raw.setsockopt(socket.IPPROTO_IP, socket.IP_TTL, 255)
         raw.bind((source, 0))
@@ -73,9 +73,9 @@ def resign(source: str, router_id: str, vip: str, advert_seconds: str, *peers: s
 
 
 def beginning(file: str) -> str | None:
-    """Return the first characters of a file; None when there is none, or a link or a directory instead."""
+    """Return the first characters of a file, or None if it is missing, a symlink or a directory."""
     try:
-        # What waits for a writer is read as empty.
+        # O_NONBLOCK: a FIFO without a writer reads as empty instead of blocking.
         descriptor = os.open(file, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK)
         with os.fdopen(descriptor, encoding="ascii", errors="replace") as stream:
             return stream.read(32).strip()
@@ -84,11 +84,11 @@ def beginning(file: str) -> str | None:
 
 
 def prepare(tracked_file: str, agent_unit: str = "") -> None:
-    """Write the starting weight, leaving the file to the owner of its directory.
+    """Write the starting weight to a file owned by the owner of its directory.
 
-    The owner is not root and may put links there, which root must not follow.
+    That user is not root and could place symlinks there, which root must not follow.
     """
-    import subprocess  # here, because resign must not wait for it
+    import subprocess  # imported here to keep resign fast
     from pathlib import Path
 
     file = Path(tracked_file)
@@ -110,7 +110,7 @@ def prepare(tracked_file: str, agent_unit: str = "") -> None:
 
 
 def main(arguments: list[str]) -> int:
-    """Run the verb named on the command line."""
+    """Run the subcommand named on the command line."""
     try:
         match arguments:
             case ["prepare", *rest] if len(rest) in (1, 2):

@@ -1,6 +1,6 @@
 ---
-# A reload keeps the state and the VIP. On first install it comes right after the
-# start and changes nothing.
+# A reload keeps the VRRP state and the VIP. A daemon that was not running before
+# reads the configuration when it starts.
 - name: Reload keepalived
   ansible.builtin.systemd_service:
     name: keepalived.service
@@ -12,7 +12,7 @@
     argv: [sysctl, --quiet, --load, /etc/sysctl.d/60-langflow-ha-keepalived.conf]
   changed_when: true
 
-# A daemon that was just started has read the new unit already.
+# A daemon that was just started already uses the new unit.
 - name: Mark keepalived for a restart
   ansible.builtin.group_by:
     key: restart_keepalived

@@ -10,7 +10,7 @@ argument_specs:
       keepalived_address:
         type: str
         required: true
-        description: Own IPv4 address; adverts are sent from it.
+        description: IPv4 address of this node; the source of VRRP adverts.
       keepalived_members:
         type: list
         elements: dict
@@ -28,7 +28,7 @@ argument_specs:
       keepalived_interface:
         type: str
         default: ""
-        description: Interface that carries the VIP; empty means the one that carries C(keepalived_address).
+        description: Interface for the VIP; empty means the one that has C(keepalived_address).
       keepalived_router_id:
         type: int
         required: true
@@ -46,53 +46,53 @@ argument_specs:
         default: balanced
         choices: [conservative, balanced, fast]
         description: >-
-          Interval of the adverts, 1 s, 0.3 s or 0.1 s. A dead owner is replaced after a little more than three of them.
+          VRRP advert interval of 1 s, 0.3 s or 0.1 s. A dead VIP owner is replaced after slightly more than three intervals.
       keepalived_base_priority:
         type: int
         default: 0
-        description: VRRP priority before the tracked file's weight; 0 means from the order of C(keepalived_members).
+        description: VRRP priority before the tracked file's weight is added; 0 derives it from the order of C(keepalived_members).
       keepalived_tracked_file:
         type: path
         default: /run/langflow-ha/vip-weight
-        description: Weight added to the priority; -254 is FAULT. The playbooks give the health agent the same path.
+        description: File with the weight that is added to the priority; -254 is FAULT. The playbooks give the health agent the same path.
       keepalived_agent_unit:
         type: str
         default: langflow-ha-agent.service
-        description: Unit that keeps the tracked file up to date; empty means nobody does and the weight is 0.
+        description: Unit that updates the tracked file; empty means none, and the weight is 0.
       keepalived_served_by:
         type: str
         default: ""
-        description: Unit that answers at the VIP; it is stopped after Keepalived. Empty means none.
+        description: Unit that serves traffic on the VIP; it is stopped after Keepalived. Empty means none.
       keepalived_leave_command:
         type: list
         elements: str
         default: []
         description: >-
-          Program and arguments that end the requests in flight before the VIP is given up on purpose. It has two seconds. Empty means nothing.
+          Command (argument list) that drains in-flight requests before a planned VIP move. It may take two seconds at most. Empty means none.
       keepalived_startup_delay_seconds:
         type: float
         default: 2
         description: >-
-          Seconds that a starting keepalived keeps out of the election. Longer than a tick of the health agent.
+          Seconds that a starting Keepalived stays out of the election. Must exceed the health agent's interval.
       keepalived_garp_refresh_seconds:
         type: int
         default: 10
-        description: Seconds between repeated gratuitous ARPs and neighbour advertisements of the owner.
+        description: Seconds between the VIP owner's repeated gratuitous ARPs and neighbour advertisements.
 
   restart:
-    short_description: Restart Keepalived; an owner hands the VIP over.
+    short_description: Restart Keepalived; if this node owns the VIP, the VIP moves.
     options: {}
 
   await:
-    short_description: Wait until Keepalived runs.
+    short_description: Wait until Keepalived is running.
     options: {}
 
   leave:
-    short_description: Stop Keepalived for good on a node that is no balancer any more.
+    short_description: Stop and disable Keepalived on a node that is no longer a balancer.
     options: {}
 
   locate:
-    short_description: Group the node by whether it owns the VIP, in vip_owner_true or vip_owner_false.
+    short_description: Add the node to the group vip_owner_true or vip_owner_false.
     options:
       keepalived_vip_ipv4:
         type: str

@@ -1,5 +1,5 @@
 ---
-- name: Wait until it has settled as owner or backup
+- name: Wait until Keepalived is active
   ansible.builtin.command:
     argv: [systemctl, is-active, keepalived.service]
   register: __keepalived_active

@@ -1,12 +1,12 @@
 ---
-- name: Find the interface of this node's address
+- name: Find the interface that has keepalived_address
   ansible.builtin.command:
     argv: [ip, -4, -json, address, show, to, "{{ keepalived_address }}/32"]
   register: __keepalived_ip
   changed_when: false
   check_mode: false
 
-- name: Refuse an address that is on no interface
+- name: Check that an interface has keepalived_address
   ansible.builtin.assert:
     that: __keepalived_ip.stdout | from_json | selectattr('ifname', 'defined') | length > 0
     fail_msg: >-
@@ -14,7 +14,7 @@
       Set it to an address of this node.
     quiet: true
 
-- name: Refuse members without this node
+- name: Check that keepalived_members includes this node
   ansible.builtin.assert:
     that: keepalived_node_name in (keepalived_members | map(attribute='name'))
     fail_msg: >-
@@ -22,23 +22,23 @@
       {{ keepalived_members | map(attribute='name') | join(', ') }}. Add the node to keepalived_members.
     quiet: true
 
-- name: Derive interface, priority and interval
+- name: Derive the VRRP interface, peers, interval and priority
   ansible.builtin.set_fact:
     __keepalived_interface: "{{ (__keepalived_ip.stdout | from_json | selectattr('ifname', 'defined') | first).ifname }}"
     __keepalived_peers: >-
       {{ keepalived_members | rejectattr('name', 'equalto', keepalived_node_name) | map(attribute='address') | list }}
     __keepalived_advert_seconds: "{{ {'conservative': 1, 'balanced': 0.3, 'fast': 0.1}[keepalived_timing] }}"
-    # Distinct, and so far apart that two backups do not both take over in the same
-    # millisecond (one step delays by interval / 256), yet all within 30: less than the owner's bonus.
+    # Priorities are spaced so that two backups do not take over in the same millisecond (each point
+    # delays by interval / 256). They span at most 30, which is less than the owner's bonus.
     __keepalived_priority: >-
       {{ keepalived_base_priority if keepalived_base_priority > 0 else
          200 - (keepalived_members | map(attribute='name') | list).index(keepalived_node_name)
                * ([15, 30 // ([keepalived_members | length - 1, 1] | max)] | min) }}
 
-- name: Write the configuration
+- name: Write the Keepalived configuration
   when: not ansible_check_mode or __keepalived_binary.stat.exists
   block:
-    - name: Create the directory of the guard
+    - name: Create the directory for the VIP scripts
       ansible.builtin.file:
         path: /usr/local/libexec
         state: directory
@@ -54,7 +54,7 @@
         group: root
         mode: "0755"
 
-    - name: Install what ends the requests of a VIP that leaves
+    - name: Install the script that drains the VIP before a planned move
       ansible.builtin.template:
         src: vip-leave.sh.j2
         dest: /usr/local/libexec/langflow-ha-vip-leave
@@ -63,7 +63,7 @@
         mode: "0755"
         validate: sh -n %s
 
-    - name: Install what takes the VIP off after a kill
+    - name: Install the script that releases the VIP after Keepalived is killed
       ansible.builtin.template:
         src: vip-release.sh.j2
         dest: /usr/local/libexec/langflow-ha-vip-release
@@ -82,7 +82,7 @@
         validate: /usr/sbin/keepalived --config-test --use-file %s
       notify: Reload keepalived
 
-    - name: Write the kernel settings
+    - name: Write the kernel settings for Keepalived
       ansible.builtin.copy:
         src: sysctl.conf
         dest: /etc/sysctl.d/60-langflow-ha-keepalived.conf
@@ -91,7 +91,7 @@
         mode: "0644"
       notify: Load keepalived's kernel settings
 
-    - name: Create the directory of the unit's drop-in
+    - name: Create the Keepalived drop-in directory
       ansible.builtin.file:
         path: /etc/systemd/system/keepalived.service.d
         state: directory
@@ -99,7 +99,7 @@
         group: root
         mode: "0755"
 
-    - name: Write the unit's drop-in
+    - name: Write the Keepalived unit drop-in
       ansible.builtin.template:
         src: unit.conf.j2
         dest: /etc/systemd/system/keepalived.service.d/50-langflow-ha.conf

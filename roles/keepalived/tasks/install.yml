@@ -1,5 +1,5 @@
 ---
-- name: Look whether keepalived was running before
+- name: Check whether Keepalived is already running
   ansible.builtin.command:
     argv: [systemctl, is-active, keepalived.service]
   register: __keepalived_was
@@ -8,7 +8,7 @@
   check_mode: false
 
 # policy_rc_d: the package must not start the daemon before it has our configuration.
-- name: Install the package
+- name: Install the Keepalived packages
   ansible.builtin.apt:
     name: "{{ __keepalived_packages }}"
     state: present
@@ -19,13 +19,13 @@
     __keepalived_packages: [keepalived, iproute2, nftables, python3]
   when: __keepalived_packages is not subset(ansible_facts['packages'] | default({}))
 
-- name: Look for keepalived
+- name: Check whether Keepalived is installed
   ansible.builtin.stat:
     path: /usr/sbin/keepalived
   register: __keepalived_binary
   when: ansible_check_mode
 
-- name: Create the user that tracking scripts would run as
+- name: Create the user for Keepalived tracking scripts
   ansible.builtin.user:
     name: keepalived_script
     system: true

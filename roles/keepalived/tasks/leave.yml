@@ -1,11 +1,11 @@
 ---
-# For a node that is no balancer any more, before the others shut it out: it would hear nobody then, and take the VIP too.
-- name: See whether this role has set keepalived up
+# Run on a former balancer before the other nodes firewall it off. It would otherwise receive no adverts and also claim the VIP (split brain).
+- name: Check whether this role has configured Keepalived
   ansible.builtin.stat:
     path: /etc/systemd/system/keepalived.service.d/50-langflow-ha.conf
   register: __keepalived_unit
 
-- name: Stop keepalived for good
+- name: Stop and disable Keepalived
   ansible.builtin.systemd_service:
     name: keepalived.service
     state: stopped

@@ -1,18 +1,18 @@
 ---
-- name: Install
+- name: Install Keepalived
   ansible.builtin.import_tasks: install.yml
 
-- name: Configure
+- name: Configure Keepalived
   ansible.builtin.import_tasks: configure.yml
 
-# Now, not at the end of the play: a run that is cut off between leaves nothing to change for the next, which would never reload.
-- name: Apply what was configured
+# Not at the end of the play: after an interrupted run, the next run would find no change and never reload.
+- name: Run pending Keepalived handlers
   ansible.builtin.meta: flush_handlers
 
-- name: Service
+- name: Start the Keepalived service
   ansible.builtin.import_tasks: service.yml
 
-- name: Look for a unit that no restart has followed
+- name: Check for a pending Keepalived restart
   ansible.builtin.import_role:
     name: unread
   vars:

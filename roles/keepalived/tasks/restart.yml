@@ -1,10 +1,10 @@
 ---
-# A restart of the owner hands the VIP over (about 0.1 s): restart the owner last.
-- name: Restart keepalived
+# Restarting the VIP owner moves the VIP (about 0.1 s), so restart the owner last.
+- name: Restart Keepalived
   systemd_service:
     name: keepalived.service
     state: restarted
     daemon_reload: true
 
-- name: Wait until it has settled as owner or backup
+- name: Wait until Keepalived is active
   ansible.builtin.import_tasks: await.yml

@@ -1,5 +1,5 @@
 ---
-- name: Start keepalived
+- name: Start and enable Keepalived
   systemd_service:
     name: keepalived.service
     state: started

@@ -1,4 +1,4 @@
-"""Shim: checks on the controller that a site's lock matches its settings."""
+"""Check on the controller that a site's lock file matches its settings."""
 
 from __future__ import annotations
 

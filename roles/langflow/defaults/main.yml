@@ -1,40 +1,40 @@
 ---
 # --- What to run -------------------------------------------------------------
 langflow_version: 1.13.0
-# Packages to install with it, and the directory on the controller where `langflow-ha bundle lock` has locked them.
+# Extra packages to install, and the controller directory where `langflow-ha bundle lock` wrote their lock files.
 langflow_extra_requirements: []
 langflow_lock_directory: ""
 # Directory on the controller where `langflow-ha bundle build` puts the wheel bundles.
 langflow_bundle_directory: .artefacts
-# A bundle of its own; empty takes the one of this version, lock and interpreter in that directory.
+# Path of a specific bundle; empty selects the bundle in that directory that matches the version, lock file and interpreter.
 langflow_bundle: ""
 # SHA-256 of that file; empty reads it from `<langflow_bundle>.sha256` beside it.
 langflow_bundle_sha256: ""
-# Old releases that stay on the node for a rollback, the current one not counted.
+# Number of old releases kept on the node for a rollback, excluding the current release.
 langflow_keep_releases: 2
 langflow_state: started
 
-# --- Who this node is --------------------------------------------------------
+# --- Node identity -----------------------------------------------------------
 langflow_node_name: "{{ inventory_hostname }}"
-# Number of the user and of the group; 0 lets the distribution choose.
+# UID and GID; 0 lets the distribution choose.
 langflow_user_id: 0
 langflow_port: 7860
 langflow_metrics_port: 9190
 
-# --- Users and their browsers ------------------------------------------------
+# --- Superuser and logging ---------------------------------------------------
 langflow_superuser: admin
-# What the password was, while it is being changed.
+# The previous password, during a password change.
 langflow_superuser_former_password: ""
 langflow_log_level: info
 
 # --- Traces ------------------------------------------------------------------
-# Where spans go by OTLP over HTTP, the whole URL: http://127.0.0.1:4318/v1/traces. Empty: nothing is sent.
+# Full OTLP/HTTP URL for spans, such as http://127.0.0.1:4318/v1/traces. Empty: nothing is sent.
 langflow_trace_endpoint: ""
-# Of runs that no request began, 0 to 1; of requests the balancer decides.
+# Sample ratio (0 to 1) for runs not started by a request. The balancer samples requests.
 langflow_trace_sample_ratio: 0.01
-# A span for each statement too, some fifty per run.
+# Also record a span for each SQL statement, about fifty per run.
 langflow_trace_database: false
-# Whether log lines carry the trace id of their request; with an endpoint they always do.
+# Whether log lines carry their request's trace ID. Always on when an endpoint is set.
 langflow_trace_ids: false
 
 # --- Database, through the local backend proxy -------------------------------
@@ -57,13 +57,13 @@ langflow_job_queue: redis
 langflow_valkey_host: 127.0.0.1
 langflow_valkey_port: 6379
 langflow_valkey_password: ""
-# Seconds; the rate limiter is synchronous: while it waits, the whole worker waits.
+# Seconds. The rate limiter is synchronous, so it blocks the whole worker while it waits.
 langflow_rate_limit_timeout: 1
 langflow_queue_ttl: 900
-# Leases of background runs. A dead node's run under execution is failed at most lease + watchdog (15 s) after the node's
-# end. A living one survives lease - heartbeat (12 s) without a database: its last heartbeat may be as old as one
-# interval when the outage begins, and the next one waits in the local proxy for the new primary. LangFlow compares the clocks of two nodes
-# there, so what they differ by is lost. A flow that blocks its LangFlow for longer fails too. LangFlow's own are 45, 15, 15.
+# Background run leases, in seconds. A run on a dead node is marked failed within lease + watchdog (15 s). A live run survives a database
+# outage of lease - heartbeat (12 s): its last heartbeat can be one interval old when the outage begins, and the next one waits in the
+# backend proxy for the new primary. LangFlow compares the clocks of two nodes here, so clock skew reduces that margin. A flow that
+# blocks LangFlow for longer also fails. LangFlow's defaults are 45, 15 and 15.
 langflow_background_lease_ttl: 14
 langflow_background_heartbeat_interval: 2
 langflow_background_watchdog_interval: 1
@@ -82,17 +82,17 @@ langflow_s3_secret_key: ""
 langflow_shared_directory: ""
 
 # --- Security ----------------------------------------------------------------
-# Who may bring Python of their own: all, admin_only or forbidden.
+# Who may run custom Python code: all, admin_only or forbidden.
 langflow_custom_components: admin_only
-# Directory on the controller with components of your own, as <category>/<file>.py; the same on every node. Empty: none.
+# Controller directory with custom components, as <category>/<file>.py. Copied to every node. Empty: none.
 langflow_components_directory: ""
 # Private hosts that flows may reach (an in-house model server, for example).
 langflow_ssrf_allowed_hosts: []
 langflow_kb_allowed_hosts: []
 langflow_provider_credential_allowed_hosts: []
-# What no code in a flow may talk to. These are the clouds' metadata services, with the machine's credentials.
+# Addresses blocked for all flow code. The defaults are cloud metadata services, which expose the machine's credentials.
 langflow_denied_addresses: [169.254.169.254, "fd00:ec2::254", "fd20:ce::254"]
-# Added last; wins over everything above. Values are strings.
+# Applied last, so it overrides everything above. Values are strings.
 langflow_extra_environment: {}
 
 # --- Process -----------------------------------------------------------------
@@ -105,11 +105,11 @@ langflow_cpu_weight: 60
 langflow_tasks_max: 512
 langflow_restart_sec: 3
 langflow_start_timeout: 420
-# A start fails at once while the database or the queue is away.
+# A start fails immediately while the database or the queue is unavailable.
 langflow_start_tries: 4
-# Seconds that running work may take to finish after a stop was asked for.
+# Seconds that running work may take to finish after a stop request.
 langflow_graceful_timeout: 300
-# Seconds the start guard waits for database, queue and store before systemd tries again.
+# Seconds that the pre-start check waits for the database, queue and file storage before systemd retries.
 langflow_dependency_timeout: 60
 langflow_ready_timeout: 300
 # Units that LangFlow is ordered after.
@@ -117,5 +117,5 @@ langflow_after_units:
   - backend-proxy.service
 langflow_no_log: true
 langflow_keep_stopped: false
-# Whether it has its traffic back after a restart out of it.
+# Whether the node receives traffic again after a drained restart.
 langflow_turn_over: false

@@ -1,6 +1,6 @@
-"""One digest for a directory of custom components: the same files are the same digest, on the controller and on every node.
+"""Compute one digest for a directory of custom components, to compare the controller's copy with each node's.
 
-usage: langflow_components.py DIRECTORY. Exit codes: 0 well, 1 the directory is not what LangFlow expects.
+usage: langflow_components.py DIRECTORY. Exit codes: 0 success, 1 the directory is not what LangFlow expects.
 """
 
 from __future__ import annotations

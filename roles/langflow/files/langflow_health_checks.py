@@ -1,4 +1,4 @@
-"""Lets the health checks of all balancers and the agent share one result a second.
+"""Share one health check result per second between all balancers and the health agent.
 
 Each check costs LangFlow 10 to 20 ms of its only thread. A shared result is still sent by that thread, so a LangFlow
 that is frozen or dead is noticed as fast as without it. A lost database is noticed up to a second later.
@@ -29,7 +29,7 @@ def is_check(scope: Message) -> bool:
 
 
 class SharedHealthChecks:
-    """ASGI middleware. Only a 200 is shared: a LangFlow that is not ready is asked every time."""
+    """ASGI middleware that caches only 200 responses, so a LangFlow that is not ready is checked every time."""
 
     def __init__(self, application: Application, clock: Callable[[], float] = time.monotonic):
         self._application = application

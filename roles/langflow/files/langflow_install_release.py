@@ -2,12 +2,12 @@
 """Install one release of LangFlow from a bundle, offline, checked by digest.
 
 The bundle is a tar file with ``wheels/``, ``requirements.txt`` (hashes of those wheels), ``uv``,
-``bytecode.tar.gz`` (what ``site-packages`` holds when the wheels are installed and compiled; a
-bundle of an earlier kit has none) and ``manifest.json``::
+``bytecode.tar.gz`` (the compiled bytecode for ``site-packages``; bundles from older
+kit versions lack it) and ``manifest.json``::
 
     {"langflow_version": "…", "python_tag": "cp313", "lock_sha256": "…", "files": {path: sha256}}
 
-The marker ``.complete`` is written last: a release without it is removed and made again.
+The marker ``.complete`` is written last. A release without it is removed and reinstalled.
 Exit codes: 0 installed, 1 refused or failed (with the reason).
 """
 
@@ -24,7 +24,7 @@ from typing import Any
 
 
 class BundleError(Exception):
-    """The bundle is not what was asked for."""
+    """The bundle is invalid or cannot be installed."""
 
 
 def sha256(path: Path) -> str:
@@ -62,7 +62,7 @@ def check_files(directory: Path, digests: dict[str, str]) -> None:
 def unpack(tar: tarfile.TarFile, directory: Path) -> None:
     """Extract plain files and directories only; raise BundleError for anything else.
 
-    Written out because Debian 12's Python 3.11.2 has no extraction filters yet.
+    Implemented here because Debian 12's Python 3.11.2 has no extraction filters.
     """
     for member in tar:
         name = Path(member.name)
@@ -78,7 +78,7 @@ def unpack(tar: tarfile.TarFile, directory: Path) -> None:
 
 
 def run(arguments: list[str], environment: dict[str, str]) -> None:
-    """Run a command; raise BundleError with its output's end when it fails."""
+    """Run a command; raise BundleError with the end of its output if it fails."""
     done = subprocess.run(arguments, env=environment, capture_output=True, text=True, check=False)
     if done.returncode:
         raise BundleError(
@@ -87,7 +87,7 @@ def run(arguments: list[str], environment: dict[str, str]) -> None:
 
 
 def install(bundle: Path, release: Path, *, bundle_sha256: str, lock_sha256: str) -> None:
-    """Check the bundle, unpack it beside the release, make the virtual environment, mark it complete."""
+    """Verify and unpack the bundle, create the virtual environment and mark the release complete."""
     if (found := sha256(bundle)) != bundle_sha256:
         raise BundleError(f"the bundle's digest is {found}, not {bundle_sha256}")
     shutil.rmtree(release, ignore_errors=True)
@@ -105,15 +105,15 @@ def install(bundle: Path, release: Path, *, bundle_sha256: str, lock_sha256: str
 
     uv = staging / "uv"
     uv.chmod(0o755)
-    # Nothing of the caller's: no index, no configuration file, no download of an interpreter.
+    # Inherit nothing from the caller: no package index, no configuration file, no interpreter download.
     environment = {
         "PATH": "/usr/bin:/bin",
         "HOME": str(staging),
         "UV_OFFLINE": "1",
         "UV_NO_CONFIG": "1",
         "UV_PYTHON_DOWNLOADS": "never",
-        # Unpacked beside the release and linked into it. Without a cache uv unpacks into /tmp, which may be memory, and writes
-        # all 1.3 GB a second time.
+        # Wheels are unpacked beside the release and hard-linked into it. Without a cache, uv unpacks into /tmp, which may be in
+        # memory, and writes all 1.3 GB twice.
         "UV_CACHE_DIR": str(staging / "cache"),
         "UV_LINK_MODE": "hardlink",
     }
@@ -143,7 +143,7 @@ def install(bundle: Path, release: Path, *, bundle_sha256: str, lock_sha256: str
 
 
 def main() -> int:
-    """Parse the arguments, install, explain a refusal."""
+    """Parse the arguments, install the release and report any error."""
     parser = argparse.ArgumentParser(
         description=__doc__, formatter_class=argparse.RawTextHelpFormatter
     )
@@ -153,7 +153,7 @@ def main() -> int:
     parser.add_argument("--release", type=Path, required=True)
     options = parser.parse_args()
     os.umask(0o022)
-    # Beside a release that serves, 60,000 files can wait; on a new node nobody else wants the processor.
+    # Low CPU priority protects a running release while 60,000 files are installed. On an idle new node it costs nothing.
     os.nice(10)
     try:
         install(

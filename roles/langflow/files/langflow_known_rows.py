@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
-"""Let a record of a run that LangFlow sends a second time be no error.
+"""Make the database ignore run records that LangFlow sends twice.
 
-LangFlow (1.12, 1.13: ``services/telemetry_writer/service.py``) collects what its flows did and sends a batch again, with the same
-ids, after any error. When the connection broke behind the COMMIT, as a failover of the database does it, the rows are there: the
-database refuses the batch as duplicates, from then on for ever. No run is recorded any more, and the process does not end when
-it is told to, until systemd kills it (seen: over five minutes, and it ended when this was made). So a trigger leaves out what is there already.
+LangFlow (1.12, 1.13: ``services/telemetry_writer/service.py``) writes run records in batches and resends a batch, with the same
+IDs, after any error. If the connection broke after the COMMIT, as in a database failover, the rows already exist and the database
+rejects every retry as a duplicate. No further run is recorded, and the process does not stop until systemd kills it.
+A trigger therefore skips rows that already exist.
 
-The tables are LangFlow's, made by its migrations: so this runs behind every start, and changes something only where a trigger is
-missing. Exit codes: 0 all is as it should be, 1 the database refused or did not answer (with its words; the next start tries again).
+LangFlow's migrations create the tables, so this script runs after every start and only adds missing triggers.
+Exit codes: 0 the triggers exist, 1 the database failed or did not respond (the error is printed; the next start retries).
 """
 
 import os
@@ -15,7 +15,7 @@ import sys
 
 TABLES = ("transaction", "vertex_build")
 NAME = "langflow_ha_known_rows"
-# Whoever starts at the same moment does not try the same; the number is the kit's own, and of no meaning.
+# Serialises nodes that start at the same time. The lock number is arbitrary.
 ONE_AT_A_TIME = "SELECT pg_advisory_xact_lock(7860001)"
 MISSING = """
 SELECT t.relname, k.attname
@@ -41,9 +41,9 @@ TRIGGER = """CREATE TRIGGER {name} BEFORE INSERT ON "{table}" FOR EACH ROW EXECU
 
 
 def mend(url: str) -> list[str]:
-    """Make what is missing; returns the names of the tables that got a trigger.
+    """Create the missing triggers and return the names of their tables.
 
-    Waits 3 s at most for a table: whoever writes to it then goes first. Raises OSError with the database's words.
+    Waits at most 3 s for a table lock, so that writers are not held up. Raises OSError with the database's error message.
     """
     import psycopg2  # type: ignore[import-untyped,unused-ignore]
 
@@ -68,7 +68,7 @@ def mend(url: str) -> list[str]:
 
 
 def main() -> int:
-    """Mend, and say what was done."""
+    """Create the missing triggers and report the result."""
     try:
         mended = mend(os.environ["LANGFLOW_DATABASE_URL"])
     except OSError as error:

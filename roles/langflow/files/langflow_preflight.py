@@ -1,10 +1,9 @@
 #!/usr/bin/env python3
-"""Run LangFlow's production preflight alone, without a boot.
+"""Run LangFlow's production preflight without starting LangFlow.
 
-With files on a share LangFlow's own check of the storage does not apply: it refuses every local
-directory, because it cannot know that all nodes see the same one. In its place the share is tried as
-LangFlow tries an object store: it is there, not on this node's own disk, and takes writes. All other
-checks are LangFlow's.
+LangFlow's own storage check does not work with an NFS share: it rejects every local directory,
+because it cannot know that all nodes see the same one. It is replaced by a check that the share
+exists, is not on this node's own disk, and is writable. All other checks are LangFlow's.
 
 Exit codes: 0 all required checks pass, 1 one fails. The report is LangFlow's own.
 Runs in LangFlow's virtual environment with the service's environment (see langflow-admin).
@@ -19,11 +18,11 @@ from pathlib import Path
 from typing import Any
 
 SHARE_TIMEOUT = 15
-"""Seconds, as LangFlow gives each of its own probes."""
+"""Seconds; the same timeout that LangFlow uses for its own probes."""
 
 
 async def probe_share(settings_service: Any) -> Any:
-    """Stand in for LangFlow's ``probe_storage``, by a process that may hang with the share."""
+    """Replace LangFlow's ``probe_storage``, using a subprocess because the share may hang."""
     from langflow.cli.preflight import CheckResult  # type: ignore[import-not-found]
 
     directory = settings_service.settings.config_dir
@@ -45,7 +44,7 @@ def main() -> int:
     """Force profile prod, run the checks, return the exit code."""
     os.environ["LANGFLOW_DEPLOYMENT_PROFILE"] = "prod"
     os.environ.pop("LANGFLOW_PREFLIGHT_COMPLETED", None)
-    # The running service has the metrics port.
+    # The running service already uses the metrics port.
     os.environ["LANGFLOW_PROMETHEUS_ENABLED"] = "false"
     os.environ.pop("LANGFLOW_PROMETHEUS_PORT", None)
     from langflow.cli import preflight

@@ -1,15 +1,15 @@
 #!/usr/bin/env python3
-"""Guard before every start of LangFlow. It reads, and changes nothing.
+"""Check the preconditions before every LangFlow start, without changing anything.
 
 Why each check:
 
-- settings: a missing key makes LangFlow fall back to SQLite, a key of its own or port 7860.
+- settings: a missing key makes LangFlow fall back to SQLite, a generated secret key or port 7860.
 - ports: LangFlow silently takes the next free port when its own is taken.
 - schema: an older LangFlow that meets a newer schema drops ``alembic_version``, replays all
   migrations and stamps its own old head (langflow/services/database/utils.py).
-- share: files that were written while it is not mounted would stay on this node.
-- database, queue, store: LangFlow gives up some 20 s after its start when one is away;
-  waiting here is cheaper, and the start follows the moment they are back.
+- share: files written while the share is not mounted would stay on this node.
+- database, queue, object storage: LangFlow exits about 20 s after its start if one is unavailable.
+  Waiting here is cheaper, and LangFlow starts as soon as they are back.
 
 Exit codes: 0 start, 1 refused (an operator must act), 75 not yet (systemd tries again).
 Runs in LangFlow's virtual environment, for its database driver; LangFlow is not imported.
@@ -62,9 +62,9 @@ REQUIRED_FOR = {
 
 @dataclass(frozen=True)
 class Seen:
-    """What was found on the node and behind it.
+    """The observed state of the node and its backends.
 
-    ``away`` names each dependency that does not answer, with its error. ``revisions`` are the
+    ``away`` maps each unavailable dependency to its error. ``revisions`` are the
     rows of ``alembic_version``: empty for an empty database, None when it could not be read.
     """
 
@@ -94,7 +94,7 @@ def missing_keys(environment: Mapping[str, str]) -> list[str]:
 
 
 def decide(seen: Seen) -> Verdict:
-    """Refuse for what only an operator can mend, then wait for what mends itself."""
+    """Refuse to start on problems that need an operator; otherwise wait for unavailable dependencies."""
     refusals = []
     if missing := missing_keys(seen.environment):
         refusals.append(
@@ -126,7 +126,7 @@ def decide(seen: Seen) -> Verdict:
 
 
 def port_error(host: str, port: int) -> str | None:
-    """Try to bind; returns why not. ``SO_REUSEADDR`` so that closing connections do not count."""
+    """Try to bind the port and return the error, if any; ``SO_REUSEADDR`` ignores closing connections."""
     family = socket.AF_INET6 if ":" in host else socket.AF_INET
     with socket.socket(family, socket.SOCK_STREAM) as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
@@ -146,7 +146,7 @@ def package_directory() -> Path:
     return Path(next(iter(spec.submodule_search_locations)))
 
 
-# Parsing takes half a second of a processor, and while something is away it is asked for every second.
+# Parsing takes 0.5 s of CPU time, and this is called every second while a dependency is unavailable.
 @functools.cache
 def known_revisions(versions: Path) -> frozenset[str]:
     """``revision = "…"`` of every migration script, read from its syntax tree."""
@@ -173,7 +173,7 @@ def known_revisions(versions: Path) -> frozenset[str]:
 def read_schema(url: str) -> list[str]:
     """Rows of ``alembic_version`` on a writable server; [] when the table is not there.
 
-    Raises OSError with the server's words when it cannot be read or is a standby.
+    Raises OSError with the server's error message if the query fails or the server is a standby.
     """
     import psycopg2  # type: ignore[import-untyped,unused-ignore]
 
@@ -236,7 +236,7 @@ def answer(wire: socket.socket, expected: str) -> None:
 
 
 def ask_store(url: str, ca_file: str | None, timeout: float) -> None:
-    """Any HTTP answer counts: the store lives; the preflight checks the bucket and the keys."""
+    """Check that the object storage sends any HTTP response; the preflight checks the bucket and keys."""
     import http.client
 
     parts = urlsplit(url)
@@ -259,7 +259,7 @@ def ask_store(url: str, ca_file: str | None, timeout: float) -> None:
 def try_share(directory: Path) -> None:
     """Write a file to the shared directory and remove it; raises OSError when that fails.
 
-    Not bounded in time: on a hung share nothing can be. The unit's start time-out is above it.
+    This has no timeout, because I/O on a hung share cannot be interrupted. The unit's start timeout limits it.
     """
     if not any(os.path.ismount(place) for place in (directory, *directory.parents[:-1])):
         raise OSError("it is on this node's own disk: the share is not mounted")
@@ -270,7 +270,7 @@ def try_share(directory: Path) -> None:
 
 
 def gather(environment: Mapping[str, str], *, timeout: float = 5) -> Seen:
-    """Look at the node and at what LangFlow needs. Each probe but the share's is bounded by ``timeout`` seconds."""
+    """Probe the node and LangFlow's dependencies; ``timeout`` (seconds) does not apply to the share."""
     versions = package_directory() / "alembic" / "versions"
     busy = {}
     for name, host in (
@@ -320,7 +320,7 @@ def wait(
     clock: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], None] = time.sleep,
 ) -> Verdict:
-    """Look again every second while the verdict is "not yet" and ``seconds`` are not over."""
+    """Poll every second while the verdict is "not yet", for at most ``seconds``."""
     end = clock() + seconds
     said: tuple[str, ...] = ()
     while True:
@@ -334,20 +334,20 @@ def wait(
 
 
 def main() -> int:
-    """Guard, or answer one question (``--show-schema``, ``--knows-schema``, ``--try-share``)."""
+    """Run the pre-start check, or one query (``--show-schema``, ``--knows-schema``, ``--try-share``)."""
     parser = argparse.ArgumentParser(
         description=__doc__, formatter_class=argparse.RawTextHelpFormatter
     )
     parser.add_argument(
-        "--wait", type=float, default=0, metavar="SECONDS", help="for what does not answer"
+        "--wait", type=float, default=0, metavar="SECONDS", help="time to wait for dependencies"
     )
     parser.add_argument("--show-schema", action="store_true", help='print the revision or "empty"')
     parser.add_argument(
         "--knows-schema",
         action="store_true",
-        help="judge the revision only, whatever else there is",
+        help="only check that this LangFlow knows the schema revision",
     )
-    parser.add_argument("--try-share", type=Path, metavar="DIRECTORY", help="write to it, once")
+    parser.add_argument("--try-share", type=Path, metavar="DIRECTORY", help="test one write")
     options = parser.parse_args()
     if options.try_share:
         try:

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 """Wait until LangFlow on this node is ready: ``/health_check`` answers 200.
 
-Never ``/health``, which answers 200 whatever is broken. gunicorn binds the port long
-before the application is ready, so a TCP check says nothing.
+``/health`` is not used, because it returns 200 even when LangFlow is broken. A TCP check is not enough
+either, because gunicorn binds the port long before the application is ready.
 
-In the unit it ends with LangFlow: systemd runs it to its end although the main process is gone, and starts
-nothing anew before that.
-Exit codes: 0 ready, 1 not ready in time, or its process (``MAINPID``) has ended (with what was seen last).
+Inside the unit, the script exits when LangFlow does. systemd would otherwise wait for the script to finish
+before it restarts LangFlow.
+Exit codes: 0 ready, 1 not ready in time or the process (``MAINPID``) has exited (the last response is printed).
 """
 
 import argparse
@@ -18,7 +18,7 @@ from collections.abc import Callable
 
 
 def look(host: str, port: int, timeout: float) -> tuple[bool, str]:
-    """Ask once. Returns (ready, what was seen); timeout in seconds."""
+    """Send one health check and return (ready, response or error); the timeout is in seconds."""
     connection = http.client.HTTPConnection(host, port, timeout=timeout)
     try:
         connection.request("GET", "/health_check")
@@ -32,7 +32,7 @@ def look(host: str, port: int, timeout: float) -> tuple[bool, str]:
 
 
 def lives(process: int) -> bool:
-    """Whether a process of this user is there."""
+    """Return whether a process of this user exists."""
     try:
         os.kill(process, 0)
     except ProcessLookupError:
@@ -48,7 +48,7 @@ def wait(
     clock: Callable[[], float] = time.monotonic,
     sleep: Callable[[float], None] = time.sleep,
 ) -> tuple[bool, str]:
-    """Ask every half second until ready, not ``alive`` or ``seconds`` are over; returns the last answer."""
+    """Poll every 0.5 s until ready, not ``alive`` or ``seconds`` have passed; return the last result."""
     end = clock() + seconds
     while True:
         ready, seen = ask()
@@ -60,11 +60,11 @@ def wait(
 
 
 def main() -> int:
-    """Read host, port and process from the service's environment, wait, say what was seen."""
+    """Read host, port and PID from the service's environment, wait, and print the result."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--wait", type=float, default=300, metavar="SECONDS")
     parser.add_argument(
-        "--timeout", type=float, default=5, metavar="SECONDS", help="of one request"
+        "--timeout", type=float, default=5, metavar="SECONDS", help="timeout per request"
     )
     options = parser.parse_args()
     host, port = os.environ["LANGFLOW_HOST"], int(os.environ["LANGFLOW_PORT"])

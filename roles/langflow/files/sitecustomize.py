@@ -1,6 +1,6 @@
 """The kit's adjustments to LangFlow's process, for which LangFlow has no settings.
 
-Python imports this file by itself, because the unit has its directory in PYTHONPATH.
+Python imports this file automatically, because the unit has its directory in PYTHONPATH.
 """
 
 import gc
@@ -56,5 +56,5 @@ class Adjusted(SourceFileLoader):
 
 
 sys.meta_path.insert(0, Adjusted)
-# LangFlow imports millions of objects. With Python's default, a tenth of its start goes into collections that find nothing.
+# LangFlow's imports create millions of objects. With Python's default threshold, useless garbage collection takes a tenth of the start time.
 gc.set_threshold(50_000)

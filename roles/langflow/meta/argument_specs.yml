@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: LangFlow, installed from an offline bundle, guarded and hardened
+    short_description: Install and run a hardened LangFlow from an offline bundle
     options:
       langflow_version:
         type: str
@@ -11,19 +11,19 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Python packages to install with LangFlow. With any, the lock in langflow_lock_directory replaces the role's.
+        description: Python packages to install with LangFlow. If any are set, the lock file in langflow_lock_directory replaces the role's.
       langflow_lock_directory:
         type: str
         default: ""
-        description: 'Directory on the controller with the locks that `langflow-ha bundle lock` made of langflow_extra_requirements.'
+        description: Controller directory with the lock files that `langflow-ha bundle lock` generated for langflow_extra_requirements.
       langflow_bundle_directory:
         type: path
         default: .artefacts
-        description: 'Directory on the controller with the bundles that `langflow-ha bundle build` made.'
+        description: Controller directory with the bundles built by `langflow-ha bundle build`.
       langflow_bundle:
         type: str
         default: ""
-        description: Bundle on the controller; empty takes the one of this version, lock and interpreter in langflow_bundle_directory.
+        description: Bundle on the controller; empty selects the one in langflow_bundle_directory that matches the version, lock file and interpreter.
       langflow_bundle_sha256:
         type: str
         default: ""
@@ -31,7 +31,7 @@ argument_specs:
       langflow_keep_releases:
         type: int
         default: 2
-        description: Old releases kept on the node for a rollback, the current one not counted.
+        description: Number of old releases kept on the node for a rollback, excluding the current release.
       langflow_state:
         type: str
         default: started
@@ -40,12 +40,12 @@ argument_specs:
       langflow_node_name:
         type: str
         default: "{{ inventory_hostname }}"
-        description: Name of this node; the database sees it at the end of application_name.
+        description: Name of this node; it appears at the end of the database's application_name.
       langflow_user_id:
         type: int
         default: 0
         description: >-
-          Number of the user and of the group langflow; 0 lets the distribution choose. With langflow_storage nfs it has to be
+          UID and GID of the user langflow; 0 lets the distribution choose. With langflow_storage nfs it must be
           the same on every node.
       langflow_address:
         type: str
@@ -62,7 +62,7 @@ argument_specs:
       langflow_public_url:
         type: str
         required: true
-        description: What users type, as https://name without a path.
+        description: URL that users open, as https://name without a path.
       langflow_superuser:
         type: str
         default: admin
@@ -70,7 +70,7 @@ argument_specs:
       langflow_superuser_former_password:
         type: str
         default: ""
-        description: The password before, while it is being changed.
+        description: The previous superuser password, during a password change.
       langflow_superuser_password:
         type: str
         required: true
@@ -82,25 +82,25 @@ argument_specs:
         choices: [debug, info, warning, error, critical]
         description: Log level.
       langflow_trace_endpoint:
-        description: Where spans go by OTLP over HTTP, the whole URL, such as http://127.0.0.1:4318/v1/traces. Empty for nowhere.
+        description: Full OTLP/HTTP URL for spans, such as http://127.0.0.1:4318/v1/traces. Empty disables the export.
         type: str
         default: ""
       langflow_trace_sample_ratio:
-        description: Share of the runs that are traced, of those that no request began, 0 to 1. Of requests the balancer decides.
+        description: Trace sample ratio (0 to 1) for runs not started by a request. The balancer samples requests.
         type: float
         default: 0.01
       langflow_trace_database:
-        description: Whether traces have a span for each statement, some fifty per run.
+        description: Whether traces have a span for each SQL statement, about fifty per run.
         type: bool
         default: false
       langflow_trace_ids:
-        description: Whether log lines carry the trace id of their request. With an endpoint they always do.
+        description: Whether log lines carry their request's trace ID. Always on when langflow_trace_endpoint is set.
         type: bool
         default: false
       langflow_database_host:
         type: str
         default: 127.0.0.1
-        description: Where the primary is reached; by default the local backend proxy.
+        description: Address of the PostgreSQL primary; by default the local backend proxy.
       langflow_database_port:
         type: int
         default: 5432
@@ -108,7 +108,7 @@ argument_specs:
       langflow_database_name:
         type: str
         default: langflow
-        description: Database of LangFlow.
+        description: Name of LangFlow's database.
       langflow_database_user:
         type: str
         default: langflow
@@ -117,7 +117,7 @@ argument_specs:
         type: str
         required: true
         no_log: true
-        description: Password of that user.
+        description: Password of langflow_database_user.
       langflow_database_sslmode:
         type: str
         default: verify-full
@@ -134,7 +134,7 @@ argument_specs:
       langflow_ca_bundle:
         type: path
         default: /etc/ssl/certs/ca-certificates.crt
-        description: Trust store for every other client library (object store, model providers).
+        description: Trust store for all other client libraries (object storage, model providers).
       langflow_database_pool_size:
         type: int
         default: 10
@@ -142,11 +142,11 @@ argument_specs:
       langflow_database_max_overflow:
         type: int
         default: 20
-        description: Connections that one worker may open on top of them.
+        description: Connections that one worker may open in addition to langflow_database_pool_size.
       langflow_database_connect_timeout:
         type: int
         default: 20
-        description: Seconds that a new database connection may take, including the wait for a primary in the local proxy.
+        description: Seconds that a new database connection may take, including the wait for a primary in the backend proxy.
       langflow_max_upload_megabytes:
         type: int
         default: 256
@@ -159,11 +159,11 @@ argument_specs:
         type: str
         default: redis
         choices: [redis, asyncio]
-        description: Where running builds are shared; asyncio keeps them in the process.
+        description: Queue for running builds; redis shares them between nodes, asyncio keeps them in the process.
       langflow_valkey_host:
         type: str
         default: 127.0.0.1
-        description: Where the Valkey master is reached; by default the local backend proxy.
+        description: Address of the Valkey master; by default the local backend proxy.
       langflow_valkey_port:
         type: int
         default: 6379
@@ -180,11 +180,11 @@ argument_specs:
       langflow_queue_ttl:
         type: int
         default: 900
-        description: Seconds that the events of a build stay in Valkey without a new one.
+        description: Seconds that a build's events stay in Valkey after the last event.
       langflow_background_lease_ttl:
         type: int
         default: 14
-        description: Seconds after which a background run without heartbeat is lost.
+        description: Seconds without a heartbeat after which a background run counts as lost.
       langflow_background_heartbeat_interval:
         type: int
         default: 2
@@ -201,11 +201,11 @@ argument_specs:
         type: str
         default: s3
         choices: [s3, nfs]
-        description: Where uploaded files are; nfs runs LangFlow in its profile dev.
+        description: Storage for uploaded files; nfs runs LangFlow in its dev profile.
       langflow_s3_endpoint:
         type: str
         default: https://127.0.0.1:9000
-        description: URL of the object store.
+        description: URL of the object storage.
       langflow_s3_region:
         type: str
         default: us-east-1
@@ -231,8 +231,8 @@ argument_specs:
         type: path
         default: ""
         description: >-
-          Directory of the files with langflow_storage nfs. It has to exist only while the share is mounted, and to belong
-          to langflow_user_id.
+          Directory for files with langflow_storage nfs. It must exist only while the share is mounted, and be owned
+          by langflow_user_id.
       langflow_secret_key:
         type: str
         required: true
@@ -247,13 +247,13 @@ argument_specs:
         type: str
         default: admin_only
         choices: [all, admin_only, forbidden]
-        description: Who may bring Python code of their own.
+        description: Who may run custom Python code.
       langflow_components_directory:
         type: path
         default: ""
         description: >-
-          Directory on the controller with components of your own, as `<category>/<file>.py`; every node gets the same, under its
-          digest. Empty: none.
+          Controller directory with custom components, as `<category>/<file>.py`. It is copied to every node, into a directory named
+          after its digest. Empty means none.
       langflow_ssrf_allowed_hosts:
         type: list
         elements: str
@@ -263,24 +263,24 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Hosts that knowledge bases may be kept on, besides the site's own.
+        description: External hosts that may store knowledge bases.
       langflow_provider_credential_allowed_hosts:
         type: list
         elements: str
         default: []
-        description: Hosts that may receive provider keys of the server's environment.
+        description: Hosts that may receive provider keys from the server's environment.
       langflow_denied_addresses:
         type: list
         elements: str
         default: [169.254.169.254, "fd00:ec2::254", "fd20:ce::254"]
         description: >-
-          Addresses or networks that nothing in LangFlow's unit reaches, whatever the code of a flow does. By default the metadata services of
-          the clouds (AWS, Google, Azure and others), which give the machine's credentials to whoever asks. Empty where flows are to use those.
-          An address that is a name server in the node's `/etc/resolv.conf`, as in Google's cloud, stays open.
+          Addresses or networks that are blocked for everything in LangFlow's unit, including flow code. The defaults are the cloud metadata
+          services (AWS, Google, Azure and others), which give the machine's credentials to any caller. Set it to empty if flows need them.
+          An address that is a name server in the node's `/etc/resolv.conf`, as on Google Cloud, is not blocked.
       langflow_extra_environment:
         type: dict
         default: {}
-        description: Further environment variables; they win over the role's.
+        description: Additional environment variables; they override the role's.
       langflow_workers:
         type: int
         default: 1
@@ -305,8 +305,8 @@ argument_specs:
         type: int
         default: 60
         description: >-
-          CPU weight of the unit; below 100 so that flows on a busy node do not starve what keeps the
-          cluster together, and above the 50 at most of Prometheus, Alertmanager, logs, traces and backups.
+          CPU weight of the unit. It is below 100 so that flows on a busy node do not starve the cluster
+          services, and above the weights (at most 50) of Prometheus, Alertmanager, logs, traces and backups.
       langflow_tasks_max:
         type: int
         default: 512
@@ -315,27 +315,27 @@ argument_specs:
         type: int
         default: 3
         description: >-
-          Seconds between an end and the next start. On Debian 13 twice as long after each further one, up to eight times.
+          Seconds between an exit and the next start. On Debian 13 the delay doubles after each further exit, up to eight times this value.
       langflow_start_tries:
         type: int
         default: 4
-        description: How often a playbook tries to start LangFlow before it gives up, at least once.
+        description: Number of attempts that a playbook makes to start LangFlow; at least 1.
       langflow_keep_stopped:
         type: bool
         default: false
-        description: Whether a LangFlow that a playbook stops for work on the database stays stopped over a boot.
+        description: Whether LangFlow stays stopped across a reboot after a playbook stops it for database work.
       langflow_start_timeout:
         type: int
         default: 420
-        description: Seconds that a start may take, guard and readiness included.
+        description: Seconds that a start may take, including the pre-start check and the wait for readiness.
       langflow_graceful_timeout:
         type: int
         default: 300
-        description: Seconds that running work may take to finish after a stop was asked for.
+        description: Seconds that running work may take to finish after a stop request.
       langflow_dependency_timeout:
         type: int
         default: 60
-        description: Seconds that the start guard waits for database, queue and store.
+        description: Seconds that the pre-start check waits for the database, queue and file storage.
       langflow_ready_timeout:
         type: int
         default: 300
@@ -362,7 +362,7 @@ argument_specs:
         default: 7860
         description: TCP port of the user interface and the API.
   start:
-    short_description: Start LangFlow, also at every boot, and wait until it is ready
+    short_description: Start and enable LangFlow, and wait until it is ready
     options:
       langflow_address:
         type: str
@@ -375,33 +375,33 @@ argument_specs:
       langflow_start_tries:
         type: int
         default: 4
-        description: How often a playbook tries to start LangFlow before it gives up, at least once.
+        description: Number of attempts that a playbook makes to start LangFlow; at least 1.
   turn:
-    short_description: Note that LangFlow is out of traffic for a restart, for the case that the run is cut off
+    short_description: Record that LangFlow is drained for a restart, so that an interrupted run can resume
     options:
       langflow_turn_over:
         type: bool
         default: false
-        description: Whether it has its traffic back.
+        description: Whether the node receives traffic again; true removes the marker.
   stop:
     short_description: Stop LangFlow gracefully on this node
     options:
       langflow_keep_stopped:
         type: bool
         default: false
-        description: Whether a LangFlow that a playbook stops for work on the database stays stopped over a boot.
+        description: Whether LangFlow stays stopped across a reboot after a playbook stops it for database work.
   go_back:
-    short_description: Let the next start run a former release, with the settings that it was well with
+    short_description: Roll back to a previous release and its last working settings, effective at the next start
     options:
       langflow_former_release:
         type: path
         required: true
         description: Directory of the release, below /opt/langflow/releases.
   migrate:
-    short_description: Migrate the database with the release of langflow_version, which the role has installed
+    short_description: Migrate the database with the installed release of langflow_version
     options: {}
   superuser:
-    short_description: Change the superuser's password in LangFlow from the former to the wanted one
+    short_description: Change the LangFlow superuser's password from the previous one to the new one
     options:
       langflow_address:
         type: str
@@ -410,7 +410,7 @@ argument_specs:
       langflow_superuser_password:
         type: str
         required: true
-        description: The wanted password.
+        description: The new superuser password.
   retire:
-    short_description: Forget settings kept beside other releases, whose secrets are valid no more
+    short_description: Delete the settings saved with other releases, because their secrets are no longer valid
     options: {}

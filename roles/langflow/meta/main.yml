@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: langflow
   author: langflow-ha
-  description: LangFlow, installed from an offline bundle, guarded and hardened
+  description: Installs and runs a hardened LangFlow from an offline bundle
   license: Apache-2.0
   min_ansible_version: "2.17"
   platforms:

@@ -1,12 +1,12 @@
 ---
-- name: Look for the user
+- name: Look up the langflow user
   ansible.builtin.getent:
     database: passwd
     key: langflow
     fail_key: false
 
-# What argument_specs cannot say: rules between variables.
-- name: Check that the settings fit together
+# Rules between variables, which argument_specs cannot express.
+- name: Validate the LangFlow settings
   ansible.builtin.assert:
     that: item.that
     fail_msg: "{{ item.message }}"
@@ -41,7 +41,7 @@
         langflow_user_id is {{ langflow_user_id }}, but the user langflow has the number
         {{ (ansible_facts['getent_passwd']['langflow'] or ['', '?'])[1] }} here, and files that belong to it: use that number
         everywhere, or take the node out of traffic, stop langflow.service and run groupmod, usermod and chown by hand.
-    # LangFlow generates its own without the padding, takes + and / too, and uses the text as it is for more than Fernet.
+    # LangFlow generates keys without padding, also accepts + and /, and uses the literal text for more than Fernet.
     - that: "{{ langflow_secret_key is match('^[A-Za-z0-9_+/-]{43}=?$') }}"
       message: >-
         langflow_secret_key is not a Fernet key (43 characters of base64 and a "="): make one with `langflow-ha secrets init`.
@@ -55,7 +55,7 @@
         langflow_background_lease_ttl ({{ langflow_background_lease_ttl }} s), or living runs are failed as lost.
     - that: "{{ langflow_extra_environment.keys() | reject('match', '^[A-Z_][A-Z0-9_]*$') | list | length == 0 }}"
       message: "langflow_extra_environment has a name that is no environment variable: {{ langflow_extra_environment.keys() | join(', ') }}."
-    # systemd would leave out what it does not understand, and start the service all the same.
+    # systemd would ignore an invalid entry and start the service anyway.
     - that: "{{ langflow_denied_addresses | reject('match', '^[0-9a-fA-F.:]+(/[0-9]+)?$') | list | length == 0 }}"
       message: >-
         langflow_denied_addresses has something that is no address: {{ langflow_denied_addresses | join(', ') }}. Write them like 192.0.2.1,

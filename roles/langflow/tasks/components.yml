@@ -1,7 +1,7 @@
 ---
-# The directory is named by its digest, and the environment names the directory: other components are another environment,
-# so nodes take them up one by one, as any other change.
-- name: Judge the components on the controller
+# The directory is named after its digest, and LangFlow's environment names the directory. Changed components therefore
+# change the environment and cause a rolling restart, like any other change.
+- name: Validate and hash the custom components on the controller
   ansible.builtin.command:
     argv: ["{{ ansible_playbook_python }}", "{{ role_path }}/files/langflow_components.py", "{{ langflow_components_directory }}"]
   register: __langflow_components_here
@@ -11,7 +11,7 @@
   delegate_to: localhost
   become: false
 
-- name: Create the directory of the components
+- name: Create the custom component directories
   ansible.builtin.file:
     path: "{{ item }}"
     state: directory
@@ -20,7 +20,7 @@
     mode: "0755"
   loop: ["{{ __langflow_lib }}", "{{ __langflow_components_path | dirname }}", "{{ __langflow_components_path }}"]
 
-- name: Copy the components
+- name: Copy the custom components
   ansible.builtin.copy:
     src: "{{ langflow_components_directory }}/"
     dest: "{{ __langflow_components_path }}/"
@@ -29,7 +29,7 @@
     mode: "0644"
     directory_mode: "0755"
 
-- name: Compare with what is on the node
+- name: Hash the custom components on the node
   ansible.builtin.script:
     cmd: "langflow_components.py {{ __langflow_components_path | quote }}"
     executable: /usr/bin/python3
@@ -37,7 +37,7 @@
   changed_when: false
   when: not ansible_check_mode
 
-- name: Stop where they differ
+- name: Check that the custom components on the node match the controller's
   ansible.builtin.assert:
     that: ansible_check_mode or __langflow_components_there.stdout | trim == __langflow_components_here.stdout
     fail_msg: >-

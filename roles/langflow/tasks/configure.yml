@@ -1,5 +1,5 @@
 ---
-# They lie in a directory where flows may write: what root does to a link there would happen to its target.
+# Flows can write to the parent directory. If root followed a symlink there, it would change the link's target.
 - name: Create the directories of the state
   ansible.builtin.file:
     path: "{{ item }}"
@@ -14,7 +14,7 @@
     - "{{ __langflow_home }}/outbox"
     - "{{ __langflow_home }}/tmp"
 
-- name: Create the directory of the settings
+- name: Create the LangFlow configuration directory
   ansible.builtin.file:
     path: /etc/langflow
     state: directory
@@ -22,7 +22,7 @@
     group: root
     mode: "0755"
 
-- name: Install the components of the site
+- name: Install the site's custom components
   ansible.builtin.include_tasks: components.yml
   when: langflow_components_directory | length > 0
 
@@ -36,7 +36,7 @@
   loop: [langflow_health_checks.py, sitecustomize.py]
   notify: Mark langflow for a restart
 
-- name: Write the environment
+- name: Write the LangFlow environment file
   ansible.builtin.template:
     src: langflow.env.j2
     dest: /etc/langflow/langflow.env
@@ -46,7 +46,7 @@
   no_log: "{{ langflow_no_log }}"
   notify: Mark langflow for a restart
 
-- name: Activate the release
+- name: Activate the LangFlow release
   ansible.builtin.file:
     src: "{{ __langflow_release_dir }}"
     dest: /opt/langflow/current
@@ -56,8 +56,8 @@
   when: not ansible_check_mode or __langflow_complete.stat.exists
   notify: Mark langflow for a restart
 
-# systemd-analyze follows ExecStart=, so it comes after the release.
-- name: Write the unit
+# systemd-analyze checks the ExecStart= path, so the release must be activated first.
+- name: Write the LangFlow unit
   ansible.builtin.template:
     src: langflow.service.j2
     dest: /etc/systemd/system/langflow.service

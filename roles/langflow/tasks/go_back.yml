@@ -1,6 +1,6 @@
 ---
-# Lets the next start run a release that was here before, with the settings that it was well with. Parameter: langflow_former_release.
-- name: Point to the release
+# Rolls back to a previous release and its last working settings, effective at the next start. Parameter: langflow_former_release.
+- name: Activate the previous LangFlow release
   ansible.builtin.file:
     src: "{{ langflow_former_release }}"
     dest: /opt/langflow/current
@@ -8,12 +8,12 @@
     owner: root
     group: root
 
-- name: Look for its settings
+- name: Check for saved settings of the previous LangFlow release
   ansible.builtin.stat:
     path: "{{ langflow_former_release }}/langflow.env"
   register: __langflow_kept
 
-- name: Bring them back
+- name: Restore the settings of the previous LangFlow release
   ansible.builtin.copy:
     src: "{{ langflow_former_release }}/{{ item.dest | basename }}"
     dest: "{{ item.dest }}"

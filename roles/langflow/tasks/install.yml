@@ -1,6 +1,6 @@
 ---
-# Here as well as in preflight: upgrades and rollbacks install without it.
-- name: Check that the site's lock matches its packages
+# Preflight checks this too, but upgrades and rollbacks install without preflight.
+- name: Check that the site's lock file matches langflow_extra_requirements
   langflow_site_lock:
     directory: "{{ langflow_lock_directory }}"
     requirements: "{{ langflow_extra_requirements }}"
@@ -8,19 +8,19 @@
     version: "{{ langflow_version }}"
   when: langflow_extra_requirements | length > 0
 
-- name: Read whether LangFlow runs
+- name: Check whether LangFlow is running
   ansible.builtin.command: systemctl status --lines=0 --no-pager langflow.service
   register: __langflow_status
   changed_when: false
   failed_when: false
   check_mode: false
 
-- name: Read whether the release is complete
+- name: Check whether the LangFlow release is fully installed
   ansible.builtin.stat:
     path: "{{ __langflow_release_dir }}/.complete"
   register: __langflow_complete
 
-- name: Install the interpreter
+- name: Install Python for LangFlow
   ansible.builtin.apt:
     name: "{{ __langflow_packages }}"
     state: present
@@ -31,13 +31,13 @@
     __langflow_packages: [python3]
   when: __langflow_packages is not subset(ansible_facts['packages'] | default({}))
 
-- name: Create the group
+- name: Create the langflow group
   ansible.builtin.group:
     name: langflow
     gid: "{{ langflow_user_id if langflow_user_id | int > 0 else omit }}"
     system: true
 
-- name: Create the user
+- name: Create the langflow user
   ansible.builtin.user:
     name: langflow
     uid: "{{ langflow_user_id if langflow_user_id | int > 0 else omit }}"
@@ -47,7 +47,7 @@
     create_home: false
     shell: /usr/sbin/nologin
 
-- name: Create the directories of the code
+- name: Create the LangFlow code directories
   ansible.builtin.file:
     path: "{{ item }}"
     state: directory
@@ -59,7 +59,7 @@
     - "{{ __langflow_lib }}"
     - "{{ __langflow_lib }}/startup"
 
-- name: Install the node's tools
+- name: Install the LangFlow helper scripts
   ansible.builtin.copy:
     src: "{{ item }}"
     dest: "{{ __langflow_lib }}/{{ item }}"
@@ -73,10 +73,10 @@
     - langflow_preflight.py
     - langflow-admin
 
-- name: Install the release from the bundle
+- name: Install the LangFlow release from the bundle
   when: not __langflow_complete.stat.exists
   block:
-    - name: Check that the bundle is there
+    - name: Check that the LangFlow bundle exists on the controller
       ansible.builtin.assert:
         that: __langflow_bundle is file
         fail_msg: >-
@@ -85,7 +85,7 @@
           or set langflow_bundle.
         quiet: true
 
-    - name: Copy the bundle
+    - name: Copy the LangFlow bundle to the node
       ansible.builtin.copy:
         src: "{{ __langflow_bundle }}"
         dest: /opt/langflow/bundle.tar
@@ -93,7 +93,7 @@
         group: root
         mode: "0600"
 
-    - name: Install the tool that unpacks it
+    - name: Install the LangFlow release installer
       ansible.builtin.copy:
         src: langflow_install_release.py
         dest: "{{ __langflow_lib }}/langflow_install_release.py"
@@ -101,7 +101,7 @@
         group: root
         mode: "0755"
 
-    - name: Install the wheels
+    - name: Install the LangFlow wheels
       ansible.builtin.command:
         argv:
           - /usr/bin/python3
@@ -112,10 +112,10 @@
           - "--lock-sha256={{ __langflow_lock_sha256 }}"
           - "--release={{ __langflow_release_dir }}"
         creates: "{{ __langflow_release_dir }}/.complete"
-      # It takes minutes of CPU and disk. Nodes that serve must not all slow down at once.
+      # This takes minutes of CPU time and disk I/O. Serving nodes must not all slow down at once.
       throttle: "{{ 1 if __langflow_running else 0 }}"
 
-    - name: Remove the copy of the bundle
+    - name: Remove the LangFlow bundle from the node
       ansible.builtin.file:
         path: /opt/langflow/bundle.tar
         state: absent

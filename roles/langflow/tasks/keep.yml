@@ -1,6 +1,6 @@
 ---
-# For a way back to this release: a later one may be started with others.
-- name: Keep the settings that it is well with beside the release
+# For a rollback to this release: a later release may run with different settings.
+- name: Save the working LangFlow settings with the release
   ansible.builtin.copy:
     src: "{{ item.dest }}"
     dest: "/opt/langflow/current/{{ item.dest | basename }}"

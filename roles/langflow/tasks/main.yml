@@ -1,20 +1,20 @@
 ---
-- name: Check the settings
+- name: Check the LangFlow settings
   ansible.builtin.import_tasks: check.yml
 
-- name: Look at the release that runs
+- name: Check the active LangFlow version
   ansible.builtin.import_tasks: version.yml
 
-- name: Install the release
+- name: Install the LangFlow release
   ansible.builtin.import_tasks: install.yml
 
-- name: Configure
+- name: Configure LangFlow
   ansible.builtin.import_tasks: configure.yml
 
-- name: Run the service
+- name: Start or stop the LangFlow service
   ansible.builtin.import_tasks: service.yml
 
-- name: Look for settings that no restart has followed
+- name: Check for a pending LangFlow restart
   ansible.builtin.import_role:
     name: unread
   vars:
@@ -27,9 +27,9 @@
     unread_since: /run/systemd/units/invocation:langflow.service
     unread_notify: Mark langflow for a restart
 
-- name: Look for a restart that was cut off
+- name: Check for an interrupted LangFlow restart
   ansible.builtin.import_tasks: resume.yml
 
-# Last: what is removed must not be what a start that failed goes back to.
-- name: Remove releases that are too old
+# Runs last, so that a failed start can still roll back to an old release.
+- name: Remove old LangFlow releases
   ansible.builtin.import_tasks: prune.yml

@@ -1,7 +1,7 @@
 ---
-# A boot would do it too, on whichever node comes first; alone it cannot be mistaken for a start that fails. The command is named
-# after a test, and before that test it does what a boot does: langflow/__main__.py, `_migration`.
-- name: Migrate the database with the wanted release
+# The first node to start would also migrate, but a separate step keeps migration errors apart from start failures. The `migration`
+# command is meant as a test, but first migrates exactly as a start does (langflow/__main__.py, `_migration`).
+- name: Migrate the database with the target LangFlow release
   ansible.builtin.command:
     argv: ["{{ __langflow_lib }}/langflow-admin", --release, "{{ __langflow_release_dir }}", migration]
   changed_when: true

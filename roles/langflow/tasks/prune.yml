@@ -1,5 +1,5 @@
 ---
-- name: Find the other releases
+- name: Find the other LangFlow releases
   ansible.builtin.find:
     paths: "{{ __langflow_releases_dir }}"
     file_type: directory
@@ -18,7 +18,7 @@
   check_mode: false
   when: __langflow_old_releases.files | length > langflow_keep_releases | int
 
-- name: Remove the oldest releases
+- name: Remove the oldest LangFlow releases
   ansible.builtin.file:
     path: "{{ item.path }}"
     state: absent

@@ -1,5 +1,5 @@
 ---
-# Entry for later plays (serial: 1, drained before): finishes running work, starts, waits.
+# Entry point for later plays (serial: 1, node already drained). LangFlow finishes running work before it stops.
 - name: Restart LangFlow
   systemd_service:
     name: langflow.service
@@ -16,5 +16,5 @@
   until: __langflow_health.status == 200
   when: not ansible_check_mode
 
-- name: Keep the settings for a way back
+- name: Save the LangFlow settings for a rollback
   ansible.builtin.import_tasks: keep.yml

@@ -1,11 +1,11 @@
 ---
-- name: See whether a run was cut off while it was out of traffic
+- name: Check whether an interrupted run left LangFlow drained
   ansible.builtin.stat:
     path: "{{ __langflow_turn_file }}"
   register: __langflow_turn
 
-# A group of its own, so that it gets its traffic back before another one's turn: with two nodes there would be none left.
-- name: Mark it for the end of its turn
+# A separate group, so that this node gets traffic again before another is drained. A two-node site would otherwise have no node serving.
+- name: Mark the node to resume the interrupted LangFlow restart
   ansible.builtin.group_by:
     key: restart_resumed
   changed_when: false

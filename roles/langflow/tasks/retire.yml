@@ -1,6 +1,6 @@
 ---
-# After a change of secrets. A way back to another release then takes the present settings, as it does where none were kept.
-- name: Find the settings kept beside other releases
+# Run after a secret rotation. A rollback to another release then uses the current settings, as it does when none were saved.
+- name: Find the settings saved with LangFlow releases
   ansible.builtin.find:
     paths: "{{ __langflow_releases_dir }}"
     patterns: langflow.env
@@ -8,12 +8,12 @@
     depth: 2
   register: __langflow_kept_settings
 
-- name: Read which release runs
+- name: Read the active LangFlow release
   ansible.builtin.stat:
     path: /opt/langflow/current
   register: __langflow_current
 
-- name: Forget them, for the secrets in them open nothing any more
+- name: Delete the outdated settings of inactive LangFlow releases
   ansible.builtin.file:
     path: "{{ item.path }}"
     state: absent

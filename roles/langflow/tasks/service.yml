@@ -1,5 +1,5 @@
 ---
-- name: Load the unit
+- name: Reload systemd for the LangFlow unit
   ansible.builtin.systemd_service:
     daemon_reload: true
   when: __langflow_unit is changed and not ansible_check_mode
@@ -14,7 +14,7 @@
 - name: Start LangFlow
   when: langflow_state == 'started' and (not ansible_check_mode or __langflow_complete.stat.exists)
   block:
-    - name: Read the schema revision
+    - name: Read the LangFlow schema revision
       ansible.builtin.command: "{{ __langflow_lib }}/langflow-admin schema"
       register: __langflow_schema
       changed_when: false
@@ -24,8 +24,8 @@
       until: __langflow_schema.rc == 0
       when: not __langflow_running
 
-    # LangFlow's migrations take a lock, but its seeds make duplicates when all nodes are first at once.
-    - name: Start one node first while the database is empty
+    # LangFlow's migrations take a lock, but its seed data is duplicated if all nodes start on an empty database at once.
+    - name: Start LangFlow on one node first if the database is empty
       ansible.builtin.systemd_service:
         name: langflow.service
         state: started
@@ -37,5 +37,5 @@
       run_once: true
       when: __langflow_schema.stdout | default('') == 'empty'
 
-    - name: Start the nodes
+    - name: Start LangFlow on all nodes
       ansible.builtin.import_tasks: start.yml

@@ -1,5 +1,5 @@
 ---
-- name: Have LangFlow start with the node
+- name: Enable LangFlow at boot
   systemd_service:
     name: langflow.service
     state: "{{ 'started' if ansible_check_mode else omit }}"
@@ -7,8 +7,8 @@
     daemon_reload: true
   register: __langflow_enabled
 
-# To the module a unit that systemd is trying again is started: a release that cannot start would be waited for, minutes in which an upgrade
-# could have gone back. systemctl waits for that try, and tells how it ended.
+# The module treats a unit that systemd is retrying as started, so a broken release would delay the rollback of an upgrade by minutes.
+# systemctl waits for the attempt and reports its result.
 - name: Start LangFlow  # noqa: command-instead-of-module
   ansible.builtin.command: systemctl start langflow.service
   changed_when: true
@@ -18,7 +18,7 @@
   delay: 10
   until: __langflow_started is success
 
-# One that hangs is active, and the health agent restarts it: that takes as long as any start.
+# A hung LangFlow counts as active. The health agent restarts it, which takes as long as any start.
 - name: Wait until LangFlow is ready
   ansible.builtin.uri:
     url: "http://{{ langflow_address }}:{{ langflow_port }}/health_check"
@@ -29,5 +29,5 @@
   until: __langflow_health.status == 200
   when: not ansible_check_mode
 
-- name: Keep the settings for a way back
+- name: Save the LangFlow settings for a rollback
   ansible.builtin.import_tasks: keep.yml

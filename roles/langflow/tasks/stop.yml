@@ -1,5 +1,5 @@
 ---
-# For work on the database behind every LangFlow: work in flight is finished. Parameter: langflow_keep_stopped.
+# For work on the database that all LangFlow nodes share. In-flight work finishes first. Parameter: langflow_keep_stopped.
 - name: Stop LangFlow
   ansible.builtin.systemd_service:
     name: langflow.service

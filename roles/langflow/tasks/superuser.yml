@@ -1,6 +1,6 @@
 ---
-# LangFlow's environment names the password for the first start only; later only the user can change it, who has to know the former one.
-- name: Log in with the password that is wanted
+# LangFlow reads the password from its environment only on the first start. Later changes need a login with the previous password.
+- name: Log in to LangFlow with the new superuser password
   ansible.builtin.uri:
     url: "{{ __langflow_url }}/api/v1/login"
     method: POST
@@ -20,7 +20,7 @@
   no_log: "{{ langflow_no_log }}"
   when: langflow_superuser_former_password | length > 0
 
-- name: Change the former password
+- name: Replace the previous LangFlow superuser password
   run_once: true
   no_log: "{{ langflow_no_log }}"
   when:
@@ -28,7 +28,7 @@
     - __langflow_login.status == 401
     - not ansible_check_mode
   block:
-    - name: Log in with the former password
+    - name: Log in to LangFlow with the previous superuser password
       ansible.builtin.uri:
         url: "{{ __langflow_url }}/api/v1/login"
         method: POST
@@ -42,7 +42,7 @@
       retries: 6
       delay: 15
 
-    - name: Ask for the number of the user
+    - name: Read the ID of the LangFlow superuser
       ansible.builtin.uri:
         url: "{{ __langflow_url }}/api/v1/users/whoami"
         headers: &bearer
@@ -50,7 +50,7 @@
         timeout: 30
       register: __langflow_whoami
 
-    - name: Change the password
+    - name: Set the new LangFlow superuser password
       ansible.builtin.uri:
         url: "{{ __langflow_url }}/api/v1/users/{{ __langflow_whoami.json.id }}/reset-password"
         method: PATCH

@@ -1,7 +1,7 @@
 ---
-# Entry for plays that take it out of traffic for a restart: before they do, and with langflow_turn_over once it has its traffic back.
-# A run that is cut off in between leaves the note to the next one.
-- name: Note whether it is out of traffic for a restart
+# Entry point for plays that drain LangFlow for a restart. Call it before draining, and with langflow_turn_over once traffic is back.
+# If the run is interrupted in between, the next run finds the marker.
+- name: Set or clear the marker for a drained LangFlow restart
   ansible.builtin.file:
     path: "{{ __langflow_turn_file }}"
     state: "{{ 'absent' if langflow_turn_over else 'touch' }}"

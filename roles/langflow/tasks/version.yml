@@ -1,11 +1,11 @@
 ---
-# Every boot migrates the database, so another version is more than another restart.
-- name: Read which release runs
+# Every start migrates the database, so a version change needs more than a restart.
+- name: Read the active LangFlow release
   ansible.builtin.stat:
     path: /opt/langflow/current
   register: __langflow_current
 
-- name: Refuse to change the version in passing
+- name: Refuse a LangFlow version change outside an upgrade
   ansible.builtin.assert:
     that: not __langflow_current.stat.exists or __langflow_current.stat.lnk_source | default('') is search('/' ~ langflow_version ~ '-[0-9a-f]+$')
     fail_msg: >-

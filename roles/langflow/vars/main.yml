@@ -14,7 +14,7 @@ __langflow_bundle: >-
   {{ langflow_bundle or langflow_bundle_directory ~ '/langflow-' ~ __langflow_release ~ '-' ~ __langflow_python_tag ~ '-x86_64.tar' }}
 __langflow_releases_dir: /opt/langflow/releases
 __langflow_release_dir: "{{ __langflow_releases_dir }}/{{ __langflow_release }}"
-# A start that is still under way has read the old settings already.
+# A LangFlow that is still starting has already read the old settings.
 # With a default: Ansible evaluates `throttle` for skipped tasks too.
 __langflow_running: "{{ __langflow_status.stdout | default('') is search('Active: (active|activating|reloading)') }}"
 __langflow_kept_files:
@@ -38,7 +38,7 @@ __langflow_valkey_authority: >-
 
 __langflow_components_path: "/opt/langflow/components/{{ (__langflow_components_here.stdout | default(''))[:12] }}"
 
-# What every node has. Sources: LangFlow's settings groups (lfx/services/settings).
+# Settings common to all configurations. Source: LangFlow's settings groups (lfx/services/settings).
 __langflow_environment_common:
   LANGFLOW_DEPLOYMENT_PROFILE: "{{ 'dev' if langflow_storage == 'nfs' else 'prod' }}"
   LANGFLOW_CONFIG_DIR: "{{ langflow_shared_directory if langflow_storage == 'nfs' else __langflow_home ~ '/config' }}"
@@ -50,7 +50,7 @@ __langflow_environment_common:
   LANGFLOW_HOST: "{{ langflow_address }}"
   LANGFLOW_PORT: "{{ langflow_port }}"
   LANGFLOW_WORKERS: "{{ langflow_workers }}"
-  # A worker tells gunicorn that it lives only twice in this time, so a blocked one may be killed after half of it.
+  # A worker sends gunicorn only two heartbeats in this period, so a blocked worker may be killed after half of it.
   LANGFLOW_WORKER_TIMEOUT: "{{ 2 * langflow_worker_timeout | int }}"
   GUNICORN_CMD_ARGS: "--graceful-timeout={{ langflow_graceful_timeout }}"
   # Otherwise progress and preflight reach the journal only when the buffer is full.
@@ -79,7 +79,7 @@ __langflow_environment_common:
   LANGFLOW_DATABASE_URL: "postgresql://{{ __langflow_database_authority }}/{{ langflow_database_name }}?{{ __langflow_database_options }}"
   LANGFLOW_DATABASE_CONNECTION_RETRY: "true"
   LANGFLOW_MIGRATION_LOCK_NAMESPACE: lfha
-  # Replaces LangFlow's whole default, so pool_pre_ping (survives a failover) is named here too.
+  # Replaces all of LangFlow's defaults, so pool_pre_ping (needed to survive a failover) is repeated here.
   LANGFLOW_DB_CONNECTION_SETTINGS: >-
     {{ {'pool_size': langflow_database_pool_size | int, 'max_overflow': langflow_database_max_overflow | int,
         'pool_timeout': langflow_database_pool_timeout | int, 'pool_pre_ping': true, 'pool_recycle': 600, 'echo': false} | to_json }}
@@ -98,7 +98,7 @@ __langflow_environment_common:
   LANGFLOW_REFRESH_SECURE: "true"
   LANGFLOW_MCP_BASE_URL: "{{ langflow_public_url }}"
   LANGFLOW_RATE_LIMIT_TRUST_PROXY: "true"
-  # A cache on Valkey would take every node's health check down with Valkey.
+  # With the cache in Valkey, a Valkey outage would fail the health check on every node.
   LANGFLOW_CACHE_TYPE: async
   LANGFLOW_JOB_QUEUE_TYPE: "{{ langflow_job_queue }}"
   LANGFLOW_BACKGROUND_LEASE_TTL_S: "{{ langflow_background_lease_ttl }}"
@@ -113,7 +113,7 @@ __langflow_environment_common:
   LANGFLOW_SSRF_PROTECTION_ENABLED: "true"
   LANGFLOW_SSRF_ALLOWED_HOSTS: "{{ langflow_ssrf_allowed_hosts | join(',') }}"
   LANGFLOW_CONNECTOR_SSRF_VALIDATION_ENABLED: "true"
-  # The backend proxy listens on loopback: a flow must not reach the stores through it.
+  # The backend proxy listens on loopback, and flows must not reach the backends through it.
   LANGFLOW_CONNECTOR_SSRF_ALLOW_LOOPBACK: "false"
   LANGFLOW_KB_ALLOWED_HOSTS: "{{ langflow_kb_allowed_hosts | join(',') }}"
   LANGFLOW_PROVIDER_CREDENTIAL_ALLOWED_HOSTS: "{{ langflow_provider_credential_allowed_hosts | join(',') }}"
@@ -155,26 +155,26 @@ __langflow_environment_s3:
   AWS_DEFAULT_REGION: "{{ langflow_s3_region }}"
   AWS_CA_BUNDLE: "{{ langflow_ca_bundle }}"
   AWS_EC2_METADATA_DISABLED: "true"
-  # Stores other than Amazon's differ in which upload checksums they know.
+  # S3 implementations other than Amazon's differ in which upload checksums they support.
   AWS_REQUEST_CHECKSUM_CALCULATION: when_required
   AWS_RESPONSE_CHECKSUM_VALIDATION: when_required
 
 __langflow_environment_nfs:
   LANGFLOW_STORAGE_TYPE: local
-  # The profile dev offers knowledge bases in files of one node; without a directory LangFlow refuses to make one.
+  # The dev profile allows knowledge bases in node-local files. Without a directory, LangFlow refuses to create them.
   LANGFLOW_KNOWLEDGE_BASES_DIR: ""
 
-# Traces alone: without an endpoint of its own another signal stays off, and log lines would carry what users wrote. Sources:
+# Traces only: other signals stay off without their own endpoint, and exported logs would contain user input. Sources:
 # lfx/observability.py, and the OpenTelemetry SDK for the samplers.
 __langflow_environment_traces:
   OTEL_SERVICE_NAME: langflow
   OTEL_RESOURCE_ATTRIBUTES: "service.instance.id={{ langflow_node_name }}"
-  # With the sampler always_off nobody has to listen there: nothing is sent, but log lines carry the trace id.
+  # With the always_off sampler this endpoint need not exist: nothing is sent, but log lines carry the trace ID.
   OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: "{{ langflow_trace_endpoint or 'http://127.0.0.1:4318/v1/traces' }}"
   OTEL_EXPORTER_OTLP_TRACES_PROTOCOL: http/protobuf
-  # The collector is on this node; a stop waits no longer than this for one that does not answer.
+  # The collector is local. This limits how long an unresponsive collector can delay a stop.
   OTEL_EXPORTER_OTLP_TRACES_TIMEOUT: "2"
-  # Who calls decides (the balancer); of what LangFlow begins itself, this share.
+  # Requests follow the balancer's sampling decision. The ratio applies to traces that LangFlow starts itself.
   OTEL_TRACES_SAMPLER: "{{ 'parentbased_traceidratio' if langflow_trace_endpoint else 'always_off' }}"
   OTEL_TRACES_SAMPLER_ARG: "{{ langflow_trace_sample_ratio }}"
   LANGFLOW_OTEL_DB_SPANS: "{{ langflow_trace_database | lower }}"

@@ -1,5 +1,5 @@
 ---
-# Required where it is enabled, so without a default here: langflow_exporter_database_password.
+# Required when the role is enabled, so it has no default: langflow_exporter_database_password.
 
 langflow_exporter_enabled: false
 langflow_exporter_listen_addresses: [127.0.0.1]
@@ -12,7 +12,7 @@ langflow_exporter_database_user: langflow
 langflow_exporter_database_sslmode: verify-full
 langflow_exporter_ca_file: /etc/langflow-ha/tls/ca.crt
 
-# What a look at the database may cost, and what is made of it; each is explained in the daemon's config.py.
+# Limits on the database queries and the resulting metrics. The daemon's config.py explains each.
 langflow_exporter_limits:
   interval: 15.0
   share: 0.01

@@ -1,5 +1,5 @@
 ---
-# Nothing depends on the daemon, so it is restarted at once: its counters begin anew, which Prometheus knows of.
+# Nothing depends on the exporter, so it restarts immediately. Prometheus handles the counter reset.
 - name: Restart the metrics of flows
   systemd_service:
     name: langflow-ha-exporter.service

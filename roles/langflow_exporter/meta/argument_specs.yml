@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Metrics of what flows do
+    short_description: Export Prometheus metrics about flow runs
     options:
       langflow_exporter_database_password:
         description: Password of langflow_exporter_database_user.
@@ -9,11 +9,11 @@ argument_specs:
         required: true
         no_log: true
       langflow_exporter_enabled:
-        description: Whether this node has an exporter. Two of a cluster are enough.
+        description: Whether this node runs the flow exporter. Two per cluster are enough.
         type: bool
         default: false
       langflow_exporter_listen_addresses:
-        description: Addresses of /status and /metrics.
+        description: Listen addresses for /status and /metrics.
         type: list
         elements: str
         default: [127.0.0.1]
@@ -22,7 +22,7 @@ argument_specs:
         type: int
         default: 7955
       langflow_exporter_database_host:
-        description: Address of LangFlow's database, that of the local proxy.
+        description: Address of LangFlow's database; by default the local backend proxy.
         type: str
         default: 127.0.0.1
       langflow_exporter_database_port:
@@ -34,11 +34,11 @@ argument_specs:
         type: str
         default: langflow
       langflow_exporter_database_user:
-        description: User who may read LangFlow's tables.
+        description: Database user with read access to LangFlow's tables.
         type: str
         default: langflow
       langflow_exporter_database_sslmode:
-        description: How TLS to the database is checked, as libpq's sslmode.
+        description: TLS verification of the database connection, as libpq's sslmode.
         type: str
         default: verify-full
       langflow_exporter_ca_file:
@@ -46,7 +46,7 @@ argument_specs:
         type: path
         default: /etc/langflow-ha/tls/ca.crt
       langflow_exporter_limits:
-        description: What a look at the database may cost, in time, share of time and rows; each is explained in the daemon's config.py.
+        description: Limits on the duration, share of time and row count of database queries. The daemon's config.py explains each.
         type: dict
         default:
           interval: 15.0
@@ -65,6 +65,6 @@ argument_specs:
         type: path
         default: /opt/langflow/current/venv/bin/python
       langflow_exporter_no_log:
-        description: Whether tasks that handle secrets keep their results out of Ansible's output.
+        description: Whether to hide the output of tasks that handle secrets.
         type: bool
         default: true

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: langflow_exporter
   author: LangFlow HA contributors
-  description: Metrics of what flows do.
+  description: Exports Prometheus metrics about flow runs.
   license: MIT
   min_ansible_version: "2.17"
   platforms:

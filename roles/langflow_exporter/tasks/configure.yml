@@ -1,5 +1,5 @@
 ---
-- name: Write the configuration
+- name: Write the flow exporter configuration
   ansible.builtin.template:
     src: exporter.json.j2
     dest: /etc/langflow-ha/exporter.json
@@ -11,7 +11,7 @@
   when: not ansible_check_mode or __langflow_exporter_code.stat.exists
   notify: Restart the metrics of flows
 
-- name: Write the secrets
+- name: Write the flow exporter secrets
   ansible.builtin.template:
     src: exporter.secrets.j2
     dest: /etc/langflow-ha/exporter.secrets
@@ -22,7 +22,7 @@
   when: not ansible_check_mode or __langflow_exporter_code.stat.exists
   notify: Restart the metrics of flows
 
-- name: Write the unit
+- name: Write the flow exporter unit
   ansible.builtin.template:
     src: langflow-ha-exporter.service.j2
     dest: /etc/systemd/system/langflow-ha-exporter.service

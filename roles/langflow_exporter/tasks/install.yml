@@ -1,11 +1,11 @@
 ---
-- name: Create the group
+- name: Create the flow exporter group
   ansible.builtin.group:
     name: langflow-ha-exporter
     system: true
   register: __langflow_exporter_group
 
-- name: Create the user
+- name: Create the flow exporter user
   ansible.builtin.user:
     name: langflow-ha-exporter
     group: langflow-ha-exporter
@@ -14,7 +14,7 @@
     create_home: false
     shell: /usr/sbin/nologin
 
-- name: Read the digest of the code
+- name: Read the checksum of the flow exporter code
   ansible.builtin.stat:
     path: "{{ langflow_exporter_code }}"
     checksum_algorithm: sha256

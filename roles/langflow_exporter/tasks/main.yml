@@ -1,17 +1,17 @@
 ---
-- name: Install the daemon
+- name: Install the flow exporter
   ansible.builtin.import_tasks: install.yml
   when: langflow_exporter_enabled
 
-- name: Configure the daemon
+- name: Configure the flow exporter
   ansible.builtin.import_tasks: configure.yml
   when: langflow_exporter_enabled
 
-- name: Run the daemon
+- name: Start the flow exporter service
   ansible.builtin.import_tasks: service.yml
   when: langflow_exporter_enabled
 
-- name: Look for settings that no restart has followed
+- name: Check for a pending flow exporter restart
   ansible.builtin.import_role:
     name: unread
   when: langflow_exporter_enabled

@@ -1,14 +1,14 @@
 #!/usr/bin/env python3
-"""Run the script of LangFlow's repository that changes the key of everything that LangFlow has encrypted.
+"""Run LangFlow's key migration script, which re-encrypts everything that LangFlow has encrypted.
 
-    langflow_key.py look SCRIPT      which key the database has, by dry runs; LangFlow may serve meanwhile
-    langflow_key.py change SCRIPT    from the former key to the wanted one; LangFlow has to be stopped everywhere
+    langflow_key.py look SCRIPT      detect the database's key with dry runs; LangFlow may keep running
+    langflow_key.py change SCRIPT    re-encrypt from the previous key to the new one; LangFlow must be stopped on all nodes
 
 Runs in LangFlow's virtual environment with the service's settings (langflow-admin); standard input is a JSON object with
-both keys, `former` and `wanted`. The script takes keys and database as arguments. It gets them within this process: no
-command line has them, and no file that outlives it. The last line of the output is a JSON object: `key` is "former",
-"wanted", or "" when neither opens everything or the script refuses to look; `said` is what the script complained of.
-Exit codes: 0 done, 1 it broke off, and the database may have either key: look again.
+both keys, `former` and `wanted`. The script takes the keys and the database as arguments. It runs inside this process, so
+they appear on no command line and in no lasting file. The last output line is a JSON object: `key` is "former", "wanted",
+or "" if neither key decrypts everything or the script refuses the dry run; `said` has the script's errors and warnings.
+Exit codes: 0 done, 1 aborted. After an abort the database may have either key, so run `look` again.
 """
 
 import io
@@ -29,21 +29,21 @@ class Run:
     """One run of the script."""
 
     clean: bool
-    """Whether the old key opened everything."""
+    """Whether the old key decrypted everything."""
     broke: bool
-    """Whether it ended by an error of Python's, as without a database."""
+    """Whether the script raised an exception, for example because the database is unavailable."""
     said: str
 
 
 def run(script: str, old: str, new: str, *options: str) -> Run:
-    """Run the script from one key to the other."""
+    """Run the script to migrate from the old key to the new key."""
     url = urlsplit(os.environ["LANGFLOW_DATABASE_URL"])
-    # The script prints the beginning of the URL; libpq takes the password from here as well.
+    # The script prints the start of the URL, so pass the password to libpq through the environment.
     os.environ["PGPASSWORD"] = unquote(url.password or "")
     host = url.netloc.rpartition("@")[2]
     database = url._replace(netloc=f"{url.username}@{host}").geturl()
     output, broke, code = io.StringIO(), False, None
-    # It leaves both keys there. /tmp is this unit's own and goes with it, even when it is killed.
+    # The script writes both keys to this directory. /tmp is private to the unit and is removed even if the unit is killed.
     with tempfile.TemporaryDirectory(dir="/tmp") as directory:
         sys.argv = [script, f"--config-dir={directory}", f"--database-url={database}"]
         sys.argv += [f"--old-key={old}", f"--new-key={new}", *options]
@@ -56,7 +56,7 @@ def run(script: str, old: str, new: str, *options: str) -> Run:
                 broke = True
                 print("".join(format_exception_only(error)))
     text = output.getvalue()
-    # Former versions of the script print the new key.
+    # Older versions of the script print the new key.
     for secret in (old, new):
         text = text.replace(secret, "***")
     clean = not broke and not code and re.search(r"\b0 failures", text) is not None
@@ -67,7 +67,7 @@ def run(script: str, old: str, new: str, *options: str) -> Run:
 
 
 def attempt(script: str, old: str, new: str) -> Run:
-    """Let the script only look whether the old key opens everything."""
+    """Check with a dry run whether the old key decrypts everything."""
     found = run(script, old, new, "--dry-run")
     if found.broke:
         raise SystemExit(found.said)
@@ -75,7 +75,7 @@ def attempt(script: str, old: str, new: str) -> Run:
 
 
 def look(script: str, former: str, wanted: str) -> tuple[str, str]:
-    """Return which key the database has, and what speaks against a change."""
+    """Return which key the database uses, and any errors that block a change."""
     found = attempt(script, former, wanted)
     if found.clean:
         return "former", ""
@@ -83,16 +83,16 @@ def look(script: str, former: str, wanted: str) -> tuple[str, str]:
 
 
 def change(script: str, former: str, wanted: str) -> tuple[str, str]:
-    """Change the key; return which one the database has then, and why it is not the wanted one."""
+    """Change the key; return which key the database uses afterwards, and the errors if the change failed."""
     done = run(script, former, wanted)
-    # What fails may fail after the commit, or in it.
+    # The script can fail during or after the commit, so check the result.
     if done.clean or attempt(script, wanted, former).clean:
         return "wanted", ""
     return "former", done.said
 
 
 def main() -> None:
-    """Do what the command line says."""
+    """Run the subcommand named on the command line."""
     verb, script = sys.argv[1:]
     keys = json.load(sys.stdin)
     key, said = {"look": look, "change": change}[verb](script, keys["former"], keys["wanted"])

@@ -1,5 +1,5 @@
 ---
-- name: Encrypt with the new key
+- name: Re-encrypt the LangFlow database with the new key
   ansible.builtin.include_tasks: ask.yml
   vars:
     __langflow_key_verb: change

@@ -1,12 +1,12 @@
 ---
-# On every node: the one that encrypts later may be another than the one that looks now.
-- name: Prepare
+# On every node, because a different node may do the re-encryption later.
+- name: Prepare the LangFlow key migration
   ansible.builtin.import_tasks: prepare.yml
 
-- name: Look
+- name: Detect which key the LangFlow database uses
   ansible.builtin.include_tasks: ask.yml
   vars:
     __langflow_key_verb: look
 
-- name: Say what was found
+- name: Report the LangFlow key status
   ansible.builtin.import_tasks: tell.yml

@@ -1,5 +1,5 @@
 ---
-- name: Refuse to begin without the script
+- name: Check that the key migration script exists on the controller
   ansible.builtin.assert:
     that: langflow_key_script is abs and langflow_key_script is file
     fail_msg: >-
@@ -7,7 +7,7 @@
       scripts/migrate_secret_key.py, from LangFlow's repository at the tag of your version.
     quiet: true
 
-- name: Install both scripts
+- name: Install the key migration script and wrapper
   ansible.builtin.copy:
     src: "{{ item.src }}"
     dest: "{{ __langflow_key_lib }}/{{ item.dest }}"

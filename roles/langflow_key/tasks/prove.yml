@@ -1,22 +1,22 @@
 ---
-- name: Say why the key is the former one
+- name: Check that the LangFlow database uses the new key
   ansible.builtin.assert:
     that: __langflow_key_state.key == 'wanted'
     fail_msg: >-
       The key did not change, and LangFlow goes on with the former one: {{ __langflow_key_state.said }}. Mend that, and run this again.
     quiet: true
 
-- name: Let LangFlow open everything that it stored
+- name: Run LangFlow's integrity check
   ansible.builtin.command:
     argv: ["{{ __langflow_key_lib }}/langflow-admin", check-integrity, --json]
   register: __langflow_key_integrity
-  # 1: a whole report, with something bad in it.
+  # Exit code 1 means a complete report that lists problems.
   failed_when: __langflow_key_integrity.rc not in [0, 1]
   changed_when: false
   run_once: true
 
-# What else it finds, such as a file that is gone, has nothing to do with the key.
-- name: Refuse to go on while something does not open
+# Other findings, such as a missing file, are unrelated to the key.
+- name: Check that LangFlow can decrypt all stored credentials
   ansible.builtin.assert:
     that: __langflow_key_credentials.status == 'ok'
     fail_msg: "{{ __langflow_key_credentials.summary }}: {{ __langflow_key_credentials.problems | join('; ') }}"

@@ -1,5 +1,5 @@
 ---
-- name: Say which key the database has
+- name: Report which key the LangFlow database uses
   ansible.builtin.debug:
     msg: >-
       {{ {'former': 'The database has the former key, and everything can be encrypted with the new one.',

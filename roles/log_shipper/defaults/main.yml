@@ -1,15 +1,15 @@
 ---
-# Required where it is enabled, so without a default here: log_shipper_node_name.
+# Required when the role is enabled, so it has no default: log_shipper_node_name.
 
 log_shipper_enabled: false
 log_shipper_listen_addresses: [127.0.0.1]
 log_shipper_http_port: 7956
-# Each gets everything: [{name: n1, url: https://198.18.10.11:9428}]
+# Every log store receives all logs: [{name: n1, url: https://198.18.10.11:9428}]
 log_shipper_stores: []
-# Keys, tokens and passwords are always masked; with this, mail addresses too.
+# Also mask email addresses. Keys, tokens and passwords are always masked.
 log_shipper_mask_mail: false
 
-# What a batch and a delivery may take; each is explained in the daemon's config.py.
+# Size and time limits for batches and deliveries. The daemon's config.py explains each.
 log_shipper_limits:
   batch_lines: 1000
   batch_bytes: 1000000
@@ -20,9 +20,9 @@ log_shipper_limits:
   message_bytes: 32768
   first_hours: 24.0
 
-# The journal is the queue: how much of it a node keeps, and so how long a store may be away.
+# The journal is the queue, so its size limits how long a log store can be down without losing logs.
 log_shipper_journal_size: 1G
-# Of one core. At rest it takes a fraction of a percent; this bounds catching up.
+# Share of one core. It limits catching up; an idle shipper uses less than 1%.
 log_shipper_cpu_quota: 20%
 log_shipper_tls_directory: /etc/langflow-ha/tls
 log_shipper_tls_group: langflow-ha-tls

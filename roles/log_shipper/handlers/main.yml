@@ -1,5 +1,5 @@
 ---
-# journald hands its open connections over to itself: no line is lost.
+# journald keeps its connections across a restart, so no log line is lost.
 - name: Restart journald
   ansible.builtin.systemd_service:
     name: systemd-journald.service

@@ -1,18 +1,18 @@
 ---
 argument_specs:
   main:
-    short_description: Masks the journal and delivers it to the log stores
+    short_description: Mask secrets in the journal and send it to the log stores
     options:
       log_shipper_node_name:
-        description: This node's name, a field of every line.
+        description: Name of this node, added as a field to every log line.
         type: str
         required: true
       log_shipper_enabled:
-        description: Whether this node delivers its journal.
+        description: Whether this node ships its journal.
         type: bool
         default: false
       log_shipper_listen_addresses:
-        description: Addresses of /status and /metrics.
+        description: Listen addresses for /status and /metrics.
         type: list
         elements: str
         default: [127.0.0.1]
@@ -21,19 +21,19 @@ argument_specs:
         type: int
         default: 7956
       log_shipper_stores:
-        description: Stores, each of which gets everything.
+        description: Log stores. Each receives all logs.
         type: list
         elements: dict
         default: []
         options:
           name: {description: Name of the store in metrics., type: str, required: true}
-          url: {description: "https://ADDRESS:PORT of its gate.", type: str, required: true}
+          url: {description: "https://ADDRESS:PORT of the log store's authenticating proxy.", type: str, required: true}
       log_shipper_mask_mail:
-        description: Whether mail addresses are masked, as keys, tokens and passwords always are.
+        description: Whether email addresses are masked. Keys, tokens and passwords are always masked.
         type: bool
         default: false
       log_shipper_limits:
-        description: What a batch and a delivery may take; each is explained in the daemon's config.py.
+        description: Size and time limits for batches and deliveries. The daemon's config.py explains each.
         type: dict
         default:
           batch_lines: 1000
@@ -45,11 +45,11 @@ argument_specs:
           message_bytes: 32768
           first_hours: 24.0
       log_shipper_journal_size:
-        description: Most disk that the node's journal may take. As far as it reaches back, a store may be away without loss.
+        description: Maximum disk space for the node's journal. It limits how long a log store can be down without losing logs.
         type: str
         default: 1G
       log_shipper_cpu_quota:
-        description: Most of one core that the daemon may take, which it does only when it catches up.
+        description: CPU limit of the daemon, as a share of one core. It is reached only while catching up.
         type: str
         default: 20%
       log_shipper_tls_directory:

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: log_shipper
   author: LangFlow HA contributors
-  description: Masks the journal and delivers it to the log stores.
+  description: Masks secrets in the journal and sends it to the log stores.
   license: MIT
   min_ansible_version: "2.17"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Create the directory of the journal's settings
+- name: Create the journald drop-in directory
   ansible.builtin.file:
     path: /etc/systemd/journald.conf.d
     state: directory
@@ -7,7 +7,7 @@
     group: root
     mode: "0755"
 
-- name: Keep the journal on the disk
+- name: Make the journal persistent
   ansible.builtin.template:
     src: journald.conf.j2
     dest: /etc/systemd/journald.conf.d/langflow-ha.conf
@@ -16,7 +16,7 @@
     mode: "0644"
   notify: Apply the settings of the journal
 
-- name: Write the configuration
+- name: Write the log shipper configuration
   ansible.builtin.template:
     src: ship.json.j2
     dest: /etc/langflow-ha/ship.json
@@ -28,7 +28,7 @@
   when: not ansible_check_mode or __log_shipper_code.stat.exists
   notify: Restart the shipper
 
-- name: Write the unit
+- name: Write the log shipper unit
   ansible.builtin.template:
     src: langflow-ha-ship.service.j2
     dest: /etc/systemd/system/langflow-ha-ship.service

@@ -1,10 +1,10 @@
 ---
-- name: Create the group
+- name: Create the log shipper group
   ansible.builtin.group:
     name: langflow-ha-ship
     system: true
 
-- name: Create the user
+- name: Create the log shipper user
   ansible.builtin.user:
     name: langflow-ha-ship
     group: langflow-ha-ship
@@ -13,7 +13,7 @@
     create_home: false
     shell: /usr/sbin/nologin
 
-- name: Read the digest of the code
+- name: Read the checksum of the log shipper code
   ansible.builtin.stat:
     path: "{{ log_shipper_code }}"
     checksum_algorithm: sha256

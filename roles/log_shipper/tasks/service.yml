@@ -1,12 +1,12 @@
 ---
-# A check of a first run has no unit yet.
-- name: Look for the unit
+# In check mode on a new node, the unit does not exist yet.
+- name: Check whether the log shipper unit exists
   ansible.builtin.stat:
     path: /etc/systemd/system/langflow-ha-ship.service
   register: __log_shipper_unit
   when: ansible_check_mode
 
-- name: Start the shipper
+- name: Start and enable the log shipper
   systemd_service:
     name: langflow-ha-ship.service
     enabled: true

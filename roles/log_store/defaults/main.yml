@@ -1,5 +1,5 @@
 ---
-# Required where it is enabled, so without a default here: log_store_address, log_store_password, log_store_binary,
+# Required when the role is enabled, so they have no defaults: log_store_address, log_store_password, log_store_binary,
 # log_store_binary_sha256.
 
 log_store_enabled: false
@@ -8,11 +8,11 @@ log_store_port: 9428
 log_store_inner_port: 9429
 log_store_user: operator
 
-# What comes first ends a day's logs: their age, or the space that all take.
+# The oldest day's logs are deleted when either limit is reached: age or total size.
 log_store_retention_time: 30d
 log_store_retention_size: 5GB
 
-# Of the caches, and of the unit as a whole.
+# Memory limits for the caches and for the whole unit.
 log_store_cache_size: 64MB
 log_store_memory_max: 512M
 

@@ -1,5 +1,5 @@
 ---
-# Nodes keep what they cannot deliver, so both are restarted at once.
+# The shippers keep undelivered logs, so both services can restart immediately.
 - name: Restart the log store
   systemd_service:
     name: langflow-ha-log-store.service

@@ -1,10 +1,10 @@
 ---
 argument_specs:
   main:
-    short_description: VictoriaLogs, the store of the site's logs
+    short_description: Run VictoriaLogs as the site's log store
     options:
       log_store_address:
-        description: Address on which nodes deliver and operators ask.
+        description: Listen address for log ingestion and queries.
         type: str
         required: true
       log_store_password:
@@ -17,15 +17,15 @@ argument_specs:
         type: path
         required: true
       log_store_binary_sha256:
-        description: SHA-256 of that file.
+        description: SHA-256 of log_store_binary.
         type: str
         required: true
       log_store_enabled:
-        description: Whether this node has a store.
+        description: Whether this node runs a log store.
         type: bool
         default: false
       log_store_port:
-        description: Port of the gate.
+        description: Port of the authenticating proxy.
         type: int
         default: 9428
       log_store_inner_port:
@@ -33,7 +33,7 @@ argument_specs:
         type: int
         default: 9429
       log_store_user:
-        description: User who may ask.
+        description: User name for log queries.
         type: str
         default: operator
       log_store_retention_time:
@@ -41,11 +41,11 @@ argument_specs:
         type: str
         default: 30d
       log_store_retention_size:
-        description: How much disk logs may take; the oldest days go first.
+        description: Maximum disk space for logs; the oldest days are deleted first.
         type: str
         default: 5GB
       log_store_cache_size:
-        description: How much memory the caches may take.
+        description: Maximum memory for the caches.
         type: str
         default: 64MB
       log_store_memory_max:
@@ -61,6 +61,6 @@ argument_specs:
         type: str
         default: langflow-ha-tls
       log_store_no_log:
-        description: Whether tasks that handle secrets keep their results out of Ansible's output.
+        description: Whether to hide the output of tasks that handle secrets.
         type: bool
         default: true

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: log_store
   author: LangFlow HA contributors
-  description: VictoriaLogs, the store of the site's logs.
+  description: Runs VictoriaLogs as the site's log store.
   license: MIT
   min_ansible_version: "2.17"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Create the directory
+- name: Create the log store configuration directory
   ansible.builtin.file:
     path: /etc/langflow-ha
     state: directory
@@ -7,7 +7,7 @@
     group: root
     mode: "0755"
 
-- name: Write the password of those who ask
+- name: Write the log store query password
   ansible.builtin.copy:
     content: "{{ log_store_password }}"
     dest: /etc/langflow-ha/log-store.password
@@ -17,7 +17,7 @@
   no_log: "{{ log_store_no_log }}"
   notify: Restart the log store
 
-- name: Write who may pass the gate
+- name: Configure the log store's authenticating proxy
   ansible.builtin.template:
     src: log-gate.cfg.j2
     dest: /etc/langflow-ha/log-gate.cfg
@@ -29,15 +29,15 @@
   when: __log_store_haproxy.stat.exists or not ansible_check_mode
   notify: Restart the log gate
 
-# It reads its flags before it tells its version: a size or a time that is none ends here, with the old unit in place.
-- name: Let the store read its flags
+# VictoriaLogs parses its flags before it prints the version, so an invalid size or duration fails here, with the old unit in place.
+- name: Validate the VictoriaLogs flags
   ansible.builtin.command:
     argv: "{{ [__log_store_program] + __log_store_flags + ['-version'] }}"
   changed_when: false
   check_mode: false
   when: not ansible_check_mode or __log_store_installed is not changed
 
-- name: Write the unit of the store
+- name: Write the log store unit
   ansible.builtin.template:
     src: langflow-ha-log-store.service.j2
     dest: /etc/systemd/system/langflow-ha-log-store.service
@@ -46,7 +46,7 @@
     mode: "0644"
   notify: Restart the log store
 
-- name: Write the unit of the gate
+- name: Write the unit of the log store's authenticating proxy
   ansible.builtin.template:
     src: langflow-ha-log-gate.service.j2
     dest: /etc/systemd/system/langflow-ha-log-gate.service

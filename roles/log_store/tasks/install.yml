@@ -1,5 +1,5 @@
 ---
-- name: Hash the binary on the controller
+- name: Hash the VictoriaLogs binary on the controller
   ansible.builtin.stat:
     path: "{{ log_store_binary }}"
     checksum_algorithm: sha256
@@ -11,7 +11,7 @@
   vars:
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: Refuse a binary that is not the promised one
+- name: Verify the checksum of the VictoriaLogs binary
   ansible.builtin.assert:
     that: __log_store_controller_binary.stat.checksum | default('missing') == log_store_binary_sha256
     fail_msg: >-
@@ -20,7 +20,7 @@
       {{ log_store_binary_sha256 }}. Build it with `langflow-ha bundle build --only logs`, or correct the variable.
     quiet: true
 
-- name: Create the user
+- name: Create the log store user
   ansible.builtin.user:
     name: langflow-ha-logs
     system: true
@@ -29,7 +29,7 @@
     shell: /usr/sbin/nologin
   register: __log_store_user
 
-- name: Install the binary
+- name: Install the VictoriaLogs binary
   ansible.builtin.copy:
     src: "{{ log_store_binary }}"
     dest: "{{ __log_store_program }}"
@@ -40,8 +40,8 @@
   register: __log_store_installed
   notify: Restart the log store
 
-# Where no other role wants haproxy.service, it stays off.
-- name: See whether HAProxy is there already
+# haproxy.service stays disabled unless another role needs it.
+- name: Check whether HAProxy is already installed
   ansible.builtin.stat:
     path: /usr/sbin/haproxy
   register: __log_store_haproxy
@@ -55,14 +55,14 @@
     lock_timeout: 600
   when: not __log_store_haproxy.stat.exists
 
-- name: Leave haproxy.service off at boot
+- name: Disable haproxy.service at boot
   ansible.builtin.systemd_service:
     name: haproxy.service
     enabled: false
   when: not __log_store_haproxy.stat.exists and not ansible_check_mode
 
-# HAProxy reads it at its start only.
-- name: Read the digest of the certificate
+# HAProxy reads the certificate only at startup.
+- name: Read the checksum of the node certificate
   ansible.builtin.stat:
     path: "{{ log_store_tls_directory }}/node.crt"
     checksum_algorithm: sha256

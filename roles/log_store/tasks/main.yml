@@ -1,12 +1,12 @@
 ---
-- name: Install the store
+- name: Install the log store
   ansible.builtin.import_tasks: install.yml
   when: log_store_enabled
 
-- name: Configure the store
+- name: Configure the log store
   ansible.builtin.import_tasks: configure.yml
   when: log_store_enabled
 
-- name: Run the store
+- name: Start the log store services
   ansible.builtin.import_tasks: service.yml
   when: log_store_enabled

@@ -1,12 +1,12 @@
 ---
-# A check of a first run has no unit yet.
-- name: Look for the unit
+# In check mode on a new node, the unit does not exist yet.
+- name: Check whether the log store's proxy unit exists
   ansible.builtin.stat:
     path: /etc/systemd/system/langflow-ha-log-gate.service
   register: __log_store_unit
   when: ansible_check_mode
 
-- name: Start the store and its gate
+- name: Start and enable the log store and the authenticating proxy
   systemd_service:
     name: "{{ item }}"
     enabled: true
@@ -15,10 +15,10 @@
   loop: [langflow-ha-log-store.service, langflow-ha-log-gate.service]
   when: not ansible_check_mode or __log_store_unit.stat.exists
 
-- name: Apply what was configured
+- name: Run pending log store handlers
   ansible.builtin.meta: flush_handlers
 
-- name: Wait until it answers
+- name: Wait until the log store responds
   ansible.builtin.uri:
     url: https://{{ __log_store_host }}:{{ log_store_port }}/health
     ca_path: "{{ log_store_tls_directory }}/ca.crt"

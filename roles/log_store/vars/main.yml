@@ -3,7 +3,7 @@ __log_store_host: "{{ '[%s]' | format(log_store_address) if ':' in log_store_add
 __log_store_program: /usr/local/bin/victoria-logs
 __log_store_flags:
   - -httpListenAddr=127.0.0.1:{{ log_store_inner_port }}
-  # Kept connections stay: a closed one is a failed delivery to a shipper, which sends again.
+  # Keep connections open: a shipper treats a closed connection as a failed delivery and resends the batch.
   - -http.connTimeout=0
   - -httpAuth.username={{ log_store_user }}
   - -httpAuth.password=file:///etc/langflow-ha/log-store.password

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Decides whether a node may be taken out for work on it
+    short_description: Decide whether a node can enter maintenance
     description:
       - Runs on the controller, changes nothing, and puts the node into the group C(maintenance_on) or C(maintenance_off).
     options:
@@ -10,18 +10,18 @@ argument_specs:
         type: str
         default: ""
       maintenance_state:
-        description: on takes it out, off brings it back.
+        description: Use on to enter maintenance and off to leave it.
         type: str
         default: ""
       maintenance_accept:
         description: >-
-          health takes a node out although the cluster could not carry its loss now, files although all files are on it alone (the kit's
-          NFS server).
+          Checks to override. C(health) proceeds although the cluster cannot tolerate losing the node now. C(files) proceeds although the
+          node has the only copy of the files (the kit's NFS server).
         type: list
         elements: str
         default: []
       maintenance_accept_setting:
-        description: The setting that a refusal names as the way to go ahead; a playbook that takes nodes out itself has one of its own.
+        description: Name of the override variable that error messages suggest. Playbooks that start maintenance themselves pass their own.
         type: str
         default: maintenance_accept
       maintenance_nodes:
@@ -30,29 +30,29 @@ argument_specs:
         elements: str
         default: []
       maintenance_status:
-        description: What C(langflow-ha status --json) says now.
+        description: Current output of C(langflow-ha status --json).
         type: dict
         required: true
       maintenance_command:
-        description: The command on the nodes that speaks to the health agent.
+        description: Command on the nodes that controls the health agent.
         type: path
         default: /usr/local/bin/langflow-ha
   agent:
-    short_description: Tell the node's health agent
+    short_description: Set the maintenance state in the node's health agent
     options:
       maintenance_state:
-        description: on takes it out, off brings it back.
+        description: Use on to enter maintenance and off to leave it.
         type: str
         default: ""
       maintenance_command:
-        description: The command on the nodes that speaks to the health agent.
+        description: Command on the nodes that controls the health agent.
         type: path
         default: /usr/local/bin/langflow-ha
       maintenance_note: &note
-        description: File on a node that is out; update_packages_note has to name the same.
+        description: Marker file on a node in maintenance; must equal update_packages_note.
         type: path
         default: /var/lib/langflow-ha-out
   forget:
-    short_description: Forget that the node was out, once it has everything that it missed
+    short_description: Remove the maintenance marker once the node has caught up
     options:
       maintenance_note: *note

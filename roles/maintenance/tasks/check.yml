@@ -1,5 +1,5 @@
 ---
-- name: Check that node and state are named
+- name: Validate maintenance_node and maintenance_state
   ansible.builtin.assert:
     that: item.that
     fail_msg: "{{ item.message }}"

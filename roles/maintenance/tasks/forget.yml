@@ -1,5 +1,5 @@
 ---
-- name: Forget that the node was out
+- name: Remove the maintenance marker from the node
   ansible.builtin.file:
     path: "{{ maintenance_note }}"
     state: absent

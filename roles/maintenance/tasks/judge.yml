@@ -1,6 +1,6 @@
 ---
-# Whoever is out already stays out: a second run changes nothing.
-- name: Refuse where the rest could not carry its loss
+# A node that is already drained passes, so that a second run changes nothing.
+- name: Check that the cluster can tolerate losing the node
   ansible.builtin.assert:
     that: >-
       __maintenance_state == 'off' or 'health' in maintenance_accept or __maintenance_is_out or maintenance_status.verdict.can_fail_over
@@ -9,7 +9,7 @@
       take it: -e '{"{{ maintenance_accept_setting }}": ["health"]}'
     quiet: true
 
-- name: Refuse where it alone has the files
+- name: Check that the node does not have the only copy of the files
   ansible.builtin.assert:
     that: __maintenance_state == 'off' or 'files' in maintenance_accept or not __maintenance_has_files
     fail_msg: >-
@@ -17,12 +17,12 @@
       is. To take it out nevertheless: -e '{"{{ maintenance_accept_setting }}": ["files"]}'
     quiet: true
 
-- name: Say what moves
+- name: Report the traffic and leader roles that will move off the node
   ansible.builtin.debug:
     msg: "From {{ maintenance_node }} to others: {{ __maintenance_duties | join(', ') or 'nothing' }}"
   when: __maintenance_state == 'on'
 
-- name: Group the node
+- name: Group the node by the requested maintenance state
   ansible.builtin.add_host:
     name: "{{ maintenance_node }}"
     groups: ["maintenance_{{ __maintenance_state }}"]

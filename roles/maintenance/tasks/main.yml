@@ -1,6 +1,6 @@
 ---
-- name: Check the variables
+- name: Check the maintenance variables
   ansible.builtin.import_tasks: check.yml
 
-- name: Judge
+- name: Decide whether the node can change maintenance state
   ansible.builtin.import_tasks: judge.yml

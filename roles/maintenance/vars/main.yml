@@ -1,5 +1,5 @@
 ---
-# In YAML on and off are booleans; on a command line they are words.
+# In YAML, on and off are booleans; on the command line they are strings.
 __maintenance_state: "{{ {'True': 'on', 'False': 'off'}[maintenance_state | string] | default(maintenance_state) }}"
 __maintenance_is_out: >-
   {{ maintenance_status.nodes | selectattr('name', 'eq', maintenance_node) | map(attribute='traffic') | select('search', 'DRAIN|MAINT')

@@ -1,5 +1,5 @@
 ---
-# A quorum member restarts in a play of its own, one at a time; not when it was only just started, or restarted with all others.
+# Members restart one at a time in a separate play, to keep the quorum. Skipped if this member was just started, or restarted with all others.
 - name: Mark this member
   ansible.builtin.group_by:
     key: restart_minio

@@ -7,7 +7,7 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: Every member, this node included, in an order that stays. Names are inventory host names.
+        description: All members, including this node, in an order that must not change. Names are inventory host names.
         options:
           name:
             type: str
@@ -24,7 +24,7 @@ argument_specs:
       minio_address:
         type: str
         default: ''
-        description: Own address; MinIO listens here only.
+        description: Address of this node; MinIO listens only on this address.
       minio_no_log:
         type: bool
         default: true
@@ -34,7 +34,7 @@ argument_specs:
         elements: str
         default: []
         description: >-
-          pause restarts all members at once, without files for half a minute, where another binary or environment needs it.
+          C(pause) allows restarting all members at once, which a changed binary or environment requires. Files are unavailable for about 30 s.
       minio_binary:
         type: str
         default: ''
@@ -73,7 +73,7 @@ argument_specs:
       minio_region:
         type: str
         default: us-east-1
-        description: Region the server answers to.
+        description: S3 region of the server.
       minio_metrics_public:
         type: bool
         default: true
@@ -101,19 +101,19 @@ argument_specs:
       minio_scrub_enabled:
         type: bool
         default: true
-        description: Read every part on every drive now and then, and mend what no longer matches its checksum.
+        description: Whether a periodic scrub reads every part on every drive and repairs checksum mismatches.
       minio_scrub_calendar:
         type: str
         default: Sun *-*-* 02:30:00
-        description: When, as a calendar of systemd.
+        description: Schedule of the scrub, as a systemd calendar expression.
       minio_heal_wait_seconds:
         type: int
         default: 600
-        description: How long the entry C(healed) waits for drives that are being filled.
+        description: Seconds that the entry point C(healed) waits for drives that are healing.
       minio_found_seconds:
         type: int
         default: 25
-        description: Seconds that every member has to have run before the entry C(restart) stops one, so that clients have found the others again.
+        description: Minimum uptime in seconds of every member before the entry point C(restart) stops one, so that clients use the others again.
       minio_access_key:
         type: str
         default: ''
@@ -126,7 +126,7 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: Further buckets, without versions, each with a user who may do nothing outside it.
+        description: Additional unversioned buckets, each with a user that has no access outside it.
         options:
           name:
             type: str
@@ -142,14 +142,14 @@ argument_specs:
             no_log: true
             description: Secret key of its user.
   restart:
-    short_description: Restart this member once the others can do without it
+    short_description: Restart this member once the cluster can tolerate losing it
     options: *options
   retire:
-    short_description: Remove the users that the buckets had before their keys were changed
+    short_description: Remove the previous bucket users after a key rotation
     options: *options
   fill:
-    short_description: Fill in what was written while this member was away, and wait until every drive has all of its data
+    short_description: Heal objects written while this member was down, and wait until every drive is healed
     options: *options
   healed:
-    short_description: Wait until every drive has all of its data again
+    short_description: Wait until every drive is healed
     options: *options

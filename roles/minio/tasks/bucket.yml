@@ -1,6 +1,6 @@
 ---
-# Reads first; the alias "ha" is the administrator on this member; each bucket has one of its user.
-- name: Read bucket, policy and user
+# The client alias "ha" is the administrator on this member. Each bucket also has an alias for its user.
+- name: Read the MinIO bucket, policy and user
   ansible.builtin.command:
     cmd: "{{ __minio_client }} {{ item }}"
   loop:
@@ -16,21 +16,21 @@
   failed_when: false
   check_mode: false
 
-- name: Tell what is there
+- name: Compare the MinIO bucket, policy and user with the desired state
   ansible.builtin.set_fact:
     __minio_has_bucket: "{{ __minio_reads.results[0].rc == 0 }}"
     __minio_has_versions: "{{ __minio_versions.versioning.status | default('') == 'Enabled' }}"
     __minio_has_lifecycle: "{{ __minio_lifecycle_is == __minio_lifecycle }}"
     __minio_has_policy: "{{ __minio_rules_are == __minio_rules_should_be }}"
     __minio_has_grant: "{{ __minio_granted }}"
-    # One that is granted but cannot list has another secret key: written again below.
+    # A user that has the policy but cannot list the bucket has a different secret key, and is rewritten below.
     __minio_has_user: "{{ __minio_reads.results[3].rc == 0 and (not __minio_granted or __minio_reads.results[4].rc == 0) }}"
   vars:
     __minio_answers: "{{ __minio_reads.results | map(attribute='stdout') | map('default', '{}', true) | list }}"
     __minio_versions: "{{ __minio_answers[1] | from_json if __minio_reads.results[1].rc == 0 else {} }}"
     __minio_lifecycle_is: "{{ (__minio_answers[5] | from_json).config.Rules | default([]) if __minio_reads.results[5].rc == 0 else [] }}"
     __minio_policy_is: "{{ __minio_answers[2] | from_json if __minio_reads.results[2].rc == 0 else {} }}"
-    # MinIO gives the actions back in an order of its own.
+    # MinIO returns the actions in its own order.
     __minio_statements: "{{ __minio_policy_is.policyInfo.Policy.Statement | default([]) }}"
     __minio_rules_are: "{{ __minio_statements | map(attribute='Resource') | zip(__minio_statements | map(attribute='Action') | map('sort')) | sort }}"
     __minio_rules_should_be: >-
@@ -38,42 +38,42 @@
     __minio_user_is: "{{ __minio_answers[3] | from_json if __minio_reads.results[3].rc == 0 else {} }}"
     __minio_granted: "{{ __minio_policy_name in (__minio_user_is.policyName | default('')).split(',') }}"
 
-- name: Create what is missing
+- name: Configure the MinIO bucket, policy and user
   when: __minio_reads.results[0].rc == 0 or not ansible_check_mode
   block:
-    - name: Create the bucket
+    - name: Create the MinIO bucket
       ansible.builtin.command:
         cmd: "{{ __minio_client }} mb --ignore-existing ha/{{ __minio_bucket.name }}"
       changed_when: true
       when: not __minio_has_bucket
 
-    - name: Keep old versions of objects
+    - name: Enable versioning on the MinIO bucket
       ansible.builtin.command:
         cmd: "{{ __minio_client }} version enable ha/{{ __minio_bucket.name }}"
       changed_when: true
       when: __minio_bucket.versioned and not __minio_has_versions
 
-    - name: Let old versions go after their time
+    - name: Set the expiry of old object versions in MinIO
       ansible.builtin.command:
         cmd: "{{ __minio_client }} ilm rule import ha/{{ __minio_bucket.name }}"
         stdin: "{{ {'Rules': __minio_lifecycle} | to_json }}"
       changed_when: true
       when: not __minio_has_lifecycle and __minio_lifecycle | length > 0
 
-    - name: Keep old versions for ever
+    - name: Remove the expiry of old object versions in MinIO
       ansible.builtin.command:
         cmd: "{{ __minio_client }} ilm rule remove --all --force ha/{{ __minio_bucket.name }}"
       changed_when: true
       when: not __minio_has_lifecycle and __minio_lifecycle | length == 0
 
-    - name: Write the policy
+    - name: Write the MinIO bucket policy
       ansible.builtin.command:
         cmd: "{{ __minio_client }} admin policy create ha {{ __minio_policy_name }} /dev/stdin"
         stdin: "{{ __minio_policy | to_json }}"
       changed_when: true
       when: not __minio_has_policy
 
-    - name: Write the user (the secret key goes by stdin)
+    - name: Write the MinIO bucket user (secret key on stdin)
       ansible.builtin.command:
         cmd: "{{ __minio_client }} admin user add ha {{ __minio_bucket.access_key }}"
         stdin: "{{ __minio_bucket.secret_key }}"
@@ -81,14 +81,14 @@
       no_log: "{{ minio_no_log }}"
       when: not __minio_has_user
 
-    - name: Grant the policy
+    - name: Attach the MinIO bucket policy to the user
       ansible.builtin.command:
         cmd: "{{ __minio_client }} admin policy attach ha {{ __minio_policy_name }} --user {{ __minio_bucket.access_key }}"
       no_log: "{{ minio_no_log }}"
       changed_when: true
       when: not __minio_has_grant
 
-    - name: Prove that the user reaches the bucket
+    - name: Verify that the MinIO user can list the bucket
       ansible.builtin.command:
         cmd: "{{ __minio_client }} ls {{ __minio_bucket.alias }}/{{ __minio_bucket.name }}"
       register: __minio_proof

@@ -1,15 +1,15 @@
 ---
-- name: Read whether the user is there (it is not in check mode on a fresh node)
+- name: Look up the minio user (absent in check mode on a new node)
   ansible.builtin.getent:
     database: passwd
     key: minio
     fail_key: false
   when: ansible_check_mode
 
-- name: Configure the node
+- name: Configure MinIO on the node
   when: not ansible_check_mode or ansible_facts['getent_passwd']['minio'] is not none
   block:
-    - name: Create the directories
+    - name: Create the MinIO directories
       ansible.builtin.file:
         path: "{{ item.path }}"
         state: directory
@@ -21,7 +21,7 @@
         label: "{{ item.path }}"
       vars:
         __minio_dirs:
-          # What is missing above one of these is made like it.
+          # Missing parent directories get the same owner and mode.
           - {path: "{{ __minio_config_dir }}/certs/CAs", owner: root, mode: "0755"}
           - {path: "{{ __minio_config_dir }}/client", owner: root, mode: "0700"}
           - {path: "{{ __minio_config_dir }}/client/certs/CAs", owner: root, mode: "0700"}
@@ -30,7 +30,7 @@
           {{ minio_drives | map('community.general.dict_kv', 'path')
              | map('combine', {'owner': 'minio', 'mode': '0750'}) }}
 
-    - name: Link the certificates (MinIO and its client want their own names for them)
+    - name: Link the certificates under the names that MinIO and the client expect
       ansible.builtin.file:
         src: "{{ minio_tls_dir }}/{{ item.src }}"
         dest: "{{ __minio_config_dir }}/{{ item.dest }}"
@@ -44,7 +44,7 @@
       loop_control:
         label: "{{ item.dest }}"
 
-    - name: Write the environment
+    - name: Write the MinIO environment file
       ansible.builtin.template:
         src: minio.env.j2
         dest: "{{ __minio_config_dir }}/minio.env"
@@ -54,7 +54,7 @@
       no_log: "{{ minio_no_log }}"
       notify: Mark for a restart
 
-    - name: Write the client's configuration
+    - name: Write the MinIO client configuration
       ansible.builtin.template:
         src: client.json.j2
         dest: "{{ __minio_config_dir }}/client/config.json"

@@ -1,24 +1,24 @@
 ---
-# After a member was away. What was written meanwhile has no parts on it, and MinIO fills them in when somebody reads the object or
-# its scanner comes past, which takes weeks. Were the next member taken away before, such an object would have too few parts left.
-- name: Wait until the cluster takes writes
+# Run after a member was down. Objects written meanwhile have no parts on it, and MinIO heals them only on a read or when its
+# scanner reaches them, which takes weeks. If another member went down before then, those objects would have too few parts.
+- name: Wait until MinIO accepts writes
   ansible.builtin.import_tasks: wait.yml
 
-# An older one takes --missing for a path, and finds nothing there.
-- name: Write the scrub of this kit
+# An older scrub script treats --missing as a path and finds nothing.
+- name: Install the current MinIO scrub script
   ansible.builtin.import_tasks: scrub.yml
 
-- name: Fill in what was written meanwhile
+- name: Heal the MinIO objects written while the member was down
   ansible.builtin.command:
     argv: ["{{ __minio_scrub_command }}", --missing]
   register: __minio_filled
   changed_when: "'\"before\"' in __minio_filled.stdout"
   failed_when: __minio_filled.rc != 0 or '"status":"error"' in __minio_filled.stdout
 
-- name: Wait until all drives are in use and none is being filled
+- name: Wait until all MinIO drives are online and healed
   ansible.builtin.import_tasks: healed.yml
 
-- name: Refuse to go on without them
+- name: Check that all MinIO drives are healed
   ansible.builtin.assert:
     that: __minio_unfilled | length == 0
     fail_msg: >-

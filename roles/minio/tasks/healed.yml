@@ -1,6 +1,6 @@
 ---
-# An empty drive is noticed within ten seconds, and filled in the background for as long as it takes.
-- name: Wait until all drives are in use and none is being filled
+# MinIO detects an empty drive within ten seconds and heals it in the background.
+- name: Wait until all MinIO drives are online and healed
   ansible.builtin.command:
     cmd: "{{ __minio_client }} admin info ha"
   register: __minio_info
@@ -9,10 +9,10 @@
   until: __minio_unfilled | length == 0
   retries: "{{ minio_heal_wait_seconds // 5 }}"
   delay: 5
-  # What is still to be filled is said, not failed: terabytes take hours, and nothing here helps them on.
+  # Unfinished healing is reported but is no failure: terabytes take hours, and the playbook cannot speed that up.
   failed_when: __minio_info.rc != 0
 
-- name: Say what is still being filled
+- name: Report the MinIO drives that are still healing
   ansible.builtin.debug:
     msg: >-
       {{ 'All drives of the store are whole.' if __minio_unfilled | length == 0 else

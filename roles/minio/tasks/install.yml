@@ -1,5 +1,5 @@
 ---
-- name: Hash the binary on the controller
+- name: Hash the MinIO binary on the controller
   ansible.builtin.stat:
     path: "{{ minio_binary }}"
     checksum_algorithm: sha256
@@ -11,7 +11,7 @@
   vars:
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: Refuse a binary that is not the promised one
+- name: Verify the checksum of the MinIO binary
   ansible.builtin.assert:
     that: __minio_controller_binary.stat.checksum | default('missing') == minio_binary_sha256
     fail_msg: >-
@@ -19,7 +19,7 @@
       minio_binary_sha256 says {{ minio_binary_sha256 }}. Build the bundle again, or correct the variable.
     quiet: true
 
-- name: Create the user
+- name: Create the minio user
   ansible.builtin.user:
     name: minio
     system: true
@@ -27,7 +27,7 @@
     create_home: false
     shell: /usr/sbin/nologin
 
-- name: Install the client
+- name: Install the MinIO client
   ansible.builtin.apt:
     name: "{{ __minio_packages }}"
     install_recommends: false
@@ -37,7 +37,7 @@
     __minio_packages: [minio-client]
   when: __minio_packages is not subset(ansible_facts['packages'] | default({}))
 
-- name: Install the binary
+- name: Install the MinIO binary
   ansible.builtin.copy:
     src: "{{ minio_binary }}"
     dest: "{{ __minio_binary_path }}"
@@ -47,7 +47,7 @@
     validate: "%s --version"
   notify: Mark for a restart
 
-- name: Write the unit
+- name: Write the MinIO unit
   ansible.builtin.template:
     src: minio.service.j2
     dest: /etc/systemd/system/minio.service

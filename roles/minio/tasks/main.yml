@@ -1,32 +1,32 @@
 ---
-- name: Check the variables of this role
+- name: Check the MinIO variables
   ansible.builtin.import_tasks: validate.yml
-- name: Look at what runs
+- name: Inspect the running MinIO process
   ansible.builtin.import_tasks: running.yml
-- name: Install the binary, the client and the unit
+- name: Install the MinIO binary, client and unit
   ansible.builtin.import_tasks: install.yml
-- name: Configure
+- name: Configure MinIO
   ansible.builtin.import_tasks: configure.yml
-- name: Restart together what only starts together
+- name: Restart all MinIO members for a new binary or environment
   ansible.builtin.import_tasks: together.yml
   when: __minio_all_change
-- name: Start and wait for a write quorum
+- name: Start MinIO and wait for a write quorum
   ansible.builtin.import_tasks: service.yml
-- name: Look for damaged parts now and then
+- name: Set up the periodic MinIO scrub
   ansible.builtin.import_tasks: scrub.yml
-- name: Create bucket, policy and user
+- name: Create the MinIO buckets, policies and users
   ansible.builtin.include_tasks: bucket.yml
-  # By name: with -v, Ansible shows all of what it goes through.
+  # Loop over names only: with -v, Ansible prints whole loop items, which include the secret keys.
   loop: "{{ __minio_buckets | map(attribute='name') }}"
   loop_control:
     loop_var: __minio_bucket_name
-  # Any live member can do it for all; the first in this play does.
+  # Any live member can do this for the cluster, so use the first in this play.
   when: inventory_hostname == __minio_play_members | first
   vars:
     __minio_bucket: "{{ __minio_buckets | selectattr('name', 'eq', __minio_bucket_name) | first }}"
     __minio_play_members: "{{ minio_members | map(attribute='name') | select('in', ansible_play_hosts) }}"
 
-- name: Look for settings that no restart has followed
+- name: Check for a pending MinIO restart
   ansible.builtin.import_role:
     name: unread
   vars:

@@ -1,6 +1,6 @@
 ---
-# For a play with serial 1. Clients that have not found those again whose turn came before would know no member at all.
-- name: Wait until clients have found every member that was restarted
+# For a play with serial 1. Clients must be using the previously restarted members again, or they would have no member left.
+- name: Wait until clients can use every restarted MinIO member
   ansible.builtin.command:
     cmd: "{{ __minio_client }} admin info ha"
   register: __minio_info
@@ -12,7 +12,7 @@
     - minio_members | length > 2
     - not ansible_check_mode
 
-- name: Wait until the cluster can do without this member
+- name: Wait until MinIO can tolerate losing this member
   ansible.builtin.uri:
     url: "{{ __minio_health }}/cluster?maintenance=true"
     ca_path: "{{ minio_tls_dir }}/ca.crt"
@@ -32,6 +32,6 @@
     daemon_reload: true
     no_block: true
 
-- name: Wait until the restarted process serves
+- name: Wait until the restarted MinIO member accepts writes
   ansible.builtin.import_tasks: wait.yml
   when: not ansible_check_mode

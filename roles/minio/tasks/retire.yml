@@ -1,19 +1,19 @@
 ---
-# For a play after every client has the new key; until then both keys work.
-- name: Read who may use the bucket
+# Run after every client has the new key. Until then both keys work.
+- name: List the MinIO users
   ansible.builtin.command:
     cmd: "{{ __minio_client }} admin user list ha"
   register: __minio_users
   changed_when: false
   check_mode: false
-  # Before the first installation there is no client yet, and nobody to ask about.
+  # In check mode before the first installation, the client does not exist yet.
   failed_when: __minio_users.rc != 0 and not ansible_check_mode
   no_log: "{{ minio_no_log }}"
   when: inventory_hostname == __minio_play_members | first
   vars:
     __minio_play_members: "{{ minio_members | map(attribute='name') | select('in', ansible_play_hosts) }}"
 
-- name: Remove the users of before
+- name: Remove the previous MinIO bucket users
   ansible.builtin.command:
     cmd: "{{ __minio_client }} admin user remove ha {{ item.accessKey }}"
   loop: >-

@@ -1,21 +1,21 @@
 ---
-# Not the files: a run that was cut off may have written them without a restart.
-- name: Find the process that runs
+# Inspect the process, not the files: an interrupted run may have written the files without a restart.
+- name: Find the running MinIO process
   ansible.builtin.command:
     argv: [systemctl, show, --property=MainPID, --value, minio.service]
   register: __minio_process
   changed_when: false
   check_mode: false
 
-- name: Read the environment that it runs with
+- name: Read the environment of the MinIO process
   ansible.builtin.slurp:
     src: /proc/{{ __minio_process.stdout }}/environ
   register: __minio_used
   when: __minio_process.stdout != '0'
   no_log: "{{ minio_no_log }}"
 
-# Module stat cannot: it would look for the file by its name, and a replaced one has none.
-- name: Hash the binary that it runs
+# The stat module would resolve the link to a path, and a replaced binary no longer has one.
+- name: Hash the binary of the MinIO process
   ansible.builtin.command:
     argv: [sha256sum, "/proc/{{ __minio_process.stdout }}/exe"]
   register: __minio_used_binary
@@ -23,7 +23,7 @@
   check_mode: false
   when: __minio_process.stdout != '0'
 
-- name: Refuse to change some members only
+- name: Check that a cluster-wide MinIO change includes all members
   ansible.builtin.assert:
     that: not __minio_all_change or minio_members | map(attribute='name') | difference(ansible_play_hosts) | length == 0
     fail_msg: >-
@@ -31,7 +31,7 @@
       those that have the same: run this for all of them ({{ minio_members | map(attribute='name') | join(', ') }}), without --limit.
     quiet: true
 
-- name: Refuse a pause that nobody has agreed to
+- name: Check that the operator has accepted the MinIO downtime
   ansible.builtin.assert:
     that: not __minio_all_change or 'pause' in minio_accept or ansible_check_mode
     fail_msg: >-

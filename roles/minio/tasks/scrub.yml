@@ -1,5 +1,5 @@
 ---
-- name: Write the scrub and its units
+- name: Write the MinIO scrub script and units
   ansible.builtin.template:
     src: "{{ item.path | basename }}.j2"
     dest: "{{ item.path }}"
@@ -14,8 +14,8 @@
     label: "{{ item.path }}"
   register: __minio_scrub_files
 
-# One run reads the drives of all members: one member's timer is enough.
-- name: Scrub at the times given, on the first member
+# One scrub reads the drives of all members, so one timer is enough.
+- name: Schedule the MinIO scrub on the first member only
   ansible.builtin.systemd_service:
     name: langflow-ha-store-scrub.timer
     state: "{{ 'started' if __minio_scrubs else 'stopped' }}"

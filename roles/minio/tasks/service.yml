@@ -1,6 +1,6 @@
 ---
-# The first member to start waits for others before it reports ready: do not wait for systemd here.
-- name: Start MinIO, and at boot
+# The first member to start is not ready until others start, so do not wait for systemd here.
+- name: Start and enable MinIO
   systemd_service:
     name: minio.service
     state: started
@@ -10,6 +10,6 @@
   register: __minio_started
   when: not ansible_check_mode or ansible_facts['getent_passwd']['minio'] is not none
 
-- name: Wait until the cluster takes writes
+- name: Wait until MinIO accepts writes
   ansible.builtin.import_tasks: wait.yml
   when: not ansible_check_mode

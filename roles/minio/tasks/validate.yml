@@ -1,5 +1,5 @@
 ---
-- name: Refuse variables that cannot work
+- name: Validate the MinIO settings
   ansible.builtin.assert:
     that:
       - minio_members | selectattr('name', 'equalto', minio_node_name)

@@ -1,6 +1,6 @@
 ---
-# Asked of this member, so the answer also says that it lives.
-- name: Wait until the cluster takes writes
+# The request goes to this member, so a success also shows that the member is up.
+- name: Wait until MinIO accepts writes
   ansible.builtin.uri:
     url: "{{ __minio_health }}/cluster"
     ca_path: "{{ minio_tls_dir }}/ca.crt"

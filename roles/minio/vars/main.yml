@@ -8,8 +8,8 @@ __minio_volumes: >-
   {{ minio_drives if minio_members | length == 1 else
      minio_drives | product(minio_members | map(attribute='address')) | map('reverse') | map('join', __minio_glue) | map('regex_replace', '^', 'https://') }}
 __minio_glue: ":{{ minio_port }}"
-# A member that starts waits until half of the others have the same binary and environment (MinIO's verifyServerSystemConfig), and the same
-# root user, by which they know each other: restarted one by one, the first would wait for ever.
+# A starting member waits until half of the others have the same binary and environment (MinIO's verifyServerSystemConfig), and the same
+# root user, which members use to authenticate each other. In a rolling restart, the first member would wait forever.
 __minio_all_change: >-
   {{ 'content' in __minio_used and
      (__minio_used_binary.stdout.split() | first != minio_binary_sha256 or
@@ -18,9 +18,9 @@ __minio_environment: "{{ lookup('ansible.builtin.template', 'minio.env.j2') | re
 __minio_health: "https://{{ minio_address }}:{{ minio_port }}/minio/health"
 # Debian renames "mc".
 __minio_client: "/usr/bin/minio-client --config-dir {{ __minio_config_dir }}/client --json --no-color"
-# Of what `admin info` says.
+# Parsed from the output of `admin info`.
 __minio_servers_told: "{{ (__minio_info.stdout | default('{}', true) | from_json).info.servers | default([]) }}"
-# Seconds since each started; none is said in the first one.
+# Uptimes in seconds. MinIO omits the value during the first second.
 __minio_uptimes: "{{ __minio_servers_told | rejectattr('state', 'eq', 'offline') | map(attribute='uptime', default=0) | list }}"
 __minio_drives_told: >-
   {{ __minio_servers_told | map(attribute='drives', default=[]) | flatten }}
@@ -46,13 +46,13 @@ __minio_policy:
         - s3:PutObject
       Resource: ["arn:aws:s3:::{{ __minio_bucket.name }}/*"]
 __minio_policy_name: "bucket-{{ __minio_bucket.name }}"
-# As MinIO gives it back. What deletes the last version of an object takes the marker of its deletion along.
+# In the form that MinIO returns. The delete marker is removed together with an object's last version.
 __minio_lifecycle: >-
   {{ [{'ID': 'noncurrent', 'Status': 'Enabled',
        'Expiration': {'ExpiredObjectDeleteMarker': true},
        'NoncurrentVersionExpiration': {'NoncurrentDays': minio_noncurrent_days | int}}]
      if __minio_bucket.versioned and minio_noncurrent_days | int > 0 else [] }}
-# LangFlow's bucket keeps old versions of objects; backups are versions themselves.
+# Only LangFlow's bucket is versioned; backups keep their own history.
 __minio_buckets: >-
   {{ [{'name': minio_bucket, 'access_key': minio_access_key, 'secret_key': minio_secret_key, 'alias': 'app', 'versioned': true}]
      + __minio_further }}

@@ -1,11 +1,11 @@
 ---
 nfs_mount_enabled: true
-# false: somebody else mounts the directory.
+# false: the directory is mounted outside this role.
 nfs_mount_managed: true
 nfs_mount_server: ""
 nfs_mount_export: ""
 nfs_mount_directory: /srv/langflow
-# Number of the user and of the group that the share belongs to.
+# UID and GID that own the share.
 nfs_mount_owner_id: 860
 # The README gives the reasons.
 nfs_mount_options:
@@ -23,5 +23,5 @@ nfs_mount_options:
   - noexec
 nfs_mount_before_units: []
 nfs_mount_retry_seconds: 5
-# Seconds that the proof may take before the share counts as hung.
+# Seconds that the share check may take before the share counts as hung.
 nfs_mount_proof_timeout: 60

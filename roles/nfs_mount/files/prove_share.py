@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
-"""Prove that a directory can be the one that all LangFlow nodes share, and prepare it once.
+"""Verify that a directory can be shared by all LangFlow nodes, and prepare it once.
 
-- mounted: it lies on a file system of its own, not on the root disk of this node;
-- owned: it belongs to LangFlow's user, and so does what that user makes there (a server may map users);
-- durable: a file is written, synced, read back;
-- prepared: the directories ``files`` and ``health`` and an identity that all nodes must agree on.
+- mounted: it is on a separate file system, not on this node's root disk;
+- owned: LangFlow's user owns it, and also owns new files in it (a server may map users);
+- durable: a file can be written, synced and read back;
+- prepared: it has the directories ``files`` and ``health``, and an identity that must match on all nodes.
 
-Prints ``{"changed": …, "identity": …}``. Exit codes: 0 fit, 1 not (with the reason and what to do).
-With ``--check`` nothing is made: what is missing counts as a change.
+Prints ``{"changed": …, "identity": …}``. Exit codes: 0 usable, 1 unusable (with the reason and the fix).
+With ``--check`` nothing is created, and anything missing counts as a change.
 """
 
 import argparse
@@ -21,7 +21,7 @@ from pathlib import Path
 
 IDENTITY = ".langflow-ha-share"
 DIRECTORIES = {"files": 0o700, "health": 0o777}
-"""`health` is open: the agents have users of their own, with another number on every node."""
+"""`health` is world-writable: the health agent's user has a different UID on each node."""
 
 
 class UnfitError(Exception):
@@ -38,7 +38,7 @@ def check_mounted(directory: Path) -> None:
 
 
 def become(owner: int) -> None:
-    """Act as the owner: a server that squashes root would judge root's attempts as nobody's."""
+    """Switch to the owner, because a server that squashes root would treat root as nobody."""
     if os.geteuid() == 0:
         os.setgroups([])
         os.setgid(owner)
@@ -56,11 +56,11 @@ def check_owner(path: Path, owner: int, mend: str) -> None:
 
 
 def prepare(directory: Path, owner: int, *, check: bool) -> bool:
-    """Make what is missing; returns whether something was (or would be)."""
+    """Create what is missing; return whether anything changed (or would change)."""
     mode = directory.stat().st_mode
     changed = mode & 0o011 != 0o011
     if changed and not check:
-        directory.chmod(mode | 0o011)  # to pass, not to list
+        directory.chmod(mode | 0o011)  # allow traversal, not listing
     for name, mode in DIRECTORIES.items():
         path = directory / name
         if path.is_dir():
@@ -75,12 +75,12 @@ def prepare(directory: Path, owner: int, *, check: bool) -> bool:
 
 
 def identity(directory: Path, *, check: bool) -> tuple[bool, str]:
-    """Read the share's identity, or give it one; returns whether it was new, and what it is."""
+    """Read or create the share's identity; return whether it is new, and its value."""
     path = directory / IDENTITY
     if not path.exists():
         if check:
             return True, ""
-        # Two nodes may be here at once: the link is made by one of them.
+        # Two nodes may race here. Only one can create the link.
         draft = directory / f"{IDENTITY}.{secrets.token_hex(4)}"
         write_durably(draft, f"{uuid.uuid4()}\n".encode())
         try:
@@ -132,12 +132,12 @@ def prove(directory: Path, owner: int, *, check: bool) -> dict[str, object]:
 
 
 def main() -> int:
-    """Parse the arguments, prove, explain a refusal."""
+    """Parse the arguments, verify the share and report any error."""
     parser = argparse.ArgumentParser(
         description=__doc__, formatter_class=argparse.RawTextHelpFormatter
     )
     parser.add_argument("--directory", type=Path, required=True)
-    parser.add_argument("--owner", type=int, required=True, help="number of user and group")
+    parser.add_argument("--owner", type=int, required=True, help="UID and GID of the owner")
     parser.add_argument("--check", action="store_true", help="change nothing")
     options = parser.parse_args()
     try:

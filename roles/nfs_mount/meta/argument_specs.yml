@@ -1,14 +1,14 @@
 ---
 argument_specs:
   main:
-    short_description: Mount the shared directory, and prove that it is fit
+    short_description: Mount the shared directory and verify that it is usable
     options: &options
       nfs_mount_enabled:
-        description: False leaves the node alone.
+        description: False skips the role on this node.
         type: bool
         default: true
       nfs_mount_managed:
-        description: False means that somebody else mounts the directory; it is only proved then.
+        description: False means that the directory is mounted outside this role, which then only verifies it.
         type: bool
         default: true
       nfs_mount_server:
@@ -20,11 +20,11 @@ argument_specs:
         type: str
         default: ""
       nfs_mount_directory:
-        description: Where it is mounted.
+        description: Mount point of the share.
         type: path
         default: /srv/langflow
       nfs_mount_owner_id:
-        description: Number of the user and of the group that the share belongs to.
+        description: UID and GID that own the share.
         type: int
         default: 860
       nfs_mount_options:
@@ -45,18 +45,18 @@ argument_specs:
           - nodev
           - noexec
       nfs_mount_before_units:
-        description: Units that need the share; they come after it, and are started when a late mount succeeds.
+        description: Units that need the share. They are ordered after the mount, and are started when a retried mount succeeds.
         type: list
         elements: str
         default: []
       nfs_mount_retry_seconds:
-        description: Pause between two tries to mount.
+        description: Seconds between mount attempts.
         type: int
         default: 5
       nfs_mount_proof_timeout:
-        description: Seconds that the proof may take before the share counts as hung.
+        description: Seconds that the share check may take before the share counts as hung.
         type: int
         default: 60
   restart:
-    short_description: Mount the share anew; stops the units that need it, and leaves their start to the caller
+    short_description: Remount the share; this stops the units that need it, and the caller must start them again
     options: *options

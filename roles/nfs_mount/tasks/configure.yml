@@ -1,6 +1,6 @@
 ---
-# Root's and closed: while nothing is mounted, nobody can leave files here by mistake.
-- name: Create the mount point
+# Root-owned and read-only, so that no files land on the local disk while the share is not mounted.
+- name: Create the NFS mount point
   ansible.builtin.file:
     path: "{{ nfs_mount_directory }}"
     state: directory
@@ -9,7 +9,7 @@
     mode: "0555"
   when: __nfs_mount_active.rc != 0
 
-- name: Install the script that tries again
+- name: Install the NFS mount retry script
   ansible.builtin.template:
     src: mount-again.j2
     dest: "{{ __nfs_mount_lib }}/mount-again"
@@ -17,8 +17,8 @@
     group: root
     mode: "0755"
 
-# One file after the other: the mount's has the other in OnFailure=, which the checker follows.
-- name: Write the units
+# The retry unit comes first, because the mount unit names it in OnFailure=.
+- name: Write the NFS mount and retry units
   ansible.builtin.template:
     src: "{{ item.src }}"
     dest: "/etc/systemd/system/{{ item.name }}"

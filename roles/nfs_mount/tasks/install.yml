@@ -1,5 +1,5 @@
 ---
-- name: Refuse settings that cannot work
+- name: Validate the NFS mount settings
   ansible.builtin.assert:
     that: item.that
     fail_msg: "{{ item.message }}"
@@ -18,7 +18,7 @@
   loop_control:
     label: "{{ item.message | truncate(40) }}"
 
-- name: Install Python for the proof
+- name: Install Python for the share check
   ansible.builtin.apt:
     name: python3
     state: present
@@ -27,8 +27,8 @@
     lock_timeout: 600
   when: "'python3' not in ansible_facts['packages'] | default({})"
 
-# The portmapper and the lock daemons are for NFSv3; the package starts them for every network.
-- name: Keep what only NFSv3 needs from running
+# Only NFSv3 needs the portmapper and the lock daemons, and the package starts them on all interfaces.
+- name: Mask the NFSv3 services
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     masked: true
@@ -38,7 +38,7 @@
     - rpc-statd.service
   when: nfs_mount_managed
 
-- name: Install the client
+- name: Install the NFS client
   ansible.builtin.apt:
     name: "{{ __nfs_mount_packages }}"
     state: present
@@ -50,17 +50,17 @@
     - nfs_mount_managed
     - __nfs_mount_packages is not subset(ansible_facts['packages'] | default({}))
 
-- name: See whether the share is mounted already
+- name: Check whether the NFS share is already mounted
   ansible.builtin.command:
     cmd: systemctl status --lines=0 --no-pager {{ __nfs_mount_unit | quote }}
   register: __nfs_mount_active
   check_mode: false
   changed_when: false
-  # 3: it does not run; 4: there is no such unit yet.
+  # 3: the unit is inactive; 4: the unit does not exist yet.
   failed_when: __nfs_mount_active.rc not in [0, 3, 4]
   when: nfs_mount_managed
 
-- name: Create the directory of the tools
+- name: Create the directory for the NFS mount scripts
   ansible.builtin.file:
     path: "{{ __nfs_mount_lib }}"
     state: directory
@@ -68,7 +68,7 @@
     group: root
     mode: "0755"
 
-- name: Install the proof
+- name: Install the share check script
   ansible.builtin.copy:
     src: prove_share.py
     dest: "{{ __nfs_mount_lib }}/prove_share.py"

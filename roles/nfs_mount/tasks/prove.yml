@@ -1,6 +1,6 @@
 ---
-# With a time limit of its own: a hung share would hang the playbook.
-- name: Prove the share
+# Runs with a timeout, because a hung share would hang the playbook.
+- name: Verify and prepare the NFS share
   ansible.builtin.command:
     argv: >-
       {{ ['timeout', '--kill-after=5', nfs_mount_proof_timeout | string,
@@ -11,10 +11,10 @@
   check_mode: false
   changed_when: __nfs_mount_proof.rc == 0 and (__nfs_mount_proof.stdout | from_json).changed
   failed_when: __nfs_mount_proof.rc != 0
-  # In check mode a first run has neither the tool nor a mount.
+  # In check mode, a new node has neither the script nor a mount.
   when: not ansible_check_mode or (__nfs_mount_tool is not changed and (not nfs_mount_managed or __nfs_mount_active.rc == 0))
 
-- name: Refuse directories that are not the same on all nodes
+- name: Check that all nodes see the same NFS share
   ansible.builtin.assert:
     that: __nfs_mount_identities | unique | length == 1
     fail_msg: >-

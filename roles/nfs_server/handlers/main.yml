@@ -1,5 +1,5 @@
 ---
-# Clients that stay do not notice.
+# A reload does not disturb clients that keep their access.
 - name: Export again
   ansible.builtin.systemd_service:
     name: nfs-server.service

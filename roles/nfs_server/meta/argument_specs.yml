@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: One directory by NFSv4.2, for the nodes alone
+    short_description: Export one directory over NFSv4.2, to the cluster nodes only
     options:
       nfs_server_address:
         description: Address of this node that the server listens on.
@@ -13,23 +13,23 @@ argument_specs:
         elements: str
         required: true
       nfs_server_directory:
-        description: The directory; on a disk that survives a reboot, best one of its own.
+        description: Exported directory. It must be on a persistent disk, preferably a dedicated one.
         type: path
         default: /srv/nfs/langflow
       nfs_server_owner_id:
-        description: Number of the user and of the group that the directory belongs to.
+        description: UID and GID that own the directory.
         type: int
         default: 860
       nfs_server_lease_seconds:
-        description: After so much silence a client's locks are given to others; 10 to 3600.
+        description: Seconds of silence after which a client loses its locks; 10 to 3600.
         type: int
         default: 10
       nfs_server_grace_seconds:
-        description: How long a restarted server waits for its old clients before it serves new requests; 10 to 3600.
+        description: Seconds that a restarted server waits for its previous clients before it serves new requests; 10 to 3600.
         type: int
         default: 15
       nfs_server_threads:
-        description: Threads of the server; each holds one request.
+        description: Number of server threads; each handles one request at a time.
         type: int
         default: 16
   restart:

@@ -1,6 +1,6 @@
 ---
-# Open to pass, for the health agents on the nodes have a directory in it; LangFlow's files are closed below it.
-- name: Create the directory
+# Other users may traverse it, because the health agents have a directory inside. LangFlow's subdirectory is private.
+- name: Create the NFS export directory
   ansible.builtin.file:
     path: "{{ nfs_server_directory }}"
     state: directory
@@ -8,7 +8,7 @@
     group: "{{ nfs_server_owner_id }}"
     mode: "0711"
 
-- name: Create the directories of the settings
+- name: Create the NFS server configuration directories
   ansible.builtin.file:
     path: "{{ item }}"
     state: directory
@@ -22,18 +22,18 @@
     - /etc/systemd/system/nfs-mountd.service.d
     - /etc/systemd/system/nfsdcld.service.d
 
-- name: Write the settings of the daemon
+- name: Write the NFS server configuration
   ansible.builtin.template:
     src: nfs.conf.j2
     dest: /etc/nfs.conf.d/langflow-ha.conf
     owner: root
     group: root
     mode: "0644"
-    # It complains, and returns success all the same.
+    # nfsconf prints errors but still exits with 0.
     validate: sh -c '! nfsconf --file "$0" --dump 2>&1 >/dev/null | grep .' %s
   notify: Mark the server for a restart
 
-- name: Let the server wait for its address
+- name: Make the NFS server wait for the listen address
   ansible.builtin.template:
     src: wait.conf.j2
     dest: /etc/systemd/system/nfs-server.service.d/langflow-ha.conf
@@ -42,7 +42,7 @@
     mode: "0644"
   register: __nfs_server_dropin
 
-- name: Let the helpers of the server come back when they die
+- name: Make systemd restart failed NFS helper daemons
   ansible.builtin.template:
     src: restart.conf.j2
     dest: "/etc/systemd/system/{{ item }}.service.d/langflow-ha.conf"
@@ -54,8 +54,8 @@
     - nfsdcld
   register: __nfs_server_dropins
 
-# exportfs knows no dry run; in namespaces of its own it parses the file, and what it does ends with them.
-- name: Write the export
+# exportfs has no dry run. It parses the file in private namespaces, which discard its changes.
+- name: Write the NFS export
   ansible.builtin.template:
     src: langflow-ha.exports.j2
     dest: /etc/exports.d/langflow-ha.exports

@@ -1,5 +1,5 @@
 ---
-- name: Refuse settings that cannot work
+- name: Validate the NFS server settings
   ansible.builtin.assert:
     that: item.that
     fail_msg: "{{ item.message }}"
@@ -20,8 +20,8 @@
   loop_control:
     label: "{{ item.message | truncate(40) }}"
 
-# The portmapper and the lock daemons are for NFSv3; the package starts them for every network.
-- name: Keep what only NFSv3 needs from running
+# Only NFSv3 needs the portmapper and the lock daemons, and the package starts them on all interfaces.
+- name: Mask the NFSv3 services
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     masked: true
@@ -30,8 +30,8 @@
     - rpcbind.service
     - rpc-statd.service
 
-# The package would start the server with its own settings; policy-rc.d keeps it down.
-- name: Install the server without starting it
+# policy_rc_d: the package must not start the server with its default settings.
+- name: Install the NFS server without starting the service
   ansible.builtin.apt:
     name: "{{ __nfs_server_packages }}"
     state: present
@@ -44,17 +44,17 @@
     __nfs_server_packages: [nfs-kernel-server]
   when: __nfs_server_packages is not subset(ansible_facts['packages'] | default({}))
 
-- name: See whether the server is installed
+- name: Check whether the NFS server is installed
   ansible.builtin.stat:
     path: /usr/lib/systemd/system/nfs-server.service
   register: __nfs_server_unit
   when: ansible_check_mode
 
-- name: See whether it was running already
+- name: Check whether the NFS server is already running
   ansible.builtin.command:
     cmd: systemctl status --lines=0 --no-pager nfs-server.service
   register: __nfs_server_active
   check_mode: false
   changed_when: false
-  # 3: it does not run; 4: there is no such unit yet.
+  # 3: the unit is inactive; 4: the unit does not exist yet.
   failed_when: __nfs_server_active.rc not in [0, 3, 4]

@@ -1,5 +1,5 @@
 ---
-- name: Restart the server
+- name: Restart the NFS server
   ansible.builtin.systemd_service:
     name: nfs-server.service
     state: restarted

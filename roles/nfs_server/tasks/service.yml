@@ -1,5 +1,5 @@
 ---
-- name: Start the server, and at boot
+- name: Start and enable the NFS server
   ansible.builtin.systemd_service:
     name: nfs-server.service
     state: started

@@ -1,5 +1,5 @@
 ---
-# No quorum and no traffic depends on the exporter, so it is restarted at once.
+# Neither a quorum nor traffic depends on the exporter, so it restarts immediately.
 - name: Restart the node exporter
   systemd_service:
     name: prometheus-node-exporter.service

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Metrics of the host
+    short_description: Export host metrics for Prometheus
     options:
       node_exporter_address:
         description: Address that the exporter listens on.
@@ -12,11 +12,11 @@ argument_specs:
         type: int
         default: 9100
       node_exporter_textfile_directory:
-        description: Where other programs leave metrics in files.
+        description: Directory where other programs write metric files for the textfile collector.
         type: path
         default: /var/lib/prometheus/node-exporter
       node_exporter_tls_enabled:
-        description: Whether the exporter serves with the node's certificate, and asks for one of the same authority.
+        description: Whether the exporter serves TLS with the node's certificate and requires a client certificate from the same CA.
         type: bool
         default: true
       node_exporter_tls_directory:
@@ -30,9 +30,9 @@ argument_specs:
   restart:
     short_description: Restart the exporter
   timed:
-    short_description: Leave how long a run of the playbook took as a metric
+    short_description: Write the playbook's duration as a metric
     options:
       node_exporter_run_began:
-        description: When the run of the playbook began, in seconds since 1970.
+        description: Start time of the playbook run, in Unix seconds.
         type: float
         required: true

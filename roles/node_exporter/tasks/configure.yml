@@ -1,5 +1,5 @@
 ---
-- name: Configure the exporter
+- name: Write the node exporter options
   ansible.builtin.template:
     src: prometheus-node-exporter.j2
     dest: /etc/default/prometheus-node-exporter
@@ -8,7 +8,7 @@
     mode: "0644"
   notify: Restart the node exporter
 
-- name: Create the directories
+- name: Create the node exporter configuration directories
   ansible.builtin.file:
     path: "{{ item }}"
     state: directory
@@ -19,7 +19,7 @@
     - /etc/prometheus
     - /etc/systemd/system/prometheus-node-exporter.service.d
 
-- name: Write how it serves
+- name: Write the node exporter TLS configuration
   ansible.builtin.template:
     src: node-exporter-web.yml.j2
     dest: /etc/prometheus/node-exporter-web.yml
@@ -29,7 +29,7 @@
   when: node_exporter_tls_enabled
   notify: Restart the node exporter
 
-- name: Let it read the key
+- name: Write the node exporter drop-in for access to the TLS key
   ansible.builtin.template:
     src: unit.conf.j2
     dest: /etc/systemd/system/prometheus-node-exporter.service.d/langflow-ha.conf

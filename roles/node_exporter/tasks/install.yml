@@ -1,5 +1,5 @@
 ---
-- name: Install the exporter
+- name: Install the node exporter package
   ansible.builtin.apt:
     name: prometheus-node-exporter
     state: present

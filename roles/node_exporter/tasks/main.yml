@@ -1,9 +1,9 @@
 ---
-- name: Import the installation
+- name: Install the node exporter
   ansible.builtin.import_tasks: install.yml
 
-- name: Import the configuration
+- name: Configure the node exporter
   ansible.builtin.import_tasks: configure.yml
 
-- name: Import the service
+- name: Start the node exporter service
   ansible.builtin.import_tasks: service.yml

@@ -1,5 +1,5 @@
 ---
-- name: Restart the exporter
+- name: Restart the node exporter service
   systemd_service:
     name: prometheus-node-exporter.service
     state: restarted

@@ -1,10 +1,10 @@
 ---
-- name: Look for the unit
+- name: Check whether the node exporter unit exists
   ansible.builtin.stat:
     path: /usr/lib/systemd/system/prometheus-node-exporter.service
   register: __node_exporter_unit
 
-- name: Start the exporter
+- name: Start and enable the node exporter
   systemd_service:
     name: prometheus-node-exporter.service
     state: started

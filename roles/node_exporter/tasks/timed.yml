@@ -1,6 +1,6 @@
 ---
-# No change: no two runs take the same.
-- name: Leave how long the run took
+# Not reported as a change, because the duration differs on every run.
+- name: Write the deployment duration metric
   ansible.builtin.copy:
     content: |
       # HELP langflow_ha_site_run_seconds How long the last run of site.yml took that reached its end; of bare machines, their installation.

@@ -1,5 +1,5 @@
 ---
-# What the operator sets is described with the site's variables, and has the same name there.
+# The operator's settings are documented with the site variables, under the same names.
 overload_enabled: false
 overload_url: ""
 overload_token: ""

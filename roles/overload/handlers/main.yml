@@ -1,5 +1,5 @@
 ---
-# A run that it began ends with it, and counts as failed: the message after the cooldown begins it anew.
+# A restart ends any playbook run that the receiver started. That run counts as failed, and the next alert after the cooldown retries it.
 - name: Restart the receiver
   systemd_service:
     name: langflow-ha-overload.service

@@ -1,20 +1,20 @@
 ---
 argument_specs:
   main:
-    short_description: Run, or take away, the receiver of overload alerts
+    short_description: Start or stop the receiver of overload alerts
     description:
-      - Runs on the controller, which has the inventory, the vault's password and the keys to the nodes.
+      - Runs on the controller, which has the inventory, the vault password and the SSH keys for the nodes.
     options:
       overload_enabled:
         description: Add a prepared spare node when an overload alert fires.
         type: bool
         default: false
       overload_url:
-        description: Where the monitoring nodes reach the receiver, https://HOST:PORT/overload; HOST is in its certificate.
+        description: URL of the receiver for the monitoring nodes, as https://HOST:PORT/overload. HOST goes into the receiver's certificate.
         type: str
         default: ""
       overload_token:
-        description: What proves that a message is Alertmanager's, 24 characters or more. It belongs into the vault.
+        description: Token that authenticates Alertmanager, at least 24 characters. Keep it in the vault.
         type: str
         default: ""
       overload_user:
@@ -22,11 +22,11 @@ argument_specs:
         type: str
         default: root
       overload_vault_password_file:
-        description: File on the controller with the vault's password, which that account may read. Empty means ansible.cfg's.
+        description: Vault password file on the controller, readable by overload_user. Empty uses the setting in ansible.cfg.
         type: str
         default: ""
       overload_cooldown_minutes:
-        description: Minutes from one run to the next.
+        description: Minimum number of minutes between two playbook runs.
         type: int
         default: 60
       overload_groups:
@@ -35,7 +35,7 @@ argument_specs:
         elements: str
         default: [cluster, langflow]
       overload_listen_address:
-        description: Address that the receiver listens at.
+        description: Address that the receiver listens on.
         type: str
         default: "0.0.0.0"
       overload_spares:
@@ -44,7 +44,7 @@ argument_specs:
         elements: str
         default: []
       overload_directory:
-        description: Where configuration and certificate are.
+        description: Directory for the receiver's configuration and certificate.
         type: path
         default: /etc/langflow-ha-overload
       overload_inventory:
@@ -52,23 +52,23 @@ argument_specs:
         type: path
         required: true
       overload_preflight:
-        description: The playbook that says whether the site can take a spare, and changes nothing.
+        description: Read-only playbook that checks whether a spare can be added to the site.
         type: path
         required: true
       overload_playbook:
-        description: The playbook that brings the site in line with the inventory.
+        description: Playbook that applies the inventory to the site.
         type: path
         required: true
       overload_command:
-        description: The controller's command langflow-ha.
+        description: Path of the langflow-ha command on the controller.
         type: path
         required: true
       overload_ca_certificate:
-        description: Certificate of the site's authority, PEM.
+        description: Certificate of the site's CA, in PEM format.
         type: str
         required: true
       overload_ca_private_key:
-        description: Key of that authority, PEM.
+        description: Private key of the site's CA, in PEM format.
         type: str
         required: true
       overload_no_log:

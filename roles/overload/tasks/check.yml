@@ -1,11 +1,11 @@
 ---
-# Preflight says the same of the site's variables; this also knows the controller.
-- name: See what the inventory is
+# Preflight checks the same site variables; these tasks also check the controller.
+- name: Check whether the inventory is a directory
   ansible.builtin.stat:
     path: "{{ overload_inventory }}"
   register: __overload_inventory
 
-- name: Refuse what the receiver could not work with
+- name: Validate the overload receiver settings
   ansible.builtin.assert:
     that: item.that
     fail_msg: "{{ item.message }}"

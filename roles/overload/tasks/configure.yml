@@ -1,5 +1,5 @@
 ---
-- name: Write the configuration
+- name: Write the overload receiver configuration
   ansible.builtin.template:
     src: overload.json.j2
     dest: "{{ overload_directory }}/overload.json"
@@ -12,7 +12,7 @@
   when: not ansible_check_mode
   notify: Restart the receiver
 
-- name: Write the unit
+- name: Write the overload receiver unit
   ansible.builtin.template:
     src: langflow-ha-overload.service.j2
     dest: /etc/systemd/system/langflow-ha-overload.service

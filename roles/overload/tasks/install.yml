@@ -1,10 +1,10 @@
 ---
-- name: Find the account
+- name: Look up the overload receiver's user
   ansible.builtin.getent:
     database: passwd
     key: "{{ overload_user }}"
 
-- name: Create the directory
+- name: Create the overload receiver directory
   ansible.builtin.file:
     path: "{{ overload_directory }}"
     state: directory
@@ -14,7 +14,7 @@
   vars:
     __overload_gid: "{{ ansible_facts['getent_passwd'][overload_user][2] }}"
 
-- name: Make the private key
+- name: Generate the overload receiver's private key
   community.crypto.openssl_privatekey:
     path: "{{ overload_directory }}/receiver.key"
     type: ECC
@@ -25,7 +25,7 @@
   when: not ansible_check_mode
   notify: Restart the receiver
 
-- name: Describe the certificate
+- name: Generate the overload receiver's certificate request
   community.crypto.openssl_csr_pipe:
     privatekey_path: "{{ overload_directory }}/receiver.key"
     common_name: "{{ __overload_host }}"
@@ -37,8 +37,8 @@
   vars:
     __overload_host: "{{ overload_url | urlsplit('hostname') }}"
 
-# Ended certificates are made anew whenever this runs; valid for long, because nobody runs it every month.
-- name: Sign it by the site's authority
+# The certificate has a long validity, because this role runs rarely.
+- name: Sign the overload receiver's certificate with the site CA
   community.crypto.x509_certificate:
     path: "{{ overload_directory }}/receiver.crt"
     provider: ownca

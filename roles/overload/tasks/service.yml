@@ -1,10 +1,10 @@
 ---
-- name: Look for the unit
+- name: Check whether the overload receiver unit exists
   ansible.builtin.stat:
     path: /etc/systemd/system/langflow-ha-overload.service
   register: __overload_unit
 
-- name: Start or stop the receiver
+- name: Start or stop the overload receiver
   systemd_service:
     name: langflow-ha-overload.service
     enabled: "{{ overload_enabled }}"

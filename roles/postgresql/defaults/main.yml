@@ -4,12 +4,12 @@
 
 postgresql_packages: [postgresql-17, postgresql-17-pgvector, patroni, python3-psycopg2, python3-etcd, python3-pythonjsonlogger, acl]
 postgresql_version: "17"
-# Debian counts up from 100 and down from 999. Of a user above that, logind would remove the shared memory.
+# Debian assigns system UIDs up from 100 and down from 999. For a UID above 999, logind would remove the user's shared memory.
 postgresql_user_id: 543
 
 postgresql_scope: langflow
 postgresql_namespace: /service/
-# Give Patroni this node's own etcd member alone, if it answers when Patroni starts.
+# Point Patroni only at this node's etcd member, if that member responds when Patroni starts.
 postgresql_etcd_own_member_alone: false
 postgresql_port: 5432
 postgresql_rest_port: 8008
@@ -26,13 +26,13 @@ postgresql_replication_name: replicator
 postgresql_rewind_name: rewind
 postgresql_rest_user: patroni
 
-# Networks whose hosts may log in with a password over TLS (CIDR). Members reach each other in any case.
+# Networks (CIDR) that may log in with a password over TLS. Members can always connect to each other.
 postgresql_client_networks: []
 # Lines for pg_hba.conf ahead of the role's own.
 postgresql_extra_hba: []
 
-# ttl must be at least 20 and at least loop_wait + 2 * retry_timeout: Patroni gives a leader that much time to renew
-# its lock. Losing the leader's host costs clients about ttl (measured: 21-27 s with these, 29-39 s with 30/10/10).
+# ttl must be at least 20 and at least loop_wait + 2 * retry_timeout, the time that Patroni gives a leader to renew
+# its lock. Without fast failover, losing the leader's host causes an outage of about ttl.
 postgresql_patroni_ttl: 20
 # Also how long a crash of PostgreSQL itself can go unnoticed.
 postgresql_patroni_loop_wait: 2
@@ -42,26 +42,26 @@ postgresql_patroni_primary_start_timeout: 60
 # Bytes that an asynchronous replica may lag behind and still be promoted.
 postgresql_maximum_lag_on_failover: 1048576
 postgresql_synchronous_node_count: 1
-# automatic: use the watchdog when the device is there; off; required.
+# automatic (use the watchdog if the device exists), off or required.
 postgresql_watchdog_mode: automatic
 postgresql_watchdog_device: /dev/watchdog
 postgresql_tags: {}
 
 # LangFlow may open up to 72 connections per worker (20+30 main pool, 2 telemetry, 20 knowledge bases).
 postgresql_max_connections: 300
-# One value for the whole cluster, so not derived from the memory of the node that happens to run this.
+# One value for the whole cluster, so it is not derived from any one node's memory.
 postgresql_shared_buffers: 256MB
 postgresql_effective_cache_size: 768MB
 postgresql_max_wal_size: 2GB
-# A standby that stays away longer than this much WAL is cloned anew; the primary's disk must not fill up for it.
+# A standby that falls behind by more WAL than this is re-cloned, so that the primary's disk does not fill up.
 postgresql_max_slot_wal_keep_size: 4GB
-# What hands a WAL segment (%p) to an archive; empty: nothing is archived. Whichever member is primary runs it.
+# Command that archives a WAL segment (%p); empty disables archiving. The current primary runs it.
 postgresql_archive_command: ""
-# Seconds after which a segment is handed over although it is not full: what a disaster costs at most, besides the transfer.
+# Seconds after which a partly filled segment is archived. This plus the transfer time is the RPO for a disaster.
 postgresql_archive_timeout: 60
-# Directories outside the data that the archive command writes to. One that is missing when Patroni starts stays closed to it.
+# Directories outside the data directory that the archive command writes to. Each must exist when Patroni starts, or it stays read-only.
 postgresql_writable_paths: []
-# Added to, and winning over, the role's own postgresql_parameters.
+# Merged into postgresql_parameters, overriding its values.
 postgresql_extra_parameters: {}
 postgresql_parameters:
   max_connections: "{{ postgresql_max_connections }}"
@@ -76,15 +76,15 @@ postgresql_parameters:
   wal_keep_size: 256MB
   wal_compression: lz4
   synchronous_commit: "on"
-  # Patroni starts a server that has crashed, or gives the leadership away when it cannot. With a full disk the server itself
-  # would try for ever, and Patroni would watch for primary_start_timeout.
+  # Patroni restarts a crashed server, or gives up the leader role if it cannot. With a full disk, PostgreSQL itself
+  # would retry forever while Patroni waits for primary_start_timeout.
   restart_after_crash: "off"
-  # After a crash the data directory is synced before recovery: file by file that took 3 s of 5 s without writes, in a small cluster.
+  # The data directory is synced before crash recovery. Syncing file by file adds seconds of downtime, even in a small cluster.
   recovery_init_sync_method: syncfs
   archive_mode: "{{ 'on' if postgresql_archive_command else 'off' }}"
   archive_command: "{{ postgresql_archive_command }}"
   archive_timeout: "{{ postgresql_archive_timeout }}"
-  # A peer that vanished without a word is noticed in these times instead of the kernel's quarter of an hour.
+  # These timeouts detect a silently lost peer sooner than the kernel's 15 minutes.
   wal_sender_timeout: 10s
   wal_receiver_timeout: 10s
   tcp_keepalives_idle: 10
@@ -114,8 +114,8 @@ postgresql_dynamic_config:
   postgresql:
     use_pg_rewind: true
     use_slots: true
-    # An old leader that cannot be rewound is cloned anew without a hand. Synchronous replication makes sure that
-    # nothing acknowledged exists there only.
+    # A previous leader that cannot be rewound is re-cloned automatically. Synchronous replication ensures that
+    # no acknowledged write exists only there.
     remove_data_directory_on_rewind_failure: true
     remove_data_directory_on_diverged_timelines: true
     parameters: "{{ postgresql_parameters | combine(postgresql_extra_parameters) }}"
@@ -136,9 +136,9 @@ postgresql_memory_max: infinity
 postgresql_cpu_weight: 300
 postgresql_io_weight: 300
 postgresql_wait_seconds: 300
-# For tasks_from await: how far a member may be behind its leader.
+# For tasks_from await: maximum replication lag of a member.
 postgresql_behind_bytes: 16777216
-# Who leads after a hand-over; empty: the synchronous standby.
+# Switchover candidate; empty: the synchronous standby.
 postgresql_successor: ""
 postgresql_before_hand_over: ""
 postgresql_after_hand_over: ""

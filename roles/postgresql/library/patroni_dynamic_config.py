@@ -113,7 +113,7 @@ def without_removals(value: Any) -> Any:
 
 
 def at(config: Mapping[str, Any], patch: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the part of `config` that `patch` speaks of, for the diff that Ansible shows."""
+    """Return the part of `config` that `patch` changes, for Ansible's diff output."""
     part: dict[str, Any] = {}
     for key, value in patch.items():
         if key not in config:
@@ -148,7 +148,7 @@ def request(
 
 
 def read(urls: Sequence[str], context: ssl.SSLContext, timeout: int) -> tuple[str, dict[str, Any]]:
-    """Return the first member that answers, and its configuration; LookupError if nobody does."""
+    """Return the first member that responds, and its configuration; raise LookupError if none does."""
     errors = []
     for url in urls:
         try:
@@ -159,7 +159,7 @@ def read(urls: Sequence[str], context: ssl.SSLContext, timeout: int) -> tuple[st
 
 
 def main() -> None:
-    """Read, compare, change."""
+    """Read the live configuration and patch the values that differ."""
     module = AnsibleModule(
         argument_spec={
             "urls": {"type": "list", "elements": "str", "required": True},

@@ -3,8 +3,8 @@ argument_specs:
   main:
     short_description: PostgreSQL with Patroni, synchronous replication and pgvector
     description:
-      - Founds or joins a Patroni cluster, keeps its dynamic configuration, creates roles and databases.
-      - What the running cluster owns, the leader above all, is never changed by a second run.
+      - Bootstraps or joins a Patroni cluster, manages its dynamic configuration, and creates roles and databases.
+      - A second run never changes state that the running cluster owns, such as the leader.
     options: &options
       postgresql_members:
         type: list
@@ -32,7 +32,7 @@ argument_specs:
         type: list
         elements: str
         required: true
-        description: etcd members as host:port, the same list on every node; a node's own member is asked first.
+        description: etcd members as host:port, the same list on every node; each node tries its own member first.
       postgresql_superuser_password:
         type: str
         required: true
@@ -56,7 +56,7 @@ argument_specs:
       postgresql_user_id:
         type: int
         default: 543
-        description: Number of the user postgres on a new site. A node that joins takes that of the members; a user that exists keeps its own.
+        description: UID of the user postgres on a new site. A joining node uses the members' UID, and an existing user keeps its UID.
       postgresql_packages:
         type: list
         elements: str
@@ -85,7 +85,7 @@ argument_specs:
         type: bool
         default: false
         description: >-
-          Whether Patroni speaks to this node's own etcd member alone, if there is one and it answers when Patroni
+          Whether Patroni uses only this node's etcd member, if there is one and it responds when Patroni
           starts. Needs failsafe_mode. See the README.
       postgresql_port:
         type: int
@@ -99,7 +99,7 @@ argument_specs:
         type: path
         default: /var/lib/postgresql/{{ postgresql_version }}/{{ postgresql_scope }}
         description: >-
-          Data directory. Copies of the database are made beside it, so the directory that it is in belongs to postgres, or is not there yet.
+          Data directory. Copies of the database are created beside it, so its parent directory must be owned by postgres or not exist yet.
       postgresql_initdb:
         type: list
         elements: raw
@@ -127,7 +127,7 @@ argument_specs:
       postgresql_superuser_name:
         type: str
         default: postgres
-        description: Superuser, by the unix socket only.
+        description: Name of the superuser, who can log in only through the Unix socket.
       postgresql_replication_name:
         type: str
         default: replicator
@@ -153,11 +153,11 @@ argument_specs:
       postgresql_patroni_ttl:
         type: int
         default: 20
-        description: Life of the leader's lock in seconds.
+        description: TTL of the leader lock in seconds.
       postgresql_patroni_loop_wait:
         type: int
         default: 2
-        description: Seconds between two of Patroni's loops.
+        description: Seconds between Patroni's HA loop runs.
       postgresql_patroni_retry_timeout:
         type: int
         default: 5
@@ -169,7 +169,7 @@ argument_specs:
       postgresql_maximum_lag_on_failover:
         type: int
         default: 1048576
-        description: Bytes of lag with which an asynchronous replica may be promoted.
+        description: Maximum lag in bytes with which an asynchronous replica may be promoted.
       postgresql_synchronous_node_count:
         type: int
         default: 1
@@ -193,7 +193,7 @@ argument_specs:
       postgresql_max_connections:
         type: int
         default: 300
-        description: Connections of one server. A lower number needs a restart by hand, which the role names.
+        description: Connection limit of one server. Lowering it needs a manual restart; the role prints the commands.
       postgresql_shared_buffers:
         type: str
         default: 256MB
@@ -201,7 +201,7 @@ argument_specs:
       postgresql_effective_cache_size:
         type: str
         default: 768MB
-        description: The planner's idea of the page cache.
+        description: The planner's estimate of the page cache size.
       postgresql_max_wal_size:
         type: str
         default: 2GB
@@ -209,7 +209,7 @@ argument_specs:
       postgresql_max_slot_wal_keep_size:
         type: str
         default: 4GB
-        description: WAL that is kept for a standby that is away.
+        description: Maximum WAL that is kept for a disconnected standby.
       postgresql_archive_command:
         type: str
         default: ""
@@ -226,7 +226,7 @@ argument_specs:
       postgresql_extra_parameters:
         type: dict
         default: {}
-        description: Parameters that win over C(postgresql_parameters).
+        description: Parameters that override C(postgresql_parameters).
       postgresql_parameters:
         type: dict
         default:
@@ -292,10 +292,10 @@ argument_specs:
             type: str
             required: true
             no_log: true
-            description: Password. With "" it owns databases, and others log in to act as it.
+            description: Password. With "" the role cannot log in; it owns databases, and other roles act as it.
           acts_as:
             type: str
-            description: Role of this list that it takes the place of in each session, so that what it makes belongs to that one.
+            description: Another role of this list that every session switches to, so that the other role owns all created objects.
           databases:
             type: list
             elements: str
@@ -343,23 +343,23 @@ argument_specs:
       postgresql_wait_seconds:
         type: int
         default: 300
-        description: How long to wait for the cluster before giving up. The time in which a new member copies the database does not count.
+        description: Seconds to wait for the cluster before failing, excluding the time in which a new member clones the database.
       postgresql_successor:
         type: str
         default: ""
-        description: Member that a leader hands over to. Empty takes the synchronous standby.
+        description: Switchover candidate. Empty selects the synchronous standby.
       postgresql_before_hand_over:
         type: str
         default: ""
-        description: File of tasks that run right before a leader hands over, to let its clients wait for example. Empty runs none.
+        description: Task file that runs right before a switchover, for example to queue client requests. Empty means none.
       postgresql_after_hand_over:
         type: str
         default: ""
-        description: File of tasks that run once another leads, and also when the hand-over failed. Empty runs none.
+        description: Task file that runs after a switchover, even a failed one. Empty means none.
       postgresql_behind_bytes:
         type: int
         default: 16777216
-        description: For the entry C(await), how far a member may be behind its leader. One segment of the log, 16 MiB.
+        description: Maximum replication lag in bytes for the entry point C(await). The default is one WAL segment, 16 MiB.
 
       postgresql_no_log:
         type: bool
@@ -367,36 +367,36 @@ argument_specs:
         description: Hide tasks that handle passwords.
 
   restart:
-    short_description: Restart this member; a primary hands over first.
+    short_description: Restart this member; a primary switches over first.
     options: *options
 
   await:
-    short_description: Wait until this member leads or streams and none is behind.
+    short_description: Wait until this member is the leader or streaming, and no member lags.
     options: *options
 
   hand_over:
-    short_description: Let another member lead, where this one does.
+    short_description: Switch over to another member if this one is the leader.
     options: *options
 
   locate:
-    short_description: Group the member by whether it leads, in postgresql_leader_true or postgresql_leader_false.
+    short_description: Add the member to the group postgresql_leader_true or postgresql_leader_false.
     options: *options
 
   reload:
-    short_description: Read certificates anew.
+    short_description: Reload Patroni's configuration and certificates.
     options: *options
 
   retire:
-    short_description: End the logins that take the place of a role but are in postgresql_roles no more.
+    short_description: Disable logins that act as a role but are no longer in postgresql_roles.
     options: *options
 
   spare:
-    short_description: Make an empty database beside the one in use, on the primary.
+    short_description: Create an empty spare database beside the live one, on the primary.
     options:
       postgresql_spare_database:
         type: dict
         required: true
-        description: The database to make, anew if it is there with this very comment; with another comment it is refused.
+        description: The database to create. An existing one is recreated if it has the same comment; otherwise the role fails.
         options:
           name:
             type: str
@@ -409,10 +409,10 @@ argument_specs:
           comment:
             type: str
             required: true
-            description: What marks it as not in use yet.
+            description: Comment that marks the database as not yet in use.
 
   exchange:
-    short_description: Let two databases change places, on the primary, while nobody uses them.
+    short_description: Swap two databases on the primary while their clients are stopped.
     options: &exchange
       postgresql_exchange:
         type: dict
@@ -422,16 +422,16 @@ argument_specs:
           name:
             type: str
             required: true
-            description: Name of the database in use, and then of the one that takes its place.
+            description: Name of the live database, which the replacement takes over.
           new:
             type: str
             required: true
-            description: Database that takes its place.
+            description: Current name of the replacement database.
           aside:
             type: str
             required: true
-            description: Name that the database in use gets.
+            description: New name for the database that is replaced.
 
   exchangeable:
-    short_description: Refuse an exchange of two databases that would fail; changes nothing.
+    short_description: Check that two databases can be swapped; changes nothing.
     options: *exchange

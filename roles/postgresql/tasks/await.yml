@@ -1,10 +1,10 @@
 ---
-# After a restart, or a boot: with no other member out of step the next one may be taken out.
-- name: Wait until this member leads or streams, with a synchronous standby in the cluster
+# Run after a restart or reboot. The next member may be stopped only when all members have caught up.
+- name: Wait until this PostgreSQL member is ready and the cluster has a synchronous standby
   ansible.builtin.import_tasks: wait.yml
 
-# Patroni says "unknown" of a member whose place it has not read yet.
-- name: Wait until no member is behind
+# Patroni reports "unknown" for a member whose WAL position it has not read yet.
+- name: Wait until no PostgreSQL member lags
   ansible.builtin.uri:
     url: "{{ __postgresql_rest_url }}/cluster"
     ca_path: "{{ postgresql_tls_ca_file }}"

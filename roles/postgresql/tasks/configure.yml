@@ -7,7 +7,7 @@
     group: root
     mode: "0755"
 
-- name: Install the helpers of Patroni
+- name: Install the Patroni helper scripts
   ansible.builtin.copy:
     src: "{{ item }}"
     dest: "/usr/local/lib/langflow-ha/{{ item }}"
@@ -16,7 +16,7 @@
     mode: "0755"
   loop: [patroni-etcd-order, patroni-check-config, patroni-clock-step, patroni-stuck-standby]
 
-- name: Import the place of the data directory
+- name: Prepare the parent of a custom PostgreSQL data directory
   ansible.builtin.import_tasks: place.yml
   when: __postgresql_elsewhere | length > 0
 
@@ -39,7 +39,7 @@
   diff: "{{ not postgresql_no_log }}"
   no_log: "{{ postgresql_no_log }}"
 
-- name: List the members of etcd for a start at which this node's own does not answer
+- name: Write Patroni's fallback list of etcd members
   ansible.builtin.copy:
     content: "{{ __postgresql_etcd_hosts | join('\n') }}\n"
     dest: /etc/patroni/etcd-members
@@ -57,7 +57,7 @@
   diff: "{{ not postgresql_no_log }}"
   no_log: "{{ postgresql_no_log }}"
 
-- name: Create the directory where patronictl looks
+- name: Create root's patronictl configuration directory
   ansible.builtin.file:
     path: /root/.config/patroni
     state: directory
@@ -65,13 +65,13 @@
     group: root
     mode: "0700"
 
-- name: Let patronictl just work for root
+- name: Link the patronictl configuration for root
   ansible.builtin.file:
     src: /etc/patroni/patronictl.yaml
     path: /root/.config/patroni/patronictl.yaml
     state: link
 
-- name: Create the directory for the unit's drop-in
+- name: Create the Patroni drop-in directory
   ansible.builtin.file:
     path: /etc/systemd/system/patroni.service.d
     state: directory
@@ -79,7 +79,7 @@
     group: root
     mode: "0755"
 
-- name: Write the unit's drop-in
+- name: Write the Patroni unit drop-in
   ansible.builtin.template:
     src: unit.conf.j2
     dest: /etc/systemd/system/patroni.service.d/langflow-ha.conf

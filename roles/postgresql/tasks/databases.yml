@@ -1,5 +1,5 @@
 ---
-- name: Find the primary
+- name: Find the PostgreSQL primary
   ansible.builtin.import_tasks: primary.yml
 
 - name: Create roles and databases on the primary

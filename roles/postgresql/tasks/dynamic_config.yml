@@ -1,5 +1,5 @@
 ---
-- name: Compare the cluster's configuration with the wanted one and change the difference
+- name: Update Patroni's dynamic configuration
   patroni_dynamic_config:
     urls: "{{ __postgresql_member_urls }}"
     config: "{{ postgresql_dynamic_config }}"
@@ -11,8 +11,8 @@
   register: __postgresql_change
   run_once: true
 
-# Each member notices a change in its next loop only.
-- name: Wait until this member has seen the change
+# Each member notices a change only in its next HA loop.
+- name: Wait until this Patroni member has seen the configuration change
   ansible.builtin.uri:
     url: "{{ __postgresql_rest_url }}/patroni"
     ca_path: "{{ postgresql_tls_ca_file }}"
@@ -21,14 +21,14 @@
   until: __postgresql_member.json is defined and __postgresql_member.json.pending_restart | default(false)
   retries: "{{ postgresql_patroni_loop_wait + 3 }}"
   delay: 1
-  # A change that needs no restart never shows here: the wait is the point, not its outcome.
+  # A change that needs no restart never meets the condition, so a timeout is no failure.
   failed_when: false
   when:
     - not ansible_check_mode
     - __postgresql_change is changed
     - __postgresql_change.parameters | length > 0
 
-- name: Ask this member whether it needs a restart
+- name: Check whether this Patroni member has a pending restart
   ansible.builtin.uri:
     url: "{{ __postgresql_rest_url }}/patroni"
     ca_path: "{{ postgresql_tls_ca_file }}"
@@ -37,14 +37,14 @@
   check_mode: false
   failed_when: false
 
-- name: Mark this member for a restart
+- name: Mark this PostgreSQL member for a restart
   ansible.builtin.group_by:
     key: restart_postgresql
-  # A member that still waits for its restart is no change of this run.
+  # A pending restart does not count as a change of this run.
   changed_when: false
   when: __postgresql_waiting | list | difference(__postgresql_lowered) | length > 0
 
-- name: Say what has to be lowered by hand
+- name: Report lowered PostgreSQL parameters that need a manual restart
   ansible.builtin.debug:
     msg: >-
       {{ __postgresql_lowered | join(', ') }} keeps its higher value on {{ postgresql_node_name }} until the primary has restarted without handing

@@ -1,10 +1,10 @@
 ---
-# Two renames in one transaction: whoever connects finds the old database or the new one under the name, and never none.
-- name: Find the primary
+# Both renames are in one transaction, so the name always refers to either the old or the new database.
+- name: Find the PostgreSQL primary
   ansible.builtin.import_tasks: primary.yml
 
-# A database is renamed only while nobody is connected to it; its users are stopped, so what is left are stragglers.
-- name: Let two databases change places
+# A database with open connections cannot be renamed. Its clients are stopped, so any remaining sessions can be terminated.
+- name: Swap the live database with the replacement
   community.postgresql.postgresql_query:
     query: |-
       SELECT pg_terminate_backend(pid) FROM pg_stat_activity

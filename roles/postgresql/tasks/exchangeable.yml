@@ -1,9 +1,9 @@
 ---
-# To be asked before what uses the database is stopped: an exchange that fails later leaves it stopped.
-- name: Find the primary
+# Run before the database's clients are stopped: a swap that fails later would leave them stopped.
+- name: Find the PostgreSQL primary
   ansible.builtin.import_tasks: primary.yml
 
-- name: See whether two databases could change places
+- name: Check that the two databases can be swapped
   when: __postgresql_is_primary
   block:
     - name: Read the names of all databases
@@ -17,7 +17,7 @@
       register: __postgresql_there
       check_mode: false
 
-    - name: Refuse an exchange that would fail
+    - name: Check that the replacement database exists and the name for the old database is free
       ansible.builtin.assert:
         that:
           - postgresql_exchange.new in __postgresql_names

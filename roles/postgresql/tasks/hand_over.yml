@@ -1,32 +1,32 @@
 ---
-# A leader gives way to its synchronous standby, or to the one that is named: postgresql_successor. Others are left alone, also sick ones.
-- name: Read this member's role
+# Switches over from the leader to postgresql_successor or the synchronous standby. Does nothing on other members, even unhealthy ones.
+- name: Read this PostgreSQL member's role
   ansible.builtin.import_tasks: role.yml
 
-- name: Hand over
+- name: Move the PostgreSQL leader role off this member
   when:
     - __postgresql_leads
     - not ansible_check_mode
   block:
-    - name: Wait until the cluster is whole
+    - name: Wait until the PostgreSQL cluster is healthy
       ansible.builtin.include_tasks: wait.yml
 
-    - name: Let another lead, where there is one
+    - name: Switch over if the PostgreSQL cluster has another member
       when: __postgresql_cluster.json.members | length > 1
       block:
-        # Not the inventory's: it may have been rotated since the last run.
+        # The inventory's password may have been rotated since the last run, so use the node's.
         - name: Read the password of Patroni's API
           ansible.builtin.slurp:
             src: /etc/patroni/patronictl.yaml
           register: __postgresql_ctl
           no_log: "{{ postgresql_no_log }}"
 
-        - name: Do what comes before it
+        - name: Run the pre-switchover tasks
           ansible.builtin.include_tasks: "{{ postgresql_before_hand_over }}"
           when: postgresql_before_hand_over | length > 0
 
-        # Not by patronictl: on a busy node its start alone took a third of the time that clients are made to wait.
-        - name: Hand over to the synchronous standby
+        # Uses the REST API, because patronictl's slow start on a busy node would lengthen the wait for clients.
+        - name: Request the switchover from Patroni
           ansible.builtin.uri:
             url: "{{ __postgresql_rest_url }}/switchover"
             method: POST
@@ -43,15 +43,15 @@
             client_cert: "{{ postgresql_tls_certificate_file }}"
             client_key: "{{ postgresql_tls_key_file }}"
             return_content: true
-            # Patroni itself waits for the new leader for 20 s at least.
+            # Patroni itself waits at least 20 s for the new leader.
             timeout: 90
           vars:
             login: "{{ (__postgresql_ctl.content | b64decode | from_yaml).restapi.authentication }}"
           changed_when: true
       always:
-        - name: Do what comes after it
+        - name: Run the post-switchover tasks
           ansible.builtin.include_tasks: "{{ postgresql_after_hand_over }}"
           when: postgresql_after_hand_over | length > 0
 
-    - name: Wait until the member streams from the new leader
+    - name: Wait until this PostgreSQL member streams from the new leader
       ansible.builtin.include_tasks: wait.yml

@@ -1,5 +1,5 @@
 ---
-- name: Refuse settings that cannot work
+- name: Validate the PostgreSQL settings
   ansible.builtin.assert:
     that: item.that
     fail_msg: "{{ item.message }}"
@@ -29,8 +29,8 @@
     mode: "0755"
   register: __postgresql_defaults_directory
 
-# Before the package: it would create and start a cluster "main" on our port.
-- name: Keep the package from creating a cluster
+# Must precede the package, which would create and start a cluster "main" on the same port.
+- name: Stop the PostgreSQL package from creating a default cluster
   ansible.builtin.copy:
     dest: /etc/postgresql-common/createcluster.d/langflow-ha.conf
     content: "create_main_cluster = false\n"
@@ -40,10 +40,10 @@
   # In check mode the directory above may not be there yet.
   when: not ansible_check_mode or __postgresql_defaults_directory is not changed
 
-- name: Give its user the number that it has on the other members
+- name: Create the postgres user with the same UID as on the other members
   ansible.builtin.import_tasks: user.yml
 
-- name: Install PostgreSQL and Patroni without starting them
+- name: Install PostgreSQL and Patroni without starting the services
   ansible.builtin.apt:
     name: "{{ postgresql_packages }}"
     state: present
@@ -54,13 +54,13 @@
     lock_timeout: 600
   when: postgresql_packages is not subset(ansible_facts['packages'] | default({}))
 
-- name: See whether Patroni is installed
+- name: Check whether Patroni is installed
   ansible.builtin.stat:
     path: /usr/lib/systemd/system/patroni.service
   register: __postgresql_unit
   when: ansible_check_mode
 
-- name: See whether Patroni was running already
+- name: Check whether Patroni is already running
   ansible.builtin.command:
     cmd: systemctl status patroni.service
   register: __postgresql_active

@@ -1,9 +1,9 @@
 ---
-- name: Install the packages
+- name: Install PostgreSQL and Patroni
   ansible.builtin.import_tasks: install.yml
 
-# A running cluster learns new passwords before its members use them.
-- name: Bring roles and databases of a running cluster up to date
+# A running cluster must have the new passwords before its members use them.
+- name: Update the roles and databases of a running PostgreSQL cluster
   ansible.builtin.include_tasks: databases.yml
   when: __postgresql_active.rc == 0
 
@@ -11,8 +11,8 @@
   ansible.builtin.import_tasks: configure.yml
   when: not ansible_check_mode or __postgresql_unit.stat.exists
 
-# Whether or not anything changed: no file tells that a run was cut off before it.
-- name: Let a running Patroni read it
+# Reload even without a change: an interrupted run may have written the files without reloading.
+- name: Reload the configuration of a running Patroni
   ansible.builtin.import_tasks: reload.yml
   when: __postgresql_active.rc == 0
 
@@ -20,19 +20,19 @@
   ansible.builtin.import_tasks: service.yml
   when: not ansible_check_mode or __postgresql_unit.stat.exists
 
-- name: Restart Patroni where it does not mend itself
+- name: Install the Patroni recovery timers
   ansible.builtin.import_tasks: watch.yml
   when: not ansible_check_mode or __postgresql_unit.stat.exists
 
-- name: Bring the cluster's own configuration up to date
+- name: Apply Patroni's dynamic configuration
   ansible.builtin.import_tasks: dynamic_config.yml
   when: not ansible_check_mode or __postgresql_unit.stat.exists
 
-- name: Create roles and databases of a new cluster
+- name: Create the roles and databases of a new PostgreSQL cluster
   ansible.builtin.include_tasks: databases.yml
   when: __postgresql_active.rc != 0 and (not ansible_check_mode or __postgresql_unit.stat.exists)
 
-- name: Look for a unit that no restart has followed
+- name: Check for a pending Patroni restart
   ansible.builtin.import_role:
     name: unread
   vars:

@@ -1,6 +1,6 @@
 ---
-# Patroni makes them with a new cluster and never touches them again. Open connections go on with the password that they began with.
-- name: Give the cluster's own users their passwords
+# Patroni creates these users at bootstrap and never updates them. Open connections survive a password change.
+- name: Set the passwords of the PostgreSQL superuser, replication and rewind users
   community.postgresql.postgresql_user:
     name: "{{ item.name }}"
     password: "{{ item.password }}"
@@ -15,8 +15,8 @@
     label: "{{ item.name }}"
   no_log: "{{ postgresql_no_log }}"
 
-# One without a password of its own only owns: who may log in is none of its business here.
-- name: Create the roles
+# A role without a password only owns objects, and its LOGIN attribute is left unchanged here.
+- name: Create the PostgreSQL roles
   community.postgresql.postgresql_user:
     name: "{{ item.name }}"
     password: "{{ item.password or omit }}"
@@ -33,7 +33,7 @@
     label: "{{ item.name }}"
   no_log: "{{ postgresql_no_log }}"
 
-- name: Let roles act as others
+- name: Grant the PostgreSQL role memberships for acts_as
   community.postgresql.postgresql_membership:
     groups: ["{{ item.acts_as }}"]
     target_roles: ["{{ item.name }}"]
@@ -49,7 +49,7 @@
   # In check mode the role may not be there yet.
   when: not ansible_check_mode
 
-- name: Create the databases
+- name: Create the PostgreSQL databases
   community.postgresql.postgresql_db:
     name: "{{ item.name }}"
     owner: "{{ item.owner }}"
@@ -63,10 +63,10 @@
   loop_control:
     label: "{{ item.name }}"
 
-# pgvector is not a trusted extension: the database's owner may not create it. So this is the one place where the superuser works in an
-# application's database. Functions and operators that the owner left there are not found: names are looked up in the catalogue alone,
-# whatever search_path the owner gave the database.
-- name: Create the extensions
+# pgvector is not a trusted extension, so the database's owner cannot create it. This is the only place where the superuser works in an
+# application's database. search_path is forced to pg_catalog, whatever the owner has set, so that the superuser never runs functions
+# or operators that the owner created.
+- name: Create the PostgreSQL extensions
   community.postgresql.postgresql_ext:
     name: "{{ item.1 }}"
     schema: public

@@ -1,11 +1,11 @@
 ---
-- name: Look at the directory around the data directory
+- name: Inspect the parent of the PostgreSQL data directory
   ansible.builtin.stat:
     path: "{{ __postgresql_elsewhere }}"
   register: __postgresql_place
 
-# It is not taken from whoever has it: that may be the system.
-- name: Refuse a directory that is not the database's
+# The owner of an existing directory is never changed, because it may be a system directory.
+- name: Check that postgres owns the parent of the data directory
   ansible.builtin.assert:
     that: not __postgresql_place.stat.exists or __postgresql_place.stat.pw_name == 'postgres'
     fail_msg: >-
@@ -14,7 +14,7 @@
       {{ __postgresql_elsewhere | regex_replace('/$', '') }}/postgresql/{{ postgresql_scope }}.
     quiet: true
 
-- name: Create it
+- name: Create the parent of the PostgreSQL data directory
   ansible.builtin.file:
     path: "{{ __postgresql_elsewhere }}"
     state: directory

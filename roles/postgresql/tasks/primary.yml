@@ -1,5 +1,5 @@
 ---
-- name: Ask every member whether it is the primary
+- name: Query every Patroni member for the primary role
   ansible.builtin.uri:
     url: "{{ item }}/primary"
     ca_path: "{{ postgresql_tls_ca_file }}"

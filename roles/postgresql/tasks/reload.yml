@@ -1,9 +1,9 @@
 ---
-# Patroni reads its settings and the certificate of its REST API anew, and lets PostgreSQL do the same; connections stay. What needs a
-# restart it marks as pending, which dynamic_config.yml finds.
+# Patroni rereads its settings and its REST API certificate, and reloads PostgreSQL. Connections stay open. Settings that need a
+# restart are marked as pending, which dynamic_config.yml detects.
 - name: Reload Patroni
   ansible.builtin.systemd_service:
     name: patroni.service
     state: reloaded
-  # Of files that are as they were it changes nothing.
+  # A reload with unchanged files changes nothing.
   changed_when: false

@@ -1,10 +1,10 @@
 ---
-# For a play with serial: 1. Nobody is restarted while another member is missing.
-- name: Wait until the cluster is whole
+# For a play with serial: 1. No member is restarted until the cluster can fail over.
+- name: Wait until the PostgreSQL cluster is healthy
   ansible.builtin.include_tasks: wait.yml
   when: not ansible_check_mode
 
-- name: Hand over, where this member leads
+- name: Switch over if this PostgreSQL member is the leader
   ansible.builtin.include_tasks: hand_over.yml
 
 # The unit writes this file each time it starts.
@@ -13,13 +13,13 @@
     path: /run/patroni/etcd.env
   register: __postgresql_started
 
-- name: Read when the unit was changed
+- name: Read when the Patroni unit was changed
   ansible.builtin.stat:
     path: /etc/systemd/system/patroni.service.d/langflow-ha.conf
   register: __postgresql_dropin
 
-# When only PostgreSQL's own restart is pending, Patroni does it and keeps running. Anything else means that Patroni must
-# start anew, and it takes PostgreSQL with it.
+# If only a PostgreSQL restart is pending, Patroni performs it and keeps running. In every other case Patroni
+# itself is restarted, which also restarts PostgreSQL.
 - name: Restart PostgreSQL under Patroni
   ansible.builtin.command:
     argv: [patronictl, -c, /etc/patroni/patronictl.yaml, restart, "{{ postgresql_scope }}", "{{ postgresql_node_name }}", --force]
@@ -37,6 +37,6 @@
   when: >-
     __postgresql_unit_is_newer or ansible_check_mode or not (__postgresql_member.json.pending_restart | default(false))
 
-- name: Wait until the cluster is whole again
+- name: Wait until the PostgreSQL cluster is healthy again
   ansible.builtin.include_tasks: wait.yml
   when: not ansible_check_mode

@@ -1,14 +1,14 @@
 ---
-# For a play after every client has the new login. Roles stay, without a password: the next change takes them up again.
-- name: Find the primary
+# Run after every client has the new login. The previous roles remain without a password, for reuse by the next rotation.
+- name: Find the PostgreSQL primary
   ansible.builtin.import_tasks: primary.yml
 
-- name: Retire what nobody may log in with any more
+- name: Revoke the previous PostgreSQL logins
   when: __postgresql_is_primary
   become: true
   become_user: postgres
   block:
-    - name: Read who could log in to act as a role, and is not meant to
+    - name: Find PostgreSQL logins that are no longer configured
       community.postgresql.postgresql_query:
         query: >-
           SELECT DISTINCT login.rolname AS name FROM pg_roles login, pg_roles owner
@@ -21,7 +21,7 @@
       register: __postgresql_former
       check_mode: false
 
-    - name: End their logins
+    - name: Disable the previous PostgreSQL logins
       community.postgresql.postgresql_query:
         query: 'ALTER ROLE "{{ item.name }}" NOLOGIN PASSWORD NULL'
         login_unix_socket: /var/run/postgresql
@@ -31,8 +31,8 @@
       loop_control:
         label: "{{ item.name }}"
 
-    # A session outlives its password; whoever still has one here has not changed over.
-    - name: End their sessions
+    # Sessions survive the removal of a password. Any that remain belong to clients that did not switch to the new login.
+    - name: Terminate the sessions of the previous PostgreSQL logins
       community.postgresql.postgresql_query:
         query: SELECT count(pg_terminate_backend(pid)) AS ended FROM pg_stat_activity WHERE usename = %s
         positional_args: ["{{ item.name }}"]

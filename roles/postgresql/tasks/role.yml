@@ -1,7 +1,7 @@
 ---
-# For __postgresql_leads. A member that does not answer leads nobody; but Patroni is silent for a moment also while it restarts,
-# beside a PostgreSQL that goes on leading.
-- name: Ask this member for its role
+# For __postgresql_leads. A member that does not respond counts as a non-leader. The retries cover a Patroni restart,
+# during which PostgreSQL can remain the primary.
+- name: Query Patroni for this member's role
   ansible.builtin.uri:
     url: "{{ __postgresql_rest_url }}/patroni"
     ca_path: "{{ postgresql_tls_ca_file }}"

@@ -1,12 +1,12 @@
 ---
-- name: Start Patroni
+- name: Start and enable Patroni
   systemd_service:
     name: patroni.service
     state: started
     enabled: true
     daemon_reload: true
 
-# Which member founds the cluster is Patroni's own race.
-- name: Wait until this member leads or streams
+# Patroni's leader race decides which member bootstraps the cluster.
+- name: Wait until this PostgreSQL member is the leader or streaming
   ansible.builtin.include_tasks: wait.yml
   when: not ansible_check_mode

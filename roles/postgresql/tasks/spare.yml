@@ -1,15 +1,15 @@
 ---
-# An empty database beside the one in use, for the owner of that. What it holds is thrown away where a comment says that
-# an unfinished work made it; whoever calls has looked at that before.
-- name: Find the primary
+# Creates an empty database beside the live one, with the same owner. An existing database is dropped if its comment marks it
+# as left over from an unfinished operation. The caller must check beforehand that this is safe.
+- name: Find the PostgreSQL primary
   ansible.builtin.import_tasks: primary.yml
 
-- name: Make the database anew
+- name: Recreate the spare database
   when: __postgresql_is_primary and not ansible_check_mode
   become: true
   become_user: postgres
   block:
-    - name: Read whose it is
+    - name: Read the comment of the spare database
       community.postgresql.postgresql_query:
         query: SELECT shobj_description(oid, 'pg_database') AS comment FROM pg_database WHERE datname = %s
         positional_args: ["{{ postgresql_spare_database.name }}"]
@@ -18,7 +18,7 @@
         login_user: "{{ postgresql_superuser_name }}"
       register: __postgresql_spare
 
-    - name: Refuse to drop what is somebody's
+    - name: Refuse to drop a database that is not marked as spare
       ansible.builtin.assert:
         that: __postgresql_spare.query_result | selectattr('comment', 'ne', postgresql_spare_database.comment) | length == 0
         fail_msg: >-
@@ -26,7 +26,7 @@
           "{{ postgresql_spare_database.comment }}": rename or drop it first.
         quiet: true
 
-    - name: Drop the one of the last attempt
+    - name: Drop the spare database of the previous attempt
       community.postgresql.postgresql_db:
         name: "{{ postgresql_spare_database.name }}"
         state: absent
@@ -34,7 +34,7 @@
         login_unix_socket: /var/run/postgresql
         login_user: "{{ postgresql_superuser_name }}"
 
-    - name: Create it
+    - name: Create the spare database
       community.postgresql.postgresql_db:
         name: "{{ postgresql_spare_database.name }}"
         owner: "{{ postgresql_spare_database.owner }}"

@@ -1,11 +1,11 @@
 ---
-# The package would take the next free number, which depends on what else the node has. A directory that members share, as for backups,
-# knows its owner by the number alone.
-- name: Read the users
+# The package would take the next free UID, which can differ between nodes. A directory that members share, as for backups,
+# identifies its owner only by UID.
+- name: Read the node's user accounts
   ansible.builtin.getent:
     database: passwd
 
-- name: Create the database's user before the package does
+- name: Create the postgres user before installing the package
   ansible.builtin.user:
     name: postgres
     uid: "{{ [__postgresql_member_uids, postgresql_user_id | string] | flatten | reject('in', __postgresql_taken_uids) | first | default(omit) }}"

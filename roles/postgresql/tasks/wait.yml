@@ -1,6 +1,6 @@
 ---
-# How long a new member copies the database follows from its size; postgresql_wait_seconds is for everything else.
-- name: Wait until the member runs, or copies the database
+# The time to clone depends on the database's size, so postgresql_wait_seconds applies only to the other waits.
+- name: Wait until this PostgreSQL member is running or cloning the database
   ansible.builtin.uri: &member
     url: "{{ __postgresql_rest_url }}/patroni"
     ca_path: "{{ postgresql_tls_ca_file }}"
@@ -10,7 +10,7 @@
   retries: "{{ __postgresql_tries }}"
   delay: 2
 
-- name: Wait until it has copied the database
+- name: Wait until this PostgreSQL member has cloned the database
   ansible.builtin.uri: *member
   register: __postgresql_copy
   until: (__postgresql_copy.json | default({})).state | default('creating replica') != 'creating replica'
@@ -18,7 +18,7 @@
   delay: 10
   when: __postgresql_copy.json.state == 'creating replica'
 
-- name: Wait until the member leads or streams
+- name: Wait until this PostgreSQL member is the leader or streaming
   ansible.builtin.uri: *member
   register: __postgresql_member
   until: >-
@@ -28,8 +28,8 @@
   retries: "{{ __postgresql_tries }}"
   delay: 2
 
-# A cluster whose synchronous standby is not chosen yet cannot fail over. A member that is alone has none to wait for.
-- name: Wait until the cluster has a leader and a synchronous standby
+# A cluster cannot fail over until it has a synchronous standby. A single-member cluster has none to wait for.
+- name: Wait until the PostgreSQL cluster has a leader and a synchronous standby
   ansible.builtin.uri:
     url: "{{ __postgresql_rest_url }}/cluster"
     ca_path: "{{ postgresql_tls_ca_file }}"

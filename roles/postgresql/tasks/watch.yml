@@ -1,6 +1,6 @@
 ---
-# What Patroni does not mend by itself; why, is told in the scripts.
-- name: Write what looks after Patroni
+# These timers restart Patroni in cases where it does not recover by itself. The scripts explain why.
+- name: Write the Patroni recovery units
   ansible.builtin.template:
     src: "{{ item }}.j2"
     dest: "/etc/systemd/system/{{ item }}"
@@ -14,7 +14,7 @@
     - langflow-ha-stuck-standby.timer
   register: __postgresql_watch_units
 
-- name: Look whenever the clock is set, and for a standby that starts for ever
+- name: Start the Patroni recovery timers for clock steps and stuck standbys
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     state: started

@@ -9,8 +9,8 @@ __postgresql_member_urls: >-
   {%- endfor -%}
   {{ urls }}
 __postgresql_bin_dir: "/usr/lib/postgresql/{{ postgresql_version }}/bin"
-# Where the data directory is, and copies of it: Patroni sets a broken one aside, a restore builds the new one. Empty below the
-# directory that Debian's package has made for all of this.
+# Parent of the data directory, which also holds its copies: Patroni moves a broken one aside, and a restore builds a new one.
+# Empty if the data is below /var/lib/postgresql, which Debian's package creates.
 __postgresql_elsewhere: >-
   {{ '' if postgresql_data_dir.startswith('/var/lib/postgresql/') else postgresql_data_dir | dirname }}
 __postgresql_own_users:
@@ -19,16 +19,16 @@ __postgresql_own_users:
   - {name: "{{ postgresql_rewind_name }}", password: "{{ postgresql_rewind_password }}"}
 __postgresql_owners: "{{ postgresql_roles | rejectattr('acts_as', 'defined') | map(attribute='name') | list }}"
 __postgresql_logins: "{{ postgresql_roles | selectattr('password') | map(attribute='name') | list }}"
-# A statement with a password stays out of the server's log also when it is slow or fails.
+# Keeps statements with passwords out of the server log, even when they are slow or fail.
 __postgresql_quietly:
   PGOPTIONS: >-
     -c password_encryption=scram-sha-256 -c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic
 __postgresql_tries: "{{ postgresql_wait_seconds | int // 2 }}"
-# Of the answer that role.yml registers.
+# From the response that role.yml registers.
 __postgresql_leads: "{{ (__postgresql_role.json | default({})).role | default('') in ['primary', 'master'] }}"
-# Of the answer that dynamic_config.yml registers: what waits for a restart, by parameter.
+# From the response that dynamic_config.yml registers: the parameters with a pending restart.
 __postgresql_waiting: "{{ (__postgresql_member.json | default({})).pending_restart_reason | default({}) }}"
-# A standby starts with no less of these than its leader has, and whoever leads gives way before its restart: none in turns lowers them.
+# A standby cannot start with lower values than its leader, and the leader switches over before it restarts. A rolling restart cannot lower these.
 __postgresql_lowered: >-
   {%- set lowered = [] -%}
   {%- for name in ['max_connections', 'max_locks_per_transaction', 'max_prepared_transactions', 'max_wal_senders', 'max_worker_processes']
@@ -44,7 +44,7 @@ __postgresql_own_etcd: >-
 __postgresql_etcd_hosts: >-
   {{ __postgresql_own_etcd
      + (postgresql_etcd_hosts | reject('match', '^' ~ (__postgresql_host | regex_escape) ~ ':') | list) }}
-# Of the answers that primary.yml registers.
+# From the responses that primary.yml registers.
 __postgresql_is_primary: >-
   {{ (__postgresql_answers.results | selectattr('status', 'defined') | selectattr('status', 'eq', 200)
       | map(attribute='item') | list) == [__postgresql_rest_url] }}
