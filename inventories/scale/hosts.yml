@@ -1,9 +1,9 @@
 ---
-# Every tier on machines of its own, to be sized and grown one by one.
+# Every tier has dedicated nodes, so that each can be sized and scaled separately.
 #
 # Replace each CHANGE_ME by the machine's own IP address. Optional beside ansible_host, per host:
 #   cluster_address    the address for traffic between the nodes, if it is not ansible_host
-#   vip_interface      the interface for the virtual address, if it is not the one with the cluster address
+#   vip_interface      the interface for the virtual IP (VIP), if it is not the one with the cluster address
 #   vip_base_priority  101 to 214, less than 40 apart; by default the first balancer has 200, the second 185
 all:
   vars:
@@ -25,7 +25,7 @@ all:
           ansible_host: CHANGE_ME  # e.g. 198.18.10.32
         l3:
           ansible_host: CHANGE_ME  # e.g. 198.18.10.33
-        # Database, its voters and the queue.
+        # PostgreSQL, etcd and Valkey.
         d1:
           ansible_host: CHANGE_ME  # e.g. 198.18.10.41
         d2:
@@ -42,7 +42,7 @@ all:
         s4:
           ansible_host: CHANGE_ME  # e.g. 198.18.10.54
 
-    # Hold the virtual address and balance; two or more.
+    # Load balancers (HAProxy and Keepalived), which share the VIP; two or more.
     balancer:
       hosts:
         b1:
@@ -55,29 +55,29 @@ all:
         l2:
         l3:
 
-    # Vote on who is primary; three or five, never an even number.
+    # The quorum that elects the PostgreSQL primary; three or five, never an even number.
     etcd:
       hosts:
         d1:
         d2:
         d3:
 
-    # Hold the database; two or more, on Debian 13.
+    # Run the database; two or more, on Debian 13.
     postgresql:
       hosts:
         d1:
         d2:
         d3:
 
-    # Hold the queue and vote on its master; three or five.
+    # Run the queue and elect its master; three or five.
     valkey:
       hosts:
         d1:
         d2:
         d3:
 
-    # Hold the files, erasure coded; three or more, or none with storage_backend s3 or nfs.
-    # Each with a disk of its own, mounted at /var/lib/minio.
+    # Store the files, erasure coded; three or more, or none with storage_backend s3 or nfs.
+    # Each needs a dedicated disk, mounted at /var/lib/minio.
     minio:
       hosts:
         s1:
@@ -85,7 +85,7 @@ all:
         s3:
         s4:
 
-    # Watch all of it, and send alerts (alert_mail_to and others); one, or two that do the same. None: nothing of it is installed.
+    # Collect metrics and send alerts (alert_mail_to and others); one, or two for redundancy. If empty, no monitoring is installed.
     monitoring:
       hosts:
         b1:

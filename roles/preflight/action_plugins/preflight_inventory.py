@@ -1,4 +1,4 @@
-"""Shim: runs langflow_ha.preflight.inventory over the inventory; reaches no node."""
+"""Run the checks of langflow_ha.preflight.inventory without connecting to a node."""
 
 from __future__ import annotations
 

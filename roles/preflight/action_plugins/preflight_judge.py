@@ -1,4 +1,4 @@
-"""Shim: hands what preflight_node observed on all nodes to langflow_ha.preflight.nodes."""
+"""Pass the observations of all nodes to the checks of langflow_ha.preflight.nodes."""
 
 from __future__ import annotations
 
@@ -26,13 +26,13 @@ class ActionModule(ActionBase):  # type: ignore[misc]
     _requires_connection = False
 
     def run(self, tmp: Any = None, task_vars: Any = None) -> dict[str, Any]:
-        """Judge all nodes of the play together."""
+        """Validate all nodes of the play together."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         hosts = [str(host) for host in task_vars["ansible_play_hosts_all"]]
         registered = self._task.args["observed"]
         hostvars = task_vars["hostvars"]
         nodes = {host: from_result(plain(hostvars[host].get(registered, {}))) for host in hosts}
-        # A balancer that --limit leaves out, or one that is about to leave, may rightly answer at the virtual address.
+        # A balancer that --limit excludes, or one that is being removed, may legitimately own the VIP.
         balancers = set(task_vars["groups"].get("balancer", []))
         complete = balancers <= set(hosts) and not self._task.args["leaving"]
         skip = self._task.args.get("skip") or []

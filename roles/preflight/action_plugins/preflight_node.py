@@ -1,4 +1,4 @@
-"""Runs the module of the same name and adds when: the controller's time before and after."""
+"""Run the module of the same name and add the controller's time before and after the run."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ class ActionModule(ActionBase):  # type: ignore[misc]
     _supports_check_mode = True
 
     def run(self, tmp: Any = None, task_vars: Any = None) -> dict[str, Any]:
-        """Observe, between two looks at the controller's clock."""
+        """Observe the node between two readings of the controller's clock."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         node = self._task.args["node"]
         probe = (
@@ -32,8 +32,7 @@ class ActionModule(ActionBase):  # type: ignore[misc]
             "edge_certificates": node["edge_certificates"],
             "authorities": node["authorities"],
         }
-        # The node looks at its clock when the module ends. For the controller that is not before
-        # the start plus the time that the module took, and not after the end.
+        # The node reads its clock when the module ends. In controller time, that moment is between the start plus the module's duration and the end.
         before = time.time()
         outcome = self._execute_module(
             module_name="preflight_node", module_args=arguments, task_vars=task_vars

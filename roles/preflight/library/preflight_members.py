@@ -1,7 +1,7 @@
 #!/usr/bin/python
-"""Ansible module: what this node holds of the cluster's state, and whom it takes for members. Reads only.
+"""Report which cluster data this node stores and which members it knows (read-only Ansible module).
 
-Standard library only. Judging is done on the controller, in langflow_ha.preflight.members.
+Standard library only. langflow_ha.preflight.members validates the result on the controller.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ TIMEOUT_S = 5
 
 
 def assignments(file: Path) -> dict[str, str]:
-    """Return the NAME=value lines of a file for systemd or a shell; a file that is not there has none."""
+    """Return the NAME=value pairs of an environment file, or none if the file is missing."""
     try:
         lines = file.read_text("utf-8").splitlines()
     except OSError:
@@ -33,7 +33,7 @@ def assignments(file: Path) -> dict[str, str]:
 
 
 def cluster(agent: Path) -> dict[str, Any]:
-    """Every node by name, as the health agent knows them: one that only balances, or runs LangFlow, is a member of nothing else."""
+    """Return the node names that the health agent knows, including nodes that belong to no quorum."""
     members = None
     with contextlib.suppress(OSError, ValueError, KeyError):
         members = [member["name"] for member in json.loads(agent.read_text("utf-8"))["members"]]
@@ -41,7 +41,7 @@ def cluster(agent: Path) -> dict[str, Any]:
 
 
 def etcd(environment: Path, data: Path) -> dict[str, Any]:
-    """Members by name, as long as there is a quorum to ask; one that was added and never started has no name."""
+    """Return the etcd member names, if there is a quorum; a member that never started has no name."""
     members = None
     settings = assignments(environment)
     if settings:
@@ -59,7 +59,7 @@ def etcd(environment: Path, data: Path) -> dict[str, Any]:
 
 
 def postgresql(url: str, authority: str, data: Path) -> dict[str, Any]:
-    """Members by name, and the cluster's own; Patroni forgets a member that is gone within its ttl."""
+    """Return Patroni's member names and scope; Patroni drops a dead member within its ttl."""
     members, scope = None, ""
     if url:
         with contextlib.suppress(OSError, ValueError, KeyError):
@@ -71,7 +71,7 @@ def postgresql(url: str, authority: str, data: Path) -> dict[str, Any]:
 
 
 def valkey(files: list[Path]) -> dict[str, Any]:
-    """Members by address, from Sentinel's own file: it needs no password and outlives the daemon."""
+    """Return the member addresses from Sentinel's file, which needs no password and no running daemon."""
     words = []
     for file in files:
         with contextlib.suppress(OSError):
@@ -85,7 +85,7 @@ def valkey(files: list[Path]) -> dict[str, Any]:
 
 
 def minio(environment: Path, wanted: list[str]) -> dict[str, Any]:
-    """Members by address in the order that the drives were laid out in. One without others names no address."""
+    """Return the member addresses in drive layout order; a single-node MinIO lists no address."""
     volumes = assignments(environment).get("MINIO_VOLUMES", "").split()
     drives = list(dict.fromkeys(urlsplit(volume).path for volume in volumes))
     formatted = any(Path(drive, ".minio.sys/format.json").is_file() for drive in drives)
@@ -99,7 +99,7 @@ def minio(environment: Path, wanted: list[str]) -> dict[str, Any]:
 
 
 def main() -> None:
-    """Look and report; changes nothing."""
+    """Report the node's membership data without changing anything."""
     module = AnsibleModule(
         argument_spec={
             "authority": {"type": "path", "required": True},
@@ -115,7 +115,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     given = module.params
-    # A node that is not deployed yet has no authority to trust, and nobody to ask.
+    # A node that is not deployed yet has no CA certificate and no Patroni to query.
     installed = Path(given["authority"]).is_file()
     url = given["patroni_url"] if installed else ""
     module.exit_json(

@@ -1,7 +1,7 @@
 #!/usr/bin/python
 """Ansible module: observe a node for preflight. Reads only; standard library only.
 
-Judging is done on the controller, in langflow_ha.preflight.nodes.
+langflow_ha.preflight.nodes validates the result on the controller.
 """
 
 from __future__ import annotations
@@ -28,12 +28,12 @@ NFS_PORT = 2049
 NEIGHBOUR_DEADLINE = 10.0
 TCP_LISTEN = "0A"
 SYSTEM = ("/", "/var/lib")
-"""What a node cannot do without room in."""
+"""Directories whose file systems must never fill up."""
 ROOM = ("/var/lib", "/opt/langflow")
-"""Where the components keep what they have."""
+"""Directories where the components store their data."""
 LANGFLOW = Path("/opt/langflow/releases")
 X86_64_V2 = ("ssse3", "sse4_1", "sse4_2", "popcnt", "cx16")
-"""What a processor of that level has, by the names of /proc/cpuinfo, and those that hypervisors emulate may lack."""
+"""The /proc/cpuinfo flags of x86-64-v2 that an emulated CPU may lack."""
 OWN_TABLE = ("inet", "langflow_ha")
 AUTHORITIES = Path("/etc/ssl/certs/ca-certificates.crt")
 
@@ -58,20 +58,20 @@ def memory_mb() -> int:
 
 
 def missing_instructions(cpuinfo: str) -> list[str]:
-    """Return what the processor lacks for x86-64-v2."""
+    """Return the x86-64-v2 flags that the CPU lacks."""
     flags = re.search(r"^flags\s*:(.*)", cpuinfo, re.MULTILINE)
     there = flags[1].split() if flags else []
     return [name for name in X86_64_V2 if name not in there]
 
 
 def standing(directory: str) -> Path:
-    """Return the directory, or what it will be made in."""
+    """Return the directory, or its nearest existing parent."""
     path = Path(directory)
     return next(place for place in (path, *path.parents) if place.exists())
 
 
 def disks() -> list[dict[str, Any]]:
-    """Return the file systems that have the components' room, each with its places, its size and free space in MiB."""
+    """Return the file systems of the data directories, each with its directories, size and free space in MiB."""
     found: dict[int, dict[str, Any]] = {}
     for directory in ROOM:
         there = standing(directory)
@@ -143,7 +143,7 @@ def _owners() -> dict[str, tuple[str, str]]:
             name = (process / "comm").read_text("utf-8").strip()
             parts = (process / "cgroup").read_text("utf-8").strip().split("/")
         except OSError:
-            # The process ended meanwhile, or is not ours to look at.
+            # The process has exited, or access to it is denied.
             continue
         unit = next((part for part in reversed(parts) if part.endswith(".service")), "")
         for inode in inodes:
@@ -172,7 +172,7 @@ def listeners() -> list[dict[str, Any]]:
 
 
 def ruleset() -> list[dict[str, Any]]:
-    """Return all tables, chains and rules of the packet filter; nothing where there is no nft, or no filter in the kernel."""
+    """Return all nftables tables, chains and rules, or nothing if nft or kernel support is missing."""
     if not shutil.which("nft"):
         return []
     output = subprocess.run(
@@ -184,15 +184,15 @@ def ruleset() -> list[dict[str, Any]]:
 
 def _refuses_all(rule: list[dict[str, Any]]) -> bool:
     """Tell whether a rule drops or rejects without a condition."""
-    # What iptables wrote in its own way is an "xt" with a name.
+    # An iptables extension appears as an "xt" expression with a name.
     words = {part["xt"]["name"].lower() if "xt" in part else next(iter(part)) for part in rule}
     return bool(words & {"drop", "reject"}) and words <= {"counter", "log", "drop", "reject"}
 
 
 def closed_chains(rules: list[dict[str, Any]]) -> list[str]:
-    """Return the input chains of other programs that let in only what they name.
+    """Return the default-deny input chains of other programs.
 
-    An accept ends its own base chain alone: what the kit's table lets in is dropped there nevertheless.
+    An accept ends only its own base chain, so these chains still drop traffic that the kit's table accepts.
     """
     last = {
         (rule["family"], rule["table"], rule["chain"]): rule["expr"]
@@ -214,10 +214,10 @@ def _neighbour_state(address: str) -> str:
 
 
 def answers(address: str) -> bool:
-    """Tell whether a machine has this address, be it behind a firewall that drops everything.
+    """Tell whether a machine has this address, even behind a firewall that drops everything.
 
     A refused or accepted connection says yes, "no route to host" (no ARP or ND reply) says no. On
-    a time-out the neighbour table decides, once it has made up its mind.
+    a timeout the neighbour table decides, once the entry has reached a final state.
     """
     family = socket.AF_INET6 if ":" in address else socket.AF_INET
     deadline = time.monotonic() + NEIGHBOUR_DEADLINE
@@ -242,9 +242,9 @@ def answers(address: str) -> bool:
 
 
 def share(server: str, directory: str) -> dict[str, Any]:
-    """Look whether the filer can be connected to, and whether the directory is on a mount of its own.
+    """Check whether the NFS server accepts connections and whether the directory is on a separate mount.
 
-    The kernel's table of mounts is read, not the directory: a hung share would hang this module.
+    This reads the kernel's mount table, not the directory, because a hung share would hang the module.
     """
     error = ""
     if server:
@@ -263,13 +263,13 @@ def share(server: str, directory: str) -> dict[str, Any]:
 
 
 def on_system(directories: list[str]) -> list[str]:
-    """Return those that are, or will be, on a file system that the node itself needs."""
+    """Return the directories that are, or will be created, on a system file system."""
     system = {Path(directory).stat().st_dev for directory in SYSTEM}
     return [directory for directory in directories if standing(directory).stat().st_dev in system]
 
 
 def distrust(certificates: list[str], authorities: list[str]) -> str:
-    """Return why the node would not trust a certificate with its chain if it knew these authorities too, "" if it would."""
+    """Return why the node would reject a certificate chain despite these extra CAs, or "" if it would trust it."""
     if not certificates or not AUTHORITIES.exists():
         return ""
     with tempfile.TemporaryDirectory() as directory:
@@ -284,24 +284,24 @@ def distrust(certificates: list[str], authorities: list[str]) -> str:
 
 
 def asked_by_sudo() -> str:
-    """Return the account that logged in here if sudo asks it for a password, "" if not or if it was root."""
+    """Return the login account if sudo asks it for a password, or "" if not or if it is root."""
     account = os.environ.get("SUDO_USER", "")
     if not account:
         return ""
-    # -k: what it was told a moment ago does not count.
+    # -k ignores cached credentials.
     command = ["runuser", "-u", account, "--", "sudo", "-k", "-n", "true"]
     return account if subprocess.run(command, capture_output=True, check=False).returncode else ""
 
 
 def proxied(hosts: list[str]) -> list[str]:
-    """Return those that Python, and so Ansible's modules, ask through a proxy of the login's environment."""
+    """Return the hosts that Python, and so Ansible's modules, would contact through the login environment's proxy."""
     if not {"http", "https"} & getproxies().keys():
         return []
     return [host for host in hosts if not proxy_bypass(host)]
 
 
 def updates_itself() -> bool:
-    """Tell whether unattended-upgrades is there and switched on."""
+    """Tell whether unattended-upgrades is installed and enabled."""
     if not shutil.which("unattended-upgrade"):
         return False
     command = ["apt-config", "shell", "every", "APT::Periodic::Unattended-Upgrade"]

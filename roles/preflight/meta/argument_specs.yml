@@ -1,40 +1,40 @@
 ---
 argument_specs:
   main:
-    short_description: Refuses bad input and unfit nodes before anything is changed
+    short_description: Validates the inventory and the nodes before anything is changed
     options:
       preflight_skip:
         description: >-
-          Checks to leave out, by the name that a finding shows in brackets. For recovery, when for
-          instance a lost member must not stop the repair (`sizes`).
+          Checks to skip, by the name that a finding shows in brackets. Use it for recovery, for example when a lost member must not block the repair
+          (`sizes`).
         type: list
         elements: str
         default: []
       preflight_components:
-        description: What runs on this node (cluster, balancer, langflow, etcd, postgresql, valkey, minio, nfs_server, monitoring).
+        description: Components on this node (cluster, balancer, langflow, etcd, postgresql, valkey, minio, nfs_server, monitoring).
         type: list
         elements: str
         default: []
       preflight_address:
-        description: Address under which the cluster knows this node.
+        description: Cluster address of this node.
         type: str
         default: ""
       preflight_vip_interface:
-        description: Interface for the virtual addresses. Empty means the one that carries `preflight_address`.
+        description: Interface for the VIPs. Empty means the interface that has `preflight_address`.
         type: str
         default: ""
       preflight_vips:
-        description: Virtual addresses with prefix length, IPv4 or IPv6.
+        description: VIPs with prefix length, IPv4 or IPv6.
         type: list
         elements: str
         default: []
       preflight_asked_directly:
-        description: Names and addresses that playbooks ask from this node, and that no proxy may come between.
+        description: Names and addresses that playbooks contact from this node and that must bypass any proxy.
         type: list
         elements: str
         default: []
       preflight_share_server:
-        description: Filer that this node has to reach. Empty for none.
+        description: NFS server that must be reachable from this node. Empty for none.
         type: str
         default: ""
       preflight_share_directory:
@@ -42,7 +42,7 @@ argument_specs:
         type: str
         default: ""
       preflight_own_disks:
-        description: Directories of the object store that must not be on the file system of `/` or `/var/lib`.
+        description: MinIO data directories, which must not be on the file system of `/` or `/var/lib`.
         type: list
         elements: str
         default: []
@@ -52,12 +52,12 @@ argument_specs:
         elements: str
         default: []
       preflight_authorities:
-        description: Certificates in PEM form of authorities that the node will trust besides Debian's.
+        description: CA certificates (PEM) that the node will trust in addition to Debian's.
         type: list
         elements: str
         default: []
       preflight_backup_directory:
-        description: Directory of the backups that this node shares with others, so it has to be mounted. Empty for none.
+        description: Shared backup directory, which must be mounted on this node. Empty for none.
         type: str
         default: ""
       preflight_langflow_version:
@@ -81,23 +81,23 @@ argument_specs:
         elements: str
         default: []
       preflight_site_name:
-        description: Name of the site, which its database was founded under.
+        description: Name of the site, which must match the name that the database was bootstrapped with.
         type: str
         default: langflow
       preflight_members:
-        description: Members that are wanted, each with name and address, by component; `cluster` has all nodes.
+        description: Desired members by component, each with name and address. `cluster` lists all nodes.
         type: dict
         default: {cluster: [], etcd: [], postgresql: [], valkey: [], minio: []}
       preflight_removed:
-        description: Hosts that are to leave or have left, each with name and address.
+        description: Hosts that are to be removed or have been removed, each with name and address.
         type: list
         elements: dict
         default: []
         options:
           name: {type: str, required: true, description: Inventory host name.}
-          address: {type: str, required: true, description: Address that the others know it by.}
+          address: {type: str, required: true, description: Cluster address of the host.}
       preflight_leaving:
-        description: Names of those that are being taken out by this run, and so may still be members.
+        description: Names of the hosts that this run removes. They may still be members.
         type: list
         elements: str
         default: []
@@ -118,7 +118,7 @@ argument_specs:
         type: path
         default: /var/lib/etcd/langflow-ha
       preflight_patroni_url:
-        description: Where Patroni on this node tells its members. Empty for none.
+        description: URL at which this node's Patroni lists the cluster members. Empty for none.
         type: str
         default: ""
       preflight_database_dir:
@@ -126,7 +126,7 @@ argument_specs:
         type: path
         default: /var/lib/postgresql/17/langflow
       preflight_sentinel_files:
-        description: Files that Sentinel keeps what it knows in; those that are not there are left out.
+        description: Sentinel's state files. Missing files are ignored.
         type: list
         elements: path
         default: [/var/lib/valkey/langflow-ha-sentinel.conf, /var/lib/redis/langflow-ha-sentinel.conf]
@@ -135,19 +135,19 @@ argument_specs:
         type: path
         default: /etc/minio/minio.env
       preflight_minio_drives:
-        description: Directories of the drives that MinIO is to have on this node.
+        description: Desired MinIO drive directories on this node.
         type: list
         elements: path
         default: []
       preflight_os_releases:
-        description: Debian releases that a component can run on; `default` is for the rest.
+        description: Debian releases that each component supports. `default` applies to the components that are not listed.
         type: dict
         default:
           default: [bookworm, trixie]
           postgresql: [trixie]
           minio: [trixie]
       preflight_minimum_memory_mb:
-        description: Memory that each component needs, in MiB. A node needs the sum over what runs on it.
+        description: Memory that each component needs, in MiB. A node needs the sum for its components.
         type: dict
         default:
           cluster: 384
@@ -161,8 +161,8 @@ argument_specs:
           monitoring: 512
       preflight_minimum_disk_mb:
         description: >-
-          Size of the file system that each component needs, in MiB: that of /opt/langflow for LangFlow, that of /var/lib for the others.
-          Summed like the memory. The store's part counts only without `preflight_own_disks`.
+          File system size that each component needs, in MiB: /opt/langflow for LangFlow, /var/lib for the others. A node needs the sum. MinIO's share
+          counts only if `preflight_own_disks` is empty.
         type: dict
         default:
           cluster: 4096
@@ -178,28 +178,28 @@ argument_specs:
         type: int
         default: 1024
       preflight_minimum_cpus:
-        description: Processors that a node needs for a component. The largest counts, they share.
+        description: CPUs that each component needs. Components share CPUs, so a node needs the largest value, not the sum.
         type: dict
         default:
           cluster: 1
           langflow: 2
           postgresql: 2
       preflight_maximum_clock_skew_seconds:
-        description: How far a node's clock may be from the controller's and from the other nodes'.
+        description: Maximum difference between a node's clock and the clocks of the controller and the other nodes.
         type: float
         default: 2.0
   inventory:
-    short_description: Checks the inventory alone, without reaching a node
+    short_description: Validates only the inventory, without connecting to a node
     options:
       preflight_skip:
-        description: Checks to leave out, by the name that a finding shows in brackets.
+        description: Checks to skip, by the name that a finding shows in brackets.
         type: list
         elements: str
         default: []
   site:
-    short_description: What an operator sets for a site
+    short_description: Variables that an operator sets for a site
     description:
-      - These are not read by any role. playbooks/group_vars/all/wiring.yml hands them to the roles.
+      - No role reads these directly. The wiring in playbooks/group_vars/all passes them to the roles.
     options:
       site_name:
         description: Name of the site. It is in the CA's name and is the scope of the database cluster, so it cannot change later.
@@ -207,8 +207,8 @@ argument_specs:
         default: langflow
       site_environment:
         description: >-
-          What the site is for. In production, preflight refuses settings that only suit a laboratory, and
-          drills ask for the site's name before they break anything.
+          Purpose of the site. In production, preflight rejects settings that only suit a lab, and drills ask for the site's name before they inject a
+          fault.
         type: str
         choices: [production, test]
         default: production
@@ -236,14 +236,14 @@ argument_specs:
         choices: [conservative, balanced, fast]
         default: balanced
       langflow_ha_mode:
-        description: Whether all LangFlow nodes serve, or one serves and the others are warm.
+        description: Whether all LangFlow nodes serve traffic, or one serves and the others are warm standbys.
         type: str
         choices: [active_active, active_standby]
         default: active_active
       fast_failover:
         description: >-
-          Whether the lease of a PostgreSQL primary whose host is dead is ended at once, instead of waiting for
-          Patroni's ttl (20 s). Needs three etcd members and three nodes. See docs/fast-failover.md.
+          Whether to revoke the lease of a PostgreSQL primary as soon as its host is dead, instead of waiting for Patroni's ttl (20 s). Needs three
+          etcd members and three nodes. See docs/fast-failover.md.
         type: bool
         default: true
       langflow_version:
@@ -273,13 +273,13 @@ argument_specs:
         type: str
         default: ""
       flows_owner_password:
-        description: Password of `flows_owner`. It belongs into the vault.
+        description: Password of `flows_owner`. Store it in the vault.
         type: str
         default: ""
       storage_backend:
         description: >-
-          Where LangFlow's files live: minio (on the nodes of that group), s3 (an object store that you have) or nfs (a
-          directory that all LangFlow nodes share). See docs/storage.md.
+          Where LangFlow's files are stored: minio (on the nodes of that group), s3 (an external object store) or nfs (a directory that all LangFlow
+          nodes share). See docs/storage.md.
         type: str
         choices: [minio, s3, nfs]
         default: minio
@@ -311,7 +311,7 @@ argument_specs:
         type: str
         default: ""
       backup_s3_region:
-        description: Region of that object store.
+        description: Region of the object store for backups.
         type: str
         default: us-east-1
       backup_s3_bucket:
@@ -320,12 +320,12 @@ argument_specs:
         default: ""
       backup_live_store_accepted:
         description: >-
-          Accept backups in the store that holds LangFlow's files. They survive the loss of the database, not the
-          loss of that store.
+          Allow backups in the object store that also has LangFlow's files. Such backups survive the loss of the database, but not the loss of that
+          object store.
         type: bool
         default: false
       external_nfs_server:
-        description: Address or name of your filer, with `storage_backend` nfs. Empty means the host in the group nfs_server.
+        description: Address or name of your NFS server, with `storage_backend` nfs. Empty means the host in the group nfs_server.
         type: str
         default: ""
       external_nfs_export:
@@ -337,17 +337,15 @@ argument_specs:
         type: str
         default: ""
       nfs_exported_directory:
-        description: Directory on the host of the group nfs_server, best on a disk of its own.
+        description: Directory that the host in the group nfs_server exports, preferably on a dedicated disk.
         type: str
         default: /srv/nfs/langflow
       shared_files_owner_id:
-        description: >-
-          Number of the user and of the group that the shared directory belongs to, with `storage_backend` nfs. LangFlow's user gets
-          it on every node.
+        description: UID and GID of the shared directory's owner, with `storage_backend` nfs. LangFlow's user gets this ID on every node.
         type: int
         default: 860
       alert_mail_to:
-        description: Addresses that get every alert by mail. For all `alert_*` the inventory needs the group monitoring.
+        description: Addresses that get every alert by mail. All `alert_*` variables need the group monitoring.
         type: list
         elements: str
         default: []
@@ -360,11 +358,11 @@ argument_specs:
         type: str
         default: ""
       alert_smtp_user:
-        description: User at the mail server. Empty means none.
+        description: User name for the mail server. Empty means no authentication.
         type: str
         default: ""
       alert_smtp_password:
-        description: Password of `alert_smtp_user`. It belongs into the vault.
+        description: Password of `alert_smtp_user`. Store it in the vault.
         type: str
         default: ""
       alert_webhook_urls:
@@ -373,7 +371,7 @@ argument_specs:
         elements: str
         default: []
       alert_slack_url:
-        description: Incoming webhook of Slack, or of what understands the same (Mattermost, Rocket.Chat). It belongs into the vault.
+        description: Incoming webhook of Slack or a compatible service (Mattermost, Rocket.Chat). Store it in the vault.
         type: str
         default: ""
       alert_deadman_url:
@@ -385,11 +383,11 @@ argument_specs:
         type: bool
         default: false
       overload_url:
-        description: Where the monitoring nodes reach the receiver, https://HOST:PORT/overload; HOST is in its certificate.
+        description: URL of the receiver as the monitoring nodes reach it, https://HOST:PORT/overload. The receiver's certificate names HOST.
         type: str
         default: ""
       overload_token:
-        description: What proves that a message is Alertmanager's, 24 characters or more. It belongs into the vault.
+        description: Token that authenticates Alertmanager, at least 24 characters. Store it in the vault.
         type: str
         default: ""
       overload_user:
@@ -397,11 +395,11 @@ argument_specs:
         type: str
         default: root
       overload_vault_password_file:
-        description: File on the controller with the vault's password, which that account may read. Empty means ansible.cfg's.
+        description: Vault password file on the controller, readable by `overload_user`. Empty means the file set in ansible.cfg.
         type: str
         default: ""
       overload_cooldown_minutes:
-        description: Minutes from one run to the next.
+        description: Minimum number of minutes between two runs.
         type: int
         default: 60
       overload_groups:
@@ -410,19 +408,19 @@ argument_specs:
         elements: str
         default: [cluster, langflow]
       alert_runbook_url:
-        description: Where you publish docs/runbooks, with the slash at its end. The default is the path in the kit.
+        description: URL at which you publish docs/runbooks, with a trailing slash. The default is the path in the kit.
         type: str
         default: docs/runbooks/
       central_logs:
         description: >-
-          Whether the logs of all nodes go to the hosts of the group monitoring, secrets masked. The store has to be built
-          first, `langflow-ha bundle build --only logs`. See docs/logs.md.
+          Whether all nodes send their logs, with secrets masked, to the hosts of the group monitoring. Build the log store first with `langflow-ha
+          bundle build --only logs`. See docs/logs.md.
         type: bool
         default: false
       packages_from_archive:
         description: >-
-          Whether the nodes install Debian packages from the archive that this kit was opened from, and from nowhere else: for a site
-          without a way out. See docs/airgap.md.
+          Whether the nodes install Debian packages only from the offline archive that this kit was unpacked from. For air-gapped sites. See
+          docs/airgap.md.
         type: bool
         default: false
       traces_enabled:
@@ -432,26 +430,24 @@ argument_specs:
         type: bool
         default: false
       trace_sample_percent:
-        description: >-
-          How many percent of the requests are recorded, with `traces_enabled`. A client that sends a `traceparent` decides
-          itself, but for `trace_flows`.
+        description: Percentage of requests that are traced, with `traces_enabled`. A client's `traceparent` header overrides it, except for `trace_flows`.
         type: float
         default: 1.0
       trace_flows:
         description: >-
-          Flows of which every request is recorded, by id or by the name in the path; with a slash at its beginning, the
-          beginning of a path, such as /api/v2/workflows.
+          Flows whose requests are always traced, by ID or by the name in the path. An entry that starts with a slash is a path prefix, such as
+          /api/v2/workflows.
         type: list
         elements: str
         default: []
       trace_forward_url:
         description: >-
-          A tracing system of your own that gets all spans, by OTLP over HTTP: the whole URL, such as
-          https://otel.example.org/v1/traces. Empty for none.
+          Full URL of an external tracing system that receives all spans by OTLP over HTTP, such as https://otel.example.org/v1/traces. Empty for
+          none.
         type: str
         default: ""
       trace_forward_headers:
-        description: Headers for that URL, as name and value. They belong into the vault.
+        description: HTTP headers for `trace_forward_url`, as name and value. Store them in the vault.
         type: dict
         default: {}
       apt_mirror:
@@ -472,7 +468,7 @@ argument_specs:
         elements: str
         default: []
       extra_ca_certificates:
-        description: PEM files on the controller with authorities that the nodes shall trust.
+        description: PEM files on the controller with additional CA certificates for the nodes to trust.
         type: list
         elements: str
         default: []
@@ -515,35 +511,35 @@ argument_specs:
         required: true
       database_login:
         description: >-
-          Role that LangFlow logs in to its database with. Each new password comes with the next one: `langflow-ha secrets rotate` writes it
-          to the vault.
+          PostgreSQL role that LangFlow logs in as. Each password rotation switches to the next role, and `langflow-ha secrets rotate` writes it to
+          the vault.
         type: str
         default: langflow
         choices: [langflow, langflow_a, langflow_b]
 
   host:
-    short_description: What an operator sets for a host
+    short_description: Variables that an operator sets for a host
     options:
       cluster_address:
-        description: Address under which the other nodes reach this one. Default is `ansible_host`.
+        description: Address at which the other nodes reach this one. The default is `ansible_host`.
         type: str
       cluster_further_addresses:
-        description: >-
-          Further addresses of a database node, IPv6 ones say. Before the lease of its database is ended, it has to
-          be silent at all of them.
+        description: Additional addresses of a database node, such as IPv6 addresses. Fast failover revokes the node's lease only if none of them responds.
         type: list
         elements: str
         default: []
       vip_interface:
-        description: Interface for the virtual addresses. Empty means the one that carries the cluster address.
+        description: Interface for the VIPs. Empty means the interface that has the cluster address.
         type: str
         default: ""
       vip_base_priority:
-        description: VRRP priority of a balancer, 101 to 214, less than 40 from any other's. With 0 the order decides; of three they are 200, 185 and 170.
+        description: >-
+          VRRP priority of a balancer, 101 to 214, and less than 40 from any other balancer's. With 0, the inventory order decides (200, 185 and 170
+          for three).
         type: int
         default: 0
   secrets:
-    short_description: What `langflow-ha secrets init` makes and the vault holds
+    short_description: Secrets that `langflow-ha secrets init` generates and stores in the vault
     options:
       secret_postgresql_superuser_password:
         description: PostgreSQL superuser.
@@ -554,7 +550,7 @@ argument_specs:
         type: str
         required: true
       secret_postgresql_rewind_password:
-        description: User with which a returning database node rewinds itself.
+        description: PostgreSQL user that a returning database node runs pg_rewind as.
         type: str
         required: true
       secret_patroni_rest_password:
@@ -582,7 +578,7 @@ argument_specs:
         type: str
         required: true
       secret_langflow_secret_key:
-        description: Fernet key with which LangFlow encrypts stored credentials. When it is lost, so are they.
+        description: Fernet key with which LangFlow encrypts stored credentials. Without it, the credentials cannot be decrypted.
         type: str
         required: true
       secret_langflow_cache_signing_key:
@@ -598,15 +594,15 @@ argument_specs:
         type: str
         required: true
       secret_status_page_password:
-        description: The status page, https://<virtual IP>/ha/, of user `operator`.
+        description: User `operator` of the status page, https://<virtual IP>/ha/.
         type: str
         required: true
       secret_monitoring_password:
-        description: Prometheus and Alertmanager, of user `operator`.
+        description: User `operator` of Prometheus and Alertmanager.
         type: str
         required: true
       secret_backup_passphrase:
-        description: Passphrase that encrypts all backups. Keep a copy outside the site; without it they are lost.
+        description: Passphrase that encrypts all backups. Keep a copy outside the site, because no backup can be restored without it.
         type: str
         required: true
       secret_backup_access_key:
@@ -614,7 +610,7 @@ argument_specs:
         type: str
         required: true
       secret_backup_secret_key:
-        description: Secret key that belongs to it.
+        description: Secret key for `secret_backup_access_key`.
         type: str
         required: true
       secret_tls_ca_key:

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: preflight
   author: langflow-ha
-  description: Refuses bad input and unfit nodes before anything is changed
+  description: Validates the inventory and the nodes before anything is changed
   license: Apache-2.0
   min_ansible_version: "2.19"
   platforms:

@@ -1,4 +1,4 @@
 ---
-- name: Check the inventory alone
+- name: Validate the inventory
   preflight_inventory:
     skip: "{{ preflight_skip }}"

@@ -1,6 +1,6 @@
 ---
-# An unreachable or broken node is a finding among the others, not the end of the list.
-- name: Observe the node
+# An unreachable or broken node is reported with the other findings and does not stop the checks.
+- name: Gather the node's preflight facts
   preflight_node:
     node:
       components: "{{ preflight_components }}"
@@ -28,7 +28,7 @@
   failed_when: false
   ignore_unreachable: true
 
-- name: See whom the node takes for members
+- name: Read the node's cluster membership
   preflight_members:
     authority: "{{ preflight_authority_file }}"
     agent: "{{ preflight_agent_file }}"
@@ -44,7 +44,7 @@
   failed_when: false
   ignore_unreachable: true
 
-- name: Judge all nodes
+- name: Validate all nodes
   preflight_judge:
     observed: __preflight_observed
     told: __preflight_told

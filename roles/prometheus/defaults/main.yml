@@ -8,9 +8,9 @@ prometheus_alertmanagers: []
 prometheus_scrapes: []
 prometheus_scrape_interval: 15s
 prometheus_probe_port: 9115
-# Subjects whose rules are installed, names of files/rules/*.yml.
+# Rule files to install, by their names in files/rules/*.yml.
 prometheus_rules: [recording, cluster, nodes, state, langflow, backup, monitoring]
-# Put before the names of the runbooks: https://git.example.org/langflow-ha/docs/runbooks/ say.
+# Prefix of the runbook links, such as https://git.example.org/langflow-ha/docs/runbooks/.
 prometheus_runbook_url: docs/runbooks/
 
 prometheus_retention_time: 15d
@@ -19,7 +19,7 @@ prometheus_long_enabled: true
 prometheus_long_port: 9096
 prometheus_long_retention_time: 400d
 prometheus_long_retention_size: 2GB
-# Recorded series and alerts go there too, in batches; empty for nowhere.
+# Remote write target for recorded series and alerts. Empty for none.
 prometheus_remote_write_url: ""
 
 prometheus_memory_max: 1G

@@ -1,12 +1,12 @@
 ---
-# Before a restart: a signal must not meet a process that has only just begun.
+# Listed before the restart, so that the signal cannot reach a process that is still starting.
 - name: Reload Prometheus
   ansible.builtin.systemd_service:
     name: prometheus.service
     state: reloaded
   when: not ansible_check_mode
 
-# The other Prometheus scrapes meanwhile: it is restarted at once.
+# Restarts immediately, because the other Prometheus keeps scraping.
 - name: Restart Prometheus
   systemd_service:
     name: prometheus.service

@@ -1,18 +1,18 @@
 ---
 argument_specs:
   main:
-    short_description: Prometheus with the rules of the kit
+    short_description: Prometheus with the kit's alerting and recording rules
     options:
       prometheus_address:
         description: Address on which Prometheus listens.
         type: str
         required: true
       prometheus_node_name:
-        description: This node's name, which tells the series of two Prometheus apart.
+        description: This node's name, which distinguishes the series of two Prometheus servers.
         type: str
         required: true
       prometheus_site:
-        description: Name of the site, a label of everything that leaves this Prometheus.
+        description: Name of the site, added as an external label.
         type: str
         required: true
       prometheus_password:
@@ -25,7 +25,7 @@ argument_specs:
         type: int
         default: 9090
       prometheus_user:
-        description: User who may ask Prometheus, and as whom it asks itself and the Alertmanagers.
+        description: User for Prometheus' basic authentication. Prometheus also uses it to scrape itself and to contact the Alertmanagers.
         type: str
         default: operator
       prometheus_alertmanagers:
@@ -34,7 +34,7 @@ argument_specs:
         elements: str
         default: []
       prometheus_scrapes:
-        description: What is scraped, as jobs.
+        description: Scrape jobs.
         type: list
         elements: dict
         default: []
@@ -42,22 +42,22 @@ argument_specs:
           name: {description: Name of the job., type: str, required: true}
           scheme: {description: http or https., type: str, choices: [http, https], default: http}
           path: {description: Path of the metrics., type: str, default: /metrics}
-          parameters: {description: "Query of the request: a list of values by name.", type: dict, default: {}}
+          parameters: {description: "Query parameters: a list of values for each name.", type: dict, default: {}}
           interval: {description: Time between two scrapes. Empty means prometheus_scrape_interval., type: str, default: ""}
-          timeout: {description: Most time for one. Empty means the interval., type: str, default: ""}
-          client_certificate: {description: Whether to show the node's certificate., type: bool, default: false}
-          password: {description: Whether to give prometheus_user and its password., type: bool, default: false}
-          probe: {description: Module of the blackbox exporter on this node that asks for the targets. Empty for none., type: str, default: ""}
+          timeout: {description: Scrape timeout. Empty means the interval., type: str, default: ""}
+          client_certificate: {description: Whether to present the node's certificate., type: bool, default: false}
+          password: {description: Whether to send prometheus_user and its password., type: bool, default: false}
+          probe: {description: Module of the blackbox exporter on this node that probes the targets. Empty for none., type: str, default: ""}
           targets:
-            description: Whom to ask.
+            description: Targets of the job.
             type: list
             elements: dict
             required: true
             options:
-              address: {description: "ADDRESS:PORT, or what the probe takes.", type: str, required: true}
-              node: {description: Value of the label `node`. Left out for none., type: str}
+              address: {description: "ADDRESS:PORT, or the target of the probe.", type: str, required: true}
+              node: {description: Value of the label `node`. Omit it for no label., type: str}
       prometheus_scrape_interval:
-        description: Time between two scrapes of a target, and between two evaluations of rules that name none.
+        description: Default scrape interval and rule evaluation interval.
         type: str
         default: 15s
       prometheus_probe_port:
@@ -65,12 +65,12 @@ argument_specs:
         type: int
         default: 9115
       prometheus_rules:
-        description: Subjects whose rules are installed, names of files/rules/*.yml.
+        description: Rule files to install, by their names in files/rules/*.yml.
         type: list
         elements: str
         default: [recording, cluster, nodes, state, langflow, backup, monitoring]
       prometheus_runbook_url:
-        description: What the links to runbooks begin with. The default is a path in the kit.
+        description: Prefix of the runbook links. The default is a path in the kit.
         type: str
         default: docs/runbooks/
       prometheus_retention_time:
@@ -78,11 +78,11 @@ argument_specs:
         type: str
         default: 15d
       prometheus_retention_size:
-        description: How much disk all samples may take; the oldest go first.
+        description: Maximum disk space for all samples. The oldest are deleted first.
         type: str
         default: 4GB
       prometheus_long_enabled:
-        description: Whether recorded series are kept for long, once a minute, by a second Prometheus on 127.0.0.1.
+        description: Whether a second Prometheus on 127.0.0.1 keeps the recorded series long term, at one sample a minute.
         type: bool
         default: true
       prometheus_long_port:
@@ -94,11 +94,11 @@ argument_specs:
         type: str
         default: 400d
       prometheus_long_retention_size:
-        description: How much disk recorded series may take.
+        description: Maximum disk space for the recorded series.
         type: str
         default: 2GB
       prometheus_remote_write_url:
-        description: Where recorded series and alerts are written to in batches. Empty for nowhere.
+        description: Remote write target for recorded series and alerts. Empty for none.
         type: str
         default: ""
       prometheus_memory_max:

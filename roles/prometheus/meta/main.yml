@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: prometheus
   author: LangFlow HA contributors
-  description: Prometheus with the rules of the kit.
+  description: Prometheus with the kit's alerting and recording rules.
   license: MIT
   min_ansible_version: "2.17"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Create the directories
+- name: Create the Prometheus directories
   ansible.builtin.file:
     path: "{{ item }}"
     state: directory
@@ -10,8 +10,8 @@
     - /etc/prometheus/rules
     - /etc/systemd/system/prometheus.service.d
 
-# By the C library of the node; the password goes by stdin.
-- name: Hash the password
+# Uses crypt() of the node's C library. The password is passed on stdin.
+- name: Hash the Prometheus password
   ansible.builtin.command:
     cmd: perl -e 'chomp(my ($word, $salt) = <STDIN>); print crypt($word, $salt)'
     stdin: "{{ prometheus_password }}\n{{ __prometheus_salt }}"
@@ -20,8 +20,8 @@
   check_mode: false
   no_log: "{{ prometheus_no_log }}"
 
-# Read anew at every connection: no reload.
-- name: Write who may ask
+# Prometheus reads this file for every connection, so no reload is needed.
+- name: Write the Prometheus web configuration
   ansible.builtin.template:
     src: web.yml.j2
     dest: /etc/prometheus/prometheus-web.yml
@@ -31,7 +31,7 @@
     validate: promtool check web-config %s
   no_log: "{{ prometheus_no_log }}"
 
-- name: Write the password by which it asks
+- name: Write the Prometheus client password
   ansible.builtin.copy:
     content: "{{ prometheus_password }}"
     dest: /etc/prometheus/password
@@ -41,7 +41,7 @@
   no_log: "{{ prometheus_no_log }}"
   notify: Reload Prometheus
 
-- name: Write the rules
+- name: Write the Prometheus rule files
   ansible.builtin.copy:
     content: "{{ lookup('ansible.builtin.file', 'rules/' ~ item ~ '.yml') | replace('docs/runbooks/', prometheus_runbook_url) }}\n"
     dest: /etc/prometheus/rules/{{ item }}.yml
@@ -52,13 +52,13 @@
   loop: "{{ prometheus_rules }}"
   notify: Reload Prometheus
 
-- name: List the rules that are there
+- name: List the installed Prometheus rule files
   ansible.builtin.find:
     paths: /etc/prometheus/rules
     file_type: any
   register: __prometheus_present
 
-- name: Remove rules that are no longer wanted
+- name: Remove obsolete Prometheus rule files
   ansible.builtin.file:
     path: "{{ item }}"
     state: absent
@@ -67,7 +67,7 @@
     __prometheus_wanted: "{{ prometheus_rules | map('regex_replace', '^(.*)$', '/etc/prometheus/rules/\\1.yml') }}"
   notify: Reload Prometheus
 
-- name: Write the configuration
+- name: Write the Prometheus configuration
   ansible.builtin.template:
     src: prometheus.yml.j2
     dest: /etc/prometheus/prometheus.yml
@@ -77,7 +77,7 @@
     validate: promtool check config %s
   notify: Reload Prometheus
 
-- name: Write the settings of the unit
+- name: Write the Prometheus unit settings
   ansible.builtin.template:
     src: "{{ item.src }}.j2"
     dest: "{{ item.dest }}"

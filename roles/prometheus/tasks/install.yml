@@ -1,5 +1,5 @@
 ---
-- name: Install the package
+- name: Install the Prometheus package
   ansible.builtin.apt:
     name: "{{ __prometheus_packages }}"
     state: present
@@ -10,8 +10,8 @@
     __prometheus_packages: [prometheus]
   when: __prometheus_packages is not subset(ansible_facts['packages'] | default({}))
 
-# A check of a first run has neither the package's user nor its checker.
-- name: See whether the package is there
+# In check mode on a new node, the package's user and promtool do not exist yet.
+- name: Check whether the Prometheus package is installed
   ansible.builtin.stat:
     path: /usr/lib/systemd/system/prometheus.service
   register: __prometheus_unit

@@ -1,5 +1,5 @@
 ---
-- name: Write what is kept for long
+- name: Write the long-term Prometheus configuration
   ansible.builtin.template:
     src: prometheus-long.yml.j2
     dest: /etc/prometheus/prometheus-long.yml
@@ -10,7 +10,7 @@
   when: prometheus_long_enabled
   notify: Restart the long memory
 
-- name: Write the unit
+- name: Write the long-term Prometheus unit
   ansible.builtin.template:
     src: "{{ __prometheus_long_unit }}.j2"
     dest: /etc/systemd/system/{{ __prometheus_long_unit }}
@@ -20,12 +20,12 @@
   when: prometheus_long_enabled
   notify: Restart the long memory
 
-- name: See whether there is one
+- name: Check whether the long-term Prometheus unit exists
   ansible.builtin.stat:
     path: /etc/systemd/system/{{ __prometheus_long_unit }}
   register: __prometheus_long
 
-- name: Run it, or not
+- name: Start or stop the long-term Prometheus
   systemd_service:
     name: "{{ __prometheus_long_unit }}"
     state: "{{ 'started' if prometheus_long_enabled else 'stopped' }}"

@@ -6,7 +6,7 @@
   ansible.builtin.import_tasks: configure.yml
   when: not ansible_check_mode or __prometheus_unit.stat.exists
 
-- name: Keep recorded series for long
+- name: Configure the long-term Prometheus
   ansible.builtin.import_tasks: long.yml
   when: not ansible_check_mode or __prometheus_unit.stat.exists
 
@@ -14,8 +14,8 @@
   ansible.builtin.import_tasks: service.yml
   when: not ansible_check_mode or __prometheus_unit.stat.exists
 
-# Now: until then the package's own settings run.
-- name: Apply what was configured
+# Flush now, because Prometheus runs with the package's default settings until the handlers have run.
+- name: Apply the Prometheus configuration
   ansible.builtin.meta: flush_handlers
 
 - name: Wait until Prometheus answers

@@ -1,5 +1,5 @@
 ---
-- name: Wait until it answers
+- name: Wait until Prometheus is ready
   ansible.builtin.uri:
     url: https://{{ __prometheus_host }}:{{ prometheus_port }}/-/ready
     ca_path: "{{ prometheus_tls_directory }}/ca.crt"

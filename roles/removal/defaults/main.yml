@@ -2,7 +2,7 @@
 removal_nodes: []
 removal_yes: ""
 removal_accept: []
-# Patterns of systemd, in the order in which the units stop: who serves first, what the others lean on last.
+# systemd unit patterns in stop order: units that serve traffic first, their dependencies last.
 removal_units:
   - langflow.service
   - langflow-ha-agent.service
@@ -19,6 +19,6 @@ removal_units:
   - redis-server.service
   - backend-proxy.service
   - prometheus*.service
-# What stays: without its rules the node would be open.
+# The firewall stays, or the node would be unprotected.
 removal_kept_units: [langflow-ha-firewall.service]
 removal_moved_units: []

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Decides whether nodes may leave for good, and asks
+    short_description: Checks whether nodes can be removed permanently, and asks for confirmation
     description:
       - Runs on the controller, changes nothing, and puts the nodes into the group C(removal_leaving).
     options: &options
@@ -10,38 +10,37 @@ argument_specs:
         type: str
         required: true
       removal_nodes:
-        description: Names of the nodes that leave. The inventory has them in no component's group any more.
+        description: Names of the nodes to remove. They must no longer be in any component's inventory group.
         type: list
         elements: str
         default: []
       removal_yes:
-        description: Name of the site, to go on without being asked.
+        description: Name of the site, to skip the confirmation prompt.
         type: str
         default: ""
       removal_accept:
         description: >-
-          Findings that are known and taken: health (the nodes that stay do not do everything), gone (a node that leaves does not answer,
-          and will never do so again).
+          Failed checks to override: health (the remaining nodes are degraded), gone (a node to remove is unreachable and will never return).
         type: list
         elements: str
         default: []
       removal_status:
-        description: What C(langflow-ha status --json) says now of the nodes that stay.
+        description: Current output of C(langflow-ha status --json) for the remaining nodes.
         type: dict
         required: true
   reach:
-    short_description: Tell whether the node answers, and what it has
+    short_description: Check whether the node is reachable and which services it runs
     options:
       removal_accept:
-        description: gone takes it that the node does not answer, and never will again.
+        description: With gone, an unreachable node is accepted as permanently lost.
         type: list
         elements: str
         default: []
   leave:
-    short_description: Stop everything on the node that leaves, etcd excepted
+    short_description: Stop all services except etcd on the node to remove
     options:
       removal_units:
-        description: Patterns of the units that are stopped and disabled on a node that leaves, in this order.
+        description: Patterns of the units to stop and disable on a removed node, in this order.
         type: list
         elements: str
         default:
@@ -61,12 +60,12 @@ argument_specs:
           - backend-proxy.service
           - prometheus*.service
       removal_kept_units:
-        description: Units that stay although a pattern names them.
+        description: Units that keep running even if a pattern matches them.
         type: list
         elements: str
         default: [langflow-ha-firewall.service]
   moved:
-    short_description: Stop units of the kit on a node that stays, and whose duty other nodes have now
+    short_description: Stop the kit's units on a remaining node after their work has moved to other nodes
     options:
       removal_moved_units:
         description: Units that are stopped and disabled where the kit has configured them.
@@ -74,5 +73,5 @@ argument_specs:
         elements: str
         default: []
   tell:
-    short_description: Say whether any one node may be lost now, and what is left to do
+    short_description: Report whether the cluster tolerates a node failure, and the remaining manual steps
     options: *options

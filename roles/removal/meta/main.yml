@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: removal
   author: langflow-ha
-  description: Decides whether nodes may leave the cluster for good, and stops what runs on them
+  description: Checks whether nodes can be removed from the cluster permanently, and stops their services
   license: Apache-2.0
   min_ansible_version: "2.19"
   platforms:

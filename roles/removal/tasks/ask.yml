@@ -1,17 +1,17 @@
 ---
-- name: Say what would be done
+- name: Show the removal plan
   ansible.builtin.debug:
     msg: "{{ __removal_summary }}"
   when: ansible_check_mode
 
-# A name and not a yes, so that an inventory taken by mistake is not confirmed.
-- name: Ask
+# Requiring the site's name instead of "yes" catches a wrong inventory.
+- name: Prompt for confirmation of the removal
   ansible.builtin.pause:
     prompt: "{{ __removal_summary }} Type the site's name to go on"
   register: __removal_answer
   when: removal_yes | length == 0 and not ansible_check_mode
 
-- name: Refuse to go on without the site's name
+- name: Check the confirmation against the site name
   ansible.builtin.assert:
     that: (removal_yes or __removal_answer.user_input | default('')) == removal_site
     fail_msg: >-

@@ -1,5 +1,5 @@
 ---
-- name: Check what is wanted, and whether the others can carry it
+- name: Check the removal request and the health of the remaining nodes
   ansible.builtin.assert:
     that: item.that
     fail_msg: "Nothing was changed. {{ item.message }}"

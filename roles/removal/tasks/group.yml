@@ -1,5 +1,5 @@
 ---
-- name: Group the nodes
+- name: Group the nodes to remove
   ansible.builtin.add_host:
     name: "{{ item }}"
     groups: [removal_leaving]

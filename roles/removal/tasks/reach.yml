@@ -1,12 +1,12 @@
 ---
-- name: Ask which distribution it has
+- name: Gather the facts of the node to remove
   ansible.builtin.setup:
     gather_subset: [min]
   register: __removal_reached
   ignore_unreachable: true
 
-# One that nobody reaches may serve on, as primary perhaps, until the others shut it out.
-- name: Refuse to leave a node behind that may still run
+# An unreachable node may still be serving, possibly as primary, until the other nodes exclude it.
+- name: Refuse to remove an unreachable node that may still be running
   ansible.builtin.assert:
     that: __removal_silent | length == 0 or 'gone' in removal_accept
     fail_msg: >-
@@ -20,7 +20,7 @@
          | zip(ansible_play_hosts_all | map('extract', hostvars, '__removal_reached') | map(attribute='unreachable', default=false))
          | selectattr(1) | map('first') | list }}
 
-- name: Ask which units run
+- name: List the active units of the node to remove
   ansible.builtin.command:
     argv: [systemctl, list-units, --plain, --no-legend, --state=active]
   register: __removal_active
@@ -28,7 +28,7 @@
   check_mode: false
   when: __removal_reached is not unreachable
 
-- name: Refuse to leave the files behind
+- name: Refuse to remove the NFS server
   ansible.builtin.assert:
     that: "'nfs-server.service' not in __removal_active.stdout_lines | map('split') | map('first')"
     fail_msg: >-
@@ -38,7 +38,7 @@
   any_errors_fatal: true
   when: __removal_reached is not unreachable
 
-- name: Group it by whether it answers, and by what it may have to hand over
+- name: Group the reachable nodes by the services that need a switchover
   ansible.builtin.group_by:
     key: "{{ item }}"
   loop: >-

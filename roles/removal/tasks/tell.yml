@@ -1,5 +1,5 @@
 ---
-- name: Say what is left to do
+- name: Report the result of the removal and the remaining steps
   ansible.builtin.assert:
     that: removal_status.verdict.can_fail_over
     fail_msg: >-

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Decides whether an empty machine may take the place of a node that is lost, and asks
+    short_description: Checks whether a blank machine can replace a lost node, and asks for confirmation
     description:
       - Runs on the controller and changes nothing.
     options: &options
@@ -14,11 +14,11 @@ argument_specs:
         type: str
         default: ""
       replacement_yes:
-        description: Name of the site, to go on without being asked.
+        description: Name of the site, to skip the confirmation prompt.
         type: str
         default: ""
       replacement_accept:
-        description: health goes on although the nodes that are left do not do everything.
+        description: With health, the replacement continues even if the remaining nodes are degraded.
         type: list
         elements: str
         default: []
@@ -28,9 +28,9 @@ argument_specs:
         elements: str
         default: []
       replacement_status:
-        description: What C(langflow-ha status --json) says now.
+        description: Current output of C(langflow-ha status --json).
         type: dict
         required: true
   tell:
-    short_description: Say whether any one node may be lost again
+    short_description: Report whether the cluster tolerates a node failure again
     options: *options

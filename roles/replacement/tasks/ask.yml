@@ -1,17 +1,17 @@
 ---
-- name: Say what would be done
+- name: Show the replacement plan
   ansible.builtin.debug:
     msg: "{{ __replacement_summary }}"
   when: ansible_check_mode
 
-# A name and not a yes, so that an inventory taken by mistake is not confirmed.
-- name: Ask
+# Requiring the site's name instead of "yes" catches a wrong inventory.
+- name: Prompt for confirmation of the replacement
   ansible.builtin.pause:
     prompt: "{{ __replacement_summary }} Type the site's name to go on"
   register: __replacement_answer
   when: replacement_yes | length == 0 and not ansible_check_mode
 
-- name: Refuse to go on without the site's name
+- name: Check the confirmation against the site name
   ansible.builtin.assert:
     that: (replacement_yes or __replacement_answer.user_input | default('')) == replacement_site
     fail_msg: >-

@@ -1,6 +1,6 @@
 ---
-- name: Check the variables
+- name: Validate the replacement request
   ansible.builtin.import_tasks: check.yml
 
-- name: Ask
+- name: Prompt for confirmation of the replacement
   ansible.builtin.import_tasks: ask.yml

@@ -1,5 +1,5 @@
 ---
-- name: Say whether any one node may be lost again
+- name: Check that the cluster tolerates a node failure again
   ansible.builtin.assert:
     that: replacement_status.verdict.can_fail_over
     fail_msg: >-

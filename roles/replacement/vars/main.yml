@@ -1,5 +1,5 @@
 ---
-# Not "without …": until the lost node is back, many a loss is one too many.
+# Only current faults count. The "without …" findings are expected until the lost node is back.
 __replacement_holes: >-
   {{ replacement_status.verdict.because | select('match', 'now: ') | map('regex_replace', '^now: ', '') | list }}
 __replacement_summary: >-

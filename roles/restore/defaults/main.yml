@@ -4,14 +4,14 @@ restore_what: ""
 # Where the recovery of the database stops: default (the end of the archive), immediate (the end of the backup itself), time, xid or name.
 restore_type: default
 restore_target: ""
-# A certain backup or snapshot (`langflow-ha backup list`). Empty: the newest that fits.
+# A specific backup or snapshot (`langflow-ha backup list`). Empty: the newest suitable one.
 restore_backup: ""
-# A certain timeline of the database. Empty: the one that the site was on at the time of restore_target; for the other types, the newest.
+# A specific database timeline. Empty: the one that was active at the time restore_target, or the newest for the other types.
 restore_timeline: ""
-# For files and flow: the newest snapshot from before this time. Empty: from before restore_target where all goes back to a time, else the newest.
+# For files and flow: use the newest snapshot before this time. Empty: restore_target when restoring all to a time, else the newest snapshot.
 restore_at: ""
 restore_flow_id: ""
-# The name of the site, to go ahead without being asked.
+# The name of the site, to skip the confirmation prompt.
 restore_confirm: ""
 restore_site_name: langflow
 restore_command: /usr/local/bin/langflow-ha-backup

@@ -1,17 +1,19 @@
 ---
 argument_specs:
   main:
-    short_description: What a restore would do; every step of it is an entry of its own
+    short_description: Plans a restore and asks for confirmation; each step is a separate entry point
     options: &options
       restore_what:
         type: str
         default: ""
-        description: What to bring back; database, files, all (both) or flow.
+        description: >-
+          What to restore: database, files, all (both) or flow.
       restore_type:
         type: str
         default: default
         choices: [default, immediate, time, xid, name]
-        description: Where the recovery of the database stops; the end of the archive, the end of the backup itself, or C(restore_target).
+        description: >-
+          Where database recovery stops: at the end of the archive (default), at the end of the backup (immediate), or at C(restore_target).
       restore_target:
         type: str
         default: ""
@@ -19,19 +21,19 @@ argument_specs:
       restore_backup:
         type: str
         default: ""
-        description: A certain backup or snapshot. Empty means the newest that fits.
+        description: A specific backup or snapshot. Empty means the newest suitable one.
       restore_timeline:
         type: str
         default: ""
         description: >-
-          Number of a certain timeline of the database; each failover and each restore begins one. Empty means the one that the site was on
-          at the time of C(restore_target), and for the other types the newest.
+          Number of a specific database timeline. Each failover and each restore starts a new one. Empty means the timeline that was active at the
+          time C(restore_target), or the newest for the other types.
       restore_at:
         type: str
         default: ""
         description: >-
-          For files and flow; the newest snapshot from before this time (with its offset from UTC). Empty means from before C(restore_target) where
-          C(restore_what) is all and C(restore_type) time, else the newest of all.
+          For files and flow, use the newest snapshot before this time (with its UTC offset). Empty means C(restore_target) if C(restore_what) is all
+          and C(restore_type) is time, and otherwise the newest snapshot.
       restore_flow_id:
         type: str
         default: ""
@@ -39,7 +41,7 @@ argument_specs:
       restore_confirm:
         type: str
         default: ""
-        description: Name of the site, to go ahead without being asked.
+        description: Name of the site, to skip the confirmation prompt.
       restore_site_name:
         type: str
         default: langflow
@@ -47,7 +49,7 @@ argument_specs:
       restore_command:
         type: str
         default: /usr/local/bin/langflow-ha-backup
-        description: The keeper's command on the nodes.
+        description: Path of the backup tool on the nodes.
       restore_patroni_url:
         type: str
         default: ""
@@ -67,7 +69,7 @@ argument_specs:
       restore_spool_directory:
         type: str
         default: /var/lib/postgresql/pgbackrest-spool
-        description: Where pgBackRest notes what it archived.
+        description: Spool directory of pgBackRest.
       restore_application_unit:
         type: str
         default: langflow.service
@@ -76,37 +78,37 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Nodes with LangFlow. A backup is proven on a standby among them where there is one, for LangFlow's own check runs only there.
+        description: LangFlow nodes. The restore test prefers a standby among them, because LangFlow's integrity check runs only there.
       restore_wait_seconds:
         type: int
         default: 600
         description: How long to wait for the cluster before giving up.
   reach:
-    short_description: Refuse, before anything stops, while a node does not answer
+    short_description: Check that all nodes are reachable before anything is stopped
     options: *options
   foresee:
-    short_description: Refuse a restore that something speaks against, before a playbook stops the application for it
+    short_description: Check that the restore is possible before a playbook stops LangFlow
     options: *options
   stage:
     short_description: Restore the database beside the running one
     options: *options
   fits:
-    short_description: See whether the restored database can still take the present one's place
+    short_description: Check that the staged database can still replace the current one
     options: *options
   stop_application:
-    short_description: Stop what uses the database
+    short_description: Stop the application that uses the database
     options: *options
   stop_database:
     short_description: Stop Patroni and its server
     options: *options
   swap:
-    short_description: Put the restored files in the place of the present ones, which are kept
+    short_description: Replace the data directory with the restored one, and keep the old one
     options: *options
   aside:
-    short_description: Keep the present files aside, for a member that clones the restored one
+    short_description: Move the data directory aside on a member that will clone the restored database
     options: *options
   found:
-    short_description: Start Patroni on the restored files, as a cluster of one
+    short_description: Bootstrap a one-member Patroni cluster from the restored data directory
     options: *options
   join:
     short_description: Start Patroni on the other members, which clone the restored one
@@ -115,13 +117,13 @@ argument_specs:
     short_description: Wait until a member has cloned the restored one
     options: *options
   save:
-    short_description: Make a full backup of what was restored
+    short_description: Make a full backup of the restored database
     options: *options
   files:
-    short_description: Bring LangFlow's files back
+    short_description: Restore LangFlow's files
     options: *options
   flow:
-    short_description: Bring one flow back
+    short_description: Restore one flow
     options: *options
   prove:
     short_description: Restore the newest backup on a standby and compare it with the primary

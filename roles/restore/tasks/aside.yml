@@ -1,10 +1,10 @@
 ---
-- name: Keep the present files
+- name: Move the current PostgreSQL data directory aside
   ansible.builtin.command:
     argv: [mv, --no-clobber, "{{ restore_data_dir }}", "{{ restore_data_dir }}.replaced-{{ lookup('pipe', 'date -u +%Y%m%dT%H%M%SZ') }}"]
     removes: "{{ restore_data_dir }}"
 
-- name: Forget what was archived of the present files
+- name: Remove the pgBackRest archive spool of the old data directory
   ansible.builtin.file:
     path: "{{ restore_spool_directory }}/archive"
     state: absent

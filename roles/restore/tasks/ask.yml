@@ -8,7 +8,7 @@
     - restore_confirm | length == 0
     - not ansible_check_mode
 
-- name: Refuse another answer
+- name: Check the confirmation against the site name
   ansible.builtin.assert:
     that: __restore_answer.user_input | default(restore_confirm, true) == restore_site_name
     fail_msg: "Nothing was changed: the answer is not the name of the site, {{ restore_site_name }}. Without a terminal, give -e restore_confirm=…"

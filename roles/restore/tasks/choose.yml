@@ -1,5 +1,5 @@
 ---
-- name: Refuse a call that is not complete
+- name: Validate the restore parameters
   ansible.builtin.assert:
     that: item.that
     fail_msg: "{{ item.message }}"
@@ -19,11 +19,11 @@
     label: "{{ item.message | truncate(40) }}"
   run_once: true
 
-- name: Look for the primary
+- name: Find the PostgreSQL primary
   ansible.builtin.import_tasks: primary.yml
 
-# The primary; when the whole cluster is lost, any node will do.
-- name: Group the nodes by what they do in the restore
+# The primary runs the restore. If the whole cluster is lost, any node can.
+- name: Group the nodes by role in the restore
   ansible.builtin.group_by:
     key: "restorer_{{ __restore_here | lower }}"
   changed_when: false

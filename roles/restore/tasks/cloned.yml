@@ -1,5 +1,5 @@
 ---
-- name: Wait until the member streams
+- name: Wait until the PostgreSQL standby is streaming
   ansible.builtin.uri:
     url: "{{ restore_patroni_url }}/patroni"
     ca_path: "{{ restore_tls_ca_file }}"

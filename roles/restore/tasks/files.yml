@@ -1,11 +1,11 @@
 ---
-- name: Bring the files back
+- name: Restore LangFlow's files
   ansible.builtin.command:
     argv: "{{ [restore_command, 'files'] + __restore_snapshot }}"
   register: __restore_files_done
   changed_when: true
 
-- name: Say what was done
+- name: Report the result of the file restore
   ansible.builtin.debug:
     msg: >-
       {{ __restore_done.bytes }} bytes in {{ __restore_done.seconds }} s; what was there before is snapshot {{ __restore_done.kept_aside }}.

@@ -1,6 +1,6 @@
 ---
-# Hours may lie between the restore beside the running cluster and the exchange, and the cluster lives on meanwhile.
-- name: See whether the restored database still fits the archive
+# Hours can pass between staging the restore and the swap, and the cluster keeps running in that time.
+- name: Check that the staged database still matches the WAL archive
   ansible.builtin.command:
     argv: ["{{ restore_command }}", fits]
   changed_when: false

@@ -1,11 +1,11 @@
 ---
-- name: Bring the flow back
+- name: Restore the flow
   ansible.builtin.command:
     argv: "{{ [restore_command, 'flow', restore_flow_id] + __restore_snapshot }}"
   register: __restore_flow_done
   changed_when: true
 
-- name: Say what was done
+- name: Report the result of the flow restore
   ansible.builtin.debug:
     msg: >-
       {{ __restore_done.name }} is back, in the project {{ __restore_done.project }}; the one before is {{ __restore_done.kept_aside | default('none') }}.

@@ -1,8 +1,8 @@
 ---
-# For a playbook that stops LangFlow before it restores. Nobody is chosen here: until the restore the cluster may fail over.
-- name: Look for the primary
+# For a playbook that stops LangFlow before it restores. No node is chosen yet, because the cluster may fail over before the restore.
+- name: Find the PostgreSQL primary
   ansible.builtin.import_tasks: primary.yml
 
-- name: Look at what would be done
+- name: Plan the restore
   ansible.builtin.include_tasks: plan.yml
   when: __restore_here

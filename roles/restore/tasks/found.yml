@@ -1,22 +1,22 @@
 ---
-# Patroni's way from a server to a cluster: no trace of the old one in etcd, and a data directory.
+# Patroni bootstraps a cluster from an existing data directory only if etcd has no state of the old cluster.
 - name: Remove the old cluster from etcd
   ansible.builtin.command:
     argv: [patronictl, remove, "{{ restore_scope }}"]
     stdin: "{{ restore_scope }}\nYes I am aware\n"
   register: __restore_removed
-  # While the old leader's lease lasts (one that crashed), it wants that leader's name, and gives up.
+  # Until a crashed leader's lease expires, patronictl also asks for the leader's name and fails.
   until: __restore_removed.rc == 0
   retries: 20
   delay: 3
   changed_when: true
 
-- name: Start Patroni on the restored files
+- name: Start Patroni on the restored data directory
   ansible.builtin.systemd_service:
     name: patroni.service
     state: started
 
-- name: Wait until it leads
+- name: Wait until the restored PostgreSQL is primary
   ansible.builtin.uri:
     url: "{{ restore_patroni_url }}/primary"
     ca_path: "{{ restore_tls_ca_file }}"
@@ -26,8 +26,8 @@
   retries: "{{ __restore_tries }}"
   delay: 2
 
-# Without one it goes on with that of the backup, which Patroni keeps beside the data.
-- name: Give the cluster the configuration that it had
+# If none was saved, Patroni uses the backup's configuration, which it keeps in the data directory.
+- name: Reapply the saved Patroni cluster configuration
   ansible.builtin.shell:
     cmd: >-
       test ! -s {{ __restore_configuration }} ||

@@ -2,9 +2,9 @@
 - name: Choose the node that restores
   ansible.builtin.import_tasks: choose.yml
 
-- name: Look at what would be done
+- name: Plan the restore
   ansible.builtin.include_tasks: plan.yml
   when: __restore_here
 
-- name: Ask
+- name: Prompt for confirmation of the restore
   ansible.builtin.import_tasks: ask.yml

@@ -3,24 +3,24 @@
   ansible.builtin.uri:
     url: "{{ restore_patroni_url }}/patroni"
     ca_path: "{{ restore_tls_ca_file }}"
-    # -1: with the whole cluster lost nobody answers, and nothing is paused.
+    # -1: if the whole cluster is lost, Patroni does not answer and is not paused.
     status_code: [200, 503, -1]
     timeout: 5
   register: __restore_state
   check_mode: false
 
-- name: Refuse while it is, for then its database would not stop with it
+- name: Refuse to restore while Patroni is paused and would leave PostgreSQL running
   ansible.builtin.assert:
     that: not (__restore_state.json | default({})).pause | default(false)
     fail_msg: "Nothing was changed. Patroni is paused: run `patronictl resume` on a database node first."
     quiet: true
   when: restore_what in ['database', 'all']
 
-# It would lead, or be promoted, in the middle of the exchange. What is dead is no member any more when its lease ends.
-- name: See that no member is alive that this run does not reach
+# Such a member could be leader, or be promoted, during the swap. A dead member drops out when its lease expires.
+- name: Check that this run reaches every live Patroni member
   when: restore_what in ['database', 'all'] and __restore_state.status != -1
   block:
-    - name: Ask Patroni for its members
+    - name: List the Patroni members
       ansible.builtin.uri:
         url: "{{ restore_patroni_url }}/cluster"
         ca_path: "{{ restore_tls_ca_file }}"
@@ -31,7 +31,7 @@
       delay: 3
       check_mode: false
   rescue:
-    - name: Refuse to restore around it
+    - name: Refuse to restore while a live Patroni member is unreachable
       ansible.builtin.fail:
         msg: >-
           No database was replaced. {{ __restore_around if __restore_strangers else __restore_cluster.msg }}
@@ -64,7 +64,7 @@
   check_mode: false
   when: restore_what == 'flow'
 
-- name: Say what would be done
+- name: Show the restore plan
   ansible.builtin.debug:
     msg: "{{ __restore_database_lines + __restore_files_lines + __restore_flow_lines }}"
   vars:
@@ -88,7 +88,7 @@
           ~ (' Its project is gone too: it comes back in the project ' ~ __restore_flow.project ~ '.' if __restore_flow.moves else '')]
          if __restore_flow else [] }}
 
-- name: Refuse a restore that something speaks against
+- name: Refuse a database restore that failed the pre-checks
   ansible.builtin.assert:
     that: (__restore_database_plan.stdout | from_json).refusals | length == 0
     fail_msg: "Nothing was changed. {{ (__restore_database_plan.stdout | from_json).refusals | join('; ') }}"

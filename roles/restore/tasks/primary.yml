@@ -3,7 +3,7 @@
   ansible.builtin.uri:
     url: "{{ restore_patroni_url }}/primary"
     ca_path: "{{ restore_tls_ca_file }}"
-    # No; and -1: nobody answers, as where the database is to be restored because it is lost.
+    # 503: not the primary. -1: no answer, which is expected when a lost database is being restored.
     status_code: [200, 503, -1]
     timeout: 5
   register: __restore_primary

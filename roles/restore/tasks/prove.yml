@@ -3,7 +3,7 @@
   ansible.builtin.uri:
     url: "{{ restore_patroni_url }}/primary"
     ca_path: "{{ restore_tls_ca_file }}"
-    # No; and -1: nobody answers, for the proof needs one living primary and no more.
+    # 503: not the primary. -1: no answer, which is acceptable because the restore test needs only a live primary.
     status_code: [200, 503, -1]
     timeout: 5
   register: __restore_primary
@@ -14,27 +14,27 @@
     fail_msg: "The primary is {{ __restore_primaries | join(', ') or 'nobody' }}: bring the cluster in order first (langflow-ha status)."
     quiet: true
 
-- name: Write a restore point, and count there
+- name: Create a restore point and record the row counts and checksums
   ansible.builtin.command:
     argv: ["{{ restore_command }}", figures, --point, "proof-{{ lookup('pipe', 'date +%s') }}"]
   register: __restore_figures
   changed_when: true
   when: inventory_hostname == __restore_primaries | first
 
-- name: Restore to that point in a scratch database, and compare
+- name: Restore a scratch database to the restore point and compare the tables
   ansible.builtin.command:
     argv: ["{{ restore_command }}", prove, --point, "{{ __restore_claims.cmd | last }}"]
     stdin: "{{ __restore_claims.stdout }}"
   register: __restore_proof
   changed_when: false
   failed_when: __restore_proof.rc not in [0, 3]
-  # A standby, so that the primary is left in peace, and one that can run LangFlow's own check; the primary where it is alone.
+  # Prefer a standby, to spare the primary, and one that can run LangFlow's integrity check. Use the primary only if it is alone.
   when: inventory_hostname == (__restore_standbys | select('in', restore_application_nodes) | list + __restore_standbys + __restore_primaries) | first
   vars:
     __restore_standbys: "{{ ansible_play_hosts | reject('in', __restore_primaries) | list }}"
     __restore_claims: "{{ hostvars[__restore_primaries | first].__restore_figures }}"
 
-- name: Say what was found
+- name: Check the result of the restore test
   ansible.builtin.assert:
     that: __restore_outcome.passed
     success_msg: >-

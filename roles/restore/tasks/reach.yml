@@ -1,10 +1,10 @@
 ---
-- name: See whether it answers
+- name: Check whether the node is reachable
   ansible.builtin.ping:
   register: __restore_reached
   ignore_unreachable: true
 
-- name: Refuse to stop anything while one does not
+- name: Refuse to restore while a node is unreachable
   ansible.builtin.assert:
     that: __restore_silent | length == 0
     fail_msg: >-
@@ -13,10 +13,10 @@
     quiet: true
   run_once: true # noqa: run-once[task] - it fails for all of them
   vars:
-    # One that was lost earlier in the run has no answer here, and is left out from then on.
+    # A node that was lost earlier in the run has no result here and stays excluded.
     __restore_silent: >-
       {{ ansible_play_hosts_all
          | zip(ansible_play_hosts_all | map('extract', hostvars) | map(attribute='__restore_reached', default={}) | map(attribute='unreachable', default=false))
          | selectattr(1) | map('first') | list }}
-    # Beside a limit that was given, for the second dead node.
+    # Extend an existing --limit, in case a second node is dead.
     __restore_limit: "{{ ([ansible_limit] if ansible_limit is defined else []) + (__restore_silent | map('regex_replace', '^', '!') | list) }}"

@@ -1,5 +1,5 @@
 ---
-# What was restored is a history of its own: a backup of before it cannot reach beyond it.
+# A restore starts a new timeline, which needs a full backup of its own.
 - name: Make a full backup
   ansible.builtin.command:
     argv: ["{{ restore_command }}", run, full]

@@ -1,18 +1,18 @@
 ---
-# Whatever cannot be restored (a damaged backup, a missing segment) fails here, with the cluster still at work.
+# A damaged backup or a missing WAL segment fails here, while the cluster is still serving.
 - name: Restore the database beside the running one
   ansible.builtin.command:
     argv: "{{ [restore_command, 'stage'] + __restore_selection }}"
   register: __restore_stage
   changed_when: true
 
-- name: Say how long it took
+- name: Report the duration of the restore
   ansible.builtin.debug:
     msg: "Restored and recovered in {{ (__restore_stage.stdout | from_json).seconds }} s."
 
-# Changes that an operator made to the running cluster's configuration go with the old one otherwise. After a restore that was cut off there
-# may be none, and what that one kept is the last.
-- name: Keep the cluster's configuration
+# Otherwise an operator's changes to the cluster configuration would be lost with the old cluster. After an interrupted restore etcd may have no
+# configuration, so the copy from that run is kept.
+- name: Save the Patroni cluster configuration
   ansible.builtin.shell:
     cmd: |
       set -e

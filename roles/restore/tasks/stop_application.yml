@@ -1,5 +1,5 @@
 ---
-- name: Stop what uses the database
+- name: Stop the application that uses the database
   ansible.builtin.systemd_service:
     name: "{{ restore_application_unit }}"
     state: stopped

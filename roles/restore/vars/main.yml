@@ -3,7 +3,7 @@ __restore_selection: >-
   {{ ['--type', restore_type] + (['--target', restore_target] if restore_target else [])
      + (['--label', restore_backup] if restore_backup and restore_what in ['database', 'all'] else [])
      + (['--timeline', restore_timeline | string] if restore_timeline else []) }}
-# Files of now beside a database of then would lack what its rows name, or keep what they do not.
+# Restore the files to the same time as the database, or its rows and the files would not match.
 __restore_files_at: "{{ restore_at or (restore_target if restore_what == 'all' and restore_type == 'time' else '') }}"
 __restore_snapshot: >-
   {{ (['--at', __restore_files_at] if __restore_files_at else [])

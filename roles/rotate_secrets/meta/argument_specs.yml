@@ -1,31 +1,32 @@
 ---
 argument_specs:
   main:
-    short_description: Decides whether new secrets may be brought to the nodes now
+    short_description: Checks whether new secrets can be deployed to the nodes now
     description:
       - Runs on the controller and changes nothing.
     options: &options
       rotate_secrets_former:
-        description: Names of the variables with a former value, which end in C(_former).
+        description: Names of the variables that contain a previous secret. They end in C(_former).
         type: list
         elements: str
         default: []
       rotate_secrets_pauses:
-        description: Names of those whose change users notice, and what they notice.
+        description: Variables whose rotation interrupts service, each with a description of the interruption.
         type: dict
         default: {}
       rotate_secrets_elsewhere:
-        description: Names of those that a playbook of their own changes, and that are refused here.
+        description: Variables that a separate playbook rotates. This role refuses them.
         type: list
         elements: str
         default: []
       rotate_secrets_accept:
-        description: health goes on although the cluster cannot fail over now, pause although users will notice.
+        description: >-
+          Failed checks to override: health (the cluster cannot fail over now), pause (users will notice an interruption).
         type: list
         elements: str
         default: []
       rotate_secrets_status:
-        description: What C(langflow-ha status --json) says now.
+        description: Current output of C(langflow-ha status --json).
         type: dict
         required: true
       rotate_secrets_command:
@@ -33,9 +34,9 @@ argument_specs:
         type: str
         required: true
       rotate_secrets_inventory:
-        description: Directory of the inventory, with the vault in it.
+        description: Inventory directory that contains the vault.
         type: str
         required: true
   forget:
-    short_description: Take the former values out of the vault, once no node accepts them
+    short_description: Remove the previous secrets from the vault once no node accepts them
     options: *options

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: rotate_secrets
   author: langflow-ha
-  description: Judges and ends a rotation of secrets
+  description: Validates and completes a secret rotation
   license: Apache-2.0
   min_ansible_version: "2.19"
   platforms:

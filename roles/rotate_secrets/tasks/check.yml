@@ -1,5 +1,5 @@
 ---
-- name: Check whether secrets may change now
+- name: Check whether secrets can be rotated now
   ansible.builtin.assert:
     that: item.that
     fail_msg: "Nothing was changed. {{ item.message }}"
@@ -7,7 +7,7 @@
   loop:
     - that: "{{ rotate_secrets_former | intersect(rotate_secrets_elsewhere) | length == 0 }}"
       message: "`langflow-ha secrets rotate` names another playbook for what is under way: run that one."
-    # LangFlow is restarted node by node, and a node that is away would keep the former values.
+    # LangFlow gets a rolling restart, and an unreachable node would keep the previous secrets.
     - that: "{{ rotate_secrets_status.verdict.can_fail_over or 'health' in rotate_secrets_accept }}"
       message: >-
         The cluster cannot fail over now: {{ rotate_secrets_status.verdict.because | join('; ') }}. Mend that first, or take it:

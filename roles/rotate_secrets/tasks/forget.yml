@@ -1,5 +1,5 @@
 ---
-- name: Take the former values out of the vault
+- name: Remove the previous secrets from the vault
   ansible.builtin.command:
     argv: ["{{ rotate_secrets_command }}", secrets, forget, --inventory, "{{ rotate_secrets_inventory }}"]
   environment:
@@ -10,7 +10,7 @@
   vars: &vars
     __rotate_secrets_password_file: "{{ lookup('ansible.builtin.config', 'DEFAULT_VAULT_PASSWORD_FILE') or '' }}"
 
-- name: Say what is left to type
+- name: Show the command that removes the previous secrets
   ansible.builtin.debug:
     msg: >-
       No node accepts the former values any more. Take them out of the vault: {{ rotate_secrets_command }} secrets forget --inventory

@@ -1,6 +1,6 @@
 ---
-- name: Judge
+- name: Validate the secret rotation
   ansible.builtin.import_tasks: check.yml
 
-- name: Say what is under way
+- name: Report the pending secret rotation
   ansible.builtin.import_tasks: tell.yml

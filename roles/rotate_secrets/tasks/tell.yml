@@ -1,5 +1,5 @@
 ---
-- name: Say what is under way
+- name: Report the pending secret rotation
   ansible.builtin.debug:
     msg: >-
       {{ (['Accepted beside the new values until the end: '

@@ -3,47 +3,47 @@ argument_specs:
   main:
     short_description: Runs a command on the controller by a systemd timer
     description:
-      - The common part of the roles that put something on a schedule. They set these variables; an operator sets theirs.
+      - Shared by the roles that schedule a job. Those roles set these variables, and operators set the variables of those roles.
     options:
       schedule_name:
-        description: Name of the units, without their kind.
+        description: Name of the service and the timer, without the suffix.
         type: str
         required: true
       schedule_description:
-        description: What systemd calls them.
+        description: Description of the systemd units.
         type: str
         required: true
       schedule_enabled:
-        description: Whether the timer runs. Turning it off stops the timer and leaves the units.
+        description: Whether the timer runs. Disabling it stops the timer and keeps the units.
         type: bool
         default: false
       schedule_calendar:
-        description: When it runs, as systemd's OnCalendar.
+        description: Schedule, as a systemd OnCalendar expression.
         type: str
         required: true
       schedule_random_delay_minutes:
-        description: It begins at a random moment within so many minutes after that.
+        description: Maximum random delay after the scheduled time, in minutes.
         type: int
         default: 0
       schedule_condition:
-        description: 'Program and arguments that say whether it runs now, by systemd''s ExecCondition; empty: always.'
+        description: Program and arguments for systemd's ExecCondition, which decides whether a run starts. Empty means always run.
         type: list
         elements: str
         default: []
       schedule_command:
-        description: Program and arguments, each taken as it is.
+        description: Program and arguments, each passed verbatim.
         type: list
         elements: str
         required: true
       schedule_limit_minutes:
-        description: How long one run may take. After it the command is told to stop.
+        description: Timeout of one run, in minutes. The command is then signalled to stop.
         type: int
         default: 30
       schedule_user:
-        description: Account that runs it.
+        description: User that runs the command.
         type: str
         default: root
       schedule_directory:
-        description: Directory that it runs in.
+        description: Working directory of the command.
         type: path
         default: /

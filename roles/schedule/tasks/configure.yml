@@ -1,5 +1,5 @@
 ---
-- name: Write the units
+- name: Write the service and timer units of the schedule
   ansible.builtin.template:
     src: "schedule.{{ item }}.j2"
     dest: "/etc/systemd/system/{{ schedule_name }}.{{ item }}"

@@ -1,5 +1,5 @@
 ---
-- name: Refuse an expression that systemd does not understand
+- name: Validate the calendar expression with systemd-analyze
   ansible.builtin.command:
     argv: [systemd-analyze, calendar, "{{ schedule_calendar }}"]
   check_mode: false

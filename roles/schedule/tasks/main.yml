@@ -1,5 +1,5 @@
 ---
-- name: Look at the times
+- name: Validate the schedule
   ansible.builtin.import_tasks: install.yml
 
 - name: Configure the schedule

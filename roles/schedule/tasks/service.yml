@@ -1,10 +1,10 @@
 ---
-- name: Look for the timer
+- name: Check whether the timer unit exists
   ansible.builtin.stat:
     path: "/etc/systemd/system/{{ schedule_name }}.timer"
   register: __schedule_timer
 
-# A running timer keeps the moment that it has calculated until it is started again.
+# A running timer keeps its calculated trigger time until it is restarted.
 - name: Start or stop the timer
   systemd_service:
     name: "{{ schedule_name }}.timer"

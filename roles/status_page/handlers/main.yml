@@ -1,5 +1,5 @@
 ---
-# Nothing depends on them, and the other balancers serve the page meanwhile: they are restarted at once.
+# These restart immediately, because nothing depends on them and the other balancers keep serving the page.
 - name: Restart the wait for questions
   systemd_service:
     name: langflow-ha-report.socket

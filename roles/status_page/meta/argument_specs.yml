@@ -3,8 +3,8 @@ argument_specs:
   main:
     short_description: The status page of the cluster, and this node's report for it
     description:
-      - Every node serves its report to the others; the nodes with status_page_served make the page of all reports.
-      - The page itself asks for no password. What stands before it, HAProxy say, has to.
+      - Every node serves its report to the others. Nodes with status_page_served build the page from all reports.
+      - The page has no authentication of its own. The proxy in front of it, such as HAProxy, must provide that.
     options:
       status_page_node_name:
         description: This node's name, one of status_page_nodes.
@@ -28,11 +28,11 @@ argument_specs:
             elements: str
             required: true
       status_page_site:
-        description: Name of the site, for the page's head.
+        description: Name of the site, for the page header.
         type: str
         required: true
       status_page_served:
-        description: Whether this node serves the page, too. Every node serves its own report to the others.
+        description: Whether this node also serves the page. Every node serves its own report to the others.
         type: bool
         default: false
       status_page_port:
@@ -40,30 +40,30 @@ argument_specs:
         type: int
         default: 7954
       status_page_vip_addresses:
-        description: The virtual addresses, for the page's head.
+        description: The VIPs, for the page header.
         type: list
         elements: str
         default: []
       status_page_alertmanagers:
-        description: Base URLs of the Alertmanagers; one that answers is enough. Empty means that the page says that there is no alerting.
+        description: Base URLs of the Alertmanagers. One that answers is enough. If empty, the page says that there is no alerting.
         type: list
         elements: str
         default: []
       status_page_alertmanager_user:
-        description: User by which the Alertmanagers are asked.
+        description: User name for the Alertmanagers.
         type: str
         default: operator
       status_page_alertmanager_password:
-        description: Password of status_page_alertmanager_user. Empty means that they ask for none.
+        description: Password of status_page_alertmanager_user. Empty if the Alertmanagers need no password.
         type: str
         default: ""
         no_log: true
       status_page_ca_file:
-        description: Checks the certificate of an Alertmanager with https.
+        description: CA that verifies the certificate of an Alertmanager with HTTPS.
         type: path
         default: /etc/langflow-ha/tls/ca.crt
       status_page_limits:
-        description: Bounds of time in seconds; each is explained in the daemon's config.py.
+        description: Time limits in seconds. The daemon's config.py explains each one.
         type: dict
         default:
           fresh: 2.0

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: status_page
   author: LangFlow HA contributors
-  description: Serves the status page of the cluster and the reports that it is made of.
+  description: Serves the cluster's status page and the node reports that it is built from.
   license: MIT
   min_ansible_version: "2.17"
   platforms:

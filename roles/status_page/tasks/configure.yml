@@ -1,5 +1,5 @@
 ---
-- name: Write the configuration
+- name: Write the status page configuration
   ansible.builtin.template:
     src: status-page.json.j2
     dest: /etc/langflow-ha/status-page.json
@@ -11,8 +11,8 @@
   when: not ansible_check_mode or __status_page_code.stat.exists
   notify: Restart the status page
 
-# Read at every question: no restart.
-- name: Write the password for the Alertmanagers
+# The daemon reads this file for every query, so no restart is needed.
+- name: Write the status page's Alertmanager password
   ansible.builtin.copy:
     content: "{{ status_page_alertmanager_user }}:{{ status_page_alertmanager_password }}\n"
     dest: /etc/langflow-ha/status-page.secrets
@@ -24,7 +24,7 @@
     - __status_page_asks
     - not ansible_check_mode or __status_page_code.stat.exists
 
-- name: Write the units of the report
+- name: Write the node report units
   ansible.builtin.template:
     src: "{{ item }}.j2"
     dest: /etc/systemd/system/{{ item }}
@@ -36,7 +36,7 @@
     - langflow-ha-report.service
   notify: Restart the wait for questions
 
-- name: Write the unit of the page
+- name: Write the status page unit
   ansible.builtin.template:
     src: langflow-ha-page.service.j2
     dest: /etc/systemd/system/langflow-ha-page.service

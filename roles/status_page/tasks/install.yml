@@ -1,11 +1,11 @@
 ---
-- name: Create the group
+- name: Create the status page group
   ansible.builtin.group:
     name: langflow-ha-page
     system: true
   register: __status_page_group
 
-- name: Create the user
+- name: Create the status page user
   ansible.builtin.user:
     name: langflow-ha-page
     group: langflow-ha-page
@@ -14,7 +14,7 @@
     create_home: false
     shell: /usr/sbin/nologin
 
-- name: Read the digest of the code
+- name: Read the checksum of the status page code
   ansible.builtin.stat:
     path: "{{ status_page_code }}"
     checksum_algorithm: sha256

@@ -1,9 +1,9 @@
 ---
-- name: Install the daemon
+- name: Install the status page
   ansible.builtin.import_tasks: install.yml
 
-- name: Configure the daemon
+- name: Configure the status page
   ansible.builtin.import_tasks: configure.yml
 
-- name: Run the daemon
+- name: Run the status page
   ansible.builtin.import_tasks: service.yml

@@ -1,12 +1,12 @@
 ---
-# A check of a first run has no units yet.
-- name: Look for the unit
+# In check mode on a new node, the units do not exist yet.
+- name: Check whether the status page unit exists
   ansible.builtin.stat:
     path: /etc/systemd/system/langflow-ha-page.service
   register: __status_page_unit
   when: ansible_check_mode
 
-- name: Start the report and the page
+- name: Start the node report socket and the status page
   systemd_service:
     name: "{{ item }}"
     enabled: true

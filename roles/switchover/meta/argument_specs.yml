@@ -1,11 +1,9 @@
 ---
 argument_specs:
   main:
-    short_description: Decides whether a duty may move to another node now, and from where
+    short_description: Checks whether a switchover is possible now, and finds the current leader
     description:
-      - >-
-        Runs on the controller, changes nothing, and puts the node that has the duty into the group C(switchover_vip),
-        C(switchover_primary) or C(switchover_master).
+      - Runs on the controller and changes nothing. It adds the current leader to the group C(switchover_vip), C(switchover_primary) or C(switchover_master).
     options:
       switchover_what:
         description: vip (the virtual IP), primary (PostgreSQL) or master (Valkey).
@@ -13,16 +11,16 @@ argument_specs:
         default: ""
       switchover_to:
         description: >-
-          Node that becomes primary; it has to be a synchronous standby. Empty takes one. Of the others Keepalived and
-          Sentinel decide.
+          Node to promote to primary, which must be a synchronous standby. Empty selects one. Keepalived chooses the next VIP owner, and Sentinel the
+          next master.
         type: str
         default: ""
       switchover_accept:
-        description: health moves it although the cluster cannot fail over now.
+        description: With health, the switchover runs even if the cluster cannot fail over now.
         type: list
         elements: str
         default: []
       switchover_status:
-        description: What C(langflow-ha status --json) says now.
+        description: Current output of C(langflow-ha status --json).
         type: dict
         required: true

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: switchover
   author: langflow-ha
-  description: Decides whether a duty may move to another node now, and from where
+  description: Checks whether a switchover is possible now, and finds the current leader
   license: Apache-2.0
   min_ansible_version: "2.19"
   platforms:

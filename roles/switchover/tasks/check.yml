@@ -1,5 +1,5 @@
 ---
-- name: Check what is wanted
+- name: Check the switchover request and the cluster's health
   ansible.builtin.assert:
     that: item.that
     fail_msg: "Nothing was changed. {{ item.message }}"

@@ -1,9 +1,9 @@
 ---
-- name: Say what moves
+- name: Show the switchover plan
   ansible.builtin.debug:
     msg: "{{ switchover_what }}: from {{ __switchover_from | first }} to {{ switchover_to or 'whom its authority chooses' }}"
 
-- name: Group the node
+- name: Group the current leader for the switchover
   ansible.builtin.add_host:
     name: "{{ __switchover_from | first }}"
     groups: ["switchover_{{ switchover_what }}"]

@@ -1,6 +1,6 @@
 ---
-- name: Check the variables
+- name: Validate the switchover request
   ansible.builtin.import_tasks: check.yml
 
-- name: Group who has the duty
+- name: Group the current leader for the switchover
   ansible.builtin.import_tasks: group.yml

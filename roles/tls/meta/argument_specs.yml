@@ -20,12 +20,12 @@ argument_specs:
         type: str
         required: true
       tls_ca_private_key:
-        description: Private key of the authority, PEM. It never leaves the controller.
+        description: Private key of the CA, PEM. It never leaves the controller.
         type: str
         required: true
         no_log: true
       tls_subject_alt_names:
-        description: Names of the certificate, as `DNS:name` and `IP:address`.
+        description: Subject alternative names of the certificate, as `DNS:name` and `IP:address`.
         type: list
         elements: str
         default: []
@@ -42,7 +42,7 @@ argument_specs:
         type: bool
         default: false
       tls_edge_certificate_file:
-        description: Certificate chain on the controller for the edge. Empty takes the node's certificate.
+        description: Edge certificate chain on the controller. Empty uses the node's certificate.
         type: str
         default: ""
       tls_edge_private_key_file:
@@ -50,7 +50,7 @@ argument_specs:
         type: str
         default: ""
       tls_renewal_marks:
-        description: Groups a node joins when a certificate of it was renewed, for plays that reload what shows it.
+        description: Groups that a node joins after a certificate renewal, so that later plays reload the affected daemons.
         type: list
         elements: str
         default: []
@@ -59,7 +59,7 @@ argument_specs:
         type: str
         default: ""
       tls_shown_at:
-        description: Where a certificate can be seen, for C(tasks_from=prove).
+        description: Ports that serve a certificate, which C(tasks_from=prove) checks.
         type: list
         elements: dict
         default: []
@@ -69,13 +69,13 @@ argument_specs:
             type: int
             required: true
           starttls:
-            description: Protocol that begins in the clear, as C(openssl s_client -starttls) names it.
+            description: STARTTLS protocol, as named by C(openssl s_client -starttls).
             type: str
           file:
-            description: The certificate, in C(tls_directory); C(node.crt) when left out.
+            description: Certificate file in C(tls_directory). The default is C(node.crt).
             type: str
       tls_shown_within_seconds:
-        description: How long a daemon may take to notice a new file. MinIO looks once a minute.
+        description: How long a daemon may take to load a new certificate. MinIO checks once a minute.
         type: int
         default: 120
       tls_no_log:
@@ -83,5 +83,5 @@ argument_specs:
         type: bool
         default: true
   prove:
-    short_description: Wait until every daemon shows the certificate that is in its file
+    short_description: Wait until every daemon serves the installed certificate
     options: *options

@@ -1,5 +1,5 @@
 ---
-- name: Install the certificate authority
+- name: Install the site's CA certificate
   ansible.builtin.copy:
     content: "{{ tls_ca_certificate | trim }}\n"
     dest: "{{ item }}"
@@ -21,13 +21,13 @@
     group: "{{ tls_group }}"
     mode: "0640"
 
-- name: Read the present certificate
+- name: Read the current node certificate
   ansible.builtin.slurp:
     src: "{{ tls_directory }}/node.crt"
   register: __tls_present
   failed_when: false
 
-- name: Describe the wanted certificate
+- name: Create the certificate signing request of the node
   community.crypto.openssl_csr_pipe:
     privatekey_path: "{{ tls_directory }}/node.key"
     common_name: "{{ tls_node_name }}"
@@ -43,7 +43,7 @@
   check_mode: false
   when: not ansible_check_mode or 'content' in __tls_present
 
-- name: See how long the present certificate is valid
+- name: Check the expiry of the current node certificate
   community.crypto.x509_certificate_info:
     path: "{{ tls_directory }}/node.crt"
     valid_at:
@@ -51,7 +51,7 @@
   register: __tls_validity
   when: "'content' in __tls_present"
 
-- name: Sign the certificate on the controller
+- name: Sign the node certificate on the controller
   community.crypto.x509_certificate_pipe:
     provider: ownca
     content: "{{ __tls_present.content | b64decode if __tls_validity.valid_at.renewal | default(false) else omit }}"
@@ -69,7 +69,7 @@
   no_log: "{{ tls_no_log }}"
   when: __tls_request is not skipped
 
-- name: Note a renewal
+- name: Record the renewal of the node certificate
   ansible.builtin.include_tasks: note.yml
   when: "'content' in __tls_present and __tls_signed is changed"
 
@@ -82,5 +82,5 @@
     mode: "0644"
   when:
     - __tls_request is not skipped
-    # In check mode a certificate that would be signed anew has no text yet.
+    # In check mode, a certificate that would be re-signed has no content yet.
     - __tls_signed.certificate is truthy

@@ -1,5 +1,5 @@
 ---
-- name: Read what the edge presents when no certificate is given
+- name: Read the node certificate and key as the default for the edge
   ansible.builtin.slurp:
     src: "{{ tls_directory }}/{{ item }}"
   loop:
@@ -11,7 +11,7 @@
   failed_when: false
   when: tls_edge_certificate_file | length == 0
 
-- name: Install the certificate of the edge
+- name: Install the edge certificate
   when: >-
     tls_edge_certificate_file | length > 0
     or __tls_own.results | map(attribute='content', default='') | select | length == 2
@@ -24,18 +24,18 @@
           lookup('ansible.builtin.file', tls_edge_private_key_file)] }}
     __tls_edge_text: "{{ __tls_edge_parts | join('\n') }}\n"
   block:
-    - name: Read the digest of the present one
+    - name: Read the checksum of the current edge certificate
       ansible.builtin.stat:
         path: "{{ tls_directory }}/edge.pem"
         checksum_algorithm: sha256
       register: __tls_edge
 
-    # A certificate from elsewhere changes when that of the node does not.
-    - name: Note a renewal
+    # An operator's own certificate can change independently of the node certificate.
+    - name: Record the renewal of the edge certificate
       ansible.builtin.include_tasks: note.yml
       when: __tls_edge.stat.exists and __tls_edge.stat.checksum != __tls_edge_text | hash('sha256')
 
-    - name: Install it
+    - name: Write the edge certificate and key
       ansible.builtin.copy:
         content: "{{ __tls_edge_text }}"
         dest: "{{ tls_directory }}/edge.pem"

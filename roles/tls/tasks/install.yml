@@ -1,5 +1,5 @@
 ---
-- name: Install the library that makes keys
+- name: Install the cryptography library and OpenSSL
   ansible.builtin.apt:
     name: "{{ __tls_packages }}"
     state: present
@@ -9,18 +9,18 @@
     __tls_packages: [python3-cryptography, openssl]
   when: __tls_packages is not subset(ansible_facts['packages'] | default({}))
 
-- name: Look for the library
+- name: Check whether the cryptography library is installed
   ansible.builtin.stat:
     path: /usr/lib/python3/dist-packages/cryptography
   register: __tls_library
   when: ansible_check_mode
 
-- name: Create the group that may read the key
+- name: Create the group that may read the TLS key
   ansible.builtin.group:
     name: "{{ tls_group }}"
     system: true
 
-- name: Create the directory
+- name: Create the TLS directory
   ansible.builtin.file:
     path: "{{ tls_directory }}"
     state: directory

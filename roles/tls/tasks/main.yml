@@ -1,12 +1,12 @@
 ---
-- name: Import the installation
+- name: Install the TLS prerequisites
   ansible.builtin.import_tasks: install.yml
 
-- name: Import the certificate of the node
+- name: Issue the node certificate
   ansible.builtin.import_tasks: configure.yml
   when: not ansible_check_mode or __tls_library.stat.exists
 
-- name: Look for an authority that is not trusted yet
+- name: Check whether the CA certificate is newer than the trust store
   ansible.builtin.import_role:
     name: unread
   vars:
@@ -14,11 +14,11 @@
     unread_since: /etc/ssl/certs/ca-certificates.crt
     unread_notify: Trust the certificate authority
 
-- name: Import the certificate of the edge
+- name: Configure the edge certificate
   ansible.builtin.import_tasks: edge.yml
   when:
     - tls_edge_enabled
     - not ansible_check_mode or __tls_library.stat.exists
 
-- name: Mark the node, where something has to follow
+- name: Mark the node if a certificate reload is pending
   ansible.builtin.import_tasks: mark.yml

@@ -1,5 +1,5 @@
 ---
-- name: See whether something has to follow a renewal
+- name: Check whether a certificate reload is pending
   ansible.builtin.stat:
     path: "{{ __tls_renewed_file }}"
   register: __tls_renewed

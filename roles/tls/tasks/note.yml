@@ -1,6 +1,6 @@
 ---
-# On the node, and before the new certificate: a run that is cut off leaves it to the next one to reload and to prove.
-- name: Note that what shows the certificate has to follow
+# The marker is written on the node before the new certificate. If this run is interrupted, the next one reloads and verifies the daemons.
+- name: Write the marker for a pending certificate reload
   ansible.builtin.copy:
     content: ""
     dest: "{{ __tls_renewed_file }}"

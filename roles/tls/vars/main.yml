@@ -1,3 +1,3 @@
 ---
-# There from before a renewal until every daemon has been seen with the new certificate.
+# Exists from just before a renewal until every daemon is verified to serve the new certificate.
 __tls_renewed_file: "{{ tls_directory }}/renewed"

@@ -4,32 +4,32 @@
 
 trace_collector_enabled: false
 
-# --- What it takes -----------------------------------------------------------
+# --- Receivers ---------------------------------------------------------------
 # Spans of this node's own processes, on 127.0.0.1.
 trace_collector_local_enabled: true
 trace_collector_local_port: 4318
-# Spans that other nodes' collectors send, which are kept here.
+# Spans from other nodes' collectors, which this node stores.
 trace_collector_store_enabled: false
 trace_collector_store_port: 4318
 
-# --- Where the spans of this node go -----------------------------------------
-# Each gets everything: [{name: n1, url: https://198.18.10.11:4318}]
+# --- Exporters ---------------------------------------------------------------
+# Each store receives all spans: [{name: n1, url: https://198.18.10.11:4318}]
 trace_collector_stores: []
-# One more, of your own: the whole URL, such as https://otel.example.org/v1/traces; "" = none.
+# Full URL of an external tracing system, such as https://otel.example.org/v1/traces. Empty for none.
 trace_collector_forward_url: ""
-# {name: value} of its headers, a key for example.
+# HTTP headers for that URL as {name: value}, such as an API key.
 trace_collector_forward_headers: {}
 
-# --- Bounds ------------------------------------------------------------------
-# Of what is kept: files of 32 MB, of which the oldest goes at this age, or when there are more.
+# --- Limits ------------------------------------------------------------------
+# Spans are stored in files of 32 MB. The oldest file is deleted at this age, or when there are more files than this.
 trace_collector_retention_days: 14
 trace_collector_retention_files: 32
-# Of what waits on the disk for a store that does not answer, for each; newer spans are dropped then.
+# Disk queue for each unreachable store. When it is full, new spans are dropped.
 trace_collector_queue_requests: 2000
 trace_collector_queue_megabytes: 256
 trace_collector_memory_megabytes: 96
 trace_collector_memory_max: 192M
-# Of one core.
+# Percentage of one CPU core.
 trace_collector_cpu_quota: 25%
 
 trace_collector_listen_addresses: [127.0.0.1]

@@ -22,18 +22,18 @@ from typing import Any
 from urllib.parse import quote, urlencode
 
 DIRECTORY = Path("/var/lib/langflow-ha-traces/spans")
-# Where the shipper delivers this node's logs, on a site that has them in one place.
+# The log shipper's configuration, which names the log store. It exists only with central logs.
 LOGS = Path("/etc/langflow-ha/ship.json")
-# Where this node's Prometheus says under which address its links lead to it.
+# The arguments of this node's Prometheus, which include its external URL.
 METRICS = Path("/etc/default/prometheus")
-# Of a span's attributes, those that tell most; --json has all.
+# The most useful span attributes; --json prints all.
 SHOWN = ("flow_id", "status", "http.route", "http.response.status_code", "error.type")
 
 Span = dict[str, Any]
 
 
 def value(wrapped: dict[str, Any]) -> Any:
-    """Return what OTLP wraps in its type."""
+    """Unwrap a typed OTLP value."""
     return next(iter(wrapped.values()), "")
 
 
@@ -43,12 +43,12 @@ def attributes(holder: dict[str, Any]) -> dict[str, Any]:
 
 
 def files(directory: Path) -> list[Path]:
-    """Return the collector's files, oldest first: the one that it writes to has no time in its name."""
+    """Return the collector's files, oldest first; the active file has no timestamp in its name."""
     return [*sorted(directory.glob("spans-*.json")), *directory.glob("spans.json")]
 
 
 def spans(directory: Path, trace: str = "") -> Iterator[Span]:
-    """Read spans, of one trace or of all; each with the node that it comes from."""
+    """Yield the spans of one trace or of all traces, each with its source node."""
     for file in files(directory):
         with file.open(encoding="utf-8", errors="replace") as lines:
             for line in lines:
@@ -57,7 +57,7 @@ def spans(directory: Path, trace: str = "") -> Iterator[Span]:
                 try:
                     batch = json.loads(line)
                 except ValueError:
-                    # The last line while it is written, or when power was lost.
+                    # An incomplete last line: it is still being written, or power was lost.
                     continue
                 for resource in batch.get("resourceSpans", []):
                     node = attributes(resource.get("resource", {})).get("service.instance.id", "?")
@@ -68,17 +68,17 @@ def spans(directory: Path, trace: str = "") -> Iterator[Span]:
 
 
 def milliseconds(span: Span) -> float:
-    """Return how long it took."""
+    """Return the span's duration in milliseconds."""
     return (int(span["endTimeUnixNano"]) - int(span["startTimeUnixNano"])) / 1e6
 
 
 def failed(span: Span) -> bool:
-    """Return whether it ended with an error."""
+    """Return whether the span ended with an error."""
     return bool(span.get("status", {}).get("code") == 2)
 
 
 def tree(found: list[Span]) -> Iterator[str]:
-    """Write one trace as lines: when a span began, how long it took, its name under that of its parent."""
+    """Format one trace as a tree, with each span's start offset, duration and name."""
     found.sort(key=lambda span: int(span["startTimeUnixNano"]))
     known = {span["spanId"] for span in found}
     begin = int(found[0]["startTimeUnixNano"])
@@ -106,12 +106,12 @@ def tree(found: list[Span]) -> Iterator[str]:
 
 
 def moment(nanoseconds: int) -> str:
-    """Return a time in UTC, as logs have it."""
+    """Format a time in UTC, as in the logs."""
     return datetime.fromtimestamp(nanoseconds / 1e9, UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
 def links(found: list[Span]) -> Iterator[str]:
-    """Write where to look on: the request's log lines on all nodes, its nodes' curves; each where the site has them."""
+    """Yield links to the request's logs and to its nodes' metrics, if the site has them."""
     minute = 60 * 10**9
     began = min(int(span["startTimeUnixNano"]) for span in found)
     ended = max(int(span["endTimeUnixNano"]) for span in found)
@@ -121,7 +121,7 @@ def links(found: list[Span]) -> Iterator[str]:
         store = json.loads(LOGS.read_text("utf-8"))["stores"][0]["url"]
         yield f"\nits log lines: {store}/select/vmui/#/?query={quote(question)}"
     if METRICS.exists():
-        # What is recorded of a node once a minute (processor, memory, disks), a quarter of an hour before and after.
+        # The recorded node series (CPU, memory, disks), from 15 minutes before the trace to 15 minutes after.
         nodes = "|".join(sorted({span["node"] for span in found}))
         graph = {
             "g0.expr": f'{{__name__=~"node:.+",node=~"{nodes}"}}',
@@ -155,11 +155,11 @@ def main(arguments: list[str]) -> int:
         description=(__doc__ or "").split("\n", 1)[0], formatter_class=argparse.RawTextHelpFormatter
     )
     parser.add_argument("trace", nargs="?", default="", help="32 hexadecimal digits")
-    parser.add_argument("--json", action="store_true", help="spans as they came")
+    parser.add_argument("--json", action="store_true", help="print spans as OTLP JSON")
     parser.add_argument(
-        "--slower", type=float, default=0, metavar="SECONDS", help="only such traces"
+        "--slower", type=float, default=0, metavar="SECONDS", help="minimum trace duration"
     )
-    parser.add_argument("--count", type=int, default=20, help="how many; default: 20")
+    parser.add_argument("--count", type=int, default=20, help="traces to list; default: 20")
     parser.add_argument("--directory", type=Path, default=DIRECTORY, help=argparse.SUPPRESS)
     options = parser.parse_args(arguments)
     if not options.trace:

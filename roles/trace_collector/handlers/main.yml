@@ -1,5 +1,5 @@
 ---
-# What waits is on its disk, and LangFlow tries again: it is restarted at once.
+# Restarts immediately, because queued spans are on disk and LangFlow retries.
 - name: Restart the collector
   systemd_service:
     name: langflow-ha-traces.service

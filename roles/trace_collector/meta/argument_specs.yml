@@ -1,22 +1,22 @@
 ---
 argument_specs:
   main:
-    short_description: OpenTelemetry Collector, which takes, delivers and keeps traces
+    short_description: OpenTelemetry Collector that receives, forwards and stores traces
     options:
       trace_collector_node_name:
         description: This node's name.
         type: str
         required: true
       trace_collector_address:
-        description: Address on which other nodes deliver, where spans are kept.
+        description: Address at which a node that stores spans receives them from other nodes.
         type: str
         required: true
       trace_collector_binary:
-        description: The collector on the controller, made by `langflow-ha bundle build --only traces`.
+        description: Collector binary on the controller, built by `langflow-ha bundle build --only traces`.
         type: path
         required: true
       trace_collector_binary_sha256:
-        description: SHA-256 of that file.
+        description: SHA-256 of the collector binary.
         type: str
         required: true
       trace_collector_enabled:
@@ -24,23 +24,23 @@ argument_specs:
         type: bool
         default: false
       trace_collector_local_enabled:
-        description: Whether it takes spans of this node's processes, by OTLP over HTTP on 127.0.0.1.
+        description: Whether the collector receives spans from this node's processes, by OTLP over HTTP on 127.0.0.1.
         type: bool
         default: true
       trace_collector_local_port:
-        description: Port for them.
+        description: Port for spans from local processes.
         type: int
         default: 4318
       trace_collector_store_enabled:
-        description: Whether it takes spans of other nodes, who show a certificate of the site, and keeps them.
+        description: Whether the collector receives and stores spans from other nodes, which must present a certificate from the site's CA.
         type: bool
         default: false
       trace_collector_store_port:
-        description: Port for them.
+        description: Port for spans from other nodes.
         type: int
         default: 4318
       trace_collector_stores:
-        description: Collectors that keep spans, each of which gets everything from this node.
+        description: Collectors that store spans. Each receives all spans of this node.
         type: list
         elements: dict
         default: []
@@ -48,7 +48,7 @@ argument_specs:
           name: {description: Name of the store in metrics., type: str, required: true}
           url: {description: "https://ADDRESS:PORT of its collector.", type: str, required: true}
       trace_collector_forward_url:
-        description: Where this node's spans go besides, by OTLP over HTTP, the whole URL. Empty for nowhere.
+        description: Full URL of an additional destination for this node's spans (OTLP over HTTP). Empty for none.
         type: str
         default: ""
       trace_collector_forward_headers:
@@ -61,19 +61,19 @@ argument_specs:
         type: int
         default: 14
       trace_collector_retention_files:
-        description: How many files of 32 MB are kept; the oldest goes first.
+        description: How many files of 32 MB are kept. The oldest is deleted first.
         type: int
         default: 32
       trace_collector_queue_requests:
-        description: How many requests wait on the disk, for each store.
+        description: Maximum number of requests in the disk queue of each store.
         type: int
         default: 2000
       trace_collector_queue_megabytes:
-        description: How much disk they may take, for each store.
+        description: Maximum size of the disk queue of each store.
         type: int
         default: 256
       trace_collector_memory_megabytes:
-        description: From so much memory on it takes no more spans for a moment.
+        description: Memory use above which the collector temporarily refuses spans.
         type: int
         default: 96
       trace_collector_memory_max:
@@ -81,7 +81,7 @@ argument_specs:
         type: str
         default: 192M
       trace_collector_cpu_quota:
-        description: Most of one core that it may take.
+        description: CPU limit of the unit, as a percentage of one core.
         type: str
         default: 25%
       trace_collector_listen_addresses:

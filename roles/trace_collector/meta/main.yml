@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: trace_collector
   author: LangFlow HA contributors
-  description: Collects traces on each node, delivers and keeps them.
+  description: Collects, forwards and stores the traces of each node.
   license: MIT
   min_ansible_version: "2.17"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Create the directory
+- name: Create the trace collector's configuration directory
   ansible.builtin.file:
     path: /etc/langflow-ha
     state: directory
@@ -7,7 +7,7 @@
     group: root
     mode: "0755"
 
-- name: Write the configuration
+- name: Write the trace collector configuration
   ansible.builtin.template:
     src: traces.json.j2
     dest: /etc/langflow-ha/traces.json
@@ -19,7 +19,7 @@
   when: not ansible_check_mode or __trace_collector_installed is not changed
   notify: Restart the collector
 
-- name: Write the unit
+- name: Write the trace collector unit
   ansible.builtin.template:
     src: langflow-ha-traces.service.j2
     dest: /etc/systemd/system/langflow-ha-traces.service

@@ -1,5 +1,5 @@
 ---
-- name: Hash the binary on the controller
+- name: Hash the trace collector binary on the controller
   ansible.builtin.stat:
     path: "{{ trace_collector_binary }}"
     checksum_algorithm: sha256
@@ -11,7 +11,7 @@
   vars:
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-- name: Refuse a binary that is not the promised one
+- name: Verify the checksum of the trace collector binary
   ansible.builtin.assert:
     that: __trace_collector_controller_binary.stat.checksum | default('missing') == trace_collector_binary_sha256
     fail_msg: >-
@@ -20,13 +20,13 @@
       {{ trace_collector_binary_sha256 }}. Build it with `langflow-ha bundle build --only traces`, or correct the variable.
     quiet: true
 
-- name: Create the group
+- name: Create the trace collector group
   ansible.builtin.group:
     name: langflow-ha-traces
     system: true
   register: __trace_collector_group
 
-- name: Create the user
+- name: Create the trace collector user
   ansible.builtin.user:
     name: langflow-ha-traces
     group: langflow-ha-traces
@@ -35,7 +35,7 @@
     create_home: false
     shell: /usr/sbin/nologin
 
-- name: Install the binary
+- name: Install the trace collector binary
   ansible.builtin.copy:
     src: "{{ trace_collector_binary }}"
     dest: "{{ __trace_collector_program }}"
@@ -46,7 +46,7 @@
   register: __trace_collector_installed
   notify: Restart the collector
 
-- name: Install the reader of what is kept
+- name: Install the langflow-ha-trace command
   ansible.builtin.copy:
     src: langflow_ha_trace.py
     dest: /usr/local/sbin/langflow-ha-trace
@@ -55,8 +55,8 @@
     mode: "0755"
   when: trace_collector_store_enabled
 
-# The collector reads it at its start only.
-- name: Read the digest of the certificate
+# The collector reads the certificate only at startup.
+- name: Read the checksum of the node certificate
   ansible.builtin.stat:
     path: "{{ trace_collector_tls_directory }}/node.crt"
     checksum_algorithm: sha256

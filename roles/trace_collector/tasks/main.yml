@@ -1,12 +1,12 @@
 ---
-- name: Install the collector
+- name: Install the trace collector
   ansible.builtin.import_tasks: install.yml
   when: trace_collector_enabled
 
-- name: Configure the collector
+- name: Configure the trace collector
   ansible.builtin.import_tasks: configure.yml
   when: trace_collector_enabled
 
-- name: Run the collector
+- name: Run the trace collector
   ansible.builtin.import_tasks: service.yml
   when: trace_collector_enabled

@@ -1,12 +1,12 @@
 ---
-# A check of a first run has no unit yet.
-- name: Look for the unit
+# In check mode on a new node, the unit does not exist yet.
+- name: Check whether the trace collector unit exists
   ansible.builtin.stat:
     path: /etc/systemd/system/langflow-ha-traces.service
   register: __trace_collector_unit
   when: ansible_check_mode
 
-- name: Start the collector
+- name: Start the trace collector
   systemd_service:
     name: langflow-ha-traces.service
     enabled: true
@@ -14,10 +14,10 @@
     daemon_reload: true
   when: not ansible_check_mode or __trace_collector_unit.stat.exists
 
-- name: Apply what was configured
+- name: Apply the trace collector configuration
   ansible.builtin.meta: flush_handlers
 
-- name: Wait until it answers
+- name: Wait until the trace collector answers
   ansible.builtin.uri:
     url: http://{{ trace_collector_listen_addresses[0] | regex_replace('^(.*:.*)$', '[\1]') }}:{{ trace_collector_http_port }}/metrics
     timeout: 5

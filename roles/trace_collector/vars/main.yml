@@ -6,8 +6,8 @@ __trace_collector_mutual_tls:
   cert_file: "{{ trace_collector_tls_directory }}/node.crt"
   key_file: "{{ trace_collector_tls_directory }}/node.key"
 
-# Batches are made behind the queue on the disk, so that an end of the process loses nothing that it has taken. It tries until
-# the store answers; the queue's size is the bound.
+# Batching happens after the disk queue, so that accepted spans survive a crash. The exporter retries until the store answers, limited only by the
+# queue size.
 __trace_collector_delivery:
   compression: gzip
   timeout: 10s

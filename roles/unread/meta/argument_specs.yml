@@ -1,20 +1,20 @@
 ---
 argument_specs:
   main:
-    short_description: Notifies a handler where a service runs with files of before
+    short_description: Notifies a handler when a service's files have changed since it last loaded them
     description:
-      - The common part of the roles whose service is restarted or reloaded later than it is configured. They set these variables.
+      - Shared by the roles that restart or reload their service later than they configure it. Those roles set these variables.
     options:
       unread_files:
-        description: Files that the service reads only when it starts or is reloaded. Of a link its own age counts.
+        description: Files that the service reads only at start or reload. For a symlink, the link's own modification time counts.
         type: list
         elements: path
         required: true
       unread_since:
-        description: File or link that is as old as the last time that the service read them.
+        description: File or symlink whose modification time is when the service last read the files.
         type: path
         required: true
       unread_notify:
-        description: Handler that has them read, or marks the node for it.
+        description: Handler that restarts or reloads the service, or marks the node for a restart.
         type: str
         required: true

@@ -1,6 +1,6 @@
 ---
-# Without the reference nothing runs that could have read them: find says so, and names none.
-- name: Find what was written after the service read it last
+# If the reference file is missing, the service is not running. find then exits with 1 and lists nothing.
+- name: Find files that changed after the service last read its configuration
   ansible.builtin.command:
     argv: "{{ ['find'] + unread_files + ['-maxdepth', '0', '-newer', unread_since] }}"
   register: __unread_found

@@ -1,3 +1,3 @@
 ---
-- name: Compare the ages
+- name: Check for a pending restart or reload
   ansible.builtin.import_tasks: find.yml

@@ -1,10 +1,10 @@
 #!/usr/bin/python3 -IS
-"""What an update of this node's packages would change, and what of it a process still has to take up; prints JSON.
+"""Print as JSON which packages an update would change and which services need a restart.
 
     packages_look.py [--refresh] [--scope all|full|security] [PACKAGE…]
 
-Changes nothing; ``--refresh`` renews apt's lists. With names: only those. What is held stays as it is. Exit code 1 with the
-reason on stderr where apt cannot say. Standard library only, Python 3.11.
+Changes nothing, except that ``--refresh`` updates apt's lists. Package names limit the report to those packages. Held packages are skipped.
+If apt fails, the exit code is 1 and the reason is on stderr. Standard library only, Python 3.11.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ def run(*command: str) -> subprocess.CompletedProcess[str]:
 
 
 def apt(*arguments: str) -> str:
-    """Ask apt-get; leave with its words where it refuses."""
+    """Run apt-get, and exit with its error message if it fails."""
     done = run("apt-get", "-q", *arguments)
     if done.returncode:
         lines = [line for line in done.stderr.splitlines() if line.startswith("E:")]
@@ -58,7 +58,7 @@ def changes(simulated: str) -> list[dict[str, str]]:
 
 
 def kept_back(simulated: str) -> list[str]:
-    """Return what would need a removal, or is phased."""
+    """Return the packages that apt keeps back because they need a removal or are phased."""
     if KEPT_BACK not in simulated:
         return []
     lines = simulated.split(KEPT_BACK, 1)[1].splitlines()[1:]
@@ -74,7 +74,7 @@ def planned(scope: str, only: list[str], held: list[str]) -> tuple[list[dict[str
     """Return the changes, and what is kept back."""
     if not only and scope in WAYS:
         simulated = apt("--simulate", *WAYS[scope])
-        # What is held is kept back too, and told by itself.
+        # apt also lists held packages as kept back. They are reported separately.
         return changes(simulated), [name for name in kept_back(simulated) if name not in held]
     names = only or [
         change["name"]
@@ -86,7 +86,7 @@ def planned(scope: str, only: list[str], held: list[str]) -> tuple[list[dict[str
 
 
 def unattended() -> bool:
-    """Tell whether the node updates itself, at a time of its own."""
+    """Tell whether unattended-upgrades is installed and enabled."""
     if not shutil.which("unattended-upgrade"):
         return False
     words = run("apt-config", "shell", "every", "APT::Periodic::Unattended-Upgrade").stdout
@@ -94,21 +94,21 @@ def unattended() -> bool:
 
 
 def main() -> None:
-    """Print what was found."""
+    """Print the report."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--refresh", action="store_true")
     parser.add_argument("--scope", choices=("all", "full", "security"), default="all")
     parser.add_argument("only", nargs="*")
     options = parser.parse_args()
     if options.refresh:
-        # Without this a mirror that does not answer is a warning, and the plan is one of last week.
+        # Otherwise an unreachable mirror is only a warning, and the plan uses stale lists.
         apt("update", "--error-on=any")
     held = run("apt-mark", "showhold").stdout.split()
     installed = run(
         "dpkg-query", "--show", "--showformat", "${db:Status-Status} ${Package}\n"
     ).stdout
     here = {line.split()[1] for line in installed.splitlines() if line.startswith("installed ")}
-    # After a dpkg that was killed apt refuses everything; dpkg itself says it best.
+    # apt refuses to work after an interrupted dpkg run, and dpkg gives the clearer message.
     broken = run("dpkg", "--audit").stdout.split("\n\n")[0].split()
     only = [name for name in options.only if name in here]
     nothing = broken or (options.only and not only)
@@ -123,7 +123,7 @@ def main() -> None:
                 "held": held,
                 "unknown": [name for name in options.only if name not in here],
                 "broken": " ".join(broken),
-                # Without needrestart nothing is known of what follows.
+                # Without needrestart, stale services and a pending kernel cannot be detected.
                 "can_tell": can_tell,
                 "stale": re.findall(r"^NEEDRESTART-SVC: (\S+)$", told, re.M),
                 # 2: the running kernel was rebuilt, 3: there is a newer one.

@@ -1,5 +1,5 @@
 ---
-- name: Boot, and wait until it answers
+- name: Reboot the node and wait for the connection
   ansible.builtin.reboot:
     reboot_timeout: "{{ update_packages_reboot_timeout }}"
     msg: Update of the packages

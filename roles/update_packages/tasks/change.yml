@@ -1,6 +1,6 @@
 ---
-# What is configured by the kit stays as it is (force-confold is the module's default).
-- name: Bring the packages up to date
+# The kit's configuration files are preserved, because force-confold is the module's default.
+- name: Update the packages
   ansible.builtin.apt:
     name: "{{ __update_packages_known if __update_packages_by_name else omit }}"
     state: "{{ 'latest' if __update_packages_by_name else omit }}"
@@ -13,8 +13,8 @@
   ignore_unreachable: true
   when: __update_packages_found.changes | length > 0
 
-# Otherwise the run would end without a word about the node.
-- name: Refuse to go on after a lost connection
+# Otherwise the run would end without reporting the node's state.
+- name: Fail if the connection was lost during the package update
   ansible.builtin.assert:
     that: not __update_packages_changed.unreachable | default(false)
     fail_msg: "the connection was lost while apt worked: see there whether it still does, then run `dpkg --configure -a`"

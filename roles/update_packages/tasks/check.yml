@@ -1,6 +1,6 @@
 ---
-# They become words of a command line.
-- name: Check the names of packages
+# The names are passed on a command line.
+- name: Validate the package names
   ansible.builtin.assert:
     that: update_packages_only | reject('match', '^[a-z0-9][a-z0-9+.:-]+$') | length == 0
     fail_msg: >-

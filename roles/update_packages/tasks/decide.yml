@@ -1,8 +1,8 @@
 ---
-- name: Look again
+- name: Query the package state again
   ansible.builtin.import_tasks: look.yml
 
-- name: Remember what follows from it
+- name: Determine the required service restarts and reboot
   ansible.builtin.set_fact:
     __update_packages_boot: "{{ __update_packages_boots_now }}"
     __update_packages_restart: "{{ [] if __update_packages_boots_now else __update_packages_renewable }}"

@@ -1,5 +1,5 @@
 ---
-- name: Refuse what apt cannot do on the node
+- name: Check that the node can be updated as requested
   ansible.builtin.assert:
     that: item.that
     fail_msg: "Nothing was changed. {{ inventory_hostname }}: {{ item.message }}"
@@ -12,7 +12,7 @@
   loop_control:
     label: "{{ item.message | truncate(40) }}"
 
-- name: Refuse names that no node knows
+- name: Refuse package names that no node has installed
   ansible.builtin.assert:
     that: __update_packages_nowhere | length == 0
     fail_msg: >-
@@ -28,8 +28,8 @@
       {%- endfor -%}
       {{- left.names -}}
 
-# A node that is out already is gone on with: it is the loss itself.
-- name: Refuse where no node can be spared
+# Resuming on a node that is already out of service is allowed, because that node is why the cluster is degraded.
+- name: Refuse the package update if the cluster cannot fail over
   ansible.builtin.assert:
     that: >-
       __update_packages_turns | length == 0 or update_packages_status.verdict.can_fail_over or 'health' in update_packages_accept

@@ -1,6 +1,6 @@
 ---
-# Who has a duty comes late: it is handed to a node that is through already, and so moves once.
-- name: Group the nodes by their turn
+# Leaders go last, so that each leader role moves only once, to a node that is already updated.
+- name: Group the nodes by update order
   ansible.builtin.group_by:
     key: update_packages_{{ __update_packages_turn }}
   changed_when: false

@@ -7,9 +7,10 @@
     group: root
     mode: "0755"
 
-# Before the package: its hook runs after every apt on the node. To restart is for the playbooks, which take the node out first. Its look
-# into interpreters reads paths that a process chooses, as root: flows may run code, and this was a way to root before (CVE-2024-48990).
-- name: Keep it from restarting anything itself
+# Written before the package is installed, because its hook runs after every apt run. Only the playbooks may restart services, since they drain the
+# node first. The interpreter scan reads, as root, paths that a process controls. Flows can run code, so the scan risks privilege escalation
+# (CVE-2024-48990).
+- name: Disable needrestart's automatic restarts and interpreter scan
   ansible.builtin.copy:
     dest: /etc/needrestart/conf.d/langflow-ha.conf
     content: |

@@ -1,6 +1,6 @@
 ---
-# Also in check mode: a plan by lists of last week would not be true.
-- name: Ask apt what would change, and what still uses files of before
+# Also runs in check mode, because stale package lists would give a wrong plan.
+- name: Query pending package updates and services that use outdated files
   ansible.builtin.script:
     cmd: >-
       packages_look.py {{ '--refresh' if __update_packages_refresh | default(false) else '' }}

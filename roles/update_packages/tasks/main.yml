@@ -1,19 +1,19 @@
 ---
-- name: Check the variables
+- name: Validate the package update request
   ansible.builtin.import_tasks: check.yml
 
-- name: Look at the packages
+- name: Query the package state
   ansible.builtin.import_tasks: look.yml
   vars:
     __update_packages_refresh: true
 
-- name: Say what would be done
+- name: Plan the package update
   ansible.builtin.import_tasks: plan.yml
 
-- name: Refuse what speaks against it
+- name: Run the pre-checks of the package update
   ansible.builtin.import_tasks: findings.yml
 
-- name: Go on, where there is something to do
+- name: Confirm the package update and group the nodes
   ansible.builtin.include_tasks: "{{ item }}"
   loop: [ask.yml, group.yml]
   when: __update_packages_turns | length > 0

@@ -1,10 +1,10 @@
 ---
-- name: See whether it was taken out and not brought back
+- name: Check whether an earlier run left the node out of service
   ansible.builtin.stat:
     path: "{{ update_packages_note }}"
   register: __update_packages_noted
 
-- name: Remember whose turn comes, and when
+- name: Determine the node's position in the update order
   ansible.builtin.set_fact:
     __update_packages_turn: >-
       {{ '' if not (__update_packages_found.changes or __update_packages_renewable or __update_packages_boots_now or __update_packages_is_out
@@ -13,8 +13,8 @@
          else (__update_packages_duties | dict2items | selectattr('value', 'contains', inventory_hostname) | map(attribute='key')
                | list + ['plain']) | first }}
 
-# In check mode the count of what changed is part of the answer.
-- name: Say what would be done
+# In check mode, a node with pending work is reported as changed.
+- name: Show the package update plan
   ansible.builtin.debug:
     msg: "{{ (__update_packages_said | select | list) or ['nothing to do'] }}"
   changed_when: ansible_check_mode and __update_packages_turn | length > 0

@@ -1,5 +1,5 @@
 ---
-- name: Restart what uses files of before
+- name: Restart the services that use outdated files
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     state: restarted

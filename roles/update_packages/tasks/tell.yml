@@ -1,5 +1,5 @@
 ---
-- name: Say what only a boot would renew
+- name: Report the services that still need a reboot
   ansible.builtin.debug:
     msg: >-
       {{ inventory_hostname }} still uses files of before: {{ __update_packages_left | join(', ') }}. Only a boot renews

@@ -1,10 +1,10 @@
 ---
 __update_packages_found: "{{ __update_packages_looked.stdout | from_json }}"
-# With names apt-get upgrades these alone; the others it finds itself, and takes new ones (kernels) along.
+# Given names, apt-get upgrades only those packages. Otherwise it selects the packages itself and also installs new ones, such as kernels.
 __update_packages_by_name: "{{ update_packages_only | length > 0 or update_packages_scope == 'security' }}"
 __update_packages_known: "{{ __update_packages_found.changes | selectattr('from') | map(attribute='name') | list }}"
 __update_packages_removed: "{{ __update_packages_found.changes | rejectattr('to') | map(attribute='name') | list }}"
-# The dearest first: of several duties it is the one by which a node's turn is found.
+# Most disruptive first: a node with several leader roles is ordered by the first that matches.
 __update_packages_duties:
   primary: "{{ update_packages_status.summary.postgresql_primaries }}"
   vip: "{{ update_packages_status.summary.vip_owners }}"
@@ -15,15 +15,15 @@ __update_packages_is_out: >-
         | select('search', 'DRAIN|MAINT') | list | length > 0 }}
 __update_packages_boots_now: >-
   {{ update_packages_reboot == 'always' or (update_packages_reboot == 'auto' and __update_packages_found.boot and not __update_packages_found.container) }}
-# As far as can be seen before: a kernel is a new package by its name.
+# A prediction before the update: a new kernel shows up as a new package name.
 __update_packages_will_boot: >-
   {{ __update_packages_boots_now
      or (update_packages_reboot == 'auto' and not __update_packages_found.container
          and __update_packages_found.changes | map(attribute='name') | select('match', 'linux-image-[0-9]') | list | length > 0) }}
 __update_packages_renewable: >-
   {{ __update_packages_found.stale | reject('search', update_packages_never_restart | join('|')) | list }}
-# Nodes whose turn comes, in its order. The primary last of all: whoever takes it over has had its turn, so it moves once. Writes wait for
-# seconds meanwhile, and the virtual IP is elsewhere after a fifth of one.
+# The update order. The primary goes last, so that its successor is already updated and it moves only once. A database switchover stalls writes for
+# seconds, while the VIP moves in about 0.2 s.
 __update_packages_order: [out, plain, master, vip, primary]
 __update_packages_turns: >-
   {%- set found = [] -%}
@@ -35,7 +35,7 @@ __update_packages_turns: >-
   {{- found -}}
 __update_packages_summary: >-
   {{ __update_packages_turns | join(', ') }}: one after the other, out of traffic and of its duties meanwhile; the first that fails ends it.
-# For a rescue: what failed, in its own words. Of a command the last line that it wrote.
+# For a rescue block: the failed task and its message, plus the last stderr line of a command.
 __update_packages_reason: >-
   {{ ([ansible_failed_task.name, ansible_failed_result.msg | default(ansible_failed_result)]
       + (ansible_failed_result.stderr_lines | default([]) | select)[-1:]) | join(': ') | regex_replace('[.\s]+$', '') }}
@@ -44,7 +44,7 @@ __update_packages_end_out: >-
   on the node), mend it, and run the same again: it begins with {{ inventory_hostname }}. To bring it back as it is:
   playbooks/maintenance.yml -e maintenance_node={{ inventory_hostname }} -e maintenance_state=off
   {{- __update_packages_end_kernel if __update_packages_boot | default(false) }}
-# needrestart asks for a boot while a newer kernel is installed than runs, whether that one boots or not.
+# needrestart requests a reboot while a kernel newer than the running one is installed, even if that kernel does not boot.
 __update_packages_end_kernel: >-
   . If its new kernel does not boot, start an older one at the console, and purge that linux-image there before you run the same again, which
   would boot it once more; or add -e update_packages_reboot=never

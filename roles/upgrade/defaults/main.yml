@@ -1,11 +1,11 @@
 ---
 upgrade_yes: ""
-# auto, or stop: everything stops although the schema would let the nodes change over one by one.
+# auto, or stop to force an offline upgrade even if the schema allows a rolling one.
 upgrade_way: auto
 upgrade_accept: []
-# Empty: all nodes. A name: this one alone, as a canary (playbooks/canary.yml).
+# Empty: all nodes. A node name: upgrade only that node, as a canary (playbooks/canary.yml).
 upgrade_only_node: ""
-# A bundle of its own; empty takes the one that `langflow-ha bundle build` makes of the version.
+# Path of a custom bundle. Empty uses the one that `langflow-ha bundle build` builds for the version.
 upgrade_bundle: ""
 upgrade_inventory: ""
 upgrade_databases: []

@@ -1,41 +1,41 @@
 ---
 argument_specs:
   main:
-    short_description: Decides how LangFlow gets to another version, and keeps the way back
+    short_description: Plans a LangFlow upgrade and records what a rollback needs
     description:
       - >-
-        Runs on the LangFlow nodes. The entry C(main) looks, judges and asks, and changes nothing: the nodes are in the groups
-        C(upgrade_roll_first), C(upgrade_roll_last) or C(upgrade_stop) after it. playbooks/upgrade.yml has the order of the rest.
+        Runs on the LangFlow nodes. The entry point C(main) runs the pre-checks, asks for confirmation and changes nothing. It adds the nodes to the
+        groups C(upgrade_roll_first), C(upgrade_roll_last) or C(upgrade_stop). playbooks/upgrade.yml runs the remaining steps.
     options: &options
       upgrade_site:
         description: Name of the site.
         type: str
         required: true
       upgrade_yes:
-        description: Name of the site, to go on without being asked.
+        description: Name of the site, to skip the confirmation prompt.
         type: str
         default: ""
       upgrade_version:
-        description: Version of LangFlow that the nodes shall have.
+        description: Target version of LangFlow.
         type: str
         required: true
       upgrade_way:
         description: >-
-          Whether the migrations decide how it is done (auto), or everything stops in any case (stop): a failure then restores the
-          database by itself.
+          With auto, the pending migrations decide between a rolling and an offline upgrade. With stop, the upgrade is always offline, and a failure
+          restores the database automatically.
         type: str
         choices: [auto, stop]
         default: auto
       upgrade_only_node:
         description: >-
-          The one node that gets the version now, as a canary beside the others; empty for all. Refused where the database would
-          have to be migrated, for then neither this node could go back nor another one start.
+          The only node to upgrade, as a canary. Empty means all nodes. A canary is refused if migrations are pending, because after them it could not
+          roll back and no other node could start.
         type: str
         default: ""
       upgrade_accept:
         description: >-
-          Findings that are known and taken, by the name in brackets: health (the cluster cannot fail over now), backup (none that
-          is young enough), langflow (its own migration-preflight).
+          Failed pre-checks to override, by the name in brackets: health (the cluster cannot fail over now), backup (no recent backup), langflow
+          (LangFlow's migration-preflight).
         type: list
         elements: str
         default: []
@@ -44,7 +44,7 @@ argument_specs:
         type: path
         required: true
       upgrade_status:
-        description: What C(langflow-ha status --json) says now.
+        description: Current output of C(langflow-ha status --json).
         type: dict
         required: true
       upgrade_inventory:
@@ -52,7 +52,7 @@ argument_specs:
         default: ""
         description: Inventory of a site with packages of its own, whose lock names the bundle. Empty for stock LangFlow.
       upgrade_bundle:
-        description: Bundle on the controller; empty takes the one of this version that C(langflow-ha bundle build) makes.
+        description: Bundle on the controller. Empty uses the one that C(langflow-ha bundle build) builds for the version.
         type: str
         default: ""
       upgrade_databases:
@@ -61,7 +61,7 @@ argument_specs:
         elements: str
         default: []
       upgrade_backup_enabled:
-        description: Whether the site makes backups. Without them there is no way back over a migration.
+        description: Whether the site makes backups. Without backups, a migration cannot be rolled back.
         type: bool
         default: true
       upgrade_backup_command:
@@ -69,7 +69,7 @@ argument_specs:
         type: path
         default: /usr/local/bin/langflow-ha-backup
       upgrade_vip:
-        description: Virtual address; who holds it changes over last. Empty for none.
+        description: The VIP. Its owner is upgraded last. Empty for none.
         type: str
         default: ""
       upgrade_dependent_units:
@@ -78,11 +78,11 @@ argument_specs:
         elements: str
         default: []
       upgrade_directory:
-        description: Where LangFlow's releases, the link to the current one and the record of the last upgrade are.
+        description: Directory with LangFlow's releases, the link to the current release and the record of the last upgrade.
         type: path
         default: /opt/langflow
       upgrade_nodes:
-        description: Names of all LangFlow nodes. A run that leaves one out is refused, unless that does not answer.
+        description: Names of all LangFlow nodes. A run may exclude a node only if that node is unreachable.
         type: list
         elements: str
         default: []
@@ -91,38 +91,38 @@ argument_specs:
         type: path
         default: /usr/local/lib/langflow-ha/langflow-admin
   old_flows:
-    short_description: Have the new release judge the flows in Git, before it runs
+    short_description: Check the flows in Git with the new release before it starts
     options:
       upgrade_version:
-        description: Version of LangFlow that the nodes shall have.
+        description: Target version of LangFlow.
         type: str
         required: true
       upgrade_directory:
-        description: Where LangFlow's releases are.
+        description: Directory with LangFlow's releases.
         type: path
         default: /opt/langflow
   reach:
-    short_description: Name the nodes that do not answer, and how to go on without them
+    short_description: Report unreachable nodes and how to continue without them
   undo:
-    short_description: Decide how the nodes get back to the version before the last upgrade, and ask
+    short_description: Plan the rollback of the last upgrade, and ask for confirmation
     options: *options
   point:
-    short_description: Write a restore point, and the record that the way back is found by
+    short_description: Create a restore point and write the rollback record
     options: *options
   may_return:
-    short_description: See whether the release before may start on the schema as it is now
+    short_description: Check whether the previous release can start on the current schema
     options: *options
   settle:
-    short_description: Restart what uses LangFlow's Python environment
+    short_description: Restart the units that use LangFlow's Python environment
     options: *options
   failed:
-    short_description: Remember why a step failed, so that the plays after it go back
+    short_description: Record why a step failed, so that the following plays roll back
     options: *options
   tell:
-    short_description: Say how it ended; fails when the version was not accepted
+    short_description: Report the result, and fail if the upgrade did not succeed
     options:
       upgrade_version:
-        description: Version of LangFlow that the nodes shall have.
+        description: Target version of LangFlow.
         type: str
         required: true
       upgrade_failed_nodes:
@@ -131,7 +131,7 @@ argument_specs:
         elements: str
         default: []
       upgrade_left_out:
-        description: Nodes that are stopped and out of traffic, for the version before does not know the schema.
+        description: Nodes that stay stopped and drained because the previous version does not know the schema.
         type: list
         elements: str
         default: []
@@ -140,10 +140,10 @@ argument_specs:
         type: bool
         default: false
       upgrade_stranded:
-        description: Whether the database is migrated and nothing can be restored.
+        description: Whether the database is migrated and cannot be restored.
         type: bool
         default: false
       upgrade_kept:
-        description: Whether the nodes that were not lost serve with the new version.
+        description: Whether the surviving nodes keep serving the new version.
         type: bool
         default: false

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: upgrade
   author: langflow-ha
-  description: Decides how LangFlow gets to another version, and keeps the way back
+  description: Plans a LangFlow upgrade and records what a rollback needs
   license: Apache-2.0
   min_ansible_version: "2.19"
   platforms:

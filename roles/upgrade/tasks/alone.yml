@@ -1,7 +1,7 @@
 ---
-# Also migrations that let two versions run beside each other: no node with the version before could start any more (its guard knows
-# the schema), and the way back would be a restore.
-- name: Refuse what cannot be tried on one node
+# This also refuses migrations that allow two versions side by side. After them, the schema guard would block the start of any node with the previous
+# version, and a rollback would need a restore.
+- name: Refuse a canary if migrations are pending or another node is already upgraded
   ansible.builtin.assert:
     that: item.that
     fail_msg: "Nothing was changed. {{ item.message }}"

@@ -1,6 +1,6 @@
 ---
-# Where it would be done, for it needs room beside the running database.
-- name: Ask whether a restore is possible
+# Runs on the node that would restore, because a restore needs free disk space beside the running database.
+- name: Check whether a database restore is possible
   ansible.builtin.command:
     argv: ["{{ upgrade_backup_command }}", plan]
   register: __upgrade_restorable
@@ -12,7 +12,7 @@
   when: upgrade_backup_enabled and upgrade_status.summary.postgresql_primaries | length == 1
 
 # Exit code 2: 1.12 has no such command yet.
-- name: Ask LangFlow itself
+- name: Run LangFlow's migration preflight
   ansible.builtin.command:
     argv: ["{{ upgrade_admin }}", migration-preflight, --target-version, "{{ upgrade_version }}"]
   register: __upgrade_langflow
@@ -22,7 +22,7 @@
   run_once: true
   when: "'langflow' not in upgrade_accept"
 
-- name: Refuse what speaks against it
+- name: Refuse an upgrade that failed the pre-checks
   ansible.builtin.assert:
     that: __upgrade_findings | length == 0
     fail_msg: >-

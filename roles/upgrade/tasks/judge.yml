@@ -1,6 +1,6 @@
 ---
-# Read from the bundle, which is what the nodes install from: so a check knows it too, before anything is on a node.
-- name: Ask which migrations the database waits for
+# Reads the migrations from the bundle, so that this also works in check mode, before anything is installed on a node.
+- name: List the pending database migrations
   ansible.builtin.command:
     argv: >-
       {{ [upgrade_command, 'bundle', 'migrations', '--json', '--version', upgrade_version,
@@ -18,7 +18,7 @@
   become: false
   delegate_to: localhost
 
-- name: Refuse what cannot be
+- name: Refuse the upgrade if the migration check failed
   ansible.builtin.assert:
     that: __upgrade_judged.rc != 1
     fail_msg: "Nothing was changed. langflow_version is {{ upgrade_version }}. {{ __upgrade_judged.stderr | trim }}"

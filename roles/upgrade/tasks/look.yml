@@ -1,6 +1,6 @@
 ---
-# A node that was left out would go on with its version, on the other's schema. One that is dead cannot, and its guard would refuse to start it later.
-- name: Refuse to look at some of the nodes only
+# An excluded node would keep running its old version on the new schema. A dead node may be excluded, because its schema guard blocks a later start.
+- name: Refuse a run that excludes a reachable LangFlow node
   ansible.builtin.assert:
     that: __upgrade_omitted | length == 0
     fail_msg: "{{ __upgrade_omitted | join(', ') }} would be left out: run it without --limit. Only a node that does not answer may be left out."
@@ -11,7 +11,7 @@
     __upgrade_dead: "{{ [] if upgrade_only_node else upgrade_status.nodes | selectattr('error') | map(attribute='name') | list }}"
     __upgrade_omitted: "{{ upgrade_nodes | difference(ansible_play_hosts_all + __upgrade_dead) }}"
 
-- name: Read which release the node has
+- name: Read the node's current LangFlow release
   ansible.builtin.stat:
     path: "{{ __upgrade_link }}"
   register: __upgrade_current
@@ -22,8 +22,8 @@
     fail_msg: "{{ __upgrade_link }} is no link to a release: LangFlow is not deployed here. Run playbooks/site.yml."
     quiet: true
 
-# After an interruption some nodes have the version already and are stopped, or drained.
-- name: Ask whether LangFlow runs
+# After an interrupted run, some nodes already have the new version but are stopped or drained.
+- name: Check whether LangFlow is running
   ansible.builtin.command:
     argv: [systemctl, is-active, langflow.service]
   register: __upgrade_active
@@ -31,8 +31,8 @@
   changed_when: false
   check_mode: false
 
-# The link is another one later.
-- name: Remember it, for the way back
+# The link changes during the upgrade.
+- name: Store the current release for a rollback
   ansible.builtin.set_fact:
     __upgrade_from_version: "{{ __upgrade_current.stat.lnk_source | basename | regex_replace('-[0-9a-f]+$', '') }}"
     __upgrade_done: >-
@@ -47,7 +47,7 @@
   check_mode: false
   run_once: true
 
-- name: Ask who holds the virtual address
+- name: Check whether the node owns the VIP
   ansible.builtin.command:
     argv: [ip, -o, address, show, to, "{{ upgrade_vip }}"]
   register: __upgrade_held

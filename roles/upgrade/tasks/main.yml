@@ -1,18 +1,18 @@
 ---
-- name: Look at the nodes
+- name: Gather the LangFlow state of the nodes
   ansible.builtin.import_tasks: look.yml
 
-- name: Judge the migrations
+- name: Evaluate the database migrations
   ansible.builtin.import_tasks: judge.yml
 
-- name: Say what would be done
+- name: Plan the upgrade
   ansible.builtin.import_tasks: plan.yml
 
-- name: Refuse what cannot be tried on one node
+- name: Run the pre-checks of a canary upgrade
   ansible.builtin.include_tasks: alone.yml
   when: upgrade_only_node | length > 0
 
-- name: Go on, where there is something to do
+- name: Check and confirm the upgrade, then group the nodes
   ansible.builtin.include_tasks: "{{ item }}"
   loop: [findings.yml, ask.yml, group.yml, out_first.yml]
   vars:

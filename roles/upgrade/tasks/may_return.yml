@@ -1,5 +1,5 @@
 ---
-- name: Ask whether the release before knows the schema
+- name: Check whether the previous release knows the schema
   ansible.builtin.command:
     argv: ["{{ upgrade_admin }}", --release, "{{ __upgrade_back_to }}", knows-schema]
   register: __upgrade_known

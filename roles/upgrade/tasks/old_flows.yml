@@ -6,7 +6,7 @@
     file_type: directory
   register: __upgrade_installed
 
-- name: Have its lfx judge the flows
+- name: Check the flows with the new release's lfx
   ansible.builtin.include_role:
     name: flows
   vars:

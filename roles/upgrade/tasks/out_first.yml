@@ -1,6 +1,7 @@
 ---
-# Parameter __upgrade_rolls. Who serves nobody has its turn before one that does is taken out: with two nodes there would be none left.
-- name: Let those begin that an interrupted run left out of traffic
+# Parameter: __upgrade_rolls. A node that is not serving goes before any serving node is drained. Otherwise a site with two nodes would have none
+# left.
+- name: Schedule nodes that an interrupted run left out of service first
   ansible.builtin.group_by:
     key: upgrade_roll_out
   changed_when: false

@@ -1,5 +1,5 @@
 ---
-- name: Say what would be done
+- name: Show the upgrade plan
   ansible.builtin.debug:
     msg: >-
       {{ [__upgrade_summary]

@@ -1,10 +1,10 @@
 ---
-- name: See whether it answers
+- name: Check whether the node is reachable
   ansible.builtin.ping:
   register: __upgrade_reached
   ignore_unreachable: true
 
-- name: Name the way on without a node that is dead
+- name: Refuse to continue while a node is unreachable
   ansible.builtin.assert:
     that: __upgrade_silent | length == 0
     fail_msg: >-

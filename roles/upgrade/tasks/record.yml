@@ -1,9 +1,9 @@
 ---
-- name: Read it
+- name: Read the node's record of the last upgrade
   ansible.builtin.import_tasks: read_record.yml
 
-# The last upgrade failed, or was undone: what it came from runs, and has a way back of its own.
-- name: Take the record of the upgrade before it
+# If the last upgrade failed or was rolled back, the earlier version is running and has its own rollback record.
+- name: Use the record of the previous upgrade
   ansible.builtin.set_fact:
     __upgrade_record: "{{ __upgrade_record.former }}"
   when:
@@ -11,7 +11,7 @@
     - __upgrade_record.version != upgrade_version
     - __upgrade_record.to not in __upgrade_versions
 
-- name: Refuse without a way back, or with another one than the inventory names
+- name: Check that a rollback record exists and matches the inventory
   ansible.builtin.assert:
     that: item.that
     fail_msg: "Nothing was changed. {{ item.message }}"

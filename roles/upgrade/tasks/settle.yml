@@ -1,5 +1,5 @@
 ---
-- name: Restart what uses LangFlow's Python environment
+- name: Restart the units that use LangFlow's Python environment
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     state: restarted

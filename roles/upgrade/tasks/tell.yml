@@ -1,6 +1,6 @@
 ---
 # Parameters: upgrade_failed_nodes, upgrade_left_out, upgrade_restored, upgrade_stranded, upgrade_kept.
-- name: Say how it ended
+- name: Report the result of the upgrade
   ansible.builtin.assert:
     that: upgrade_failed_nodes | length == 0
     fail_msg: >-

@@ -1,11 +1,11 @@
 ---
-- name: Look at the nodes
+- name: Gather the LangFlow state of the nodes
   ansible.builtin.import_tasks: look.yml
 
 - name: Read the record of the last upgrade
   ansible.builtin.import_tasks: record.yml
 
-- name: Go on, where there is something to do
+- name: Check and confirm the rollback, then group the nodes
   ansible.builtin.include_tasks: "{{ item }}"
   loop: [undo_way.yml, ask.yml, undo_group.yml, out_first.yml]
   vars:

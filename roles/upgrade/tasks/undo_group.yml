@@ -1,9 +1,9 @@
 ---
-- name: Take the settings of the inventory
+- name: Use the inventory's settings for the rollback
   ansible.builtin.set_fact:
     __upgrade_back_by: configure
 
-- name: Group the nodes by what happens to them
+- name: Group the nodes by rollback method and order
   ansible.builtin.group_by:
     key: "{{ item }}"
   loop: >-

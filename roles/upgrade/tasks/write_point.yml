@@ -1,5 +1,5 @@
 ---
-# Asked of each: only the primary writes one. One that is dead must not take the node that asks out of the run.
+# Runs on every database node, but only the primary writes a restore point. A dead database node must not remove the delegating node from the run.
 - name: Write a restore point
   ansible.builtin.command:
     argv: ["{{ upgrade_backup_command }}", point, "upgrade-{{ __upgrade_from_version }}-to-{{ upgrade_version }}-{{ now().timestamp() | int }}"]
@@ -9,7 +9,7 @@
   loop: "{{ upgrade_databases }}"
   ignore_unreachable: true
 
-- name: Remember it
+- name: Store the restore point
   ansible.builtin.set_fact:
     __upgrade_written: "{{ __upgrade_points | first }}"
   when: __upgrade_points | length == 1

@@ -2,12 +2,12 @@
 __upgrade_link: "{{ upgrade_directory }}/current"
 __upgrade_record_file: "{{ upgrade_directory }}/upgrade.json"
 __upgrade_systems: {"12": debian12, "13": debian13}
-# Whether the node serves nobody: an interrupted run may have left it stopped or drained.
+# Whether the node is out of service. An interrupted run may have left it stopped or drained.
 __upgrade_out: >-
   {{ __upgrade_active.rc != 0
      or upgrade_status.nodes | selectattr('name', 'eq', inventory_hostname) | map(attribute='traffic') | select('search', 'DRAIN|MAINT')
         | list | length > 0 }}
-# Names of nodes without the wanted version in traffic, when the playbook began. Only in the play that looks at all of them.
+# Nodes that were not serving the target version when the playbook started. Valid only in the play that includes all nodes.
 __upgrade_others: >-
   {{ ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, '__upgrade_done'))
      | rejectattr(1) | map('first') | select('in', [upgrade_only_node] if upgrade_only_node else ansible_play_hosts_all) | list }}
@@ -16,16 +16,17 @@ __upgrade_ahead: >-
      | selectattr(1, 'eq', upgrade_version) | map('first') | reject('eq', upgrade_only_node) | list }}
 __upgrade_versions: "{{ ansible_play_hosts_all | map('extract', hostvars, '__upgrade_from_version') | unique | sort }}"
 __upgrade_migrations: "{{ __upgrade_judged.stdout | from_json }}"
-# Versions from which an earlier run has migrated the database for this one.
+# Versions from which an earlier run migrated the database to the target version.
 __upgrade_migrated_from: >-
   {%- set records = ansible_play_hosts_all | map('extract', hostvars, '__upgrade_record') | select | selectattr('to', 'eq', upgrade_version) | list -%}
   {{ records | map(attribute='version') | zip(records | map(attribute='schema') | map('sort'))
      | rejectattr(1, 'eq', __upgrade_schema.stdout | split | sort) | map('first') | unique | list }}
-# How the node got the version that it has: if the next one fails, this is the way back again. Without what was before that, or it would grow for ever.
+# The record of the upgrade that installed the current version. It is the rollback record again if the next upgrade fails. Older records are dropped,
+# or the file would grow without limit.
 __upgrade_former: >-
   {{ [__upgrade_record, __upgrade_record.former | default({})] | selectattr('to', 'defined') | selectattr('to', 'eq', __upgrade_from_version)
      | map('combine', {'former': {}}) | first | default({}) }}
-# An upgrade to this version was cut off between the migration and the first node that starts it.
+# Whether an upgrade to this version was interrupted after the migration and before the first node started the version.
 __upgrade_migrated: "{{ __upgrade_migrated_from | intersect(__upgrade_versions) | length > 0 }}"
 __upgrade_stops: "{{ upgrade_way == 'stop' or __upgrade_migrations.harms | length > 0 }}"
 __upgrade_summary: >-
@@ -48,7 +49,7 @@ __upgrade_undo_restore: >-
   Uploaded files stay as they are.
 __upgrade_points: >-
   {{ __upgrade_pointed.results | selectattr('stdout', 'defined') | map(attribute='stdout') | map('from_json') | selectattr('point') | list }}
-# For a rescue: what failed, in its own words. Of a command the last line that it wrote.
+# For a rescue block: the failed task and its message, plus the last stderr line of a command.
 __upgrade_reason: >-
   {{ ([ansible_failed_task.name, ansible_failed_result.msg | default(ansible_failed_result)]
       + (ansible_failed_result.stderr_lines | default([]) | select)[-1:]) | join(': ') | regex_replace('[.\s]+$', '') }}

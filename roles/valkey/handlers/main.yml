@@ -1,5 +1,5 @@
 ---
-# A quorum member restarts in a play of its own, one at a time; not when it was only just started.
+# Quorum members restart one at a time, in a separate play. A member that has just started needs no restart.
 - name: Mark this member
   ansible.builtin.group_by:
     key: restart_valkey

@@ -18,7 +18,7 @@ argument_specs:
       valkey_address:
         type: str
         default: ""
-        description: Own address. Server and Sentinel listen here only; loopback is the backend proxy's.
+        description: This node's address. The server and Sentinel listen only here, because the backend proxy uses the loopback address.
       valkey_password:
         type: str
         default: ""
@@ -26,7 +26,7 @@ argument_specs:
       valkey_former_password:
         type: str
         default: ""
-        description: The password before, while it is being changed. Server and Sentinel accept both until C(tasks_from=retire).
+        description: The previous password during a rotation. The server and Sentinel accept both passwords until C(tasks_from=retire).
       valkey_no_log:
         type: bool
         default: true
@@ -46,7 +46,7 @@ argument_specs:
       valkey_sentinel_down_after_ms:
         type: int
         default: 1000
-        description: Milliseconds of silence before a Sentinel calls the master down.
+        description: Milliseconds without a response before a Sentinel marks the master down.
       valkey_sentinel_failover_timeout_ms:
         type: int
         default: 3000
@@ -54,15 +54,15 @@ argument_specs:
       valkey_min_replicas_to_write:
         type: int
         default: "{{ (valkey_members | length) // 2 if (valkey_members | length) > 2 else 0 }}"
-        description: Replicas that must be in touch for the master to take writes.
+        description: Number of connected replicas that the master needs to accept writes.
       valkey_min_replicas_max_lag:
         type: int
         default: 3
-        description: Seconds since a replica's last word before it no longer counts.
+        description: Seconds since a replica's last acknowledgement before it no longer counts.
       valkey_maxmemory:
         type: str
         default: 256mb
-        description: Most memory for data, with a unit (mb, gb).
+        description: Maximum memory for data, with a unit (mb, gb).
       valkey_maxmemory_policy:
         type: str
         default: noeviction
@@ -79,23 +79,23 @@ argument_specs:
       valkey_before_hand_over:
         type: str
         default: ""
-        description: File of tasks that run right before a master hands over, to let its clients wait for example. Empty runs none.
+        description: Task file to run just before a master switchover, for example to queue client requests. Empty for none.
       valkey_after_hand_over:
         type: str
         default: ""
-        description: File of tasks that run once another takes writes, and also when the hand-over failed. Empty runs none.
+        description: Task file to run once the new master accepts writes, and also after a failed switchover. Empty for none.
   restart:
-    short_description: Restart this member; a master hands over first
+    short_description: Restart this member, after a switchover if it is the master
     options: *options
   hand_over:
-    short_description: Let another member be the master, where this one is
+    short_description: Switch the master role to another member if this member has it
     options: *options
   locate:
     short_description: Group the member by whether it is the master, in valkey_master_true or valkey_master_false
     options: *options
   retire:
-    short_description: Take the former password away, once nobody uses it any more
+    short_description: Revoke the previous password once no client uses it
     options: *options
   forget:
-    short_description: Let Sentinel forget who is no member any more
+    short_description: Remove departed members from Sentinel
     options: *options

@@ -1,6 +1,6 @@
 ---
-# Both passwords, in the running daemons and in the files that they rewrite: no client is refused while it changes over.
-- name: Ask server and Sentinel whether they know the password
+# Sets both passwords in the running daemons and in the files that they rewrite, so that no client is refused during the rotation.
+- name: Check whether Valkey and Sentinel accept the new password
   ansible.builtin.command:
     cmd: "{{ item.value }} ping"
   loop: "{{ __valkey_here | dict2items }}"
@@ -12,7 +12,7 @@
   # A fresh node has no daemons yet in check mode; otherwise the next task finds out.
   failed_when: false
 
-- name: Accept it beside the former one (it goes by stdin)
+- name: Add the new Valkey password beside the previous one
   ansible.builtin.command:
     cmd: "{{ __valkey_formerly_here[item.item.key] }} -x acl setuser default"
     stdin: ">{{ valkey_password }}"
@@ -26,14 +26,14 @@
   no_log: "{{ valkey_no_log }}"
   when: not ansible_check_mode
 
-# Also when the last run got no further than the task above.
-- name: Let the server keep it over a restart
+# Always runs, in case an earlier run was interrupted after the task above.
+- name: Persist both passwords in the Valkey server's file
   ansible.builtin.command:
     cmd: "{{ __valkey_local }} -e config rewrite"
   changed_when: false
   when: not ansible_check_mode
 
-- name: Let Sentinel keep it over a restart
+- name: Persist both passwords in Sentinel's file
   ansible.builtin.command:
     cmd: "{{ __valkey_local_sentinel }} -e sentinel flushconfig"
   changed_when: false

@@ -1,5 +1,5 @@
 ---
-- name: Write the settings that need a restart
+- name: Write the Valkey settings that need a restart
   ansible.builtin.template:
     src: start.conf.j2
     dest: "{{ __valkey_start_file }}"
@@ -10,7 +10,7 @@
   when: not ansible_check_mode or __valkey_cli_stat.stat.exists
   notify: Mark for a restart
 
-- name: Write the settings that a running server can take
+- name: Write the Valkey settings that can change at runtime
   ansible.builtin.template:
     src: live.conf.j2
     dest: "{{ __valkey_live_file }}"
@@ -21,7 +21,7 @@
   no_log: "{{ valkey_no_log }}"
   when: not ansible_check_mode or __valkey_cli_stat.stat.exists
 
-- name: Write the passwords that the role asks with
+- name: Write the password files for the Valkey CLI
   ansible.builtin.copy:
     content: "{{ item.password }}\n"
     dest: "{{ item.dest }}"

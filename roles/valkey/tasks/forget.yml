@@ -1,7 +1,7 @@
 ---
-# For a play with serial 1. Sentinel never forgets by itself: whoever is gone for good still counts when it asks for a majority.
-# (One that lost its disk comes back at its address with another identity; Valkey 8.1 puts that in the place of the former one.)
-- name: Read whom Sentinel knows
+# For a play with serial 1. Sentinel never drops a member by itself, so a removed member still counts towards the majority. A member that lost its
+# disk returns at the same address with a new ID, and Valkey 8.1 replaces the old entry.
+- name: List the replicas and Sentinels that Sentinel knows
   ansible.builtin.command:
     cmd: "{{ __valkey_local_sentinel }} --json sentinel {{ item }} {{ valkey_master_name }}"
   loop: [replicas, sentinels]
@@ -11,7 +11,7 @@
   # Nothing is there yet before the first installation.
   failed_when: __valkey_known.rc != 0 and not ansible_check_mode
 
-- name: Let Sentinel forget, and find the others again
+- name: Remove departed members from Sentinel
   when:
     - not ansible_check_mode
     - __valkey_strangers | length > 0 or __valkey_others | length >= valkey_members | length
@@ -29,8 +29,8 @@
         cmd: "{{ __valkey_local_sentinel }} sentinel reset {{ valkey_master_name }}"
       changed_when: true
 
-    # The others say hello every two seconds, the master names its replicas every ten.
-    - name: Wait until it has found those that live
+    # Sentinels announce themselves every 2 s, and the master's replicas are discovered every 10 s.
+    - name: Wait until Sentinel has rediscovered the live Sentinels
       ansible.builtin.command:
         cmd: "{{ __valkey_local_sentinel }} --json sentinel sentinels {{ valkey_master_name }}"
       register: __valkey_found
@@ -39,7 +39,7 @@
       retries: 30
       delay: 1
 
-    - name: Wait until it has a replica to promote
+    - name: Wait until Sentinel knows a replica to promote
       ansible.builtin.command:
         cmd: "{{ __valkey_local_sentinel }} --json sentinel replicas {{ valkey_master_name }}"
       register: __valkey_found
@@ -48,7 +48,7 @@
       retries: 30
       delay: 1
 
-    - name: Wait until a majority of those it knows answers
+    - name: Wait until Sentinel has a quorum
       ansible.builtin.command:
         cmd: "{{ __valkey_local_sentinel }} sentinel ckquorum {{ valkey_master_name }}"
       register: __valkey_ckquorum

@@ -1,17 +1,17 @@
 ---
-# Sentinel chooses the successor. Others than the master are left alone.
-- name: Read this member's role
+# Sentinel chooses the new master. Nothing happens on a replica.
+- name: Read this member's Valkey role
   ansible.builtin.import_tasks: role.yml
 
-- name: Hand over
+- name: Switch over the Valkey master
   when:
     - __valkey_is_master
     - valkey_members | length > 1
     - not ansible_check_mode
   block:
-    - name: Let another take the writes
+    - name: Move the Valkey writes to another member
       block:
-        - name: Do what comes before it
+        - name: Run the tasks that precede the Valkey switchover
           ansible.builtin.include_tasks: "{{ valkey_before_hand_over }}"
           when: valkey_before_hand_over | length > 0
 
@@ -33,7 +33,7 @@
           retries: 30
           delay: 1
 
-        - name: Wait until that one takes writes
+        - name: Wait until the new Valkey master accepts writes
           ansible.builtin.command:
             cmd: "{{ __valkey_ask }} -h {{ __valkey_successor.stdout_lines | first }} -p {{ valkey_port }} info replication"
           register: __valkey_info
@@ -44,12 +44,12 @@
           retries: 30
           delay: 1
       always:
-        - name: Do what comes after it
+        - name: Run the tasks that follow the Valkey switchover
           ansible.builtin.include_tasks: "{{ valkey_after_hand_over }}"
           when: valkey_after_hand_over | length > 0
 
-    # Sentinel tells it to follow ten seconds after the other took over: no client need wait for that.
-    - name: Wait until this member is a replica in step
+    # Sentinel demotes the old master 10 s after the switchover. Clients do not need to wait for that.
+    - name: Wait until the old Valkey master is a synchronized replica
       ansible.builtin.command:
         cmd: "{{ __valkey_local }} info replication"
       register: __valkey_info

@@ -1,7 +1,7 @@
 ---
 # The drop-ins come before the packages: their condition (no runtime file yet) keeps the packages
 # from starting either daemon with the packaged configuration.
-- name: Create the drop-in directories
+- name: Create the Valkey drop-in directories
   ansible.builtin.file:
     path: "/etc/systemd/system/{{ item }}.d"
     state: directory
@@ -10,7 +10,7 @@
     mode: "0755"
   loop: ["{{ __valkey_server_unit }}", "{{ __valkey_sentinel_unit }}"]
 
-- name: Write the drop-in of the server
+- name: Write the Valkey server drop-in
   ansible.builtin.template:
     src: server.dropin.conf.j2
     dest: "/etc/systemd/system/{{ __valkey_server_unit }}.d/langflow-ha.conf"
@@ -19,7 +19,7 @@
     mode: "0644"
   notify: Mark for a restart
 
-- name: Write the drop-in of Sentinel
+- name: Write the Sentinel drop-in
   ansible.builtin.template:
     src: sentinel.dropin.conf.j2
     dest: "/etc/systemd/system/{{ __valkey_sentinel_unit }}.d/langflow-ha.conf"
@@ -28,7 +28,7 @@
     mode: "0644"
   notify: Mark for a restart
 
-- name: Install the packages
+- name: Install the Valkey packages
   ansible.builtin.apt:
     name: "{{ __valkey_flavour.packages }}"
     install_recommends: false
@@ -44,7 +44,7 @@
     group: root
     mode: "0755"
 
-- name: Install the starter of the command line tool
+- name: Install the Valkey CLI wrapper
   ansible.builtin.template:
     src: valkey-ask.j2
     dest: "{{ __valkey_starter }}"
@@ -52,7 +52,7 @@
     group: root
     mode: "0755"
 
-- name: Read whether the command line tool is there (it is not in check mode on a fresh node)
+- name: Check whether the Valkey CLI is installed
   ansible.builtin.stat:
     path: "{{ __valkey_cli }}"
   register: __valkey_cli_stat

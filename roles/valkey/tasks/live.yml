@@ -1,8 +1,8 @@
 ---
-- name: Bring the running daemons in line
+- name: Apply the runtime settings to Valkey and Sentinel
   when: not ansible_check_mode or __valkey_cli_stat.stat.exists
   block:
-    - name: Read the server's live settings
+    - name: Read the Valkey server's runtime settings
       ansible.builtin.command:
         cmd: "{{ __valkey_local }} --json config get {{ __valkey_live_settings.keys() | join(' ') }}"
       register: __valkey_live
@@ -10,7 +10,7 @@
       check_mode: false
       failed_when: __valkey_live.rc != 0 and not ansible_check_mode
 
-    - name: Change the server's settings that differ
+    - name: Change the Valkey server's settings that differ
       ansible.builtin.command:
         cmd: "{{ __valkey_local }} -e config set {{ item.key }} '{{ item.value }}'"
       loop: "{{ __valkey_live_settings | dict2items }}"
@@ -21,7 +21,7 @@
         - __valkey_live.rc == 0
         - item.value | string != (__valkey_live.stdout | from_json)[item.key]
 
-    - name: Read Sentinel's live settings
+    - name: Read Sentinel's runtime settings
       ansible.builtin.command:
         cmd: "{{ __valkey_local_sentinel }} --json sentinel master {{ valkey_master_name }}"
       register: __valkey_sentinel_live

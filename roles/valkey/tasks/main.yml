@@ -1,20 +1,20 @@
 ---
-- name: Check the variables of this role
+- name: Validate the Valkey variables
   ansible.builtin.import_tasks: validate.yml
-- name: Install server, Sentinel and their units
+- name: Install Valkey, Sentinel and the unit drop-ins
   ansible.builtin.import_tasks: install.yml
-- name: Configure without touching what the running cluster owns
+- name: Write the Valkey configuration files that the role owns
   ansible.builtin.import_tasks: configure.yml
-- name: Join the cluster, or found it when there is none
+- name: Join or bootstrap the Valkey cluster
   ansible.builtin.import_tasks: join.yml
-- name: Start and wait
+- name: Start Valkey and Sentinel
   ansible.builtin.import_tasks: service.yml
-- name: Bring live settings in line
+- name: Apply the Valkey runtime settings
   ansible.builtin.import_tasks: live.yml
-- name: Let the daemons use the password among each other
+- name: Update the password that Valkey and Sentinel use internally
   ansible.builtin.import_tasks: password.yml
 
-- name: Look for settings that no restart has followed
+- name: Check whether the Valkey server has a pending restart
   ansible.builtin.import_role:
     name: unread
   vars:
@@ -22,7 +22,7 @@
     unread_since: "/run/systemd/units/invocation:{{ __valkey_server_unit }}"
     unread_notify: Mark for a restart
 
-- name: Look for a unit of Sentinel that no restart has followed
+- name: Check whether Sentinel has a pending restart
   ansible.builtin.import_role:
     name: unread
   vars:

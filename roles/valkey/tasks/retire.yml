@@ -1,13 +1,13 @@
 ---
 # For a play with serial: 1, after every client has the new password. No server is restarted.
-- name: Take the former password away
+- name: Revoke the previous Valkey password
   when: valkey_former_password | length > 0
   no_log: "{{ valkey_no_log }}"
   vars:
     __valkey_opens: "{{ __valkey_open.results | selectattr('stdout', 'eq', 'PONG') | map(attribute='item.key') | list }}"
   block:
-    # A run before may have got as far as the end below, and an answer that was never asked for looks like a refusal.
-    - name: Write the password that is asked with
+    # An earlier run may have deleted this file (last task). Without it, the check below would fail and look like a rejected password.
+    - name: Write the previous password file for the Valkey CLI
       ansible.builtin.copy:
         content: "{{ valkey_former_password }}\n"
         dest: "{{ __valkey_former_file }}"
@@ -17,7 +17,7 @@
       diff: false
       changed_when: false
 
-    - name: Ask whether the former password still opens
+    - name: Check whether Valkey and Sentinel still accept the previous password
       ansible.builtin.command:
         cmd: "{{ item.value }} ping"
       loop: "{{ __valkey_formerly_here | dict2items }}"
@@ -26,8 +26,8 @@
       check_mode: false
       failed_when: false
 
-    # One that was restarted meanwhile has the new `requirepass` from its file, and setting it again would leave the user both passwords.
-    - name: Take it away from the server
+    # A server that has restarted already has the new `requirepass` from its file. Setting only that again would leave the user with both passwords.
+    - name: Revoke the previous password on the Valkey server
       ansible.builtin.command:
         cmd: "{{ __valkey_local }} -e -x {{ item.command }}"
         stdin: "{{ item.value }}"
@@ -38,15 +38,15 @@
       changed_when: true
       when: "'server' in __valkey_opens and not ansible_check_mode"
 
-    # Also when the last run got no further than the task above.
-    - name: Let the server keep that over a restart
+    # Always runs, in case an earlier run was interrupted after the task above.
+    - name: Persist the revocation in the Valkey server's file
       ansible.builtin.command:
         cmd: "{{ __valkey_local }} -e config rewrite"
       changed_when: false
       when: not ansible_check_mode
 
-    # A running one keeps `requirepass` in memory, writes it back into its file, and has no command to change it.
-    - name: Take it away from Sentinel
+    # A running Sentinel keeps `requirepass` in memory, writes it back to its file, and has no command to change it.
+    - name: Revoke the previous password on Sentinel
       when: "'sentinel' in __valkey_opens and not ansible_check_mode"
       block:
         - name: Stop Sentinel
@@ -54,7 +54,7 @@
             name: "{{ __valkey_sentinel_unit }}"
             state: stopped
 
-        - name: Change what it remembers
+        - name: Replace the password in Sentinel's state file
           ansible.builtin.lineinfile:
             path: "{{ __valkey_sentinel_file }}"
             regexp: "{{ item.regexp }}"
@@ -71,11 +71,11 @@
             name: "{{ __valkey_sentinel_unit }}"
             state: started
 
-- name: Wait until this member serves
+- name: Wait until this Valkey member is ready
   ansible.builtin.import_tasks: wait.yml
   when: valkey_former_password | length > 0 and not ansible_check_mode
 
-- name: Prove that nobody gets in with it any more
+- name: Verify that Valkey and Sentinel reject the previous password
   ansible.builtin.command:
     cmd: "{{ item.value }} ping"
   loop: "{{ __valkey_formerly_here | dict2items }}"
@@ -86,7 +86,7 @@
   failed_when: "'NOAUTH' not in __valkey_refused.stdout"
   when: valkey_former_password | length > 0 and not ansible_check_mode
 
-- name: Forget it
+- name: Delete the previous Valkey password file
   ansible.builtin.file:
     path: "{{ __valkey_former_file }}"
     state: absent

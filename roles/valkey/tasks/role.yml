@@ -1,6 +1,6 @@
 ---
-# For __valkey_is_master. A member that does not answer is none.
-- name: Ask for it
+# For __valkey_is_master. A member that does not answer is not the master.
+- name: Query the Valkey server's role
   ansible.builtin.command:
     cmd: "{{ __valkey_local }} role"
   register: __valkey_role

@@ -1,5 +1,5 @@
 ---
-- name: Start server and Sentinel, and at boot
+- name: Start and enable Valkey and Sentinel
   systemd_service:
     name: "{{ item }}"
     state: started
@@ -9,10 +9,10 @@
   register: __valkey_started
   when: not ansible_check_mode or __valkey_cli_stat.stat.exists
 
-- name: Accept a new password beside the former one
+- name: Make Valkey accept both the new and the previous password
   ansible.builtin.import_tasks: accept.yml
   when: valkey_former_password | length > 0
 
-- name: Wait until this member serves
+- name: Wait until this Valkey member is ready
   ansible.builtin.import_tasks: wait.yml
   when: not ansible_check_mode

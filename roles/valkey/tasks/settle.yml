@@ -1,5 +1,5 @@
 ---
-- name: Ask every member's Sentinel who is master
+- name: Ask every member's Sentinel for the Valkey master
   ansible.builtin.command:
     cmd: >-
       {{ __valkey_ask }} -h {{ item.address }} -p {{ valkey_sentinel_port }}
@@ -13,8 +13,8 @@
   check_mode: false
   when: not ansible_check_mode or __valkey_cli_stat.stat.exists
 
-# The Sentinels' files are their memory: they tell which members exist even with all daemons down.
-- name: Without an answer, read what each member remembers
+# The Sentinels' state files name the master even when all daemons are down.
+- name: Read the master from each Sentinel's state file if no Sentinel answered
   ansible.builtin.command:
     cmd: "grep '^sentinel monitor {{ valkey_master_name }} ' {{ __valkey_sentinel_file }}"
   delegate_to: "{{ item.name }}"
@@ -30,7 +30,7 @@
   vars:
     __valkey_votes: "{{ __valkey_answers.results | map(attribute='stdout_lines', default=[]) | select | map('first') }}"
 
-- name: Refuse to found a cluster while a member may hold the old one
+- name: Refuse to bootstrap Valkey while a member may have existing data
   ansible.builtin.assert:
     that: >-
       __valkey_memory.results | selectattr('unreachable', 'defined') | selectattr('unreachable') | length == 0
@@ -44,8 +44,8 @@
   vars:
     __valkey_remembered: "{{ __valkey_memory.results | map(attribute='stdout', default='') | select | map('split') | map(attribute=3) }}"
 
-# Most Sentinels' word first, then what they remember, then (nothing anywhere) the first member founds.
-- name: Settle who is master
+# Prefer the address that most Sentinels report, then the one in their state files. With neither, the first member bootstraps the cluster.
+- name: Choose the Valkey master
   ansible.builtin.set_fact:
     __valkey_master: "{{ [__valkey_votes, __valkey_remembered, valkey_members[0].address] | flatten | first }}"
   vars:
@@ -53,7 +53,7 @@
     __valkey_votes: "{{ __valkey_said | community.general.counter | dict2items | sort(attribute='value', reverse=true) | map(attribute='key') }}"
     __valkey_remembered: "{{ __valkey_memory.results | map(attribute='stdout', default='') | select | map('split') | map(attribute=3) }}"
 
-- name: Write the server's own file, once
+- name: Create the Valkey server's state file if missing
   ansible.builtin.template:
     src: runtime.conf.j2
     dest: "{{ __valkey_runtime_file }}"
@@ -63,7 +63,7 @@
     force: false
   when: not ansible_check_mode or __valkey_cli_stat.stat.exists
 
-- name: Write Sentinel's own file, once
+- name: Create Sentinel's state file if missing
   ansible.builtin.template:
     src: sentinel.conf.j2
     dest: "{{ __valkey_sentinel_file }}"

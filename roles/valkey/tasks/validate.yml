@@ -1,5 +1,5 @@
 ---
-- name: Refuse variables that cannot work
+- name: Check the Valkey members, password and Debian release
   ansible.builtin.assert:
     that:
       - valkey_members | selectattr('name', 'equalto', valkey_node_name)

@@ -1,5 +1,5 @@
 ---
-- name: Wait until the server is master, or a replica in step with it
+- name: Wait until the Valkey server is master or a synchronized replica
   ansible.builtin.command:
     cmd: "{{ __valkey_local }} info replication"
   register: __valkey_info
@@ -9,7 +9,7 @@
   retries: 60
   delay: 1
 
-- name: Wait until Sentinel sees a master and enough of its own kind
+- name: Wait until Sentinel sees a master and has a quorum
   ansible.builtin.command:
     cmd: "{{ __valkey_local_sentinel }} sentinel ckquorum {{ valkey_master_name }}"
   register: __valkey_ckquorum

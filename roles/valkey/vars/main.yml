@@ -18,31 +18,31 @@ __valkey_cli: "/usr/bin/{{ __valkey_name }}-cli"
 __valkey_config_dir: "/etc/{{ __valkey_name }}"
 __valkey_state_dir: "/var/lib/{{ __valkey_name }}"
 
-# Ours: written by the role, read by the daemon at start (after its own file, so ours wins).
+# Written by the role. The daemon reads these at startup after its own file, so they take precedence.
 __valkey_start_file: "{{ __valkey_config_dir }}/langflow-ha-start.conf"
 __valkey_live_file: "{{ __valkey_config_dir }}/langflow-ha-live.conf"
-# Theirs: created once, from then on rewritten by server and Sentinel.
+# Created once by the role, then rewritten by the server and Sentinel.
 __valkey_runtime_file: "{{ __valkey_state_dir }}/langflow-ha-runtime.conf"
 __valkey_sentinel_file: "{{ __valkey_state_dir }}/langflow-ha-sentinel.conf"
 
-# A task's environment would be on the command line of the shell that starts it: the tool's starter reads the password from a file.
+# A task's environment would appear on the shell's command line, so the CLI wrapper reads the password from a file.
 __valkey_starter: /usr/local/lib/langflow-ha/valkey-ask
 __valkey_password_file: "{{ __valkey_config_dir }}/langflow-ha.password"
 __valkey_former_file: "{{ __valkey_config_dir }}/langflow-ha.former-password"
-# A powered-off member swallows packets; the command line tool has no connect time-out of its own.
+# A powered-off member drops packets, and the CLI has no connect timeout of its own.
 __valkey_ask: "timeout 3 {{ __valkey_starter }} {{ __valkey_password_file }}"
 __valkey_local: "{{ __valkey_ask }} -h {{ valkey_address }} -p {{ valkey_port }}"
 __valkey_local_sentinel: "{{ __valkey_ask }} -h {{ valkey_address }} -p {{ valkey_sentinel_port }}"
 
-# Of what role.yml registers.
+# Based on the result that role.yml registers.
 __valkey_is_master: "{{ __valkey_role.stdout_lines | default([]) | first | default('') == 'master' }}"
 
 __valkey_here: {server: "{{ __valkey_local }}", sentinel: "{{ __valkey_local_sentinel }}"}
 __valkey_formerly_here: >-
   {{ dict(__valkey_here.keys() | zip(__valkey_here.values() | map('replace', __valkey_password_file ~ ' ', __valkey_former_file ~ ' '))) }}
 
-# The server has no syntax check. With nowhere to listen it reads its file, says so and leaves;
-# a bad file makes it leave before that, with the faulty line on stderr.
+# The server has no syntax check. Without a port, it parses its file, reports that it cannot listen and exits. An invalid file makes it exit earlier,
+# with the faulty line on stderr.
 __valkey_validate: >-
   sh -c 'timeout 5 {{ __valkey_server_bin }} %s --port 0 --dir /tmp | grep -q "Configured to not listen anywhere"'
 
@@ -57,9 +57,9 @@ __valkey_live_settings:
   appendonly: "yes"
   appendfsync: everysec
   save: ""
-  # A replica that must copy everything starts at once: until it is there, writes may be refused.
+  # Start a full resync immediately, because writes may be refused until the replica has caught up.
   repl-diskless-sync-delay: "0"
-  # Seconds. A peer that vanished without a word is noticed after this.
+  # Seconds until a peer that disappeared silently is detected.
   repl-timeout: "10"
   tcp-keepalive: "10"
 

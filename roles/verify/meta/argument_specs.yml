@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Proves that the finished cluster answers
+    short_description: Verifies that the deployed cluster serves requests
     description:
       - Runs on the balancers. It changes nothing; the flow that it runs is removed again.
     options:
@@ -14,12 +14,12 @@ argument_specs:
         type: str
         required: true
       verify_balancers:
-        description: Names of all balancers, to know whether a run asked each of them.
+        description: Names of all balancers, to detect a run that excludes some of them.
         type: list
         elements: str
         default: []
       verify_ca_file:
-        description: Authorities on the node that vouch for the edge's certificate.
+        description: CA bundle on the node that verifies the edge certificate.
         type: path
         default: /etc/ssl/certs/ca-certificates.crt
       verify_superuser:
@@ -32,11 +32,11 @@ argument_specs:
         required: true
         no_log: true
       verify_flow_file:
-        description: Flow on the controller that answers with what it is sent, as LangFlow exports it.
+        description: Exported flow on the controller that echoes its input.
         type: path
         required: true
       verify_retries:
-        description: How often a question is asked before the answer counts.
+        description: How often a request is retried before the check fails.
         type: int
         default: 20
       verify_delay_seconds:

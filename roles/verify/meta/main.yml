@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: verify
   author: langflow-ha
-  description: Proof that the finished cluster answers, through the virtual IP
+  description: Verifies that the deployed cluster serves requests through the VIP
   license: Apache-2.0
   min_ansible_version: "2.19"
   platforms:

@@ -1,6 +1,6 @@
 ---
-# A flow is created, run and removed: the whole path from the balancer through LangFlow to the database and back. By every node of the play.
-- name: Log in
+# Creates, runs and deletes a flow, which tests the whole path from the balancer through LangFlow to the database.
+- name: Log in to LangFlow
   ansible.builtin.uri:
     url: "{{ verify_url }}/api/v1/login"
     ca_path: "{{ verify_ca_file }}"
@@ -11,18 +11,18 @@
       password: "{{ verify_superuser_password }}"
     timeout: 30
   register: __verify_login
-  # All nodes have just been deployed, and may have too much to do for a moment. A refusal (4xx) stays one.
+  # Freshly deployed nodes can be briefly overloaded. A 4xx response is not retried.
   until: 200 <= __verify_login.status < 500
   retries: "{{ verify_retries }}"
   delay: "{{ verify_delay_seconds }}"
   no_log: "{{ verify_no_log }}"
 
-- name: Prove that a flow runs
+- name: Verify that LangFlow runs a flow
   vars:
     __verify_request:
       Authorization: "Bearer {{ __verify_login.json.access_token }}"
   block:
-    - name: Make an API key for the run
+    - name: Create an API key for the test flow
       ansible.builtin.uri:
         url: "{{ verify_url }}/api/v1/api_key/"
         ca_path: "{{ verify_ca_file }}"
@@ -34,8 +34,8 @@
       register: __verify_key
       no_log: "{{ verify_no_log }}"
 
-    # Under an id that is known before: the first flow after a start is slow, and a second try must not leave the flow of the first.
-    - name: Create the flow
+    # Uses a known ID, so that a retry leaves no duplicate. The first flow after a start is slow and can time out.
+    - name: Create the test flow
       ansible.builtin.uri:
         url: "{{ verify_url }}/api/v1/flows/{{ __verify_key.json.id }}"
         ca_path: "{{ verify_ca_file }}"
@@ -52,7 +52,7 @@
       delay: "{{ verify_delay_seconds }}"
       no_log: "{{ verify_no_log }}"
 
-    - name: Run it
+    - name: Run the test flow
       ansible.builtin.uri:
         url: "{{ verify_url }}/api/v1/run/{{ __verify_key.json.id }}?stream=false"
         ca_path: "{{ verify_ca_file }}"
@@ -71,13 +71,13 @@
       no_log: "{{ verify_no_log }}"
 
   always:
-    - name: Remove what the check made
+    - name: Delete the test flow and the API key
       ansible.builtin.uri:
         url: "{{ verify_url }}/api/v1/{{ item }}"
         ca_path: "{{ verify_ca_file }}"
         method: DELETE
         headers: "{{ __verify_request }}"
-        # 404: it was not made.
+        # 404: the object was never created.
         status_code: [200, 204, 404]
         timeout: 30
       loop: "{{ ['flows/' ~ __verify_key.json.id, 'api_key/' ~ __verify_key.json.id] if __verify_key.json.id is defined else [] }}"

@@ -1,14 +1,14 @@
 ---
-# Nothing to ask of nodes that are only planned.
-- name: Import the check through the virtual IP
+# In check mode the nodes may not be deployed yet.
+- name: Check LangFlow's health through the VIP
   ansible.builtin.import_tasks: answers.yml
   when: not ansible_check_mode
 
-- name: Import the check of the owner
+- name: Check the VIP owner
   ansible.builtin.import_tasks: owner.yml
   when: not ansible_check_mode
 
-- name: Import the run of a flow
+- name: Check a flow run through the VIP
   ansible.builtin.import_tasks: flow.yml
   run_once: true
   when: not ansible_check_mode

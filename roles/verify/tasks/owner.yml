@@ -5,7 +5,7 @@
   register: __verify_address
   changed_when: false
 
-- name: Exactly one balancer holds the virtual IP
+- name: Check that exactly one balancer owns the VIP
   ansible.builtin.assert:
     that: __verify_owners | length == 1 or (__verify_owners | length == 0 and __verify_not_asked)
     fail_msg: >-
@@ -18,5 +18,5 @@
       {{ ansible_play_hosts
          | zip(ansible_play_hosts | map('extract', hostvars, ['__verify_address', 'stdout']))
          | selectattr(1) | map('first') | list }}
-    # With --limit the owner may be a balancer that was not asked.
+    # With --limit, the owner may be an excluded balancer.
     __verify_not_asked: "{{ verify_balancers | difference(ansible_play_hosts) | length > 0 }}"

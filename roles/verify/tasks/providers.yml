@@ -7,7 +7,7 @@
   failed_when: false
   when: verify_providers_record | length > 0
 
-# The imports cost over 10 s of CPU. A unit of its own with a low weight: nice has no effect between control groups.
+# The imports cost over 10 s of CPU. They run in a separate unit with a low weight, because nice has no effect between control groups.
 - name: Import the model providers' classes with LangFlow's interpreter
   ansible.builtin.command:
     argv:
@@ -42,7 +42,7 @@
     quiet: true
   when: __verify_due
 
-# A cache, so no change of the site.
+# The record is only a cache, so the task reports no change.
 - name: Record that this release has passed the provider check
   ansible.builtin.command:
     argv: [cp, --no-dereference, --no-target-directory, --remove-destination, "{{ __verify_release }}", "{{ verify_providers_record }}"]

@@ -1,37 +1,37 @@
 ---
-# Settings of the site. Everything that is not set here has the default that docs/reference.md names.
-# Replace each CHANGE_ME; `ansible-playbook -i inventories/minimal playbooks/preflight.yml` says which are left.
+# Settings of the site. Everything that is not set here has the default listed in docs/reference.md.
+# Replace each CHANGE_ME; `ansible-playbook -i inventories/minimal playbooks/preflight.yml` lists the remaining ones.
 
 # --- name and addresses ---
 
-# Short name of the site, in names of services and certificates. It cannot change later.
+# Short name of the site, used in the names of services and certificates. It cannot change later.
 site_name: langflow
 
 # production when people depend on the site, test otherwise. In production, preflight refuses settings that only suit
-# a laboratory, and drills ask for the site's name before they break anything.
+# a lab, and drills ask for the site's name before they inject a fault.
 site_environment: production
 
-# The virtual address that users reach, with the prefix length of the balancers' subnet. No machine may have it.
+# The virtual IP (VIP) that users connect to, with the prefix length of the balancers' subnet. The address must be unused.
 vip_ipv4: CHANGE_ME  # e.g. 198.18.10.100/24
 
 # The same for IPv6. Leave it empty if the balancers' network has no IPv6.
 vip_ipv6: ""
 
-# The name that users type; its DNS record points to the virtual address. Empty: they type the address.
+# The name that users type; its DNS record points to the VIP. Empty: users type the address.
 vip_fqdn: CHANGE_ME  # e.g. langflow.example.org
 
-# Number of the VRRP pair, 1 to 255. Change it if another pair in this subnet has it already.
+# VRRP router ID, 1 to 255. Change it if another VRRP group in this subnet already uses it.
 vip_router_id: 51
 
-# How fast a lost balancer is noticed: conservative (adverts every 1 s), balanced (0.3 s) or fast (0.1 s).
+# How fast a failed balancer is detected: conservative (adverts every 1 s), balanced (0.3 s) or fast (0.1 s).
 vip_timing: balanced
 
 # --- LangFlow ---
 
-# active_active: every LangFlow node serves. active_standby: one serves, the others are warm.
+# active_active: every LangFlow node serves. active_standby: one serves, the others are warm standbys.
 langflow_ha_mode: active_active
 
-# The release to run, in full.
+# The full version number of the release to run.
 langflow_version: 1.13.0
 
 # Python packages to install with it: names, extras, or wheels (paths relative to this inventory). After a change run
@@ -49,22 +49,22 @@ langflow_version: 1.13.0
 # Only if the API key for such a server comes from langflow_extra_environment; keys that users store need no entry.
 # langflow_provider_credential_allowed_hosts: [models.example.org, "http://192.0.2.50:8000"]
 
-# Name of the first user. The password is made with the other secrets: `langflow-ha secrets show superuser`.
+# Name of the first user. The password is generated with the other secrets: `langflow-ha secrets show superuser`.
 langflow_superuser: admin
 
-# Where files live: s3 (an object store that you have) or nfs (a directory that all LangFlow nodes share). MinIO would
+# Where files are stored: s3 (an external object store) or nfs (a directory that all LangFlow nodes share). MinIO would
 # need a third node with disks. docs/storage.md says what each can lose.
 storage_backend: s3
 
-# With nfs, one of three; what belongs to s3 below can go then.
-#   a filer that you have: its address, the path that it exports, and the user number that path belongs to
+# With nfs, choose one of these three. You can then delete the s3 settings below.
+#   your own NFS server: its address, the exported path, and the UID that owns the path
 #     external_nfs_server: 198.18.10.40
 #     external_nfs_export: /export/langflow
 #     shared_files_owner_id: 860
 #   a directory that you mount yourself on n1 and n2
 #     external_shared_directory: /mnt/langflow
 #   a server that the kit sets up on the witness: see the group nfs_server in hosts.yml. It is a single point of failure.
-#     nfs_exported_directory: /srv/nfs/langflow  # best on a disk of its own
+#     nfs_exported_directory: /srv/nfs/langflow  # preferably on a dedicated disk
 
 # With s3: URL, region and bucket of the store. The bucket has to exist and be empty.
 external_s3_endpoint: CHANGE_ME  # e.g. https://s3.example.org
@@ -76,8 +76,8 @@ external_s3_bucket: CHANGE_ME  # e.g. langflow
 
 # --- backups ---
 
-# Where backups of database, files, flows and configuration go: directory (on storage of its own, mounted on every
-# database node, such as NFS), s3 (a bucket in a store that does not hold LangFlow's files), or none.
+# Where backups of database, files, flows and configuration go: directory (on separate storage, mounted on every
+# database node, such as NFS), s3 (a bucket outside the object store of LangFlow's files), or none.
 backup_target: CHANGE_ME  # e.g. directory
 
 # With directory: where it is mounted, the same on every database node; NFS with the option soft (docs/backup.md).
@@ -91,26 +91,26 @@ backup_s3_bucket: ""
 
 # --- alerts, with hosts in the group monitoring ---
 
-# Who gets them by mail, from whom, and by which server. Empty: they are on the status page only.
+# Recipients, sender and SMTP server for alert mails. Empty: alerts appear only on the status page.
 alert_mail_to: []  # such as [oncall@example.org]
 alert_mail_from: ""  # such as langflow@example.org
 alert_smtp_server: ""  # such as mail.example.org:587
 
-# The same by webhook (JSON), and a service outside that calls you when the alerting itself is dead.
+# Webhooks that receive alerts as JSON, and an external dead man's switch that pages you if alerting itself fails.
 alert_webhook_urls: []  # such as [https://alerts.example.org/langflow]
 alert_deadman_url: ""  # such as https://hc.example.org/ping/…
 
-# Where you publish the kit's docs/runbooks, with the slash at its end: messages and the status page then link what to do.
+# Where you publish the kit's docs/runbooks, with a trailing slash. Alerts and the status page link to the runbooks there.
 alert_runbook_url: docs/runbooks/  # such as https://git.example.org/langflow-ha/docs/runbooks/
 
-# --- logs in one place, on the hosts of the group monitoring ---
+# --- central logs, on the hosts of the group monitoring ---
 
-# Needs the store, built once here: langflow-ha bundle build --only logs
+# Build the log store once on the controller: langflow-ha bundle build --only logs
 central_logs: false
 
-# --- traces of requests, there too or in a system of your own ---
+# --- request traces, on the monitoring hosts or in an external system ---
 
-# Needs the collector, built once here: langflow-ha bundle build --only traces
+# Build the collector once on the controller: langflow-ha bundle build --only traces
 traces_enabled: false
 
 # --- who may connect ---
@@ -126,23 +126,23 @@ operator_networks:
 
 # --- certificate that browsers see ---
 
-# Certificate (with its chain below it) and key, as PEM files on this machine, outside this inventory. Empty: one from the site's own CA.
+# Certificate (with its chain below it) and key, as PEM files on the controller, outside this inventory. Empty: one from the site's own CA.
 edge_certificate_file: ""  # such as /home/operator/mysite-tls/langflow.crt
 edge_private_key_file: ""  # such as /home/operator/mysite-tls/langflow.key
 
-# Further authorities (PEM files on this machine) that the nodes shall trust, such as your company's.
+# Additional CA certificates (PEM files on the controller) for the nodes to trust, such as your company's.
 extra_ca_certificates: []
 
-# --- how the nodes reach the world ---
+# --- outbound access of the nodes ---
 
-# Debian mirrors: both, or the nodes would get no security updates. Empty: they keep the package sources they have, also after a mirror.
+# Debian mirrors. Set both, or the nodes get no security updates. Empty: the nodes keep their current sources, even a mirror set earlier.
 apt_mirror: ""  # such as http://mirror.example.org/debian
 apt_security_mirror: ""  # such as http://mirror.example.org/debian-security
 
-# Whether packages come from the archive that this kit was opened from, on a site without a way out: docs/airgap.md.
+# For air-gapped sites: install packages from the offline archive that this kit was unpacked from. See docs/airgap.md.
 packages_from_archive: false
 
-# Proxy for package downloads, and what is reached without it. Empty: none.
+# Proxy for package downloads, and the hosts that bypass it. Empty: none.
 http_proxy_url: ""  # such as http://proxy.example.org:3128
 no_proxy_hosts: []
 

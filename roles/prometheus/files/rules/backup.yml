@@ -1,6 +1,6 @@
 ---
-# The metrics of langflow-ha-backup (scripts/langflow_ha/keeper/metrics.py). Every database node tells of the
-# whole target, so the freshest answer counts: a node that was off shall not cry for the others.
+# Alerts on the metrics of langflow-ha-backup. Every database node reports on the whole backup target, so the newest value counts. This keeps stale
+# values of a node that was down from firing an alert.
 groups:
   - name: langflow-backup
     rules:
@@ -15,7 +15,7 @@ groups:
           description: "{{ $value | humanizeDuration }} old."
           runbook_url: docs/runbooks/LangflowBackupTooOld.md
       - alert: LangflowBackupUnknown
-        # Metrics stay in their file when nobody writes it any more. The look is every ten minutes.
+        # The metrics file keeps its values when nothing updates it. The backup check writes it every ten minutes.
         expr: >-
           absent(langflow_backup_target_readable)
           or time() - max(node_textfile_mtime_seconds{file=~".*/langflow_ha_backup.prom"}) > 3600
@@ -34,7 +34,7 @@ groups:
           description: "It is away, or the passphrase does not open it. Nothing is being saved, and nothing could be restored."
           runbook_url: docs/runbooks/LangflowBackupTargetUnreadable.md
       - alert: LangflowBackupDamaged
-        # To a node that cannot read the target, that is a problem too, and none of the backups.
+        # A node that cannot read the target also reports a problem, but that does not mean that the backups are damaged.
         expr: max(langflow_backup_problems and on (node) langflow_backup_target_readable == 1) > 0
         for: 15m
         labels: {severity: critical, level: minutes}
@@ -43,7 +43,7 @@ groups:
           description: "A recovery to a time in the gap is not possible."
           runbook_url: docs/runbooks/LangflowBackupDamaged.md
       - alert: LangflowArchiveFailing
-        # The keeper has no word while it waits for a target that hangs; PostgreSQL counts on.
+        # The backup tool reports nothing while it waits for a hung target. PostgreSQL's counters still advance.
         expr: >-
           max(langflow_backup_archive_failing) == 1
           or max(
@@ -64,7 +64,7 @@ groups:
           description: "The target is slow or away."
           runbook_url: docs/runbooks/LangflowArchiveBehind.md
       - alert: LangflowBackupProofFailed
-        # A standby proves for the playbook, the primary for the timer: the last proof of all counts.
+        # The playbook runs the restore test on a standby and the timer on the primary, so use the latest test of any node.
         expr: >-
           langflow_backup_verify_success == 0
           and on (node) langflow_backup_verify_timestamp_seconds == scalar(max(langflow_backup_verify_timestamp_seconds))
@@ -74,8 +74,8 @@ groups:
           description: "It could not be restored, or differed from what it must hold."
           runbook_url: docs/runbooks/LangflowBackupProofFailed.md
       - alert: LangflowBackupUnproven
-        # 0 is never. That counts from the oldest backup on, so that a new site has time for its first proof. Of a node that is away
-        # the last word counts: it may be the only one with a proof.
+        # 0 means never tested. The age then counts from the oldest backup, so that a new site has time for its first restore test. An unreachable
+        # node's last value still counts, because it may be the only node that ran a test.
         expr: >-
           time() - (
             max((langflow_backup_verify_timestamp_seconds or last_over_time(langflow_backup_verify_timestamp_seconds[14d])) != 0)

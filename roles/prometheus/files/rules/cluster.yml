@@ -1,6 +1,6 @@
 ---
-# Seconds: what users feel at once. The health agents and the probes are scraped every 5 s; a hand-over of the virtual IP
-# takes about one, so that nobody is woken for a failover that works.
+# Failures that users notice within seconds. The health agents and the probes are scraped every 5 s. A VIP failover takes about 1 s, so a successful
+# failover pages nobody.
 groups:
   - name: langflow-cluster
     interval: 5s
@@ -21,8 +21,7 @@ groups:
           summary: "Nobody holds the virtual IP"
           description: "Users reach no balancer, although LangFlow may be well."
           runbook_url: docs/runbooks/LangflowVipWithoutOwner.md
-      # Where only VRRP is cut, the health agents yield to each other in turns: there are two owners for seconds only. A single
-      # yield takes half a minute.
+      # If only VRRP is blocked, the health agents take turns to yield, so two owners exist for seconds only. A single yield lasts 30 s.
       - alert: LangflowVipTwoOwners
         expr: >-
           sum(langflow_ha_vip_held) > 1
@@ -49,8 +48,8 @@ groups:
           summary: "PostgreSQL has no primary"
           description: "Nothing can be written; LangFlow answers 500."
           runbook_url: docs/runbooks/LangflowNoPrimary.md
-      # Not `whole`, by which balancers say that some LangFlow is out of traffic; nor a LangFlow that is being restarted gently. A failover of
-      # the database is over before this fires, and LangFlow may be away for a minute in five: every change of its settings restarts it.
+      # Excludes the check `whole`, which only says that some LangFlow is drained, and a LangFlow in a graceful restart. A database failover ends
+      # before this fires. LangFlow may be down for one minute in five, because every change of its settings restarts it.
       - alert: LangflowHealthCheckFailing
         expr: >-
           langflow_ha_check_consecutive_failures{check!~"whole|langflow|memory|work"} >= 3

@@ -1,5 +1,5 @@
 ---
-# Hours: what flows do, compared with last week and with what was promised.
+# Flow behaviour over hours, compared with last week and with the error budget.
 groups:
   - name: langflow-promises
     rules:
@@ -35,7 +35,7 @@ groups:
           description: "At this pace a month's allowance (0.1 %) is gone in five days."
           runbook_url: docs/runbooks/LangflowErrorBudgetBurn.md
       - alert: LangflowFlowFailing
-        # Ten runs an hour are up to ten minutes apart: until the next one, what became of the last holds.
+        # At ten runs an hour, runs can be ten minutes apart, so the last result is kept until the next run.
         expr: last_over_time(langflow:run_errors:ratio_rate5m[5m]) > 0.2 and on (flow_id) langflow:runs:increase1h >= 10
         for: 10m
         labels: {severity: warning, level: minutes}
@@ -43,7 +43,7 @@ groups:
           summary: "{{ $value | humanizePercentage }} of the runs of flow {{ $labels.flow }} fail"
           description: "More than a fifth, for ten minutes."
           runbook_url: docs/runbooks/LangflowFlowFailing.md
-      # The figure is on the node that was asked last; another one may keep an older.
+      # Use the node that ran the latest comparison. Another node may still export an older result.
       - alert: LangflowFlowsDiffer
         expr: >-
           max(langflow_ha_flows_different and on (node)

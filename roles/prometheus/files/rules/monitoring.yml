@@ -1,5 +1,5 @@
 ---
-# Who watches the watchers.
+# Alerts on the monitoring stack itself.
 groups:
   - name: langflow-monitoring
     rules:
@@ -11,8 +11,8 @@ groups:
           description: "Fires always. When it stops arriving, Prometheus, Alertmanager or the way out is broken."
           runbook_url: docs/runbooks/LangflowDeadMansSwitch.md
       - alert: LangflowAlertsUndelivered
-        # It gives a message up after five minutes, and then begins the next: each of these windows has a failure while they go on, and
-        # a single one is gone before `for` is over.
+        # Alertmanager abandons a notification after five minutes and starts the next. A lasting fault therefore puts a failure into every window,
+        # while a single failure leaves the window before `for` has elapsed.
         expr: increase(alertmanager_notifications_failed_total[10m]) > 0
         for: 10m
         labels: {severity: critical, level: minutes}

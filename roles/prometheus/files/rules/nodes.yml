@@ -1,5 +1,5 @@
 ---
-# Minutes: machines and what they run out of. `langflow-ha status` warns of disks at the same 80 % (scripts/langflow_ha/status/decide.py).
+# Hosts and their resources, over minutes. `langflow-ha status` warns about disks at the same 80 %.
 groups:
   - name: langflow-nodes
     rules:
@@ -19,8 +19,8 @@ groups:
           summary: "{{ $labels.name }} has failed on {{ $labels.node }}"
           description: "systemd has given the unit up."
           runbook_url: docs/runbooks/LangflowUnitFailed.md
-      # The agent counts those that are this node's alone, over any time; systemd also those that come to all nodes at once. Four,
-      # because one that hangs is restarted three times at most: its alert is LangflowRestartedTooOften.
+      # The agent counts crashes that affect only this node, over any period. systemd also counts crashes on all nodes at once. The threshold is four
+      # because a hung LangFlow is restarted at most three times, and LangflowRestartedTooOften covers that case.
       - alert: LangflowCrashLoop
         expr: >-
           max by (node) (langflow_ha_crash_loop) == 1
@@ -38,7 +38,7 @@ groups:
           summary: "{{ $labels.node }} uses {{ $value | humanizePercentage }} of its processors"
           description: "For ten minutes."
           runbook_url: docs/runbooks/LangflowCpuBusy.md
-      # On average: where one of them is idle, another node would be too.
+      # Uses the average: if one node is idle, an additional node would be idle too.
       # Runs that are shed while no LangFlow is ready are an outage, which another node does not fix.
       - alert: LangflowOverloaded
         expr: >-
@@ -87,7 +87,7 @@ groups:
           summary: "LangFlow on {{ $labels.node }} fills its memory again and again"
           description: "The kit has restarted it gently as often as it may, and leaves it to you now; it still serves."
           runbook_url: docs/runbooks/LangflowRecycledTooOften.md
-      # A node whose memory is full misses a scrape now and then, which would begin the half hour anew.
+      # A node with full memory sometimes misses a scrape, which would reset `for`.
       - alert: LangflowRecycleWaits
         expr: >-
           last_over_time(langflow_ha_recycle_wanted[1m]) == 1
@@ -114,7 +114,7 @@ groups:
           summary: "{{ $labels.device }} on {{ $labels.node }} is busy {{ $value | humanizePercentage }} of the time"
           description: "etcd and PostgreSQL wait for each write to be on the disk."
           runbook_url: docs/runbooks/LangflowDiskBusy.md
-      # Asked every five minutes, which is as long as a value holds: with it alone a late or failed probe would begin `for` anew.
+      # The probe runs every five minutes, which is also the staleness limit. Without last_over_time, a late or failed probe would reset `for`.
       - alert: LangflowCertificateEnds
         expr: >-
           last_over_time(probe_ssl_earliest_cert_expiry[15m]) - time() < 30 * 86400

@@ -1,7 +1,7 @@
 ---
-# What alerts and dashboards ask often, once a minute instead of at every question.
+# Precomputed series that alerts and dashboards query often.
 groups:
-  # What alerts and dashboards ask of machines.
+  # Host resource usage.
   - name: langflow-nodes
     interval: 1m
     rules:
@@ -17,7 +17,7 @@ groups:
           / (node_filesystem_size_bytes - node_filesystem_free_bytes + node_filesystem_avail_bytes)
       - record: node:disk_busy:ratio_rate5m
         expr: rate(node_disk_io_time_seconds_total{device!~"loop.*|ram.*|zram.*"}[5m])
-  # Every exporter counts the same runs: the maximum over them, never the sum.
+  # Every exporter counts the same runs, so take the maximum, never the sum.
   - name: langflow-flows
     interval: 1m
     rules:
@@ -25,7 +25,7 @@ groups:
         expr: max by (flow_id, flow, result) (rate(langflow_runs_total[5m]))
       - record: langflow:runs:increase1h
         expr: sum by (flow_id) (max by (flow_id, result) (increase(langflow_runs_total[1h])))
-      # Without runs there is no value, and not NaN (which `>= 0` drops): with a single one in a week the mean of the week is none either.
+      # `>= 0` drops the NaN of a period without runs. A single NaN would make the weekly mean NaN too.
       - record: langflow:run_errors:ratio_rate5m
         expr: >-
           sum by (flow_id, flow) (langflow:runs:rate5m{result="error"}) / sum by (flow_id, flow) (langflow:runs:rate5m) >= 0
@@ -35,10 +35,10 @@ groups:
       - record: langflow:run_duration_seconds:p50_1h
         expr: >-
           histogram_quantile(0.5, max by (flow_id, flow, le) (rate(langflow_run_duration_seconds_bucket[1h]))) >= 0
-      # Nothing is said of flows without any: a queue that comes at once has to be compared with none.
+      # Flows without queued runs export no series. Fall back to 0, so that a sudden queue has a value to be compared with.
       - record: langflow:runs_queued:sum
         expr: sum(max by (flow_id) (langflow_runs_pending{state="queued"})) or 0 * (max(langflow_exporter_up) == 1)
-  # What "last week" was: the seven days before yesterday, so that a bad day is no part of its own measure.
+  # The baseline is the seven days before yesterday, so that a bad day is not part of its own baseline.
   - name: langflow-baseline
     interval: 15m
     rules:
@@ -74,7 +74,7 @@ groups:
         expr: >-
           sum(rate(haproxy_backend_connection_errors_total{job="haproxy",proxy=~"langflow_(runs.*|shed)"}[2m]))
           / sum(rate(haproxy_backend_sessions_total{job="haproxy",proxy=~"langflow_(runs.*|shed)"}[2m])) >= 0
-      # Only the VIP's holder has traffic, so the limits of the other balancers mean nothing.
+      # Only the VIP's owner has traffic, so the limits of the other balancers mean nothing.
       - record: langflow:run_limit:max
         expr: >-
           max by (server) (haproxy_server_limit_sessions{job="haproxy",proxy="langflow_runs"} and on (node) langflow_ha_vip_held == 1)

@@ -1,5 +1,5 @@
 ---
-# Minutes: database, queue and store, while they still do their work.
+# Degradation of PostgreSQL, Valkey and MinIO while they still serve, over minutes.
 groups:
   - name: langflow-state
     rules:
@@ -29,8 +29,8 @@ groups:
           summary: "The Valkey master has no replica"
           description: "Its loss would cost the builds that run; the local proxies refuse it writes."
           runbook_url: docs/runbooks/LangflowQueueUnreplicated.md
-      # A long queue keeps the database busy, and the next look after one that took too long comes minutes later: until then the last holds.
-      # `unless`, not `and`: a Prometheus that knows nothing of ten minutes ago, being younger, would wait until it does.
+      # A long queue slows the database, and after a slow query the exporter waits for minutes, so the last value is kept until then. With `and`
+      # instead of `unless`, a Prometheus with less than ten minutes of history could not fire.
       - alert: LangflowQueueGrowing
         expr: >-
           last_over_time(langflow:runs_queued:sum[5m]) > 20
