@@ -1,6 +1,6 @@
 ---
 # A cluster deployed by an earlier kit moves to this one under load, then gets a Python package of its own. Not part of `make test`.
-# Each step also runs by hand against an existing lab: LAB=demo ansible-playbook -i localhost, molecule/kit_upgrade/steps/STEP.yml
+# Each step also runs by hand against an existing lab: LAB=demo ansible-playbook molecule/kit_upgrade/steps/STEP.yml
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.35.0/24

@@ -218,9 +218,7 @@ def _events(journals: list[Path]) -> list[dict[str, str]]:
             stream.seek(max(0, file.stat().st_size - _JOURNAL_TAIL))
             lines = stream.read().decode("utf-8", "replace").splitlines()
         for line in lines:
-            with suppress(
-                ValueError, KeyError, TypeError
-            ):  # the first or last line may be partial
+            with suppress(ValueError, KeyError, TypeError):  # the first or last line may be partial
                 told = json.loads(line)
                 found.append({key: str(told[key]) for key in ("time", "level", "event", "detail")})
     return sorted(found, key=lambda event: event["time"], reverse=True)[:_MOST_EVENTS]
