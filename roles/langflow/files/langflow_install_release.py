@@ -153,8 +153,6 @@ def main() -> int:
     parser.add_argument("--release", type=Path, required=True)
     options = parser.parse_args()
     os.umask(0o022)
-    # Low CPU priority protects a running release while 60,000 files are installed. On an idle new node it costs nothing.
-    os.nice(10)
     try:
         install(
             options.bundle,

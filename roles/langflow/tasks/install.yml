@@ -101,9 +101,18 @@
         group: root
         mode: "0755"
 
+    # In a unit with low weights. In the SSH session it would take almost as much CPU as the LangFlow that serves.
     - name: Install the LangFlow wheels
       ansible.builtin.command:
         argv:
+          - systemd-run
+          - --quiet
+          - --wait
+          - --collect
+          - --pipe
+          - --unit=langflow-install-release
+          - --property=CPUWeight=5
+          - --property=IOWeight=10
           - /usr/bin/python3
           - "{{ __langflow_lib }}/langflow_install_release.py"
           - --bundle=/opt/langflow/bundle.tar
