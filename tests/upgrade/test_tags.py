@@ -28,10 +28,12 @@ def roles(site):
 
 def test_every_role_has_a_documented_tag():
     page = (ROOT / "docs/playbooks/site.md").read_text("utf-8")
+    wiring = yaml.safe_load((ROOT / "playbooks/group_vars/all/wiring.yml").read_text("utf-8"))
     for play in yaml.safe_load((ROOT / "playbooks/site.yml").read_text("utf-8")):
         for role in play.get("roles", []):
             tags = play.get("tags", []) + role.get("tags", [])
             assert tags and all(f"`{tag}`" in page for tag in tags), role
+            assert set(tags) <= set(wiring["__tags"]), role
 
 
 @pytest.mark.playbooks
@@ -40,7 +42,7 @@ def test_a_tag_deploys_its_component_unless_a_shared_setting_has_changed(site):
     assert site.code != 0 and "n1 has no record of a full deployment" in out, out
     assert roles(site) == {"preflight"}
 
-    out = run(site)
+    out = run(site, "--skip-tags=notest")
     assert site.code == 0 and "minio retire" in site.calls("n1"), out
     assert "first password" not in (site.path / "nodes/n1/shared.json").read_text()
 

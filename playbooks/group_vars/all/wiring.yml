@@ -36,7 +36,9 @@ __artefacts: "{{ __project }}/.artefacts"
 __operators: "{{ operator_networks | default(['0.0.0.0/0', '::/0']) }}"
 
 # --- runs with --tags or --skip-tags ---
-__all_tags: "{{ 'all' in ansible_run_tags and not ansible_skip_tags }}"
+__tags: [base, tls, firewall, etcd, postgresql, valkey, minio, nfs, langflow, haproxy, keepalived, health, backup, monitoring]
+# Tools such as Molecule skip tags of their own, which leave nothing out.
+__all_tags: "{{ 'all' in ansible_run_tags and not ansible_skip_tags | intersect(__tags + ['tagged', 'untagged']) }}"
 __secret_names: "{{ query('ansible.builtin.varnames', '^(secret_.+|database_login)$') | reject('search', '_former$') | sort }}"
 # What several components must agree on.
 shared_settings_values:
