@@ -37,7 +37,9 @@ def test_every_class_that_cannot_be_imported_is_named(missing: str, tmp_path: Pa
 
 def test_a_release_is_checked_until_it_has_passed_once(tmp_path: Path) -> None:
     stub, current = tmp_path / "systemd-run", tmp_path / "current"
-    stub.write_text(f"#!/bin/sh\necho >>{tmp_path}/checks; test -e {current}/good\n")
+    stub.write_text(
+        f"#!/bin/sh\ncat >/dev/null; echo >>{tmp_path}/checks; test -e {current}/good\n"
+    )
     stub.chmod(0o755)
     (tmp_path / "play.yml").write_text(
         "- {hosts: localhost, gather_facts: false, tasks: [include_role: {name: verify, tasks_from: providers}]}"
