@@ -31,7 +31,7 @@ STOPS = {
 
 @dataclass
 class Leaving(World):
-    """The two nodes of a `World` with stand-ins for every role of site.yml, and n3, which is to leave."""
+    """The two nodes of a `World` with stubs for every role of site.yml, and n3, which is to leave."""
 
     because: tuple[str, ...] = ()
     alive: bool = True
