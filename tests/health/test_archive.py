@@ -34,7 +34,7 @@ def plugin() -> ModuleType:
 
 def delivered() -> list[str]:
     """The packages that the playbooks put on the nodes."""
-    wiring = yaml.safe_load((REPOSITORY / "playbooks/group_vars/all/wiring.yml").read_text())
+    wiring = yaml.safe_load((REPOSITORY / "playbooks/group_vars/all/health.yml").read_text())
     sources = wiring["health_agent_sources"]
     return [source.replace("{{ __project }}", str(REPOSITORY)) for source in sources]
 

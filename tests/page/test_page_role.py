@@ -16,7 +16,7 @@ from langflow_ha import ROOT
 from page_helpers import RAW
 
 ROLE = ROOT / "roles/status_page"
-WIRING = (ROOT / "playbooks/group_vars/all/wiring.yml").read_text("utf-8")
+WIRING = (ROOT / "playbooks/group_vars/all/health.yml").read_text("utf-8")
 
 
 def rendered() -> str:

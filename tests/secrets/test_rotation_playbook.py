@@ -6,7 +6,7 @@ import re
 from typing import Any
 
 import yaml
-from langflow_ha.preflight.specs import ROOT, load_specs
+from langflow_ha.preflight.specs import ROOT, load_specs, wiring
 from langflow_ha.secrets.catalogue import GENERATORS
 from langflow_ha.secrets.rotation import LANGFLOW_KEY, REFUSED
 
@@ -17,9 +17,7 @@ def plays(playbook: str) -> list[dict[str, Any]]:
 
 
 PLAYS = plays("rotate_secrets.yml")
-WIRING: dict[str, Any] = yaml.safe_load(
-    (ROOT / "playbooks/group_vars/all/wiring.yml").read_text("utf-8")
-)
+WIRING: dict[str, Any] = wiring()
 # They have no secret of their own on a node: they use it while a playbook runs.
 ON_THE_WAY = {"adopt", "flows", "verify"}
 

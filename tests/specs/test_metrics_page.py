@@ -7,9 +7,9 @@ import re
 from typing import Any
 
 import pytest
-import yaml
 from langflow_ha import ROOT
-from langflow_ha.reference.cli import METRICS_FILE, WIRING, known
+from langflow_ha.preflight.specs import wiring
+from langflow_ha.reference.cli import METRICS_FILE, known
 from langflow_ha.reference.metrics import HEAD, SOURCES, metrics
 from langflow_ha.status.remote import Completed, RemoteError
 
@@ -48,8 +48,7 @@ def test_something_else_is_refused(text: str) -> None:
 
 
 def test_every_job_has_a_source() -> None:
-    wiring = yaml.safe_load(WIRING.read_text("utf-8"))
-    jobs = [job["name"] for job in (*wiring["__scrape_map"], *wiring["__probe_map"])]
+    jobs = [job["name"] for job in (*wiring()["__scrape_map"], *wiring()["__probe_map"])]
     assert sorted(jobs) == sorted(SOURCES)
 
 

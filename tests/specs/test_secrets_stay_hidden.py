@@ -12,12 +12,11 @@ from typing import Any
 
 import pytest
 import yaml
-from langflow_ha.preflight.specs import ROOT, load_specs
+from langflow_ha.preflight.specs import ROOT, load_specs, wiring
 
 SPECS = load_specs()
 ROLES = sorted(SPECS.roles)
 SECRET = re.compile(r"^secret_|_(password|passphrase|secret_key|private_key|signing_key)$")
-WIRING = ROOT / "playbooks/group_vars/all/wiring.yml"
 EXPRESSION = re.compile(r"{{.*?}}|{%.*?%}", re.S)
 COMMANDS = ("ansible.builtin.command", "ansible.builtin.shell", "ansible.builtin.raw")
 WRITERS = ("ansible.builtin.template", "ansible.builtin.copy", "ansible.builtin.lineinfile")
@@ -86,7 +85,7 @@ def secrets_of(role: str) -> set[str]:
 def secrets_of_playbooks() -> set[str]:
     """Return the variables of a play that hold a secret: the vault's, and those of every role."""
     known = {name for role in ROLES for name in secrets_of(role)}
-    return with_what_is_made_of(known, load(WIRING))
+    return with_what_is_made_of(known, wiring())
 
 
 Task = Mapping[str, Any]

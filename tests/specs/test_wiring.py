@@ -19,9 +19,7 @@ from ansible.vars.manager import VariableManager
 from langflow_ha import ROOT
 from langflow_ha.lab import inventory
 from langflow_ha.lab.model import plan
-from langflow_ha.preflight.specs import load_specs
-
-WIRING = ROOT / "playbooks/group_vars/all/wiring.yml"
+from langflow_ha.preflight.specs import load_specs, wiring
 
 
 def hosts_of(
@@ -35,7 +33,7 @@ def hosts_of(
     hosts["all"]["vars"] |= {"tls_ca_certificate": "made up"} | settings
     (directory / "hosts.yml").write_text(yaml.safe_dump(hosts))
     loader = DataLoader()
-    loader.set_basedir(str(WIRING.parents[2]))
+    loader.set_basedir(str(ROOT / "playbooks"))
     sources = InventoryManager(loader, sources=[str(directory / "hosts.yml")])
     manager = VariableManager(loader, sources)
     for host in sources.get_hosts():
@@ -48,7 +46,7 @@ def test_no_setting_is_needed_that_the_site_does_not_need(topology: str, tmp_pat
     settings = load_specs().site
     missing = set()
     for found, templar in hosts_of(topology, tmp_path):
-        for name in yaml.safe_load(WIRING.read_text("utf-8")):
+        for name in wiring():
             try:
                 templar.template(found[name])
             except AnsibleError as error:

@@ -28,7 +28,7 @@ def roles(site):
 
 def test_every_role_has_a_documented_tag():
     page = (ROOT / "docs/playbooks/site.md").read_text("utf-8")
-    wiring = yaml.safe_load((ROOT / "playbooks/group_vars/all/wiring.yml").read_text("utf-8"))
+    wiring = yaml.safe_load((ROOT / "playbooks/group_vars/all/topology.yml").read_text("utf-8"))
     for play in yaml.safe_load((ROOT / "playbooks/site.yml").read_text("utf-8")):
         for role in play.get("roles", []):
             tags = play.get("tags", []) + role.get("tags", [])

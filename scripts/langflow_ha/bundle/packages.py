@@ -17,7 +17,7 @@ COMPLETE = ".complete"
 
 
 def name(system: str) -> str:
-    """Return the tar's file name, which playbooks/group_vars/all/wiring.yml also uses."""
+    """Return the tar's file name, which playbooks/group_vars/all/base.yml also uses."""
     return f"packages-{system}-amd64.tar"
 
 

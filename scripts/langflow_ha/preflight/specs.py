@@ -93,9 +93,15 @@ def load_specs(root: Path = ROOT) -> Specs:
     return Specs(roles, summaries)
 
 
+def wiring(root: Path = ROOT) -> dict[str, Any]:
+    """Return the variables that the playbooks themselves set (`playbooks/group_vars`), not evaluated."""
+    return {
+        name: value
+        for path in sorted(root.glob("playbooks/group_vars/**/*.yml"))
+        for name, value in yaml.safe_load(path.read_text("utf-8")).items()
+    }
+
+
 def wiring_names(root: Path = ROOT) -> frozenset[str]:
-    """Return the variables that the playbooks themselves set (`playbooks/group_vars`)."""
-    names: set[str] = set()
-    for path in root.glob("playbooks/group_vars/**/*.yml"):
-        names |= set(yaml.safe_load(path.read_text("utf-8")) or {})
-    return frozenset(names)
+    """Return the names of the variables in `wiring`."""
+    return frozenset(wiring(root))

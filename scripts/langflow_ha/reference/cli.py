@@ -6,9 +6,8 @@ import asyncio
 from pathlib import Path
 
 import typer
-import yaml
 
-from langflow_ha.preflight.specs import ROOT, load_specs
+from langflow_ha.preflight.specs import ROOT, load_specs, wiring
 from langflow_ha.reference import metrics
 from langflow_ha.reference.ports import ports
 from langflow_ha.reference.render import reference
@@ -20,7 +19,6 @@ FILE = ROOT / "docs" / "reference.md"
 PORTS_FILE = ROOT / "docs" / "ports.md"
 METRICS_FILE = ROOT / "docs" / "metrics.md"
 KNOWN = Path(__file__).with_name("known.py")
-WIRING = ROOT / "playbooks" / "group_vars" / "all" / "wiring.yml"
 
 app = typer.Typer(
     help="The generated pages: every variable, every open port, every metric.",
@@ -30,7 +28,7 @@ app = typer.Typer(
 
 def pages() -> dict[Path, str]:
     """Return the expected content of the generated pages."""
-    rules = yaml.safe_load(WIRING.read_text("utf-8"))["__firewall_map"]
+    rules = wiring()["__firewall_map"]
     return {FILE: reference(load_specs()), PORTS_FILE: ports(rules)}
 
 

@@ -37,7 +37,7 @@ SOURCES = {
     "probe_certificates": "prometheus-blackbox-exporter.service",
     "probe_api": "prometheus-blackbox-exporter.service",
 }
-"""The unit behind each job of `__scrape_map` and `__probe_map` in playbooks/group_vars/all/wiring.yml."""
+"""The unit behind each job of `__scrape_map` and `__probe_map` in playbooks/group_vars/all/monitoring.yml."""
 _ADDED = ("up", "scrape_", "ALERTS")
 """Prefixes of the series that Prometheus adds itself."""
 _PARTS = ("", "_total", "_bucket", "_sum", "_count", "_info")

@@ -25,7 +25,7 @@ ROLES = """\
 ## Role variables
 
 What a role does without being told otherwise. Most are derived from the variables above in
-`playbooks/group_vars/all/wiring.yml`; the others can be set in the inventory like a site variable.
+`playbooks/group_vars/all`; the others can be set in the inventory like a site variable.
 
 """
 

@@ -1,0 +1,36 @@
+---
+# --- base ---
+base_apt_mirror: "{{ apt_mirror | default('') }}"
+base_apt_security_mirror: "{{ apt_security_mirror | default('') }}"
+base_package_archive: >-
+  {{ __artefacts ~ '/packages-debian' ~ ansible_facts['distribution_major_version'] ~ '-amd64.tar'
+     if packages_from_archive | default(false) | bool else '' }}
+base_http_proxy: "{{ http_proxy_url | default('') }}"
+base_no_proxy: "{{ no_proxy_hosts | default([]) }}"
+base_extra_ca_certificates: "{{ extra_ca_certificates | default([]) }}"
+base_time_sync_enabled: "{{ time_sync_enabled | default(true) }}"
+base_ntp_servers: "{{ ntp_servers | default([]) }}"
+# Includes the public name: the nodes verify the cluster through it, even before it is in DNS.
+base_hosts: >-
+  {{ __members.cluster
+     + ([{'name': __public_name, 'address': __vip_addresses[0]}] if __public_name not in __vip_addresses else []) }}
+
+# --- tls ---
+tls_node_name: "{{ inventory_hostname }}"
+tls_ca_private_key: "{{ secret_tls_ca_key }}"
+tls_subject_alt_names: >-
+  {{ ['DNS:' ~ inventory_hostname, 'DNS:localhost', 'IP:' ~ __address, 'IP:127.0.0.1', 'IP:::1']
+     + (__vip_addresses | map('regex_replace', '^', 'IP:') | list)
+     + (['DNS:' ~ vip_fqdn] if vip_fqdn | default('') and vip_fqdn not in __vip_addresses else []) }}
+tls_edge_enabled: "{{ inventory_hostname in groups['balancer'] }}"
+tls_edge_certificate_file: "{{ edge_certificate_file | default('') }}"
+tls_edge_private_key_file: "{{ edge_private_key_file | default('') }}"
+tls_renewal_marks: [certificate_renewed]
+tls_address: "{{ __address }}"
+tls_shown_at: >-
+  {{ ([{'port': 443, 'file': 'edge.pem'}] if __is.balancer else []) + ([{'port': 2379}] if __is.etcd else [])
+     + ([{'port': 5432, 'starttls': 'postgres'}, {'port': 8008}] if __is.postgresql else [])
+     + ([{'port': 9000}] if __is.minio else []) + ([{'port': 9428}] if log_store_enabled else [])
+     + ([{'port': 3000}] if __is.monitoring and grafana_package | default('') else [])
+     + ([{'port': 4318}] if trace_collector_store_enabled else [])
+     + [{'port': 9100}] }}

@@ -1,0 +1,47 @@
+---
+# --- etcd, postgresql ---
+etcd_members: "{{ __members.etcd }}"
+etcd_node_name: "{{ inventory_hostname }}"
+etcd_address: "{{ __address }}"
+etcd_cluster_token: "{{ site_name | default('langflow') }}"
+# The second URL serves only metrics and requires a site certificate, so Prometheus needs no access to etcd's keys.
+etcd_metrics_urls: "{{ ['http://127.0.0.1:2381'] + (['https://%s:2381' | format(__bracketed)] if __monitored else []) }}"
+postgresql_members: "{{ __members.postgresql }}"
+postgresql_node_name: "{{ inventory_hostname }}"
+postgresql_address: "{{ __address }}"
+postgresql_scope: "{{ site_name | default('langflow') }}"
+postgresql_before_hand_over: "{{ playbook_dir }}/tasks/hold.yml"
+postgresql_after_hand_over: "{{ playbook_dir }}/tasks/release.yml"
+postgresql_etcd_hosts: "{{ __members.etcd | map(attribute='address') | map('regex_replace', '$', ':2379') | list }}"
+# Patroni must not wait for a timeout on a lost host's etcd member, or fast failover would gain nothing.
+postgresql_etcd_own_member_alone: "{{ __fast_failover }}"
+postgresql_archive_command: "{{ 'pgbackrest --stanza=%s archive-push %%p' | format(backup_site_name) if backup_enabled else '' }}"
+postgresql_writable_paths: "{{ [backup_directory] if __backup_target == 'directory' else [] }}"
+postgresql_superuser_password: "{{ secret_postgresql_superuser_password }}"
+postgresql_replication_password: "{{ secret_postgresql_replication_password }}"
+postgresql_rewind_password: "{{ secret_postgresql_rewind_password }}"
+postgresql_rest_password: "{{ secret_patroni_rest_password }}"
+postgresql_client_networks: "{{ __members.langflow | map(attribute='address') | map('regex_replace', '$', '/32') | list }}"
+# The owner is `langflow`. The login role changes with each new password, so the previous login works until all clients have switched.
+__database_login: "{{ database_login | default('langflow') }}"
+postgresql_roles: "{{ [__database_owner] + ([__database_login_role] if __database_login != 'langflow' else []) }}"
+__database_owner:
+  name: langflow
+  password: "{{ secret_langflow_database_password if __database_login == 'langflow' else '' }}"
+  configuration: "{{ postgresql_application_configuration }}"
+__database_login_role:
+  name: "{{ __database_login }}"
+  password: "{{ secret_langflow_database_password }}"
+  acts_as: langflow
+  configuration: "{{ postgresql_application_configuration }}"
+postgresql_databases:
+  - {name: langflow, owner: langflow}
+  - {name: langflow_kb, owner: langflow, extensions: [vector]}
+
+# --- valkey ---
+valkey_members: "{{ __members.valkey }}"
+valkey_address: "{{ __address }}"
+valkey_password: "{{ secret_valkey_password }}"
+valkey_former_password: "{{ secret_valkey_password_former | default('') }}"
+valkey_before_hand_over: "{{ postgresql_before_hand_over }}"
+valkey_after_hand_over: "{{ postgresql_after_hand_over }}"

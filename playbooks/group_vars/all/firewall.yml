@@ -1,0 +1,45 @@
+---
+# Firewall: allowed connections.
+__firewall_map:
+  # Both ports, because ansible_port may belong to a router that forwards to port 22.
+  - {name: ssh, ports: [22, "{{ ansible_port | default(22) }}"], sources: "{{ __operators }}", at: cluster}
+  - {name: web, ports: [80, 443], sources: "{{ client_networks | default(['0.0.0.0/0', '::/0']) }}", at: balancer}
+  - {name: web from the cluster itself, ports: [80, 443], from: cluster, at: balancer}
+  # If the VIP is in a different network from the cluster addresses, nodes connect to it from their addresses in that network.
+  - {name: web from beside the virtual IP, ports: [80, 443], sources: "{{ __vips if vip_interface | default('') else [] }}", at: balancer}
+  - {name: virtual IP, protocol: vrrp, sources: "{{ __members.balancer | map(attribute='address') }}", at: balancer}
+  - {name: langflow from the balancers, ports: [7860], from: balancer, at: langflow}
+  - {name: langflow from its peers, ports: [7860], from: langflow, at: langflow}
+  - {name: health agents, ports: [7950, 7951], from: cluster, at: cluster}
+  - {name: status pages, ports: [7954], from: cluster, at: cluster}
+  - {name: etcd clients, ports: [2379], from: postgresql, at: etcd}
+  - {name: etcd peers, ports: [2379, 2380], from: etcd, at: etcd}
+  - {name: postgresql members, ports: [5432, 8008], from: postgresql, at: postgresql}
+  - {name: postgresql clients, ports: [5432, 8008], from: langflow, at: postgresql}
+  - {name: valkey members, ports: [6379, 26379], from: valkey, at: valkey}
+  - {name: valkey clients, ports: [6379], from: langflow, at: valkey}
+  - {name: minio members, ports: [9000], from: minio, at: minio}
+  - {name: minio clients, ports: [9000], from: langflow, at: minio}
+  - {name: metrics of minio, ports: [9000], from: cluster, at: minio}
+  - {name: minio from database nodes, ports: [9000], from: postgresql, at: "{{ 'minio' if __backup_target != 'none' else '' }}"}
+  - {name: shared files, ports: [2049], from: langflow, at: nfs_server}
+  - {name: shared files for the backups, ports: [2049], from: postgresql, at: nfs_server}
+  - {name: metrics, ports: [8404, 8405, 9100, 9190], from: cluster, at: cluster}
+  - {name: metrics for Prometheus, ports: [2381, 7952, 7953, 7955, 7956, 7957, 8008, 9121, 9187], from: monitoring, at: cluster}
+  - {name: Prometheus and Alertmanager for operators, ports: [9090, 9093], sources: "{{ __operators }}", at: monitoring}
+  - {name: Prometheus and Alertmanager for each other, ports: [9090, 9093, 9094], from: monitoring, at: monitoring}
+  - {name: Grafana for operators, ports: [3000], sources: "{{ __operators }}", at: "{{ 'monitoring' if grafana_package | default('') else '' }}"}
+  - {name: logs from the nodes, ports: [9428], from: cluster, at: "{{ 'monitoring' if __central_logs else '' }}"}
+  - {name: logs for operators, ports: [9428], sources: "{{ __operators }}", at: "{{ 'monitoring' if __central_logs else '' }}"}
+  - {name: traces from the LangFlow nodes, ports: [4318], from: langflow, at: "{{ 'monitoring' if __traces else '' }}"}
+  - {name: Alertmanager for the status pages, ports: [9093], from: balancer, at: monitoring}
+firewall_rules: >-
+  {%- set rules = [] -%}
+  {%- for rule in __firewall_map if inventory_hostname in groups[rule.at] | default([]) -%}
+  {%- set sources = rule.sources | default(__members[rule.from | default('cluster')] | map(attribute='address') | list) -%}
+  {%- if sources -%}
+  {%- set ports = rule.ports | default([]) | map('int') | unique -%}
+  {{- rules.append({'name': rule.name, 'protocol': rule.protocol | default('tcp'), 'ports': ports, 'sources': sources}) -}}
+  {%- endif -%}
+  {%- endfor -%}
+  {{- rules -}}

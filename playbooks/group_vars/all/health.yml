@@ -1,0 +1,77 @@
+---
+# --- health agent ---
+__is:
+  balancer: "{{ inventory_hostname in groups['balancer'] | default([]) }}"
+  langflow: "{{ inventory_hostname in groups['langflow'] | default([]) }}"
+  etcd: "{{ inventory_hostname in groups['etcd'] | default([]) }}"
+  postgresql: "{{ inventory_hostname in groups['postgresql'] | default([]) }}"
+  valkey: "{{ inventory_hostname in groups['valkey'] | default([]) }}"
+  minio: "{{ inventory_hostname in __members.minio | map(attribute='name') }}"
+  nfs_server: "{{ inventory_hostname in __members.nfs_server | map(attribute='name') }}"
+  monitoring: "{{ inventory_hostname in groups['monitoring'] | default([]) }}"
+health_agent_sources: ["{{ __project }}/scripts/langflow_ha/node",
+                       "{{ __project }}/scripts/langflow_ha/health",
+                       "{{ __project }}/scripts/langflow_ha/failover",
+                       "{{ __project }}/scripts/langflow_ha/runs",
+                       "{{ __project }}/scripts/langflow_ha/exporter",
+                       "{{ __project }}/scripts/langflow_ha/keeper",
+                       "{{ __project }}/scripts/langflow_ha/page",
+                       "{{ __project }}/scripts/langflow_ha/ship",
+                       "{{ __project }}/scripts/langflow_ha/gpu",
+                       "{{ __project }}/scripts/langflow_ha/flows",
+                       "{{ __project }}/scripts/langflow_ha/status/decide.py",
+                       "{{ __project }}/scripts/langflow_ha/status/model.py",
+                       "{{ __project }}/scripts/langflow_ha/status/report.py",
+                       "{{ __project }}/scripts/langflow_ha/status/words.py"]
+health_agent_node_name: "{{ inventory_hostname }}"
+health_agent_address: "{{ __address }}"
+health_agent_members: "{{ __members.cluster }}"
+health_agent_vip_addresses: "{{ __vip_addresses if __is.balancer else [] }}"
+health_agent_haproxy_live_url: "{{ 'http://127.0.0.1:8404/live' if __is.balancer else '' }}"
+health_agent_haproxy_usable_url: "{{ 'http://127.0.0.1:8404/usable' if __is.balancer else '' }}"
+health_agent_haproxy_whole_url: "{{ 'http://127.0.0.1:8404/whole' if __is.balancer else '' }}"
+health_agent_langflow_memory_high: "{{ langflow_memory_high | default('3G') }}"
+health_agent_langflow_graceful_timeout: "{{ langflow_graceful_timeout | default(300) }}"
+health_agent_langflow_start_timeout: "{{ langflow_start_timeout | default(420) }}"
+health_agent_runs_url: "{{ 'http://127.0.0.1:7953/status' if __is.langflow else '' }}"
+health_agent_langflow_ready_url: "{{ 'http://' ~ __address ~ ':7860/health_check' if __is.langflow else '' }}"
+# The Prometheus client answers this path without collecting metrics.
+health_agent_langflow_metrics_url: "{{ 'http://127.0.0.1:9190/favicon.ico' if __is.langflow else '' }}"
+health_agent_langflow_worker_timeout: "{{ langflow_worker_timeout | default(300) }}"
+health_agent_backends: >-
+  {{ ([{'name': 'postgresql', 'kind': 'tcp', 'address': '127.0.0.1', 'port': 5431}]
+      + ([{'name': 'valkey', 'kind': 'resp', 'address': '127.0.0.1', 'port': 6379}] if __members.valkey else []))
+     if __is.langflow else [] }}
+health_agent_share_directory: "{{ __share_directory if __is.langflow and __storage == 'nfs' else '' }}"
+health_agent_report_certificates: >-
+  {{ ['/etc/langflow-ha/tls/node.crt'] + (['/etc/langflow-ha/tls/edge.pem'] if __is.balancer else []) }}
+health_agent_report_patroni_url: "{{ backup_patroni_url if __is.postgresql else '' }}"
+health_agent_report_etcd_url: "{{ 'https://' ~ __address ~ ':2379/health' if __is.etcd else '' }}"
+health_agent_report_minio_url: "{{ 'https://' ~ __address ~ ':9000' if __is.minio else '' }}"
+health_agent_report_langflow_version_url: "{{ 'http://' ~ __address ~ ':7860/api/v1/version' if __is.langflow else '' }}"
+health_agent_report_haproxy_socket: "{{ '/run/haproxy/admin.sock' if __is.balancer else '' }}"
+health_agent_report_backup_file: "{{ backup_work_directory ~ '/status.json' if backup_enabled and __is.postgresql else '' }}"
+health_agent_report_data_directories: >-
+  {{ ([postgresql_data_dir | default('/var/lib/postgresql')] if __is.postgresql else [])
+     + (minio_drives | default(['/var/lib/minio']) if __is.minio else []) }}
+health_agent_report_valkey_address: "{{ __address if __is.valkey else '' }}"
+health_agent_report_valkey_password: "{{ secret_valkey_password if __is.valkey else '' }}"
+
+# --- fast failover: needs three members, or the survivors have no majority ---
+__fast_failover: >-
+  {{ (fast_failover | default(true) | bool) and __members.etcd | length >= 3 and __members.cluster | length >= 3 }}
+fast_failover_enabled: "{{ __fast_failover }}"
+fast_failover_fence: "{{ __is.postgresql }}"
+fast_failover_node_name: "{{ inventory_hostname }}"
+fast_failover_address: "{{ __address }}"
+fast_failover_members: "{{ __members.cluster }}"
+fast_failover_hosts: >-
+  {%- set hosts = [] -%}
+  {%- for member in __members.postgresql -%}
+  {%- set further = hostvars[member.name].cluster_further_addresses | default([]) -%}
+  {{- hosts.append({'name': member.name, 'addresses': [member.address] + further}) -}}
+  {%- endfor -%}
+  {{- hosts -}}
+fast_failover_scope: "{{ site_name | default('langflow') }}"
+__metrics_addresses: "{{ ['127.0.0.1'] + ([__address] if __monitored else []) }}"
+fast_failover_listen_addresses: "{{ __metrics_addresses }}"

@@ -1,0 +1,51 @@
+---
+# --- central logs ---
+__central_logs: "{{ __monitored and (central_logs | default(false) | bool) }}"
+__log_store_version: >-
+  {{ (lookup('ansible.builtin.file', __project ~ '/scripts/langflow_ha/bundle/pins.json') | from_json).victorialogs.version }}
+log_store_enabled: "{{ __central_logs and __is.monitoring }}"
+log_store_address: "{{ __address }}"
+log_store_password: "{{ secret_monitoring_password }}"
+log_store_binary: "{{ __artefacts }}/victorialogs-{{ __log_store_version }}-linux-amd64"
+log_store_binary_sha256: "{{ lookup('ansible.builtin.file', log_store_binary ~ '.sha256').split()[0] if __central_logs else '' }}"
+log_shipper_enabled: "{{ __central_logs }}"
+log_shipper_node_name: "{{ inventory_hostname }}"
+log_shipper_listen_addresses: "{{ __metrics_addresses }}"
+log_shipper_stores: >-
+  {%- set stores = [] -%}
+  {%- for member in __members.monitoring if __central_logs -%}
+  {%- set host = '[' ~ member.address ~ ']' if ':' in member.address else member.address -%}
+  {{- stores.append({'name': member.name, 'url': 'https://' ~ host ~ ':9428'}) -}}
+  {%- endfor -%}
+  {{- stores -}}
+
+# --- traces: each LangFlow node has a collector, which sends to the monitoring nodes and to an optional external collector ---
+__traces: "{{ traces_enabled | default(false) | bool }}"
+__trace_collectors: >-
+  {{ (__members.langflow + (__members.monitoring | rejectattr('name', 'in', __members.langflow | map(attribute='name'))))
+     if __traces else [] }}
+__collector_version: >-
+  {{ (lookup('ansible.builtin.file', __project ~ '/scripts/langflow_ha/bundle/pins.json') | from_json).collector.version }}
+trace_collector_enabled: "{{ inventory_hostname in __trace_collectors | map(attribute='name') }}"
+trace_collector_node_name: "{{ inventory_hostname }}"
+trace_collector_address: "{{ __address }}"
+trace_collector_binary: "{{ __artefacts }}/collector-{{ __collector_version }}-linux-amd64"
+trace_collector_binary_sha256: "{{ lookup('ansible.builtin.file', trace_collector_binary ~ '.sha256').split()[0] if __traces else '' }}"
+trace_collector_local_enabled: "{{ __is.langflow }}"
+trace_collector_store_enabled: "{{ __traces and __is.monitoring }}"
+trace_collector_stores: >-
+  {%- set stores = [] -%}
+  {%- for member in __members.monitoring if __traces -%}
+  {%- set host = '[' ~ member.address ~ ']' if ':' in member.address else member.address -%}
+  {{- stores.append({'name': member.name, 'url': 'https://' ~ host ~ ':4318'}) -}}
+  {%- endfor -%}
+  {{- stores -}}
+trace_collector_forward_url: "{{ trace_forward_url | default('') }}"
+trace_collector_forward_headers: "{{ trace_forward_headers | default({}) }}"
+trace_collector_listen_addresses: "{{ __metrics_addresses }}"
+haproxy_trace_sample_percent: "{{ (trace_sample_percent | default(1.0) | float) if __traces else 0 }}"
+haproxy_trace_flows: "{{ trace_flows | default([]) if __traces else [] }}"
+langflow_trace_endpoint: "{{ 'http://127.0.0.1:4318/v1/traces' if __traces else '' }}"
+langflow_trace_sample_ratio: "{{ (trace_sample_percent | default(1.0) | float) / 100 }}"
+# The log store uses the trace ID to find a request's log lines on all nodes.
+langflow_trace_ids: "{{ __central_logs }}"

@@ -1,0 +1,108 @@
+---
+# --- verify ---
+verify_url: "https://{{ __public_name }}"
+verify_vip: "{{ __vip_addresses[0] }}"
+verify_balancers: "{{ groups['balancer'] }}"
+verify_flow_file: "{{ __project }}/scripts/langflow_ha/drill/data/echo_flow.json"
+verify_superuser: "{{ langflow_superuser | default('admin') }}"
+verify_superuser_password: "{{ secret_langflow_superuser_password }}"
+
+# --- flows as code ---
+flows_site: "{{ site_name | default('langflow') }}"
+flows_url: "http://{{ __bracketed }}:7860"
+flows_user: "{{ flows_owner | default('') or langflow_superuser | default('admin') }}"
+flows_password: "{{ flows_owner_password if flows_owner | default('') else secret_langflow_superuser_password }}"
+flows_watched: "{{ flows_schedule_enabled | default(false) | bool }}"
+flows_schedule_site: "{{ site_name | default('langflow') }}"
+flows_schedule_repository: "{{ flows_repository | default('') }}"
+flows_schedule_inventory: "{{ ansible_inventory_sources | first }}"
+flows_schedule_playbook: "{{ (__project ~ '/playbooks/flows.yml') | realpath }}"
+flows_schedule_command: "{{ ansible_playbook_python | dirname }}/ansible-playbook"
+
+# --- planned work ---
+maintenance_nodes: "{{ groups['cluster'] | default([]) }}"
+maintenance_status: "{{ __cluster_status.stdout | from_json }}"
+switchover_status: "{{ __cluster_status.stdout | from_json }}"
+# How many times a playbook polls, every 5 s, for the cluster to be able to fail over again after a node returns.
+__patience: 60
+# Components that a package update may restart, in this order. The role's `restart` tasks run if one of the units uses outdated files.
+# `await` names the tasks that wait until the component is healthy. `after_absence` replaces them if the component was down.
+__parts:
+  - {role: etcd, here: "{{ __is.etcd }}", units: [etcd.service], await: await}
+  - {role: postgresql, here: "{{ __is.postgresql }}", units: [patroni.service], await: await}
+  - role: valkey
+    here: "{{ __is.valkey }}"
+    units: [valkey-server.service, valkey-sentinel.service, redis-server.service, redis-sentinel.service]
+    await: wait
+  - {role: minio, here: "{{ __is.minio }}", units: [minio.service], await: wait, after_absence: fill}
+  - {role: nfs_server, here: "{{ __is.nfs_server }}", units: [nfs-server.service, nfs-mountd.service]}
+  - {role: backend_proxy, here: "{{ __is.langflow }}", units: [backend-proxy.service], await: wait}
+  - {role: langflow, here: "{{ __is.langflow }}", units: [langflow.service]}
+  - {role: haproxy, here: "{{ __is.balancer }}", units: [haproxy.service]}
+  - {role: keepalived, here: "{{ __is.balancer }}", units: [keepalived.service], await: await}
+  - {role: health_agent, here: true, units: [langflow-ha-agent.service], await: await}
+update_packages_site: "{{ site_name | default('langflow') }}"
+update_packages_status: "{{ __cluster_status.stdout | from_json }}"
+update_packages_kit_units: "{{ __parts | map(attribute='units') | flatten }}"
+replacement_site: "{{ site_name | default('langflow') }}"
+replacement_nodes: "{{ groups['cluster'] | default([]) }}"
+replacement_status: "{{ __cluster_status.stdout | from_json }}"
+removal_site: "{{ site_name | default('langflow') }}"
+removal_nodes: "{{ groups['removed'] | default([]) }}"
+removal_status: "{{ __cluster_status.stdout | from_json }}"
+
+# Monitoring nodes that answered and have not been lost since. __watcher prefers one that is not in maintenance.
+__watchers: >-
+  {{ (__cluster_status.stdout | from_json).nodes | rejectattr('error') | map(attribute='name')
+     | select('in', groups['monitoring'] | default([])) | reject('in', ansible_play_hosts_all | difference(ansible_play_hosts)) | list }}
+__watcher: "{{ (__watchers | reject('eq', maintenance_node | default('')) | list + __watchers) | first | default('') }}"
+# Alerts on user-visible symptoms are never silenced, except during planned LangFlow downtime.
+__of_a_missing_node: 'alertname=~"LangflowFailoverImpossible|LangflowStoreDegraded|LangflowQueueUnreplicated"'
+__of_a_restart: 'alertname=~"LangflowHealthCheckFailing|LangflowTargetDown|LangflowUnitFailed|LangflowFailoverImpossible"'
+__of_a_stop: 'alertname=~"LangflowApiTimeout|LangflowErrorBudgetBurn|LangflowExporterBlind"'
+__silences:
+  maintenance:
+    name: "maintenance of {{ maintenance_node }}"
+    matchers: [['node="{{ maintenance_node }}"'], ["{{ __of_a_missing_node }}"]]
+    duration: 4h
+  switchover:
+    name: switchover
+    matchers: [["{{ __of_a_restart }}"]]
+    duration: 10m
+  upgrade:
+    name: upgrade
+    matchers: [["{{ __of_a_restart }}"]]
+    duration: 2h
+  # Short, in case the controller dies before it lifts the silence: a site that is down must alert soon.
+  upgrade_stop:
+    name: stop for an upgrade
+    matchers: [["{{ __of_a_stop }}"]]
+    duration: 30m
+
+# --- secret rotation ---
+rotate_secrets_former: "{{ query('ansible.builtin.varnames', '^(secret_.+|database_login)_former$') }}"
+rotate_secrets_pauses:
+  secret_minio_root_password_former: members of the object store know each other by it and restart at once, so files are away for some seconds
+  secret_langflow_secret_key_former: LangFlow stops on all nodes while what it stored is encrypted anew, and all users sign in again
+rotate_secrets_elsewhere: [secret_langflow_secret_key_former]
+rotate_secrets_status: "{{ __cluster_status.stdout | from_json }}"
+rotate_secrets_command: "{{ __controller_command }}"
+rotate_secrets_inventory: "{{ ansible_inventory_sources | first }}"
+langflow_key_secret_key: "{{ secret_langflow_secret_key }}"
+langflow_key_former_secret_key: "{{ secret_langflow_secret_key_former | default('') }}"
+
+# --- drills: they run on the controller ---
+__controller_command: "{{ ansible_playbook_python | dirname }}/langflow-ha"
+drill_command: "{{ __controller_command }}"
+drill_inventory: "{{ ansible_inventory_sources | first }}"
+drill_schedule_command: "{{ __controller_command }}"
+drill_schedule_inventory: "{{ ansible_inventory_sources | first }}"
+overload_command: "{{ __controller_command }}"
+overload_inventory: "{{ ansible_inventory_sources | first }}"
+overload_preflight: "{{ (__project ~ '/playbooks/preflight.yml') | realpath }}"
+overload_playbook: "{{ (__project ~ '/playbooks/site.yml') | realpath }}"
+overload_spares: "{{ groups['spare'] | default([]) }}"
+overload_ca_certificate: "{{ tls_ca_certificate }}"
+overload_ca_private_key: "{{ secret_tls_ca_key }}"
+drill_schedule_site: "{{ site_name | default('langflow') }}"
+drill_schedule_vip: "{{ vip_ipv4 | split('/') | first }}"

@@ -1,0 +1,45 @@
+---
+# --- preflight ---
+preflight_components: "{{ __is | dict2items | selectattr('value') | map(attribute='key') | list + ['cluster'] + (['traces'] if trace_collector_enabled else []) }}"
+preflight_address: "{{ __address }}"
+preflight_vip_interface: "{{ vip_interface | default('') }}"
+preflight_vips: "{{ __vips if __is.balancer else [] }}"
+preflight_asked_directly: "{{ ['127.0.0.1', __public_name] + (__members.cluster | map(attribute='address') | list) }}"
+preflight_share_server: "{{ external_nfs_server | default('') if __needs_share else '' }}"
+preflight_minio_drives: "{{ minio_drives | default(['/var/lib/minio/drive1', '/var/lib/minio/drive2']) if __is.minio else [] }}"
+preflight_own_disks: "{{ [] if minio_allow_root_disk | default(false) | bool else preflight_minio_drives }}"
+preflight_backup_directory: >-
+  {{ backup_directory if __backup_target == 'directory' and __is.postgresql and __members.postgresql | length > 1 else '' }}
+# Only the certificates, because the file may also contain the private key.
+preflight_edge_certificates: >-
+  {{ lookup('ansible.builtin.file', edge_certificate_file) | regex_findall('-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----')
+     if edge_certificate_file | default('') else [] }}
+preflight_authorities: "{{ [tls_ca_certificate] + query('ansible.builtin.file', *(extra_ca_certificates | default([]))) }}"
+preflight_share_directory: "{{ external_shared_directory | default('') if __needs_share else '' }}"
+
+preflight_site_name: "{{ site_name | default('langflow') }}"
+preflight_members: "{{ __members }}"
+preflight_removed: "{{ __removed }}"
+preflight_leaving: "{{ groups['removal_leaving'] | default([]) }}"
+preflight_etcd_data_dir: "{{ etcd_data_dir | default('/var/lib/etcd/langflow-ha') }}"
+preflight_patroni_url: "{{ backup_patroni_url ~ '/cluster' if __is.postgresql else '' }}"
+preflight_database_dir: "{{ backup_database_directory }}"
+preflight_langflow_version: "{{ langflow_version | default('1.13.0') if __is.langflow and not langflow_bundle | default('') else '' }}"
+preflight_langflow_requirements: "{{ langflow_extra_requirements | default([]) }}"
+preflight_langflow_lock_directory: "{{ langflow_lock_directory }}"
+preflight_artefact_manifests: >-
+  {{ ([minio_binary ~ '.sha256'] if __members.minio else [])
+     + ([log_store_binary ~ '.sha256'] if __central_logs else [])
+     + ([trace_collector_binary ~ '.sha256'] if __traces else [])
+     + ((query('ansible.builtin.fileglob', __artefacts ~ '/packages-*.sha256') or [__artefacts ~ '/packages-debian13-amd64.tar.sha256'])
+        if packages_from_archive | default(false) | bool else []) }}
+
+# --- bundle ---
+bundle_command: "{{ __controller_command }}"
+bundle_components: >-
+  {{ (__members | dict2items | selectattr('value') | map(attribute='key') | list)
+     + (['backup'] if __backup_target != 'none' else []) + (['nfs'] if __storage == 'nfs' else [])
+     + (['logs'] if __central_logs else []) + (['traces'] if __traces else []) }}
+bundle_langflow_versions: "{{ [langflow_version | default('1.13.0')] }}"
+bundle_inventory: "{{ __packages_inventory }}"
+bundle_debs: "{{ [grafana_package] if grafana_package | default('') else [] }}"

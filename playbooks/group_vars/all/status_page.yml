@@ -1,0 +1,21 @@
+---
+# Status page.
+status_page_node_name: "{{ inventory_hostname }}"
+status_page_address: "{{ __address }}"
+status_page_site: "{{ site_name | default('langflow') }}"
+status_page_served: "{{ __is.balancer }}"
+status_page_vip_addresses: "{{ __vip_addresses }}"
+status_page_alertmanagers: "{{ __alertmanagers | map('regex_replace', '^', 'https://') | list }}"
+status_page_alertmanager_password: "{{ secret_monitoring_password }}"
+status_page_nodes: >-
+  {%- set parts = {} -%}
+  {%- for part, members in __members.items() if part != 'monitoring' -%}
+  {%- for member in members -%}
+  {{- parts.update({member.name: parts.get(member.name, []) + [part]}) -}}
+  {%- endfor -%}
+  {%- endfor -%}
+  {%- set nodes = [] -%}
+  {%- for member in __members.cluster -%}
+  {{- nodes.append(member | combine({'groups': parts[member.name]})) -}}
+  {%- endfor -%}
+  {{- nodes -}}

@@ -1,0 +1,51 @@
+---
+# The files of this directory map the inventory's groups and site variables (docs/reference.md) to role variables, so that roles need no group names.
+# Operators can also set role variables that are not wired here. Values here follow from the topology and override the inventory's
+# `all` group on purpose. So never define an operator's variable here: read it with `default()`.
+
+# The kit's root directory. A playbook outside playbooks/ must set this itself.
+__project: "{{ playbook_dir }}/.."
+
+# The large files are compressed already. Compressing a bundle again costs a minute of CPU for each node.
+mitogen_ssh_compression: false
+
+# --- the topology ---
+__address: "{{ cluster_address | default(ansible_host) }}"
+# site.yml keeps the value as a fact: otherwise every task of every host would read the variables of all hosts.
+__members: "{{ __members_of_inventory }}"
+__members_of_inventory:
+  cluster: "{{ groups['cluster'] | default([]) | cluster_members(hostvars) }}"
+  balancer: "{{ groups['balancer'] | default([]) | cluster_members(hostvars) }}"
+  langflow: "{{ groups['langflow'] | default([]) | cluster_members(hostvars) }}"
+  etcd: "{{ groups['etcd'] | default([]) | cluster_members(hostvars) }}"
+  postgresql: "{{ groups['postgresql'] | default([]) | cluster_members(hostvars) }}"
+  valkey: "{{ groups['valkey'] | default([]) | cluster_members(hostvars) }}"
+  minio: "{{ (groups['minio'] | default([]) if __storage == 'minio' else []) | cluster_members(hostvars) }}"
+  nfs_server: "{{ (groups['nfs_server'] | default([]) if __storage == 'nfs' else []) | cluster_members(hostvars) }}"
+  monitoring: "{{ groups['monitoring'] | default([]) | cluster_members(hostvars) }}"
+# Hosts to be removed (playbooks/remove_node.yml). They are in no other group, so that no role treats them as members.
+__removed: "{{ groups['removed'] | default([]) | cluster_members(hostvars) }}"
+__monitored: "{{ __members.monitoring | length > 0 }}"
+__bracketed: "{{ '[%s]' | format(__address) if ':' in __address else __address }}"
+__storage: "{{ storage_backend | default('minio') }}"
+__backup_target: "{{ backup_target | default('none') }}"
+__vips: "{{ [vip_ipv4, vip_ipv6 | default('')] | select | list }}"
+__vip_addresses: "{{ __vips | map('split', '/') | map('first') | list }}"
+__public_name: "{{ vip_fqdn | default('', true) or __vip_addresses[0] }}"
+__artefacts: "{{ __project }}/.artefacts"
+__operators: "{{ operator_networks | default(['0.0.0.0/0', '::/0']) }}"
+
+# --- runs with --tags or --skip-tags ---
+__tags: [base, tls, firewall, etcd, postgresql, valkey, minio, nfs, langflow, haproxy, keepalived, health, backup, monitoring]
+# Tools such as Molecule skip tags of their own, which leave nothing out.
+__all_tags: "{{ 'all' in ansible_run_tags and not ansible_skip_tags | intersect(__tags + ['tagged', 'untagged']) }}"
+__secret_names: "{{ query('ansible.builtin.varnames', '^(secret_.+|database_login)$') | reject('search', '_former$') | sort }}"
+# What several components must agree on.
+shared_settings_values:
+  members: "{{ __members }}"
+  virtual IP: "{{ __vips + [__public_name] }}"
+  storage: "{{ [__storage, __backup_target] }}"
+  upload limit: "{{ langflow_max_upload_megabytes }}"
+  fast failover: "{{ __fast_failover }}"
+  central logs and traces: "{{ [__central_logs, __traces] }}"
+  secrets: "{{ query('ansible.builtin.vars', *__secret_names) | join(' ') | hash('sha256') }}"
