@@ -34,9 +34,9 @@ argument_specs:
         type: int
         default: 397
       tls_renew_before_days:
-        description: A certificate with fewer days left is renewed by the next run.
+        description: A certificate with fewer days left is renewed by the next run. The default is half of its life.
         type: int
-        default: 30
+        default: "{{ tls_validity_days | int // 2 }}"
       tls_edge_enabled:
         description: Whether this node also needs the certificate that users see.
         type: bool
