@@ -1,7 +1,19 @@
 ---
-# Reports all problems before a deployment. Changes nothing.
+# Reports all problems before a deployment. Changes nothing on the nodes.
 - name: Check the inventory
   ansible.builtin.import_playbook: preflight_inventory.yml
+
+- name: Find the addresses of nodes that the inventory gives by name
+  hosts: cluster
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Find the node's cluster address
+      ansible.builtin.include_role:
+        name: preflight
+        tasks_from: address
+      when: not __given_address | is_address
 
 # No any_errors_fatal: it would end the play at the first unreachable node, before the evaluation, which fails all hosts.
 - name: Run the preflight checks of the nodes

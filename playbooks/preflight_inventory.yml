@@ -1,8 +1,8 @@
 ---
 # Checks only the inventory and connects to no node, so it also runs on a laptop or before the machines exist.
-# "localhost" is included so that an inventory without hosts is refused too.
+# "localhost" is included so that an inventory without that group is refused too.
 - name: Run the preflight checks of the inventory
-  hosts: all:localhost
+  hosts: cluster:localhost
   gather_facts: false
   any_errors_fatal: true
   tasks:

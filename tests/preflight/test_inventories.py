@@ -111,4 +111,33 @@ def test_empty_inventory_is_refused(tmp_path: Path) -> None:
     empty.write_text("---\nall:\n  hosts: {}\n")
     result = preflight(empty)
     assert result.returncode == 2
-    assert "there is no host in it" in result.stdout
+    assert "no host is in a group of the kit" in result.stdout
+
+
+COMPANY = {
+    "company_ntp": "x",
+    "java_version": "latest",
+    "nginx_version": "1.x",
+    "postgresql_users": [{"name": "wiki"}],
+    "wiki_password": "{{ lookup('file', '/nowhere') }}",
+    "wiki_theme": "CHANGE_ME",
+    "operator_networks": "198.18.10.0/24",
+    "vip_ipv4": "198.18.10.100",
+}
+"""What a company has in group_vars/all, and the short forms of two settings."""
+
+
+def test_what_is_not_the_kits_is_left_alone(tmp_path: Path) -> None:
+    inventory = tmp_path / "inventory"
+    options = filled_in("standard", inventory)
+    others = {"Wiki Server": {"ansible_connection": "winrm"}, "db7.corp.example.org": None}
+    (inventory / "company.yml").write_text(yaml.safe_dump({"monitor": {"hosts": others}}))
+    settings = inventory / "group_vars/all/zz_company.yml"
+    settings.write_text(yaml.safe_dump(COMPANY))
+    result = preflight(inventory, *options)
+    assert result.returncode == 0, result.stdout + result.stderr
+
+    settings.write_text(yaml.safe_dump(COMPANY | {"ntp_server": "x"}))
+    assert "did you mean ntp_servers?" in preflight(inventory, *options).stdout
+    own = ("-e", "preflight_foreign_variables=ntp_server")
+    assert preflight(inventory, *options, *own).returncode == 0

@@ -110,17 +110,19 @@ class Inventory:
         for variables in self.hosts.values():
             variables.pop(name, None)
 
+    def known(self) -> frozenset[str]:
+        """Not all roles' variables: suggestions would change with every new role."""
+        return frozenset({*specs().site, *specs().host, *specs().secrets})
+
     def problems(self, skip: tuple[str, ...] = ()) -> list[Problem]:
         """Run every check of the inventory."""
         groups = {**self.groups, "all": list(self.hosts), "ungrouped": []}
         world = World(NOW, controller_files().get)
-        # Not all roles' variables: suggestions would change with every new role.
-        known = {*specs().site, *specs().host, *specs().secrets}
-        return problems(self.hosts, groups, specs(), known, world, skip)
+        return problems(self.hosts, groups, specs(), self.known(), world, skip)
 
     def notes(self) -> list[Note]:
         """Run everything that explains a good inventory."""
-        return notes(self.hosts, self.groups, specs(), (), World())
+        return notes(self.hosts, self.groups, specs(), self.known(), World())
 
 
 @pytest.fixture
@@ -272,7 +274,7 @@ def test_report_is_a_numbered_list_that_says_what_why_and_how(good: Inventory) -
 
 def test_empty_inventory_is_refused() -> None:
     (problem,) = Inventory({}, {}).problems()
-    assert problem.reason == "there is no host in it"
+    assert problem.reason == "no host is in a group of the kit, such as cluster"
 
 
 def test_alerts_that_nobody_gets_are_worth_a_note(good: Inventory) -> None:

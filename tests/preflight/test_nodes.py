@@ -59,7 +59,6 @@ def record(number: int) -> dict[str, Any]:
             "on_system": [],
             "langflow_releases": [],
             "distrust": "",
-            "asked_by_sudo": "",
             "updates_itself": False,
             "no_proxy": "",
             "proxied": [],
@@ -322,6 +321,8 @@ def test_a_balancer_that_leaves_still_has_the_virtual_address(
         "removed": [],
         "leaving": leaving,
         "site_name": "",
+        "daemons": "daemons",
+        "take_over": [],
     }
     plugin = load("action_plugins/preflight_judge.py")
     monkeypatch.setattr(plugin.ActionBase, "run", lambda *_: {})
@@ -421,14 +422,18 @@ def test_backups_that_each_database_node_would_have_for_itself(records: Records)
     ]
 
 
-def test_an_account_whose_sudo_asks(records: Records) -> None:
-    records["n2"]["observation"]["asked_by_sudo"] = "jo.ops"
+def test_an_account_whose_sudo_gets_no_password(records: Records) -> None:
+    records["n2"] = {"failed": True, "msg": "Missing sudo password", "node": {}}
     (problem,) = judge(records)
-    assert messages([problem]) == [
-        "ansible_user of n2 = jo.ops: sudo asks it for a password, which langflow-ha and most playbooks cannot give"
-    ]
-    # sudo reads no file with a dot in its name.
-    assert "'jo.ops ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/langflow-ha" in problem.fix
+    assert problem.check == "sudo" and "--ask-become-pass" in problem.fix
+
+
+def test_a_vip_without_prefix_length_needs_one_only_on_another_interface(records: Records) -> None:
+    for result in records.values():
+        result["node"]["vips"] = ["198.18.10.100"]
+    assert judge(records) == []
+    records["n2"]["node"]["vip_interface"] = "eth0"
+    assert [problem.fix for problem in judge(records)] == ["write 198.18.10.100/24"]
 
 
 def test_a_processor_that_the_hypervisor_emulates(module: ModuleType, records: Records) -> None:

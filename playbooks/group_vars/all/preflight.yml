@@ -2,6 +2,42 @@
 # --- preflight ---
 preflight_components: "{{ __is | dict2items | selectattr('value') | map(attribute='key') | list + ['cluster'] + (['traces'] if trace_collector_enabled else []) }}"
 preflight_address: "{{ __address }}"
+preflight_host_name: "{{ __given_address }}"
+preflight_virtual_addresses: "{{ __vip_addresses }}"
+preflight_inventory_directory: "{{ inventory_dir }}"
+preflight_take_over: "{{ take_over | default([]) | as_list }}"
+# The daemons that a node may already run for someone else. `files` show that, and `kept` is archived with them at a takeover.
+preflight_daemons: "{{ __daemons | selectattr('here') }}"
+__daemons:
+  - {name: haproxy, here: "{{ __is.balancer }}", units: [haproxy.service], files: [/etc/haproxy/haproxy.cfg], kept: [/etc/haproxy]}
+  - {name: keepalived, here: "{{ __is.balancer }}", units: [keepalived.service], files: [/etc/keepalived/keepalived.conf], kept: [/etc/keepalived]}
+  - name: redis
+    here: "{{ __is.valkey }}"
+    units: [redis-sentinel.service, redis-server.service]
+    files: [/etc/redis/redis.conf]
+    kept: [/etc/redis, /var/lib/redis]
+  - name: valkey
+    here: "{{ __is.valkey }}"
+    units: [valkey-sentinel.service, valkey-server.service]
+    files: [/etc/valkey/valkey.conf]
+    kept: [/etc/valkey, /var/lib/valkey]
+  - {name: etcd, here: "{{ __is.etcd }}", units: [etcd.service], files: [/etc/default/etcd], kept: [/etc/etcd]}
+  - {name: node_exporter, here: true, units: [prometheus-node-exporter.service], files: [/etc/default/prometheus-node-exporter], kept: []}
+  - name: prometheus
+    here: "{{ __is.monitoring }}"
+    units: [prometheus.service]
+    files: [/etc/prometheus/prometheus.yml]
+    kept: [/etc/prometheus, /etc/default/prometheus]
+  - name: alertmanager
+    here: "{{ __is.monitoring }}"
+    units: [prometheus-alertmanager.service]
+    files: [/etc/prometheus/alertmanager.yml]
+    kept: [/etc/default/prometheus-alertmanager]
+  - name: grafana
+    here: "{{ __is.monitoring and grafana_package | default('') | length > 0 }}"
+    units: [grafana-server.service]
+    files: [/etc/grafana/grafana.ini]
+    kept: [/etc/grafana]
 preflight_vip_interface: "{{ vip_interface | default('') }}"
 preflight_vips: "{{ __vips if __is.balancer else [] }}"
 preflight_asked_directly: "{{ ['127.0.0.1', __public_name] + (__members.cluster | map(attribute='address') | list) }}"

@@ -10,7 +10,8 @@ __project: "{{ playbook_dir }}/.."
 mitogen_ssh_compression: false
 
 # --- the topology ---
-__address: "{{ cluster_address | default(ansible_host) }}"
+__given_address: "{{ cluster_address | default('') or ansible_host | default(inventory_hostname) }}"
+__address: "{{ inventory_hostname | node_address(__given_address, inventory_dir | default('')) }}"
 # site.yml keeps the value as a fact: otherwise every task of every host would read the variables of all hosts.
 __members: "{{ __members_of_inventory }}"
 __members_of_inventory:
@@ -33,7 +34,7 @@ __vips: "{{ [vip_ipv4, vip_ipv6 | default('')] | select | list }}"
 __vip_addresses: "{{ __vips | map('split', '/') | map('first') | list }}"
 __public_name: "{{ vip_fqdn | default('', true) or __vip_addresses[0] }}"
 __artefacts: "{{ __project }}/.artefacts"
-__operators: "{{ operator_networks | default(['0.0.0.0/0', '::/0']) }}"
+__operators: "{{ operator_networks | default(['0.0.0.0/0', '::/0']) | as_list }}"
 
 # --- runs with --tags or --skip-tags ---
 __tags: [base, tls, firewall, etcd, postgresql, valkey, minio, nfs, langflow, haproxy, keepalived, health, backup, monitoring]

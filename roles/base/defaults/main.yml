@@ -13,6 +13,8 @@ base_extra_ca_certificates: []
 base_time_sync_enabled: true
 base_ntp_servers: []
 base_hosts: []
+base_claimed: []
+base_taken_over: []
 base_sysctl:
   net.core.somaxconn: "4096"
   net.ipv4.tcp_retries2: "8"

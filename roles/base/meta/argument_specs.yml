@@ -58,9 +58,19 @@ argument_specs:
         type: bool
         default: true
       base_ntp_servers:
-        description: Time servers. Empty keeps the distribution's pool.
+        description: Time servers, in addition to the distribution's pool and to those that the node had before chrony was installed.
         type: list
         elements: str
+        default: []
+      base_claimed:
+        description: Names of the daemons that the kit manages on this node.
+        type: list
+        elements: str
+        default: []
+      base_taken_over:
+        description: Someone else's daemons to stop and archive, each with `name`, `units`, and the paths `files` and `kept`.
+        type: list
+        elements: dict
         default: []
       base_hosts:
         description: Nodes written to /etc/hosts, so that names resolve while DNS is down.

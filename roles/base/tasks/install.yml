@@ -4,6 +4,19 @@
   ansible.builtin.package_facts:
     manager: apt
 
+- name: Keep the node's time servers
+  ansible.builtin.include_tasks: time_servers.yml
+  when: base_time_sync_enabled and 'chrony' not in ansible_facts['packages']
+
+# Preflight reads this, so that it knows the kit's daemons even after an interrupted deployment.
+- name: Record which daemons the kit manages
+  ansible.builtin.copy:
+    content: "{{ base_claimed | join('\n') }}\n"
+    dest: /etc/langflow-ha-daemons
+    owner: root
+    group: root
+    mode: "0644"
+
 - name: Install the common packages
   ansible.builtin.apt:
     name: "{{ __base_packages }}"

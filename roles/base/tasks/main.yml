@@ -1,4 +1,8 @@
 ---
+- name: Take over daemons that someone else has set up
+  ansible.builtin.include_tasks: takeover.yml
+  when: base_taken_over | length > 0
+
 - name: Configure the package sources
   ansible.builtin.import_tasks: sources.yml
 

@@ -12,7 +12,7 @@
     marker: "# {mark} nodes of the cluster"
     block: |
       {% for host in base_hosts %}
-      {{ host.address }} {{ host.name }}
+      {{ host.address }} {{ host.name | dns_name }}
       {% endfor %}
     unsafe_writes: true
   loop: "{{ [__base_hosts_file] + ([__base_hosts_template] if __base_cloud_hosts.stat.exists else []) }}"

@@ -13,7 +13,7 @@ from ansible.utils.display import Display
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "scripts"))
 
-from langflow_ha.preflight.gather import file_reader, host_variables
+from langflow_ha.preflight.gather import file_reader, host_variables, site_hosts
 from langflow_ha.preflight.inventory import notes, problems
 from langflow_ha.preflight.model import World
 from langflow_ha.preflight.report import count, lines, note_lines
@@ -31,9 +31,10 @@ class ActionModule(ActionBase):  # type: ignore[misc]
         result: dict[str, Any] = super().run(tmp, task_vars)
         hostvars, groups = task_vars["hostvars"], task_vars["groups"]
         specs, wiring = load_specs(), wiring_names()
+        ignored = wiring | set(self._task.args.get("foreign") or [])
         hosts = {
-            host: host_variables(hostvars.raw_get(host), hostvars[host].__getitem__, specs, wiring)
-            for host in groups.get("all", [])
+            host: host_variables(hostvars.raw_get(host), hostvars[host].__getitem__, specs, ignored)
+            for host in site_hosts(groups)
         }
         site = (
             hosts,

@@ -12,7 +12,7 @@ from ansible.utils.display import Display
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "scripts"))
 
-from langflow_ha.preflight import members
+from langflow_ha.preflight import daemons, members
 from langflow_ha.preflight.artefacts import bundle_problems, manifest_problems
 from langflow_ha.preflight.gather import plain
 from langflow_ha.preflight.nodes import from_result, notes, problems
@@ -36,12 +36,23 @@ class ActionModule(ActionBase):  # type: ignore[misc]
         balancers = set(task_vars["groups"].get("balancer", []))
         complete = balancers <= set(hosts) and not self._task.args["leaving"]
         skip = self._task.args.get("skip") or []
+        take_over = plain(self._task.args["take_over"])
+        foreign = {
+            host: plain(hostvars[host].get(self._task.args["daemons"], {})).get("foreign", [])
+            for host in hosts
+        }
+        leaving = {
+            host: [unit for d in found if d["name"] in take_over for unit in d["units"]]
+            for host, found in foreign.items()
+        }
+        nodes = {host: node.without(leaving[host]) for host, node in nodes.items()}
         found = problems(nodes, complete=complete, skip=skip)
         told = {host: plain(hostvars[host].get(self._task.args["told"], {})) for host in hosts}
         known = (
             plain(self._task.args[name]) for name in ("members", "removed", "leaving", "site_name")
         )
         found += members.problems(members.from_results(told, *known), skip)
+        found += [p for p in daemons.problems(foreign, take_over) if p.check not in skip]
         found += bundle_problems(nodes.values())
         for manifest in self._task.args.get("manifests") or []:
             found += manifest_problems(Path(str(manifest)))

@@ -1,5 +1,8 @@
 ---
 preflight_skip: []
+preflight_foreign_variables: []
+preflight_daemons: []
+preflight_take_over: []
 preflight_components: []
 preflight_address: ""
 preflight_vip_interface: ""

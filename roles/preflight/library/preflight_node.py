@@ -283,16 +283,6 @@ def distrust(certificates: list[str], authorities: list[str]) -> str:
     return reason[1] if reason else ""
 
 
-def asked_by_sudo() -> str:
-    """Return the login account if sudo asks it for a password, or "" if not or if it is root."""
-    account = os.environ.get("SUDO_USER", "")
-    if not account:
-        return ""
-    # -k ignores cached credentials.
-    command = ["runuser", "-u", account, "--", "sudo", "-k", "-n", "true"]
-    return account if subprocess.run(command, capture_output=True, check=False).returncode else ""
-
-
 def proxied(hosts: list[str]) -> list[str]:
     """Return the hosts that Python, and so Ansible's modules, would contact through the login environment's proxy."""
     if not {"http", "https"} & getproxies().keys():
@@ -357,7 +347,6 @@ def main() -> None:
             "on_system": on_system(module.params["own_disks"]),
             "langflow_releases": [mark.parent.name for mark in LANGFLOW.glob("*/.complete")],
             "distrust": distrust(module.params["edge_certificates"], module.params["authorities"]),
-            "asked_by_sudo": asked_by_sudo(),
             "updates_itself": updates_itself(),
             "no_proxy": getproxies().get("no", ""),
             "proxied": proxied(module.params["asked_directly"]),

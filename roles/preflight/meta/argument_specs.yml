@@ -10,6 +10,17 @@ argument_specs:
         type: list
         elements: str
         default: []
+      preflight_daemons:
+        description: >-
+          Daemons that the kit will configure on this node, each with `name`, `units` and the `files` that show someone else's settings.
+        type: list
+        elements: dict
+        default: []
+      preflight_take_over:
+        description: Names from `preflight_daemons` that the kit may take over.
+        type: list
+        elements: str
+        default: []
       preflight_components:
         description: Components on this node (cluster, balancer, langflow, etcd, postgresql, valkey, minio, nfs_server, monitoring).
         type: list
@@ -188,9 +199,30 @@ argument_specs:
         description: Maximum difference between a node's clock and the clocks of the controller and the other nodes.
         type: float
         default: 2.0
+  address:
+    short_description: Finds the cluster address of a node that the inventory gives by name, and records it beside the inventory
+    options:
+      preflight_host_name:
+        description: Name by which the controller reaches the node.
+        type: str
+        required: true
+      preflight_virtual_addresses:
+        description: The VIPs, without prefix length. They are never chosen.
+        type: list
+        elements: str
+        required: true
+      preflight_inventory_directory:
+        description: Directory for cluster-addresses.txt.
+        type: path
+        required: true
   inventory:
     short_description: Validates only the inventory, without connecting to a node
     options:
+      preflight_foreign_variables:
+        description: Your own variables that preflight mistakes for misspelt variables of the kit.
+        type: list
+        elements: str
+        default: []
       preflight_skip:
         description: Checks to skip, by the name that a finding shows in brackets.
         type: list
@@ -213,11 +245,11 @@ argument_specs:
         choices: [production, test]
         default: production
       vip_ipv4:
-        description: Virtual IPv4 address with prefix length, such as 198.18.10.100/24. Free, and in the balancers' subnet.
+        description: Virtual IPv4 address, such as 198.18.10.100/24. Free, and in the balancers' subnet. Only `vip_interface` requires the prefix length.
         type: str
         required: true
       vip_ipv6:
-        description: Virtual IPv6 address with prefix length. Empty for none.
+        description: Virtual IPv6 address, with or without prefix length. Empty for none.
         type: str
         default: ""
       vip_fqdn:
@@ -473,7 +505,14 @@ argument_specs:
         elements: str
         default: []
       ntp_servers:
-        description: Time servers. Empty keeps the distribution's pool.
+        description: Time servers, in addition to the distribution's pool and to those that a node had before chrony was installed.
+        type: list
+        elements: str
+        default: []
+      take_over:
+        description: >-
+          Daemons that a node already runs and that the kit may replace: haproxy, keepalived, redis, valkey, etcd, node_exporter, prometheus,
+          alertmanager or grafana. The kit stops them and archives their files in /var/backups. See docs/inventory.md.
         type: list
         elements: str
         default: []
@@ -521,7 +560,7 @@ argument_specs:
     short_description: Variables that an operator sets for a host
     options:
       cluster_address:
-        description: Address at which the other nodes reach this one. The default is `ansible_host`.
+        description: IPv4 address at which the other nodes reach this one. The default is `ansible_host`; if that is a name, preflight finds the address.
         type: str
       cluster_further_addresses:
         description: Additional addresses of a database node, such as IPv6 addresses. Fast failover revokes the node's lease only if none of them responds.

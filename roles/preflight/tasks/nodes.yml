@@ -44,10 +44,21 @@
   failed_when: false
   ignore_unreachable: true
 
+- name: Find daemons that someone else has set up
+  preflight_daemons:
+    daemons: "{{ preflight_daemons }}"
+    claims: /etc/langflow-ha-daemons
+  register: __preflight_daemons
+  check_mode: false
+  failed_when: false
+  ignore_unreachable: true
+
 - name: Validate all nodes
   preflight_judge:
     observed: __preflight_observed
     told: __preflight_told
+    daemons: __preflight_daemons
+    take_over: "{{ preflight_take_over }}"
     members: "{{ preflight_members }}"
     removed: "{{ preflight_removed }}"
     leaving: "{{ preflight_leaving }}"

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 from langflow_ha.preflight.checks.names import MAGIC
-from langflow_ha.preflight.model import Unreadable
+from langflow_ha.preflight.checks.shape import GROUPS, REMOVED
+from langflow_ha.preflight.model import Foreign, Unreadable
+from langflow_ha.preflight.secret_forms import FORMER, PREVIOUS
 from langflow_ha.preflight.specs import Specs
 
 
@@ -25,6 +27,12 @@ def plain(value: Any) -> Any:
     return str(value)
 
 
+def site_hosts(groups: Mapping[str, Sequence[str]]) -> list[str]:
+    """Return the hosts that are in a group of the kit. The inventory's other hosts are left alone."""
+    own = {host for name in (*GROUPS, REMOVED, "spare") for host in groups.get(name, ())}
+    return [host for host in groups.get("all", ()) if host in own]
+
+
 def host_variables(
     raw: Mapping[str, Any],
     evaluate: Callable[[str], Any],
@@ -34,14 +42,20 @@ def host_variables(
     """Return the evaluated variables of one host; an operator variable that fails to evaluate becomes Unreadable.
 
     `raw` holds the unevaluated variables, and `evaluate` evaluates one by name. The playbooks' own
-    variables (`wiring`) are skipped, because they refer to facts that have not been gathered yet.
+    variables (`wiring`) are skipped, because they refer to facts that have not been gathered yet. A variable that no role knows is not evaluated.
     """
     variables: dict[str, Any] = {}
     operators = {*specs.site, *specs.host, *specs.secrets, "ansible_host"}
+    known = specs.names() | operators
     for name in raw:
         if name in MAGIC or name in wiring:
             continue
         if name.startswith("ansible_") and name != "ansible_host":
+            continue
+        if name.removeprefix(PREVIOUS).removesuffix(FORMER) not in known:
+            variables[name] = Foreign(
+                str(raw[name]) if isinstance(raw[name], str | int | float) else ""
+            )
             continue
         try:
             variables[name] = plain(evaluate(name))

@@ -40,7 +40,7 @@ CHECKS: tuple[Check, ...] = (
     *overload.CHECKS,
 )
 
-NOTES = (storage.notes, monitoring.notes)
+NOTES = (names.notes, storage.notes, monitoring.notes)
 
 
 def _site_name(variables: Vars, specs: Specs) -> str:
@@ -97,7 +97,7 @@ def problems(
                 "sizes",
                 "inventory",
                 "",
-                "there is no host in it",
+                "no host is in a group of the kit, such as cluster",
                 "pass the site's inventory directory: ansible-playbook -i inventories/<site> …",
             )
         ]

@@ -8,9 +8,11 @@ from datetime import UTC, datetime
 from ipaddress import IPv4Address, IPv6Address, ip_address
 from typing import Any
 
+from langflow_ha.filters.values import as_list
 from langflow_ha.preflight.specs import Option, Specs
 
 PLACEHOLDER = "CHANGE_ME"
+STRICT_LISTS = ("langflow_extra_requirements", "overload_groups")
 Address = IPv4Address | IPv6Address
 Vars = Mapping[str, Any]
 
@@ -40,6 +42,13 @@ class Unreadable:
     """A value that Ansible could not evaluate, with the error message."""
 
     message: str
+
+
+@dataclass(frozen=True)
+class Foreign:
+    """The value of a variable that is not the kit's, as written. Checks of values ignore it."""
+
+    text: str
 
 
 class Unset:
@@ -78,6 +87,12 @@ def whole(value: Any) -> int | None:
         return None
 
 
+def _list(option: Option, value: Any) -> list[Any] | None:
+    """Return a list. The wiring reads a single string as a list of one, but roles and `bundle` that read the inventory do not."""
+    single = isinstance(value, str) and option.elements == "str" and option.name not in STRICT_LISTS
+    return as_list(value) if single or isinstance(value, list | tuple) else None
+
+
 def convert(option: Option, value: Any) -> Any:
     """Return `value` as the option's type; None when it does not fit."""
     if value is None or isinstance(value, Unreadable):
@@ -85,7 +100,7 @@ def convert(option: Option, value: Any) -> Any:
     converters: dict[str, Callable[[Any], Any]] = {
         "bool": truth,
         "int": whole,
-        "list": lambda v: list(v) if isinstance(v, list | tuple) else None,
+        "list": lambda v: _list(option, v),
         "dict": lambda v: dict(v) if isinstance(v, Mapping) else None,
         "str": lambda v: None if isinstance(v, list | tuple | Mapping) else str(v),
     }
@@ -146,9 +161,11 @@ class Site:
         return None if contains_placeholder(raw) else convert(option, raw)
 
     def address(self, host: str) -> Address | None:
-        """Return the host's cluster address (default: ansible_host); None when it has no valid one."""
+        """Return the host's cluster address as the inventory gives it; None when that is a name or invalid."""
         variables = self.hosts[host]
-        return parse_address(variables.get("cluster_address") or variables.get("ansible_host"))
+        return parse_address(
+            variables.get("cluster_address") or variables.get("ansible_host") or host
+        )
 
 
 Check = Callable[[Site], Iterable[Problem]]

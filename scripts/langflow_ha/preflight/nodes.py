@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from fnmatch import fnmatch
 from ipaddress import ip_address, ip_interface
 from typing import Any
@@ -104,6 +104,13 @@ class Node:
         """The maximum error of `offset` in seconds: half the duration of the observation."""
         return (self.after - self.before) / 2
 
+    def without(self, units: Collection[str]) -> Node:
+        """Return the node as it will be once these units are stopped."""
+        if not self.seen:
+            return self
+        listeners = [found for found in self.seen["listeners"] if found["unit"] not in units]
+        return replace(self, seen={**self.seen, "listeners": listeners})
+
     def addresses(self) -> Iterator[tuple[str, str]]:
         """Yield (interface, address with prefix)."""
         for interface in self.seen.get("interfaces", []):
@@ -148,6 +155,14 @@ def reachable(host: str, node: Node) -> Iterator[Problem]:
             "log in to it once with ssh, and confirm its key"
             if unknown
             else f"check address, SSH key and firewall; try: ansible {host} -m ping",
+        )
+    elif "password" in detail.lower():
+        yield Problem(
+            "sudo",
+            f"ansible_user of {host}",
+            "",
+            f"sudo failed on {host}: {detail}",
+            "add --ask-become-pass, or put ansible_become_password into the vault",
         )
     elif node.error:
         yield Problem(
@@ -246,19 +261,6 @@ def room(host: str, node: Node) -> Iterator[Problem]:
                 f"at least {free} MiB have to be free",
                 "make room or enlarge the file system",
             )
-
-
-def account(host: str, node: Node) -> Iterator[Problem]:
-    """Reject an account whose sudo needs a password: `langflow-ha status` and everything built on it cannot supply one."""
-    if name := node.seen["asked_by_sudo"]:
-        yield Problem(
-            "sudo",
-            f"ansible_user of {host}",
-            name,
-            "sudo asks it for a password, which langflow-ha and most playbooks cannot give",
-            # Do not name the file after the account: sudo skips file names that contain a dot.
-            f"on the node, as root: echo '{name} ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/langflow-ha",
-        )
 
 
 def proxy(host: str, node: Node) -> Iterator[Problem]:
@@ -371,6 +373,14 @@ def network(host: str, node: Node) -> Iterator[Problem]:
                 f"{host} has no IPv{vip.version} subnet on {name} that it is in (there: {seen})",
                 "choose it from the subnet of that interface, or set vip_interface of "
                 f"{host} to the right one",
+            )
+        elif "/" not in text and vip.version == 4 and node.node["vip_interface"]:
+            yield Problem(
+                "vip_prefix",
+                variable,
+                text,
+                "has no prefix length; with vip_interface the firewall needs it to admit the nodes' addresses in that subnet",
+                f"write {vip.ip}/{around[0].prefixlen}",
             )
         # The prefix does not matter for an IPv6 VIP or an IPv4 /32: neither is chosen as a source address.
         elif vip.version == 4 and vip.network.prefixlen < 32 and vip.network not in around:
@@ -580,7 +590,7 @@ def notes(nodes: Mapping[str, Node]) -> Iterator[Note]:
 
 
 NODE_CHECKS = (
-    system, account, proxy, resources, room, store, backups, certificate, network, ports, packet_filter, share,
+    system, proxy, resources, room, store, backups, certificate, network, ports, packet_filter, share,
 )  # fmt: skip
 
 

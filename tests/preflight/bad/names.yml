@@ -6,27 +6,27 @@
     vip_timming: fast
   expect:
     - message: 'vip_timming = fast: no role has a variable of this name'
-      mend: did you mean vip_timing?
+      mend: did you mean vip_timing? If it is your own, list it in preflight_foreign_variables
 
-- name: variable that nothing reads, on one host
-  hosts:
-    n2:
-      favourite_colour: blue
-  expect:
-    - message: 'favourite_colour = blue: no role has a variable of this name (set for n2)'
-      mend: remove it; docs/reference.md lists all names
+- name: a company's own variables
+  set:
+    company_ntp: x
+    keepalived_auth_pass: 1ce24b6e
+    redis_password: x
+    vault_alert_smtp_password: x
+  expect: []
 
 - name: helper that only other variables read, as for secrets from HashiCorp Vault
   set:
     __vault: {secret_valkey_password: …}
   expect: []
 
-- name: variable of another kit
+- name: one value for a role's list
   set:
-    keepalived_auth_pass: 1ce24b6e
+    langflow_ssrf_allowed_hosts: models.example.org
   expect:
-    - message: 'keepalived_auth_pass = 1ce24b6e: this kit has no such variable'
-      mend: VRRPv3 has no passwords; the firewall limits VRRP to the peers. Remove it
+    - message: 'langflow_ssrf_allowed_hosts = models.example.org: has to be a list'
+      mend: 'write langflow_ssrf_allowed_hosts: [VALUE]'
 
 - name: auto-login asked for
   set:
@@ -65,11 +65,18 @@
     - message: 'langflow_ha_mode = active_activ: is not one of active_active, active_standby'
       mend: did you mean active_active?
 
-- name: list expected
+- name: one value for a list
   set:
     client_networks: 198.18.0.0/16
+    operator_networks: 198.18.10.0/24
+    ntp_servers: ntp.example.org
+  expect: []
+
+- name: list expected
+  set:
+    client_networks: {office: 198.18.0.0/16}
   expect:
-    - message: 'client_networks = 198.18.0.0/16: has to be of type list'
+    - message: "client_networks = {'office': '198.18.0.0/16'}: has to be of type list"
       mend: Networks that may use the service (ports 80 and 443).
 
 - name: number expected
@@ -99,8 +106,8 @@
     - vip_fqdn
   expect:
     - message: 'vip_ipv4: is not set and has no default'
-      mend: 'set it in group_vars/all/main.yml: Virtual IPv4 address with prefix length, such as 198.18.10.100/24.
-        Free, and in the balancers'' subnet.'
+      mend: 'set it in group_vars/all/main.yml: Virtual IPv4 address, such as 198.18.10.100/24.
+        Free, and in the balancers'' subnet. Only `vip_interface` requires the prefix length.'
 
 - name: site variable differs between hosts
   hosts:

@@ -12,8 +12,6 @@
   set:
     haproxy_version: stable
   expect:
-    - message: 'haproxy_version = stable: no role has a variable of this name'
-      mend: remove it; docs/reference.md lists all names
     - message: 'haproxy_version = stable: is a moving target: two nodes installed on different days would differ'
       mend: name one release in full, such as 1.13.0
 
@@ -28,8 +26,6 @@
   set:
     base_version: 3.x
   expect:
-    - message: 'base_version = 3.x: no role has a variable of this name'
-      mend: remove it; docs/reference.md lists all names
     - message: 'base_version = 3.x: is not one release but a range or a word'
       mend: name one release in full, such as 1.13.0
 
@@ -153,8 +149,6 @@
   set:
     health_agent_recycle_percent: 120
   expect:
-    - message: 'health_agent_recycle_percent = 120: no role has a variable of this name'
-      mend: remove it; docs/reference.md lists all names
     - message: 'health_agent_recycle_percent = 120: is not from 0 to 95'
       mend: set the share of langflow_memory_high above which LangFlow is restarted gently, or 0 for never
 
@@ -162,8 +156,6 @@
   set:
     langflow_memory_high: infinity
   expect:
-    - message: 'langflow_memory_high = infinity: no role has a variable of this name'
-      mend: remove it; docs/reference.md lists all names
     - message: 'langflow_memory_high = infinity: has no number of bytes that a bound for gentle restarts could be a share of'
       mend: write it like 3G, or set health_agent_recycle_percent to 0
 
@@ -172,10 +164,6 @@
     haproxy_https_port: 8443
     langflow_port: "7860"
   expect:
-    - message: 'haproxy_https_port = 8443: no role has a variable of this name'
-      mend: remove it; docs/reference.md lists all names
-    - message: 'langflow_port = 7860: no role has a variable of this name'
-      mend: remove it; docs/reference.md lists all names
     - message: 'haproxy_https_port = 8443: the packet filters, the probes and the other roles know this port as 443'
       mend: 'remove it: docs/ports.md has the kit''s ports, which are the same on every site'
 
@@ -184,13 +172,16 @@
     langflow_memory_high: 6G
     valkey_maxmemory: 1gb
   expect:
-    - message: 'langflow_memory_high = 6G: no role has a variable of this name'
-      mend: remove it; docs/reference.md lists all names
-    - message: 'valkey_maxmemory = 1gb: no role has a variable of this name'
-      mend: remove it; docs/reference.md lists all names
     - message: 'langflow_memory_high = 6G: is not below langflow_memory_max (4G): LangFlow is killed before it is slowed down
         or restarted gently'
       mend: raise langflow_memory_max too, or lower langflow_memory_high
     - message: 'valkey_maxmemory = 1gb: is not below valkey_memory_max (1G): Valkey is killed before it is full, and needs more
         than its data while it rewrites its log'
       mend: raise valkey_memory_max too, or lower valkey_maxmemory
+
+- name: a quote in the proxy's password
+  set:
+    http_proxy_url: http://ops:a"b@proxy.example.org:3128
+  expect:
+    - message: "http_proxy_url = (37 characters): has a character that apt's configuration cannot hold"
+      mend: in a URL write %20 for a space and %22 for a quote; list hosts one by one

@@ -157,22 +157,21 @@
     - message: 'group cluster = n1, n2: two nodes cannot tell a dead partner from a cut cable'
       mend: add a witness node (etcd and Sentinel only) as inventories/minimal shows
 
-- name: host without address
+- name: hosts given by name
   hosts:
-    n2:
+    n1:
       ansible_host: null
-  expect:
-    - message: 'ansible_host of n2: the host has neither ansible_host nor cluster_address'
-      mend: set ansible_host of n2 to its IP address in hosts.yml
-
-- name: name instead of an address
-  hosts:
     n2:
       ansible_host: n2.example.org
+  expect: []
+
+- name: name as the cluster address
+  hosts:
+    n2:
+      cluster_address: n2.example.org
   expect:
-    - message: 'ansible_host of n2 = n2.example.org: is not an IP address; a name would put DNS between the cluster''s
-        members'
-      mend: use the address; if ansible_host has to be a name, set cluster_address beside it
+    - message: "cluster_address of n2 = n2.example.org: is not an IP address; a name would put DNS between the cluster's members"
+      mend: write the node's IPv4 address in the cluster's network
 
 - name: loopback address
   hosts:
@@ -201,20 +200,26 @@
     - message: 'ansible_host of n2 = fd00:198:18:10::12: is an IPv6 address, and the nodes speak IPv4 with each other'
       mend: set cluster_address of n2 to its IPv4 address; for users the cluster has an IPv6 one with vip_ipv6
 
-- name: host name with an underscore
+- name: host names of a company
   add_hosts:
-    n_4:
-      ansible_host: 198.18.10.14
+    lf4.corp.example.org: {ansible_host: 198.18.10.14}
+    LF_5: {ansible_host: 198.18.10.15}
+    198.18.10.16: {ansible_host: null}
   groups:
-    cluster:
-      - n1
-      - n2
-      - n3
-      - n_4
+    cluster: [n1, n2, n3, lf4.corp.example.org, LF_5, 198.18.10.16]
+  expect: []
+
+- name: host names that daemons cannot take or tell apart
+  add_hosts:
+    N1: {ansible_host: 198.18.10.14}
+    node 5: {ansible_host: 198.18.10.15}
+  groups:
+    cluster: [n1, n2, n3, N1, node 5]
   expect:
-    - message: 'inventory_hostname = n_4: is not a plain lower-case host name, which members of the cluster are
-        named by'
-      mend: use letters a-z, digits and hyphens only; put the address into ansible_host
+    - message: "inventory_hostname = N1: differs from n1 only in case or punctuation, which PostgreSQL's replication slots ignore"
+      mend: give the host another name in the inventory, and put this one into ansible_host
+    - message: 'inventory_hostname = node 5: is not a member name: up to 63 letters, digits, dots, hyphens and underscores'
+      mend: give the host another name in the inventory, and put this one into ansible_host
 
 - name: priority that the health agent cannot lower
   hosts:

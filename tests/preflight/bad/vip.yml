@@ -4,29 +4,28 @@
 - name: no prefix length
   set:
     vip_ipv4: 198.18.10.100
-  expect:
-    - message: 'vip_ipv4 = 198.18.10.100: is not an IPv4 address with prefix length'
-      mend: write it like 198.18.10.100/24
+    vip_ipv6: fd00:198:18:10::100
+  expect: []
 
 - name: malformed IPv4
   set:
     vip_ipv4: 198.18.10.300/24
   expect:
-    - message: 'vip_ipv4 = 198.18.10.300/24: is not an IPv4 address with prefix length'
+    - message: 'vip_ipv4 = 198.18.10.300/24: is not an IPv4 address'
       mend: write it like 198.18.10.100/24
 
 - name: malformed IPv6
   set:
     vip_ipv6: fd00::10::100/64
   expect:
-    - message: 'vip_ipv6 = fd00::10::100/64: is not an IPv6 address with prefix length'
+    - message: 'vip_ipv6 = fd00::10::100/64: is not an IPv6 address'
       mend: write it like fd00:198:18:10::100/64
 
 - name: IPv4 where IPv6 belongs
   set:
     vip_ipv6: 198.18.10.101/24
   expect:
-    - message: 'vip_ipv6 = 198.18.10.101/24: is not an IPv6 address with prefix length'
+    - message: 'vip_ipv6 = 198.18.10.101/24: is not an IPv6 address'
       mend: write it like fd00:198:18:10::100/64
 
 - name: a node's address

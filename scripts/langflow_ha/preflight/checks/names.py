@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from difflib import get_close_matches
 from typing import Any
 
 from langflow_ha.preflight.model import (
+    Foreign,
+    Note,
     Problem,
     Site,
     Unreadable,
@@ -18,13 +20,9 @@ from langflow_ha.preflight.model import (
 )
 from langflow_ha.preflight.secret_forms import DATABASE_LOGIN, FORMER, PREVIOUS
 
-# Names from other kits, from LangFlow's documentation or from earlier versions of this kit.
+# Names from LangFlow's documentation or from earlier versions of this kit.
 REMOVED = {
-    "keepalived_auth_pass": "VRRPv3 has no passwords; the firewall limits VRRP to the peers. Remove it",
     "vip_interface_name": "use vip_interface, on the host",
-    "vip": "use vip_ipv4 and vip_ipv6",
-    "vip_address": "use vip_ipv4 and vip_ipv6",
-    "redis_password": "the queue is Valkey; use secret_valkey_password in the vault",
     "langflow_replicas": "the number of hosts in the group langflow decides. Remove it",
     "langflow_mode": "use langflow_ha_mode",
     "langflow_auto_login": "auto-login gives everyone the superuser's rights. Remove it",
@@ -32,6 +30,8 @@ REMOVED = {
     "backup_retention_full": "it counted backups; use backup_retention_database_days",
     "langflow_cache_type": "any other cache than the kit's breaks builds across nodes. Remove it",
 }
+
+OWN_PREFIXES = ("langflow_", "vip_")
 
 # Prefixes used by Ansible, Mitogen, Molecule and private helper variables.
 FOREIGN = ("ansible_", "mitogen_", "molecule_", "__")
@@ -70,6 +70,8 @@ def is_secret(name: str) -> bool:
 
 def shown(name: str, value: Any) -> str:
     """Format a value for a message: show only the length of a secret, and truncate long values."""
+    if isinstance(value, Foreign):
+        return value.text and shown(name, value.text)
     if isinstance(value, Unreadable):
         return "(not evaluable)"
     if (is_secret(name) and not contains_placeholder(value)) or URL_LOGIN.search(str(value)):
@@ -90,28 +92,64 @@ def _set_variables(site: Site) -> Iterator[tuple[str, list[str], Any]]:
         yield name, hosts[name], site.hosts[hosts[name][0]][name]
 
 
-def unknown(site: Site) -> Iterator[Problem]:
-    """Reject unknown variables. Most are typos, which would silently leave the default in effect."""
+def misspelt(name: str, known: Collection[str]) -> str:
+    """Return the kit's variable that `name` is a near miss of, or "" if it is probably someone else's."""
+    # vault_NAME is the usual place for the secret value of NAME.
+    if any(name.endswith(f"_{other}") for other in known):
+        return ""
+    cutoff = 0.8 if name.startswith(OWN_PREFIXES) else 0.9
+    return next(iter(get_close_matches(name, known, n=1, cutoff=cutoff)), "")
+
+
+def _unknown(site: Site) -> Iterator[tuple[str, list[str], Any]]:
+    secrets = {*site.specs.secrets, DATABASE_LOGIN}
     for name, hosts, value in _set_variables(site):
+        rotated = name.removeprefix(PREVIOUS) in secrets or name.removesuffix(FORMER) in secrets
+        if not (name in site.known or name in MAGIC or name.startswith(FOREIGN) or rotated):
+            yield name, hosts, value
+
+
+def unknown(site: Site) -> Iterator[Problem]:
+    """Reject near misses of the kit's variables, which would silently leave the default in effect."""
+    for name, hosts, value in _unknown(site):
         if name in REMOVED:
-            yield Problem(
-                "unknown", name, shown(name, value), "this kit has no such variable", REMOVED[name]
+            reason, fix = "this kit has no such variable", REMOVED[name]
+        elif close := misspelt(name, site.known):
+            where = "" if len(hosts) == len(site.hosts) else f" (set for {listing(hosts)})"
+            reason = f"no role has a variable of this name{where}"
+            fix = f"did you mean {close}? If it is your own, list it in preflight_foreign_variables"
+        else:
+            continue
+        yield Problem("unknown", name, shown(name, value), reason, fix)
+
+
+def notes(site: Site) -> Iterator[Note]:
+    """Warn about unknown variables that are named like the kit's."""
+    for name, _, _ in _unknown(site):
+        if name.startswith(OWN_PREFIXES):
+            yield Note(
+                name,
+                "set",
+                "The kit has no such variable and ignores it (docs/reference.md). If it is your own, list it in preflight_foreign_variables.",
             )
-            continue
-        if name in site.known or name in MAGIC or name.startswith(FOREIGN):
-            continue
-        if name.removeprefix(PREVIOUS) in site.specs.secrets:
-            continue
-        if name.removesuffix(FORMER) in {*site.specs.secrets, DATABASE_LOGIN}:
-            continue
-        where = "" if len(hosts) == len(site.hosts) else f" (set for {listing(hosts)})"
-        close = get_close_matches(name, site.known, n=1, cutoff=0.75)
-        fix = (
-            f"did you mean {close[0]}?" if close else "remove it; docs/reference.md lists all names"
-        )
-        yield Problem(
-            "unknown", name, shown(name, value), f"no role has a variable of this name{where}", fix
-        )
+
+
+def single_values(site: Site) -> Iterator[Problem]:
+    """Reject a single string for a role's list, because the role would read it letter by letter."""
+    lists = {
+        name
+        for role, entries in site.specs.roles.items()
+        for options in entries.values()
+        for name, option in options.items()
+        if option.type == "list" and role != "preflight" and not name.endswith("_accept")
+    }
+    lists -= set(site.specs.site)
+    for name, _, value in _set_variables(site):
+        # An expression that needs facts stays a string here.
+        if name in lists and re.fullmatch(r"[^{\[]+", value if isinstance(value, str) else ""):
+            yield Problem(
+                "type", name, shown(name, value), "has to be a list", f"write {name}: [VALUE]"
+            )
 
 
 def placeholders(site: Site) -> Iterator[Problem]:
@@ -208,4 +246,4 @@ def uniform(site: Site) -> Iterator[Problem]:
             )
 
 
-CHECKS = (unknown, placeholders, evaluable, types, required, uniform)
+CHECKS = (unknown, placeholders, evaluable, types, single_values, required, uniform)

@@ -8,6 +8,7 @@ from ipaddress import ip_network
 from typing import Any
 from urllib.parse import urlsplit
 
+from langflow_ha.filters.values import as_list
 from langflow_ha.preflight.checks.names import shown
 from langflow_ha.preflight.model import (
     Problem,
@@ -46,6 +47,7 @@ FREE_PORTS = {
 """Ports that only their own role uses."""
 HIGHEST_BOUND = 95
 """Percent of `langflow_memory_high`. With a higher threshold, LangFlow is throttled before its graceful restart."""
+APT_TEXTS = ("http_proxy_url", "apt_mirror", "apt_security_mirror")
 FEWEST_SURVIVORS = 2
 """A majority of three. A single survivor cannot tell whether it is the isolated node."""
 
@@ -123,6 +125,21 @@ def urls(site: Site) -> Iterator[Problem]:
                 shown(name, value),
                 "is not a URL that starts with http:// or https://",
                 site.specs.site[name].description,
+            )
+
+
+def proxy_text(site: Site) -> Iterator[Problem]:
+    """Reject characters that apt's configuration and sources cannot quote."""
+    values = [(name, site.value(name)) for name in APT_TEXTS]
+    values += [("no_proxy_hosts", host) for host in site.value("no_proxy_hosts") or []]
+    for name, value in values:
+        if value and re.search(r'[\s"]' if name in APT_TEXTS else r"[^\w.:*/-]", str(value)):
+            yield Problem(
+                "url",
+                name,
+                shown(name, value),
+                "has a character that apt's configuration cannot hold",
+                "in a URL write %20 for a space and %22 for a quote; list hosts one by one",
             )
 
 
@@ -232,7 +249,7 @@ def further_addresses(site: Site) -> Iterator[Problem]:
     """Reject additional node addresses that are invalid or are a node's cluster address."""
     main = {str(site.address(host)) for host in site.hosts if site.address(host)}
     for host, variables in site.hosts.items():
-        for item in variables.get("cluster_further_addresses") or []:
+        for item in as_list(variables.get("cluster_further_addresses")):
             address = parse_address(item)
             if address is None or str(address) in main:
                 yield Problem(
@@ -340,6 +357,7 @@ CHECKS = (
     site_name,
     versions,
     urls,
+    proxy_text,
     networks,
     package_sources,
     ports,

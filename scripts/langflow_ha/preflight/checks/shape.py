@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 from difflib import get_close_matches
 
+from langflow_ha.filters.members import is_address
 from langflow_ha.health.model import WEIGHT_BONUS
 from langflow_ha.preflight.model import (
     Problem,
@@ -29,7 +30,8 @@ GROUPS = (
 )
 REMOVED = "removed"
 """Group of hosts, dead or alive, that await removal from the cluster."""
-HOSTNAME = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
+HOSTNAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}")
+"""What HAProxy takes as a server name, and PostgreSQL does not truncate."""
 
 LARGEST_ETCD = 5
 """Every write waits for a majority. The etcd role has the same limit."""
@@ -39,16 +41,19 @@ LOWEST_PRIORITY, HIGHEST_PRIORITY = 101, 214
 
 
 def host_names(site: Site) -> Iterator[Problem]:
-    """Require host names to be DNS labels, because they become member and server names."""
+    """Require host names that the daemons accept as member names, and can tell apart."""
+    slots: dict[str, str] = {}
     for host in site.hosts:
+        # Patroni derives the name of a member's replication slot like this.
+        twin = slots.setdefault(re.sub(r"[.-]", "_", host.lower()), host)
         if not HOSTNAME.fullmatch(host):
-            yield Problem(
-                "host_name",
-                "inventory_hostname",
-                host,
-                "is not a plain lower-case host name, which members of the cluster are named by",
-                "use letters a-z, digits and hyphens only; put the address into ansible_host",
-            )
+            reason = "is not a member name: up to 63 letters, digits, dots, hyphens and underscores"
+        elif twin != host:
+            reason = f"differs from {twin} only in case or punctuation, which PostgreSQL's replication slots ignore"
+        else:
+            continue
+        fix = "give the host another name in the inventory, and put this one into ansible_host"
+        yield Problem("host_name", "inventory_hostname", host, reason, fix)
 
 
 def membership(site: Site) -> Iterator[Problem]:
@@ -76,7 +81,7 @@ def membership(site: Site) -> Iterator[Problem]:
             )
     for group in sorted(set(site.groups) - {*GROUPS, REMOVED, "all", "ungrouped"}):
         close = get_close_matches(group, GROUPS, n=1, cutoff=0.75)
-        if close and not site.members(close[0]):
+        if close and site.members(group) and not site.members(close[0]):
             yield Problem(
                 "membership",
                 f"group {group}",
@@ -146,21 +151,13 @@ def sizes(site: Site) -> Iterator[Problem]:
 
 
 def addresses(site: Site) -> Iterator[Problem]:
-    """Reject node addresses that are missing, malformed, unusable by other nodes, or duplicated."""
+    """Reject node addresses that are malformed, unusable by other nodes, or duplicated."""
     owners: dict[str, list[str]] = {}
     for host, variables in site.hosts.items():
         name = "cluster_address" if variables.get("cluster_address") else "ansible_host"
-        value = variables.get(name)
-        if contains_placeholder(value):
-            continue
-        if not value:
-            yield Problem(
-                "address",
-                f"ansible_host of {host}",
-                "",
-                "the host has neither ansible_host nor cluster_address",
-                f"set ansible_host of {host} to its IP address in hosts.yml",
-            )
+        value = variables.get(name) or host
+        # For a name, the node is asked later.
+        if contains_placeholder(value) or (name == "ansible_host" and not is_address(str(value))):
             continue
         address = parse_address(value)
         if address is None:
@@ -169,7 +166,7 @@ def addresses(site: Site) -> Iterator[Problem]:
                 f"{name} of {host}",
                 str(value),
                 "is not an IP address; a name would put DNS between the cluster's members",
-                "use the address; if ansible_host has to be a name, set cluster_address beside it",
+                "write the node's IPv4 address in the cluster's network",
             )
         elif address.is_loopback or address.is_unspecified or address.is_multicast:
             yield Problem(

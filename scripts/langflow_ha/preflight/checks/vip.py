@@ -28,7 +28,7 @@ def _parse(text: str, version: int) -> Interface | None:
         interface = ip_interface(text)
     except ValueError:
         return None
-    return interface if interface.version == version and "/" in text else None
+    return interface if interface.version == version else None
 
 
 def parsed(site: Site) -> dict[str, Interface]:
@@ -38,7 +38,7 @@ def parsed(site: Site) -> dict[str, Interface]:
 
 
 def well_formed(site: Site) -> Iterator[Problem]:
-    """Reject a VIP that is not a usable host address with a prefix length."""
+    """Reject a VIP that is not a usable host address."""
     for variable, text, version in _vips(site):
         interface = _parse(text, version)
         if interface is None:
@@ -46,13 +46,15 @@ def well_formed(site: Site) -> Iterator[Problem]:
                 "vip",
                 variable,
                 text,
-                f"is not an IPv{version} address with prefix length",
+                f"is not an IPv{version} address",
                 f"write it like {EXAMPLES[version]}",
             )
             continue
         address, network = interface.ip, interface.network
         if address.is_multicast or address.is_loopback or address.is_unspecified:
             reason = "is not an address that a node can hold for others to reach"
+        elif "/" not in text:
+            continue
         elif network.prefixlen == network.max_prefixlen:
             reason = f"has the prefix /{network.prefixlen}, so no node can be in its subnet"
         elif address == network.network_address:

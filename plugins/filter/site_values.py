@@ -1,0 +1,27 @@
+"""Expose the filters from langflow_ha.filters, where they are typed and tested."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+# Works from a bare checkout too, where the package is not installed.
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "scripts"))
+
+from langflow_ha.filters import members, values
+
+
+class FilterModule:
+    """Provide the filter plugin under the class name that Ansible requires."""
+
+    def filters(self) -> dict[str, Callable[..., Any]]:
+        """Return the filters of this file by name."""
+        return {
+            "as_list": values.as_list,
+            "cluster_members": members.cluster_members,
+            "dns_name": members.dns_name,
+            "is_address": members.is_address,
+            "node_address": members.node_address,
+        }

@@ -1,0 +1,53 @@
+"""A daemon that someone else has set up is named, and the kit's own never is."""
+
+import hashlib
+import runpy
+from pathlib import Path
+
+import pytest
+from langflow_ha import ROOT
+from langflow_ha.preflight.daemons import problems
+
+
+@pytest.fixture
+def node(tmp_path: Path):
+    """Returns the evidence against a node's HAProxy, which is installed and has the package's configuration."""
+    evidence = runpy.run_path(str(ROOT / "roles/preflight/library/preflight_daemons.py"))[
+        "evidence"
+    ]
+    config = tmp_path / "haproxy.cfg"
+    config.write_text("packaged")
+    conffiles = f" {config} {hashlib.md5(b'packaged').hexdigest()}\n"
+
+    def look(state: str, claimed: tuple[str, ...] = ()) -> str:
+        answers = {"systemctl": state, "dpkg-query": conffiles}
+        evidence.__globals__.update(UNITS=tmp_path, output=lambda name, *_: answers[name])
+        return evidence(
+            {"name": "haproxy", "units": ["haproxy.service"], "files": [config]}, claimed
+        )
+
+    return look
+
+
+def test_installed_but_unused_is_free(node) -> None:
+    assert node("inactive") == ""
+
+
+def test_running_or_configured_is_someone_elses(node, tmp_path: Path) -> None:
+    assert node("active") == "haproxy.service is running"
+    (tmp_path / "haproxy.cfg").write_text("listen wiki")
+    assert node("inactive").endswith("haproxy.cfg has settings of its own")
+
+
+def test_the_kit_knows_its_own_after_an_interruption_and_from_the_first_release(
+    node, tmp_path: Path
+) -> None:
+    assert node("active", ("haproxy",)) == ""
+    (tmp_path / "haproxy.service.d").mkdir()
+    (tmp_path / "haproxy.service.d/50-langflow-ha.conf").touch()
+    assert node("active") == ""
+
+
+def test_only_what_is_handed_over_passes() -> None:
+    found = {"n1": [{"name": name, "evidence": "runs"} for name in ("haproxy", "redis")]}
+    assert [problem.variable for problem in problems(found, ["haproxy"])] == ["redis of n1"]
