@@ -7,7 +7,7 @@
 #   vip_base_priority  101 to 214, less than 40 apart; by default the first balancer has 200, the second 185
 all:
   vars:
-    # The account to log in with. It has to be root or be allowed to use sudo without a password.
+    # The account to log in with. It has to be root or be allowed to use sudo. For a sudo password, see docs/inventory.md.
     ansible_user: root
   children:
     # Every machine of the site.

@@ -222,7 +222,7 @@ def test_a_site_from_an_inventory() -> None:
     assert argv[-2:] == ["root@198.18.10.11", "true"]
     assert "UserKnownHostsFile=/keys/known" in argv
     other = build_site(Path("/inv"), {"n1": {**HOSTS["n1"], "ansible_user": "ops"}})
-    assert other.node("n1").command("true")[-1] == "sudo -n true"
+    assert other.node("n1").sudo
     assert "secret" not in repr(build_site(Path("/inv"), HOSTS))
 
 

@@ -102,7 +102,9 @@ class SshRemote:
         ssh, *rest = node.command("/bin/bash -s")
         shared = ("ControlMaster=auto", f"ControlPath={self._sockets.name}/%C", "ControlPersist=20")
         options = [word for option in shared for word in ("-o", option)]
-        return await execute([ssh, *options, *rest], f"{SEARCH_PATH}\n{script}", timeout)
+        return await execute(
+            [ssh, *options, *rest], node.stdin(f"{SEARCH_PATH}\n{script}"), timeout
+        )
 
     async def stream(self, node: Node, command: str, stdin: str) -> AsyncIterator[str]:
         """See `Remote.stream`."""
@@ -115,7 +117,7 @@ class SshRemote:
         try:
             if process.stdin is None or process.stdout is None:  # pragma: no cover
                 raise RemoteError("no pipe to ssh")
-            process.stdin.write(stdin.encode())
+            process.stdin.write(node.stdin(stdin).encode())
             process.stdin.close()
             while line := await process.stdout.readline():
                 yield line.decode(errors="replace")

@@ -10,14 +10,16 @@ import os
 import re
 import shlex
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from ipaddress import ip_interface
 from pathlib import Path
 from typing import Any
 
 from langflow_ha import ROOT
+from langflow_ha.filters.members import MemberError, member_address
 from langflow_ha.lab.model import LABS
 from langflow_ha.preflight.secret_forms import FORMER
+from langflow_ha.status import sudo
 
 SUPERUSER_PASSWORD = "secret_langflow_superuser_password"  # noqa: S105 - a variable's name
 
@@ -46,10 +48,19 @@ class Node:
     container: str = ""
     """Name of the lab's container; empty for a real machine."""
     address6: str = ""
+    sudo_password: str = field(default="", repr=False)
 
     def command(self, remote: str) -> list[str]:
         """Return the argument vector that runs `remote` (shell text) as root on the node."""
-        return [*self.ssh, f"sudo -n {remote}" if self.sudo else remote]
+        with_password = bool(self.sudo_password)
+        return [
+            *self.ssh,
+            sudo.as_root(remote, with_password=with_password) if self.sudo else remote,
+        ]
+
+    def stdin(self, text: str) -> str:
+        """Return what to feed to `command` so that the remote command reads `text`."""
+        return f"{self.sudo_password}\n{text}" if self.sudo and self.sudo_password else text
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,7 +130,7 @@ def _ssh_command(name: str, values: Mapping[str, Any], inventory: Path) -> tuple
 def _inventory_variables(
     inventory: Path, vault_password_file: Path | None
 ) -> dict[str, dict[str, Any]]:
-    """Return the variables of every host, resolved by Ansible's rules and with templates rendered.
+    """Return the variables of the cluster's hosts, resolved by Ansible's rules and with templates rendered.
 
     `ansible-inventory --list` does not render templates such as `{{ inventory_dir }}/ssh/id`, which are common in SSH key paths.
     """
@@ -136,10 +147,10 @@ def _inventory_variables(
     if AnsibleCollectionConfig.collection_finder is None:
         init_plugin_loader()
     wanted = re.compile(
-        r"^(ansible_(host|port|user|become|ssh_|private_key)|vip_|site_name|cluster_)"
+        r"ansible_(host|port|user|become|sudo_pass|ssh_|private_key)|(vip_(ipv4|ipv6|fqdn)|site_name|cluster_address)$"
     )
     more = {"site_environment", "langflow_ha_mode", "langflow_superuser", "tls_ca_certificate"}
-    more |= {SUPERUSER_PASSWORD, SUPERUSER_PASSWORD + FORMER}
+    more |= {"inventory_dir", SUPERUSER_PASSWORD, SUPERUSER_PASSWORD + FORMER}
     loader = DataLoader()
     try:
         if vault_password_file:
@@ -151,9 +162,12 @@ def _inventory_variables(
         manager = InventoryManager(loader=loader, sources=[str(inventory)])
         variables = VariableManager(loader=loader, inventory=manager)
         result = {}
-        for host in manager.get_hosts():
+        # The inventory's other hosts may have variables that cannot be evaluated here.
+        for name in manager.get_groups_dict().get("cluster", []):
+            host = manager.get_host(name)
             values = variables.get_vars(host=host)
-            values["inventory_dir"] = str(inventory.resolve())
+            directory = inventory if inventory.is_dir() else inventory.parent
+            values["inventory_dir"] = str(directory.resolve())
             templar = Templar(loader=loader, variables=values)
             result[host.name] = {
                 name: templar.template(value)
@@ -190,12 +204,11 @@ def build_site(
         Node(
             name=name,
             address=str(values.get("ansible_host") or name),
-            cluster_address=str(
-                values.get("cluster_address") or values.get("ansible_host") or name
-            ),
+            cluster_address=_cluster_address(name, values),
             groups=frozenset(values.get("group_names", ())) & frozenset(GROUPS),
             ssh=_ssh_command(name, values, inventory),
-            sudo=str(values.get("ansible_user") or "root") != "root",
+            sudo=(values.get("ansible_user") or values.get("ansible_ssh_user")) != "root",
+            sudo_password=_sudo_password(values),
             container=str(described.get(name, {}).get("container", "")),
             address6=str(described.get(name, {}).get("address6", "")),
         )
@@ -225,6 +238,21 @@ def build_site(
         mode=str(shared.get("langflow_ha_mode") or "active_active"),
         lab=inventory.parent if lab else None,
     )
+
+
+def _cluster_address(name: str, values: Mapping[str, Any]) -> str:
+    """Return the node's cluster address, or its SSH name while preflight has not recorded one."""
+    try:
+        return member_address(name, values)
+    except MemberError:
+        return str(values.get("ansible_host") or name)
+
+
+def _sudo_password(values: Mapping[str, Any]) -> str:
+    try:
+        return sudo.password(values)
+    except OSError as error:
+        raise SiteError(f"ANSIBLE_BECOME_PASSWORD_FILE: {error}") from error
 
 
 def _is_member(values: Mapping[str, Any]) -> bool:

@@ -1,0 +1,41 @@
+"""The sudo password reaches sudo, and neither a command line nor the command."""
+
+import os
+import subprocess
+from pathlib import Path
+
+import pytest
+from langflow_ha.status import sudo
+from langflow_ha.status.site import build_site
+
+PASSWORD = ' it\'s $HOME \\n "#1"'
+# As sudo -A does: ask the askpass program with the prompt, then run the command in a clean environment.
+SUDO = """#!/bin/sh
+[ "$1 $2" = "-A -p" ] && "$SUDO_ASKPASS" "$3" > "$(dirname "$0")/given" || exit 1
+shift 3
+exec env -i "$@"
+"""
+HOST = {"group_names": ["cluster"], "vip_ipv4": "198.18.10.100", "ansible_user": "ops"}
+
+
+def test_the_command_gets_only_its_own_input(tmp_path: Path) -> None:
+    (tmp_path / "sudo").write_text(SUDO)
+    (tmp_path / "sudo").chmod(0o755)
+    (node,) = build_site(tmp_path, {"n1": HOST | {"ansible_become_password": PASSWORD}}).nodes
+    command = node.command("/bin/cat")
+    environment = {"PATH": f"{tmp_path}:{os.environ['PATH']}"}
+    output = subprocess.check_output(
+        ["sh", "-c", command[-1]], input=node.stdin("script\n"), text=True, env=environment
+    )
+    assert output == "script\n"
+    assert (tmp_path / "given").read_text() == f"{PASSWORD}\n"
+    assert "$HOME" not in " ".join(command) + repr(node)
+
+
+def test_precedence(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    (tmp_path / "file").write_text("from the file\r\n")
+    monkeypatch.setenv("ANSIBLE_BECOME_PASSWORD_FILE", str(tmp_path / "file"))
+    assert sudo.password({}) == "from the file"
+    monkeypatch.setenv(sudo.VARIABLE, "typed")
+    assert sudo.password({}) == "typed"
+    assert sudo.password({"ansible_become_pass": "vaulted"}) == "vaulted"
