@@ -43,6 +43,18 @@
         name: minio
         tasks_from: running
 
+- name: "Checks: prove that every balancer can hold the VIP"
+  hosts: balancer
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Test the VIP before the first deployment
+      ansible.builtin.include_role:
+        name: keepalived
+        tasks_from: prove
+      when: "'vip_proof' not in preflight_skip | default([])"
+
 - name: "Edge: retire former balancers"
   hosts: cluster:!balancer
   tags: [haproxy, keepalived]

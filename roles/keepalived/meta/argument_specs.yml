@@ -87,6 +87,10 @@ argument_specs:
     short_description: Wait until Keepalived is running.
     options: {}
 
+  prove:
+    short_description: Before the first deployment, check that the network delivers the VIP to every balancer.
+    options: {}
+
   leave:
     short_description: Stop and disable Keepalived on a node that is no longer a balancer.
     options: {}

@@ -1,0 +1,2 @@
+---
+__keepalived_vip_address: "{{ keepalived_vip_ipv4 | split('/') | first }}"
