@@ -4,11 +4,14 @@
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.33.0/24
+  playbooks:
+    prepare: prepare.yml
 scenario:
   name: company
   test_sequence:
     - destroy
     - create
+    - prepare
     - converge
     - verify
     - destroy

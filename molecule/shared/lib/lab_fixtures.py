@@ -50,10 +50,12 @@ def site() -> Site:
 @pytest.fixture(scope="session")
 def on(lab: Lab) -> Callable[..., str]:
     """Runs a shell script as root on a node and returns its output: `on("n1", script, check=True)`."""
-    containers = {node.name: node.container for node in lab.nodes}
+    containers = {node.name.partition(".")[0]: node.container for node in lab.nodes}
 
     def run(node: str, script: str, check: bool = True) -> str:
-        exit_code, output = Engine().execute(containers[node], "sh", "-ec", script)
+        exit_code, output = Engine().execute(
+            containers[node.partition(".")[0]], "sh", "-ec", script
+        )
         assert not (check and exit_code), f"{node}: {script}\n{output}"
         return output
 
