@@ -6,7 +6,7 @@
     owner: "{{ overload_user }}"
     group: root
     mode: "0400"
-    validate: "{{ overload_command | quote }} overload check --config %s"
+    validate: "{{ overload_command | quote | replace('%', '%%') }} overload check --config %s"
   diff: false
   no_log: "{{ overload_no_log }}"
   when: not ansible_check_mode

@@ -37,11 +37,22 @@
   vars:
     __overload_host: "{{ overload_url | urlsplit('hostname') }}"
 
+# A missing or damaged certificate gives no result, and is signed again too.
+- name: Check whether the overload receiver's certificate has half its life left
+  community.crypto.x509_certificate_info:
+    path: "{{ overload_directory }}/receiver.crt"
+    valid_at:
+      half_life: "+912d"
+  register: __overload_certificate
+  failed_when: false
+  when: not ansible_check_mode
+
 # The certificate has a long validity, because this role runs rarely.
 - name: Sign the overload receiver's certificate with the site CA
   community.crypto.x509_certificate:
     path: "{{ overload_directory }}/receiver.crt"
     provider: ownca
+    force: "{{ not __overload_certificate.valid_at.half_life | default(false) }}"
     csr_content: "{{ __overload_request.csr }}"
     ownca_content: "{{ overload_ca_certificate }}"
     ownca_privatekey_content: "{{ overload_ca_private_key }}"
