@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import hashlib
+
 import pytest
 from langflow_ha.failover.model import Reach
 from langflow_ha.runs.decide import noted
@@ -18,7 +20,7 @@ def test_a_restarted_langflow_has_nothing_of_its_earlier_queue() -> None:
 
 def test_a_langflow_that_does_not_run_has_no_queue() -> None:
     decision = Node().round([queued("j", "n2")], own="")
-    assert closed(decision) == ["j"] and decision.verdict.close[0].why == "LangFlow does not run"
+    assert closed(decision) == ["j"] and decision.verdict.close[0].why == "LangFlow is not running"
 
 
 def test_the_queue_of_a_living_langflow_is_left_alone_however_long_it_is() -> None:
@@ -120,3 +122,13 @@ def test_a_name_that_postgresql_cuts_off_is_known_by_what_is_left() -> None:
     assert len(noted(start(1), name)) == 63
     assert closed(node.round([queued("j", name)], own=start(1))) == []
     assert closed(node.round([queued("j", name)], own=NEXT)) == ["j"]
+
+
+def test_long_names_are_told_apart_by_their_hash() -> None:
+    names = [f"Langflow_production-node{i}.corp.example.org" for i in (1, 2)]
+    members = [{"name": n, "address": "192.0.2.1"} for n in names]
+    langflows = [{"name": n, "addresses": ["192.0.2.1"], "ports": [7860]} for n in names]
+    node = Node(make(node=names[0], members=members, langflows=langflows))
+    runs = [queued(n, hashlib.sha256(n.encode()).hexdigest()[:20]) for n in names]
+    decision = node.round(runs, own=NEXT)
+    assert closed(decision) == names[:1] and decision.verdict.unknown == 0

@@ -27,7 +27,7 @@ from node_helpers import check_by_command, with_value
 from runs_helpers import RAW, make, queued, raw, start
 
 LIMITS = make().limits
-CLOSING = Closing("job-1", "user-1", "n2", "LangFlow was started anew")
+CLOSING = Closing("job-1", "user-1", "n2", "LangFlow was restarted")
 
 
 class FakeCloser:
@@ -73,7 +73,7 @@ def test_from_a_restart_to_the_closed_run(tmp_path: Path) -> None:
     daemon.journal.flush(2.0)
     events = [json.loads(line) for line in (tmp_path / "events").read_text().splitlines()]
     (event,) = [event for event in events if event["event"] == "run_closed"]
-    assert '"job": "job-1"' in event["detail"] and "started anew" in event["detail"]
+    assert '"job": "job-1"' in event["detail"] and "was restarted" in event["detail"]
 
 
 def test_the_start_that_runs(tmp_path: Path) -> None:
@@ -173,7 +173,7 @@ changed = partial(with_value, RAW)
 @pytest.mark.parametrize(
     ("bad", "message"),
     [
-        (changed("node", "n9"), "must be one of the langflows"),
+        (changed("node", "n9"), "must be one of the LangFlow nodes"),
         (changed("members.1.name", "n1"), "every name must be unique"),
         (changed("members.2.address", "n3.example"), "must be an IP address"),
         (changed("langflows.0.name", "n9"), "must be one of the members"),

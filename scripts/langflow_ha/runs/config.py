@@ -79,7 +79,7 @@ def parse(raw: object) -> Config:
     config: Config = build(Config, raw)
     unique(config.members)
     if config.node not in [host.name for host in config.langflows]:
-        raise ConfigError("node", config.node, "must be one of the langflows")
+        raise ConfigError("node", config.node, "must be one of the LangFlow nodes")
     check_hosts("langflows", config.langflows, config.members)
     listening = [("listen_addresses", address) for address in config.listen_addresses]
     literal_addresses([*listening, *addresses(config.members)])

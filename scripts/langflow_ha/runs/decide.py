@@ -18,6 +18,7 @@ order, `stagger` seconds apart.
 
 from __future__ import annotations
 
+import hashlib
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -108,13 +109,22 @@ def accepted(config: Config, run: Queued) -> tuple[str, str]:
     if match is None:
         return "", ""
     start = match[1]
-    fitting = [h.name for h in config.langflows if noted(start, h.name) == run.accepted_by]
+    fitting = [h.name for h in config.langflows if belongs_to(run, start, h.name)]
     return (fitting[0], start) if len(fitting) == 1 else ("", "")
 
 
 def noted(start: str, node: str) -> str:
     """Return the application_name of a LangFlow invocation, truncated as PostgreSQL does."""
     return f"langflow/{start}/{node}".encode()[:NAME_BYTES].decode(errors="ignore")
+
+
+def belongs_to(run: Queued, start: str, node: str) -> bool:
+    """Return whether this LangFlow invocation may have accepted the run.
+
+    Truncated names can collide, so LangFlow's unit has a hash in place of a long name. Units from older releases have the name.
+    """
+    digest = hashlib.sha256(node.encode()).hexdigest()[:20]
+    return run.accepted_by in (noted(start, node), noted(start, digest))
 
 
 def _why_never(
@@ -124,7 +134,7 @@ def _why_never(
     if node == config.node:
         if start is None or start == of:
             return ""
-        return "LangFlow was started anew" if start else "LangFlow does not run"
+        return "LangFlow was restarted" if start else "LangFlow is not running"
     since = state.gone_since.get(node)
     if since is None or now - since < config.limits.silent_for + _turn(config, state, now):
         return ""

@@ -19,7 +19,7 @@ def transitions(old: Decision | None, new: Decision) -> Iterator[Event]:
     for name in sorted((old.state.gone_since if old else {}).keys() - new.state.gone_since.keys()):
         yield Event(INFO, "node_back", f"{name}: {'; '.join(new.verdict.signs.get(name, ()))}")
     if new.verdict.unknown and not (before and before.unknown):
-        detail = f"{new.verdict.unknown} queued runs without a note of who accepted them"
+        detail = f"{new.verdict.unknown} queued runs have no record of the node that accepted them"
         yield Event(WARNING, "runs_of_nobody", detail)
 
 

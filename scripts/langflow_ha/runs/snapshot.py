@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from langflow_ha.node.pages import as_json
 from langflow_ha.node.prometheus import counter, gauge, page
 from langflow_ha.runs.config import Config
-from langflow_ha.runs.decide import noted
+from langflow_ha.runs.decide import belongs_to
 from langflow_ha.runs.model import Decision
 
 
@@ -52,12 +52,12 @@ def metrics_text(snap: Snapshot, now: float) -> bytes:
 def _metrics(snap: Snapshot, now: float) -> Iterator[str]:
     state, verdict = snap.decision.state, snap.decision.verdict
     age = now - state.queue.at if state.queue else float("inf")
-    yield from gauge("runs_queue_age_seconds", "Age of the last look at the queue.", age)
+    yield from gauge("runs_queue_age_seconds", "Age of the last read of the queue.", age)
     yield from gauge("runs_orphans", "Queued runs that can never start.", len(verdict.close))
-    yield from gauge("runs_of_nobody", "Queued runs nobody is known to have.", verdict.unknown)
-    yield from counter("runs_closed_total", "Queued runs of gone LangFlows closed.", snap.closed)
-    yield from counter("runs_attempts_failed_total", "Attempts that failed.", snap.failed)
-    yield from counter("runs_journal_dropped_total", "Events lost.", snap.journal_dropped)
+    yield from gauge("runs_of_nobody", "Queued runs whose node is unknown.", verdict.unknown)
+    yield from counter("runs_closed_total", "Orphaned runs that were cancelled.", snap.closed)
+    yield from counter("runs_attempts_failed_total", "Failed cancellations.", snap.failed)
+    yield from counter("runs_journal_dropped_total", "Events dropped.", snap.journal_dropped)
     yield from gauge("runs_loop_age_seconds", "Age of the last decision.", _age(snap, now))
 
 
@@ -66,7 +66,7 @@ def _queued_here(snap: Snapshot, now: float) -> int | None:
     queue, start = snap.decision.state.queue, snap.start
     if start is None or queue is None or now - queue.at > snap.config.limits.fresh:
         return None
-    return sum(run.accepted_by == noted(start, snap.config.node) for run in queue.runs)
+    return sum(belongs_to(run, start, snap.config.node) for run in queue.runs)
 
 
 def _age(snap: Snapshot, now: float) -> float:
