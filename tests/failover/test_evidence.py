@@ -20,7 +20,7 @@ def test_the_lease_of_a_dead_leader_is_ended_after_the_silence() -> None:
     node = Node()
     verdicts = [node.round().verdict for _ in range(6)]
     assert [v.end for v in verdicts[:5]] == [None] * 5
-    assert verdicts[4].why_not == ("not silent for long enough",)
+    assert verdicts[4].why_not == ("not unreachable for long enough",)
     assert verdicts[5].end == lease(10)
     assert verdicts[5].evidence["blind"] == ["n2", "n3"]
 
@@ -31,23 +31,23 @@ NOT_ENDED: list[tuple[str, dict[str, Any], str]] = [
     ("no etcd", {"etcd": False}, "etcd: no fresh linearizable read"),
     ("agent", {"views": {"n1": view("n1", ())}}, "n1: its health agent answers"),
     ("refuses", {"reach": Reach(True, "192.0.2.1 port 22")}, "n1: answers at 192.0.2.1 port 22"),
-    ("not tried", {"reach": Reach(False)}, "n1: not tried by every way"),
-    ("trial failed", {"reach": None}, "n1: not tried by every way"),
+    ("not tried", {"reach": Reach(False)}, "n1: no recent probe"),
+    ("trial failed", {"reach": None}, "n1: no recent probe"),
     ("seen by a peer", {"views": {"n3": view("n3", ("n1", "n2"))}}, "n1: seen by n3"),
     ("seen by own agent", {"views": {"n2": view("n2", ("n1", "n3"))}}, "n1: seen by n2"),
-    ("no majority", {"views": {"n3": None}}, "fewer than 2 members say"),
-    ("own agent dead", {"views": {"n2": None}}, "fewer than 2 members say"),
+    ("no majority", {"views": {"n3": None}}, "fewer than 2 members report"),
+    ("own agent dead", {"views": {"n2": None}}, "fewer than 2 members report"),
     ("stale view", {"views": {"n3": view("n3", ("n2",), loop_age=2.0)}}, "fewer than 2 members"),
-    ("just started", {"views": {"n3": view("n3", ())}}, "fewer than 2 members say"),
+    ("just started", {"views": {"n3": view("n3", ())}}, "fewer than 2 members report"),
     ("isolated", {"views": {"n3": view("n3", ("n2",), isolated=True)}}, "fewer than 2 members"),
     ("renewed", {"state": cluster(17)}, "the lease may have been renewed just now"),
     ("new etcd leader", {"state": cluster(21)}, "the lease may have been renewed just now"),
     ("paused", {"state": cluster(paused=True)}, "Patroni is paused"),
     ("asynchronous", {"state": cluster(synchronous=False)}, "replication is not synchronous"),
-    ("no standby", {"state": cluster(sync_standbys=())}, "no synchronous standby is in reach"),
-    ("itself", {"state": cluster(sync_standbys=("n1",))}, "no synchronous standby is in reach"),
+    ("no standby", {"state": cluster(sync_standbys=())}, "no synchronous standby is reachable"),
+    ("itself", {"state": cluster(sync_standbys=("n1",))}, "no synchronous standby is reachable"),
     ("standby away", {"state": cluster(sync_standbys=("n9",))}, "no synchronous standby"),
-    ("other sync leader", {"state": cluster(sync_leader="n3")}, "the sync key speaks of another"),
+    ("other sync leader", {"state": cluster(sync_leader="n3")}, "the sync key names another"),
 ]
 
 
@@ -104,10 +104,10 @@ def test_a_lease_is_ended_once_and_the_next_after_a_rest() -> None:
     node.rounds(6)
     done = Observation(END, node.now, Outcome.OK, found=Ended("77"))
     verdict = node.round(more=(done,)).verdict
-    assert "this lease was ended before" in verdict.why_not
+    assert "this lease was already revoked" in verdict.why_not
     assert node.rounds(LONG).verdict.end is None
     after = cluster(lease=lease(id="78"))
-    assert "this node ended a lease just now" in node.rounds(LONG, state=after).verdict.why_not
+    assert "this node revoked a lease recently" in node.rounds(LONG, state=after).verdict.why_not
     node.now += 60
     assert node.rounds(6, state=after).verdict.end == after.lease
     node.now += 600
@@ -144,7 +144,7 @@ def test_what_was_seen_before_a_freeze_is_no_evidence_after_it() -> None:
     node.rounds(3)
     old = Observation(REACH + "n1", node.now, Outcome.OK, found=Reach(True))
     verdict = node.round(step=5.0, reach=None, more=(old,)).verdict
-    assert any("not tried by every way" in why for why in verdict.why_not)
+    assert any("no recent probe" in why for why in verdict.why_not)
 
 
 def test_only_a_leader_that_misses_a_question_is_tried() -> None:

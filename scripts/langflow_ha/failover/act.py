@@ -37,7 +37,7 @@ def _objection(now: ClusterState, lease: Lease, not_renewed_for: float) -> str:
         lease.mod_revision,
         lease.leader,
     ):
-        return "another leadership than the one that was to be ended"
+        return "the leader or its lease has changed"
     renewed = now.lease.remaining > lease.remaining
     if renewed or now.lease.surely_unrenewed < not_renewed_for:
         return "the lease was renewed meanwhile"

@@ -120,7 +120,9 @@ def check_hosts(key: str, hosts: Sequence[Host], members: Sequence[Member]) -> N
         if host.name not in names:
             raise ConfigError(key, host.name, "must be one of the members")
         if not host.addresses or not host.ports:
-            raise ConfigError(f"{key}.{host.name}", host.name, "needs an address and a port to try")
+            raise ConfigError(
+                f"{key}.{host.name}", host.name, "needs an address and a port to probe"
+            )
     literal_addresses((f"{key}.{host.name}.addresses", a) for host in hosts for a in host.addresses)
 
 
@@ -140,7 +142,7 @@ def _check_members(config: Config) -> None:
     unique(config.members)
     if len(names) < FEWEST_MEMBERS:
         raise ConfigError(
-            "members", names, f"at least {FEWEST_MEMBERS} make a majority of the rest"
+            "members", names, f"at least {FEWEST_MEMBERS} are needed, so that a majority survives"
         )
     if not (config.key_prefix.startswith("/") and config.key_prefix.endswith("/")):
         raise ConfigError("key_prefix", config.key_prefix, "must look like /service/SCOPE/")

@@ -142,7 +142,7 @@ def _objections(config: Config, state: State, now: float) -> Iterator[str]:
     )
     yield from _patroni_objects(config, state, cluster, now)
     if lease.id in state.ended:
-        yield "this lease was ended before"
+        yield "this lease was already revoked"
 
 
 def _patroni_objects(
@@ -154,22 +154,22 @@ def _patroni_objects(
         yield "replication is not synchronous with named standbys"
     leader = cluster.lease.leader if cluster.lease else ""
     if cluster.sync_leader != leader:
-        yield "the sync key speaks of another leader"
+        yield "the sync key names another leader"
     fresh = fresh_views(state, config.limits.fresh, now)
     if not [name for name in cluster.sync_standbys if name != leader and name in fresh]:
-        yield "no synchronous standby is in reach"
+        yield "no synchronous standby is reachable"
 
 
 def _waits(config: Config, state: State, now: float) -> Iterator[str]:
     """Yield the waiting periods that remain once there are no objections."""
     limits = config.limits
     if state.since is None or now - state.since < limits.silent_for:
-        yield "not silent for long enough"
+        yield "not unreachable for long enough"
     lease = _lease(config, state, now)
     if lease is None or lease.surely_unrenewed < limits.not_renewed_for:
         yield "the lease may have been renewed just now"
     if now - state.ended_at < limits.rest:
-        yield "this node ended a lease just now"
+        yield "this node revoked a lease recently"
 
 
 def _suspects(config: Config, state: State, lease: Lease | None) -> frozenset[str]:

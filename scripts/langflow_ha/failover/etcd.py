@@ -95,7 +95,7 @@ def cluster_state(post: Post, key_prefix: str) -> ClusterState:
             raise EtcdError("Patroni has no configuration in etcd")
         return _parse(post, leader, _json(sync) if sync else {}, _json(config))
     except (KeyError, TypeError, ValueError, AttributeError) as error:
-        raise EtcdError(f"not an answer of etcd: {error!r}") from None
+        raise EtcdError(f"invalid response from etcd: {error!r}") from None
 
 
 def revoke(post: Post, lease: str) -> None:
@@ -140,7 +140,7 @@ def _lease(post: Post, pair: Mapping[str, Any]) -> Lease:
         remaining=_number(left["TTL"]),
     )
     if str(_number(left["ID"])) != number or not lease.leader or lease.remaining < 0:
-        raise ValueError("the lease is another one, or over")
+        raise ValueError("the lease has changed or expired")
     return lease
 
 

@@ -17,14 +17,14 @@ def transitions(old: Decision | None, new: Decision) -> Iterator[Event]:
     suspected = old is not None and bool(old.verdict.suspects)
     if verdict.suspects:
         if not suspected or before is None or before.why_not != verdict.why_not:
-            why = "; ".join(verdict.why_not) or "nothing speaks against ending the lease"
+            why = "; ".join(verdict.why_not) or "no objection to revoking the lease"
             yield Event(WARNING, "leader_silent", _detail(why, verdict.evidence))
     elif suspected:
         yield Event(INFO, "leader_suspected_no_more", _detail("", verdict.evidence))
     if verdict.end:
         yield Event(WARNING, "lease_to_be_ended", _detail("", verdict.evidence))
     if verdict.fence:
-        text = "this node leads, is cut off, and stops its database"
+        text = "this node is an isolated primary, so it stops its database"
         yield Event(PAGE, "fence_requested", _detail(text, verdict.evidence))
 
 

@@ -46,14 +46,18 @@ def metrics_text(snap: Snapshot, now: float) -> bytes:
 
 def _metrics(snap: Snapshot, now: float) -> Iterator[str]:
     verdict, state = snap.decision.verdict, snap.decision.state
-    yield from gauge("failover_leader_silent", "1 while it is suspected.", bool(verdict.suspects))
+    yield from gauge(
+        "failover_leader_silent",
+        "1 while the primary's health agent does not answer.",
+        bool(verdict.suspects),
+    )
     age = now - state.cluster.at if state.cluster else float("inf")
-    yield from gauge("failover_etcd_age_seconds", "Age of the last good read.", age)
-    yield from gauge("failover_cut_off", "1 on a cut-off leader.", state.cut_since is not None)
-    yield from counter("failover_leases_ended_total", "Leases ended.", snap.ended)
-    yield from counter("failover_attempts_failed_total", "Attempts that failed.", snap.failed)
-    yield from counter("failover_fences_total", "Fences of this node.", snap.fences)
-    yield from counter("failover_journal_dropped_total", "Events lost.", snap.journal_dropped)
+    yield from gauge("failover_etcd_age_seconds", "Age of the last successful etcd read.", age)
+    yield from gauge("failover_cut_off", "1 on an isolated primary.", state.cut_since is not None)
+    yield from counter("failover_leases_ended_total", "Leases revoked.", snap.ended)
+    yield from counter("failover_attempts_failed_total", "Failed revocations.", snap.failed)
+    yield from counter("failover_fences_total", "Times this node fenced itself.", snap.fences)
+    yield from counter("failover_journal_dropped_total", "Events dropped.", snap.journal_dropped)
     yield from gauge("failover_loop_age_seconds", "Age of the last decision.", _age(snap, now))
 
 

@@ -64,15 +64,15 @@ def signs_of_life(
     `majority` is counted over all members. `fresh` is in seconds.
     """
     if about not in hosts.unanswered:
-        yield f"{about}: its health agent answers, or was not asked yet"
+        yield f"{about}: its health agent answers, or was not probed yet"
     seen = hosts.reach.get(about)
     reach = seen.what if seen and now - seen.at <= fresh else None
     if not isinstance(reach, Reach) or not reach.asked:
-        yield f"{about}: not tried by every way just now"
+        yield f"{about}: no recent probe of all its addresses and ports"
     elif reach.answered:
         yield f"{about}: answers at {reach.answered}"
     views = fresh_views(hosts, fresh, now)
     if seers := sorted(name for name, view in views.items() if about in view.sees):
         yield f"{about}: seen by {', '.join(seers)}"
     if len(blind(node, views, about)) < majority:
-        yield f"fewer than {majority} members say that they do not see {about}"
+        yield f"fewer than {majority} members report that they cannot reach {about}"
