@@ -185,7 +185,7 @@ def shown(held: bool = True, **views: PeerView) -> Snapshot:
     node = Node(make(), start=999.0)
     node.held = held
     decision = node.round(views=views)
-    return Snapshot(node.config, decision, decision.verdict.weight, "boot", 7, 3, 0, 0, 0)
+    return Snapshot(node.config, decision, decision.verdict.weight, "boot", 7, 3, 0, 0, 0, HELD)
 
 
 def get(server: Server, path: str) -> probes.Reply:

@@ -72,18 +72,18 @@ def test_in_a_container_that_sees_the_tree_of_its_host(
 
 
 def test_a_unit_that_does_not_run_is_said(tmp_path: Path) -> None:
-    with pytest.raises(FileNotFoundError, match=r"langflow\.service does not run"):
+    with pytest.raises(FileNotFoundError, match=r"langflow\.service is not running"):
         burden.memory_held("langflow.service", version_2(tmp_path))
 
 
 def test_an_agent_by_hand_cannot_tell(tmp_path: Path) -> None:
     proc = machine(tmp_path, "0::/user.slice/session-1.scope\n", [])
-    with pytest.raises(FileNotFoundError, match="in no unit"):
+    with pytest.raises(FileNotFoundError, match="not a unit of"):
         burden.memory_held("langflow.service", proc)
 
 
 def test_without_counted_memory(tmp_path: Path) -> None:
-    with pytest.raises(FileNotFoundError, match="no cgroup of the agent counts memory"):
+    with pytest.raises(FileNotFoundError, match="the agent's cgroup has no memory controller"):
         burden.memory_held("langflow.service", machine(tmp_path, f"1:cpu:{OWN}\n", []))
     with pytest.raises(FileNotFoundError, match="is mounted"):
         burden.memory_held("langflow.service", machine(tmp_path, f"0::{OWN}\n", []))
@@ -148,5 +148,5 @@ def test_runs_that_cannot_be_counted_are_not_none(
 ) -> None:
     url, status = runs
     status |= said
-    with pytest.raises(ValueError, match="does not tell"):
+    with pytest.raises(ValueError, match="does not report"):
         burden.work_in_flight(7860, url, 2.0, sockets(tmp_path))

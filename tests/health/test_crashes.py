@@ -51,7 +51,7 @@ def test_after_the_third_crash_it_is_left_out_until_it_has_lasted() -> None:
     crash(node, times=2)
     assert word(node) == "up 100%"
     crash(node, serves=280)
-    assert word(node) == "down #ended again after every start"
+    assert word(node) == "down #crash loop"
     wait(node, 30)
     assert word(node) == "up 100%"
     crash(node, times=2)

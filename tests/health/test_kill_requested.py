@@ -27,7 +27,7 @@ def test_what_hangs_is_killed_in_its_start_too(tmp_path: Path, state: str, kille
     systemctl.chmod(0o755)
     request.touch()
     script = TEMPLATE.read_text("utf-8").replace("/run/langflow-ha", str(tmp_path))
-    script = script.replace("{{ health_agent_langflow_unit }}", "langflow.service")
+    script = script.replace("{{ health_agent_langflow_unit | quote }}", "langflow.service")
     done = subprocess.run(
         ["sh", "-c", script],
         env={"PATH": f"{tmp_path}:/usr/bin:/bin", "STATE": state},

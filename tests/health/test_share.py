@@ -94,7 +94,7 @@ def test_what_is_not_mounted_is_not_made(tmp_path: Path, directory: Path) -> Non
     ("code", "words"),
     [
         (errno.ESTALE, "mount it again"),
-        (errno.EROFS, "takes no writes"),
+        (errno.EROFS, "is read-only"),
         (errno.ENOSPC, "it is full"),
         (errno.EIO, "Input/output error"),
     ],

@@ -208,7 +208,7 @@ def test_while_the_site_cannot_take_it_the_spare_is_no_member(site: Site) -> Non
     assert read_spares(site.path / "trial.yml") == ("n4",), "it was judged with the spare"
     assert site.post(FIRING) == 500
     (page, *_) = [e for e in site.journal() if e["event"] == "overload_run_failed"]
-    assert page["level"] == "page" and "cannot take it" in page["detail"]
+    assert page["level"] == "page" and "preflight failed" in page["detail"]
     (site.path / "fail-preflight.yml").unlink()
     site.clock.now += 3600
     assert site.post(FIRING) == 202

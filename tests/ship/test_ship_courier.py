@@ -16,6 +16,7 @@ from langflow_ha.ship.courier import Courier
 from langflow_ha.ship.entry import entry
 from langflow_ha.ship.mask import masker
 from langflow_ha.ship.snapshot import lag, metrics_text, status_json
+from langflow_ha.ship.store import RejectedError
 from ship_helpers import LIMITS, FakeJournal, FakeStore
 
 EPOCH = 1_800_000_000
@@ -262,3 +263,22 @@ def test_configuration() -> None:
 def test_configuration_that_is_refused(key: str, value: object) -> None:
     with pytest.raises(ConfigError, match=key):
         parse({**config(), key: value})
+
+
+@pytest.mark.parametrize(("hours", "skipped"), [(7 * 24, 5), (1, 0)])
+def test_only_old_entries_are_skipped_when_a_store_rejects_them(
+    world: World, monkeypatch: pytest.MonkeyPatch, hours: int, skipped: int
+) -> None:
+    def reject(_body: bytes) -> None:
+        raise RejectedError("refused with 400")
+
+    world.journal.write(5)
+    world.now = hours * 3600.0
+    with monkeypatch.context() as patch:
+        patch.setattr(world.store, "deliver", reject)
+        while not (world.courier.shown.error or world.courier.shown.unreadable):
+            world.step()
+    world.journal.write(1)
+    while "line 6" in world.missing():
+        world.step()
+    assert len(world.missing()) == world.courier.shown.unreadable == skipped

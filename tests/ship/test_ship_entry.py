@@ -81,7 +81,8 @@ def test_what_is_cut_is_masked_before() -> None:
 
 
 @pytest.mark.parametrize(
-    ("raw", "why"), [(b"{", "Expecting"), (b'{"MESSAGE":"x"}', "cursor"), (b"[]", "no object")]
+    ("raw", "why"),
+    [(b"{", "Expecting"), (b'{"MESSAGE":"x"}', "cursor"), (b"[]", "not a JSON object")],
 )
 def test_what_is_no_entry(raw: bytes, why: str) -> None:
     with pytest.raises(ValueError, match=why):

@@ -64,7 +64,7 @@ def test_a_healthy_cluster_can_fail_over() -> None:
         ({"n3": {"etcd": False}}, "without n1: etcd: 1 of 3 members, 2 needed"),
         ({"n3": {"sentinel": False}}, "without n1: Sentinel: 1 of 3, 2 needed"),
         ({"n3": {"store": False}}, "without n1: object store: 1 of 3"),
-        ({"n1": {"store_spare": False}}, "without n1: object store: too few whole drives"),
+        ({"n1": {"store_spare": False}}, "without n1: object store: too few healthy drives"),
         (
             {"n2": {"langflow": False}, "n3": {"langflow": False}},
             "without n1: no LangFlow that is ready",
@@ -91,11 +91,11 @@ def test_a_healthy_cluster_can_fail_over() -> None:
         ),
         (
             {"n1": {"valkey_link": False}, "n3": {"valkey_link": False}},
-            "now: Valkey: 1 of 3 members in touch, 2 needed",
+            "now: Valkey: 1 of 3 members connected, 2 needed",
         ),
         (
             {"n3": {"valkey_link": False}},
-            "without n1: Valkey: 1 of 3 members in touch, 2 needed",
+            "without n1: Valkey: 1 of 3 members connected, 2 needed",
         ),
         ({"n3": {"valkey": "master"}}, "2 Valkey masters (n2, n3)"),
         ({"n3": {"patroni_paused": True}}, "Patroni is paused: it promotes no standby until"),
@@ -130,12 +130,12 @@ def test_drives_are_no_second_reason_where_servers_are_too_few() -> None:
     ("changes", "warning"),
     [
         ({"n3": {"langflow": False}}, "n3: LangFlow is not ready"),
-        ({"n3": {"certificate_days": 12.4}}, "n3: certificate ends in 12 days"),
+        ({"n3": {"certificate_days": 12.4}}, "n3: certificate expires in 12 days"),
         ({"n3": {"lag_bytes": 200 * 1024 * 1024}}, "n3: replica is 200 MiB behind"),
-        ({"n1": {"disks": {"/x": 87.6}}}, "n1: the disk under /x is 88 % full"),
+        ({"n1": {"disks": {"/x": 87.6}}}, "n1: the file system of /x is 88 % full"),
         (
             {"n3": {"groups": GROUPS | {"nfs_server"}}},
-            "n3: all files are on it alone; without it they are away (docs/storage.md)",
+            "n3: it is the only NFS server, so files are unavailable while it is down (docs/storage.md)",
         ),
         ({"n3": {"problems": ("haproxy.service is failed",)}}, "n3: haproxy.service is failed"),
     ],
@@ -170,7 +170,7 @@ def test_of_two_valkeys_one_takes_writes_alone() -> None:
     ]
     assert not [line for line in decide(nodes, 0.0).because if "Valkey" in line]
     cut = [replace(nodes[0], valkey_link=False), nodes[1]]
-    assert "without n2: Valkey: 0 of 2 members in touch, 1 needed" in decide(cut, 0.0).because
+    assert "without n2: Valkey: 0 of 2 members connected, 1 needed" in decide(cut, 0.0).because
 
 
 def test_nobody_answers() -> None:
@@ -198,5 +198,5 @@ def test_backups_warn_and_stop_no_failover() -> None:
         "backup: there is no backup of the flows",
         "backup: gap",
     )
-    assert any("nobody has looked" in w for w in decide(nodes, 33 * hour).warnings)
+    assert any("have not been checked" in w for w in decide(nodes, 33 * hour).warnings)
     assert decide(HEALTHY, 0.0).warnings == ()

@@ -147,7 +147,7 @@ def test_a_failed_unit_is_a_problem() -> None:
         (
             {"active": "activating", "sub": "auto-restart"},
             False,
-            ("keepalived.service has ended and is about to be started again",),
+            ("keepalived.service has exited and is being restarted",),
         ),
         ({"active": "activating", "sub": "start"}, False, ()),
         ({"active": "active", "sub": "running"}, True, ()),
@@ -171,7 +171,7 @@ def test_a_store_that_does_not_say_whether_it_can_spare_the_node_has_not_said_no
     silent = status({**REPORT, "minio_spare": {"error": "timed out"}})
     assert (silent.store, silent.store_spare) == (True, None)
     assert silent.problems == (
-        "the object store does not say whether it can do without this node: timed out",
+        "could not check whether the object store can lose this node: timed out",
     )
 
 

@@ -21,12 +21,14 @@ health_agent_sources: ["{{ __project }}/scripts/langflow_ha/node",
                        "{{ __project }}/scripts/langflow_ha/flows",
                        "{{ __project }}/scripts/langflow_ha/status/decide.py",
                        "{{ __project }}/scripts/langflow_ha/status/model.py",
+                       "{{ __project }}/scripts/langflow_ha/status/repairs.py",
                        "{{ __project }}/scripts/langflow_ha/status/report.py",
                        "{{ __project }}/scripts/langflow_ha/status/words.py"]
 health_agent_node_name: "{{ inventory_hostname }}"
 health_agent_address: "{{ __address }}"
 health_agent_members: "{{ __members.cluster }}"
 health_agent_vip_addresses: "{{ __vip_addresses if __is.balancer else [] }}"
+health_agent_vip_interface: "{{ keepalived_interface if __is.balancer else '' }}"
 health_agent_haproxy_live_url: "{{ 'http://127.0.0.1:8404/live' if __is.balancer else '' }}"
 health_agent_haproxy_usable_url: "{{ 'http://127.0.0.1:8404/usable' if __is.balancer else '' }}"
 health_agent_haproxy_whole_url: "{{ 'http://127.0.0.1:8404/whole' if __is.balancer else '' }}"

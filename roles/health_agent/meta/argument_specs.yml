@@ -39,6 +39,10 @@ argument_specs:
         type: list
         elements: str
         default: []
+      health_agent_vip_interface:
+        description: The interface that Keepalived tracks for the VIP. While it is down, the node is unfit. Empty = that of the cluster address.
+        type: str
+        default: ""
       health_agent_tie_breakers:
         description: Addresses outside the cluster, used only by clusters of two members.
         type: list

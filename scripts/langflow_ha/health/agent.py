@@ -59,7 +59,8 @@ class Agent:
         news = self._board.collect(self._config.limits.tick)
         before, now = self._last, self._clock()
         state = before.state if before else State()
-        new = decide(self._config, state, news, look_around(), now)
+        around = look_around()
+        new = decide(self._config, state, news, around, now)
         self._last = new
         self._seq += 1
         self._weight = self._effective_weight(new, now)
@@ -85,6 +86,7 @@ class Agent:
             restarts=self._restarts,
             recycles=self._recycles,
             journal_dropped=self._journal.dropped,
+            around=around,
         )
 
     def fail_closed(self) -> None:
@@ -94,7 +96,7 @@ class Agent:
     def stop_cleanly(self) -> None:
         """Save the weight for the next agent. The unit's ExecStopPost determines whether one follows."""
         self._handover.leave(self._weight, self._clock())
-        self._journal.record(Event(INFO, "agent_stopped", f"weight {self._weight} left behind"))
+        self._journal.record(Event(INFO, "agent_stopped", f"saved weight {self._weight}"))
         self._journal.flush()
 
     def _effective_weight(self, new: Decision, now: float) -> int:

@@ -27,7 +27,7 @@ def memory_held(unit: str, proc: Path = Path("/proc/self")) -> int:
     try:
         lines = (group / "memory.stat").read_text(encoding="ascii").splitlines()
     except FileNotFoundError:
-        raise FileNotFoundError(f"{unit} does not run, or its memory is not counted") from None
+        raise FileNotFoundError(f"{unit} is not running, or has no memory accounting") from None
     stat = dict(line.split(" ", 1) for line in lines)
     held = sum(int(stat.get(key, "0")) for key in _KEYS[kind])
     if kind == "cgroup2":
@@ -94,7 +94,9 @@ def _memory_cgroup(unit: str, proc: Path) -> tuple[str, Path]:
     kind = "cgroup" if controllers else "cgroup2"
     above, in_slice, _ = own.partition(_SLICE)
     if not in_slice:
-        raise FileNotFoundError(f"the agent is in {own}, in no unit of {_SLICE.strip('/')}")
+        raise FileNotFoundError(
+            f"the agent is in {own}, which is not a unit of {_SLICE.strip('/')}"
+        )
     for line in (proc / "mountinfo").read_text(encoding="utf-8").splitlines():
         mount, _, source = line.partition(" - ")
         root, point = mount.split(" ")[3:5]
@@ -102,7 +104,7 @@ def _memory_cgroup(unit: str, proc: Path) -> tuple[str, Path]:
         if filesystem == kind and (kind == "cgroup2" or "memory" in options.split(",")):
             below = above.removeprefix(root.rstrip("/"))
             return kind, Path(f"{point}{below}{_SLICE}{unit}")
-    raise FileNotFoundError(f"no {kind} with memory is mounted")
+    raise FileNotFoundError(f"no {kind} with the memory controller is mounted")
 
 
 def _own_cgroup(text: str) -> tuple[str, str]:
@@ -112,7 +114,7 @@ def _own_cgroup(text: str) -> tuple[str, str]:
     unified = [(names, path) for names, path in lines if not names]
     found = [*counted, *unified]
     if not found:
-        raise FileNotFoundError("no cgroup of the agent counts memory")
+        raise FileNotFoundError("the agent's cgroup has no memory controller")
     return found[0]
 
 
@@ -130,5 +132,5 @@ def _queued_here(url: str, timeout: float) -> int:
     reply = http_get(url, timeout, want_body=True)
     queued = json.loads(reply.body).get("queued_here")
     if not isinstance(queued, int):
-        raise ValueError(f"{url} does not tell how many runs are queued here")
+        raise ValueError(f"{url} does not report the runs queued on this node")
     return queued

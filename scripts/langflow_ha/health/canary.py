@@ -19,7 +19,7 @@ def weight(file: str | Path) -> int | None:
     An unreadable file still marks a canary, which then gets the lowest weight.
     """
     try:
-        return min(max(int(read_small(file)), LEAST), MOST)
+        return min(max(int(read_small(file).rstrip("\0")), LEAST), MOST)
     except FileNotFoundError:
         return None
     except (OSError, ValueError):

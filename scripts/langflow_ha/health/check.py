@@ -61,7 +61,7 @@ def _peers(config: Config, seen: list[Observation]) -> Result:
     reached = 1 + sum(o.ok or o.refused for o in seen)
     enough = reached > len(config.members) / 2
     missing = [f"{o.check.removeprefix(PEER)}: {o.detail}" for o in seen if not o.ok]
-    detail = "; ".join([f"{reached} of {len(config.members)} in reach", *missing])
+    detail = "; ".join([f"{reached} of {len(config.members)} reachable", *missing])
     return Result("peers", OK if enough else FAILED, detail)
 
 
@@ -70,5 +70,5 @@ def _vip(config: Config, seen: list[Observation], around: Surroundings) -> Resul
         return Result("vip", ABSENT, "not on this node")
     owners = [config.node] if around.vip_held else []
     owners += [o.peer.name for o in seen if o.peer and o.peer.vip_held_for is not None]
-    text = f"owned by {', '.join(owners) or 'nobody in reach'}"
+    text = f"owned by {', '.join(owners) or 'no reachable node'}"
     return Result("vip", OK if len(owners) == 1 else FAILED, text)

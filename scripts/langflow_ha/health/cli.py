@@ -39,7 +39,8 @@ def main(argv: Sequence[str] | None = None) -> int:
         case "check":
             return _check(settings, arguments.name, as_json=arguments.json)
         case "report":
-            print(json.dumps(report.collect(settings), indent=None if arguments.json else 2))
+            found = report.with_rejected_logins(settings, report.collect(settings))
+            print(json.dumps(found, indent=None if arguments.json else 2))
             return OK
         case "reporter":
             # Reload the configuration for each report: another role writes it and does not restart this service.

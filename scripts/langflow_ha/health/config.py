@@ -209,6 +209,8 @@ class Config:
     agent_check_port: int
     members: tuple[Member, ...]
     vip_addresses: tuple[str, ...]
+    vip_interface: str
+    """The interface that Keepalived tracks for the VIP; "" or no key = that of the cluster address."""
     tie_breakers: tuple[TieBreaker, ...]
     haproxy: Haproxy | None
     langflow: Langflow | None
@@ -233,7 +235,8 @@ def load(path: Path) -> Config:
 
 def parse(raw: object) -> Config:
     """Build a `Config` from decoded JSON, or raise `ConfigError`."""
-    config: Config = build(Config, raw)
+    # Optional, because a deployment installs this code before the file that has the key.
+    config: Config = build(Config, {"vip_interface": "", **raw} if isinstance(raw, dict) else raw)
     _check_members(config)
     _check_addresses(config)
     _check_urls(config)
@@ -252,8 +255,8 @@ def _check_members(config: Config) -> None:
         raise ConfigError(
             "tie_breakers",
             [],
-            "two members cannot tell a dead peer from a cut cable: "
-            "name an address outside the cluster (the gateway, say), or add a witness",
+            "two members cannot tell a dead peer from a network partition: "
+            "name an address outside the cluster (such as the gateway), or add a witness",
         )
     if config.haproxy and not config.vip_addresses:
         raise ConfigError("vip_addresses", [], "a balancer must know its virtual addresses")
@@ -261,7 +264,9 @@ def _check_members(config: Config) -> None:
     own = {"haproxy", "usable", "whole", "langflow", "share", "memory", "work", "restarts"}
     reserved = {*own, "activity"} & set(backends)
     if reserved or len(set(backends)) != len(backends):
-        raise ConfigError("backends", backends, "names must be unique and no check of the agent's")
+        raise ConfigError(
+            "backends", backends, "names must be unique and must differ from the built-in checks"
+        )
 
 
 def _check_addresses(config: Config) -> None:

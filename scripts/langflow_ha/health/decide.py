@@ -87,10 +87,10 @@ def decide(
     state = replace(state, decided_at=now, held_since=_held_since(before, around, now))
     state = _settle_owners(config, state, now)
     state = _settle_blindness(config, state, now)
-    standing, reasons = _standing(config, state, now)
+    standing, reasons = _standing(config, state, around, now)
     state = _settle_handover(config, state, standing, now)
     if state.handing_over and standing is not Standing.ISOLATED:
-        standing, reasons = Standing.YIELDING, (*reasons, "a peer is fit, and gets the VIP")
+        standing, reasons = Standing.YIELDING, (*reasons, "releasing the VIP to a healthy peer")
     isolated = standing is Standing.ISOLATED
     state, kill_keepalived = _settle_defiance(config, state, standing, now)
     healing, restart = heal(
@@ -207,20 +207,24 @@ def _weight(standing: Standing, vip_held: bool) -> int:
             return WEIGHT_UNFIT
 
 
-def _standing(config: Config, state: State, now: float) -> tuple[Standing, tuple[str, ...]]:
+def _standing(
+    config: Config, state: State, around: Surroundings, now: float
+) -> tuple[Standing, tuple[str, ...]]:
     """Decide whether this node may own the VIP. The first matching rule wins."""
     isolated = _isolated(config, state)
     if isolated:
-        return Standing.ISOLATED, ("no majority of the members in reach",)
-    unknown = tuple(f"{c}: not seen yet" for c in _needed(config) if up(state, c) is None)
+        return Standing.ISOLATED, ("cannot reach a majority of the members",)
+    unknown = tuple(f"{c}: not checked yet" for c in _needed(config) if up(state, c) is None)
     if isolated is None or unknown:
         return Standing.UNKNOWN, unknown
     if state.yielding:
-        return Standing.YIELDING, ("another node holds the VIP too, and this one yields",)
+        return Standing.YIELDING, ("another node also holds the VIP, so this node releases it",)
+    if not around.vip_link:
+        return Standing.UNFIT, (f"{config.vip_interface} is down, so Keepalived is in FAULT",)
     if config.haproxy and not up(state, HAPROXY):
         return Standing.UNFIT, (f"haproxy: {state.checks[HAPROXY].detail}",)
     if state.blind_since is not None and now - state.blind_since >= config.limits.blind_grace:
-        return Standing.UNFIT, ("haproxy reaches no LangFlow, a peer's does",)
+        return Standing.UNFIT, ("HAProxy reaches no LangFlow, but a peer's HAProxy does",)
     return Standing.FIT, ()
 
 
@@ -275,11 +279,11 @@ def _settle_handover(config: Config, state: State, standing: Standing, now: floa
 
 
 def _heir(config: Config, state: State, now: float) -> bool:
-    """Return whether a fit peer with a balancer can take over. Its latest probe must be recent and successful."""
+    """Return whether a fit peer with HAProxy and Keepalived can take over. Its latest probe must be recent and successful."""
     for name, view in fresh_views(config, state).items():
         check = state.checks[PEER + name]
         recent = check.failures == 0 and now - check.at <= config.limits.peer_view_age
-        if recent and view.fit and view.checks.get(HAPROXY, False):
+        if recent and view.fit and view.keepalived and view.checks.get(HAPROXY, False):
             return True
     return False
 
@@ -375,7 +379,7 @@ def _agent_word(config: Config, state: State, around: Surroundings) -> str:
     if around.maintenance:
         return "up 0%"
     if state.recycling.stage in OUT:
-        return "down #restarts gently, for it holds too much memory"
+        return "down #graceful restart because of high memory use"
     if up(state, LANGFLOW) is None:
         return state.agent_word
     carriers = _carriers(config, state)
@@ -385,7 +389,7 @@ def _agent_word(config: Config, state: State, around: Surroundings) -> str:
         return f"down #{' and '.join(worse)} failing only here"
     # Do not defer to a peer that is also in a crash loop: both nodes would go down and then flap.
     if in_crash_loop(config.healing, state.healing) and any(view.steady for view in carriers):
-        return "down #ended again after every start"
+        return "down #crash loop"
     return f"up {100 if around.canary_weight is None else around.canary_weight}%"
 
 

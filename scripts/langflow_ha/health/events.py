@@ -62,9 +62,11 @@ def _of_the_vip(old: Decision | None, new: Decision) -> Iterator[Event]:
         )
         yield Event(level, "verdict", detail)
     if new.state.yielding and not (old and old.state.yielding):
-        yield Event(PAGE, "two_vip_owners", "this node yields; look at VRRP between the nodes")
+        yield Event(
+            PAGE, "two_vip_owners", "this node releases the VIP; check VRRP between the nodes"
+        )
     if new.verdict.kill_keepalived:
-        yield Event(WARNING, "keepalived_kill_requested", "it keeps the VIP in spite of a fault")
+        yield Event(WARNING, "keepalived_kill_requested", "Keepalived kept the VIP despite a fault")
 
 
 def _of_langflow(config: Config, old: Decision | None, new: Decision) -> Iterator[Event]:
@@ -79,38 +81,38 @@ def _of_langflow(config: Config, old: Decision | None, new: Decision) -> Iterato
         yield Event(WARNING, "langflow_busy", detail)
     if new.verdict.restart_langflow:
         tries = len(new.state.healing.attempts)
-        yield Event(WARNING, "langflow_restart_requested", f"hung; try {tries}")
+        yield Event(WARNING, "langflow_restart_requested", f"LangFlow hangs; attempt {tries}")
     crashes = new.state.healing.crashes
     if crashes > max(0, old.state.healing.crashes if old else 0):
         level = PAGE if in_crash_loop(config.healing, new.state.healing) else WARNING
-        yield Event(level, "langflow_crashed", f"systemd starts it again; crash {crashes}")
+        yield Event(level, "langflow_crashed", f"systemd restarts it; crash {crashes}")
     if new.state.healing.exhausted and not (old and old.state.healing.exhausted):
-        yield Event(PAGE, "langflow_healing_exhausted", "restarts did not help; no more tries")
+        yield Event(PAGE, "langflow_healing_exhausted", "restarts did not help; giving up")
 
 
 def _of_recycling(config: Config, old: Decision | None, new: Decision) -> Iterator[Event]:
     before = old.state.recycling if old else Recycling()
     after, rules = new.state.recycling, config.recycling
-    held = f"it holds {(after.memory or 0) >> 20} MiB, its bound is {rules.memory_bytes >> 20} MiB"
+    held = f"LangFlow uses {(after.memory or 0) >> 20} MiB; the threshold is {rules.memory_bytes >> 20} MiB"
     if after.exhausted and not before.exhausted:
-        detail = f"{held}, and {len(after.attempts)} gentle restarts did not last"
+        detail = f"{held}; {len(after.attempts)} graceful restarts did not help"
         yield Event(PAGE, "langflow_recycling_exhausted", detail)
     elif _waits(after) and not _waits(before):
         yield Event(WARNING, "recycle_waits", f"{held}; {'; '.join(after.hindrances)}")
     match before.stage, after.stage:
         case Stage.CLAIM, Stage.DRAIN:
-            yield Event(INFO, "recycle_begun", f"{held}; it takes no new requests")
+            yield Event(INFO, "recycle_begun", f"{held}; draining it")
         case Stage.DRAIN, Stage.RESTART:
-            left = "nobody knows how much" if after.in_flight is None else after.in_flight
+            left = "unknown" if after.in_flight is None else after.in_flight
             yield Event(INFO, "recycle_restart_requested", f"work still in flight: {left}")
         case Stage.DRAIN, Stage.IDLE:
-            why = "; ".join(after.hindrances) or "it does not exceed its bound any more"
-            yield Event(WARNING, "recycle_given_up", f"{why}; it takes requests again")
+            why = "; ".join(after.hindrances) or "memory use is below the threshold again"
+            yield Event(WARNING, "recycle_given_up", f"{why}; LangFlow gets traffic again")
         case Stage.RESTART, Stage.IDLE if after.failed:
-            detail = f"LangFlow is not back {rules.restart:g} s after its restart was asked for"
+            detail = f"LangFlow is not ready {rules.restart:g} s after the restart request"
             yield Event(PAGE, "recycle_failed", detail)
         case Stage.RESTART, Stage.IDLE:
-            yield Event(INFO, "recycle_done", "LangFlow is back, and takes requests")
+            yield Event(INFO, "recycle_done", "LangFlow has restarted and gets traffic")
 
 
 def _waits(recycling: Recycling) -> bool:

@@ -44,6 +44,10 @@ _OVERDUE_SLACK = 0.25
 """Extra seconds allowed for CPU contention before the board reports a probe as timed out."""
 _NAP = 1.0
 """A longer gap in seconds between reads of the board means that the process was suspended, so no probe is overdue."""
+_KEEPALIVED = "/run/systemd/units/invocation:keepalived.service"
+"""A dangling link that systemd keeps while the unit is running."""
+_STORE_HEALING = "/var/lib/langflow-ha-store/healing"
+"""Exists on a MinIO member while healing is due or running (role minio)."""
 
 
 class HttpError(ConnectionError):
@@ -148,7 +152,15 @@ def look_around(config: Config, proc: Path = Path("/proc/self/net")) -> Surround
         maintenance=os.access(config.paths.maintenance_file, os.F_OK),
         canary_weight=canary.weight(config.paths.canary_file),
         starved=pressure.starved(),
+        vip_link=not config.vip_interface or probes.link_up(config.vip_interface),
+        keepalived=os.path.lexists(_KEEPALIVED),
+        store_healing=bool(config.report.minio_url) and store_healing(),
     )
+
+
+def store_healing() -> bool:
+    """Return whether healing of the local MinIO is due or running."""
+    return os.access(_STORE_HEALING, os.F_OK)
 
 
 class Board:
@@ -351,6 +363,7 @@ def parse_peer(body: bytes) -> PeerView:
             loop_age=float(raw["loop_age"]),
             stage=raw.get("recycling"),
             carries=raw.get("carries", True) is True,
+            keepalived=raw.get("keepalived", True) is True,
             steady=raw.get("steady", True) is True,
             owners=tuple(
                 Owner(str(owner["name"]), owner["fit"] is True, float(owner["held_for"]))
@@ -358,7 +371,7 @@ def parse_peer(body: bytes) -> PeerView:
             ),
         )
     except (KeyError, TypeError, AttributeError) as error:
-        raise ValueError(f"not a peer's answer: {error!r}") from None
+        raise ValueError(f"invalid response from the peer: {error!r}") from None
 
 
 def _bracketed(address: str) -> str:

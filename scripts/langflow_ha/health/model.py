@@ -78,6 +78,8 @@ class PeerView:
     """Whether the peer's LangFlow is not in a crash loop; True from older agents that lack this field."""
     owners: tuple[Owner, ...] = ()
     """Other VIP owners that reported directly to this peer; empty from older agents that lack this field."""
+    keepalived: bool = True
+    """Whether the peer's Keepalived is running; True from older agents that lack this field."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,6 +113,12 @@ class Surroundings:
     """Percentage of a full traffic share for the local LangFlow; None = a full share."""
     starved: bool = False
     """Whether the machine is currently short of CPU."""
+    vip_link: bool = True
+    """Whether the VIP's interface is up. Otherwise Keepalived is in FAULT."""
+    keepalived: bool = True
+    """Whether Keepalived is running."""
+    store_healing: bool = False
+    """Whether healing of the local MinIO is due or running."""
 
 
 @dataclass(frozen=True, slots=True)

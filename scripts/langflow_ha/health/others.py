@@ -24,13 +24,13 @@ def hindrances(
 ) -> Iterator[str]:
     """Yield each blocker. Without blockers, all other nodes are healthy and serving."""
     if around.maintenance:
-        yield "somebody works on this node"
+        yield "this node is in maintenance"
     if isolated:
-        yield "this node is cut off"
+        yield "this node cannot reach a majority"
     if not own_backends_work(config, state):
-        yield "what LangFlow depends on fails here, so it could not start"
+        yield "a dependency is down on this node, so LangFlow could not start"
     views = fresh_views(config, state)
-    yield from (f"{peer.name} is not seen" for peer in config.peers if peer.name not in views)
+    yield from (f"{peer.name} is unreachable" for peer in config.peers if peer.name not in views)
     for view in views.values():
         yield from _of(view)
     if not any(view.checks.get(LANGFLOW) for view in views.values()):
@@ -42,11 +42,11 @@ def hindrances(
 
 def _of(view: PeerView) -> Iterator[str]:
     if view.checks.get(LANGFLOW) is False:
-        yield f"the LangFlow of {view.name} is not ready"
+        yield f"LangFlow on {view.name} is not ready"
     if view.stage is None:
-        yield f"the agent of {view.name} is older, and tells nothing of restarts"
+        yield f"the agent of {view.name} is too old to report restarts"
     elif view.stage in OUT:
-        yield f"{view.name} restarts its LangFlow"
+        yield f"{view.name} is restarting its LangFlow"
 
 
 def _of_claims(config: Config, views: dict[str, PeerView]) -> Iterator[str]:
@@ -65,7 +65,9 @@ def _of_balancers(config: Config, state: State, views: dict[str, PeerView]) -> I
     if config.haproxy:
         told[config.node] = up(state, WHOLE)
     yield from (
-        f"{name} sees a LangFlow out of traffic" for name, whole in told.items() if not whole
+        f"{name} reports a LangFlow that gets no traffic"
+        for name, whole in told.items()
+        if not whole
     )
     if not told:
-        yield "no balancer is seen"
+        yield "no balancer is reachable"

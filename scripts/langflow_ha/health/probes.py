@@ -18,6 +18,7 @@ from urllib.parse import urlsplit
 from langflow_ha.node.files import read_small
 
 _LONGEST_ANSWER = 64 * 1024
+_INTERFACES = "/sys/class/net"
 _parsed = cache(ipaddress.ip_address)
 
 
@@ -80,7 +81,7 @@ def tcp_stays_open(address: str, port: int, timeout: float, linger: float = 0.1)
         connection.settimeout(min(linger, timeout))
         with suppress(TimeoutError):
             if not connection.recv(1):
-                raise ConnectionResetError("closed at once")
+                raise ConnectionResetError("the connection was closed immediately")
 
 
 def resp_ping(address: str, port: int, timeout: float) -> None:
@@ -115,6 +116,15 @@ def address_present(addresses: tuple[str, ...], proc: Path = Path("/proc/self/ne
         elif _has_ipv6(f"{proc}/if_inet6", address.packed.hex()):
             return True
     return False
+
+
+def link_up(interface: str) -> bool:
+    """Return whether the interface exists and is up and running, which is Keepalived's test for a tracked interface."""
+    try:
+        # "unknown" is the state of a running interface whose driver reports no carrier, such as a tunnel.
+        return read_small(f"{_INTERFACES}/{interface}/operstate").strip() in ("up", "unknown")
+    except OSError:
+        return False
 
 
 def _has_ipv6(table: str, wanted: str) -> bool:

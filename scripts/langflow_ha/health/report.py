@@ -8,6 +8,7 @@ from __future__ import annotations
 import http.client
 import json
 import os
+import re
 import socket
 import ssl
 import subprocess
@@ -18,9 +19,10 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
-from langflow_ha.health import probes
+from langflow_ha.health import gather, probes
 from langflow_ha.health.config import Config, Report
 from langflow_ha.node import drills
+from langflow_ha.node.files import read_state
 
 _TIMEOUT = 3.0
 _SPARE_TIMEOUT = 2.0
@@ -28,6 +30,11 @@ _SPARE_TIMEOUT = 2.0
 _MOST_EVENTS = 25
 _JOURNAL_TAIL = 16384
 """Bytes read from the end of each journal, about a hundred events."""
+_RELEASE = Path("/opt/langflow/current")
+"""A link to the active release, VERSION-HASH (role langflow)."""
+_VALKEY_UNITS = ("valkey-server.service", "redis-server.service")
+_REJECTED = re.compile("password authentication failed|WRONGPASS|invalid username-password pair")
+"""How PostgreSQL, Valkey and Valkey's Python client report a wrong password."""
 Section = Callable[[], Any]
 
 
@@ -37,6 +44,25 @@ def collect(config: Config) -> dict[str, Any]:
     with ThreadPoolExecutor(max_workers=len(sections)) as pool:
         running = {name: pool.submit(_guarded, ask) for name, ask in sections.items()}
         return {"node": config.node, **{name: job.result() for name, job in running.items()}}
+
+
+def with_rejected_logins(config: Config, report: dict[str, Any]) -> dict[str, Any]:
+    """Add the failing components that have logged a rejected password.
+
+    This is separate from `collect`, because the sandbox of the status page's reporter is not made for journalctl.
+    """
+    failing: dict[str, tuple[str, ...]] = {}
+    if config.langflow and not report["langflow"].get("ready"):
+        failing["langflow"] = (config.langflow.unit,)
+    if report.get("valkey", {}).get("master_link_status") == "down":
+        failing["valkey"] = _VALKEY_UNITS
+    found = _guarded(lambda: {"of": [name for name, units in failing.items() if _rejected(units)]})
+    return {**report, "rejected_logins": found}
+
+
+def _rejected(units: tuple[str, ...]) -> bool:
+    recent = ("--quiet", "--output=cat", "--since=-15min", "--lines=100")
+    return bool(_REJECTED.search(_run("journalctl", *recent, *(f"--unit={u}" for u in units))))
 
 
 def _guarded(ask: Section) -> Any:
@@ -59,6 +85,7 @@ def _sections(config: Config) -> Iterator[tuple[str, Section]]:
     if config.langflow:
         ready_url = config.langflow.ready_url
         yield "langflow", lambda: _langflow(ready_url, report.langflow_version_url)
+        yield "langflow_release", lambda: {"version": _RELEASE.readlink().name.rpartition("-")[0]}
     if report.patroni_url:
         yield "patroni", lambda: _https_json(report, f"{report.patroni_url}/cluster")
         # Without etcd, Patroni cannot report the cluster. It still reports its own member, which may be the serving primary.
@@ -69,6 +96,7 @@ def _sections(config: Config) -> Iterator[tuple[str, Section]]:
         minio = report.minio_url.rstrip("/") + "/minio/health"
         yield "minio", lambda: {"live": _https(report, f"{minio}/live")[0] == 200}
         yield "minio_spare", lambda: _minio_spare(report, minio)
+        yield "minio_healing", lambda: {"pending": gather.store_healing()}
     if report.valkey_address:
         yield "valkey", lambda: _valkey(report)
     if report.haproxy_socket:
@@ -86,9 +114,9 @@ def _run(*command: str) -> str:
     # OpenSSL would first load all system CA certificates, which is three quarters of its run time here.
     environment = {**os.environ, "SSL_CERT_FILE": os.devnull}
     done = subprocess.run(
-        command, capture_output=True, text=True, timeout=_TIMEOUT, check=False, env=environment
+        command, capture_output=True, timeout=_TIMEOUT, check=False, env=environment
     )
-    return done.stdout
+    return done.stdout.decode("utf-8", "replace")
 
 
 def _units(units: tuple[str, ...]) -> dict[str, dict[str, str]]:
@@ -171,10 +199,12 @@ def _minio_spare(report: Report, base: str) -> dict[str, bool]:
 
 
 def _valkey(report: Report) -> dict[str, str]:
-    """`INFO replication`, with the password from a file that only root can read."""
-    password = Path(report.valkey_password_file).read_text(encoding="utf-8").strip()
+    """Return the replication and memory state from `INFO`, with the password from a file that only root can read."""
+    password = Path(report.valkey_password_file).read_text(encoding="utf-8").rstrip("\0\n")
     with socket.create_connection((report.valkey_address, report.valkey_port), _TIMEOUT) as link:
-        link.sendall(_resp("AUTH", password) + _resp("INFO", "replication") + _resp("QUIT"))
+        link.sendall(
+            _resp("AUTH", password) + _resp("INFO", "replication", "memory") + _resp("QUIT")
+        )
         answer = b""
         while piece := link.recv(65536):
             answer += piece
@@ -182,13 +212,14 @@ def _valkey(report: Report) -> dict[str, str]:
     if "role:" not in text:
         raise ConnectionError(text.splitlines()[0] if text else "no answer")
     lines = (line.split(":", 1) for line in text.splitlines() if ":" in line)
-    wanted = ("role", "master_host", "master_link_status", "connected_slaves")
-    return {key: value for key, value in lines if key in wanted}
+    replication = ("role", "master_host", "master_link_status", "connected_slaves")
+    memory = ("used_memory", "mem_not_counted_for_evict", "maxmemory", "maxmemory_policy")
+    return {key: value for key, value in lines if key in replication + memory}
 
 
 def _backup(file: Path) -> dict[str, Any]:
     """Return the result of the last check by `langflow-ha-backup`, without the list of all backups."""
-    told = json.loads(file.read_text(encoding="utf-8"))
+    told = json.loads(read_state(file))
     return {key: told[key] for key in ("at", "states", "problems")}
 
 

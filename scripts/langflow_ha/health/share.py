@@ -129,10 +129,10 @@ def write_through(path: str) -> None:
 def explain(error: OSError) -> str:
     """Explain what a file system error means for the share."""
     meaning = {
-        errno.ENOENT: "it is not mounted, or its directory health is gone",
-        errno.ESTALE: "the server does not know it any more; mount it again",
-        errno.EROFS: "the server takes no writes",
-        errno.EACCES: "its directory health is not open to all users",
+        errno.ENOENT: "it is not mounted, or its `health` directory is missing",
+        errno.ESTALE: "the mount is stale; mount it again",
+        errno.EROFS: "the share is read-only",
+        errno.EACCES: "its `health` directory is not writable by all users",
         errno.ENOSPC: "it is full",
     }.get(error.errno or 0)
     return f"{error.strerror}: {meaning}" if meaning else str(error.strerror or error)

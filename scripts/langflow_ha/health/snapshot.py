@@ -10,7 +10,7 @@ from langflow_ha.health.config import Config
 from langflow_ha.health.decide import Decision
 from langflow_ha.health.healing import in_crash_loop
 from langflow_ha.health.knowledge import PEER, TIE_BREAKER, owners_in_reach
-from langflow_ha.health.model import OUT, Standing
+from langflow_ha.health.model import OUT, Standing, Surroundings
 from langflow_ha.node.pages import as_json
 from langflow_ha.node.prometheus import counter, family, gauge, page
 
@@ -28,6 +28,7 @@ class Snapshot:
     restarts: int
     recycles: int
     journal_dropped: int
+    around: Surroundings
 
     @cached_property
     def timeless(self) -> bytes:
@@ -49,6 +50,7 @@ class Snapshot:
                 "seq": self.seq,
                 "recycling": state.recycling.stage,
                 "carries": not verdict.agent_word.startswith(("down", "up 0%")),
+                "keepalived": self.around.keepalived,
                 "steady": not in_crash_loop(self.config.healing, state.healing),
             }
         )
@@ -103,32 +105,37 @@ def _metrics(snap: Snapshot, now: float) -> Iterator[str]:
     own = {n: c for n, c in state.checks.items() if not n.startswith(PEER)}
     peers = {n.removeprefix(PEER): c for n, c in state.checks.items() if n.startswith(PEER)}
     yield from gauge("vip_held", "1 while this node holds the VIP.", state.held_since is not None)
-    yield from gauge("vip_weight", "What the agent adds to the VRRP priority.", snap.weight)
+    yield from gauge("vip_weight", "Weight added to the VRRP priority.", snap.weight)
     yield from gauge("fit", "1 while this node may hold the VIP.", verdict.fit)
     isolated = verdict.standing is Standing.ISOLATED
-    yield from gauge("isolated", "1 while no majority is in reach.", isolated)
+    yield from gauge("isolated", "1 while this node cannot reach a majority.", isolated)
     yield from gauge("yielding", "1 while this node yields to a second owner.", state.yielding)
     up = {name: bool(check.up) for name, check in own.items()}
     yield from family("check_ok", "gauge", "1 while the check is up.", "check", up)
     failures = {name: check.failures for name, check in own.items()}
     yield from family(
-        "check_consecutive_failures", "gauge", "Failures in a row.", "check", failures
+        "check_consecutive_failures", "gauge", "Consecutive failures.", "check", failures
     )
     reach = {name: bool(check.up) for name, check in peers.items()}
     yield from family("peer_reachable", "gauge", "1 while the peer answers.", "peer", reach)
     mutual = {name: snap.config.node in view.sees for name, view in state.peers.items()}
-    yield from family("peer_sees_me", "gauge", "1 while the peer reaches us.", "peer", mutual)
+    yield from family(
+        "peer_sees_me", "gauge", "1 while the peer reaches this node.", "peer", mutual
+    )
     exhausted = state.healing.exhausted
     share = 100 if verdict.canary_weight is None else verdict.canary_weight
-    yield from gauge("traffic_percent", "Percent of a full share; 100 but for a canary.", share)
+    yield from gauge("traffic_percent", "Traffic share in percent; below 100 on a canary.", share)
     yield from gauge("healing_exhausted", "1 when restarts of LangFlow did not help.", exhausted)
     loop = in_crash_loop(snap.config.healing, state.healing)
-    yield from gauge("crash_loop", "1 while LangFlow ends again after every start.", loop)
-    yield from counter("langflow_restarts_total", "Restarts asked for.", snap.restarts)
+    yield from gauge("crash_loop", "1 while LangFlow is in a crash loop.", loop)
+    yield from counter("langflow_restarts_total", "Restarts of a hung LangFlow.", snap.restarts)
     if snap.config.langflow:
         yield from _of_recycling(snap)
+    if snap.config.report.minio_url:
+        text = "1 while healing of this MinIO member is due or running."
+        yield from gauge("store_healing", text, snap.around.store_healing)
     yield from counter("transitions_total", "Events recorded.", snap.transitions)
-    yield from counter("journal_dropped_total", "Events lost.", snap.journal_dropped)
+    yield from counter("journal_dropped_total", "Events dropped.", snap.journal_dropped)
     age = round(now - (state.decided_at or 0.0), 3)
     yield from gauge("loop_age_seconds", "Age of the last decision.", age)
 
@@ -136,10 +143,12 @@ def _metrics(snap: Snapshot, now: float) -> Iterator[str]:
 def _of_recycling(snap: Snapshot) -> Iterator[str]:
     now_at, bound = snap.decision.state.recycling, snap.config.recycling.memory_bytes
     if now_at.memory is not None:
-        text = "What LangFlow holds and only its end frees."
+        text = "LangFlow's memory use, without page cache."
         yield from gauge("langflow_memory_bytes", text, now_at.memory)
-    yield from gauge("langflow_memory_bound_bytes", "Above it for long: restarted gently.", bound)
-    yield from gauge("recycling", "1 while LangFlow is out for that.", now_at.stage in OUT)
-    yield from gauge("recycle_wanted", "1 while it needs that.", now_at.wanted)
-    yield from gauge("recycling_exhausted", "1 when it needs that too often.", now_at.exhausted)
-    yield from counter("langflow_recycles_total", "Gentle restarts asked for.", snap.recycles)
+    yield from gauge("langflow_memory_bound_bytes", "Threshold for a graceful restart.", bound)
+    yield from gauge("recycling", "1 during a graceful restart of LangFlow.", now_at.stage in OUT)
+    yield from gauge("recycle_wanted", "1 while a graceful restart is needed.", now_at.wanted)
+    yield from gauge(
+        "recycling_exhausted", "1 when graceful restarts did not help.", now_at.exhausted
+    )
+    yield from counter("langflow_recycles_total", "Graceful restarts requested.", snap.recycles)

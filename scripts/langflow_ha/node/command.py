@@ -26,7 +26,7 @@ def main(
     `load` and `prepare` may raise `ConfigError` or `OSError`. With --check-config, only `load` is called.
     """
     parser = argparse.ArgumentParser(
-        prog=program, description="Exit codes: 0 well, 2 wrong call or configuration."
+        prog=program, description="Exit codes: 0 success, 2 usage or configuration error."
     )
     parser.add_argument("--config", type=Path, default=default)
     parser.add_argument("--check-config", action="store_true", help="validate the file and exit")

@@ -7,12 +7,15 @@ import re
 from pathlib import Path
 from typing import Any
 
+from langflow_ha.node.files import read_state
+
 COLLECTED = "/var/lib/prometheus/node-exporter"
 """The node exporter's textfile collector directory (role node_exporter)."""
 PREFIX = "langflow_ha_drill_"
 
 _SAMPLE = re.compile(
-    rf'^{PREFIX}(\w+?)(?:_seconds|_requests)?{{.*drill="([^"]+)",kind="([^"]*)"}} (\S+)$', re.M
+    rf'^{PREFIX}(\w+?)(?:_seconds|_requests)?{{.*drill="([^"]+)",kind="([^"]*)"}} ([\w.+-]+)\n',
+    re.M,
 )
 
 
@@ -24,7 +27,7 @@ def last_runs(directory: Path) -> list[dict[str, Any]]:
     """
     found: dict[tuple[Path, str], dict[str, Any]] = {}
     for file in sorted(directory.glob(f"{PREFIX}*.prom")):
-        for name, drill, kind, value in _SAMPLE.findall(file.read_text("utf-8")):
+        for name, drill, kind, value in _SAMPLE.findall(read_state(file)):
             row = found.setdefault((file, drill), {"drill": drill, "kind": kind})
             if math.isfinite(number := float(value)):
                 row[name] = number

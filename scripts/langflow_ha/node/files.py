@@ -19,8 +19,13 @@ def read_small(path: str | Path) -> str:
         os.close(handle)
 
 
+def read_state(path: Path) -> str:
+    """Read a text file without the zero bytes that a power loss can leave at its end. Raises `OSError`."""
+    return path.read_bytes().rstrip(b"\0").decode("utf-8", "replace")
+
+
 def write_atomically(path: Path, text: str, mode: int = 0o644) -> None:
-    """Replace a file atomically, so that a reader never sees partial content.
+    """Replace a file atomically, so that a reader never sees partial content, even after a power loss.
 
     The temporary file is private until it is complete. On failure it is removed, and `OSError` is raised.
     """
@@ -29,6 +34,8 @@ def write_atomically(path: Path, text: str, mode: int = 0o644) -> None:
     try:
         with os.fdopen(handle, "w", encoding="utf-8") as stream:
             stream.write(text)
+            stream.flush()
+            os.fsync(handle)
         draft.chmod(mode)
         draft.replace(path)
     finally:

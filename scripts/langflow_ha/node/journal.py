@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import queue
 import sys
 import threading
@@ -65,5 +66,7 @@ class Journal:
     def _append(self, line: str) -> None:
         if self._path.exists() and self._path.stat().st_size + len(line) > self._bound:
             self._path.replace(self._path.with_name(self._path.name + ".1"))
-        with self._path.open("a", encoding="utf-8") as file:
-            file.write(line + "\n")
+        with self._path.open("a+b") as file:
+            # A power loss can leave a partial last line, which would make this one unreadable too.
+            torn = file.tell() > 0 and os.pread(file.fileno(), 1, file.tell() - 1) != b"\n"
+            file.write(b"\n" * torn + line.encode() + b"\n")

@@ -27,9 +27,10 @@ class ConfigError(Exception):
 def read_json(path: Path) -> object:
     """Decode the file. Raises `ConfigError`, or `OSError` when it cannot be read."""
     try:
-        return json.loads(path.read_text(encoding="utf-8"))
+        return json.loads(path.read_bytes().rstrip(b"\0"))
     except ValueError as error:
-        raise ConfigError(str(path), str(error), "write valid JSON") from None
+        fix = "write valid JSON; the playbook that wrote this file restores it"
+        raise ConfigError(str(path), str(error), fix) from None
 
 
 def load(kind: type[Kind], path: Path) -> Kind:

@@ -44,15 +44,15 @@ def judge(
 ) -> Verdict:
     """Return the verdict on a notification, given the `used` spares that are already in the inventory's groups."""
     if not isinstance(message, dict) or not isinstance(message.get("alerts"), list):
-        return Verdict(400, "this is no message of Alertmanager")
+        return Verdict(400, "this is not an Alertmanager notification")
     firing = sorted({name for alert in message["alerts"] if (name := _firing(alert))})
     if not firing:
-        return Verdict(200, "nothing that fires is an overload")
+        return Verdict(200, "no overload alert is firing")
     if last and last.outcome is Outcome.RUNNING:
         return Verdict(200, f"{last.spare} is being added")
     if last and now - last.began < config.cooldown_minutes * 60:
         if last.outcome is Outcome.FAILED:
-            return Verdict(500, f"adding {last.spare} failed; again after the cooldown")
+            return Verdict(500, f"adding {last.spare} failed; retrying after the cooldown")
         return Verdict(200, f"{last.spare} was added less than {config.cooldown_minutes} min ago")
     spare = _next(config, last, used)
     if not spare:

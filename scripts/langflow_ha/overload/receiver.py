@@ -56,7 +56,9 @@ class Hook:
 
     def refuse(self, who: str) -> None:
         """Log a request with a missing or wrong token."""
-        self.journal.record(Event(WARNING, "overload_refused", f"{who} has not the token"))
+        self.journal.record(
+            Event(WARNING, "overload_refused", f"{who} sent a missing or wrong token")
+        )
 
     def _begin(self, spare: str) -> None:
         self._note(Run(self._clock(), spare, Outcome.RUNNING))
@@ -72,7 +74,7 @@ class Hook:
         with self._lock:
             began = self._last.began if self._last else self._clock()
             self._note(Run(began, spare, Outcome.DONE if well else Outcome.FAILED))
-        detail = f"{spare}: {how}; what it said is in {self._log}"
+        detail = f"{spare}: {how}; the output is in {self._log}"
         event = "overload_run_done" if well else "overload_run_failed"
         self.journal.record(Event(INFO if well else PAGE, event, detail))
 
@@ -86,7 +88,7 @@ class Hook:
         write_spares(self._trial_file, groups, (spare,))
         code = _run((*self._config.preflight, "-i", str(self._trial_file)), log)
         if code:
-            return f"the site cannot take it now, preflight's exit code {code}", False
+            return f"preflight failed with exit code {code}", False
         used = read_spares(self._spares_file)
         write_spares(self._spares_file, groups, tuple(dict.fromkeys((*used, spare))))
         code = _run(self._config.command, log)
@@ -112,11 +114,11 @@ def serve(config: Config, hook: Hook) -> ThreadingHTTPServer:
 
         def do_POST(self) -> None:
             if self.path != PATH:
-                return self._answer(404, "not here")
+                return self._answer(404, "not found")
             given = self.headers.get("Authorization", "").removeprefix("Bearer ")
             if not hmac.compare_digest(given.encode(), config.token.encode()):
                 hook.refuse(self.client_address[0])
-                return self._answer(403, "another token")
+                return self._answer(403, "wrong token")
             verdict = hook.take(self._message())
             return self._answer(verdict.status, verdict.why)
 

@@ -5,21 +5,23 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from langflow_ha.node.files import write_atomically
+from langflow_ha.node.files import read_state, write_atomically
 from langflow_ha.overload.decide import Outcome, Run
 
 NOTE = "Written by the overload hook: spares that it added. The operator's own groups may take them over."
 
 
 def read_run(file: Path) -> Run | None:
-    """Return the last run, which counts as failed if the receiver stopped during it."""
+    """Return the last run, which counts as failed if the receiver stopped during it or the file is damaged."""
     if not file.exists():
         return None
-    told = json.loads(file.read_text(encoding="utf-8"))
-    outcome = Outcome(told["outcome"])
-    if outcome is Outcome.RUNNING:
-        outcome = Outcome.FAILED
-    return Run(float(told["began"]), str(told["spare"]), outcome)
+    try:
+        saved = json.loads(read_state(file))
+        done = Outcome(saved["outcome"]) is Outcome.DONE
+        outcome = Outcome.DONE if done else Outcome.FAILED
+        return Run(float(saved["began"]), str(saved["spare"]), outcome)
+    except (ValueError, KeyError, TypeError):
+        return Run(file.stat().st_mtime, "a spare", Outcome.FAILED)
 
 
 def write_run(file: Path, run: Run) -> None:
@@ -32,13 +34,13 @@ def read_spares(file: Path) -> tuple[str, ...]:
     """Return the spares in the inventory file, or raise `OSError` or `ValueError`."""
     if not file.exists():
         return ()
-    text = file.read_text(encoding="utf-8").removeprefix(f"# {NOTE}\n")
+    text = read_state(file).removeprefix(f"# {NOTE}\n")
     try:
         groups = json.loads(text)["all"]["children"]
         return tuple(sorted({host for group in groups.values() for host in group["hosts"]}))
     except (ValueError, KeyError, TypeError, AttributeError):
         raise ValueError(
-            f"{file} was changed by hand: mend it, or move its hosts to your own"
+            f"{file} is damaged or was changed by hand: fix it, or move its hosts to your own inventory and delete it"
         ) from None
 
 

@@ -80,7 +80,7 @@ def parse(raw: object) -> Config:
             raise ConfigError(key, [], "must have at least one entry")
     names = [store.name for store in config.stores]
     if len(set(names)) < len(names) or not all(name and "/" not in name for name in names):
-        raise ConfigError("stores", names, "every name must be unique, and fit for a file")
+        raise ConfigError("stores", names, "every name must be unique and valid as a file name")
     literal_addresses([("listen_addresses", address) for address in config.listen_addresses])
     for store in config.stores:
         parts = urlsplit(store.url)

@@ -10,11 +10,12 @@ from pathlib import Path
 from typing import Protocol
 
 from langflow_ha.node.clock import Clock
-from langflow_ha.node.files import write_atomically
+from langflow_ha.node.files import read_state, write_atomically
 from langflow_ha.ship.config import Limits
 from langflow_ha.ship.entry import Entry
 from langflow_ha.ship.journal import Journal, command
 from langflow_ha.ship.progress import Progress, acknowledged, failed, lived, waits
+from langflow_ha.ship.store import RejectedError
 
 _PATIENCE = 1.0
 """Seconds that a step waits for an entry."""
@@ -101,17 +102,28 @@ class Courier:
             return
         self.shown = replace(self.shown, waits_since=entries[0].at)
         self._life = self._life or self._store.life()
-        self._store.deliver(b"".join(entry.line for entry in entries))
+        delivered = entries if self._deliver(entries) else []
         self._pause = 0.0
         self.shown = replace(
             self.shown,
-            lines=self.shown.lines + len(entries),
-            masked=self.shown.masked + sum(entry.masked for entry in entries),
+            lines=self.shown.lines + len(delivered),
+            masked=self.shown.masked + sum(entry.masked for entry in delivered),
+            unreadable=self.shown.unreadable + len(entries) - len(delivered),
             error="",
             # A full batch implies a backlog of about the same age, so the lag must not drop to zero.
             waits_since=entries[-1].at if self._full(lines) else None,
         )
         self._progress = acknowledged(self._progress, entries[-1].cursor, self._clock())
+
+    def _deliver(self, entries: Sequence[Entry]) -> bool:
+        """Send a batch. Return False if the store rejects it and it is older than `first_hours`, so that it must not block newer ones."""
+        try:
+            self._store.deliver(b"".join(entry.line for entry in entries))
+        except RejectedError:
+            if self._wall() - entries[0].at < self._limits.first_hours * 3600:
+                raise
+            return False
+        return True
 
     def _read_journal(self) -> list[bytes]:
         limits = self._limits
@@ -141,7 +153,7 @@ class Courier:
             return
         self._looked_at = now
         if self._store.life() != self._life:
-            raise ConnectionError("the store was started anew")
+            raise ConnectionError("the log store has restarted")
         self._progress = lived(self._progress, now, settle)
         # A full disk must not stop shipping; it only causes duplicates after a restart.
         with suppress(OSError):
@@ -169,6 +181,6 @@ class Courier:
 
 def _read(file: Path) -> str:
     try:
-        return file.read_text("utf-8").strip()
-    except FileNotFoundError:
+        return read_state(file).strip()
+    except OSError:
         return ""

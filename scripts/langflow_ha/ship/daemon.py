@@ -40,11 +40,11 @@ def run(config: Config) -> None:
     def step() -> str:
         time.sleep(_TICK)
         if not all(thread.is_alive() for thread in threads):
-            raise RuntimeError("a courier has died; its error is above")
+            raise RuntimeError("a sender thread has died; see the error above")
         snap = {name: courier.shown for name, courier in couriers.items()}
         server.publish(snap)
         away = [f"{name}: {shown.error}" for name, shown in snap.items() if shown.error]
-        return "; ".join(away) or f"delivers to {', '.join(snap)}"
+        return "; ".join(away) or f"shipping to {', '.join(snap)}"
 
     loop.run(step, _PULSE)
     # The sender threads end with the process, and journalctl with the cgroup. Batches not yet durable are resent after a restart.

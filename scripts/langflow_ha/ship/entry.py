@@ -39,10 +39,10 @@ def entry(raw: bytes, node: str, mask: Callable[[str], str], longest: int) -> En
     """Convert a line of `journalctl --output=json` to a record, or raise `ValueError` if it is invalid."""
     fields: dict[str, Any] = json.loads(raw)
     if not isinstance(fields, dict):
-        raise ValueError("an entry that is no object")
+        raise ValueError("the entry is not a JSON object")
     cursor, micros = fields.get("__CURSOR"), fields.get("__REALTIME_TIMESTAMP")
     if not isinstance(cursor, str) or not isinstance(micros, str) or not micros.isdigit():
-        raise ValueError("an entry without cursor or time")
+        raise ValueError("the entry has no cursor or time")
     text = _text(fields.get("MESSAGE"))
     shown = mask(text)
     line = json.dumps(_record(fields, node, text, _cut(shown, longest), micros))

@@ -15,11 +15,16 @@ _PIECE = 256 * 1024
 _TROUBLE = re.compile(rb'"PRIORITY":"[0-4]"')
 """Warnings and worse, see syslog(3). They may precede a node's crash, so they are batched for at most `_HURRY` seconds."""
 _HURRY = 1.0
+_CURSOR = re.compile(r"s=[0-9a-f]{32};i=[0-9a-f]+;b=[0-9a-f]{32}(;[a-z]=[0-9a-f]+){3,}")
 
 
 def command(cursor: str, first_hours: float) -> list[str]:
-    """Return the journalctl command, which starts `first_hours` ago if there is no cursor."""
-    start = f"--after-cursor={cursor}" if cursor else f"--since=-{first_hours * 3600:.0f}s"
+    """Return the journalctl command, which starts `first_hours` ago if there is no valid cursor.
+
+    journalctl exits on a truncated cursor. If the cursor's entry has been vacuumed, it starts at the oldest entry that is left.
+    """
+    valid = _CURSOR.fullmatch(cursor)
+    start = f"--after-cursor={cursor}" if valid else f"--since=-{first_hours * 3600:.0f}s"
     return [
         "journalctl", "--quiet", "--all", "--follow", "--no-tail", "--output=json",
         f"--output-fields={','.join(FIELDS)}", start,

@@ -35,12 +35,17 @@ def status_json(snap: Snapshot, wall: float) -> bytes:
 
 
 _METRICS: tuple[tuple[str, str, str, Callable[[Shown, float], float]], ...] = (
-    ("lag_seconds", "gauge", "Age of the oldest entry that the store has not taken.", lag),
-    ("up", "gauge", "1: the last delivery was taken.", lambda s, _: float(not s.error)),
-    ("lines_total", "counter", "Entries that the store took.", lambda s, _: s.lines),
-    ("masked_lines_total", "counter", "Of these, with something masked.", lambda s, _: s.masked),
-    ("unreadable_total", "counter", "Entries left out.", lambda s, _: s.unreadable),
-    ("failures_total", "counter", "Deliveries that failed.", lambda s, _: s.failures),
+    ("lag_seconds", "gauge", "Age of the oldest undelivered entry.", lag),
+    ("up", "gauge", "1 if the last delivery succeeded.", lambda s, _: float(not s.error)),
+    ("lines_total", "counter", "Entries delivered.", lambda s, _: s.lines),
+    ("masked_lines_total", "counter", "Delivered entries with masked text.", lambda s, _: s.masked),
+    (
+        "unreadable_total",
+        "counter",
+        "Invalid or rejected entries skipped.",
+        lambda s, _: s.unreadable,
+    ),
+    ("failures_total", "counter", "Failed deliveries.", lambda s, _: s.failures),
 )
 
 

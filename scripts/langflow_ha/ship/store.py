@@ -18,6 +18,10 @@ _LONGEST_IDLE = 30.0
 _MOST_OF_AN_ERROR = 300
 
 
+class RejectedError(ConnectionError):
+    """The store answered 400: it objects to the request itself."""
+
+
 class Store:
     """A client for one store; it reads the certificate on every connection, so renewal needs no restart."""
 
@@ -36,7 +40,7 @@ class Store:
         """Return the start time that identifies the store's process, or raise `OSError`."""
         _, found, rest = self._ask("GET", _METRICS).partition(_BEGAN)
         if not found:
-            raise ConnectionError("the store does not say when it was started")
+            raise ConnectionError("the log store does not report its start time")
         return rest.split(b"\n", 1)[0].decode("ascii", "replace")
 
     def _ask(self, method: str, path: str, body: bytes | None = None) -> bytes:
@@ -52,7 +56,8 @@ class Store:
             raise ConnectionError(f"no HTTP answer: {error!r}") from error
         if not 200 <= answer.status < 300:
             text = " ".join(said[:_MOST_OF_AN_ERROR].decode("utf-8", "replace").split())
-            raise ConnectionError(f"refused with {answer.status}: {text}")
+            kind = RejectedError if answer.status == 400 else ConnectionError
+            raise kind(f"refused with {answer.status}: {text}")
         self._used_at = self._clock()
         return said
 

@@ -28,8 +28,8 @@ async def ask(remote: Remote, node: Node) -> dict[str, Any] | str:
     try:
         report = json.loads(done.stdout)
     except ValueError:
-        return "the report is no JSON"
-    return report if isinstance(report, dict) else "the report is no JSON object"
+        return "the report is not valid JSON"
+    return report if isinstance(report, dict) else "the report is not a JSON object"
 
 
 async def gather(site: Site, remote: Remote) -> ClusterView:

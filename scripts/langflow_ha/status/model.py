@@ -92,6 +92,8 @@ class NodeStatus:
     holds_vip: bool = False
     standing: str = ""
     """The node's eligibility to own the VIP, according to its health agent: fit, unfit, isolated, …"""
+    standing_reason: str = ""
+    """Why the health agent considers the node not fit."""
     keepalived: bool | None = None
     """Keepalived is running. Without it, even a healthy node cannot take the VIP."""
     weight: int | None = None
@@ -101,6 +103,8 @@ class NodeStatus:
     """The health agent reports `down` to the balancers, whether or not LangFlow is ready."""
     langflow: bool | None = None
     """LangFlow is ready, including its database connection."""
+    langflow_release: str = ""
+    """The installed version of LangFlow, even if it does not run."""
     langflow_restarts: int = 0
     """Automatic restarts of LangFlow, after a crash or a hang, since its last manual start."""
     canary: int | None = None
@@ -110,19 +114,32 @@ class NodeStatus:
     postgresql_state: str = ""
     synchronous: bool = False
     """The replica has every acknowledged commit."""
+    streaming: bool | None = None
+    """The replica receives WAL from the primary. False while it replays the archive or waits for WAL that is gone."""
     lag_bytes: int | None = None
+    patroni_member: tuple[str, ...] = ()
+    """The names of the cluster and of this member, as `patronictl` takes them."""
     patroni_paused: bool = False
     """This node reports that Patroni is paused, which applies to the whole cluster."""
     etcd: bool | None = None
+    etcd_alarm: str = ""
+    """`NOSPACE` or `CORRUPT`. An alarm applies to the whole cluster."""
+    etcd_crashing: bool = False
     valkey: str = ""
     """`master` or `replica`."""
     valkey_link: bool | None = None
     """A replica's link to its master is up."""
+    valkey_full: bool = False
+    """The master is at its memory limit and evicts nothing, so it refuses writes."""
     sentinel: bool | None = None
     store: bool | None = None
     """The node's object store answers."""
     store_spare: bool | None = None
     """The object store reports that it can operate without this node's drives."""
+    store_healing: bool = False
+    """Healing is due or running, so some objects may lack parts."""
+    rejected_logins: tuple[str, ...] = ()
+    """The failing components (`langflow`, `valkey`) whose password another service rejects."""
     share: bool | None = None
     """The node's shared directory is writable."""
     versions: dict[str, str] = field(default_factory=dict)
@@ -137,6 +154,11 @@ class NodeStatus:
     def reachable(self) -> bool:
         """Tell whether the node answered at all."""
         return not self.error
+
+    @property
+    def certificate_expired(self) -> bool:
+        """Tell whether one of the node's certificates has expired."""
+        return self.certificate_days is not None and self.certificate_days <= 0
 
     @property
     def set_aside(self) -> bool:
@@ -157,6 +179,8 @@ class Verdict:
     because: tuple[str, ...]
     """The reasons why the cluster cannot fail over, one line each; empty if it can."""
     warnings: tuple[str, ...] = ()
+    except_for: tuple[str, ...] = ()
+    """Nodes that a "yes" does not cover, because they have no standby by design: the kit's NFS server."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,6 +20,8 @@ def _database(node: NodeStatus) -> str:
         return "BAD" if "postgresql" in node.groups else "-"
     if node.postgresql == "primary":
         return "primary"
+    if node.streaming is False:
+        return "stale BAD"
     lag = "" if node.lag_bytes is None else f" {node.lag_bytes / 1048576:.0f}M"
     return f"{'sync' if node.synchronous else 'async'}{lag}"
 
@@ -29,7 +31,7 @@ def _valkey(node: NodeStatus) -> str:
         return "-"
     if not node.valkey:
         return "BAD"
-    return f"{node.valkey} BAD" if node.valkey_link is False else node.valkey
+    return f"{node.valkey} BAD" if node.valkey_link is False or node.valkey_full else node.valkey
 
 
 def _row(node: NodeStatus) -> list[str]:
@@ -37,6 +39,8 @@ def _row(node: NodeStatus) -> list[str]:
         return [node.name, "DOWN", *["?"] * 7]
     days = "-" if node.certificate_days is None else f"{node.certificate_days:.0f} d"
     store = _yes(node.share if node.store is None else node.store)
+    if node.store and node.store_healing:
+        store = "heals"
     langflow = "-" if node.langflow is None else ("ready" if node.langflow else "BAD")
     return [
         node.name,
@@ -56,17 +60,20 @@ def page(view: ClusterView) -> RenderableType:
     """Return the whole page."""
     # No borders, because the table would not fit 80 columns.
     table = Table(
-        title=f"{view.site}: VIP {', '.join(view.vips)}",
+        title=Text(f"{view.site}: VIP {', '.join(view.vips)}", style="table.title"),
         title_justify="left",
         box=None,
         pad_edge=False,
     )
-    for name in ("node", "balancer", "LangFlow", "traffic", "database", "etcd", "Valkey", "store"):
+    table.add_column("node", overflow="fold")
+    for name in ("balancer", "LangFlow", "traffic", "database", "etcd", "Valkey", "store"):
         table.add_column(name, no_wrap=True)
     table.add_column("cert", justify="right", no_wrap=True)
     for node in view.nodes:
-        bad = not node.reachable or "BAD" in " ".join(_row(node))
-        table.add_row(*_row(node), style="red" if bad else None)
+        row = _row(node)
+        bad = not node.reachable or "BAD" in " ".join(row[1:])
+        # As Text, because Rich reads markup and emoji codes in plain strings.
+        table.add_row(*map(Text, row), style="red" if bad else None)
     parts: list[RenderableType] = [table]
     if admission := view.admission:
         runs = ", ".join(f"{n.name} {slots(n.in_flight, n.limit)}" for n in admission.nodes)
@@ -82,7 +89,8 @@ def page(view: ClusterView) -> RenderableType:
         parts.append(Text(f"newest backups: {', '.join(ages)}"))
     parts += [Text(f"warning: {w}", style="yellow") for w in view.verdict.warnings]
     if view.verdict.can_fail_over:
-        parts.append(Text("can fail over now: yes", style="bold green"))
+        but = "".join(f", except for the NFS server {name}" for name in view.verdict.except_for)
+        parts.append(Text(f"can fail over now: yes{but}", style="bold green"))
     else:
         parts.append(Text("can fail over now: NO, because", style="bold red"))
         parts += [Text(f"  {reason}") for reason in view.verdict.because]

@@ -24,6 +24,10 @@ from langflow_ha.status.model import (
 SENTINEL_UNITS = ("valkey-sentinel.service", "redis-sentinel.service")
 LANGFLOW_UNIT = "langflow.service"
 KEEPALIVED_UNIT = "keepalived.service"
+ETCD_UNIT = "etcd.service"
+VALKEY_FULL = 0.98
+"""Share of `maxmemory` that counts as full. Valkey refuses a write that does not fit, so its use stays just below the limit."""
+DRILL_KEYS = {"drill", "kind", "budget", "success", "skipped", "lost_writes", "last_run_timestamp"}
 SECTION_OF_GROUP = {
     "langflow": "langflow",
     "postgresql": "patroni",
@@ -51,8 +55,11 @@ def certificate_days(ends: Mapping[str, Any], now: datetime) -> float | None:
     return min(days, default=None)
 
 
-def _patroni(name: str, section: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the PostgreSQL fields from Patroni's `/patroni` (one member) or `/cluster` (all)."""
+def _patroni(node: str, report: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the PostgreSQL fields from Patroni's `/cluster` (all members), or else from `/patroni` (this one)."""
+    own = _section(report, "patroni_member")
+    section, identity = _section(report, "patroni") or own, _section(own, "patroni")
+    name = str(identity.get("name", node))
     if members := section.get("members"):
         mine: dict[str, Any] = next((m for m in members if m.get("name") == name), {})
         role, state = str(mine.get("role", "")), str(mine.get("state", ""))
@@ -62,17 +69,30 @@ def _patroni(name: str, section: Mapping[str, Any]) -> dict[str, Any]:
         lag = None
         if section.get("sync_standby"):
             role = "sync_standby"
-        if str(section.get("replication_state", "")) == "streaming":
-            state = "streaming"
-    running = state in ("running", "streaming")
+        state = str(section.get("replication_state", state))
+    running = state in ("running", "streaming", "in archive recovery")
     primary = role in ("leader", "primary", "master")
     return {
         "postgresql": ("primary" if primary else "replica") if running and role else "",
         "postgresql_state": state,
         "synchronous": role in ("sync_standby", "quorum_standby"),
+        "streaming": state == "streaming" if running and role and not primary else None,
+        "patroni_member": (str(identity["scope"]), name) if "scope" in identity else (),
         "lag_bytes": int(lag) if isinstance(lag, int) else None,
         "patroni_paused": bool(section.get("pause")),
     }
+
+
+def _valkey_full(info: Mapping[str, Any]) -> bool:
+    limit = int(info.get("maxmemory", 0))
+    used = int(info.get("used_memory", 0)) - int(info.get("mem_not_counted_for_evict", 0))
+    refuses = info.get("role") == "master" and info.get("maxmemory_policy") == "noeviction"
+    return refuses and 0 < limit * VALKEY_FULL <= used
+
+
+def _crashing(unit: Mapping[str, Any]) -> bool:
+    restarted = int(unit.get("restarts", 0)) > 0 or str(unit.get("sub")).startswith("auto-restart")
+    return unit.get("active") == "failed" or (unit.get("active") == "activating" and restarted)
 
 
 def _backup(section: Mapping[str, Any]) -> BackupStatus | None:
@@ -106,7 +126,7 @@ def _complaint(unit: str, state: Mapping[str, Any]) -> str:
     """
     active = state.get("active")
     if active == "activating" and str(state.get("sub", "")).startswith("auto-restart"):
-        return f"{unit} has ended and is about to be started again"
+        return f"{unit} has exited and is being restarted"
     return "" if active in ("active", "activating", "reloading") else f"{unit} is {active}"
 
 
@@ -136,7 +156,9 @@ def traffic(reports: Mapping[str, Mapping[str, Any]]) -> dict[str, str]:
 def drills(reports: Iterable[Mapping[str, Any]]) -> tuple[DrillStatus, ...]:
     """Return the last run of each drill across all nodes, newest first. A node that missed the last run reports an older one."""
     told = [rows for report in reports if isinstance(rows := report.get("drills"), list)]
-    runs = sorted((_drill(row) for rows in told for row in rows), key=lambda run: run.at)
+    # A truncated metrics file gives incomplete rows.
+    complete = (row for rows in told for row in rows if row.keys() >= DRILL_KEYS)
+    runs = sorted(map(_drill, complete), key=lambda run: run.at)
     last = {run.drill: run for run in runs}
     return tuple(run for run in reversed(runs) if run is last[run.drill])
 
@@ -167,7 +189,6 @@ def node_status(
     langflow, etcd = _section(report, "langflow"), _section(report, "etcd")
     valkey, minio = _section(report, "valkey"), _section(report, "minio")
     units = _section(report, "units")
-    patroni = _section(report, "patroni") or _section(report, "patroni_member")
     sentinel = [units[u]["active"] == "active" for u in SENTINEL_UNITS if u in units]
     role = str(valkey.get("role", ""))
     versions = {k: str(v) for k, v in _section(report, "versions").items()}
@@ -183,10 +204,11 @@ def node_status(
     spare = report.get("minio_spare")
     if minio.get("live") and isinstance(spare, dict) and "error" in spare:
         problems.append(
-            f"the object store does not say whether it can do without this node: {spare['error']}"
+            f"could not check whether the object store can lose this node: {spare['error']}"
         )
     if _section(agent, "healing").get("busy"):
         problems.append("LangFlow's event loop is blocked by work that is within its time limit")
+    reason = str(etcd.get("reason", ""))
     share = _section(agent.get("checks", {}), "share")
     if share.get("up") is False:
         problems.append(f"shared files: {share.get('detail')}")
@@ -195,20 +217,29 @@ def node_status(
         groups=groups,
         holds_vip=bool(vip.get("held", agent.get("vip_held", False))),
         standing=str(agent.get("standing", "")) or ("unknown" if "balancer" in groups else ""),
+        standing_reason=", ".join(agent.get("reasons", ())),
         keepalived=runs if "balancer" in groups else None,
         weight=agent.get("weight"),
         traffic=traffic_state,
         declined=str(agent.get("agent_check", "")).startswith("down"),
         langflow=bool(langflow.get("ready")) if "langflow" in groups else None,
+        langflow_release=str(
+            _section(report, "langflow_release").get("version") or langflow.get("version") or ""
+        ),
         langflow_restarts=int(_section(units, LANGFLOW_UNIT).get("restarts", 0)),
         canary=agent.get("canary_weight"),
-        **(_patroni(name, patroni) if "postgresql" in groups else {}),
+        **(_patroni(name, report) if "postgresql" in groups else {}),
         etcd=(str(etcd.get("health", "false")).lower() == "true") if "etcd" in groups else None,
+        etcd_alarm=reason.removeprefix("ALARM ") if reason.startswith("ALARM ") else "",
+        etcd_crashing=_crashing(_section(units, ETCD_UNIT)),
         valkey={"slave": "replica"}.get(role, role),
         valkey_link=(valkey.get("master_link_status") == "up") if role == "slave" else None,
+        valkey_full=_valkey_full(valkey),
         sentinel=any(sentinel) if sentinel else None,
         store=bool(minio.get("live")) if "minio" in groups else None,
         store_spare=_section(report, "minio_spare").get("possible"),
+        store_healing=bool(_section(report, "minio_healing").get("pending")),
+        rejected_logins=tuple(_section(report, "rejected_logins").get("of", ())),
         share=share.get("up"),
         versions=versions,
         certificate_days=certificate_days(_section(report, "certificates"), now),
