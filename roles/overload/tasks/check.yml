@@ -13,7 +13,7 @@
   loop:
     - that: "{{ __overload_inventory.stat.isdir | default(false) }}"
       message: >-
-        the inventory is "{{ overload_inventory }}": a spare becomes a member by a file beside yours, so pass the inventory's directory, as in
+        the inventory is "{{ overload_inventory }}": the receiver adds spares in a file of its own, so pass the inventory's directory, as in
         -i inventories/mysite
     - that: "{{ overload_spares | length > 0 }}"
       message: "the inventory's group spare is empty: put a prepared machine into it, with its ansible_host"
