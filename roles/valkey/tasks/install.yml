@@ -52,6 +52,26 @@
     group: root
     mode: "0755"
 
+- name: Install the script that repairs torn Valkey files
+  ansible.builtin.copy:
+    src: valkey-repair
+    dest: "{{ __valkey_repair }}"
+    owner: root
+    group: root
+    mode: "0755"
+
+# Separate drop-ins, because a change here needs no restart.
+- name: Write the drop-ins that repair torn Valkey files before each start
+  ansible.builtin.template:
+    src: repair.dropin.conf.j2
+    dest: "/etc/systemd/system/{{ item.value }}.d/langflow-ha-repair.conf"
+    owner: root
+    group: root
+    mode: "0644"
+  loop:
+    - {key: server, value: "{{ __valkey_server_unit }}"}
+    - {key: sentinel, value: "{{ __valkey_sentinel_unit }}"}
+
 - name: Check whether the Valkey CLI is installed
   ansible.builtin.stat:
     path: "{{ __valkey_cli }}"
