@@ -5,6 +5,7 @@ from __future__ import annotations
 from importlib.machinery import SourceFileLoader
 from importlib.util import module_from_spec, spec_from_loader
 from types import ModuleType
+from typing import Any
 
 import yaml
 from ansible.parsing.dataloader import DataLoader
@@ -12,9 +13,9 @@ from ansible.template import Templar, trust_as_template
 from langflow_ha import ROOT
 
 
-def load(name: str) -> ModuleType:
-    """Import one of roles/postgresql/files, whose names have no suffix."""
-    loader = SourceFileLoader(name.replace("-", "_"), str(ROOT / "roles/postgresql/files" / name))
+def load(name: str, role: str = "postgresql") -> ModuleType:
+    """Import one of a role's files, whose names have no suffix."""
+    loader = SourceFileLoader(name.replace("-", "_"), str(ROOT / "roles" / role / "files" / name))
     spec = spec_from_loader(loader.name, loader)
     assert spec is not None and spec.loader is not None
     module = module_from_spec(spec)
@@ -22,10 +23,17 @@ def load(name: str) -> ModuleType:
     return module
 
 
+def trusted(value: Any) -> Any:
+    """Mark all text in a value as a template, as Ansible does with a role's variables."""
+    if isinstance(value, dict):
+        return {key: trusted(inner) for key, inner in value.items()}
+    return trust_as_template(value) if isinstance(value, str) else value
+
+
 def rendered(role: str, template: str, **variables: object) -> str:
     """Return `template` with the defaults and variables of `role`, and those that are given."""
     known: dict[str, object] = {}
     for part in ("defaults", "vars"):
         texts = yaml.safe_load((ROOT / "roles" / role / part / "main.yml").read_text())
-        known |= {n: trust_as_template(v) if isinstance(v, str) else v for n, v in texts.items()}
+        known |= trusted(texts)
     return str(Templar(DataLoader(), known | variables).template(trust_as_template(template)))

@@ -47,7 +47,7 @@ postgresql_watchdog_mode: automatic
 postgresql_watchdog_device: /dev/watchdog
 postgresql_tags: {}
 
-# LangFlow may open up to 72 connections per worker (20+30 main pool, 2 telemetry, 20 knowledge bases).
+# A LangFlow worker opens up to 52 connections (10+20 main pool, 2 telemetry, 20 knowledge bases). Preflight adds them up.
 postgresql_max_connections: 300
 # One value for the whole cluster, so it is not derived from any one node's memory.
 postgresql_shared_buffers: 256MB
@@ -55,6 +55,9 @@ postgresql_effective_cache_size: 768MB
 postgresql_max_wal_size: 2GB
 # A standby that falls behind by more WAL than this is re-cloned, so that the primary's disk does not fill up.
 postgresql_max_slot_wal_keep_size: 4GB
+# Seconds for which WAL is kept for an absent standby; one that returns later is re-cloned. Archiving fills a segment every minute, and
+# Patroni 4.0 does not replace a slot that has exceeded the size above, so the slot should expire first.
+postgresql_member_slots_ttl: 7200
 # Command that archives a WAL segment (%p); empty disables archiving. The current primary runs it.
 postgresql_archive_command: ""
 # Seconds after which a partly filled segment is archived. This plus the transfer time is the RPO for a disaster.
@@ -111,6 +114,7 @@ postgresql_dynamic_config:
   synchronous_mode_strict: false
   synchronous_node_count: "{{ postgresql_synchronous_node_count }}"
   failsafe_mode: true
+  member_slots_ttl: "{{ postgresql_member_slots_ttl }}"
   postgresql:
     use_pg_rewind: true
     use_slots: true

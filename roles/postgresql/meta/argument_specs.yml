@@ -210,6 +210,10 @@ argument_specs:
         type: str
         default: 4GB
         description: Maximum WAL that is kept for a disconnected standby.
+      postgresql_member_slots_ttl:
+        type: int
+        default: 7200
+        description: Seconds for which WAL is kept for an absent standby. One that returns later is re-cloned automatically.
       postgresql_archive_command:
         type: str
         default: ""
@@ -272,6 +276,7 @@ argument_specs:
           synchronous_mode_strict: false
           synchronous_node_count: '{{ postgresql_synchronous_node_count }}'
           failsafe_mode: true
+          member_slots_ttl: '{{ postgresql_member_slots_ttl }}'
           postgresql:
             use_pg_rewind: true
             use_slots: true

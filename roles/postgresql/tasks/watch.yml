@@ -1,8 +1,8 @@
 ---
-# These timers restart Patroni in cases where it does not recover by itself. The scripts explain why.
+# These units cover cases in which Patroni does not recover by itself. The scripts explain why.
 - name: Write the Patroni recovery units
   ansible.builtin.template:
-    src: "{{ item }}.j2"
+    src: "{{ item | basename }}.j2"
     dest: "/etc/systemd/system/{{ item }}"
     owner: root
     group: root
@@ -12,6 +12,7 @@
     - langflow-ha-clock-step.timer
     - langflow-ha-stuck-standby.service
     - langflow-ha-stuck-standby.timer
+    - patroni.service.d/langflow-ha-repair.conf
   register: __postgresql_watch_units
 
 - name: Start the Patroni recovery timers for clock steps and stuck standbys

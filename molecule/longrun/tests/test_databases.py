@@ -1,0 +1,98 @@
+"""A standby returns after its WAL is gone, and Valkey starts with a torn append-only file."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+
+from lab_fixtures import until
+
+On = Callable[..., str]
+PSQL = "cd /; runuser -u postgres -- psql -XAtq"
+VALKEY = "$(ls -d /var/lib/valkey /var/lib/redis 2>/dev/null | head -1)"
+
+
+def members(on: On, node: str) -> dict[str, tuple[str, str]]:
+    """Return each Patroni member's role and state."""
+    listed = json.loads(on(node, "patronictl list --format json 2>/dev/null"))
+    return {member["Member"]: (member["Role"], member["State"]) for member in listed}
+
+
+def with_role(on: On, role: str) -> str:
+    def look() -> str:
+        return next((name for name, (has, _) in members(on, "n1").items() if has == role), "")
+
+    return until(look, f"a member with the role {role}")
+
+
+def test_a_standby_whose_wal_is_gone_streams_again(on: On, code: str) -> None:
+    primary, standby = with_role(on, "Leader"), with_role(on, "Replica")
+    scope = json.loads(on(primary, "patronictl list --format json 2>/dev/null"))[0]["Cluster"]
+    ttl = on(primary, "patronictl show-config | sed -n 's/^member_slots_ttl: //p'").strip()
+
+    def sql(node: str, *statements: str) -> str:
+        return on(node, PSQL + "".join(f' -c "{each}"' for each in statements)).strip()
+
+    def streams() -> bool:
+        return members(on, primary).get(standby, ("", ""))[1] == "streaming"
+
+    def wal_is_gone() -> bool:
+        write = ("select pg_logical_emit_message(true, 'x', 'x')", "select pg_switch_wal()")
+        sql(primary, *write * 3, "checkpoint")
+        kept = f"select count(*) from pg_ls_waldir() where name ~ '^[0-9A-F]{{24}}$' and name <= '{last}'"
+        return sql(primary, kept) == "0"
+
+    try:
+        on(primary, "patronictl edit-config --force --quiet --set member_slots_ttl=0")
+        on(standby, "systemctl stop patroni")
+        last = sql(primary, "select pg_walfile_name(pg_current_wal_lsn() + 16777216)")
+        sql(primary, f"create table {code} as select 42 as answer")
+        until(wal_is_gone, "the primary to delete the standby's WAL")
+        on(standby, "systemctl start patroni")
+        read = f'{PSQL} -c "select answer from {code}"'
+        until(lambda: on(standby, read, check=False).strip() == "42", "the new row", seconds=300)
+        until(streams, "the standby to stream")
+        assert "cloning it" in on(standby, "journalctl -u langflow-ha-stuck-standby --since=-10min")
+        assert with_role(on, "Leader") == primary
+    finally:
+        on(
+            primary,
+            f"patronictl edit-config --force --quiet --set member_slots_ttl={ttl or 'null'}",
+        )
+        sql(primary, f"drop table if exists {code}")
+        on(standby, "systemctl start patroni")
+        if not streams():
+            on(primary, f"patronictl reinit --force {scope} {standby}", check=False)
+        until(streams, "the standby to stream")
+
+
+def valkey(on: On, node: str, command: str) -> str:
+    script = f"""
+        etc=/etc/$(basename {VALKEY})
+        address=$(sed -n 's/^bind //p' $etc/langflow-ha-start.conf)
+        /usr/local/lib/langflow-ha/valkey-ask $etc/langflow-ha.password -h $address {command}"""
+    return on(node, script, check=False)
+
+
+def test_valkey_starts_with_zeros_at_the_end_of_its_append_only_file(on: On, code: str) -> None:
+    roles = {node: valkey(on, node, "role").split()[0] for node in ("n1", "n2", "n3")}
+    master, replica = (next(n for n in roles if roles[n] == role) for role in ("master", "slave"))
+    unit = f"$(basename {VALKEY})-server"
+
+    def replicates() -> bool:
+        return "master_link_status:up" in valkey(on, replica, "info replication")
+
+    valkey(on, master, f"set {code} kept ex 600")
+    try:
+        on(replica, f"systemctl stop {unit}")
+        torn = on(replica, f"ls -v {VALKEY}/appendonlydir/*.incr.aof | tail -1").strip()
+        digest = on(replica, f"head -c 512 /dev/zero >> {torn}; sha256sum < {torn}").split()[0]
+        on(replica, f"systemctl start --no-block {unit}")
+        until(replicates, "the damaged member to replicate", seconds=90)
+        assert valkey(on, replica, f"get {code}").strip() == "kept"
+        assert digest in on(replica, f"sha256sum {VALKEY}/damaged/appendonlydir.*/*")
+    finally:
+        if not replicates():
+            on(replica, f"systemctl stop {unit}; rm -rf {VALKEY}/appendonlydir")
+            on(replica, f"systemctl start {unit}")
+        until(replicates, "the member to replicate")
