@@ -10,6 +10,7 @@ from typing import Any
 from langflow_ha.preflight.checks.names import shown
 from langflow_ha.preflight.checks.secret_values import ROTATE
 from langflow_ha.preflight.model import Note, Problem, Site, whole
+from langflow_ha.preflight.secret_forms import weakness
 
 SIDE_POOLS = 22
 """Connections of a worker besides its main pool: 2 for telemetry and 20 for knowledge base locks."""
@@ -130,7 +131,8 @@ def passwords(site: Site) -> Iterator[Problem]:
     """Reject passwords that a daemon would not take as they are."""
     for name, (form, reason) in PASSWORDS.items():
         value = site.value(name)
-        if value and not form.fullmatch(value):
+        # A weak password has its own finding, with the same fix.
+        if value and not weakness(value) and not form.fullmatch(value):
             yield Problem("secret", name, shown(name, value), reason, ROTATE.format(name=name))
 
 
