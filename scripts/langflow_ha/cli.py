@@ -5,14 +5,21 @@ A sub-command's module is imported on demand, so that `langflow-ha lab info` doe
 
 from __future__ import annotations
 
+import configparser
+import os
 from importlib import import_module
-from typing import Any
+from pathlib import Path
+from typing import Annotated, Any
 
 import typer
 from typer.core import TyperGroup
 from typer.main import get_command
 
+from langflow_ha import INSTALLED, ROOT, version
+from langflow_ha.init import directory
+
 SUBCOMMANDS = {
+    "init": "langflow_ha.init.cli",
     "lab": "langflow_ha.lab.cli",
     "bundle": "langflow_ha.bundle.cli",
     "secrets": "langflow_ha.secrets.cli",
@@ -29,6 +36,9 @@ SUBCOMMANDS = {
     "reference": "langflow_ha.reference.cli",
 }
 """Name of the sub-command -> module that has its Typer application as `app`."""
+if INSTALLED:
+    # It writes the manual's generated pages into the kit.
+    del SUBCOMMANDS["reference"]
 
 
 class LazyGroup(TyperGroup):
@@ -55,11 +65,44 @@ app = typer.Typer(
 )
 
 
+def _print_version(wanted: bool) -> None:
+    if wanted:
+        typer.echo(f"langflow-ha {version()}")
+        raise typer.Exit
+
+
 @app.callback()
-def _root() -> None:
+def _root(
+    _version: Annotated[
+        bool,
+        typer.Option(
+            "--version", callback=_print_version, is_eager=True, help="Show the kit's version."
+        ),
+    ] = False,
+) -> None:
     """LangFlow in high availability: lab, artefacts, secrets, status and drills."""
+
+
+def _use_site_directory() -> None:
+    """In a site directory, default to the inventory and vault password file that `ansible-playbook` uses there."""
+    if "ANSIBLE_CONFIG" in os.environ or not directory.is_site(Path()):
+        return
+    site = Path.cwd()
+    try:
+        for name, value in directory.environment(site).items():
+            os.environ.setdefault(name, value)
+    except (OSError, UnicodeError, configparser.Error) as error:
+        typer.secho(f"error: cannot read the ansible.cfg of {site}: {error}", fg="red", err=True)
+        raise SystemExit(2) from error
+    if directory.foreign(site, ROOT):
+        typer.secho(
+            f"warning: the playbooks of {site} are not those of this command; `langflow-ha init .` shows the fix",
+            fg="yellow",
+            err=True,
+        )
 
 
 def main() -> None:
     """Entry point of the console script."""
+    _use_site_directory()
     app()

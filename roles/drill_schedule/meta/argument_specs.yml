@@ -48,6 +48,10 @@ argument_specs:
         description: The command `langflow-ha` on the controller.
         type: path
         required: true
+      drill_schedule_environment:
+        description: Environment variables of the command, such as the data directory of an installed kit.
+        type: dict
+        default: {}
       drill_schedule_user:
         description: Account that has the SSH key of the nodes and owns the records.
         type: str

@@ -14,6 +14,7 @@
     schedule_random_delay_minutes: "{{ drill_schedule_random_delay_minutes }}"
     schedule_limit_minutes: "{{ drill_schedule_limit_minutes }}"
     schedule_user: "{{ drill_schedule_user }}"
+    schedule_environment: "{{ drill_schedule_environment }}"
     schedule_condition: >-
       {{ [drill_schedule_command, 'drill', 'window', '--calendar', drill_schedule_calendar,
           '--minutes', drill_schedule_window_minutes, '--needs', drill_schedule_limit_minutes] }}

@@ -7,3 +7,4 @@ schedule_random_delay_minutes: 0
 schedule_limit_minutes: 30
 schedule_user: root
 schedule_directory: /
+schedule_environment: {}

@@ -43,6 +43,10 @@ argument_specs:
         description: User that runs the command.
         type: str
         default: root
+      schedule_environment:
+        description: Environment variables of the command.
+        type: dict
+        default: {}
       schedule_directory:
         description: Working directory of the command.
         type: path

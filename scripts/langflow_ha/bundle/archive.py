@@ -10,14 +10,14 @@ import shutil
 import subprocess
 import tarfile
 import tempfile
-import tomllib
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from langflow_ha import ROOT
+from langflow_ha import INSTALLED, ROOT
+from langflow_ha import version as kit_version
 from langflow_ha.bundle import (
     artefacts,
     collector,
@@ -122,14 +122,31 @@ def _git(*arguments: str) -> str:
     return done.stdout.rstrip()
 
 
+def _installed_kit() -> bytes:
+    """Return the files of an installed kit as a reproducible tar, from which scripts/bootstrap sets up a controller."""
+    buffer = io.BytesIO()
+    with tarfile.open(fileobj=buffer, mode="w", dereference=True) as tar:
+        for file in sorted(ROOT.rglob("*")):
+            name = file.relative_to(ROOT)
+            if file.is_file() and "__pycache__" not in name.parts:
+                tar.add(file, str(name), filter=langflow.root_owned)
+        # The wheel has moved this file out of the kit, and pyproject.toml needs it.
+        link = ROOT.with_suffix(".pth")
+        tar.add(link, f"scripts/{link.name}", filter=langflow.root_owned)
+    return buffer.getvalue()
+
+
 def kit_name() -> str:
-    """Return version and commit of the kit, as langflow-ha-0.1.0-0123456789ab."""
-    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
-    return f"{project['name']}-{project['version']}-{_git('rev-parse', '--short=12', 'HEAD')}"
+    """Return version and commit of the kit, as langflow-ha-0.1.0-0123456789ab. An installed kit has a digest for a commit."""
+    if INSTALLED:
+        return f"langflow-ha-{kit_version()}-{hashlib.sha256(_installed_kit()).hexdigest()[:12]}"
+    return f"langflow-ha-{kit_version()}-{_git('rev-parse', '--short=12', 'HEAD')}"
 
 
 def uncommitted(*paths: Path) -> list[str]:
     """Return modified and untracked files, optionally only under `paths`. An archive contains only the commit."""
+    if INSTALLED:
+        return []
     return [line[3:] for line in _git("status", "--porcelain", "--", *map(str, paths)).splitlines()]
 
 
@@ -178,9 +195,12 @@ def controller_wheels(system: str, into: Path, say: Say) -> dict[str, str]:
 
 
 def kit(target: Path) -> None:
-    """Write the kit's commit as a tar."""
+    """Write the kit's commit, or the installed kit, as a tar."""
     target.parent.mkdir(parents=True)
-    _git("archive", "--format=tar", f"--output={target}", "HEAD")
+    if INSTALLED:
+        target.write_bytes(_installed_kit())
+    else:
+        _git("archive", "--format=tar", f"--output={target}", "HEAD")
 
 
 def manifest(

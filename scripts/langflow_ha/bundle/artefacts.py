@@ -5,9 +5,9 @@ from __future__ import annotations
 import hashlib
 from pathlib import Path
 
-from langflow_ha import ROOT
+from langflow_ha import DATA
 
-DIRECTORY = ROOT / ".artefacts"
+DIRECTORY = DATA / ".artefacts"
 
 
 def sha256(path: Path) -> str:

@@ -13,6 +13,7 @@ from typing import Annotated
 
 import typer
 
+from langflow_ha import INSTALLED
 from langflow_ha.bundle import archive as archives
 from langflow_ha.bundle import (
     artefacts,
@@ -151,6 +152,11 @@ def lock(
             if inventory or not version:
                 raise ValueError(
                     "--before locks a release for the kit: give --version with it, and no --inventory"
+                )
+            if INSTALLED:
+                raise ValueError(
+                    "--before adds a lock to the kit, and this kit is an installed package: "
+                    "run it in a checkout, and install that"
                 )
             date.fromisoformat(before)
             for system in wanted:

@@ -8,14 +8,14 @@ import time
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
-from langflow_ha import ROOT
+from langflow_ha import DATA
 from langflow_ha.lab import image
 from langflow_ha.lab.engine import Engine
 
 Say = Callable[[str], None]
 
 CONTAINER_CAS = "/etc/ssl/certs/ca-certificates.crt"
-CACHE = ROOT / ".cache"
+CACHE = DATA / ".cache"
 _PROXIES = ("http_proxy", "https_proxy", "no_proxy", "HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY")
 _GO = ("GOPROXY", "GOSUMDB", "GONOSUMDB", "GOPRIVATE", "GONOPROXY")
 

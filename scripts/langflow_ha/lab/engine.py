@@ -7,7 +7,7 @@ import subprocess
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
-from langflow_ha.lab.model import Lab, LabError
+from langflow_ha.lab.model import SETUP, Lab, LabError
 
 LABEL = "langflow-ha.lab"
 
@@ -49,14 +49,14 @@ class Engine:
                 [*self.prefix, *arguments], capture_output=True, text=True, check=False
             )
         except FileNotFoundError as error:
-            raise LabError("there is no docker command; run `make setup`") from error
+            raise LabError(f"there is no docker command; {SETUP}") from error
 
     def check(self) -> None:
         """Raise LabError unless the engine answers."""
         result = self._run(["info", "--format", "{{.ServerVersion}}"])
         if result.returncode != 0 or not result.stdout.strip():
             raise LabError(
-                f"the container engine does not answer ({result.stderr.strip()}); run `make setup`"
+                f"the container engine does not answer ({result.stderr.strip()}); {SETUP}"
             )
 
     def states(self, lab: str) -> dict[str, str]:

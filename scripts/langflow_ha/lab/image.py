@@ -13,7 +13,7 @@ from pathlib import Path
 
 from langflow_ha.lab.engine import Engine
 from langflow_ha.lab.host import Mirrors, mirrors
-from langflow_ha.lab.model import LABS, RELEASES, LabError
+from langflow_ha.lab.model import LABS, RELEASES, SETUP, LabError
 
 NAME = "langflow-ha-node"
 """Name of the container images, without the tag."""
@@ -169,7 +169,7 @@ def build(wanted: Recipe, into: Sequence[str], say: Callable[[str], None]) -> No
                 builder.stdout.close()
             failed = builder.wait() != 0
     except FileNotFoundError as error:
-        raise LabError(f"there is no {error.filename} command; run `make setup`") from error
+        raise LabError(f"there is no {error.filename} command; {SETUP}") from error
     if failed or taken.returncode != 0:
         tail = "\n".join(log.read_text("utf-8", errors="replace").splitlines()[-8:])
         raise LabError(f"building {wanted.tag} failed; end of {log}:\n{tail}")

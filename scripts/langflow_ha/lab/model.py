@@ -9,9 +9,11 @@ from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import Any
 
-from langflow_ha import ROOT
+from langflow_ha import DATA, INSTALLED
 
-LABS = ROOT / ".lab"
+LABS = DATA / ".lab"
+SETUP = "install and start Docker, and install mmdebstrap" if INSTALLED else "run `make setup`"
+"""The fix for a missing container engine."""
 CONTAINER, VM = "container", "vm"
 GROUPS = ("balancer", "langflow", "etcd", "postgresql", "valkey", "minio")
 # System calls are slow in user-mode Linux, so LangFlow would take minutes to start. Without LangFlow,

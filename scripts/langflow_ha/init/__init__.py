@@ -1,0 +1,1 @@
+"""`langflow-ha init`: create the directory of a site."""
