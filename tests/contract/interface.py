@@ -1,0 +1,207 @@
+"""Print the public interface of a checkout as JSON: section -> sorted list of facts.
+
+    python tests/contract/interface.py CHECKOUT --release > tests/contract/release-VERSION.json
+
+Without --release, some sections list all that the checkout has, public or not. A release's facts must be among them.
+"""
+
+from __future__ import annotations
+
+import ast
+import json
+import os
+import re
+import runpy
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+HERE = Path(__file__).resolve().parent
+
+HELPER_ROLES = ("schedule", "unread")
+"""Only other roles set their variables."""
+JSON_WRITERS = {
+    "status/model.py": "Kept BackupStatus DrillStatus NodeStatus Verdict ClusterView as_data",
+    "drill/model.py": "Record Check ClassStats",
+    "canary/decide.py": "Traffic Verdict",
+    "canary/gather.py": "Comparison",
+    "lab/model.py": "NodeSpec info",
+    "bundle/cli.py": "migrations",
+    "bundle/archive.py": "manifest",
+    "keeper/model.py": "Backup State",
+    "keeper/stock.py": "tell",
+    "keeper/bring_back.py": "as_data files flow",
+    "keeper/prove.py": "as_data",
+    "health/snapshot.py": "peer_json status_json",
+    "node/journal.py": "Event",
+}
+"""Classes and functions that define the keys of public JSON. Read only when a release is recorded."""
+
+
+def text(files: Iterable[Path]) -> str:
+    return "\n".join(
+        file.read_text("utf-8", errors="ignore")
+        for file in sorted(files)
+        if file.is_file() and "__pycache__" not in file.parts
+    )
+
+
+def load(file: Path) -> Any:
+    return yaml.load(file.read_text("utf-8"), yaml.CSafeLoader) or {}
+
+
+class Checkout:
+    """Each public method yields the facts of one section."""
+
+    def __init__(self, root: Path, *, release: bool) -> None:
+        self.root, self.release = root, release
+        self.wiring = {
+            name: value
+            for file in root.glob("playbooks/group_vars/**/*.yml")
+            for name, value in load(file).items()
+        }
+        self.manual = text([root / "README.md", *root.glob("docs/**/*.md")])
+        self.plays = text(root.glob("playbooks/**/*.yml"))
+        self.python = text(root.glob("scripts/**/*.py"))
+        # Without READMEs and argument specs, which may still describe what is gone.
+        self.roles = text(
+            file
+            for part in ("defaults", "vars", "tasks", "handlers", "templates", "files")
+            for file in root.glob(f"roles/*/{part}/**/*")
+            if "rules" not in file.parts and "dashboards" not in file.parts
+            if not file.name.startswith("requirements-")
+        )
+        self.rules = [
+            rule
+            for file in root.glob("roles/*/files/rules/*.yml")
+            for group in load(file)["groups"]
+            for rule in group["rules"]
+        ]
+
+    def playbooks(self) -> Iterator[str]:
+        """All but the fragments that only other playbooks name."""
+        for file in self.root.glob("playbooks/*.yml"):
+            fragment = f"import_playbook: {file.name}" in self.plays
+            if not self.release or not fragment or re.search(rf"\b{file.name}", self.manual):
+                yield f"playbooks/{file.name}"
+
+    def variables(self) -> Iterator[str]:
+        """Site variables, secrets, and the role defaults that the wiring leaves to operators; with their choices."""
+        for file in self.root.glob("roles/*/meta/argument_specs.yml"):
+            defaults_file = file.parents[1] / "defaults/main.yml"
+            defaults = load(defaults_file) if defaults_file.exists() else {}
+            for entry, body in load(file)["argument_specs"].items():
+                for name, option in (body.get("options") or {}).items():
+                    helper = file.parents[1].name in HELPER_ROLES
+                    settable = name in defaults and name not in self.wiring and not helper
+                    if not self.release or settable or entry in ("site", "host", "secrets"):
+                        yield name
+                        yield from (f"{name}={choice}" for choice in option.get("choices", []))
+
+    def groups(self) -> Iterator[str]:
+        """The groups that playbooks read; of a release, only the documented ones."""
+        for name in re.findall(r"groups\['(\w+)'\]", self.plays):
+            if not self.release or (f"`{name}`" in self.manual and name not in self.wiring):
+                yield name
+
+    def alerts(self) -> Iterator[str]:
+        for rule in self.rules:
+            if "alert" in rule:
+                yield f"{rule['alert']} severity={rule['labels']['severity']}"
+
+    def metrics(self) -> Iterator[str]:
+        """Recording rules, and the metrics that a release names and the code spells, whole or in two parts."""
+        yield from (rule["record"] for rule in self.rules if "record" in rule)
+        if self.release:
+            # The manual lacks the metrics of drills and GPUs, which the site behind it did not have.
+            users = text([*self.root.glob("roles/*/files/**/*"), *self.root.glob("tests/**/*")])
+            names = re.findall(r"\b(langflow_ha_(?:drill|gpu)_\w+)\{", users)
+            names += re.findall(r"\n\| `(langflow_\w+)`", text([self.root / "docs/metrics.md"]))
+            names += re.findall(
+                r"\blangflow_\w+(?![\w\"])", " ".join(r["expr"] for r in self.rules)
+            )
+        else:
+            names = re.findall(r"\blangflow_\w+", text(HERE.glob("release-*.json")))
+        words = {w.strip("_") for w in re.findall(r"\w+", self.python + self.roles + self.plays)}
+        for name in set(names):
+            splits = [(name[: m.start()], name[m.end() :]) for m in re.finditer("_", name)]
+            # Only the kit's own prefixes: "langflow" and one more word would match LangFlow's metrics too.
+            if name in words or any({*pair} <= words and "_" in pair[0] for pair in splits):
+                yield name
+
+    def units(self) -> Iterator[str]:
+        for file in self.root.glob("roles/*/templates/*.j2"):
+            unit = re.fullmatch(r".*\.(service|timer|socket|path)", file.stem)
+            if unit and file.parents[1].name not in HELPER_ROLES:
+                yield file.stem
+        yield from re.findall(r"\blangflow[\w@-]*\.(?:service|timer|socket)\b", self.roles)
+        yield from re.findall(r'schedule_name: "(langflow-ha-\w+-)', self.roles)
+
+    def paths(self) -> Iterator[str]:
+        """State, configuration and commands on nodes."""
+        pattern = r"(?<![\w./])/(?:var/lib|var/log|opt|srv|usr/local/s?bin|(?:etc|run)(?=/langflow))(?:/[\w.-]*\w)+"
+        found = re.findall(pattern, self.roles + self.plays)
+        yield from (path for path in found if not path.startswith(("/var/lib/apt", "/srv/flows")))
+
+    def json_keys(self) -> Iterator[str]:
+        """A weak check, for documents that only a running site gives: some class or dictionary still has the key."""
+        if self.release:
+            nodes: list[ast.AST] = [
+                node
+                for name, wanted in JSON_WRITERS.items()
+                for node in ast.walk(ast.parse(text([self.root / "scripts/langflow_ha" / name])))
+                if isinstance(node, ast.ClassDef | ast.FunctionDef) and node.name in wanted.split()
+            ]
+        else:
+            nodes = [ast.parse(text([file])) for file in self.root.glob("scripts/**/*.py")]
+        for node in (inner for outer in nodes for inner in ast.walk(outer)):
+            if isinstance(node, ast.ClassDef):
+                yield from (
+                    ast.unparse(f.target) for f in node.body if isinstance(f, ast.AnnAssign)
+                )
+            elif isinstance(node, ast.Dict):
+                yield from (str(key.value) for key in node.keys if isinstance(key, ast.Constant))
+
+    def controller_commands(self) -> Iterator[str]:
+        yield from self._ask("controller_commands.py", self.root / "scripts")
+
+    def node_commands(self) -> Iterator[str]:
+        """Asked of the zip that the nodes get, with the standard library alone."""
+        (packer,) = self.root.glob("roles/*/filter_plugins/health_agent_archive.py")
+        sources = [
+            source.replace("{{ __project }}", str(self.root))
+            for source in self.wiring["health_agent_sources"]
+        ]
+        with tempfile.TemporaryDirectory() as directory:
+            code = Path(directory, "code.pyz")
+            code.write_bytes(runpy.run_path(str(packer))["archive"](sources))
+            yield from self._ask("node_commands.py", code, "-S")
+
+    def _ask(self, script: str, code: Path, *options: str) -> list[str]:
+        with tempfile.TemporaryDirectory() as directory:
+            return subprocess.run(
+                [sys.executable, "-P", *options, HERE / script],
+                env={
+                    "PYTHONPATH": str(code),
+                    "PATH": f"{directory}:{os.defpath}",
+                    "HOME": directory,
+                    "LC_ALL": "C.UTF-8",
+                },
+                cwd=directory,
+                stdin=subprocess.DEVNULL,
+                stdout=subprocess.PIPE,
+                text=True,
+                check=True,
+                timeout=300,
+            ).stdout.splitlines()
+
+
+if __name__ == "__main__":
+    checkout = Checkout(Path(sys.argv[1]).resolve(), release="--release" in sys.argv)
+    sections = [name for name in vars(Checkout) if not name.startswith("_")]
+    print(json.dumps({name: sorted(set(getattr(checkout, name)())) for name in sections}, indent=1))
