@@ -5,6 +5,7 @@ Its environment links only the declared dependencies from the one that runs the 
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import subprocess
@@ -117,9 +118,9 @@ def test_a_site_is_prepared_and_checked_without_a_checkout(installed: Installed)
     # It imports preflight_inventory.yml and calls `langflow-ha` from a task.
     key = installed.home / "key"
     key.touch()
-    output = installed.run(
-        *playbook, "playbooks/bundle.yml", "--check", "-e", f"bundle_key={key}", cwd=site
-    )
+    # With an inventory, the command needs the vault password file that ansible.cfg names.
+    given = json.dumps({"bundle_key": str(key), "bundle_inventory": str(site / "inventory")})
+    output = installed.run(*playbook, "playbooks/bundle.yml", "--check", "-e", given, cwd=site)
     assert f"{installed.home}/.local/share/langflow-ha/.artefacts/archives/" in output
     assert installed.files() == before
 

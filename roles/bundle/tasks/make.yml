@@ -10,8 +10,10 @@
 - name: Build the signed bundle archive
   ansible.builtin.command:
     argv: "{{ __bundle_argv + (['--plan'] if ansible_check_mode else []) }}"
-  # Clear the variable, because it may point to a different site.
-  environment: {ANSIBLE_INVENTORY: ""}
+  environment:
+    # Clear the variable, because it may point to a different site.
+    ANSIBLE_INVENTORY: ""
+    ANSIBLE_VAULT_PASSWORD_FILE: "{{ lookup('ansible.builtin.config', 'DEFAULT_VAULT_PASSWORD_FILE') or '' }}"
   register: __bundle_made
   changed_when: "' would be made' in __bundle_made.stdout or 'carry it over' in __bundle_made.stdout"
   check_mode: false
