@@ -104,9 +104,10 @@ class Checkout:
                         yield from (f"{name}={choice}" for choice in option.get("choices", []))
 
     def groups(self) -> Iterator[str]:
-        """The groups that playbooks read; of a release, only the documented ones."""
+        """The groups that playbooks read; of a release, the documented ones that no upgrade creates."""
         for name in re.findall(r"groups\['(\w+)'\]", self.plays):
-            if not self.release or (f"`{name}`" in self.manual and name not in self.wiring):
+            documented = re.search(rf"`{name}`| {name}:\n", self.manual)
+            if not self.release or (documented and not name.startswith("upgrade_")):
                 yield name
 
     def alerts(self) -> Iterator[str]:
@@ -119,11 +120,13 @@ class Checkout:
         yield from (rule["record"] for rule in self.rules if "record" in rule)
         if self.release:
             # The manual lacks the metrics of drills and GPUs, which the site behind it did not have.
-            users = text([*self.root.glob("roles/*/files/**/*"), *self.root.glob("tests/**/*")])
-            names = re.findall(r"\b(langflow_ha_(?:drill|gpu)_\w+)\{", users)
+            users = text([*self.root.glob("roles/*/files/**/*"), *self.root.glob("tests/gpu/*")])
+            names = re.findall(r"\blangflow_ha_gpu_\w+", users)
+            drills = text([self.root / "scripts/langflow_ha/drill/metrics.py"])
+            names += [f"langflow_ha_drill_{n}" for n in re.findall(r'family\(\s*"(\w+)"', drills)]
             names += re.findall(r"\n\| `(langflow_\w+)`", text([self.root / "docs/metrics.md"]))
             names += re.findall(
-                r"\blangflow_\w+(?![\w\"])", " ".join(r["expr"] for r in self.rules)
+                r"\blangflow_\w+(?![\w\"\\.])", " ".join(r["expr"] for r in self.rules)
             )
         else:
             names = re.findall(r"\blangflow_\w+", text(HERE.glob("release-*.json")))

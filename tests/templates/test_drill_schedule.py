@@ -182,8 +182,7 @@ def test_a_bad_expression_fails_the_unit_instead_of_skipping_it(
 
 
 def test_the_data_directory_reaches_the_command_as_it_is() -> None:
-    values = VALUES | {"drill_schedule_environment": {"LANGFLOW_HA_DATA": '/srv/5% "a" $b'}}
-    unit = settings(rendered("drill_schedule", "service", values))
+    text = unit("service", drill_schedule_environment={"LANGFLOW_HA_DATA": '/srv/5% "a" $b'})
     # systemd expands % in Environment=, but not $.
-    assert unit["Environment"] == r'COLUMNS=110 "LANGFLOW_HA_DATA=/srv/5%% \"a\" $b"'
-    assert settings(rendered("drill_schedule", "service", VALUES))["Environment"] == "COLUMNS=110"
+    assert settings(text)["Environment"] == r'COLUMNS=110 "LANGFLOW_HA_DATA=/srv/5%% \"a\" $b"'
+    assert settings(unit("service"))["Environment"] == "COLUMNS=110"
