@@ -8,7 +8,8 @@ from typing import Any
 
 from langflow_ha.page.config import Config, parse
 from langflow_ha.page.decide import firing, page
-from langflow_ha.page.model import Alerting, Answer, Page
+from langflow_ha.page.history import HOUR, WINDOWS, history, requests
+from langflow_ha.page.model import Alerting, Answer, Page, Plots, Window
 
 AT = 1795573812.0
 GROUPS = ["cluster", "balancer", "langflow", "etcd", "postgresql", "valkey", "minio"]
@@ -26,6 +27,8 @@ RAW: dict[str, Any] = {
     ],
     "report_socket": "/run/langflow-ha-report.sock",
     "alertmanagers": [],
+    "prometheus_urls": [],
+    "run_window": 300,
     "alertmanager_credentials": "",
     "ca_file": "",
     "limits": {"fresh": 2.0, "connect": 1.0, "report": 5.0, "answer": 6.0},
@@ -225,6 +228,28 @@ def alerting() -> Alerting:
             ]
         ]
     )
+
+
+FLOW = '<script>alert(1)</script> "/var/lib/x" & ' + "W" * 500
+
+
+def results(window: Window = HOUR, end: int = int(AT)) -> dict[str, list[dict[str, Any]]]:
+    """Prometheus's results for a window with steady traffic and one move of the VIP."""
+    values = [[at, "2.5"] for at in range(end - window.seconds, end + 1, window.step)]
+    found = {name: [{"metric": {}, "values": values}] for name in requests(window, end, 300)}
+    flows = [
+        {"metric": {"flow_id": id_, "flow": name}, "value": [end, runs]}
+        for id_, name, runs in (("other", "other", "3"), ("a", FLOW, "1200"))
+    ]
+    vip = [
+        {"metric": {"node": node}, "values": [[end - ago, "1"]]}
+        for node, ago in (("n1", 615), ("lf2.corp.example.org", 600))
+    ]
+    return {**found, "busiest": flows, "failing": flows, "vip": vip, "database": []}
+
+
+def plots() -> list[Plots]:
+    return [Plots(window, history(window, int(AT), results(window))) for window in WINDOWS]
 
 
 def made(answers: dict[str, Answer], alerts: Alerting | None = None) -> Page:

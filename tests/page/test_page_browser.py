@@ -12,7 +12,7 @@ from langflow_ha.browser.visit import FLAGS, executable
 from langflow_ha.page import render
 from langflow_ha.page.assets import POLICY
 from langflow_ha.page.model import Page
-from page_helpers import alerting, half_down, healthy, made, one_down
+from page_helpers import alerting, half_down, healthy, made, one_down, plots
 from playwright.sync_api import sync_playwright
 
 if TYPE_CHECKING:
@@ -60,7 +60,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if shown is None:
             self.connection.close()
             return
-        body = render.html(shown)
+        body = render.html(shown, plots())
         self.send_response(200)
         self.send_header("Content-Type", "text/html; charset=utf-8")
         self.send_header("Content-Security-Policy", POLICY)
@@ -141,8 +141,10 @@ def test_it_follows_the_cluster_says_when_it_is_old_and_can_be_paused(
     # By keyboard: what is opened stays open when the page renews itself, and the focus stays.
     page.locator("#more-events").focus()
     page.keyboard.press("Enter")
+    page.evaluate("document.getElementById('plots-day').open = true")
     page.clock.run_for(6000)
     page.wait_for_timeout(300)
+    assert page.evaluate("document.getElementById('plots-day').open")
     assert page.evaluate("document.getElementById('other-events').open")
     assert page.evaluate("document.activeElement.id") == "more-events"
 

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 import yaml
+from langflow_ha.page.config import parse
 from langflow_ha.page.decide import ALWAYS_FIRES, firing, page, without_paths
 from langflow_ha.page.model import Alerting, Answer, Chip, Level, Page
 from langflow_ha.status.decide import decide
@@ -16,6 +17,7 @@ from page_helpers import (
     SWITCH,
     alert,
     config,
+    drill,
     event,
     half_down,
     healthy,
@@ -49,7 +51,7 @@ def test_a_healthy_cluster_is_all_well() -> None:
         "PostgreSQL",
         "etcd",
         "Valkey",
-        "Object store",
+        "Object storage",
         "Certificates",
         "Backups",
     ]
@@ -82,11 +84,11 @@ def test_what_a_further_loss_breaks_is_told_once_for_nodes_that_are_alike() -> N
 
 def test_a_silent_node_is_off_or_only_its_daemon_is() -> None:
     assert made(one_down()).wrong[0] == (
-        "n1 does not answer: no connection in 1 s; n2 and n3 cannot reach its health agent either: "
-        "is it off, or cut off?"
+        "n1 does not answer: no connection in 1 s; n2 and n3 cannot reach its health agent either, "
+        "so it is down or cut off"
     )
     answers: dict[str, Answer] = {**healthy(), "n1": "no answer in 6 s"}
-    assert "the machine runs: n2 and n3 reached its health agent" in made(answers).wrong[0]
+    assert "the node is up, because n2 and n3 reached its health agent" in made(answers).wrong[0]
 
 
 @pytest.mark.parametrize(
@@ -105,18 +107,48 @@ def test_events_and_alerts_that_are_none_are_left_out() -> None:
     assert firing([["x", None], {"status": "error"}]) == Alerting(configured=True)
 
 
+def test_a_torn_drill_record_costs_only_that_record() -> None:
+    torn = [{"drill": "x", "kind": "gap", "measured": 1.0}, drill("y", -1e18, 1.0), None]
+    answers: dict[str, Answer] = {n: report(n, drills=[*torn, drill("z", 9, 1.0)]) for n in NODES}
+    shown = made(answers)
+    assert shown.cluster.verdict.can_fail_over
+    assert [one.drill for one in shown.cluster.drills] == ["z"]
+
+
+@pytest.mark.parametrize(
+    ("names", "shown"),
+    [
+        (["LF1.corp.example.org", "lf2.corp.example.org"], ["LF1", "lf2"]),
+        (["lf.east.example.org", "lf.west.example.org"], None),
+        (["10.0.0.1", "10.0.0.2"], None),
+    ],
+)
+def test_chips_omit_a_domain_that_all_nodes_share(
+    names: list[str], shown: list[str] | None
+) -> None:
+    nodes = [{"name": name, "address": "192.0.2.9", "groups": ["etcd"]} for name in names]
+    answers: dict[str, Answer] = {name: report(name) for name in names}
+    found = page(config(nodes=nodes, node=names[0]), answers, NO_ALERTING, AT)
+    assert list(chips(found, "etcd")) == (shown or names)
+
+
+def test_the_configuration_of_the_previous_release_still_loads() -> None:
+    old = {key: value for key, value in RAW.items() if key not in ("prometheus_urls", "run_window")}
+    assert parse(old) == config()
+
+
 def test_a_page_of_nobody() -> None:
     shown = made(dict.fromkeys(NODES, "no connection in 1 s"))
     assert shown.broken
     assert shown.wrong[0] == "n1 does not answer: no connection in 1 s"
-    assert shown.service == "0 of 3 LangFlows ready · virtual IP: nobody · primary: nobody"
+    assert shown.service == "0 of 3 LangFlows ready · virtual IP: none · primary: none"
     assert {chip.level for layer in shown.layers for chip in layer.chips} == {Level.UNKNOWN}
 
 
 @pytest.mark.parametrize(
     ("changes", "layer", "text", "level"),
     [
-        ({"vip": {"held": True}}, "Virtual IP", "HOLDS IT TOO", Level.BAD),
+        ({"vip": {"held": True}}, "Virtual IP", "one of SEVERAL owners", Level.BAD),
         ({"agent": {"standing": "unfit"}}, "Virtual IP", "unfit", Level.BAD),
         (
             {"units": {"keepalived.service": {"active": "inactive"}}},
@@ -134,7 +166,7 @@ def test_a_page_of_nobody() -> None:
             "replica, NO link to the master",
             Level.BAD,
         ),
-        ({"minio": {"live": False}}, "Object store", "NO answer", Level.BAD),
+        ({"minio": {"live": False}}, "Object storage", "NO answer", Level.BAD),
         (
             {"certificates": {"x": "Dec 12 00:00:00 2026 GMT"}},
             "Certificates",
@@ -179,7 +211,7 @@ def test_only_layers_that_the_site_has() -> None:
     shown = page(config(nodes=nodes), answers, NO_ALERTING, AT)
     titles = [layer.title for layer in shown.layers]
     assert titles == ["LangFlow", "etcd", "Shared files", "Certificates", "Backups"]
-    assert chips(shown, "Shared files") == {"n2": Chip("n2", "NO writes", Level.BAD)}
+    assert chips(shown, "Shared files") == {"n2": Chip("n2", "NOT writable", Level.BAD)}
     assert shown.service == "1 of 1 LangFlows ready"
     assert chips(shown, "Backups")["none"].level is Level.UNKNOWN
 
@@ -193,7 +225,7 @@ def test_backups_too_old_or_damaged() -> None:
     shown = chips(with_report("n1", backup=damaged), "Backups")
     assert shown["database"] == Chip("database", "none", Level.WARN)
     assert shown["files"] == Chip("files", "2 h old", Level.OK)
-    assert shown["check"] == Chip("check", "1 warning, see below", Level.WARN)
+    assert shown["check"] == Chip("check", "1 warning, see above", Level.WARN)
 
 
 def test_events_of_all_nodes_newest_first_and_not_too_many() -> None:
@@ -265,6 +297,7 @@ def test_config_names_what_it_refuses() -> None:
         ({"listen_address": "n1.example.org"}, "not a name"),
         ({"port": 70000}, "must be a TCP port"),
         ({"alertmanagers": ["alertmanager:9093"]}, "must look like http://"),
+        ({"prometheus_urls": ["n1:9090"]}, "prometheus_urls.*must look like http://"),
         ({"limits": {**RAW["limits"], "fresh": 0.0}}, "must be above 0"),
         ({"limits": {**RAW["limits"], "report": 6.0}}, "must be below limits.answer"),
         ({"surprise": 1}, "unknown key"),

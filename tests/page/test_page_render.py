@@ -29,6 +29,7 @@ from page_helpers import (
     healthy,
     made,
     one_down,
+    plots,
     report,
 )
 
@@ -70,7 +71,7 @@ class Reader(HTMLParser):
 
 @pytest.fixture(params=PAGES)
 def read(request: pytest.FixtureRequest) -> Reader:
-    return Reader(render.html(PAGES[request.param]))
+    return Reader(render.html(PAGES[request.param], plots()))
 
 
 def test_landmarks_and_names(read: Reader) -> None:
@@ -145,7 +146,7 @@ def test_alerts_or_that_there_is_nobody_to_tell() -> None:
     assert "No alerting configured." in text["healthy"]
     assert "Alerts firing (2)" in text["one down"]
     assert text["one down"].index("NodeDown") < text["one down"].index("BackupTooOld")
-    assert "No Alertmanager answers, so nobody is being told" in text["half down"]
+    assert "No Alertmanager answers, so no notifications are sent" in text["half down"]
 
 
 @pytest.mark.parametrize(
@@ -174,12 +175,14 @@ def _drills(answers: dict[str, Answer]) -> str:
 def test_drills_against_their_budget_the_failed_first() -> None:
     _, first, second, *others = _drills(healthy()).splitlines()
     assert first == (
-        "2026-11-24 01:30 postgres-kill failed gap: 6.25 s, 5.00 s allowed; 2 acknowledged writes lost"
+        "2026-11-24 01:30 failed postgres-kill longest outage: 6.25 s (budget 5.00 s); 2 acknowledged writes lost"
     )
-    assert second.endswith("etcd-kill failed gap: never ended, 1.50 s allowed")
-    assert "2026-11-24 02:30 vip-power passed gap: 0.80 s, 1.50 s allowed" in "\n".join(others)
-    assert "valkey-kill skipped gap: nothing measured, 6.00 s allowed" in "\n".join(others)
-    assert "haproxy-a passed failed: 0, 0 allowed" in "\n".join(others)
+    assert second.endswith("failed etcd-kill longest outage: no recovery (budget 1.50 s)")
+    assert "2026-11-24 02:30 passed vip-power longest outage: 0.80 s (budget 1.50 s)" in "\n".join(
+        others
+    )
+    assert "skipped valkey-kill longest outage: nothing measured" in "\n".join(others)
+    assert "passed haproxy-a failed requests: 0 (budget 0)" in "\n".join(others)
 
 
 def test_of_a_drill_the_last_run_counts_that_any_node_knows() -> None:
@@ -187,12 +190,12 @@ def test_of_a_drill_the_last_run_counts_that_any_node_knows() -> None:
     newer = drill("vip-power", 60, 3.0, success=0.0, failed=1.0)
     answers = healthy() | {"n2": report("n2", drills=DRILLS), "n1": report("n1", drills=[newer])}
     assert _drills(answers).count("vip-power") == 1
-    assert "vip-power failed gap: 3.00 s" in _drills(answers)
+    assert "failed vip-power longest outage: 3.00 s" in _drills(answers)
 
 
 def test_no_drill_yet_is_said() -> None:
     none: dict[str, Answer] = {name: report(name, drills=[]) for name in NODES}
-    assert "No node that answers knows of one." in _drills(none)
+    assert "No reachable node has a drill result." in _drills(none)
 
 
 def test_what_nodes_say_is_text_and_no_markup() -> None:
@@ -215,7 +218,7 @@ def test_a_large_site_in_trouble_stays_light() -> None:
     answers: dict[str, Answer] = {n: report(n, events=events, etcd=bad, minio=bad) for n in names}
     shown = page(config(nodes=nodes, node=names[0]), answers, alerting(), AT)
     assert len(render.html(shown)) < 60_000
-    assert len(render.html(PAGES["half down"])) < 20_000
+    assert len(render.html(PAGES["half down"])) < 25_000
 
 
 @pytest.mark.parametrize("name", PAGES)

@@ -31,6 +31,7 @@ def rendered() -> str:
         "status_page_site": "blue",
         "status_page_nodes": RAW["nodes"],
         "status_page_alertmanagers": ["http://198.18.79.11:9093"],
+        "status_page_prometheus_urls": ["http://198.18.79.11:9090"],
         "__status_page_asks": True,
     }
     return environment.get_template("status-page.json.j2").render(values)

@@ -135,8 +135,8 @@ def test_prometheus_does_with_a_report_of_a_moment_ago(server: Server, unit: Uni
     ("text", "reason"),
     [
         ("", "its report is empty"),
-        ("half of", "the report is no JSON"),
-        ("[]", "the report is no JSON object"),
+        ("half of", "the report is not valid JSON"),
+        ("[]", "the report is not a JSON object"),
     ],
 )
 def test_a_report_that_cannot_be_had(server: Server, unit: Unit, text: str, reason: str) -> None:
@@ -150,7 +150,7 @@ def test_a_report_that_hangs_is_not_waited_for(unit: Unit) -> None:
     unit.delay = 5.0
     with serving(str(unit.server_address), limits=SHORT) as server:
         told = json.loads(get(server.port, "/report")[2])
-        assert told["error"] == "it runs, but had no report in 0.6 s"
+        assert told["error"] == "its status daemon got no report in 0.6 s"
 
 
 def test_with_everything_dead_there_is_still_a_page() -> None:
@@ -158,14 +158,14 @@ def test_with_everything_dead_there_is_still_a_page() -> None:
         status, _, body = get(server.port, "/ha/")
     assert status == 200
     assert b"Broken now, and no failover is possible" in body
-    assert b"n2 does not answer: it runs, but its report cannot be had" in body
+    assert b"n2 does not answer: its status daemon cannot get the report" in body
     assert b"/nonexistent" not in body
 
 
 def test_a_page_that_cannot_be_made_says_where_to_look(
     server: Server, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("langflow_ha.page.render.html", lambda page: page.nothing)
+    monkeypatch.setattr("langflow_ha.page.render.html", lambda page, _: page.nothing)
     status, headers, body = get(server.port, "/ha/")
     assert (status, headers["Cache-Control"]) == (500, "no-store")
     assert b"journalctl -u langflow-ha-page on n2" in body
@@ -192,7 +192,7 @@ def test_nobody_who_hangs_holds_up_the_page(unit: Unit) -> None:
     errors = {node["name"]: node["error"] for node in told["nodes"]}
     assert errors["n2"] == ""
     assert errors["n3"] == "no answer in 4 s"
-    assert "refuses the connection" in errors["n4"]
+    assert "connection refused" in errors["n4"]
     assert "no answer in 4 s" in told["alerting"]["error"]
     assert limits["answer"] <= took < limits["answer"] + 2
 
@@ -203,7 +203,7 @@ def test_a_neighbours_report_and_its_reason(unit: Unit) -> None:
         {"name": "n3", "address": "127.0.0.2", "groups": GROUPS},
     ]
     path = str(unit.server_address)
-    for socket_of_other, reason in ((path, ""), ("/nonexistent", "its report cannot be had")):
+    for socket_of_other, reason in ((path, ""), ("/nonexistent", "cannot get the report")):
         # Free on every address: one that is free on the neighbour's may be a client's on 127.0.0.1.
         with socket.socket() as free:
             free.bind(("", 0))

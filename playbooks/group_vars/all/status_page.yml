@@ -6,6 +6,8 @@ status_page_site: "{{ site_name | default('langflow') }}"
 status_page_served: "{{ __is.balancer }}"
 status_page_vip_addresses: "{{ __vip_addresses }}"
 status_page_alertmanagers: "{{ __alertmanagers | map('regex_replace', '^', 'https://') | list }}"
+status_page_prometheus_urls: "{{ status_page_alertmanagers | map('regex_replace', ':9093$', ':9090') | list }}"
+status_page_run_window: "{{ langflow_exporter_limits.window | default(300) }}"
 status_page_alertmanager_password: "{{ secret_monitoring_password }}"
 status_page_nodes: >-
   {%- set parts = {} -%}

@@ -7,10 +7,14 @@ status_page_port: 7954
 status_page_vip_addresses: []
 # Base URLs of the Alertmanagers, such as http://ADDRESS:9093. If empty, the page says that there is no alerting.
 status_page_alertmanagers: []
+# Base URLs of the Prometheus servers, such as http://ADDRESS:9090. If empty, the page has no plots.
+status_page_prometheus_urls: []
+# Seconds over which the flow exporter averages its gauges.
+status_page_run_window: 300
+# The login for both Alertmanager and Prometheus. The password is empty if they need none.
 status_page_alertmanager_user: operator
-# Empty if the Alertmanagers need no password.
 status_page_alertmanager_password: ""
-# CA that verifies the certificate of an Alertmanager with HTTPS.
+# CA that verifies the certificates of Alertmanager and Prometheus.
 status_page_ca_file: /etc/langflow-ha/tls/ca.crt
 
 # Seconds. A node that is off delays the page by `connect`, and a hung node by `answer`.

@@ -1,6 +1,6 @@
 ---
 # These restart immediately, because nothing depends on them and the other balancers keep serving the page.
-- name: Restart the wait for questions
+- name: Restart the node report socket
   systemd_service:
     name: langflow-ha-report.socket
     state: restarted

@@ -49,17 +49,26 @@ argument_specs:
         type: list
         elements: str
         default: []
+      status_page_prometheus_urls:
+        description: Base URLs of the Prometheus servers. One that answers is enough. If empty, the page has no plots.
+        type: list
+        elements: str
+        default: []
+      status_page_run_window:
+        description: Seconds over which the flow exporter averages its gauges.
+        type: float
+        default: 300
       status_page_alertmanager_user:
-        description: User name for the Alertmanagers.
+        description: User name for Alertmanager and Prometheus.
         type: str
         default: operator
       status_page_alertmanager_password:
-        description: Password of status_page_alertmanager_user. Empty if the Alertmanagers need no password.
+        description: Password of status_page_alertmanager_user. Empty if Alertmanager and Prometheus need none.
         type: str
         default: ""
         no_log: true
       status_page_ca_file:
-        description: CA that verifies the certificate of an Alertmanager with HTTPS.
+        description: CA that verifies the certificates of Alertmanager and Prometheus.
         type: path
         default: /etc/langflow-ha/tls/ca.crt
       status_page_limits:

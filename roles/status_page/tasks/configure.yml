@@ -12,7 +12,7 @@
   notify: Restart the status page
 
 # The daemon reads this file for every query, so no restart is needed.
-- name: Write the status page's Alertmanager password
+- name: Write the status page's monitoring password
   ansible.builtin.copy:
     content: "{{ status_page_alertmanager_user }}:{{ status_page_alertmanager_password }}\n"
     dest: /etc/langflow-ha/status-page.secrets
@@ -34,7 +34,7 @@
   loop:
     - langflow-ha-report.socket
     - langflow-ha-report.service
-  notify: Restart the wait for questions
+  notify: Restart the node report socket
 
 - name: Write the status page unit
   ansible.builtin.template:

@@ -54,10 +54,14 @@ class Config:
     """Socket of the root unit that returns this node's report."""
     alertmanagers: tuple[str, ...]
     """Base URLs; () when there is no alerting."""
+    prometheus_urls: tuple[str, ...]
+    """Base URLs; () when there are no plots."""
+    run_window: float
+    """Seconds over which the flow exporter averages `langflow_throughput`."""
     alertmanager_credentials: str
-    """File with USER:PASSWORD for the Alertmanagers; empty if they need no authentication."""
+    """File with USER:PASSWORD for Alertmanager and Prometheus; empty if they need no authentication."""
     ca_file: str
-    """The site's CA, for Alertmanagers with https."""
+    """The site's CA, for Alertmanager and Prometheus with https."""
     limits: Limits
 
 
@@ -68,6 +72,9 @@ def load(path: Path) -> Config:
 
 def parse(raw: object) -> Config:
     """Build a `Config` from decoded JSON, or raise `ConfigError`."""
+    if isinstance(raw, dict):
+        # During an upgrade, this code is installed some minutes before the file gets these keys.
+        raw = {"prometheus_urls": [], "run_window": 300} | raw
     config: Config = build(Config, raw)
     names = [member.name for member in config.nodes]
     if len(set(names)) != len(names):
@@ -85,10 +92,11 @@ def parse(raw: object) -> Config:
         raise ConfigError(
             "port", config.port, "must be a TCP port, 1 to 65535 (0 = any, for tests)"
         )
-    for url in config.alertmanagers:
-        parts = urlsplit(url)
-        if parts.scheme not in ("http", "https") or not parts.hostname:
-            raise ConfigError("alertmanagers", url, "must look like http://ADDRESS:PORT")
+    for key in ("alertmanagers", "prometheus_urls"):
+        for url in getattr(config, key):
+            parts = urlsplit(url)
+            if parts.scheme not in ("http", "https") or not parts.hostname:
+                raise ConfigError(key, url, "must look like http://ADDRESS:PORT")
     for item in fields(config.limits):
         if (value := getattr(config.limits, item.name)) <= 0:
             raise ConfigError(f"limits.{item.name}", value, "must be above 0")
@@ -96,7 +104,7 @@ def parse(raw: object) -> Config:
         raise ConfigError(
             "limits.report",
             config.limits.report,
-            f"must be below limits.answer ({config.limits.answer}), or a node that knows why it has "
-            "no report could not say so in time",
+            f"must be below limits.answer ({config.limits.answer}), so that a node can report "
+            "its own timeout in time",
         )
     return config

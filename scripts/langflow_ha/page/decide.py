@@ -24,6 +24,7 @@ from langflow_ha.page.model import (
     Loss,
     Page,
 )
+from langflow_ha.page.sentences import sentence
 from langflow_ha.status.decide import (
     CERTIFICATE_WARNING_DAYS,
     LAG_WARNING_BYTES,
@@ -77,15 +78,24 @@ def page(config: Config, answers: Mapping[str, Answer], alerting: Alerting, at: 
 def readable(name: str, groups: frozenset[str], told: Answer, at: float) -> Answer:
     """Return the report, or an error text if it is malformed, so that one bad report cannot break the page."""
     if isinstance(told, dict):
+        if isinstance(rows := told.get("drills"), list):
+            told = {**told, "drills": list(filter(_is_drill, rows))}
         try:
             node_status(name, groups, told, datetime.fromtimestamp(at, UTC))
             traffic({name: told})
-            drills([told])
         except (AttributeError, KeyError, TypeError, ValueError) as error:
-            return (
-                f"its report cannot be read ({error!r}); perhaps it has another release of the kit"
-            )
+            return f"its report cannot be read ({error!r}); it may run another release of the kit"
     return told
+
+
+def _is_drill(row: object) -> bool:
+    """Return whether a drill's record is complete. A power cut can truncate the file, which says nothing about the node's health."""
+    try:
+        for drill in drills([{"drills": [row]}]):
+            datetime.fromtimestamp(drill.at, UTC)
+    except (AttributeError, KeyError, OSError, OverflowError, TypeError, ValueError):
+        return False
+    return True
 
 
 def without_paths(value: V) -> V:
@@ -109,7 +119,7 @@ def service(cluster: ClusterView) -> str:
         ("primary", "postgresql", cluster.primaries),
     ):
         if any(group in node.groups for node in cluster.nodes):
-            parts.append(f"{what}: {_names(names) if names else 'nobody'}")
+            parts.append(f"{what}: {_names(names) if names else 'none'}")
     return " · ".join(parts)
 
 
@@ -129,10 +139,10 @@ def out_of_sight(nodes: Sequence[NodeStatus], answers: Mapping[str, Answer]) -> 
         seen = [other for other, sees in asked.items() if sees]
         blind = [other for other, sees in asked.items() if sees is False]
         if seen:
-            text += f"; but the machine runs: {_names(seen)} reached its health agent"
+            text += f"; the node is up, because {_names(seen)} reached its health agent"
         elif blind:
             text += (
-                f"; {_names(blind)} cannot reach its health agent either: is it off, or cut off?"
+                f"; {_names(blind)} cannot reach its health agent either, so it is down or cut off"
             )
         yield text
 
@@ -157,7 +167,9 @@ def events(answers: Mapping[str, Answer]) -> tuple[Event, ...]:
         for row in filter(_is_object, rows if isinstance(rows, list) else []):
             words = (str(row.get(key, "")) for key in ("time", "level", "event", "detail"))
             time, level, event, detail = words
-            found.append(Event(time, node, level, event, detail))
+            found.append(
+                Event(time, node, level, event, detail, sentence(node, event, detail, answers))
+            )
     return tuple(sorted(found, key=lambda event: event.time, reverse=True)[:MOST_EVENTS])
 
 
@@ -201,11 +213,11 @@ def layers(cluster: ClusterView) -> list[Layer]:
     """Return the cluster's layers, omitting those that no node runs."""
     rows: list[tuple[str, str, str, Callable[[NodeStatus], tuple[str, Level]]]] = [
         ("balancer", "Virtual IP", ", ".join(cluster.vips), lambda n: _balancer(n, cluster)),
-        ("langflow", "LangFlow", "and its traffic", _langflow),
+        ("langflow", "LangFlow", "readiness, state in HAProxy", _langflow),
         ("postgresql", "PostgreSQL", "", _database),
         ("etcd", "etcd", "elects the primary", lambda n: _up(n.etcd, "healthy", "NOT healthy")),
         ("valkey", "Valkey", "queue", _valkey),
-        ("minio", "Object store", "files", lambda n: _up(n.store, "answers", "NO answer")),
+        ("minio", "Object storage", "files", lambda n: _up(n.store, "up", "NO answer")),
     ]
     found = [
         Layer(title, note, tuple(_chip(n, say) for n in cluster.nodes if group in n.groups))
@@ -216,13 +228,22 @@ def layers(cluster: ClusterView) -> list[Layer]:
         found.insert(after_langflow, _admission(cluster.admission))
     if any(node.share is not None for node in cluster.nodes):
         sharing = [n for n in cluster.nodes if n.share is not None or (n.error and n.langflow)]
-        chips = tuple(
-            _chip(n, lambda n: _up(n.share, "takes writes", "NO writes")) for n in sharing
-        )
+        chips = tuple(_chip(n, lambda n: _up(n.share, "writable", "NOT writable")) for n in sharing)
         found.append(Layer("Shared files", "", chips))
     found.append(Layer("Certificates", "days left", tuple(_chip(n, _days) for n in cluster.nodes)))
     found.append(Layer("Backups", "newest", _backups(cluster)))
-    return [layer for layer in found if layer.chips]
+    short = _short_names([node.name for node in cluster.nodes])
+    return [
+        replace(layer, chips=tuple(replace(c, name=short.get(c.name, c.name)) for c in layer.chips))
+        for layer in found
+        if layer.chips
+    ]
+
+
+def _short_names(names: Sequence[str]) -> dict[str, str]:
+    """Map each name to its first label if all nodes have the same domain, so that the chips stay narrow."""
+    domains = {name.partition(".")[2] for name in names}
+    return {name: name.partition(".")[0] for name in names} if len(domains) == 1 else {}
 
 
 def _admission(admission: Admission) -> Layer:
@@ -249,9 +270,9 @@ def _balancer(node: NodeStatus, cluster: ClusterView) -> tuple[str, Level]:
     standing = "Keepalived NOT running" if node.keepalived is False else node.standing
     fit = standing == "fit"
     if not node.holds_vip:
-        return (standing, Level.OK if fit else Level.BAD)
+        return ("standby", Level.OK) if fit else (standing, Level.BAD)
     alone = len(cluster.vip_owners) == 1
-    words = ["HOLDS IT" if alone else "HOLDS IT TOO"] + ([] if fit else [standing])
+    words = ["OWNER" if alone else "one of SEVERAL owners"] + ([] if fit else [standing])
     return ", ".join(words), Level.OK if fit and alone else Level.BAD
 
 
@@ -269,7 +290,7 @@ def _database(node: NodeStatus) -> tuple[str, Level]:
     if node.postgresql == "primary":
         return "PRIMARY", Level.OK
     role = "sync standby" if node.synchronous else "standby"
-    if node.lag_bytes is None:
+    if not node.lag_bytes:
         return role, Level.OK
     behind = node.lag_bytes > LAG_WARNING_BYTES
     return f"{role}, lag {node.lag_bytes / 1048576:.0f} MiB", Level.WARN if behind else Level.OK
@@ -298,9 +319,7 @@ def _days(node: NodeStatus) -> tuple[str, Level]:
 def _backups(cluster: ClusterView) -> tuple[Chip, ...]:
     backup = cluster.backup
     if backup is None:
-        return (
-            Chip("none", "this site makes no backups, or no database node answers", Level.UNKNOWN),
-        )
+        return (Chip("none", "backups are off, or no database node answers", Level.UNKNOWN),)
     chips = [
         Chip(
             kept.kind,
@@ -312,5 +331,5 @@ def _backups(cluster: ClusterView) -> tuple[Chip, ...]:
     told = backup_warnings(cluster.nodes, cluster.at)
     complaints = sum(bool(kept.complaint(cluster.at)) for kept in backup.kept)
     if more := len(told) - complaints:
-        chips.append(Chip("check", f"{more} warning{'s' * (more > 1)}, see below", Level.WARN))
+        chips.append(Chip("check", f"{more} warning{'s' * (more > 1)}, see above", Level.WARN))
     return tuple(chips)

@@ -55,7 +55,7 @@ async def _all_of(reader: asyncio.StreamReader) -> bytes:
     while piece := await reader.read(65536):
         answer += piece
         if len(answer) > _LONGEST_ANSWER:
-            raise ValueError("the answer is too long")
+            raise ValueError("the response is too long")
     return answer
 
 
@@ -63,8 +63,8 @@ def _object(body: bytes) -> Answer:
     try:
         told = json.loads(body)
     except ValueError:
-        return "the report is no JSON"
-    return told if isinstance(told, dict) else "the report is no JSON object"
+        return "the report is not valid JSON"
+    return told if isinstance(told, dict) else "the report is not a JSON object"
 
 
 async def own_report(config: Config) -> Answer:
@@ -77,51 +77,58 @@ async def own_report(config: Config) -> Answer:
             finally:
                 writer.transport.abort()
     except TimeoutError:
-        return f"it runs, but had no report in {config.limits.report:g} s"
+        return f"its status daemon got no report in {config.limits.report:g} s"
     except (OSError, ValueError) as error:
-        return f"it runs, but its report cannot be had: {error}"
-    return _object(body) if body else "it runs, but its report is empty"
+        return f"its status daemon cannot get the report: {error}"
+    return _object(body) if body else "its report is empty"
 
 
-async def http_get(config: Config, url: str, credentials: str = "") -> bytes:
+async def http_get(config: Config, url: str, login: str = "", seconds: float = 0) -> bytes:
     """GET a URL and return the body of a 200 response, or raise `OSError`, `ValueError` or `TimeoutError`.
 
-    `credentials` is USER:PASSWORD. Uses HTTP/1.0, so that responses are neither chunked nor kept alive.
+    `login` is USER:PASSWORD, and `seconds` replaces the timeout `limits.answer`. Uses HTTP/1.0, so that responses are neither chunked nor kept alive.
     """
     parts, limits = urlsplit(url), config.limits
     context = ssl.create_default_context(cafile=config.ca_file) if parts.scheme == "https" else None
     port = parts.port or (443 if context else 80)
-    async with asyncio.timeout(limits.answer):
-        try:
-            async with asyncio.timeout(limits.connect):
-                reader, writer = await asyncio.open_connection(parts.hostname, port, ssl=context)
-        except TimeoutError:
-            raise TimeoutError(f"no connection in {limits.connect:g} s") from None
-        try:
-            lines = [f"GET {parts.path} HTTP/1.0", f"Host: {parts.netloc}"]
-            if credentials:
-                lines.append(
-                    f"Authorization: Basic {base64.b64encode(credentials.encode()).decode()}"
-                )
+    target = f"{parts.path}?{parts.query}" if parts.query else parts.path
+    lines = [f"GET {target} HTTP/1.0", f"Host: {parts.netloc}"]
+    if login:
+        lines.append(f"Authorization: Basic {base64.b64encode(login.encode()).decode()}")
+    seconds = seconds or limits.answer
+    deadline = asyncio.get_running_loop().time() + seconds
+    try:
+        async with asyncio.timeout(min(limits.connect, seconds)):
+            reader, writer = await asyncio.open_connection(parts.hostname, port, ssl=context)
+    except TimeoutError:
+        raise TimeoutError(f"no connection in {limits.connect:g} s") from None
+    try:
+        async with asyncio.timeout_at(deadline):
             writer.write("\r\n".join([*lines, "", ""]).encode())
             head, _, body = (await _all_of(reader)).partition(b"\r\n\r\n")
-        finally:
-            writer.transport.abort()
+    except TimeoutError:
+        raise TimeoutError(f"no answer in {seconds:g} s") from None
+    finally:
+        writer.transport.abort()
     words = head.split(b" ", 2)
     if len(words) < 2 or not words[1].isdigit():
-        raise ValueError("no HTTP answer")
+        raise ValueError("the response is not HTTP")
     if words[1] != b"200":
         raise ValueError(f"HTTP {words[1].decode()}: {body[:200].decode(errors='replace').strip()}")
     return body
 
 
-def _reason(config: Config, error: Exception) -> str:
+def reason(error: Exception) -> str:
     """Describe why a request failed."""
-    if isinstance(error, TimeoutError):
-        return str(error) or f"no answer in {config.limits.answer:g} s"
     if isinstance(error, ConnectionRefusedError):
-        return "it refuses the connection: the machine runs, its status daemon does not"
+        return "connection refused"
     return str(error) or type(error).__name__
+
+
+def credentials(config: Config) -> str:
+    """Return USER:PASSWORD for the monitoring nodes. It is read for every query, so that a password change needs no restart."""
+    file = config.alertmanager_credentials
+    return Path(file).read_text("utf-8").strip() if file else ""
 
 
 async def ask_node(config: Config, member: Member, path: str) -> Answer:
@@ -129,8 +136,10 @@ async def ask_node(config: Config, member: Member, path: str) -> Answer:
     address = f"[{member.address}]" if ":" in member.address else member.address
     try:
         body = await http_get(config, f"http://{address}:{config.port}{path}")
+    except ConnectionRefusedError:
+        return "connection refused (the node is up, but its status daemon is not)"
     except (OSError, ValueError) as error:
-        return _reason(config, error)
+        return reason(error)
     told = _object(body)
     # A node without a report returns {"error": …}, like a failed section of a report.
     if isinstance(told, dict) and set(told) == {"error"}:
@@ -144,13 +153,11 @@ async def ask_alertmanagers(config: Config) -> Alerting:
         return Alerting(configured=False)
     urls = [url.rstrip("/") + "/api/v2/alerts" for url in config.alertmanagers]
     try:
-        # Read on every query, so that a password change needs no restart.
-        file = config.alertmanager_credentials
-        credentials = Path(file).read_text("utf-8").strip() if file else ""
-    except OSError as error:
-        return Alerting(configured=True, error=f"the password for the Alertmanagers: {error}")
+        login = credentials(config)
+    except (OSError, ValueError) as error:
+        return Alerting(configured=True, error=f"cannot read the Alertmanager password: {error}")
     told = await asyncio.gather(
-        *(http_get(config, url, credentials) for url in urls), return_exceptions=True
+        *(http_get(config, url, login) for url in urls), return_exceptions=True
     )
     lists: list[Sequence[Any]] = []
     errors = []
@@ -160,7 +167,7 @@ async def ask_alertmanagers(config: Config) -> Alerting:
                 raise answer
             lists.append(json.loads(answer))
         except (OSError, ValueError) as error:
-            errors.append(f"{urlsplit(url).netloc}: {_reason(config, error)}")
+            errors.append(f"{urlsplit(url).netloc}: {reason(error)}")
     return firing(lists) if lists else Alerting(configured=True, error="; ".join(errors))
 
 

@@ -10,6 +10,8 @@ from langflow_ha.status.model import ClusterView
 
 Answer = dict[str, object] | str
 """A node's report, or an error text."""
+Points = tuple[tuple[float, float], ...]
+"""The times and values of a line, oldest first."""
 
 
 class Level(StrEnum):
@@ -56,6 +58,8 @@ class Event:
     level: str
     event: str
     detail: str
+    text: str
+    """The event as a sentence."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,3 +103,56 @@ class Page:
     layers: tuple[Layer, ...]
     events: tuple[Event, ...]
     alerting: Alerting
+
+
+@dataclass(frozen=True, slots=True)
+class Window:
+    """A period that the plots cover. All numbers are seconds."""
+
+    name: str
+    title: str
+    seconds: int
+    step: int
+    """Distance between the points of a line."""
+    tick: int
+    """Distance between the labels of the time axis."""
+    fresh: int
+    """How long the data is cached."""
+
+
+@dataclass(frozen=True, slots=True)
+class Failover:
+    """A role (`vip` or `database`) moved from node `old` to node `new`, planned or not."""
+
+    at: float
+    role: str
+    old: str
+    new: str
+
+
+@dataclass(frozen=True, slots=True)
+class FlowCount:
+    """A flow and a number of its runs. The name is a user's text."""
+
+    name: str
+    runs: float
+
+
+@dataclass(frozen=True, slots=True)
+class History:
+    """What Prometheus knows about the window that ends at `end`."""
+
+    end: int
+    lines: Mapping[str, Points]
+    failovers: tuple[Failover, ...]
+    busiest: tuple[FlowCount, ...]
+    failing: tuple[FlowCount, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Plots:
+    """A window's latest history, if any, and the error of its last refresh."""
+
+    window: Window
+    history: History | None = None
+    error: str = ""

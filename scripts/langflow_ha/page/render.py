@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import asdict
 from datetime import UTC, datetime
 from html import escape
@@ -12,21 +12,31 @@ from urllib.parse import quote
 
 from langflow_ha.node.prometheus import gauge
 from langflow_ha.node.prometheus import page as as_page
+from langflow_ha.page import plots
 from langflow_ha.page.assets import SCRIPT, STYLE
-from langflow_ha.page.model import Chip, Event, Layer, Level, Page
+from langflow_ha.page.model import Chip, Event, Layer, Level, Page, Plots
 from langflow_ha.status.model import DrillStatus, as_data
 from langflow_ha.status.words import figure
 
 REFRESH_S = 10
 """Reload interval for browsers without JavaScript."""
 SIGNS = {Level.OK: "✓", Level.WARN: "!", Level.BAD: "✗", Level.UNKNOWN: "?"}
+_MEASURES = {
+    "gap": "longest outage",
+    "failed": "failed requests",
+    "exposure": "clients affected for",
+    "release": "virtual IP released after",
+    "recovery": "recovery time",
+    "settled": "background runs settled after",
+    "moves": "role changes",
+}
 # Hide the symbols from screen readers, because the text says the same.
 _HIDDEN = '<span aria-hidden="true">{}</span> '
 
 
-def html(page: Page) -> bytes:
-    """Return the whole page."""
-    return "\n".join(_document(page)).encode()
+def html(page: Page, windows: Sequence[Plots] = ()) -> bytes:
+    """Return the whole page; `windows` is empty on a site without Prometheus."""
+    return "\n".join(_document(page, windows)).encode(errors="replace")
 
 
 def data(page: Page) -> bytes:
@@ -57,7 +67,7 @@ def metrics(page: Page) -> bytes:
     )
 
 
-def _document(page: Page) -> Iterator[str]:
+def _document(page: Page, windows: Sequence[Plots]) -> Iterator[str]:
     cluster, yes = page.cluster, page.cluster.verdict.can_fail_over
     site, at = escape(cluster.site), datetime.fromtimestamp(cluster.at, UTC)
     title = f"{'✓ ok' if yes else '✗ BROKEN' if page.broken else '✗ NO failover'} – {site}"
@@ -80,14 +90,15 @@ def _document(page: Page) -> Iterator[str]:
     yield from _verdict(page)
     yield from _warnings(page)
     yield from _alerts(page)
+    yield from plots.section(windows)
     yield from _layers(page.layers)
     yield from _events(page.events)
     yield from _drills(cluster.drills)
     yield from _nodes(page)
     yield "</main>"
     yield '<footer><p class="dim">'
-    yield f"Put together by {escape(page.served_by)}, one of the balancers: each serves this page at its own address, too, "
-    yield 'also when nobody holds the virtual IP. The same for programs: <a href="status.json">status.json</a>. On a node: '
+    yield f"Served by {escape(page.served_by)}. Every balancer also serves this page at its own address, "
+    yield 'even when no node owns the virtual IP. As JSON: <a href="status.json">status.json</a>. On a node: '
     yield "<code>langflow-ha check all</code>; on the controller: <code>langflow-ha status</code>.</p></footer>"
     yield f"<script>{SCRIPT}</script></body></html>"
 
@@ -106,15 +117,15 @@ def _verdict(page: Page) -> Iterator[str]:
         said = "Broken now, and no failover is possible"
     yield f'<h1 id="verdict">{sign}{said}</h1><p class="service">{escape(page.service)}</p>'
     if yes:
-        yield "<p>Any one node may be lost, and everything goes on by itself.</p>"
+        yield "<p>The cluster recovers by itself from the loss of any one node.</p>"
     if page.wrong:
-        yield f"<h2>Wrong now</h2>{_items(page.wrong)}"
+        yield f"<h2>Current problems</h2>{_items(page.wrong)}"
     if page.losses:
         losses = "".join(
             f"<li>without {escape(' or '.join(loss.nodes))}:{_items(loss.holes)}</li>"
             for loss in page.losses
         )
-        yield f"<h2>One more loss would break</h2><ul>{losses}</ul>"
+        yield f"<h2>One more node failure would break</h2><ul>{losses}</ul>"
     yield "</section>"
 
 
@@ -132,14 +143,14 @@ def _alerts(page: Page) -> Iterator[str]:
         yield '<h2 id="alerts">Alerts</h2><p class="dim">No alerting configured.</p></section>'
         return
     if alerting.error:
-        yield '<h2 id="alerts">Alerts</h2><p class="note bad">No Alertmanager answers, so nobody is being told: '
+        yield '<h2 id="alerts">Alerts</h2><p class="note bad">No Alertmanager answers, so no notifications are sent: '
         yield f"{escape(alerting.error)}</p></section>"
         return
     known = alerting.fed or alerting.firing
     yield f'<h2 id="alerts">Alerts{f" firing ({len(alerting.firing)})" if known else ""}</h2>'
     if not alerting.fed:
-        yield '<p class="note warn">No Prometheus reports to the Alertmanagers now, so nobody would be told of a new fault. '
-        yield "Right after a deployment the first report takes a few minutes; later, see whether Prometheus runs.</p>"
+        yield '<p class="note warn">No Prometheus reports to Alertmanager, so a new fault would raise no alert. '
+        yield "This is normal for a few minutes after a deployment. Otherwise, check that Prometheus is running.</p>"
     elif not alerting.firing:
         yield '<p class="dim">None.</p>'
     for number, alert in enumerate(alerting.firing):
@@ -158,7 +169,7 @@ def _runbook(runbook: str, number: int) -> str:
 
 
 def _layers(layers: Iterable[Layer]) -> Iterator[str]:
-    yield '<section aria-labelledby="cluster"><h2 id="cluster">The cluster, from the users down</h2><dl class="layers">'
+    yield '<section aria-labelledby="cluster"><h2 id="cluster">Cluster</h2><dl class="layers">'
     for layer in layers:
         note = f' <span class="dim">{escape(layer.note)}</span>' if layer.note else ""
         chips = "".join(_chip(chip) for chip in layer.chips)
@@ -168,13 +179,15 @@ def _layers(layers: Iterable[Layer]) -> Iterator[str]:
 
 def _chip(chip: Chip) -> str:
     sign = _HIDDEN.format(SIGNS[chip.level])
-    return f'<li class="chip {chip.level}">{sign}<b>{escape(chip.name)}</b>{escape(chip.text)}</li>'
+    return (
+        f'<li class="chip {chip.level}">{sign}<b>{escape(chip.name)}</b> {escape(chip.text)}</li>'
+    )
 
 
 def _events(events: tuple[Event, ...]) -> Iterator[str]:
     yield '<section aria-labelledby="events"><h2 id="events">Last events (UTC)</h2>'
     if not events:
-        yield '<p class="dim">No node that answers has any.</p></section>'
+        yield '<p class="dim">No reachable node has recorded an event.</p></section>'
         return
     yield from _first("events", [_event(event) for event in events])
     yield "</section>"
@@ -190,11 +203,10 @@ def _first(name: str, items: list[str]) -> Iterator[str]:
 
 def _event(event: Event) -> str:
     kind = {"page": Level.BAD, "warning": Level.WARN}.get(event.level, Level.UNKNOWN)
-    stamp = escape(event.time)
+    stamp, level = escape(event.time), "critical" if event.level == "page" else event.level
     return (
         f'<li><time datetime="{stamp}" class="dim">{escape(event.time[5:19].replace("T", " "))}</time> '
-        f'<b>{escape(event.node)}</b> <span class="tag {kind}">{escape(event.level)}</span> '
-        f"{escape(event.event.replace('_', ' '))}: {escape(event.detail)}</li>"
+        f'<span class="tag {kind}">{escape(level)}</span> <span>{escape(event.text)}</span></li>'
     )
 
 
@@ -204,29 +216,29 @@ def _drills(drills: tuple[DrillStatus, ...]) -> Iterator[str]:
         # List failed drills first, so that newer passes do not hide them.
         failed_first = sorted(drills, key=lambda drill: drill.outcome != "failed")
         yield from _first("drills", [_drill(drill) for drill in failed_first])
-        yield '<p class="dim">Why, and all earlier runs, on the controller: <code>langflow-ha drill report</code>.</p>'
+        yield '<p class="dim">For details and earlier runs, run <code>langflow-ha drill report</code> on the controller.</p>'
     else:
-        yield '<p class="dim">No node that answers knows of one. On the controller: <code>langflow-ha drill run</code>.</p>'
+        yield '<p class="dim">No reachable node has a drill result. Run <code>langflow-ha drill run</code> on the controller.</p>'
     yield "</section>"
 
 
 def _drill(drill: DrillStatus) -> str:
     level = {"passed": Level.OK, "failed": Level.BAD}.get(drill.outcome, Level.UNKNOWN)
     began = datetime.fromtimestamp(drill.at, UTC)
-    missing = "never ended" if drill.outcome == "failed" else "nothing measured"
+    missing = "no recovery" if drill.outcome == "failed" else "nothing measured"
     measured = missing if drill.measured is None else figure(drill.measured, drill.kind)
     lost = f"; {drill.lost_writes} acknowledged writes lost" if drill.lost_writes else ""
     return (
         f'<li><time datetime="{began:%Y-%m-%dT%H:%MZ}" class="dim">{began:%Y-%m-%d %H:%M}</time> '
-        f'<b>{escape(drill.drill)}</b> <span class="tag {level}">{escape(drill.outcome)}</span> '
-        f"{escape(drill.kind)}: {measured}, {figure(drill.budget, drill.kind)} allowed{lost}</li>"
+        f'<span class="tag {level}">{escape(drill.outcome)}</span> <span><b>{escape(drill.drill)}</b> '
+        f"{escape(_MEASURES.get(drill.kind, drill.kind))}: {measured} (budget {figure(drill.budget, drill.kind)}){lost}</span></li>"
     )
 
 
 def _nodes(page: Page) -> Iterator[str]:
     yield '<section aria-labelledby="nodes"><h2 id="nodes">Nodes and versions</h2><dl class="plain">'
     for node in page.cluster.nodes:
-        runs = ", ".join(sorted(node.groups - {"cluster"})) or "nothing but the agent"
+        runs = ", ".join(sorted(node.groups - {"cluster"})) or "health agent only"
         address = escape(page.addresses[node.name])
         yield f"<dt>{escape(node.name)}</dt><dd><code>{address}</code> {escape(runs)}</dd>"
     for name, versions in page.cluster.versions.items():

@@ -14,7 +14,9 @@ from langflow_ha.page import render
 from langflow_ha.page.assets import POLICY
 from langflow_ha.page.config import Config
 from langflow_ha.page.gather import LATE_REPORT, REPORT, Fresh, age_of, gather, own_report
+from langflow_ha.page.history import WINDOWS
 from langflow_ha.page.model import Answer, Page
+from langflow_ha.page.prometheus import Cache
 
 HTML, PLAIN = "text/html; charset=utf-8", "text/plain; charset=utf-8"
 _SLACK_S = 2.0
@@ -24,7 +26,7 @@ _HEADERS = (
     ("X-Content-Type-Options", "nosniff"),
     ("Referrer-Policy", "no-referrer"),
 )
-_NOTHING = (PLAIN, b"there is no such page\n")
+_NOTHING = (PLAIN, b"not found\n")
 _PAGE = "/ha/"
 
 
@@ -37,9 +39,10 @@ class Server:
         self._config = config
         self._report: Fresh[Answer] = Fresh(lambda: own_report(config))
         self._page: Fresh[Page] = Fresh(lambda: gather(config, self._report))
+        self._plots = [Cache(config, window) for window in WINDOWS if config.prometheus_urls]
         self._failed = (
-            f"The page could not be made; why: journalctl -u langflow-ha-page on {config.node}. "
-            "On the controller: langflow-ha status\n"
+            f"The page failed to render. For the cause, run journalctl -u langflow-ha-page on {config.node}. "
+            "For the status, run langflow-ha status on the controller.\n"
         ).encode()
         self.port = 0
 
@@ -100,7 +103,10 @@ class Server:
             told = await self._report.get(age_of(self._config, path))
             return JSON, json.dumps({"error": told} if isinstance(told, str) else told).encode()
         if self._config.page and path == _PAGE:
-            return HTML, render.html(await self._page.get(fresh))
+            for cache in self._plots:
+                cache.refresh()
+            page = await self._page.get(fresh)
+            return HTML, render.html(page, [cache.plots() for cache in self._plots])
         if self._config.page and path == f"{_PAGE}status.json":
             return JSON, render.data(await self._page.get(fresh))
         if self._config.page and path == "/metrics":
