@@ -1,14 +1,22 @@
 from __future__ import annotations
 
+import asyncio
+import base64
+import contextlib
 import io
+import re
 import sys
 from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
 
 import pytest
+from langflow_ha.demo import cli
 from langflow_ha.demo.deployed import digest, is_deployed
 from langflow_ha.demo.result import failover_table, timeline
 from langflow_ha.demo.steps import Progress, StepError, Steps, duration
 from langflow_ha.drill.model import Check, ClassStats, Outcome, Record
+from langflow_ha.node.drills import PREFIX, last_runs
 from rich.console import Console
 
 
@@ -65,6 +73,26 @@ def test_a_change_of_a_role_is_a_reason_to_deploy(tmp_path: Path) -> None:
     assert not is_deployed(marker, digest(inventory, tmp_path, ("roles",)))
 
 
+def test_the_demo_sends_its_drill_to_the_status_page(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def drill(_: object) -> Record:
+        return Record("vip-power", "", 1, "demo", 5.0, Outcome.PASSED, measured=0.8, limit=1.5)
+
+    async def ssh(node: Any, script: str) -> SimpleNamespace:
+        (encoded,) = re.findall(r"echo (\S+) \| base64", script)
+        (tmp_path / f"{PREFIX}{node.name}.prom").write_bytes(base64.b64decode(encoded))
+        return SimpleNamespace(code=0)
+
+    engine = contextlib.nullcontext(SimpleNamespace(run=drill))
+    monkeypatch.setattr(cli, "session", lambda *_: engine)
+    monkeypatch.setattr(cli, "SshRemote", lambda: SimpleNamespace(run=ssh))
+    nodes = [SimpleNamespace(name=name) for name in ("n1", "LF2.example.org")]
+    site: Any = SimpleNamespace(name="demo", state_directory=tmp_path, nodes=nodes)
+    asyncio.run(cli._drill(steps()[0], site, "vip-power"))
+    assert [(r["drill"], r["measured"]) for r in last_runs(tmp_path)] == [("vip-power", 0.8)] * 2
+
+
 def test_timeline() -> None:
     changes = ((-3.0, ("n1",)), (0.05, ()), (0.92, ("n2",)))
     assert timeline(changes) == "n1 before; nobody from +0.05 s; n2 from +0.92 s"
@@ -73,7 +101,7 @@ def test_timeline() -> None:
 
 def test_the_table_shows_what_matters() -> None:
     record = Record(
-        "vip-power", "The VIP holder loses power", 1, "demo", 0.0, Outcome.FAILED, "over budget",
+        "vip-power", "The VIP owner loses power", 1, "demo", 0.0, Outcome.FAILED, "over budget",
         targets=("n1",), measured=2.34, limit=1.5, acknowledged=40, lost=1, samples=900,
         classes={"ui": ClassStats(400, 12, 2.34, 5.0, 9.0, {"TimeoutError": 12})},
         checks=(Check("exactly one VIP owner outside the hand-over", ok=False, detail="3 samples"),),

@@ -23,6 +23,7 @@ from langflow_ha.drill import record
 from langflow_ha.drill.catalogue import chosen
 from langflow_ha.drill.http import ApiError
 from langflow_ha.drill.model import Outcome, Record
+from langflow_ha.drill.publish import send_metrics
 from langflow_ha.drill.session import SessionError, logged_in, session
 from langflow_ha.lab import inventory, service
 from langflow_ha.models import starters
@@ -49,7 +50,7 @@ ANSWER_S = 300.0
 def demo(
     name: Annotated[str, typer.Option("--name", "--lab", help="Name of the lab.")] = "demo",
     deploy: Annotated[
-        bool, typer.Option("--deploy", help="Run site.yml even if nothing has changed since.")
+        bool, typer.Option("--deploy", help="Run site.yml even if nothing has changed.")
     ] = False,
     drill: Annotated[str, typer.Option(help="The drill to show.")] = "vip-power",
     model_url: Annotated[
@@ -79,13 +80,13 @@ def _demo(steps: Steps, name: str, drill: str, own: ModelServer | None, *, deplo
     directory = ROOT / ".lab" / name
     logs = directory / "logs"
     command = tool("langflow-ha")
-    with steps.step("Three machines, as containers"):
+    with steps.step("Start three nodes as containers"):
         if not (directory / "lab.json").exists():
             # The lab's directory does not exist yet, so this log goes elsewhere.
             logs = ROOT / ".lab" / "logs"
         steps.run([command, "lab", "up", "--name", name], logs / "lab.log")
         logs = directory / "logs"
-    with steps.step("The artefacts that the nodes install from"):
+    with steps.step("Build the installation artefacts"):
         steps.run_all(
             {
                 logs / f"bundle-{part}.log": [command, "bundle", "build", "--only", part]
@@ -96,19 +97,19 @@ def _demo(steps: Steps, name: str, drill: str, own: ModelServer | None, *, deplo
     if own:
         inventory.allow_model_host(lab, urlsplit(own.url).hostname or "")
     site = load_site(lab=name)
-    with steps.step("The cluster: playbooks/site.yml"):
+    with steps.step("Deploy the cluster with playbooks/site.yml"):
         _deploy(steps, site, directory, logs, deploy=deploy)
-    with steps.step("The model server"):
+    with steps.step("Start the model server"):
         if download:
             download.join()
         server = own or model.start(lab, steps.say)
         steps.say(str(server))
     with steps.step(f"Run the starter flow Basic Prompting at {site.url}/"):
         asyncio.run(_ask(steps, site, server, QUESTIONS[0]))
-    with steps.step("Take the power of the node that holds the VIP"):
+    with steps.step("Power off the node that owns the VIP"):
         result = asyncio.run(_drill(steps, site, drill))
     if result.outcome is Outcome.SKIPPED:
-        steps.console.print(f"[bold yellow]SKIPPED[/] {result.reason}")
+        steps.console.print(f"[bold yellow]SKIPPED[/] {escape(result.reason)}")
     else:
         steps.console.print(failover_table(result))
     with steps.step("Run the flow again"):
@@ -122,7 +123,9 @@ def _deploy(steps: Steps, site: Site, directory: Path, logs: Path, *, deploy: bo
     if not deploy and is_deployed(marker, current):
         view = asyncio.run(gather(site, SshRemote()))
         if view.verdict.can_fail_over:
-            steps.say("it runs, is healthy, and nothing has changed since it was deployed")
+            steps.say(
+                "skipped: the cluster is healthy, and nothing has changed since its deployment"
+            )
             return
     marker.unlink(missing_ok=True)
     environment = {"ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_FORCE_COLOR": "0"}
@@ -165,7 +168,11 @@ async def _drill(steps: Steps, site: Site, id_: str) -> Record:
     (drill,) = chosen([id_], "full")
     async with session(site, steps.say) as engine:
         result = await engine.run(drill)
-    record.Journal(site.state_directory).add(result)
+    journal = record.Journal(site.state_directory)
+    journal.add(result)
+    # The status page reads its "Last drills" from these metrics.
+    for node, why in (await send_metrics(journal, site, SshRemote())).items():
+        steps.say(f"could not copy the result to {node}: {why}")
     return result
 
 
@@ -173,14 +180,16 @@ def _farewell(steps: Steps, site: Site, directory: Path, name: str, flow: str) -
     show(asyncio.run(gather(site, SshRemote())), steps.console)
     total = sum(took for _, took in steps.times)
     lines = (
-        f"The cluster stays up. All of this took {duration(total)}.",
+        f"The cluster stays up. The demo took {duration(total)}.",
         f"  browser      {site.url}/  (the certificate is signed by the CA below)",
         f"  the flow     {site.url}/flow/{flow}  (press Playground)",
+        f"  status page  {site.url}/ha/  (user operator; the next command prints the password)",
+        f"               langflow-ha secrets show status_page -i {site.inventory} --vault-password-file {directory / 'vault-password'}",
         f"  credentials  {directory / 'credentials'}",
         f"  CA           {site.ca_file}",
         f"  inventory    {site.inventory}",
         "  status       langflow-ha status" + ("" if name == "demo" else f" --name {name}"),
-        "  take it down make demo-down" + ("" if name == "demo" else f" LAB={name}"),
+        "  remove it    make demo-down" + ("" if name == "demo" else f" LAB={name}"),
     )
     for line in lines:
         steps.console.print(line, markup=False, soft_wrap=True)

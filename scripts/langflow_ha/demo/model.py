@@ -62,7 +62,9 @@ def start(lab: Lab, say: Callable[[str], None]) -> ModelServer:
         server = models.start_ollama(lab)
     except (ModelError, OSError) as error:
         say(f"no Ollama: {error}")
-        say("using the scripted server instead: it is no real model and repeats the question")
+        say(
+            "using the scripted server instead: it is not a real model and only repeats the question"
+        )
         # As in the drills, so that the provider OpenAI Compatible stays free for --model-url.
         return models.start_scripted(lab, VLLM)
     say("using Ollama with a real but tiny model: expect fluent answers, not correct ones")

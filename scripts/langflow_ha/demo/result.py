@@ -31,7 +31,7 @@ def failover_table(record: Record) -> Table:
     table.add_column(no_wrap=True)
     table.add_column(overflow="fold")
     gap = "not measured" if record.measured is None else f"{record.measured:.2f} s"
-    table.add_row("longest gap a client saw", f"{gap} (budget {record.limit:g} s)")
+    table.add_row("longest outage for a client", f"{gap} (budget {record.limit:g} s)")
     for cls, stats in record.classes.items():
         why = ", ".join(f"{count} {note}" for note, count in stats.notes.items())
         table.add_row(
@@ -42,7 +42,7 @@ def failover_table(record: Record) -> Table:
     table.add_row("owners of the VIP", f"{timeline(record.owners)} ({record.samples} samples)")
     table.add_row("writable databases", timeline(record.writable))
     if record.steady_s is not None:
-        table.add_row("node back, all healthy", f"{record.steady_s:.0f} s after its power returned")
+        table.add_row("cluster healthy again", f"{record.steady_s:.0f} s after its power returned")
     for check in record.checks:
         table.add_row(f"  {check.name}", f"{'ok' if check.ok else 'FAILED'} {check.detail}".strip())
     colour = "green" if record.outcome is Outcome.PASSED else "bold red"

@@ -97,7 +97,7 @@ class Steps:
             if ansible:
                 self.console.print("\n".join(tail), markup=False)
             raise StepError(
-                f"{Path(argv[0]).name} ended with exit code {code}; the whole output is in {log}"
+                f"{Path(argv[0]).name} failed with exit code {code}; its full output is in {log}"
             )
 
     def run_all(self, commands: Mapping[Path, Sequence[str]]) -> None:
