@@ -157,7 +157,7 @@ def test_from_the_submission_to_the_second_run(tmp_path: Path) -> None:
 
 
 def test_without_another_langflow_there_is_no_reader(tmp_path: Path) -> None:
-    with pytest.raises(BacklogError, match="no other LangFlow"):
+    with pytest.raises(BacklogError, match="the only LangFlow"):
         asyncio.run(filled(tmp_path, Cluster(), nodes=1))
 
 
@@ -251,16 +251,16 @@ def test_a_retry_after_the_closing_is_a_new_run() -> None:
         ({"runs": changed(1, retried="")}, "a retry found the same run: 1 of 2"),
         ({"runs": changed(1, settled=FAULT + 21)}, "over budget: measured 21.00"),
         ({"runs": changed(1, settled=None, state="queued", later="queued")}, "measured inf"),
-        ({"runs": changed(3, state="cancelled", later="cancelled")}, "was left alone: 1 of 2"),
+        ({"runs": changed(3, state="cancelled", later="cancelled")}, "were not affected: 1 of 2"),
         ({"runs": changed(0, retried="job-9")}, "a retry found the same run: 1 of 2"),
         ({"runs": changed(0, retried="")}, "a retry found the same run: 1 of 2"),
-        ({"runs": runs()[:4]}, "ran once when it was submitted again: 1 of 1"),
-        ({"runs": changed(1, executions=2)}, "ran once when it was submitted again: 1 of 1"),
-        ({"runs": changed(1, waiting=False)}, "in its queue: 2 and 0"),
-        ({"readers": [Reader("job-1", "n2", 96.0, None)]}, "elsewhere saw the end: 1 of 1"),
-        ({"readers": [Reader("job-1", "n2", 96.0, FAULT + 25)]}, "saw the end: 1 of 1"),
-        ({"readers": [Reader("job-1", "n2")]}, "elsewhere saw the end: 1 of 1"),
-        ({"readers": []}, "elsewhere saw the end"),
+        ({"runs": runs()[:4]}, "ran once when resubmitted: 1 of 1"),
+        ({"runs": changed(1, executions=2)}, "ran once when resubmitted: 1 of 1"),
+        ({"runs": changed(1, waiting=False)}, "queued runs: 2 and 0"),
+        ({"readers": [Reader("job-1", "n2", 96.0, None)]}, "on other nodes ended: 1 of 1"),
+        ({"readers": [Reader("job-1", "n2", 96.0, FAULT + 25)]}, "on other nodes ended: 1 of 1"),
+        ({"readers": [Reader("job-1", "n2")]}, "on other nodes ended: 1 of 1"),
+        ({"readers": []}, "on other nodes ended"),
     ],
 )
 def test_what_fails_a_run(changes: dict[str, Any], reason: str) -> None:

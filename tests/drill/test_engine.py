@@ -380,7 +380,7 @@ def test_a_failed_integrity_check_fails(world: World) -> None:
 def test_a_node_that_takes_the_vip_back_fails(world: World) -> None:
     world.remote.steals_back = True
     record = asyncio.run(world.drill(quick("vip-power")))
-    assert "left the VIP where it was" in record.reason
+    assert "did not take the VIP back" in record.reason
 
 
 def test_every_kind_of_client_is_verified(world: World) -> None:
@@ -395,9 +395,9 @@ def test_every_kind_of_client_is_verified(world: World) -> None:
 @pytest.mark.parametrize(
     ("attribute", "value", "reason"),
     [
-        ("stale", True, "acknowledged writes are all there"),
+        ("stale", True, "acknowledged writes are intact"),
         ("runs_each", 2, "executed 2 times"),
-        ("runs_each", 0, "completed without a trace"),
+        ("runs_each", 0, "completed without a recorded execution"),
         ("hooks_each", 2, "accepted webhooks ran once"),
         ("hooks_each", 0, "accepted webhooks ran once"),
     ],
@@ -583,7 +583,7 @@ def test_a_pause_comes_before_the_power_goes_and_ends_after_it_is_back(world: Wo
 def test_a_successor_while_paused_fails(world: World) -> None:
     world.remote.promotes = True
     record = asyncio.run(world.drill(quick("paused-power", hold_s=1.0, hold_max_s=1.5)))
-    assert "no successor while the fault lasted: n2" in record.reason
+    assert "no failover during the fault: n2" in record.reason
 
 
 def beside(world: World, script: str, outage_s: float | None = None) -> Record:
@@ -640,9 +640,11 @@ def test_a_write_that_is_lost_fails_whatever_outage_is_allowed(world: World) -> 
     assert record.outcome is Outcome.FAILED and record.lost > 0
 
 
-@pytest.mark.parametrize(("mends", "outcome"), [(True, Outcome.PASSED), (False, Outcome.SKIPPED)])
-def test_only_a_command_that_mends_begins_on_an_ill_cluster(
-    world: World, mends: bool, outcome: Outcome
+@pytest.mark.parametrize(
+    ("allow_degraded", "outcome"), [(True, Outcome.PASSED), (False, Outcome.SKIPPED)]
+)
+def test_a_degraded_cluster_needs_allow_degraded(
+    world: World, allow_degraded: bool, outcome: Outcome
 ) -> None:
     world.sync = False
 
@@ -651,7 +653,9 @@ def test_only_a_command_that_mends_begins_on_an_ill_cluster(
         drill = replace(during.drill(command, None), steady_s=60.0)
         task = asyncio.create_task(
             world.drill(
-                drill, lambda made: during.During(made, command, mends=mends), integrity=False
+                drill,
+                lambda made: during.During(made, command, allow_degraded=allow_degraded),
+                integrity=False,
             )
         )
         while not task.done() and not any("sleep" in line for line in world.lines):

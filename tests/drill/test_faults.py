@@ -220,7 +220,7 @@ def test_a_disk_is_filled_to_the_last_block_and_emptied(node: Path) -> None:
 @pytest.mark.parametrize(
     ("command", "answer", "why"),
     [
-        ("mountpoint", "#!/bin/sh\nexit 1\n", "is no disk of its own"),
+        ("mountpoint", "#!/bin/sh\nexit 1\n", "is not a dedicated disk"),
         (
             "findmnt",
             FINDMNT.format(root="/volumes/x", type="ext4", more=""),
@@ -278,6 +278,25 @@ def test_a_fault_under_way_is_seen(node: Path) -> None:
     assert run(faults.active_script()).stdout == ""
     run(inject("haproxy_killed"))
     assert "haproxy_killed.sh exists" in run(faults.active_script()).stdout
+
+
+def test_every_firewall_table_of_a_drill_is_seen(node: Path) -> None:
+    scripts = "\n".join(fault.inject for fault in CAUSES.values())
+    tables = sorted(set(re.findall(r"^(table \w+ \w+) \{", scripts, re.M)))
+    assert {"table arp langflow_ha_drill", "table inet langflow_ha_drill_probe_cut"} < set(tables)
+    listed = "\n".join(["table inet langflow_ha", *tables])
+    (node / "systemctl").write_text("#!/bin/sh\nexit 3\n")
+    (node / "nft").write_text(f'#!/bin/sh\ntest "$*" != "list tables" || echo "{listed}"\n')
+    seen = run(faults.active_script()).stdout.splitlines()
+    assert seen == [f"firewall {table} exists" for table in tables]
+
+
+def test_a_host_name_with_dots_and_capitals_is_only_an_argument(node: Path) -> None:
+    name = "LF1.corp.example.org"
+    around = replace(AROUND, targets=(name,))
+    for fault in CAUSES.values():
+        lines = script.injection_script(fault, around, 60).splitlines()
+        assert {line for line in lines if name in line} == {f"TARGETS={name}"}, fault.id
 
 
 def test_two_faults_of_one_drill_have_undos_of_their_own(node: Path) -> None:
@@ -471,7 +490,7 @@ def test_a_primary_that_will_not_come_is_said(node: Path) -> None:
     (node / "config.yml").write_text("name: n3\n")
     done = run(faults.PREPARATIONS["primary_here"].replace("/etc/patroni", str(node)))
     assert done.returncode == 1
-    assert "could not be brought here" in done.stderr
+    assert "could not be moved to this node" in done.stderr
     assert "no PostgreSQL on this node" in run(faults.PREPARATIONS["primary_here"]).stderr
 
 
@@ -596,7 +615,7 @@ def test_a_directory_without_a_format_is_never_emptied(node: Path) -> None:
     (node / "drive2" / FORMAT).unlink()
     done = run(inject("drive_emptied"))
     assert done.returncode != 0
-    assert "no drive of MinIO's" in done.stderr
+    assert "not a MinIO drive" in done.stderr
     assert (node / PART).exists()
 
 
@@ -634,7 +653,7 @@ def test_a_link_that_somebody_else_shapes_is_left_alone(node: Path) -> None:
     (node / "tc").write_text('#!/bin/sh\necho "tc $*" >> "$NOTES"\necho "qdisc htb 1: root"\n')
     done = run(inject("links_poor"))
     assert done.returncode == 1
-    assert "ens3 shapes its traffic already" in done.stderr
+    assert "ens3 already has traffic shaping" in done.stderr
     assert "add" not in (node / "notes").read_text()
     assert run(faults.undo_script(faults.FAULTS["links_poor"])).returncode == 0
     assert "del" not in (node / "notes").read_text()

@@ -82,16 +82,16 @@ def test_a_good_run_passes() -> None:
         ({"requests": requests((100.0, 102.0))}, "over budget"),
         (
             {"lost": [Acknowledged("flow", "1", 95, "a")]},
-            "acknowledged writes are all there: 1 of 1",
+            "acknowledged writes are intact: 1 of 1",
         ),
-        ({"unverified": "no answer"}, "acknowledged writes are all there: no answer"),
+        ({"unverified": "no answer"}, "acknowledged writes are intact: no answer"),
         ({"steady_s": None, "unsteady": "n1 does not answer"}, "steady state afterwards: n1 does"),
-        ({"samples": []}, "VIP owners were watched"),
+        ({"samples": []}, "VIP ownership was sampled"),
         ({"samples": owners(moved_at=103.0)}, "exactly one VIP owner"),
-        ({"samples": owners(back_at=115.0)}, "left the VIP where it was"),
-        ({"requests": requests((112.0, 114.0))}, "no second gap"),
+        ({"samples": owners(back_at=115.0)}, "did not take the VIP back"),
+        ({"requests": requests((112.0, 114.0))}, "no second outage"),
         ({"integrity": "files missing"}, "check-integrity: files missing"),
-        ({"trouble": "undo on n1: no answer"}, "the drill itself: undo"),
+        ({"trouble": "undo on n1: no answer"}, "drill execution: undo"),
         (
             {"samples": owners() + [Sample(n, 105.0, "pg", True) for n in ("n2", "n3")]},
             "never two writable databases",
@@ -110,8 +110,8 @@ GOOD = BackgroundRun("1", "a", 101, "completed", 102, "completed", 1)
 @pytest.mark.parametrize(
     ("drill", "changes", "reason"),
     [
-        ("node-power", {"samples": owners(back_at=115.0)}, "left the VIP where it was"),
-        ("primary-power", {"requests": requests((112.0, 114.0), WIDE)}, "no second gap"),
+        ("node-power", {"samples": owners(back_at=115.0)}, "did not take the VIP back"),
+        ("primary-power", {"requests": requests((112.0, 114.0), WIDE)}, "no second outage"),
         ("primary-power", {"runs": [replace(GOOD, executions=2)]}, "ran once: 1 of 1, first: exec"),
         ("valkey-freeze", {"restarted": ["n2"]}, "without a restart: n2"),
         ("valkey-freeze", {"requests": [Request("api", 101, 111, False)]}, "in time: 10.0 s"),
@@ -290,7 +290,7 @@ def test_nobody_may_succeed_while_patroni_is_paused(node: str, at: float, fine: 
     samples = [*owners(), Sample(node, at, "pg", True)]
     record = judge(evidence("paused-power", samples=samples))
     assert (record.reason == "") is fine
-    assert fine or "no successor while the fault lasted: n2" in record.reason
+    assert fine or "no failover during the fault: n2" in record.reason
 
 
 @pytest.mark.parametrize(("path", "fine"), [("n1 n2", True), ("n1 n2 n1", False)])
@@ -374,7 +374,7 @@ def test_safety_only_records_figures_without_judging_them() -> None:
     assert record.safety_only and not record.within_budget
     assert record.outcome is Outcome.PASSED
     assert exit_code(summarise([record])) == 0
-    assert "gap 1.50 s, not judged" in markdown(summarise([record]), "test")
+    assert "gap 1.50 s, not enforced" in markdown(summarise([record]), "test")
 
 
 @pytest.mark.parametrize(

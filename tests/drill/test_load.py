@@ -113,7 +113,7 @@ def test_the_rate_limiter_is_no_failure(status: int, ok: bool, note: str) -> Non
     ("events", "note"),
     [
         ("add_message end", ""),
-        ("add_message", "the stream broke off"),
+        ("add_message", "the stream was interrupted"),
         ("add_message error", "error in the stream"),
         ("end", "wrong answer"),
     ],

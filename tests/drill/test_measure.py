@@ -145,7 +145,7 @@ def test_what_a_flow_may_hold(updates: list[tuple[str, float, float, bool]], now
         ("", "", -1, "no definite state (no answer)"),
         ("failed", "completed", 1, "was failed, then completed"),
         ("completed", "completed", 2, "executed 2 times"),
-        ("completed", "completed", 0, "completed without a trace"),
+        ("completed", "completed", 0, "completed without a recorded execution"),
         ("completed", "completed", -1, "executions could not be counted"),
     ],
 )

@@ -20,7 +20,7 @@ from langflow_ha.status.report import drills
 from langflow_ha.status.site import Node, Site
 
 GOOD = TimedRecord(
-    "vip-power", "The VIP holder loses power", 1, "t", 1000.0, Outcome.PASSED,
+    "vip-power", "The VIP owner loses power", 1, "t", 1000.0, Outcome.PASSED,
     measured=0.8, budget_kind="gap", limit=1.5, within_budget=True, safe=True,
 )  # fmt: skip
 BAD = replace(GOOD, started=2000.0, measured=3.25, outcome=Outcome.FAILED, safe=False, lost=2)

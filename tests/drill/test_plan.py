@@ -109,7 +109,7 @@ def test_a_plan_shows_the_preparation_and_the_times_that_are_drawn(tmp_path: Pat
     assert "prepare on n3:" in shown
     assert 'etcdctl move-leader "$id"' in shown
     shown = text(planned(site(tmp_path), DRILLS["host-freeze-3"], 1, view(), [], []))
-    assert "held for a time drawn from 2 to 4 s" in shown
+    assert "held for a random time from 2 to 4 s" in shown
     paused = planned(site(tmp_path), DRILLS["paused-power"], 1, view(), [], [])
     assert [command.node for command in paused.commands] == ["n1", "n2", "n3"]
     assert "sysrq" in paused.commands[-1].inject
@@ -249,4 +249,4 @@ def test_the_report_command(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> 
     result = CliRunner().invoke(cli.app, ["report", "--output", str(output)])
     assert result.exit_code == 0, result.output
     assert result.output.strip() == str(output)
-    assert "No drill has been run here yet" in output.read_text()
+    assert "No drill has run on this site yet" in output.read_text()

@@ -10,7 +10,7 @@ from langflow_ha.drill.record import Journal, latest
 from langflow_ha.drill.series import MOST, Series, TimedRecord, Timeline, timed, timeline
 
 RECORD = TimedRecord(
-    "vip-power", "The VIP holder loses power", 1, "t", 1000.0, Outcome.PASSED,
+    "vip-power", "The VIP owner loses power", 1, "t", 1000.0, Outcome.PASSED,
     targets=("n1",), fault_at=1003.0, undo_at=1011.0, measured=0.8, budget_kind="gap", limit=1.5,
     classes={"ui": ClassStats(100, 2, 0.8, 1.0, 9.0, {"HTTP 503": 2})},
     checks=(Check("steady state afterwards", ok=True),),
@@ -31,6 +31,15 @@ def test_a_record_comes_back_as_it_was_written(tmp_path: Path) -> None:
     first, second = journal.read()
     assert first == RECORD
     assert (second.outcome, second.measured) == (Outcome.SKIPPED, None)
+
+
+@pytest.mark.parametrize("torn", [b'{"drill": "vip-po', bytes(512), b"\xff\xfe"])
+def test_a_torn_line_costs_no_other_record(tmp_path: Path, torn: bytes) -> None:
+    journal = Journal(tmp_path)
+    journal.add(RECORD)
+    journal.file.write_bytes(journal.file.read_bytes() + torn)
+    journal.add(RECORD)
+    assert journal.read() == [RECORD, RECORD]
 
 
 def test_records_of_other_releases_and_broken_lines_are_survived(tmp_path: Path) -> None:

@@ -37,7 +37,7 @@ NUMBER = r"-?\d+(?:\.\d+)?"
 
 def record(repetition: int = 1, **changes: object) -> TimedRecord:
     base = TimedRecord(
-        "vip-power", "The VIP holder loses power", repetition, "t", NOW - 600, Outcome.PASSED,
+        "vip-power", "The VIP owner loses power", repetition, "t", NOW - 600, Outcome.PASSED,
         targets=("n1",), fault_at=NOW - 597, undo_at=NOW - 589, measured=0.8, budget_kind="gap",
         limit=1.5, within_budget=True, safe=True, steady_s=4.0, acknowledged=30,
         owners=((-2.0, ("n1",)), (0.1, ()), (0.8, ("n2",))),

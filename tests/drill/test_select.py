@@ -56,7 +56,7 @@ def test_targets() -> None:
 def test_no_target_is_an_answer() -> None:
     with pytest.raises(NoTarget, match="no MinIO"):
         targets("store", view(node("n1", groups=frozenset({"cluster"}))), Random(1))
-    with pytest.raises(NoTarget, match="no single holder"):
+    with pytest.raises(NoTarget, match="no single VIP owner"):
         targets("vip_holder", view(node("n1"), node("n2")), Random(1))
     with pytest.raises(NoTarget, match="fewer than two"):
         targets("langflow", view(node("n1"), node("n2", langflow=False)), Random(1))
@@ -84,7 +84,7 @@ def test_refusals(nodes: tuple[NodeStatus, ...], drill: str, reason: str) -> Non
 def test_no_drill_begins_beside_a_node_in_maintenance(state: str) -> None:
     """But one that is under way, perhaps of the command that puts it there, may end beside it."""
     nodes = view(*HEALTHY[:2], replace(HEALTHY[2], traffic=state))
-    assert "out of traffic on n3" in not_now(DRILLS["langflow-restart"], nodes, [])
+    assert "is drained on n3" in not_now(DRILLS["langflow-restart"], nodes, [])
     assert refusal(DRILLS["langflow-restart"], nodes, []) == ""
     assert not_now(DRILLS["langflow-restart"], view(*HEALTHY), []) == ""
 

@@ -175,7 +175,11 @@ def test_an_interrupted_drill_leaves_nothing_and_takes_nothing_of_another(
 
 def test_one_drill_at_a_time(tmp_path: Path) -> None:
     here = site(tmp_path)
-    with only_one(here), pytest.raises(SessionError, match="another drill runs"), only_one(here):
+    with (
+        only_one(here),
+        pytest.raises(SessionError, match="another drill is running"),
+        only_one(here),
+    ):
         pass
     with only_one(here):
         pass

@@ -97,7 +97,7 @@ class LangflowBacklog(Backlog):
         nodes = [node for node in self.site.nodes if "langflow" in node.groups]
         other = next((node for node in nodes if node.name != target), None)
         if other is None:
-            raise BacklogError("there is no other LangFlow than the target's")
+            raise BacklogError("the target has the only LangFlow")
         try:
             self._flow = await self.api.import_flow(
                 f"{FLOW_PREFIX}slow-{SLOW_S}", replace=True, document=slow_flow()

@@ -157,7 +157,9 @@ def _show_plans(site: Site, drills: list[tuple[Drill, int]], journal: record.Jou
         console.print(plan.text(one), markup=False, soft_wrap=True)
     if site.production:
         what, answer = proof(site)
-        console.print(f"a run asks for the {what} of this production site: {answer}", markup=False)
+        console.print(
+            f"a real run asks for the {what} of this production site: {answer}", markup=False
+        )
     return 3 if any(one.refused for one in plans) else 0
 
 
@@ -173,7 +175,7 @@ async def _run(
 ) -> None:
     say = speaker()
     if any(drill.hold_drawn for drill in drills):
-        say(f"seed {seed}: --seed {seed} draws the same times again")
+        say(f"seed {seed}: --seed {seed} repeats the same durations")
     if load != 1:
         say(f"{load:g} of the usual client load")
     async with session(site, say, seed=seed, load=load) as engine:
@@ -242,9 +244,10 @@ def during_command(
         float | None,
         typer.Option(min=0, help="Allowed downtime in seconds; default: no request may fail."),
     ] = None,
-    mends: Annotated[
+    allow_degraded: Annotated[
         bool,
         typer.Option(
+            "--allow-degraded",
             "--mends",
             help="Start on a degraded cluster, for a command that repairs it, such as replace_node.yml.",
         ),
@@ -260,7 +263,7 @@ def during_command(
     site = site_or_exit(name, inventory, vault_password_file)
     confirm_production(site, yes_production)
     judged = during.drill(command, outage, title)
-    result = carry_out(_during(site, command, judged, load, mends=mends))
+    result = carry_out(_during(site, command, judged, load, allow_degraded=allow_degraded))
     if table:
         add_row(table, result)
     summaries = record.summarise([result])
@@ -274,11 +277,13 @@ def during_command(
 
 
 async def _during(
-    site: Site, command: list[str], judged: Drill, load: float, *, mends: bool
+    site: Site, command: list[str], judged: Drill, load: float, *, allow_degraded: bool
 ) -> Record:
     async with session(site, speaker(), load=load) as engine:
         # Skip `check-integrity`, which LangFlow versions before 1.13 lack.
-        return await during.During(engine, command, mends=mends).run(judged, integrity=False)
+        return await during.During(engine, command, allow_degraded=allow_degraded).run(
+            judged, integrity=False
+        )
 
 
 @app.command("clean")

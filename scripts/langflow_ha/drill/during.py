@@ -47,20 +47,22 @@ def drill(command: Sequence[str], outage_s: float | None, title: str = "") -> Dr
 
 
 class During(PartialLoadEngine):
-    """An engine whose fault is a command on the controller. With `mends`, it may start on a degraded cluster."""
+    """An engine whose fault is a command on the controller. With `allow_degraded`, it may start on a degraded cluster."""
 
-    def __init__(self, engine: Engine, command: Sequence[str], *, mends: bool = False) -> None:
+    def __init__(
+        self, engine: Engine, command: Sequence[str], *, allow_degraded: bool = False
+    ) -> None:
         super().__init__(
             engine.site, engine.remote, engine.view, engine.make_load, engine.say, engine.seed
         )
         if isinstance(engine, PartialLoadEngine):
             self.left_out = engine.left_out
         self.command = tuple(command)
-        self.mends = mends
+        self.allow_degraded = allow_degraded
         self.code: int | None = None
 
     async def _refusal(self, drill: Drill, view: ClusterView) -> str:
-        if self.mends:
+        if self.allow_degraded:
             return disturbed(await self.active())
         return await super()._refusal(drill, view)
 

@@ -107,7 +107,7 @@ class Engine:
         backlog = load.backlog(self.site, self.remote)
         try:
             if silent := await watchers.start():
-                reason = f"no samples from {', '.join(silent)}: is python3 there?"
+                reason = f"no samples from {', '.join(silent)}: is python3 installed?"
                 return skipped(drill, self.site.name, repetition, started, reason)
             load.start(drill.classes)
             await self._warm_up(drill, load)
@@ -149,7 +149,7 @@ class Engine:
             if done.code:
                 return f"{name} could not be prepared: {done.stderr.strip()[-200:]}"
         reason = await self._healthy_again(drill)
-        return f"after its preparation {reason}" if reason else ""
+        return f"after the preparation: {reason}" if reason else ""
 
     async def _healthy_again(self, drill: Drill) -> str:
         """Wait until the cluster is healthy again; return why it is not, or "" on success."""
@@ -293,9 +293,9 @@ class Engine:
         finally:
             if not undo.done:
                 mending = asyncio.create_task(self._undo(undo))
-                self._say_if_read("undoing the fault")
+                self._say_if_read("reverting the fault")
                 if trouble := await asyncio.shield(mending):
-                    self._say_if_read(f"NOT undone, and left to its timer: {trouble}")
+                    self._say_if_read(f"NOT reverted; the node's timer will try again: {trouble}")
 
     def _say_if_read(self, text: str) -> None:
         """Print a line and ignore errors: rich exits the program if its output pipe is closed."""

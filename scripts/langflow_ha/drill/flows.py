@@ -29,7 +29,7 @@ def echo_that(*statements: str) -> dict[str, Any]:
     code = node["data"]["node"]["template"]["code"]
     before, found, after = code["value"].rpartition(last)
     if not found:
-        raise ValueError("the echo flow's input has other code than the drills know")
+        raise ValueError("the echo flow's input component has unexpected code")
     more = "".join(f"        {statement}\n" for statement in statements)
     code["value"] = f"{before}{more}{last}{after}"
     return document

@@ -24,7 +24,7 @@ SHIPPED_NAME = "langflow"
 def proof(site: Site) -> tuple[str, str]:
     """Return what the prompt asks for, and the expected answer."""
     if site.name == SHIPPED_NAME:
-        return "virtual address (vip_ipv4)", site.vip4
+        return "virtual IP (vip_ipv4)", site.vip4
     return "name", site.name
 
 
@@ -45,7 +45,7 @@ def objection(site: Site, given: str, *, terminal: bool) -> str:
         return ""
     return (
         f"{site.name} ({site.inventory}) is a production site, drills break things on purpose, and "
-        f"there is no terminal to ask at: add --yes-production {answer}"
+        f"there is no terminal for a confirmation: add --yes-production {answer}"
     )
 
 
@@ -60,10 +60,10 @@ def confirm_production(site: Site, given: str) -> None:
         )
         what, answer = proof(site)
         if (
-            typer.prompt(f"Type the site's {what} to go on", default="", show_default=False)
+            typer.prompt(f"Type the site's {what} to continue", default="", show_default=False)
             != answer
         ):
-            refusal = f"that is not the site's {what}; nothing has been done"
+            refusal = f"that is not the site's {what}; nothing was changed"
     if refusal:
         typer.secho(f"error: {refusal}", fg="red", err=True)
         raise typer.Exit(2)

@@ -116,7 +116,7 @@ class HeavyClients:
                     return Answer(False, 200, "error in the stream")
                 if event == "end":
                     return judged(answer) if heard else Answer(False, 200, "wrong answer")
-        return Answer(False, 200, "the stream broke off")
+        return Answer(False, 200, "the stream was interrupted")
 
     async def webhook(self) -> Answer:
         """Trigger a flow by webhook; the response only confirms acceptance."""

@@ -102,10 +102,10 @@ def checks(evidence: Evidence) -> tuple[Check, ...]:
     e = evidence
     line = [p for p in measure.holders(e.samples, "vip") if p.at >= e.fault_at - 2]
     found = [
-        Check("the drill itself", not e.trouble, e.trouble),
+        Check("drill execution", not e.trouble, e.trouble),
         Check("steady state afterwards", e.steady_s is not None, e.unsteady),
         Check(
-            "acknowledged writes are all there",
+            "acknowledged writes are intact",
             not e.lost and not e.unverified,
             e.unverified or f"{len(e.lost)} of {len(e.acknowledged)} lost",
         ),
@@ -119,7 +119,7 @@ def checks(evidence: Evidence) -> tuple[Check, ...]:
     if kind := e.drill.no_successor:
         early = measure.successors(e.samples, kind, e.targets, e.fault_at, e.undo_at)
         where = ", ".join(sorted({s.node for s in early}))
-        found.append(Check("no successor while the fault lasted", not early, where))
+        found.append(Check("no failover during the fault", not early, where))
     if e.drill.no_restart:
         found.append(
             Check("LangFlow recovered without a restart", not e.restarted, ", ".join(e.restarted))
@@ -148,7 +148,7 @@ def _owner_checks(e: Evidence, line: Sequence[Holders]) -> list[Check]:
         # Time without an owner is a duration and is ignored. The steady state proves that there is an owner again.
         wrong = measure.several(wrong)
     return [
-        Check("VIP owners were watched", len(line) > 0, f"{len(line)} samples"),
+        Check("VIP ownership was sampled", len(line) > 0, f"{len(line)} samples"),
         Check("exactly one VIP owner outside the hand-over", not wrong, _points(wrong, e.fault_at)),
     ]
 
@@ -261,23 +261,23 @@ def _backlog_checks(e: Evidence) -> list[Check]:
     hanging = [r.job for r in e.readers if not r.attached or r.ended is None or r.ended > limit]
     return [
         Check(
-            "the target had runs to execute and in its queue",
+            "the target had running and queued runs",
             0 < waiting < len(mine),
             f"{len(mine) - waiting} and {waiting}",
         ),
         Check(
-            "the queue of a living LangFlow was left alone",
+            "runs queued on healthy nodes were not affected",
             bool(others) and not spoilt,
             f"{len(spoilt)} of {len(others)}: {', '.join(spoilt[:3])}" if spoilt else "",
         ),
         Check("a retry found the same run", not other, f"{len(other)} of {len(mine)} did not"),
         Check(
-            "what was closed ran once when it was submitted again",
+            "closed runs ran once when resubmitted",
             not not_once,
             f"{len(not_once)} of {len(never)} did not",
         ),
         Check(
-            "event readers elsewhere saw the end",
+            "event streams on other nodes ended",
             bool(e.readers) and not hanging,
             f"{len(hanging)} of {len(e.readers)} hung",
         ),
@@ -302,7 +302,7 @@ def _return_checks(e: Evidence, line: Sequence[Holders]) -> list[Check]:
     kept = bool(before) and bool(before[-1].owners & frozenset(e.targets))
     found = [
         Check(
-            "the recovered node left the VIP where it was",
+            "the recovered node did not take the VIP back",
             kept or not back,
             _points(back, e.fault_at),
         )
@@ -311,7 +311,9 @@ def _return_checks(e: Evidence, line: Sequence[Holders]) -> list[Check]:
     if budget.kind is BudgetKind.GAP and not e.drill.safety_only:
         limit = budget.limit if "ui" in budget.classes else SECOND_GAP_S
         second = measure.longest_gap(e.requests, "ui", e.undo_at, e.load_end)
-        found.append(Check("no second gap at the return", second <= limit, f"{second:.2f} s"))
+        found.append(
+            Check("no second outage when the node returned", second <= limit, f"{second:.2f} s")
+        )
     return found
 
 

@@ -174,7 +174,11 @@ def run_trouble(run: BackgroundRun) -> str:
         return "executions could not be counted"
     if run.executions > 1:
         return f"executed {run.executions} times"
-    return "completed without a trace" if run.state == "completed" and not run.executions else ""
+    return (
+        "completed without a recorded execution"
+        if run.state == "completed" and not run.executions
+        else ""
+    )
 
 
 def settling(runs: Iterable[BackgroundRun], fault_at: float) -> float | None:

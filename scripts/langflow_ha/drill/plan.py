@@ -98,9 +98,7 @@ def _power(drill: Drill, node: Node) -> Command:
         start = f"docker start {node.container}"
         guard = f"(after {undo_after_s(drill)} s even if the controller dies)"
         return Command(node.name, f"docker kill {node.container}", f"{start}  {guard}")
-    return Command(
-        node.name, "echo b > /proc/sysrq-trigger", "nothing: the machine boots again by itself"
-    )
+    return Command(node.name, "echo b > /proc/sysrq-trigger", "nothing: the node reboots by itself")
 
 
 def limit(drill: Drill) -> str:
@@ -125,7 +123,7 @@ def text(plan: Plan) -> str:
         f"  now      {'would be SKIPPED: ' + plan.refused if plan.refused else 'would run'}",
         f"  target   {drill.target.replace('_', ' ')}: {', '.join(plan.targets) or 'no node'}",
         f"  load     {', '.join(drill.classes)} through the VIP, {WARM_UP_S:g} s before the fault",
-        f"  fault    {drill.fault}, held for {'a time drawn from ' if drill.hold_drawn else ''}"
+        f"  fault    {drill.fault}, held for {'a random time from ' if drill.hold_drawn else ''}"
         f"{drill.hold_s:g} to {drill.hold_max_s:g} s",
         f"  budget   {limit(drill)}",
         f"  time     {plan.repetitions} times {usual}, and the verification",

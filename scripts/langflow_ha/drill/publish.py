@@ -58,10 +58,10 @@ async def send_metrics(journal: Journal, site: Site, remote: Remote) -> dict[str
     """Write the metrics for the node exporter on every node; return the errors by node name."""
     text = base64.b64encode(exposition(journal.read(), site.name).encode()).decode()
     name = file_name(site.name)
-    # Write to a name that the collector ignores, then rename atomically.
+    # Write to a name that the collector ignores, then rename. Without `sync`, the next drill's power cut could truncate the file.
     script = (
         f"set -e; cd {COLLECTED}; echo {text} | base64 -d >.{name}; chmod 0644 .{name}; "
-        f"mv -f .{name} {name}"
+        f"sync .{name}; mv -f .{name} {name}"
     )
 
     async def send(node: Node) -> str:

@@ -19,7 +19,7 @@ from langflow_ha.status.words import figure
 
 MANY = 10
 """With at least this many repetitions, the budget applies to the 95th percentile; with fewer, to the maximum."""
-NOT_JUDGED = ", not judged"
+NOT_JUDGED = ", not enforced"
 
 
 @dataclass(frozen=True, slots=True)
@@ -139,7 +139,7 @@ def markdown(summaries: Sequence[Summary], site: str) -> str:
     lines = [
         f"# Drills of {site}",
         "",
-        f"Made {time.strftime('%Y-%m-%d %H:%M:%S %Z')}. Judged: p95 of {MANY} or more runs, else the maximum.",
+        f"Generated {time.strftime('%Y-%m-%d %H:%M:%S %Z')}. The budget applies to the p95 of {MANY} or more runs, otherwise to the maximum.",
         "",
         "| drill | what breaks | median | p95 | max | budget | failed/total | lost/acknowledged | passed | verdict |",
         "|---|---|---|---|---|---|---|---|---|---|",
@@ -149,7 +149,7 @@ def markdown(summaries: Sequence[Summary], site: str) -> str:
         cells.insert(1, s.title)
         lines.append(f"| {' | '.join(cells)} | {s.outcome.upper()} |")
     notes = [f"- {s.drill}: {reason}" for s in summaries for reason in s.reasons]
-    return "\n".join([*lines, *(["", "## Not as it should be", "", *notes] if notes else []), ""])
+    return "\n".join([*lines, *(["", "## Problems", "", *notes] if notes else []), ""])
 
 
 class Journal:
@@ -161,8 +161,11 @@ class Journal:
     def add(self, record: Record) -> None:
         """Append one record and flush it, so that it survives a later crash."""
         self.file.parent.mkdir(parents=True, exist_ok=True)
-        with self.file.open("a", encoding="utf-8") as stream:
-            stream.write(json.dumps(asdict(record)) + "\n")
+        with self.file.open("a+b") as stream:
+            # A line that a crash left unfinished would swallow this record.
+            stream.seek(max(0, stream.tell() - 1))
+            start = "" if stream.read(1) in (b"", b"\n") else "\n"
+            stream.write(f"{start}{json.dumps(asdict(record))}\n".encode())
 
     def read(self) -> list[TimedRecord]:
         """Return all records, oldest first; [] when there are none yet.
@@ -171,7 +174,7 @@ class Journal:
         """
         if not self.file.exists():
             return []
-        found = (_record(line) for line in self.file.read_text("utf-8").splitlines())
+        found = (_record(line) for line in self.file.read_text("utf-8", "replace").splitlines())
         return [record for record in found if record is not None]
 
 

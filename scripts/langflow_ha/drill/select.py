@@ -29,7 +29,7 @@ def targets(selector: str, view: ClusterView, random: Random) -> tuple[str, ...]
         random.shuffle(names)
         return tuple(names)
     if selector == "vip_holder":
-        return _single(view.vip_owners, "holder of the VIP")
+        return _single(view.vip_owners, "VIP owner")
     if selector == "primary":
         return _single(view.primaries, "PostgreSQL primary")
     if selector == "valkey_master":
@@ -121,7 +121,7 @@ def not_now(drill: Drill, view: ClusterView, active: list[str]) -> str:
     if reason := refusal(drill, view, active):
         return reason
     if out := [node.name for node in view.nodes if node.set_aside]:
-        return f"LangFlow is out of traffic on {', '.join(out)}: end that first (maintenance.yml, maintenance_state=off)"
+        return f"LangFlow is drained on {', '.join(out)}: end the maintenance first (maintenance.yml, maintenance_state=off)"
     return ""
 
 
@@ -131,7 +131,7 @@ def refusal(drill: Drill, view: ClusterView, active: list[str]) -> str:
     `active` is as for `disturbed`. On an unhealthy cluster, a drill would measure the existing problem and could make it worse.
     """
     if alien := [cls for cls in drill.budget.classes if cls not in drill.classes]:
-        return f"its budget is about {', '.join(alien)}, and this cluster has no LangFlow"
+        return f"its budget covers {', '.join(alien)}, and this cluster has no LangFlow"
     if reason := disturbed(active):
         return reason
     if not view.verdict.can_fail_over:
@@ -150,7 +150,7 @@ def refusal(drill: Drill, view: ClusterView, active: list[str]) -> str:
     if "build" in drill.classes and not view.valkey_masters:
         return "there is no Valkey in this cluster"
     if FAULTS[drill.fault].needs_second and len(view.nodes) < 3:
-        return "cutting a node off needs a majority on the other side: three nodes"
+        return "a partition needs at least three nodes, so that a majority remains"
     return ""
 
 

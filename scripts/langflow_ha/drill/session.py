@@ -38,7 +38,7 @@ def only_one(site: Site) -> Iterator[None]:
             fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
             raise SessionError(
-                f"another drill runs against {site.name}; wait for it to end"
+                f"another drill is running against {site.name}; wait for it to end"
             ) from None
         yield
 

@@ -48,7 +48,7 @@ def soak(
     """Run drills in random order, followed by the control run."""
     seed = seed or fresh_seed()
     if only_plan:
-        console.print(f"seed {seed}; a drill that finds no fitting node then is skipped")
+        console.print(f"seed {seed}; a drill without a suitable target is skipped")
         for number, step in enumerate(planned(seed, minutes), 1):
             hold = f", held {step.drill.hold_s:g} s" if step.drill.hold_drawn else ""
             console.print(

@@ -56,7 +56,9 @@ def carry_out(work: Coroutine[Any, Any, Result]) -> Result:
         typer.secho(f"error: {error}", fg="red", err=True)
         raise typer.Exit(2) from error
     except (KeyboardInterrupt, asyncio.CancelledError):
-        typer.secho("stopped; all is undone that is not named above", fg="yellow", err=True)
+        typer.secho(
+            "interrupted; every fault was reverted, except those named above", fg="yellow", err=True
+        )
         raise typer.Exit(130) from None
 
 
@@ -148,6 +150,8 @@ def publish(site: Site, journal: record.Journal, textfile: Path | None) -> None:
         if textfile:
             write_metrics(journal, site.name, textfile)
     except OSError as error:
-        typer.secho(f"warning: not written: {error}", fg="yellow", err=True)
+        typer.secho(
+            f"warning: could not write the report or the metrics: {error}", fg="yellow", err=True
+        )
     for node, why in asyncio.run(send_metrics(journal, site, SshRemote())).items():
-        typer.secho(f"warning: {node} has not got the metrics: {why}", fg="yellow", err=True)
+        typer.secho(f"warning: could not copy the metrics to {node}: {why}", fg="yellow", err=True)

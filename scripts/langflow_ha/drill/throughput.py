@@ -14,7 +14,7 @@ from langflow_ha.status.remote import Remote, SshRemote
 from langflow_ha.status.site import Site
 
 PORT = 7860
-WAYS = {"vip": "VIP + TLS + HAProxy", "direct": "straight at one LangFlow"}
+WAYS = {"vip": "VIP + TLS + HAProxy", "direct": "directly to one LangFlow"}
 
 
 class ThroughputError(Exception):
@@ -66,7 +66,7 @@ def parse(output: list[str], clients: int) -> list[Throughput]:
     try:
         totals = json.loads(output[-1])
     except (IndexError, ValueError):
-        raise ThroughputError(f"no figures from the node: {''.join(output)[-300:]}") from None
+        raise ThroughputError(f"no measurements from the node: {''.join(output)[-300:]}") from None
     return [
         Throughput(
             way,

@@ -1,4 +1,4 @@
-"""Verify after a drill that no acknowledged write was lost and that every background run executed once."""
+"""Verify after a drill that acknowledged writes are intact and that every background run executed once."""
 
 from __future__ import annotations
 

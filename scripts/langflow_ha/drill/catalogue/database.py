@@ -29,7 +29,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "patroni-kill",
-        "The primary's Patroni killed, PostgreSQL left alone",
+        "The primary's Patroni killed, PostgreSQL still running",
         "patroni_killed",
         "primary",
         Budget(BudgetKind.GAP, 5.0, ("write",)),
@@ -134,7 +134,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "disk-full",
-        "The disk of the primary's databases full",
+        "The primary's database disk full",
         "disk_full",
         "primary",
         Budget(BudgetKind.GAP, 15.0, ("write",)),
@@ -148,7 +148,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "etcd-one",
-        "One etcd member down, the primary's own",
+        "The etcd member on the primary's host down",
         "etcd_lost",
         "etcd",
         Budget(BudgetKind.FAILED, 0, ALL),

@@ -8,7 +8,7 @@ from langflow_ha.drill.model import Budget, BudgetKind, Drill
 DRILLS: tuple[Drill, ...] = (
     Drill(
         "vip-power",
-        "The VIP holder loses power",
+        "The VIP owner loses power",
         "power",
         "vip_holder",
         Budget(BudgetKind.GAP, 1.5, ("ui",)),
@@ -18,7 +18,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "haproxy-kill",
-        "HAProxy killed on the VIP holder",
+        "HAProxy killed on the VIP owner",
         "haproxy_killed",
         "vip_holder",
         Budget(BudgetKind.GAP, 1.0, ("ui",)),
@@ -28,7 +28,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "haproxy-freeze",
-        "HAProxy frozen on the VIP holder",
+        "HAProxy frozen on the VIP owner",
         "haproxy_frozen",
         "vip_holder",
         Budget(BudgetKind.GAP, 3.0, ("ui",)),
@@ -39,7 +39,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "keepalived-kill",
-        "Keepalived killed (-9) on the VIP holder",
+        "Keepalived killed (-9) on the VIP owner",
         "keepalived_killed",
         "vip_holder",
         Budget(BudgetKind.GAP, 1.0, ("ui",)),
@@ -49,7 +49,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "cut-off",
-        "The VIP holder cut off from its peers",
+        "The VIP owner cut off from its peers",
         "cut_off",
         "vip_holder",
         Budget(BudgetKind.RELEASE, 2.0, ("ui",)),
@@ -61,7 +61,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "keepalived-end",
-        "Keepalived ended (SIGTERM) on the VIP holder",
+        "Keepalived stopped (SIGTERM) on the VIP owner",
         "keepalived_ended",
         "vip_holder",
         Budget(BudgetKind.GAP, 1.0, ("ui",)),
@@ -71,7 +71,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "vip-move",
-        "The virtual IP moved on purpose",
+        "Planned move of the virtual IP",
         "keepalived_restarted",
         "vip_holder",
         Budget(BudgetKind.FAILED, 0, ALL),
@@ -81,7 +81,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "vrrp-cut",
-        "VRRP blocked both ways at the VIP holder",
+        "VRRP blocked both ways at the VIP owner",
         "vrrp_cut",
         "vip_holder",
         Budget(BudgetKind.RELEASE, 5.0, ("ui",)),
@@ -93,7 +93,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "haproxy-reload",
-        "HAProxy reloaded five times on the VIP holder",
+        "HAProxy reloaded five times on the VIP owner",
         "haproxy_reloaded",
         "vip_holder",
         Budget(BudgetKind.FAILED, 0, WIDE),
@@ -104,7 +104,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "haproxy-bad-config",
-        "A broken configuration of HAProxy reloaded on the VIP holder",
+        "An invalid HAProxy configuration reloaded on the VIP owner",
         "haproxy_misconfigured",
         "vip_holder",
         Budget(BudgetKind.FAILED, 0, WIDE),

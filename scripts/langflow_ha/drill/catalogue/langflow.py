@@ -30,7 +30,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "langflow-db",
-        "One LangFlow's way to the database cut",
+        "One LangFlow cut off from the database",
         "database_cut",
         "langflow",
         Budget(BudgetKind.EXPOSURE, 4.0, IDEMPOTENT),
@@ -53,7 +53,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "runs-kill",
-        "One LangFlow killed with background runs in it and in its queue",
+        "One LangFlow killed with running and queued background runs",
         "langflow_killed",
         "langflow",
         Budget(BudgetKind.SETTLED, 20.0),
@@ -66,7 +66,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "runs-power",
-        "The host of one LangFlow loses power with background runs in it and in its queue",
+        "The host of one LangFlow loses power with running and queued background runs",
         "power",
         "langflow",
         Budget(BudgetKind.SETTLED, 20.0),
@@ -79,7 +79,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "runs-primary-power",
-        "The primary's host loses power with background runs in its LangFlow and in its queue",
+        "The primary's host loses power with running and queued background runs",
         "power",
         "primary",
         Budget(BudgetKind.SETTLED, 20.0),
@@ -92,7 +92,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "langflow-restart",
-        "One LangFlow drained, restarted and put back",
+        "One LangFlow drained, restarted and returned to the pool",
         "langflow_restarted",
         "langflow",
         Budget(BudgetKind.FAILED, 0, WIDE),

@@ -55,11 +55,11 @@ DRILLS: tuple[Drill, ...] = (
     _host_frozen(5, 4.0, 6.0, 5),
     _host_frozen(10, 8.0, 12.0, 5),
     _host_frozen(60, 50.0, 70.0, 3),
-    _cut("primary-cut-brief", "The primary cut off from its peers for moments", "cut_off", 1, 12),
-    _cut("primary-deaf", "The primary sends to its peers, and hears nothing", "deaf", 8, 40),
+    _cut("primary-cut-brief", "The primary cut off from its peers briefly", "cut_off", 1, 12),
     _cut(
-        "primary-mute", "The primary hears its peers, and nothing it sends arrives", "mute", 8, 40
+        "primary-deaf", "One-way partition: the primary sends but receives nothing", "deaf", 8, 40
     ),
+    _cut("primary-mute", "One-way partition: the primary receives but cannot send", "mute", 8, 40),
     # Commits block until the standby is dropped (10 s). If the standby's node is the etcd leader, the primary loses etcd too, and the other
     # nodes elect a new primary when its lease expires.
     _cut("link-cut", "The primary cut off from its synchronous standby only", "link_cut", 15, 40),

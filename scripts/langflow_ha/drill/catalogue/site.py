@@ -44,7 +44,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "watching-off",
-        "Prometheus, Alertmanager, and the stores of logs and traces stopped everywhere",
+        "Prometheus, Alertmanager, and the log and trace stores stopped on all nodes",
         "watching_stopped",
         "all of monitoring",
         Budget(BudgetKind.FAILED, 0, WIDE),
@@ -56,7 +56,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "power-cycle",
-        "All nodes off, and on again in any order",
+        "All nodes powered off, then on in random order",
         "power",
         "everybody",
         Budget(BudgetKind.RECOVERY, 600.0),

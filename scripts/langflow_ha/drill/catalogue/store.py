@@ -43,7 +43,7 @@ DRILLS: tuple[Drill, ...] = (
     ),
     Drill(
         "bit-rot",
-        "One byte wrong on one drive, in a file that is being read",
+        "One byte corrupted on one drive, in a file that is being read",
         "bit_rot",
         "store",
         Budget(BudgetKind.FAILED, 0, ("upload", "large")),

@@ -9,8 +9,8 @@ NO_TABLE = f"nft delete table inet {TABLE} 2>/dev/null || true"
 # Refuses any disk that may be shared. It must be a whole, dedicated file system that is mounted nowhere else.
 OWN_DISK = f"""\
 set -eu
-refuse() {{ echo "$1, and what else is there must not run out of space" >&2; exit 1; }}
-mountpoint -q {DATABASE_DISK} || refuse "{DATABASE_DISK} is no disk of its own"
+refuse() {{ echo "$1; filling it could affect other data" >&2; exit 1; }}
+mountpoint -q {DATABASE_DISK} || refuse "{DATABASE_DISK} is not a dedicated disk"
 read -r device root type <<< "$(findmnt --noheadings --raw --output MAJ:MIN,FSROOT,FSTYPE --mountpoint {DATABASE_DISK})"
 test "$root" = / || refuse "{DATABASE_DISK} is $root of a larger file system"
 mounts=$(findmnt --noheadings --raw --output MAJ:MIN | grep -c -x -F "$device" || true)

@@ -18,7 +18,7 @@ def _poor_link(emulation: str, *ports: int) -> str:
     return f"""\
 peers=$(echo "$PEERS4" | tr -d ,)
 device=$(ip -o route get ${{peers%% *}} | sed -n 's/.* dev \\([^ ]*\\).*/\\1/p')
-tc qdisc show dev "$device" root | grep -q ' 0: ' || {{ echo "$device shapes its traffic already" >&2; exit 1; }}
+tc qdisc show dev "$device" root | grep -q ' 0: ' || {{ echo "$device already has traffic shaping" >&2; exit 1; }}
 echo "$device" > $DIRECTORY/device
 tc qdisc add dev "$device" root handle 1: prio bands 4
 tc qdisc add dev "$device" parent 1:4 netem {emulation}

@@ -15,7 +15,7 @@ _ETCD_LEADER_HERE = """\
 set -eu
 test -r /etc/etcd/etcdctl.env || { echo "no etcd member on this node" >&2; exit 1; }
 set -a; . /etc/etcd/etcdctl.env; set +a
-name=$(sed -n 's/^ETCD_NAME=//p' /etc/etcd/etcd.env)
+name=$(sed -n 's/^ETCD_NAME=//p' /etc/etcd/etcd.env | tr -d "\\"'")
 id=$(etcdctl member list | awk -F', ' -v name="$name" '$3 == name { print $1 }')
 test -n "$id" || { echo "etcd knows no member $name" >&2; exit 1; }
 etcdctl move-leader "$id"
@@ -24,7 +24,7 @@ etcdctl move-leader "$id"
 _PATRONI = """\
 set -eu
 test -r /etc/patroni/config.yml || { echo "no PostgreSQL on this node" >&2; exit 1; }
-me=$(sed -n 's/^name: //p' /etc/patroni/config.yml)
+me=$(sed -n 's/^name: //p' /etc/patroni/config.yml | tr -d "\\"'")
 ctl() { patronictl -c /etc/patroni/patronictl.yaml "$@" </dev/null; }
 members() { ctl list --format tsv; }
 role() { members | awk -F'\\t' -v me="$me" '$2 == me { print $4 }'; }
@@ -48,7 +48,7 @@ for _ in $(seq 6); do
   esac
 done
 synchronous
-test "$(role)" = Leader || {{ echo "PostgreSQL's primary could not be brought here" >&2; exit 1; }}
+test "$(role)" = Leader || {{ echo "PostgreSQL's primary could not be moved to this node" >&2; exit 1; }}
 """
 
 _PRIMARY_ELSEWHERE = f"""\
@@ -56,7 +56,7 @@ _PRIMARY_ELSEWHERE = f"""\
 synchronous
 test "$(role)" != Leader || ctl switchover --force >/dev/null
 synchronous
-test "$(role)" != Leader || {{ echo "PostgreSQL's primary could not be brought elsewhere" >&2; exit 1; }}
+test "$(role)" != Leader || {{ echo "PostgreSQL's primary could not be moved to another node" >&2; exit 1; }}
 """
 
 # Sentinel promotes the replica with the lowest priority value, and refreshes these values every 10 s.
@@ -79,7 +79,7 @@ if ! leads; then
   ask $sentinel sentinel failover $master >/dev/null
   for _ in $(seq 30); do leads && break; sleep 1; done
 fi
-leads || { echo "Valkey's master could not be brought here" >&2; exit 1; }
+leads || { echo "Valkey's master could not be moved to this node" >&2; exit 1; }
 """
 
 # Tests netem in a temporary network namespace, so the node is unaffected.
@@ -108,7 +108,7 @@ _REFILLABLE = f"""\
 drives=$(systemctl show --property=ReadWritePaths --value minio.service)
 held=$(find "${{drives##* }}" -name xl.meta -not -path '*/.minio.sys/*' | head -n {REFILLED + 1} | wc -l)
 test "$held" -le {REFILLED} \
-  || {{ echo "the drive holds more than {REFILLED} objects, too many to fill it again in time" >&2; exit 1; }}
+  || {{ echo "the drive holds more than {REFILLED} objects, too many to heal in time" >&2; exit 1; }}
 """
 
 PREPARATIONS = {

@@ -113,8 +113,8 @@ def active_script() -> str:
     """Return a script that prints one line for each sign of an active drill on the node."""
     return f"""\
 for file in {DIRECTORY}/*.sh; do test ! -e "$file" || echo "$file exists"; done
-systemctl is-active -q '{UNIT}-*.timer' && echo "a timer {UNIT}-* runs"
-nft list table inet {TABLE} >/dev/null 2>&1 && echo "firewall table {TABLE} is there"
+systemctl is-active -q '{UNIT}-*.timer' && echo "a timer {UNIT}-* is active"
+nft list tables 2>/dev/null | sed -n 's/^table .* {TABLE}.*/firewall & exists/p'
 test ! -e {FILLER} || echo "{FILLER} exists"
 true
 """

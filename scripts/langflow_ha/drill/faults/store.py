@@ -25,7 +25,7 @@ if test -e $DIRECTORY/bit_rot.path; then
   langflow-ha-store-scrub "${object%/*/*}" || true
   if ! right; then
     cp $DIRECTORY/bit_rot.part "$part"
-    trouble="the scrub did not heal the damaged part, which has been put back"
+    trouble="the scrub did not heal the damaged part, so the original was restored"
   fi
   rm -f $DIRECTORY/bit_rot.part $DIRECTORY/bit_rot.path
 fi"""
@@ -33,7 +33,7 @@ fi"""
 _EMPTIED = """\
 drives=$(systemctl show --property=ReadWritePaths --value minio.service)
 drive=${drives##* }
-test -e "$drive/.minio.sys/format.json" || { echo "$drive is no drive of MinIO's" >&2; exit 1; }
+test -e "$drive/.minio.sys/format.json" || { echo "$drive is not a MinIO drive" >&2; exit 1; }
 echo "$drive" > $DIRECTORY/drive_emptied.path
 find "$drive" -mindepth 1 -delete 2>/dev/null || find "$drive" -mindepth 1 -delete 2>/dev/null || true"""
 # MinIO formats the empty drive and heals it from the others. Objects from the last minute may still be in flight and are ignored.
@@ -48,7 +48,7 @@ if drive=$(cat $DIRECTORY/drive_emptied.path 2>/dev/null); then
     sleep 2
   done
   if test "${left:-}" != 0; then
-    trouble="the empty drive was not filled again within four minutes; objects without a part on it: ${left:-all}"
+    trouble="the empty drive was not healed within four minutes; objects without a part on it: ${left:-all}"
   fi
   rm -f $DIRECTORY/drive_emptied.path
 fi"""
