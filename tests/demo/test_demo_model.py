@@ -64,7 +64,7 @@ def test_without_ollama_the_demo_says_why_and_uses_the_scripted_server(
     monkeypatch.setattr(ollama, "CACHE", tmp_path)
     monkeypatch.setattr(models, "start_scripted", lambda *_: scripted)
     assert model.start(lab_model.plan("t"), said.append) is scripted
-    assert "neither ollama nor micromamba" in said[0] and "no real model" in said[1]
+    assert "neither ollama nor micromamba" in said[0] and "not a real model" in said[1]
 
 
 def test_programs_run_together_and_one_failure_fails_the_step(tmp_path: Path) -> None:

@@ -249,7 +249,7 @@ def during_command(
         typer.Option(
             "--allow-degraded",
             "--mends",
-            help="Start on a degraded cluster, for a command that repairs it, such as replace_node.yml.",
+            help="Start on a degraded cluster, for a command that repairs it, such as replace_node.yml. Alias: --mends.",
         ),
     ] = False,
     load: LoadOption = 1.0,
