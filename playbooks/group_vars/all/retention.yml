@@ -1,0 +1,3 @@
+---
+# --- retention ---
+retention_database_user: "{{ __database_login }}"
