@@ -133,6 +133,7 @@ class Driver:
 
     def __init__(self) -> None:
         self.there = True
+        self.size = 0
         self.broken = False
         self.asked: list[tuple[str, tuple[object, ...]]] = []
         self.connections = self.closed = 0
@@ -157,8 +158,8 @@ class Driver:
             raise sys.modules["psycopg2"].Error("the server\n closed the connection")
         self.asked.append((statement, values))
 
-    def fetchone(self) -> tuple[bool, float]:
-        return self.there, 1000.0
+    def fetchone(self) -> tuple[bool, float, int]:
+        return self.there, 1000.0, self.size
 
     def fetchall(self) -> list[tuple[object, ...]]:
         if "FROM trace" in self.asked[-1][0]:
@@ -189,9 +190,18 @@ def test_a_look_is_bounded_and_cannot_write(driver: Driver) -> None:
     assert "statement_timeout=2000" in driver.options
     assert "default_transaction_read_only=on" in driver.options
     assert [values for statement, values in driver.asked if "FROM trace" in statement] == [
-        (900.0, 1)
+        ("1970-01-01T00:15:00+00:00", 1)
     ]
     assert all("LIMIT" in s for s, _ in driver.asked if "FROM trace" in s or "FROM job" in s)
+
+
+@pytest.mark.parametrize(("mebibytes", "milliseconds"), [(0, 2000), (160, 22000)])
+def test_the_timeout_grows_with_the_table(
+    driver: Driver, mebibytes: int, milliseconds: int
+) -> None:
+    driver.size = mebibytes * 2**20
+    database().look(Question(900.0))
+    assert driver.asked[1] == ("SET statement_timeout = %s", (milliseconds,))
 
 
 def test_the_first_look_reads_no_runs_and_a_database_without_tables_none_at_all(

@@ -84,6 +84,23 @@ def test_slow_looks_are_taken_apart() -> None:
     assert 60 <= len(quick.questions) <= 67, "every 15 s"
 
 
+def test_a_very_slow_poll_leaves_no_five_minute_gap() -> None:
+    server = Server(make(share=0.01))
+    server.took = 20.0
+    server.live(0, 600)
+    assert [at for at, _ in server.questions] == [0.0, 260.0, 520.0]
+
+
+def test_deleting_counted_runs_changes_no_counter() -> None:
+    server = Server(make())
+    server.add(run(1, 20), run(2, 21))
+    server.live(0, 60)
+    server.runs.clear()
+    server.add(run(3, 70))
+    server.live(60, 200)
+    assert total(server) == 3
+
+
 def test_one_question_at_a_time() -> None:
     server = Server(make())
     for second in range(100):

@@ -19,7 +19,7 @@ class Limits:
     share: float
     """Maximum fraction of time, 0 to 1, spent polling: a slow poll delays the next one."""
     timeout: float
-    """Statement timeout, enforced by the server."""
+    """Statement timeout while the table `trace` is small; it grows with the table."""
     overlap: float
     """How far polls overlap. A run can appear late, because it is written after it ends and timed by another clock."""
     window: float

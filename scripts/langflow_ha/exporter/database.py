@@ -2,25 +2,31 @@
 
 `trace` has no index by time, and the kit adds none: LangFlow compares indexes with its models at every start and
 refuses to run when they differ. Each poll therefore scans the table, and its cost grows with the table. `decide.py` spaces polls
-accordingly, and the server cancels one that takes too long. The connection is read-only.
+accordingly, and the statement timeout grows with the table. The connection is read-only.
 """
 
 from __future__ import annotations
+
+from datetime import UTC, datetime
 
 from langflow_ha.exporter.model import Look, Pending, Question, Run
 from langflow_ha.node.clock import Clock
 from langflow_ha.node.database import Connection
 
-MOST_PENDING = 1000
+MOST_PENDING = 20_000
+"""Two states for each of 10,000 flows."""
+BYTES_PER_TIMEOUT = 16 * 2**20
+"""Each this many bytes of `trace` add one more timeout, so that only a stalled scan is cancelled."""
 NAME = 64
 """Maximum length of a flow's name in the metrics."""
 
-# Old releases wrote the status in capitals.
+# Old releases wrote the status in capitals, and times without a time zone. The time is an untyped literal, which takes the column's type, so
+# that no row needs a conversion.
 _RUNS = f"""
 SELECT t.id::text, t.flow_id::text, coalesce(left(f.name, {NAME}), ''), extract(epoch FROM t.end_time)::float8,
   t.total_latency_ms / 1000.0::float8, lower(t.status::text) = 'ok', coalesce(t.total_tokens, 0)
 FROM trace t LEFT JOIN flow f ON f.id = t.flow_id
-WHERE t.end_time >= to_timestamp(%s) AT TIME ZONE 'UTC'
+WHERE t.end_time >= %s
 ORDER BY t.end_time LIMIT %s
 """  # noqa: S608 - constants
 # Only background runs wait in the queue, and only they have a `request`. Other runs are `queued` briefly, or forever if the database failed at that
@@ -36,7 +42,7 @@ GROUP BY 1, 2, 3 ORDER BY 4 DESC LIMIT {MOST_PENDING}
 """  # noqa: S608 - constants
 _THERE = """
 SELECT to_regclass('trace') IS NOT NULL AND to_regclass('job') IS NOT NULL,
-  extract(epoch FROM clock_timestamp())::float8
+  extract(epoch FROM clock_timestamp())::float8, coalesce(pg_relation_size(to_regclass('trace')), 0)
 """
 
 
@@ -45,8 +51,15 @@ class Database:
 
     def __init__(self, url: str, timeout: float, most_runs: int, clock: Clock) -> None:
         self._connection = Connection(
-            url, timeout, default_transaction_read_only="on", timezone="UTC"
+            url,
+            timeout,
+            default_transaction_read_only="on",
+            timezone="UTC",
+            # One process and no compilation, so that a poll's duration bounds its CPU time.
+            max_parallel_workers_per_gather="0",
+            jit="off",
         )
+        self._timeout = timeout
         self._most_runs = most_runs
         self._clock = clock
 
@@ -57,11 +70,14 @@ class Database:
             with self._connection.cursor() as cursor:
                 began = self._clock()  # connecting does not count as query time
                 cursor.execute(_THERE)
-                there, now = cursor.fetchone()
+                there, now, size = cursor.fetchone()
+                timeout = self._timeout * (1 + size // BYTES_PER_TIMEOUT)
+                cursor.execute("SET statement_timeout = %s", (round(1000 * timeout),))
                 runs: tuple[Run, ...] = ()
                 pending: tuple[Pending, ...] = ()
                 if there and question.since is not None:
-                    cursor.execute(_RUNS, (question.since, self._most_runs))
+                    since = datetime.fromtimestamp(question.since, UTC).isoformat()
+                    cursor.execute(_RUNS, (since, self._most_runs))
                     runs = tuple(Run(*row) for row in cursor.fetchall())
                 if there:
                     cursor.execute(PENDING)

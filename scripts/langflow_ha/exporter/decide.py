@@ -2,8 +2,8 @@
 
 - **Each run is counted once.** Polls overlap, because a run is written shortly after it ends and is timed by its node's clock. Runs in the overlap
   are deduplicated by id.
-- **The cost is bounded.** A slow poll delays the next one, so that polling takes at most `share` of the time. A poll that hits the row limit is
-  followed by another that continues from there.
+- **The cost is bounded.** A slow poll delays the next one, so that polling takes at most `share` of the time, but never by more than
+  LONGEST_PAUSE. A poll that hits the row limit is followed by another that continues from there.
 - **The number of series is bounded.** Once `flows` flows have metrics, a new flow replaces one that has been idle for an hour, or its runs are
   counted under OTHER.
 - Counters start at 0 with the daemon; Prometheus handles counter resets.
@@ -32,6 +32,8 @@ OTHER = "other"
 """Id of all flows without metrics of their own."""
 IDLE = 3600.0
 """Seconds without a run after which a flow may lose its own metrics."""
+LONGEST_PAUSE = 240.0
+"""Seconds. The alerts use five-minute rates, so the counters must move more often than that."""
 
 
 def decide(config: Config, state: State, looks: Sequence[Look], now: float) -> Decision:
@@ -51,7 +53,8 @@ def _question(limits: Limits, state: State) -> Question:
 
 
 def _taken(limits: Limits, state: State, look: Look) -> State:
-    rest = max(limits.interval, look.took / limits.share)
+    pause = min(look.took / limits.share, LONGEST_PAUSE)
+    rest = max(limits.interval, pause)
     state = replace(state, next_at=look.at + look.took + rest, took=look.took, error=look.error)
     if look.error:
         return replace(state, failures=state.failures + 1)
@@ -76,7 +79,7 @@ def _taken(limits: Limits, state: State, look: Look) -> State:
         pending=_folded(flows, limits, look.pending),
         looked_at=look.at,
         # With a backlog, skip the interval and pause only as long as `share` requires.
-        next_at=look.at + look.took / limits.share if look.full else state.next_at,
+        next_at=look.at + pause if look.full else state.next_at,
     )
 
 
