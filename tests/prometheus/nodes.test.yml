@@ -407,3 +407,22 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowCertificateEnds",severity="critical",alertstate="firing"})
         eval_time: 3h
         exp_samples: []
+  - name: LangflowClockDrift (warning) fires
+    interval: 15s
+    input_series:
+      - {series: 'node_time_seconds{job="node",node="n1"}', values: "5+15x80"}
+      - {series: 'node_time_seconds{job="node",node="n2"}', values: "-5+15x80"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowClockDrift",severity="warning",alertstate="firing"})
+        eval_time: 15m
+        exp_samples: [{labels: '{severity="warning"}', value: 2}]
+  - name: LangflowClockDrift (warning) does not
+    interval: 15s
+    input_series:
+      - {series: 'node_time_seconds{job="node",node="n1"}', values: "0.3+15x80"}
+      - {series: 'node_time_seconds{job="node",node="n2"}', values: "0+15x40 622+15x40"}
+      - {series: 'node_timex_sync_status{job="node",node="n1"}', values: "0x80"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowClockDrift",severity="warning",alertstate="firing"})
+        eval_time: 15m
+        exp_samples: []

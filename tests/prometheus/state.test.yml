@@ -175,3 +175,110 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowStoreScrubFailed",severity="critical",alertstate="firing"})
         eval_time: 10m
         exp_samples: []
+  - name: LangflowStandbyNotStreaming (warning) fires
+    interval: 15s
+    input_series:
+      - {series: 'patroni_primary{job="patroni",instance="n2:8008",node="n2"}', values: "0x60"}
+      - {series: 'patroni_postgres_streaming{job="patroni",instance="n2:8008",node="n2"}', values: "0x27 1 0x30"}
+      - {series: 'patroni_primary{job="patroni",instance="n3:8008",node="n3"}', values: "0x60"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowStandbyNotStreaming",severity="warning",alertstate="firing"})
+        eval_time: 10m
+        exp_samples: [{labels: '{severity="warning"}', value: 2}]
+  - name: LangflowStandbyNotStreaming (warning) does not
+    interval: 15s
+    input_series:
+      - {series: 'patroni_primary{job="patroni",instance="n1:8008",node="n1"}', values: "1x60"}
+      - {series: 'patroni_postgres_streaming{job="patroni",instance="n1:8008",node="n1"}', values: "0x60"}
+      - {series: 'patroni_primary{job="patroni",instance="n2:8008",node="n2"}', values: "0x60"}
+      - {series: 'patroni_postgres_streaming{job="patroni",instance="n2:8008",node="n2"}', values: "1x30 0x30"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowStandbyNotStreaming",severity="warning",alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+  - name: LangflowDatabaseConnectionsHigh (warning) fires
+    interval: 15s
+    input_series:
+      - {series: 'pg_stat_database_numbackends{node="n1",datname="langflow"}', values: "200x30 stale"}
+      - {series: 'pg_stat_database_numbackends{node="n1",datname="langflow_kb"}', values: "60x30 stale"}
+      - {series: 'pg_settings_max_connections{node="n1"}', values: "300x30 stale"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowDatabaseConnectionsHigh",severity="warning",alertstate="firing"})
+        eval_time: 10m
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
+  - name: LangflowDatabaseConnectionsHigh (warning) does not
+    interval: 15s
+    input_series:
+      - {series: 'pg_stat_database_numbackends{node="n1",datname="langflow"}', values: "200x60"}
+      - {series: 'pg_stat_database_numbackends{node="n2",datname="langflow"}', values: "60x60"}
+      - {series: 'pg_settings_max_connections{node="n1"}', values: "300x60"}
+      - {series: 'pg_settings_max_connections{node="n2"}', values: "300x60"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowDatabaseConnectionsHigh",severity="warning",alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+  - name: LangflowEtcdAlarm (critical) fires
+    interval: 15s
+    input_series:
+      - {series: 'grpc_server_handled_total{job="etcd",node="n1",grpc_code="DataLoss"}', values: "0+5x60"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowEtcdAlarm",severity="critical",alertstate="firing"})
+        eval_time: 10m
+        exp_samples: [{labels: '{severity="critical"}', value: 1}]
+  - name: LangflowEtcdAlarm (critical) fires
+    interval: 15s
+    input_series:
+      - {series: 'etcd_mvcc_db_total_size_in_bytes{node="n1"}', values: "90x60"}
+      - {series: 'etcd_server_quota_backend_bytes{node="n1"}', values: "100x60"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowEtcdAlarm",severity="critical",alertstate="firing"})
+        eval_time: 10m
+        exp_samples: [{labels: '{severity="critical"}', value: 1}]
+  - name: LangflowEtcdAlarm (critical) does not
+    interval: 15s
+    input_series:
+      - {series: 'grpc_server_handled_total{job="etcd",node="n1",grpc_code="ResourceExhausted"}', values: "0x34 1x30"}
+      - {series: 'grpc_server_handled_total{job="etcd",node="n1",grpc_code="Unavailable"}', values: "0+5x60"}
+      - {series: 'etcd_mvcc_db_total_size_in_bytes{node="n1"}', values: "10x60"}
+      - {series: 'etcd_server_quota_backend_bytes{node="n1"}', values: "100x60"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowEtcdAlarm",severity="critical",alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+  - name: LangflowValkeyMemoryFull (warning) fires
+    interval: 15s
+    input_series:
+      - {series: 'redis_memory_used_bytes{node="n1"}', values: "90x60"}
+      - {series: 'redis_memory_max_bytes{node="n1"}', values: "100x60"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowValkeyMemoryFull",severity="warning",alertstate="firing"})
+        eval_time: 10m
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
+  - name: LangflowValkeyMemoryFull (warning) does not
+    interval: 15s
+    input_series:
+      - {series: 'redis_memory_used_bytes{node="n1"}', values: "70x60"}
+      - {series: 'redis_memory_max_bytes{node="n1"}', values: "100x60"}
+      - {series: 'redis_memory_used_bytes{node="n2"}', values: "70x60"}
+      - {series: 'redis_memory_max_bytes{node="n2"}', values: "0x60"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowValkeyMemoryFull",severity="warning",alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+  - name: LangflowStoreHealingSlow (warning) fires
+    interval: 1m
+    input_series:
+      - {series: 'langflow_ha_store_healing{node="n1"}', values: "1x30 stale 1x40"}
+      - {series: 'langflow_ha_store_healing{node="n2"}', values: "0x70"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowStoreHealingSlow",severity="warning",alertstate="firing"})
+        eval_time: 65m
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
+  - name: LangflowStoreHealingSlow (warning) does not
+    interval: 1m
+    input_series:
+      - {series: 'langflow_ha_store_healing{node="n1"}', values: "1x30 0x40"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowStoreHealingSlow",severity="warning",alertstate="firing"})
+        eval_time: 65m
+        exp_samples: []

@@ -93,7 +93,7 @@ def test_a_resource_is_scarce_above_one_limit() -> None:
         "gpu_memory_used",
     }
     assert {value * 100 for value in limits.values()} == {DISK_WARNING_PERCENT}
-    assert sum("filesystem" in rule["expr"] for rule in alerts()) == 1
+    assert sum("filesystem_used" in rule["expr"] for rule in alerts()) == 1
 
 
 def test_a_standby_is_behind_above_the_limit_of_status() -> None:

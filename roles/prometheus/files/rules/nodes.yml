@@ -106,6 +106,23 @@ groups:
           summary: "{{ $labels.mountpoint }} on {{ $labels.node }} is {{ $value | humanizePercentage }} full"
           description: "A database without space stops, and a disk that fills with data fills on its standbys too."
           runbook_url: docs/runbooks/LangflowDiskFilling.md
+      - alert: LangflowDiskFullSoon
+        expr: node:filesystem_full:days < 14
+        for: 30m
+        labels: {severity: warning, level: hours}
+        annotations:
+          summary: "{{ $labels.mountpoint }} on {{ $labels.node }} will be full in {{ $value | printf `%.1f` }} days"
+          description: "At the growth rate of the last two days."
+          runbook_url: docs/runbooks/LangflowDiskFullSoon.md
+      # A slow scrape looks like an offset, but not for ten minutes.
+      - alert: LangflowClockDrift
+        expr: abs(node:clock_offset:seconds) > 2
+        for: 10m
+        labels: {severity: warning, level: minutes}
+        annotations:
+          summary: "The clocks of {{ $labels.node }} and a monitoring node differ by {{ $value | humanizeDuration }}"
+          description: "LangFlow's leases compare the clocks of nodes, so background runs can be ended by mistake."
+          runbook_url: docs/runbooks/LangflowClockDrift.md
       - alert: LangflowDiskBusy
         expr: node:disk_busy:ratio_rate5m > 0.8
         for: 10m

@@ -15,6 +15,18 @@ groups:
         expr: >-
           1 - node_filesystem_avail_bytes{fstype!~"tmpfs|ramfs|squashfs|iso9660"}
           / (node_filesystem_size_bytes - node_filesystem_free_bytes + node_filesystem_avail_bytes)
+      # The minimum ignores temporary files, such as those of a restore test.
+      - record: node:filesystem_growth:ratio_1d
+        expr: min_over_time(node:filesystem_used:ratio[6h]) - min_over_time(node:filesystem_used:ratio[6h] offset 1d)
+      # Uses the smaller growth of the last two days, so that a single step, such as an upgrade, is not a trend.
+      - record: node:filesystem_full:days
+        expr: >-
+          (1 - node:filesystem_used:ratio)
+          / ((node:filesystem_growth:ratio_1d <= last_over_time(node:filesystem_growth:ratio_1d[6h] offset 1d)
+          or last_over_time(node:filesystem_growth:ratio_1d[6h] offset 1d)) > 0)
+      # Relative to this Prometheus's clock. The kernel's own offset means nothing on a node without a time source.
+      - record: node:clock_offset:seconds
+        expr: node_time_seconds{job="node"} - timestamp(node_time_seconds{job="node"})
       - record: node:disk_busy:ratio_rate5m
         expr: rate(node_disk_io_time_seconds_total{device!~"loop.*|ram.*|zram.*"}[5m])
   # Every exporter counts the same runs, so take the maximum, never the sum.

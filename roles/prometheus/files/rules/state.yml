@@ -21,6 +21,45 @@ groups:
           summary: "PostgreSQL on {{ $labels.node }} is {{ $value | humanize1024 }}B behind"
           description: "A standby that is behind may not become primary, or makes a failover wait."
           runbook_url: docs/runbooks/LangflowReplicationLag.md
+      # Uses the average, because a standby that lacks WAL streams for a moment at every retry. A stopped PostgreSQL has no such series.
+      - alert: LangflowStandbyNotStreaming
+        expr: patroni_primary == 0 unless on (instance) avg_over_time(patroni_postgres_streaming[1m]) > 0.5
+        for: 5m
+        labels: {severity: warning, level: minutes}
+        annotations:
+          summary: "PostgreSQL on {{ $labels.node }} does not stream from the primary"
+          description: "Redundancy is reduced: this standby does not receive new writes as they happen."
+          runbook_url: docs/runbooks/LangflowStandbyNotStreaming.md
+      # Keeps the last values, because at the limit the exporter cannot connect either.
+      - alert: LangflowDatabaseConnectionsHigh
+        expr: >-
+          sum by (node) (last_over_time(pg_stat_database_numbackends[5m]))
+          / max by (node) (last_over_time(pg_settings_max_connections[5m])) > 0.8
+        for: 2m
+        labels: {severity: warning, level: minutes}
+        annotations:
+          summary: "PostgreSQL on {{ $labels.node }} uses {{ $value | humanizePercentage }} of max_connections"
+          description: "At the limit, requests fail with `too many clients`."
+          runbook_url: docs/runbooks/LangflowDatabaseConnectionsHigh.md
+      # etcd before 3.6 has no metric for alarms. It refuses requests with these codes during NOSPACE and CORRUPT.
+      - alert: LangflowEtcdAlarm
+        expr: >-
+          sum by (node) (increase(grpc_server_handled_total{job="etcd",grpc_code=~"ResourceExhausted|DataLoss"}[2m])) > 0
+          or max by (node) (etcd_mvcc_db_total_size_in_bytes / etcd_server_quota_backend_bytes) > 0.8
+        for: 3m
+        labels: {severity: critical, level: minutes}
+        annotations:
+          summary: "etcd on {{ $labels.node }} has raised an alarm, or is close to its size quota"
+          description: "During an alarm etcd refuses writes, and PostgreSQL cannot fail over."
+          runbook_url: docs/runbooks/LangflowEtcdAlarm.md
+      - alert: LangflowValkeyMemoryFull
+        expr: redis_memory_used_bytes / (redis_memory_max_bytes > 0) > 0.8
+        for: 2m
+        labels: {severity: warning, level: minutes}
+        annotations:
+          summary: "Valkey on {{ $labels.node }} uses {{ $value | humanizePercentage }} of its memory limit"
+          description: "At the limit it refuses writes, and logins and editor runs fail."
+          runbook_url: docs/runbooks/LangflowValkeyMemoryFull.md
       - alert: LangflowQueueUnreplicated
         expr: max(redis_connected_slaves) < 1
         for: 2m
@@ -57,6 +96,15 @@ groups:
           summary: "The object store misses drives or nodes"
           description: "It reads and writes; it may not when one more is lost."
           runbook_url: docs/runbooks/LangflowStoreDegraded.md
+      # Keeps the last value, so that an agent's restart does not reset `for`.
+      - alert: LangflowStoreHealingSlow
+        expr: max(last_over_time(langflow_ha_store_healing[5m])) == 1
+        for: 1h
+        labels: {severity: warning, level: minutes}
+        annotations:
+          summary: "MinIO has been healing for over an hour"
+          description: "Until it ends, the loss of another node can make recent files unreadable."
+          runbook_url: docs/runbooks/LangflowStoreHealingSlow.md
       - alert: LangflowStoreScrubFailed
         expr: node_systemd_unit_state{job="units",name="langflow-ha-store-scrub.service",state="failed"} == 1
         for: 1m
