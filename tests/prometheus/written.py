@@ -2,26 +2,24 @@
 
 from __future__ import annotations
 
-import json
 from typing import Any
 
-import yaml
-from jinja2 import Environment, FileSystemLoader, StrictUndefined
+from ansible.parsing.dataloader import DataLoader
+from ansible.template import Templar, trust_as_template
 from langflow_ha import ROOT
 
 ADDRESS = "198.18.79.11"
 # Of the password "secret".
 HASH = {"stdout": "$2b$10$73cb3858a687a8494ca33uX66JNFn6YJO3Zm2uS9rvNTnYCZbVMnW"}
+_LOADER = DataLoader()
 
 
 def rendered(role: str, template: str, **changes: Any) -> str:
     base = ROOT / "roles" / role
-    environment = Environment(
-        loader=FileSystemLoader(base / "templates"), trim_blocks=True, undefined=StrictUndefined
-    )
-    environment.filters.update(to_json=json.dumps, bool=bool)
+    own = base / "vars/main.yml"
     values = {
-        **yaml.safe_load((base / "defaults/main.yml").read_text("utf-8")),
+        **_LOADER.load_from_file(str(base / "defaults/main.yml"), trusted_as_template=True),
+        **(_LOADER.load_from_file(str(own), trusted_as_template=True) if own.exists() else {}),
         "ansible_managed": "managed",
         f"__{role}_host": ADDRESS,
         f"__{role}_hash": HASH,
@@ -30,4 +28,5 @@ def rendered(role: str, template: str, **changes: Any) -> str:
         f"{role}_password": "secret",
         **changes,
     }
-    return environment.get_template(f"{template}.j2").render(values)
+    text = trust_as_template((base / f"templates/{template}.j2").read_text("utf-8"))
+    return str(Templar(_LOADER, values).template(text, escape_backslashes=False))
