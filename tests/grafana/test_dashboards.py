@@ -14,9 +14,9 @@ from urllib.parse import unquote
 
 import pytest
 import yaml
-from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from langflow_ha import ROOT
 from playbook_helpers import run_playbook, said
+from written import rendered
 
 ROLE = ROOT / "roles/grafana"
 SOURCES = sorted((ROLE / "files/dashboards").glob("*.yml"))
@@ -156,20 +156,8 @@ def test_panels_know_no_words_that_mean_nothing() -> None:
 
 
 def test_both_prometheus_are_asked_with_tls_and_password() -> None:
-    environment = Environment(
-        loader=FileSystemLoader(ROLE / "templates"), trim_blocks=True, undefined=StrictUndefined
-    )
-    environment.filters["to_json"] = json.dumps
-    text = environment.get_template("datasources.yml.j2").render(
-        described(ROLE / "defaults/main.yml")
-        | {
-            "ansible_managed": "managed",
-            "__grafana_provisioning": "/etc/langflow-ha-grafana",
-            "grafana_prometheus": [
-                {"name": name, "url": f"https://198.18.79.1{name[1]}:9090"} for name in ("n1", "n2")
-            ],
-        }
-    )
+    servers = [{"name": f"n{i}", "url": f"https://198.18.79.1{i}:9090"} for i in (1, 2)]
+    text = rendered("grafana", "datasources.yml", grafana_prometheus=servers)
     sources = yaml.safe_load(text)["datasources"]
     assert [(s["url"], s["isDefault"]) for s in sources] == [
         ("https://198.18.79.11:9090", True),
@@ -178,7 +166,7 @@ def test_both_prometheus_are_asked_with_tls_and_password() -> None:
     for source in sources:
         assert source["jsonData"]["tlsAuthWithCACert"] is True
         assert source["secureJsonData"] == {
-            "basicAuthPassword": "$__file{/etc/langflow-ha-grafana/password}",
+            "basicAuthPassword": "secret",
             "tlsCACert": "$__file{/etc/langflow-ha/tls/ca.crt}",
         }
 

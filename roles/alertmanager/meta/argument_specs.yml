@@ -93,6 +93,7 @@ argument_specs:
         description: Token for the overload receiver.
         type: str
         default: ""
+        no_log: true
       alertmanager_levels:
         description: >-
           Notification timers by urgency level. `wait` is the delay before a group's first notification, `again` the delay before a notification about

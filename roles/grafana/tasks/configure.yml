@@ -39,6 +39,7 @@
     - {src: unit.conf, dest: /etc/systemd/system/grafana-server.service.d/langflow-ha.conf}
   loop_control:
     label: "{{ item.dest }}"
+  no_log: "{{ grafana_no_log }}"
   notify: Restart Grafana
 
 # Grafana picks up dashboard changes without a restart.

@@ -17,11 +17,12 @@ __trace_collector_delivery:
     num_consumers: 1
     batch: {flush_timeout: 2s, min_size: 200, max_size: 2000}
   retry_on_failure: {initial_interval: 1s, max_interval: 30s, max_elapsed_time: 0s}
+# The collector splits keys at "::", which a node named by its IPv6 address contains.
 __trace_collector_exporters: >-
   {%- set found = {} -%}
   {%- for store in trace_collector_stores -%}
   {%- set tls = __trace_collector_mutual_tls | combine({'ca_file': trace_collector_tls_directory ~ '/ca.crt'}) -%}
-  {%- set _ = found.update({'otlp_http/' ~ store.name: __trace_collector_delivery | combine({'endpoint': store.url, 'tls': tls})}) -%}
+  {%- set _ = found.update({'otlp_http/' ~ store.name | replace(':', '_'): __trace_collector_delivery | combine({'endpoint': store.url, 'tls': tls})}) -%}
   {%- endfor -%}
   {%- if trace_collector_forward_url -%}
   {%- set forward = {'traces_endpoint': trace_collector_forward_url, 'headers': trace_collector_forward_headers} -%}
