@@ -42,7 +42,12 @@ class _Handler(BaseHTTPRequestHandler):
         return self._answer(
             500 if path == "/health_check" and not node.ready else 200,
             json.dumps(headers).encode(),
-            {"x-node": node.name, "x-received": str(received)},
+            # LangFlow sends the last header to every origin.
+            {
+                "x-node": node.name,
+                "x-received": str(received),
+                "access-control-allow-credentials": "true",
+            },
         )
 
     do_POST = do_GET  # noqa: N815

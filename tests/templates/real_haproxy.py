@@ -9,7 +9,7 @@ import shutil
 import socket
 import subprocess
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -54,6 +54,9 @@ def rendered(**changes: Any) -> str:
         "haproxy_stats_password": "secret",
         **changes,
     }
+    for name in values.keys() - changes.keys():
+        if str(values[name]).startswith("{{"):
+            values[name] = environment.from_string(values[name]).render(values)
     return environment.get_template("haproxy.cfg.j2").render(values)
 
 
@@ -82,6 +85,7 @@ class Edge:
     nodes: list[LangFlow]
     command: ModuleType
     """What an operator drains servers with."""
+    plain_port: int
     inner: str
     """Where the health agent asks."""
 
@@ -179,11 +183,14 @@ def running(directory: Path, text: str) -> Iterator[Path]:
 
 
 @contextmanager
-def edge(directory: Path, nodes: int = 1, **changes: Any) -> Iterator[Edge]:
-    """Run the edge in front of fake LangFlows n1, n2, ... on 127.0.0.1, 127.0.0.2, ..."""
-    port = free_port()
+def edge(
+    directory: Path, nodes: int = 1, names: Sequence[str] = (), **changes: Any
+) -> Iterator[Edge]:
+    """Run the edge in front of fake LangFlows n1, n2, ... (or `names`) on 127.0.0.1, 127.0.0.2, ..."""
+    port = changes.pop("haproxy_server_port", 0) or free_port()
     ports = {f"haproxy_{name}_port": free_port() for name in ("http", "https", "stats")}
-    servers = [{"name": f"n{n}", "address": f"127.0.0.{n}"} for n in range(1, nodes + 1)]
+    names = names or [f"n{n}" for n in range(1, nodes + 1)]
+    servers = [{"name": name, "address": f"127.0.0.{n}"} for n, name in enumerate(names, 1)]
     text = configuration(
         directory,
         haproxy_servers=servers,
@@ -204,7 +211,8 @@ def edge(directory: Path, nodes: int = 1, **changes: Any) -> Iterator[Edge]:
         command = servers_command(
             SOCKET=f"{directory}/admin.sock", STATE_FILE=directory / "servers"
         )
-        yield Edge(client, log, fakes, command, f"http://127.0.0.1:{ports['haproxy_stats_port']}")
+        inner = f"http://127.0.0.1:{ports['haproxy_stats_port']}"
+        yield Edge(client, log, fakes, command, ports["haproxy_http_port"], inner)
 
 
 def until(condition: Callable[[], object], what: str) -> None:

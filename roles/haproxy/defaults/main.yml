@@ -49,16 +49,18 @@ haproxy_check_rise: 2
 # A recovered server reaches its full share after this time.
 haproxy_slowstart_seconds: 10
 haproxy_connect_timeout_ms: 1000
-# Inactivity timeout of a flow run or a stream. Must exceed the longest step without output (300 s).
-haproxy_server_timeout_seconds: 330
+# The longest flow run. The timeouts below follow it.
+haproxy_run_timeout_seconds: 300
+# Inactivity timeout of a flow run or a stream.
+haproxy_server_timeout_seconds: "{{ haproxy_run_timeout_seconds | int + 30 }}"
 # Inactivity timeout of a plain read (GET, no stream), which is then retried on another server.
 haproxy_read_timeout_seconds: 30
 # Inactivity timeout of a WebSocket.
-haproxy_tunnel_timeout_seconds: 3600
+haproxy_tunnel_timeout_seconds: "{{ [3600, haproxy_run_timeout_seconds | int + 30] | max }}"
 # Maximum time that the old process gets to finish its requests after a reload.
-haproxy_hard_stop_seconds: 360
+haproxy_hard_stop_seconds: "{{ haproxy_run_timeout_seconds | int + 60 }}"
 # How long drain.yml waits for requests in flight.
-haproxy_drain_seconds: 330
+haproxy_drain_seconds: "{{ haproxy_run_timeout_seconds | int + 30 }}"
 haproxy_no_log: true
 
 # Admission control; meta/argument_specs.yml describes each variable.
@@ -81,3 +83,9 @@ haproxy_min_body_bytes_per_second: 4096
 haproxy_connections_per_address: 1000
 haproxy_uploads_per_address: 50
 haproxy_unlimited_networks: []
+
+# Proxies in front, and pages of other web sites; meta/argument_specs.yml describes each variable.
+haproxy_trusted_proxies: []
+haproxy_proxy_protocol_networks: []
+haproxy_cors_origins: []
+haproxy_frame_ancestors: []

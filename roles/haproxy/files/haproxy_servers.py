@@ -16,6 +16,7 @@ from __future__ import annotations
 
 import csv
 import json
+import os
 import socket
 import sys
 import time
@@ -95,7 +96,11 @@ def admin_states(name: str) -> dict[str, int]:
 def save_state() -> None:
     """Write the state file that the next process starts from."""
     temporary = STATE_FILE.with_suffix(".new")
-    temporary.write_text(ask("show servers state"), encoding="ascii")
+    with temporary.open("w", encoding="ascii") as file:
+        file.write(ask("show servers state"))
+        file.flush()
+        # HAProxy ignores a file that a power loss has damaged, and would forget the drains.
+        os.fsync(file.fileno())
     temporary.replace(STATE_FILE)
 
 

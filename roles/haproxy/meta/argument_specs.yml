@@ -75,6 +75,7 @@ argument_specs:
       haproxy_stats_password:
         type: str
         required: true
+        no_log: true
         description: Password of user admin on the statistics page.
       haproxy_status_servers:
         type: list
@@ -183,7 +184,27 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Networks without the limits per address, such as a reverse proxy in front of the virtual IP.
+        description: Networks without the limits per address, such as an office behind one address.
+      haproxy_trusted_proxies:
+        type: list
+        elements: str
+        default: []
+        description: Addresses or networks of HTTP proxies in front of the virtual IP. Their X-Forwarded-For header gives the client's address.
+      haproxy_proxy_protocol_networks:
+        type: list
+        elements: str
+        default: []
+        description: Addresses or networks of TCP proxies in front of the virtual IP. They must start each connection with a PROXY protocol header.
+      haproxy_cors_origins:
+        type: list
+        elements: str
+        default: []
+        description: Web sites whose pages may call the API with an API key, as https://name or https://name:port. `*` allows all.
+      haproxy_frame_ancestors:
+        type: list
+        elements: str
+        default: []
+        description: Web sites that may show LangFlow in a frame, as https://name, https://name:port or https://*.domain.
       haproxy_maxconn:
         type: int
         default: 4000
@@ -224,9 +245,13 @@ argument_specs:
         type: int
         default: 1000
         description: Timeout for connecting to LangFlow.
+      haproxy_run_timeout_seconds:
+        type: int
+        default: 300
+        description: The longest flow run. The timeouts for runs, WebSockets, reloads and drains follow it.
       haproxy_server_timeout_seconds:
         type: int
-        default: 330
+        default: "{{ haproxy_run_timeout_seconds | int + 30 }}"
         description: Inactivity timeout of a flow run or a stream.
       haproxy_read_timeout_seconds:
         type: int
@@ -234,15 +259,15 @@ argument_specs:
         description: Inactivity timeout of a plain read, which is then retried on another server.
       haproxy_tunnel_timeout_seconds:
         type: int
-        default: 3600
+        default: "{{ [3600, haproxy_run_timeout_seconds | int + 30] | max }}"
         description: Inactivity timeout of a WebSocket.
       haproxy_hard_stop_seconds:
         type: int
-        default: 360
+        default: "{{ haproxy_run_timeout_seconds | int + 60 }}"
         description: Maximum time that the old process gets to finish its requests after a reload.
       haproxy_drain_seconds:
         type: int
-        default: 330
+        default: "{{ haproxy_run_timeout_seconds | int + 30 }}"
         description: How long drain.yml waits for requests in flight.
       haproxy_no_log:
         type: bool
@@ -258,7 +283,7 @@ argument_specs:
         description: Name of the server, as in C(haproxy_servers).
       haproxy_drain_seconds:
         type: int
-        default: 330
+        default: "{{ haproxy_run_timeout_seconds | int + 30 }}"
         description: How long drain.yml waits for requests in flight.
 
   undrain:
