@@ -6,6 +6,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 from langflow_ha import ROOT
 
 
@@ -41,3 +42,69 @@ def test_the_pool_for_knowledge_base_locks_tests_its_connections(tmp_path: Path)
     environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
     printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
     assert printed == "{'pool_pre_ping': True, 'pool_size': 20}\n"
+
+
+STORAGE = """
+class Session:
+    def set_credentials(self, *keys): self.keys = keys
+    def set_config_variable(self, name, value): pass
+    def create_client(self, service, endpoint_url=None): return self.keys, endpoint_url
+class S3StorageService:
+    def __init__(self): self.session = Session()
+"""
+S3 = {
+    "LANGFLOW_STORAGE_TYPE": "s3",
+    "AWS_ACCESS_KEY_ID": "key",
+    "AWS_SECRET_ACCESS_KEY": "secret",
+    "AWS_ENDPOINT_URL_S3": "cluster",
+}
+TRANSPORTS = """
+import httpx
+class SSRFProtectedSyncTransport(httpx.HTTPTransport):
+    def __init__(self, pinned_ips, fail_closed=True): self.pinned_ips, self._pool = pinned_ips, None
+    def handle_request(self, request): return httpx.Response(200, text=type(self._pool).__name__)
+class SSRFProtectedTransport(httpx.AsyncHTTPTransport): pass
+"""
+
+
+def printed_by(directory: Path, module: str, source: str, program: str, **environment: str) -> str:
+    file = directory / f"{module.replace('.', '/')}.py"
+    file.parent.mkdir(parents=True)
+    file.write_text(source)
+    return subprocess.check_output(
+        [sys.executable, "-Bc", f"from {module} import *\n{program}"],
+        env={"PYTHONPATH": f"{ROOT}/roles/langflow/files:{directory}", **environment},
+        text=True,
+    )
+
+
+def test_only_the_file_storage_gets_the_clusters_keys_also_in_a_child(tmp_path: Path) -> None:
+    program = """
+import os, sys
+print(S3StorageService().session.create_client("s3"), [v for k, v in os.environ.items() if k.startswith("AWS")], flush=True)
+if len(sys.argv) == 1: os.execv(sys.executable, [*sys.orig_argv, "child"])
+"""
+    settings = S3 | {"LANGFLOW_HA_FLOWS_S3_ENDPOINT": "own"}
+    printed = printed_by(tmp_path, "langflow.services.storage.s3", STORAGE, program, **settings)
+    assert printed == "(('key', 'secret', None), 'cluster') ['own']\n" * 2
+
+
+@pytest.mark.parametrize(
+    "change", [{"LANGFLOW_HA_SHARE_STORAGE_KEYS": "true"}, {"LANGFLOW_STORAGE_TYPE": "local"}]
+)
+def test_keys_that_are_meant_for_flows_stay(tmp_path: Path, change: dict[str, str]) -> None:
+    program = "import os; print(os.environ['AWS_ACCESS_KEY_ID'])"
+    printed = printed_by(tmp_path, "langflow.services.storage.s3", STORAGE, program, **S3 | change)
+    assert printed == "key\n"
+
+
+def test_pinned_requests_use_the_proxy_and_stay_with_their_host(tmp_path: Path) -> None:
+    program = """
+for pinned, asked in [("a.example.org",) * 2, ("a.corp.example.org",) * 2, ("a.example.org", "b")]:
+    client = httpx.Client(transport=SSRFProtectedSyncTransport(pinned_ips={pinned: ["192.0.2.1"]}))
+    try: print(client.get(f"https://{asked}/").text)
+    except RuntimeError as error: print(error)
+"""
+    settings = {"LANGFLOW_HA_PROXY_URL": "http://127.0.0.1:3128", "no_proxy": ".corp.example.org"}
+    printed = printed_by(tmp_path, "lfx.utils.ssrf_transport", TRANSPORTS, program, **settings)
+    assert printed == "HTTPProxy\nNoneType\nSSRF protection has not checked the host b\n"

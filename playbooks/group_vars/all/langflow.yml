@@ -9,6 +9,7 @@ backend_proxy_minio_members: "{{ __members.minio }}"
 minio_accept: "{{ rotate_secrets_accept | default([]) }}"
 langflow_address: "{{ __address }}"
 langflow_public_url: "https://{{ __public_name }}"
+langflow_cluster_addresses: "{{ (__members.cluster | map(attribute='address') | list) + __vip_addresses + [__public_name] }}"
 langflow_superuser_password: "{{ secret_langflow_superuser_password }}"
 langflow_superuser_former_password: "{{ secret_langflow_superuser_password_former | default('') }}"
 # While the database may still be encrypted with the previous key, no other playbook may deploy the new one.

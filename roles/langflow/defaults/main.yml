@@ -59,7 +59,8 @@ langflow_valkey_port: 6379
 langflow_valkey_password: ""
 # Seconds. The rate limiter is synchronous, so it blocks the whole worker while it waits.
 langflow_rate_limit_timeout: 1
-langflow_queue_ttl: 900
+langflow_logins_per_minute: 5
+langflow_queue_ttl: "{{ langflow_run_timeout_seconds | int + 600 }}"
 # Background run leases, in seconds. A run on a dead node is marked failed within lease + watchdog (15 s). A live run survives a database
 # outage of lease - heartbeat (12 s): its last heartbeat can be one interval old when the outage begins, and the next one waits in the
 # backend proxy for the new primary. LangFlow compares the clocks of two nodes here, so clock skew reduces that margin. A flow that
@@ -78,6 +79,10 @@ langflow_s3_bucket: langflow
 langflow_s3_prefix: files
 langflow_s3_access_key: ""
 langflow_s3_secret_key: ""
+# Whether components without keys of their own get the keys and endpoint above.
+langflow_share_storage_keys: false
+# The S3 endpoint of components with their own keys. Empty: Amazon's.
+langflow_flows_s3_endpoint: ""
 # For `langflow_storage: nfs`: a directory that exists only while the share is mounted.
 langflow_shared_directory: ""
 
@@ -95,9 +100,24 @@ langflow_denied_addresses: [169.254.169.254, "fd00:ec2::254", "fd20:ce::254"]
 # Applied last, so it overrides everything above. Values are strings.
 langflow_extra_environment: {}
 
+# --- Outbound proxy for flows ------------------------------------------------
+langflow_proxy_url: ""
+# Reached without the proxy, in addition to loopback and the object store.
+langflow_no_proxy_hosts: []
+langflow_cluster_addresses: []
+
+# --- MCP and listeners -------------------------------------------------------
+langflow_mcp_servers_locked: true
+langflow_mcp_sse_enabled: false
+langflow_mcp_allowed_packages: []
+langflow_mcp_allowed_variables: []
+langflow_listeners_enabled: false
+
 # --- Process -----------------------------------------------------------------
 langflow_workers: 1
-langflow_worker_timeout: 300
+# The longest flow run. The other timeouts of a run follow it.
+langflow_run_timeout_seconds: 300
+langflow_worker_timeout: "{{ langflow_run_timeout_seconds }}"
 langflow_memory_max: 4G
 langflow_memory_high: 3G
 langflow_cpu_quota: ""
@@ -108,7 +128,7 @@ langflow_start_timeout: 420
 # A start fails immediately while the database or the queue is unavailable.
 langflow_start_tries: 4
 # Seconds that running work may take to finish after a stop request.
-langflow_graceful_timeout: 300
+langflow_graceful_timeout: "{{ langflow_run_timeout_seconds }}"
 # Seconds that the pre-start check waits for the database, queue and file storage before systemd retries.
 langflow_dependency_timeout: 60
 langflow_ready_timeout: 300

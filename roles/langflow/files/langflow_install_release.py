@@ -135,6 +135,8 @@ def install(bundle: Path, release: Path, *, bundle_sha256: str, lock_sha256: str
             unpack(tar, packages)
     run([str(uv), "pip", "check", "--python", str(venv / "bin/python")], environment)
     shutil.rmtree(staging)
+    # After a power loss, the marker must not exist without the files. Only its existence is read.
+    os.sync()
     marker = release / ".complete"
     marker.write_text(
         json.dumps({"bundle_sha256": bundle_sha256, "lock_sha256": lock_sha256}) + "\n"

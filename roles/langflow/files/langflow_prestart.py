@@ -296,7 +296,9 @@ def gather(environment: Mapping[str, str], *, timeout: float = 5) -> Seen:
             away["the database"] = str(error)
     if queue := environment.get("LANGFLOW_REDIS_QUEUE_URL"):
         probe("the queue", lambda: ping_queue(queue, timeout))
-    if store := environment.get("AWS_ENDPOINT_URL_S3"):
+    # With a shared directory, that endpoint is for flows only.
+    store = environment.get("AWS_ENDPOINT_URL_S3")
+    if store and environment.get("LANGFLOW_STORAGE_TYPE") == "s3":
         probe(
             "the object store", lambda: ask_store(store, environment.get("AWS_CA_BUNDLE"), timeout)
         )

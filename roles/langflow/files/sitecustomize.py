@@ -4,11 +4,22 @@ Python imports this file automatically, because the unit has its directory in PY
 """
 
 import gc
+import os
 import sys
 from collections.abc import Sequence
-from functools import partial
+from functools import partial, wraps
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from types import ModuleType
+from typing import Any
+
+STORAGE_VARIABLES = (
+    "AWS_ACCESS_KEY_ID",
+    "AWS_SECRET_ACCESS_KEY",
+    "AWS_SESSION_TOKEN",
+    "AWS_ENDPOINT_URL_S3",
+)
+# Flows cannot read variables that start with LANGFLOW_. Child processes, such as the listeners, inherit them.
+HIDDEN = "LANGFLOW_HA_STORAGE_"
 
 
 def without_version_check(module: ModuleType) -> None:
@@ -31,7 +42,67 @@ def with_tested_connections(module: ModuleType) -> None:
         vars(module)["create_async_engine"] = partial(create, pool_pre_ping=True)
 
 
+def with_private_storage_keys(module: ModuleType) -> None:
+    """Give the object store's keys and endpoint to LangFlow's file storage only.
+
+    In the environment, every AWS client of every flow would use them.
+    """
+    environment = os.environ
+    if (
+        environment.get("LANGFLOW_STORAGE_TYPE") != "s3"
+        or environment.get("LANGFLOW_HA_SHARE_STORAGE_KEYS") == "true"
+    ):
+        return
+    for name in STORAGE_VARIABLES:
+        environment.setdefault(HIDDEN + name, environment.pop(name, ""))
+    if for_flows := environment.get("LANGFLOW_HA_FLOWS_S3_ENDPOINT"):
+        environment["AWS_ENDPOINT_URL_S3"] = for_flows
+    key, secret, token, endpoint = (environment[HIDDEN + n] or None for n in STORAGE_VARIABLES)
+    initialize = module.S3StorageService.__init__
+
+    def with_keys(self: Any, *arguments: Any, **options: Any) -> None:
+        initialize(self, *arguments, **options)
+        session = self.session
+        session.set_credentials(key, secret, token)
+        session.set_config_variable("ignore_configured_endpoint_urls", bool(for_flows))
+        session.create_client = partial(session.create_client, endpoint_url=endpoint)
+
+    module.S3StorageService.__init__ = wraps(initialize)(with_keys)
+
+
+def with_outbound_proxy(module: ModuleType) -> None:
+    """The transports that pin a host to its checked addresses ignore the proxy variables."""
+    if proxy := os.environ.get("LANGFLOW_HA_PROXY_URL"):
+        route_through(proxy, module.SSRFProtectedTransport, "handle_async_request")
+        route_through(proxy, module.SSRFProtectedSyncTransport, "handle_request")
+
+
+def route_through(proxy: str, transport: Any, method: str) -> None:
+    """Make a pinning transport use the proxy, except for hosts in NO_PROXY. It still refuses unchecked hosts."""
+    from urllib.request import proxy_bypass
+
+    pin, send = transport.__init__, getattr(transport, method)
+
+    def initialize(self: Any, pinned_ips: dict[str, list[str]], **options: Any) -> None:
+        pin(self, pinned_ips, **options)
+        proxied = bool(pinned_ips) and not any(map(proxy_bypass, pinned_ips))
+        self.checks_host = proxied and options.pop("fail_closed", True)
+        if proxied:
+            super(transport, self).__init__(**options | {"proxy": proxy})
+
+    def handle(self: Any, request: Any) -> Any:
+        host = request.url.raw_host.decode("ascii")
+        if self.checks_host and host not in self.pinned_ips:
+            raise RuntimeError(f"SSRF protection has not checked the host {host}")
+        return send(self, request)
+
+    transport.__init__ = initialize
+    setattr(transport, method, handle)
+
+
 ADJUSTMENTS = {
+    "langflow.services.storage.s3": with_private_storage_keys,
+    "lfx.utils.ssrf_transport": with_outbound_proxy,
     "langflow.services.knowledge_base_storage.runtime": with_tested_connections,
     "langflow.utils.version": without_version_check,
     "langflow.server": with_shared_health_checks,

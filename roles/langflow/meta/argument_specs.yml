@@ -177,9 +177,13 @@ argument_specs:
         type: int
         default: 1
         description: Seconds that the (synchronous) rate limiter waits for Valkey.
+      langflow_logins_per_minute:
+        type: int
+        default: 5
+        description: Login attempts per minute from one client address, including successful ones.
       langflow_queue_ttl:
         type: int
-        default: 900
+        default: "{{ langflow_run_timeout_seconds | int + 600 }}"
         description: Seconds that a build's events stay in Valkey after the last event.
       langflow_background_lease_ttl:
         type: int
@@ -227,6 +231,14 @@ argument_specs:
         default: ""
         no_log: true
         description: Secret key; needed with langflow_storage s3.
+      langflow_share_storage_keys:
+        type: bool
+        default: false
+        description: Whether every user's components get the keys and the endpoint of the cluster's object store.
+      langflow_flows_s3_endpoint:
+        type: str
+        default: ""
+        description: URL of the S3 service that components reach with their own keys. Empty means Amazon's.
       langflow_shared_directory:
         type: path
         default: ""
@@ -281,13 +293,54 @@ argument_specs:
         type: dict
         default: {}
         description: Additional environment variables; they override the role's.
+      langflow_proxy_url:
+        type: str
+        default: ""
+        no_log: true
+        description: HTTP proxy for the requests of flows, as http://host:port or http://user:password@host:port. Empty means none.
+      langflow_no_proxy_hosts:
+        type: list
+        elements: str
+        default: []
+        description: Names, domains (.example.org) and addresses that flows reach without the proxy. Networks are not supported.
+      langflow_cluster_addresses:
+        type: list
+        elements: str
+        default: []
+        description: The cluster's own addresses and public name, which never go through the proxy.
+      langflow_mcp_servers_locked:
+        type: bool
+        default: true
+        description: Whether only administrators may add and change MCP servers.
+      langflow_mcp_sse_enabled:
+        type: bool
+        default: false
+        description: Whether LangFlow also serves MCP over the older SSE transport, whose clients must keep cookies.
+      langflow_mcp_allowed_packages:
+        type: list
+        elements: str
+        default: []
+        description: Packages that MCP servers may download and run with uvx or npx.
+      langflow_mcp_allowed_variables:
+        type: list
+        elements: str
+        default: []
+        description: Environment variables that the configuration of a local MCP server may set.
+      langflow_listeners_enabled:
+        type: bool
+        default: false
+        description: Whether one node at a time runs `langflow listeners`, for triggers that hold a connection or poll, such as Slack Socket Mode.
+      langflow_run_timeout_seconds:
+        type: int
+        default: 300
+        description: The longest flow run. The timeouts of LangFlow, the balancers and the health agent follow it.
       langflow_workers:
         type: int
         default: 1
         description: Worker processes; about 11 trivial runs per second and 0.6 GB each.
       langflow_worker_timeout:
         type: int
-        default: 300
+        default: "{{ langflow_run_timeout_seconds }}"
         description: Seconds that a flow may block LangFlow's event loop before its worker is killed.
       langflow_memory_max:
         type: str
@@ -330,7 +383,7 @@ argument_specs:
         description: Seconds that a start may take, including the pre-start check and the wait for readiness.
       langflow_graceful_timeout:
         type: int
-        default: 300
+        default: "{{ langflow_run_timeout_seconds }}"
         description: Seconds that running work may take to finish after a stop request.
       langflow_dependency_timeout:
         type: int

@@ -52,6 +52,9 @@ __langflow_environment_common:
   LANGFLOW_WORKERS: "{{ langflow_workers }}"
   # A worker sends gunicorn only two heartbeats in this period, so a blocked worker may be killed after half of it.
   LANGFLOW_WORKER_TIMEOUT: "{{ 2 * langflow_worker_timeout | int }}"
+  LANGFLOW_WORKFLOW_EXECUTION_TIMEOUT: "{{ langflow_run_timeout_seconds }}"
+  # LangFlow's default of 180 s leaves the rest of the flow two minutes.
+  LANGFLOW_MCP_TOOL_EXECUTION_TIMEOUT: "{{ [180, langflow_run_timeout_seconds | int - 120] | max }}"
   GUNICORN_CMD_ARGS: "--graceful-timeout={{ langflow_graceful_timeout }}"
   # Otherwise progress and preflight reach the journal only when the buffer is full.
   PYTHONUNBUFFERED: "1"
@@ -98,6 +101,9 @@ __langflow_environment_common:
   LANGFLOW_REFRESH_SECURE: "true"
   LANGFLOW_MCP_BASE_URL: "{{ langflow_public_url }}"
   LANGFLOW_RATE_LIMIT_TRUST_PROXY: "true"
+  LANGFLOW_RATE_LIMIT_PER_MINUTE: "{{ langflow_logins_per_minute }}"
+  # A lease in the database selects the one node that starts the process.
+  LANGFLOW_LISTENERS_MODE: "{{ 'subprocess' if langflow_listeners_enabled | bool else 'off' }}"
   # With the cache in Valkey, a Valkey outage would fail the health check on every node.
   LANGFLOW_CACHE_TYPE: async
   LANGFLOW_JOB_QUEUE_TYPE: "{{ langflow_job_queue }}"
@@ -127,12 +133,12 @@ __langflow_environment_common:
   LANGFLOW_SKIP_MCP_AUTO_INIT: "true"
   LANGFLOW_ADD_PROJECTS_TO_MCP_SERVERS: "false"
   LANGFLOW_MCP_COMPOSER_ENABLED: "false"
-  LANGFLOW_MCP_SERVERS_LOCKED: "true"
-  LANGFLOW_MCP_SSE_ENABLED: "false"
+  LANGFLOW_MCP_SERVERS_LOCKED: "{{ langflow_mcp_servers_locked | bool | lower }}"
+  LANGFLOW_MCP_SSE_ENABLED: "{{ langflow_mcp_sse_enabled | bool | lower }}"
   LANGFLOW_MCP_SERVER_INTERPRETER_HARDENING: "true"
   LANGFLOW_MCP_SERVER_DOCKER_HARDENING: "true"
-  LANGFLOW_MCP_SERVER_ALLOWED_PACKAGES: ""
-  LANGFLOW_MCP_SERVER_ENV_ALLOWLIST: ""
+  LANGFLOW_MCP_SERVER_ALLOWED_PACKAGES: "{{ [langflow_mcp_allowed_packages] | flatten | join(',') }}"
+  LANGFLOW_MCP_SERVER_ENV_ALLOWLIST: "{{ [langflow_mcp_allowed_variables] | flatten | join(',') }}"
   # One trust store for every client library: the system's, with the site's CA in it.
   SSL_CERT_FILE: "{{ langflow_ca_bundle }}"
   REQUESTS_CA_BUNDLE: "{{ langflow_ca_bundle }}"
@@ -149,6 +155,9 @@ __langflow_environment_s3:
   LANGFLOW_STORAGE_TYPE: s3
   LANGFLOW_OBJECT_STORAGE_BUCKET_NAME: "{{ langflow_s3_bucket }}"
   LANGFLOW_OBJECT_STORAGE_PREFIX: "{{ langflow_s3_prefix }}"
+  # In LangFlow's process, sitecustomize.py hides the endpoint and the keys below from flows.
+  LANGFLOW_HA_SHARE_STORAGE_KEYS: "{{ langflow_share_storage_keys | bool | lower }}"
+  LANGFLOW_HA_FLOWS_S3_ENDPOINT: "{{ langflow_flows_s3_endpoint }}"
   AWS_ENDPOINT_URL_S3: "{{ langflow_s3_endpoint }}"
   AWS_ACCESS_KEY_ID: "{{ langflow_s3_access_key }}"
   AWS_SECRET_ACCESS_KEY: "{{ langflow_s3_secret_key }}"
@@ -163,6 +172,21 @@ __langflow_environment_nfs:
   LANGFLOW_STORAGE_TYPE: local
   # The dev profile allows knowledge bases in node-local files. Without a directory, LangFlow refuses to create them.
   LANGFLOW_KNOWLEDGE_BASES_DIR: ""
+  AWS_ENDPOINT_URL_S3: "{{ langflow_flows_s3_endpoint }}"
+
+__langflow_no_proxy: >-
+  {{ ['localhost', '127.0.0.1', '::1', langflow_address, langflow_cluster_addresses, langflow_no_proxy_hosts,
+      langflow_s3_endpoint | urlsplit('hostname') if langflow_storage == 's3' else ''] | flatten | select | unique | join(',') }}
+# Libraries differ in which spelling they read.
+__langflow_environment_proxy:
+  HTTP_PROXY: "{{ langflow_proxy_url }}"
+  HTTPS_PROXY: "{{ langflow_proxy_url }}"
+  NO_PROXY: "{{ __langflow_no_proxy }}"
+  http_proxy: "{{ langflow_proxy_url }}"
+  https_proxy: "{{ langflow_proxy_url }}"
+  no_proxy: "{{ __langflow_no_proxy }}"
+  # For sitecustomize.py.
+  LANGFLOW_HA_PROXY_URL: "{{ langflow_proxy_url }}"
 
 # Traces only: other signals stay off without their own endpoint, and exported logs would contain user input. Sources:
 # lfx/observability.py, and the OpenTelemetry SDK for the samplers.
@@ -185,4 +209,5 @@ __langflow_environment: >-
      | combine(__langflow_environment_s3 if langflow_storage == 's3' else __langflow_environment_nfs)
      | combine({'LANGFLOW_COMPONENTS_PATH': __langflow_components_path} if langflow_components_directory else {})
      | combine(__langflow_environment_traces if langflow_trace_ids or langflow_trace_endpoint else {})
+     | combine(__langflow_environment_proxy if langflow_proxy_url else {})
      | combine(langflow_extra_environment) }}

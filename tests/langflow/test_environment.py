@@ -1,0 +1,74 @@
+"""LangFlow's environment file, rendered by Ansible and read by a shell, which quotes as systemd does."""
+
+from __future__ import annotations
+
+import random
+import string
+import subprocess
+
+import yaml
+from ansible.parsing.dataloader import DataLoader
+from ansible.plugins.loader import init_plugin_loader
+from ansible.template import Templar, trust_as_template
+from ansible.utils.collection_loader import AnsibleCollectionConfig
+from langflow_ha import ROOT
+
+ROLE = ROOT / "roles/langflow"
+PROXY = "http://user:pa$s@proxy.example.org:3128"
+
+
+def environment(**settings):
+    if AnsibleCollectionConfig.collection_finder is None:
+        init_plugin_loader()
+    loader = DataLoader()
+    spec = yaml.safe_load((ROLE / "meta/argument_specs.yml").read_text())["argument_specs"]
+    values = {name: "x" for name, o in spec["main"]["options"].items() if o.get("required")}
+    for part in ("defaults", "vars"):
+        values |= loader.load_from_file(str(ROLE / part / "main.yml"), trusted_as_template=True)
+    values |= {"ansible_managed": "managed", "inventory_hostname": "n1", **settings}
+    template = trust_as_template((ROLE / "templates/langflow.env.j2").read_text())
+    text = Templar(loader, values).template(template, escape_backslashes=False)
+    printed = subprocess.check_output(["sh", "-a"], input=f"{text}env -0".encode(), env={})
+    return dict(entry.split("=", 1) for entry in printed.decode().split("\0") if entry)
+
+
+def test_any_text_stays_text():
+    chance = random.Random(28)
+    alphabet = string.punctuation + '\\\\"$ an\nä\t'
+    texts = {f"TEXT_{n}": "".join(chance.choices(alphabet, k=n % 30)) for n in range(200)}
+    found = environment(langflow_extra_environment=texts)
+    assert {name: found[name] for name in texts} == texts
+
+
+def test_by_default_there_is_no_proxy_and_mcp_is_locked():
+    found = environment()
+    assert [name for name in found if name.lower() in ("https_proxy", "no_proxy")] == []
+    assert found["LANGFLOW_MCP_SERVERS_LOCKED"] == "true"
+    assert found["LANGFLOW_MCP_SSE_ENABLED"] == found["LANGFLOW_HA_SHARE_STORAGE_KEYS"] == "false"
+    assert found["LANGFLOW_LISTENERS_MODE"] == "off"
+    assert (found["LANGFLOW_WORKER_TIMEOUT"], found["LANGFLOW_REDIS_QUEUE_TTL"]) == ("600", "900")
+
+
+def test_the_cluster_and_its_object_store_are_reached_without_the_proxy():
+    found = environment(
+        langflow_proxy_url=PROXY,
+        langflow_address="192.0.2.11",
+        langflow_cluster_addresses=["192.0.2.11", "flows.example.org"],
+        langflow_no_proxy_hosts=".corp.example.org",
+        langflow_s3_endpoint="https://s3.example.org:9000",
+    )
+    assert found["https_proxy"] == found["HTTP_PROXY"] == found["LANGFLOW_HA_PROXY_URL"] == PROXY
+    assert found["no_proxy"] == found["NO_PROXY"]
+    assert found["no_proxy"].split(",") == [
+        *("localhost", "127.0.0.1", "::1", "192.0.2.11"),
+        *("flows.example.org", ".corp.example.org", "s3.example.org"),
+    ]
+
+
+def test_the_timeouts_follow_the_longest_run():
+    found = environment(langflow_run_timeout_seconds=1800)
+    assert found["LANGFLOW_WORKFLOW_EXECUTION_TIMEOUT"] == "1800"
+    assert found["LANGFLOW_MCP_TOOL_EXECUTION_TIMEOUT"] == "1680"
+    assert found["LANGFLOW_WORKER_TIMEOUT"] == "3600"
+    assert found["LANGFLOW_REDIS_QUEUE_TTL"] == "2400"
+    assert found["GUNICORN_CMD_ARGS"] == "--graceful-timeout=1800"
