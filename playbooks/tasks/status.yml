@@ -8,7 +8,7 @@
   environment:
     ANSIBLE_VAULT_PASSWORD_FILE: "{{ lookup('ansible.builtin.config', 'DEFAULT_VAULT_PASSWORD_FILE') | default('', true) }}"
   register: __cluster_status
-  until: not __awaited or __is_well
+  until: __is_well if __awaited else not __is_healing
   retries: "{{ __patience }}"
   delay: 5
   # Repeats the `until` condition, because failed_when also decides the result of the last retry.
@@ -20,6 +20,10 @@
   delegate_to: localhost
   vars:
     __awaited: "{{ awaited | default(false) }}"
+    # MinIO's healing ends by itself, so it is worth waiting for if nothing else is wrong. The last attempt returns the "no".
+    __is_healing: >-
+      {{ __cluster_status.rc == 1 and __cluster_status.attempts | default(1) < __patience | int
+         and (__cluster_status.stdout | from_json).verdict.because | reject('search', 'still healing') | length == 0 }}
     __is_well: >-
       {{ __cluster_status.rc == 0
          and (__cluster_status.stdout | from_json).nodes | selectattr('name', 'eq', inventory_hostname)

@@ -112,7 +112,7 @@ class Inventory:
 
     def known(self) -> frozenset[str]:
         """Not all roles' variables: suggestions would change with every new role."""
-        return frozenset({*specs().site, *specs().host, *specs().secrets})
+        return frozenset({*specs().site, *specs().host, *specs().secrets, "retention_trace_days"})
 
     def problems(self, skip: tuple[str, ...] = ()) -> list[Problem]:
         """Run every check of the inventory."""

@@ -84,7 +84,8 @@ def test_an_agent_that_ended_badly_leaves_an_unfit_node(tmp_path: Path, there: s
         weight.symlink_to(victim)
     elif there == "pipe":
         os.mkfifo(weight)
-    script = STOPPED.read_text("utf-8").replace("{{ health_agent_weight_file }}", str(weight))
+    template = STOPPED.read_text("utf-8")
+    script = template.replace("{{ health_agent_weight_file | quote }}", str(weight))
     subprocess.run(["sh", "-c", script], env={"SERVICE_RESULT": "signal"}, check=True, timeout=30)
     assert (weight.read_text(), weight.is_symlink()) == ("-100\n", False)
     assert victim.read_text() == "root:secret"

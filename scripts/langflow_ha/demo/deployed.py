@@ -25,6 +25,7 @@ SOURCES = (
     "scripts/langflow_ha/flows",
     "scripts/langflow_ha/status/decide.py",
     "scripts/langflow_ha/status/model.py",
+    "scripts/langflow_ha/status/repairs.py",
     "scripts/langflow_ha/status/report.py",
     "scripts/langflow_ha/status/words.py",
     "ansible.cfg",
