@@ -32,7 +32,7 @@ __firewall_map:
   - {name: logs from the nodes, ports: [9428], from: cluster, at: "{{ 'monitoring' if __central_logs else '' }}"}
   - {name: logs for operators, ports: [9428], sources: "{{ __operators }}", at: "{{ 'monitoring' if __central_logs else '' }}"}
   - {name: traces from the LangFlow nodes, ports: [4318], from: langflow, at: "{{ 'monitoring' if __traces else '' }}"}
-  - {name: Alertmanager for the status pages, ports: [9093], from: balancer, at: monitoring}
+  - {name: Prometheus and Alertmanager for the status pages, ports: [9090, 9093], from: balancer, at: monitoring}
 firewall_rules: >-
   {%- set rules = [] -%}
   {%- for rule in __firewall_map if inventory_hostname in groups[rule.at] | default([]) -%}

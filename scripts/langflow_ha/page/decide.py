@@ -290,6 +290,8 @@ def _database(node: NodeStatus) -> tuple[str, Level]:
     if node.postgresql == "primary":
         return "PRIMARY", Level.OK
     role = "sync standby" if node.synchronous else "standby"
+    if node.streaming is False:
+        return f"{role}, NOT streaming", Level.BAD
     if not node.lag_bytes:
         return role, Level.OK
     behind = node.lag_bytes > LAG_WARNING_BYTES

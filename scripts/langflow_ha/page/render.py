@@ -117,7 +117,8 @@ def _verdict(page: Page) -> Iterator[str]:
         said = "Broken now, and no failover is possible"
     yield f'<h1 id="verdict">{sign}{said}</h1><p class="service">{escape(page.service)}</p>'
     if yes:
-        yield "<p>The cluster recovers by itself from the loss of any one node.</p>"
+        but = "".join(f" except the NFS server {escape(name)}" for name in verdict.except_for)
+        yield f"<p>The cluster recovers by itself from the loss of any one node{but}.</p>"
     if page.wrong:
         yield f"<h2>Current problems</h2>{_items(page.wrong)}"
     if page.losses:
