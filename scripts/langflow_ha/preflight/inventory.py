@@ -7,6 +7,7 @@ from collections.abc import Collection, Mapping, Sequence
 from langflow_ha.preflight.checks import (
     backups,
     certificates,
+    databases,
     monitoring,
     names,
     overload,
@@ -35,12 +36,13 @@ CHECKS: tuple[Check, ...] = (
     *backups.CHECKS,
     *storage.CHECKS,
     *secret_values.CHECKS,
+    *databases.CHECKS,
     *certificates.CHECKS,
     *monitoring.CHECKS,
     *overload.CHECKS,
 )
 
-NOTES = (names.notes, storage.notes, monitoring.notes)
+NOTES = (databases.notes, names.notes, storage.notes, monitoring.notes)
 
 
 def _site_name(variables: Vars, specs: Specs) -> str:
