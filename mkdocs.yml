@@ -57,6 +57,7 @@ nav:
       - Migrate a single-node LangFlow: adopt.md
       - Secrets and certificates: secrets.md
       - Flows as code: flows.md
+      - Installing the kit: install.md
       - Air-gapped sites: airgap.md
       - Drills: drills.md
   - Playbooks:

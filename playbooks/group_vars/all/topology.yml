@@ -3,8 +3,15 @@
 # Operators can also set role variables that are not wired here. Values here follow from the topology and override the inventory's
 # `all` group on purpose. So never define an operator's variable here: read it with `default()`.
 
-# The kit's root directory. A playbook outside playbooks/ must set this itself.
-__project: "{{ playbook_dir }}/.."
+# The kit's root directory; in a site directory, playbooks/ is a link into it. A playbook outside playbooks/ must set this itself.
+__project: "{{ playbook_dir | realpath | dirname }}"
+# An installed kit keeps artefacts and records outside site-packages. `langflow_ha.DATA` follows the same rule.
+__installed: "{{ __project | basename == 'langflow_ha_kit' }}"
+__data: >-
+  {{ ['~', lookup('ansible.builtin.env', 'LANGFLOW_HA_DATA') or '.local/share/langflow-ha'] | map('expanduser') | path_join
+     if __installed else __project }}
+# For units on the controller, which may run as another user.
+__controller_environment: "{{ {'LANGFLOW_HA_DATA': __data} if __installed else {} }}"
 
 # The large files are compressed already. Compressing a bundle again costs a minute of CPU for each node.
 mitogen_ssh_compression: false
@@ -33,7 +40,7 @@ __backup_target: "{{ backup_target | default('none') }}"
 __vips: "{{ [vip_ipv4, vip_ipv6 | default('')] | select | list }}"
 __vip_addresses: "{{ __vips | map('split', '/') | map('first') | list }}"
 __public_name: "{{ vip_fqdn | default('', true) or __vip_addresses[0] }}"
-__artefacts: "{{ __project }}/.artefacts"
+__artefacts: "{{ __data }}/.artefacts"
 __operators: "{{ operator_networks | default(['0.0.0.0/0', '::/0']) | as_list }}"
 
 # --- runs with --tags or --skip-tags ---

@@ -14,6 +14,8 @@
       - --node={{ canary_node }}
       - --minutes={{ [canary_minutes | float, 0.1] | max }}
       - --requests={{ canary_requests }}
+  environment:
+    ANSIBLE_VAULT_PASSWORD_FILE: "{{ lookup('ansible.builtin.config', 'DEFAULT_VAULT_PASSWORD_FILE') or '' }}"
   register: __canary_compared
   failed_when: __canary_compared.rc not in [0, 1, 2, 3]
   changed_when: false

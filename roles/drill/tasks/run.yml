@@ -10,6 +10,7 @@
          + (['--vault-password-file', drill_vault_password_file] if drill_vault_password_file else [])
          + (['--plan'] if ansible_check_mode else []) }}
   environment:
+    ANSIBLE_VAULT_PASSWORD_FILE: "{{ lookup('ansible.builtin.config', 'DEFAULT_VAULT_PASSWORD_FILE') or '' }}"
     # The results table is formatted for this terminal width.
     COLUMNS: "110"
   register: __drill_run

@@ -43,6 +43,10 @@ argument_specs:
         type: list
         elements: str
         default: []
+      overload_environment:
+        description: Environment variables of the receiver and its playbook runs, such as the data directory of an installed kit.
+        type: dict
+        default: {}
       overload_directory:
         description: Directory for the receiver's configuration and certificate.
         type: path

@@ -8,8 +8,10 @@
          + (['--bundle', upgrade_bundle] if upgrade_bundle else [])
          + (['--inventory', upgrade_inventory] if upgrade_inventory else [])
          + (__upgrade_schema.stdout | split) }}
-  # The variable may name another site than this run's.
-  environment: {ANSIBLE_INVENTORY: ""}
+  environment:
+    # The variable may name another site than this run's.
+    ANSIBLE_INVENTORY: ""
+    ANSIBLE_VAULT_PASSWORD_FILE: "{{ lookup('ansible.builtin.config', 'DEFAULT_VAULT_PASSWORD_FILE') or '' }}"
   register: __upgrade_judged
   failed_when: __upgrade_judged.rc not in [0, 1, 3]
   changed_when: false

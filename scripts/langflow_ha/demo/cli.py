@@ -14,7 +14,7 @@ import httpx
 import typer
 from rich.markup import escape
 
-from langflow_ha import ROOT, terminal
+from langflow_ha import DATA, ROOT, terminal
 from langflow_ha.demo import model
 from langflow_ha.demo.deployed import digest, is_deployed
 from langflow_ha.demo.result import failover_table
@@ -77,13 +77,13 @@ def demo(
 
 def _demo(steps: Steps, name: str, drill: str, own: ModelServer | None, *, deploy: bool) -> Record:
     download = None if own else model.prefetch()
-    directory = ROOT / ".lab" / name
+    directory = DATA / ".lab" / name
     logs = directory / "logs"
     command = tool("langflow-ha")
     with steps.step("Start three nodes as containers"):
         if not (directory / "lab.json").exists():
             # The lab's directory does not exist yet, so this log goes elsewhere.
-            logs = ROOT / ".lab" / "logs"
+            logs = DATA / ".lab" / "logs"
         steps.run([command, "lab", "up", "--name", name], logs / "lab.log")
         logs = directory / "logs"
     with steps.step("Build the installation artefacts"):

@@ -197,14 +197,18 @@ class Api:
     async def import_flow(
         self, name: str, *, replace: bool = False, document: dict[str, Any] | None = None
     ) -> str:
-        """Import a flow (default: the echo flow) as `name` and return its id; with `replace`, reuse an existing flow of that name."""
+        """Import a flow (default: the echo flow) as `name` and return its id; with `replace`, overwrite the graph of an existing flow of that name."""
+        document = document or flows.echo()
         if replace and (found := (await self.flow_names()).get(name)):
+            # The id stays, because another drill's load may be running this flow.
+            graph = {"data": document["data"]}
+            await self._call("PATCH", f"/api/v1/flows/{found}", headers=self.bearer, json=graph)
             return found
         answer = await self._call(
             "POST",
             "/api/v1/flows/",
             headers=self.bearer,
-            json={**(document or flows.echo()), "name": name},
+            json={**document, "name": name},
         )
         return str(answer.json()["id"])
 

@@ -11,11 +11,11 @@ from pathlib import Path
 
 import httpx
 
-from langflow_ha import ROOT
+from langflow_ha import DATA
 from langflow_ha.models import process
 from langflow_ha.models.server import OLLAMA, ModelError, ModelServer
 
-CACHE = (ROOT / ".cache" / "ollama").resolve()
+CACHE = (DATA / ".cache" / "ollama").resolve()
 """Resolved, as `ollama create` refuses weights behind a symbolic link."""
 PACKAGE = "ollama=0.24.0=cpu*"
 HUB = "https://huggingface.co"

@@ -15,7 +15,7 @@ from ipaddress import ip_interface
 from pathlib import Path
 from typing import Any
 
-from langflow_ha import ROOT
+from langflow_ha import DATA
 from langflow_ha.filters.members import MemberError, member_address
 from langflow_ha.lab.model import LABS
 from langflow_ha.preflight.secret_forms import FORMER
@@ -95,7 +95,7 @@ class Site:
     @property
     def state_directory(self) -> Path:
         """Where records of this site go: in the lab, or `.drills/<site>` for a real one."""
-        return (self.lab / "drills") if self.lab else ROOT / ".drills" / self.name
+        return (self.lab / "drills") if self.lab else DATA / ".drills" / self.name
 
     def node(self, name: str) -> Node:
         """Return the node called `name`; KeyError when there is none."""
@@ -266,8 +266,8 @@ def _ca_file(shared: Mapping[str, Any], lab: Mapping[str, Any] | None) -> Path |
     pem = shared.get("tls_ca_certificate")
     if not pem:
         return None
-    path = ROOT / ".drills" / f"{shared.get('site_name') or 'langflow'}-ca.crt"
-    path.parent.mkdir(exist_ok=True)
+    path = DATA / ".drills" / f"{shared.get('site_name') or 'langflow'}-ca.crt"
+    path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(str(pem), "utf-8")
     return path
 
