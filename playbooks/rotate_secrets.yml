@@ -100,13 +100,14 @@
     - role: status_page
     - role: haproxy
 
-- name: "3e. Clients: update the backup jobs"
+- name: "3e. Clients: update the backup and retention jobs"
   hosts: postgresql
   become: true
   any_errors_fatal: true
   gather_subset: [min]
   roles:
     - role: backup
+    - role: retention
 
 - name: "3f. Clients: update the exporters"
   hosts: cluster

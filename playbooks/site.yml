@@ -189,6 +189,14 @@
   roles:
     - role: backup
 
+- name: "Data: schedule the deletion of old traces and messages"
+  hosts: postgresql
+  tags: [postgresql]
+  become: true
+  any_errors_fatal: true
+  roles:
+    - role: retention
+
 - name: "Monitoring: deploy the metrics exporters"
   hosts: cluster
   tags: [monitoring]

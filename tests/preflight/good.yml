@@ -14,6 +14,7 @@ hosts:
   n2: {ansible_host: 198.18.10.12}
   n3: {ansible_host: 198.18.10.13}
 vars:
+  retention_trace_days: 30
   site_name: blue
   site_environment: production
   vip_ipv4: 198.18.10.100/24

@@ -15,5 +15,5 @@ update_packages_kit_units: []
 update_packages_never_restart:
   - ^(systemd-manager|systemd-logind|dbus|getty@|serial-getty@|user@|elogind|emergency|rescue)
   - ^(networking|ifup@|NetworkManager|wpa_supplicant|openvpn|strongswan|tinc|frr|bird)
-  - ^(apt-daily|unattended-upgrades|rc-local|docker|containerd|libvirt|langflow-ha-backup|langflow-ha-store-scrub)
+  - ^(apt-daily|unattended-upgrades|rc-local|docker|containerd|libvirt|langflow-ha-backup|langflow-ha-retention|langflow-ha-store-scrub)
   - (?<!\.service)$

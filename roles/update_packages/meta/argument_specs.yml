@@ -63,7 +63,7 @@ argument_specs:
         default:
           - ^(systemd-manager|systemd-logind|dbus|getty@|serial-getty@|user@|elogind|emergency|rescue)
           - ^(networking|ifup@|NetworkManager|wpa_supplicant|openvpn|strongswan|tinc|frr|bird)
-          - ^(apt-daily|unattended-upgrades|rc-local|docker|containerd|libvirt|langflow-ha-backup|langflow-ha-store-scrub)
+          - ^(apt-daily|unattended-upgrades|rc-local|docker|containerd|libvirt|langflow-ha-backup|langflow-ha-retention|langflow-ha-store-scrub)
           - (?<!\.service)$
   install:
     short_description: Install needrestart to detect services that use outdated files, with its automatic restarts disabled

@@ -77,6 +77,7 @@ def variables(lab: Lab, extra_cas: list[Path], proxy: tuple[str, list[str]]) -> 
         "storage_backend": "minio",
         # A container shares the host's clock and must not set it. A lab VM has no time server.
         "time_sync_enabled": False,
+        "retention_trace_days": 30,
         "site_environment": "test",
         # Lab nodes have no dedicated disk for MinIO.
         "minio_allow_root_disk": True,

@@ -9,8 +9,10 @@ from langflow_ha.preflight.checks import (
     certificates,
     databases,
     monitoring,
+    monitoring_text,
     names,
     overload,
+    retention,
     secret_values,
     settings,
     shape,
@@ -39,10 +41,12 @@ CHECKS: tuple[Check, ...] = (
     *databases.CHECKS,
     *certificates.CHECKS,
     *monitoring.CHECKS,
+    *monitoring_text.CHECKS,
+    *retention.CHECKS,
     *overload.CHECKS,
 )
 
-NOTES = (databases.notes, names.notes, storage.notes, monitoring.notes)
+NOTES = (databases.notes, names.notes, storage.notes, monitoring.notes, retention.notes)
 
 
 def _site_name(variables: Vars, specs: Specs) -> str:

@@ -103,6 +103,13 @@ alert_deadman_url: ""  # such as https://hc.example.org/ping/…
 # Where you publish the kit's docs/runbooks, with a trailing slash. Alerts and the status page link to the runbooks there.
 alert_runbook_url: docs/runbooks/  # such as https://git.example.org/langflow-ha/docs/runbooks/
 
+# --- run history in LangFlow's database ---
+
+# Days after which a run's trace is deleted. 0 keeps all traces, and the database grows with every run.
+retention_trace_days: 30
+# The same for chat messages, which are users' data.
+retention_message_days: 0
+
 # --- central logs, on the hosts of the group monitoring ---
 
 # Build the log store once on the controller: langflow-ha bundle build --only logs
