@@ -39,6 +39,7 @@ nav:
       - Fast database failover: fast-failover.md
       - Admission control and request limits: traffic.md
       - Models and starter flows: models.md
+      - Company networks and web sites: company.md
       - File storage: storage.md
       - Ports: ports.md
       - Sizing: sizing.md

@@ -33,13 +33,13 @@ health_agent_haproxy_live_url: "{{ 'http://127.0.0.1:8404/live' if __is.balancer
 health_agent_haproxy_usable_url: "{{ 'http://127.0.0.1:8404/usable' if __is.balancer else '' }}"
 health_agent_haproxy_whole_url: "{{ 'http://127.0.0.1:8404/whole' if __is.balancer else '' }}"
 health_agent_langflow_memory_high: "{{ langflow_memory_high | default('3G') }}"
-health_agent_langflow_graceful_timeout: "{{ langflow_graceful_timeout | default(300) }}"
+health_agent_langflow_graceful_timeout: "{{ langflow_graceful_timeout | default(langflow_run_timeout_seconds | default(300)) }}"
 health_agent_langflow_start_timeout: "{{ langflow_start_timeout | default(420) }}"
 health_agent_runs_url: "{{ 'http://127.0.0.1:7953/status' if __is.langflow else '' }}"
 health_agent_langflow_ready_url: "{{ 'http://' ~ __address ~ ':7860/health_check' if __is.langflow else '' }}"
 # The Prometheus client answers this path without collecting metrics.
 health_agent_langflow_metrics_url: "{{ 'http://127.0.0.1:9190/favicon.ico' if __is.langflow else '' }}"
-health_agent_langflow_worker_timeout: "{{ langflow_worker_timeout | default(300) }}"
+health_agent_langflow_worker_timeout: "{{ langflow_worker_timeout | default(langflow_run_timeout_seconds | default(300)) }}"
 health_agent_backends: >-
   {{ ([{'name': 'postgresql', 'kind': 'tcp', 'address': '127.0.0.1', 'port': 5431}]
       + ([{'name': 'valkey', 'kind': 'resp', 'address': '127.0.0.1', 'port': 6379}] if __members.valkey else []))

@@ -7,6 +7,7 @@ from collections.abc import Collection, Mapping, Sequence
 from langflow_ha.preflight.checks import (
     backups,
     certificates,
+    company,
     databases,
     monitoring,
     monitoring_text,
@@ -44,6 +45,7 @@ CHECKS: tuple[Check, ...] = (
     *monitoring_text.CHECKS,
     *retention.CHECKS,
     *overload.CHECKS,
+    *company.CHECKS,
 )
 
 NOTES = (databases.notes, names.notes, storage.notes, monitoring.notes, retention.notes)

@@ -49,6 +49,28 @@ langflow_version: 1.13.0
 # Only if the API key for such a server comes from langflow_extra_environment; keys that users store need no entry.
 # langflow_provider_credential_allowed_hosts: [models.example.org, "http://192.0.2.50:8000"]
 
+# Company networks and web sites: docs/company.md.
+# Pages of other web sites that may call the API (a chat widget), or show LangFlow in a frame.
+# haproxy_cors_origins: [https://www.example.org]
+# haproxy_frame_ancestors: [https://intranet.example.org]
+# Proxies in front of the virtual IP that give the client's address, by X-Forwarded-For or by the PROXY protocol.
+# haproxy_trusted_proxies: [198.51.100.0/28]
+# haproxy_proxy_protocol_networks: [198.51.100.16/28]
+# Per client address. Raise it for an office behind one address.
+# langflow_logins_per_minute: 5
+# An outbound proxy for flows. The cluster's own addresses are exempt.
+# langflow_proxy_url: http://proxy.example.org:3128
+# langflow_no_proxy_hosts: [.corp.example.org]
+# The longest flow run. The timeouts of LangFlow, the balancers and the health agent follow it.
+# langflow_run_timeout_seconds: 300
+# MCP servers of users, MCP over SSE, packages for uvx and npx, and triggers such as Slack Socket Mode.
+# langflow_mcp_servers_locked: false
+# langflow_mcp_sse_enabled: true
+# langflow_mcp_allowed_packages: [mcp-server-time]
+# langflow_listeners_enabled: true
+# The S3 service that flows reach with their own keys, if it is not Amazon's.
+# langflow_flows_s3_endpoint: https://s3.example.org
+
 # Name of the first user. The password is generated with the other secrets: `langflow-ha secrets show superuser`.
 langflow_superuser: admin
 
