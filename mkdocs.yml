@@ -59,6 +59,7 @@ nav:
       - Secrets and certificates: secrets.md
       - Flows as code: flows.md
       - Installing the kit: install.md
+      - Your company's inventory: inventory.md
       - Air-gapped sites: airgap.md
       - Drills: drills.md
   - Playbooks:
@@ -87,6 +88,7 @@ nav:
       - adopt.yml: playbooks/adopt.md
       - adopt_undo.yml: playbooks/adopt_undo.md
       - drill.yml: playbooks/drill.md
+      - certificate_schedule.yml: playbooks/certificate_schedule.md
       - drill_schedule.yml: playbooks/drill_schedule.md
       - overload.yml: playbooks/overload.md
   - Reference:

@@ -1,5 +1,5 @@
 ---
-# Renews node certificates that expire soon and installs a new edge certificate of your own, without a restart: docs/secrets.md.
+# Renews node certificates at half their life and installs a new edge certificate of your own, without a restart: docs/secrets.md.
 # To renew all certificates regardless of expiry: -e tls_renew_before_days=400
 - name: "1. Check the inventory"
   ansible.builtin.import_playbook: preflight_inventory.yml

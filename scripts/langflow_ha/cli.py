@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import configparser
 import os
+from getpass import getpass
 from importlib import import_module
 from pathlib import Path
 from typing import Annotated, Any
@@ -17,6 +18,7 @@ from typer.main import get_command
 
 from langflow_ha import INSTALLED, ROOT, version
 from langflow_ha.init import directory
+from langflow_ha.status import sudo
 
 SUBCOMMANDS = {
     "init": "langflow_ha.init.cli",
@@ -79,8 +81,13 @@ def _root(
             "--version", callback=_print_version, is_eager=True, help="Show the kit's version."
         ),
     ] = False,
+    ask_become_pass: Annotated[
+        bool, typer.Option("--ask-become-pass", "-K", help="Ask for the nodes' sudo password.")
+    ] = False,
 ) -> None:
     """LangFlow in high availability: lab, artefacts, secrets, status and drills."""
+    if ask_become_pass:
+        os.environ[sudo.VARIABLE] = getpass("sudo password: ")
 
 
 def _use_site_directory() -> None:

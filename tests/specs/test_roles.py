@@ -23,6 +23,7 @@ WITHOUT_SERVICE = {
         "adopt",
         "bundle",
         "canary",
+        "certificate_schedule",
         "drill",
         "drill_schedule",
         "flows",

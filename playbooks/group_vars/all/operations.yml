@@ -108,3 +108,10 @@ overload_ca_certificate: "{{ tls_ca_certificate }}"
 overload_ca_private_key: "{{ secret_tls_ca_key }}"
 drill_schedule_site: "{{ site_name | default('langflow') }}"
 drill_schedule_vip: "{{ vip_ipv4 | split('/') | first }}"
+
+# --- certificate renewal on a timer ---
+certificate_schedule_site: "{{ site_name | default('langflow') }}"
+certificate_schedule_inventory: "{{ ansible_inventory_sources | first }}"
+certificate_schedule_playbook: "{{ playbook_dir }}/renew_certificates.yml"
+certificate_schedule_command: "{{ ansible_playbook_python | dirname }}/ansible-playbook"
+certificate_schedule_environment: "{{ __controller_environment }}"
