@@ -12,13 +12,14 @@ import yaml
 from ansible.errors import AnsibleError
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
-from ansible.plugins.loader import init_plugin_loader
+from ansible.plugins.loader import filter_loader, init_plugin_loader
 from ansible.template import Templar, trust_as_template
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 from ansible.vars.manager import VariableManager
 from langflow_ha import ROOT
 from langflow_ha.lab import inventory
 from langflow_ha.lab.model import plan
+from langflow_ha.preflight.model import convert
 from langflow_ha.preflight.specs import load_specs, wiring
 
 
@@ -32,6 +33,7 @@ def hosts_of(
     hosts["all"]["vars"] |= inventory.variables(lab, [], ("", [])) | secrets
     hosts["all"]["vars"] |= {"tls_ca_certificate": "made up"} | settings
     (directory / "hosts.yml").write_text(yaml.safe_dump(hosts))
+    filter_loader.add_directory(str(ROOT / "plugins/filter"))
     loader = DataLoader()
     loader.set_basedir(str(ROOT / "playbooks"))
     sources = InventoryManager(loader, sources=[str(directory / "hosts.yml")])
@@ -207,3 +209,11 @@ def test_the_status_page_knows_who_has_the_files(tmp_path: Path) -> None:
         templar.available_variables = found | {"__members": members}
         (shown,) = templar.template(found["status_page_nodes"])
         assert shown == node | {"groups": ["cluster", "etcd", "nfs_server"]}
+
+
+def test_one_value_stands_for_a_list_wherever_preflight_accepts_it() -> None:
+    specs, text = load_specs(), " ".join(map(str, wiring().values()))
+    for name, option in {**specs.site, **specs.host}.items():
+        if option.type == "list" and convert(option, "one") == ["one"]:
+            uses = re.findall(rf"\b{name}\b(?: \| default\(\[.*?\]\))?( \| as_list)?", text)
+            assert uses and all(uses), name

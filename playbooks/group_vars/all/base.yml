@@ -6,10 +6,10 @@ base_package_archive: >-
   {{ __artefacts ~ '/packages-debian' ~ ansible_facts['distribution_major_version'] ~ '-amd64.tar'
      if packages_from_archive | default(false) | bool else '' }}
 base_http_proxy: "{{ http_proxy_url | default('') }}"
-base_no_proxy: "{{ no_proxy_hosts | default([]) }}"
-base_extra_ca_certificates: "{{ extra_ca_certificates | default([]) }}"
+base_no_proxy: "{{ no_proxy_hosts | default([]) | as_list }}"
+base_extra_ca_certificates: "{{ extra_ca_certificates | default([]) | as_list }}"
 base_time_sync_enabled: "{{ time_sync_enabled | default(true) }}"
-base_ntp_servers: "{{ ntp_servers | default([]) }}"
+base_ntp_servers: "{{ ntp_servers | default([]) | as_list }}"
 # Includes the public name: the nodes verify the cluster through it, even before it is in DNS.
 base_hosts: >-
   {{ __members.cluster

@@ -3,7 +3,7 @@
 __firewall_map:
   # Both ports, because ansible_port may belong to a router that forwards to port 22.
   - {name: ssh, ports: [22, "{{ ansible_port | default(22) }}"], sources: "{{ __operators }}", at: cluster}
-  - {name: web, ports: [80, 443], sources: "{{ client_networks | default(['0.0.0.0/0', '::/0']) }}", at: balancer}
+  - {name: web, ports: [80, 443], sources: "{{ client_networks | default(['0.0.0.0/0', '::/0']) | as_list }}", at: balancer}
   - {name: web from the cluster itself, ports: [80, 443], from: cluster, at: balancer}
   # If the VIP is in a different network from the cluster addresses, nodes connect to it from their addresses in that network.
   - {name: web from beside the virtual IP, ports: [80, 443], sources: "{{ __vips if vip_interface | default('') else [] }}", at: balancer}

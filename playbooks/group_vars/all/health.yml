@@ -70,7 +70,7 @@ fast_failover_members: "{{ __members.cluster }}"
 fast_failover_hosts: >-
   {%- set hosts = [] -%}
   {%- for member in __members.postgresql -%}
-  {%- set further = hostvars[member.name].cluster_further_addresses | default([]) -%}
+  {%- set further = hostvars[member.name].cluster_further_addresses | default([]) | as_list -%}
   {{- hosts.append({'name': member.name, 'addresses': [member.address] + further}) -}}
   {%- endfor -%}
   {{- hosts -}}

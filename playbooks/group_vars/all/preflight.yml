@@ -50,7 +50,7 @@ preflight_backup_directory: >-
 preflight_edge_certificates: >-
   {{ lookup('ansible.builtin.file', edge_certificate_file) | regex_findall('-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----')
      if edge_certificate_file | default('') else [] }}
-preflight_authorities: "{{ [tls_ca_certificate] + query('ansible.builtin.file', *(extra_ca_certificates | default([]))) }}"
+preflight_authorities: "{{ [tls_ca_certificate] + query('ansible.builtin.file', *(extra_ca_certificates | default([]) | as_list)) }}"
 preflight_share_directory: "{{ external_shared_directory | default('') if __needs_share else '' }}"
 
 preflight_site_name: "{{ site_name | default('langflow') }}"
