@@ -27,6 +27,7 @@ __minio_release: >-
 minio_binary: "{{ __artefacts }}/minio-{{ __minio_release }}-linux-amd64"
 minio_binary_sha256: "{{ lookup('ansible.builtin.file', minio_binary ~ '.sha256').split()[0] }}"
 minio_address: "{{ __address }}"
+minio_root_access_key: "{{ secret_minio_root_user | default('') }}"
 minio_root_password: "{{ secret_minio_root_password }}"
 minio_access_key: "{{ secret_object_store_access_key }}"
 minio_secret_key: "{{ secret_object_store_secret_key }}"

@@ -28,7 +28,9 @@ minio_region: us-east-1
 minio_metrics_public: true
 minio_memory_max: 2G
 
+# The administrator's name. Prefer a random one in minio_root_access_key, which takes precedence: docs/storage.md.
 minio_root_user: langflow-ha-root
+minio_root_access_key: ""
 minio_root_password: ""
 # LangFlow's bucket. Its user has no access outside this bucket.
 minio_bucket: langflow

@@ -85,7 +85,11 @@ argument_specs:
       minio_root_user:
         type: str
         default: langflow-ha-root
-        description: Name of the administrator.
+        description: Name of the administrator if C(minio_root_access_key) is empty.
+      minio_root_access_key:
+        type: str
+        default: ''
+        description: Secret, random name of the administrator.
       minio_root_password:
         type: str
         default: ''

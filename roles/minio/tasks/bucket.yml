@@ -1,5 +1,6 @@
 ---
 # The client alias "ha" is the administrator on this member. Each bucket also has an alias for its user.
+# An access key is a secret too (docs/storage.md), so it is an argument only where the client has no other way.
 - name: Read the MinIO bucket, policy and user
   ansible.builtin.command:
     cmd: "{{ __minio_client }} {{ item }}"
@@ -7,7 +8,7 @@
     - stat ha/{{ __minio_bucket.name }}
     - version info ha/{{ __minio_bucket.name }}
     - admin policy info ha {{ __minio_policy_name }}
-    - admin user info ha {{ __minio_bucket.access_key }}
+    - admin user list ha
     - ls {{ __minio_bucket.alias }}/{{ __minio_bucket.name }}
     - ilm rule export ha/{{ __minio_bucket.name }}
   register: __minio_reads
@@ -24,7 +25,7 @@
     __minio_has_policy: "{{ __minio_rules_are == __minio_rules_should_be }}"
     __minio_has_grant: "{{ __minio_granted }}"
     # A user that has the policy but cannot list the bucket has a different secret key, and is rewritten below.
-    __minio_has_user: "{{ __minio_reads.results[3].rc == 0 and (not __minio_granted or __minio_reads.results[4].rc == 0) }}"
+    __minio_has_user: "{{ __minio_user_is | length > 0 and (not __minio_granted or __minio_reads.results[4].rc == 0) }}"
   vars:
     __minio_answers: "{{ __minio_reads.results | map(attribute='stdout') | map('default', '{}', true) | list }}"
     __minio_versions: "{{ __minio_answers[1] | from_json if __minio_reads.results[1].rc == 0 else {} }}"
@@ -35,7 +36,9 @@
     __minio_rules_are: "{{ __minio_statements | map(attribute='Resource') | zip(__minio_statements | map(attribute='Action') | map('sort')) | sort }}"
     __minio_rules_should_be: >-
       {{ __minio_policy.Statement | map(attribute='Resource') | zip(__minio_policy.Statement | map(attribute='Action') | map('sort')) | sort }}
-    __minio_user_is: "{{ __minio_answers[3] | from_json if __minio_reads.results[3].rc == 0 else {} }}"
+    __minio_user_is: >-
+      {{ __minio_reads.results[3].stdout_lines | map('from_json') | selectattr('accessKey', 'eq', __minio_bucket.access_key) | first | default({})
+         if __minio_reads.results[3].rc == 0 else {} }}
     __minio_granted: "{{ __minio_policy_name in (__minio_user_is.policyName | default('')).split(',') }}"
 
 - name: Configure the MinIO bucket, policy and user
@@ -73,10 +76,10 @@
       changed_when: true
       when: not __minio_has_policy
 
-    - name: Write the MinIO bucket user (secret key on stdin)
+    - name: Write the MinIO bucket user (keys on stdin)
       ansible.builtin.command:
-        cmd: "{{ __minio_client }} admin user add ha {{ __minio_bucket.access_key }}"
-        stdin: "{{ __minio_bucket.secret_key }}"
+        cmd: "{{ __minio_client }} admin user add ha"
+        stdin: "{{ __minio_bucket.access_key }}\n{{ __minio_bucket.secret_key }}"
       changed_when: true
       no_log: "{{ minio_no_log }}"
       when: not __minio_has_user

@@ -1,19 +1,7 @@
 ---
-# Run after a member was down. Objects written meanwhile have no parts on it, and MinIO heals them only on a read or when its
-# scanner reaches them, which takes weeks. If another member went down before then, those objects would have too few parts.
+# Run after a member was down. The members heal by themselves; this waits for it, however long it takes.
 - name: Wait until MinIO accepts writes
   ansible.builtin.import_tasks: wait.yml
-
-# An older scrub script treats --missing as a path and finds nothing.
-- name: Install the current MinIO scrub script
-  ansible.builtin.import_tasks: scrub.yml
-
-- name: Heal the MinIO objects written while the member was down
-  ansible.builtin.command:
-    argv: ["{{ __minio_scrub_command }}", --missing]
-  register: __minio_filled
-  changed_when: "'\"before\"' in __minio_filled.stdout"
-  failed_when: __minio_filled.rc != 0 or '"status":"error"' in __minio_filled.stdout
 
 - name: Wait until all MinIO drives are online and healed
   ansible.builtin.import_tasks: healed.yml
@@ -22,6 +10,20 @@
   ansible.builtin.assert:
     that: __minio_unfilled | length == 0
     fail_msg: >-
-      Not whole after {{ minio_heal_wait_seconds }} s (minio_heal_wait_seconds): {{ __minio_unfilled | join(', ') }}. MinIO goes on by itself:
-      `minio-client --config-dir /etc/minio/client admin heal ha` on a member says how far it is. Run this again then.
+      Not healed after {{ minio_heal_wait_seconds }} s (minio_heal_wait_seconds): {{ __minio_unfilled | join(', ') }}. MinIO continues, and
+      `minio-client --config-dir /etc/minio/client admin heal ha` on a member shows its progress. Run this again when it is done.
     quiet: true
+
+# A site that an older release deployed does not have them yet.
+- name: Install the MinIO heal and scrub
+  ansible.builtin.import_tasks: repair.yml
+
+- name: Heal the MinIO objects written while the member was down
+  ansible.builtin.command:
+    argv: "{{ ['/usr/bin/python3', '-BS', __minio_library ~ '/store_heal.py', 'heal', '--now'] + __minio_watched }}"
+  register: __minio_filled
+  changed_when: "'\"before\"' in __minio_filled.stdout"
+  until: __minio_filled.rc == 0
+  retries: 5
+  delay: 5
+  when: __minio_heals

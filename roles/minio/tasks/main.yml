@@ -12,8 +12,8 @@
   when: __minio_all_change
 - name: Start MinIO and wait for a write quorum
   ansible.builtin.import_tasks: service.yml
-- name: Set up the periodic MinIO scrub
-  ansible.builtin.import_tasks: scrub.yml
+- name: Set up the MinIO heal and scrub
+  ansible.builtin.import_tasks: repair.yml
 - name: Create the MinIO buckets, policies and users
   ansible.builtin.include_tasks: bucket.yml
   # Loop over names only: with -v, Ansible prints whole loop items, which include the secret keys.

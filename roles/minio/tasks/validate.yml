@@ -8,12 +8,17 @@
       - minio_binary_sha256 is match('^[0-9a-f]{64}$')
       - minio_root_password | length >= 16
       - minio_secret_key | length >= 16
-      - minio_access_key | length >= 3
       - minio_drives | unique | length == minio_drives | length
       - ansible_facts['distribution_release'] == 'trixie'
     fail_msg: >-
       minio: minio_members ({{ minio_members }}) must hold this node ({{ minio_node_name }}, {{ minio_address }}) once;
       minio_binary ('{{ minio_binary }}') and minio_binary_sha256 ('{{ minio_binary_sha256 }}') must name the binary on the controller;
-      minio_root_password and minio_secret_key need 16 characters, minio_access_key 3; minio_drives must differ;
+      minio_root_password and minio_secret_key need 16 characters; minio_drives must differ;
       the release ({{ ansible_facts['distribution_release'] }}) must be trixie (Debian 12 has no minio-client).
+    quiet: true
+
+- name: Validate the characters in the MinIO settings
+  ansible.builtin.assert:
+    that: __minio_malformed | length == 0
+    fail_msg: "minio: {{ __minio_malformed | join('; ') }}"
     quiet: true

@@ -2,6 +2,14 @@
 __minio_binary_path: /usr/local/bin/minio
 __minio_config_dir: /etc/minio
 __minio_scrub_command: /usr/local/sbin/langflow-ha-store-scrub
+__minio_library: /usr/local/lib/langflow-ha-store
+__minio_state_dir: /var/lib/langflow-ha-store
+# With fewer members, nothing can be written while one is away.
+__minio_heals: "{{ minio_members | length > 2 }}"
+__minio_watched: >-
+  {{ [minio_tls_dir ~ '/ca.crt']
+     + ([minio_address] + minio_members | map(attribute='address') | list) | unique | product([__minio_glue]) | map('join') | list }}
+__minio_root_user: "{{ minio_root_access_key or minio_root_user }}"
 # Drive by drive across the members (not member by member), so that a set of drives spans all members.
 # Listed one by one: MinIO's {1...3} notation would need addresses in sequence.
 __minio_volumes: >-
@@ -14,7 +22,38 @@ __minio_all_change: >-
   {{ 'content' in __minio_used and
      (__minio_used_binary.stdout.split() | first != minio_binary_sha256 or
       __minio_used.content | b64decode | regex_findall('MINIO_[^\x00]+') | symmetric_difference(__minio_environment) | length > 0) }}
-__minio_environment: "{{ lookup('ansible.builtin.template', 'minio.env.j2') | replace('\"', '') | regex_findall('(?m)^MINIO_.+') }}"
+# NAME="value" becomes "NAME=value", which YAML unquotes as systemd does.
+__minio_environment: >-
+  {{ lookup('ansible.builtin.template', 'minio.env.j2') | regex_findall('(?m)^MINIO_.+')
+     | map('regex_replace', '^([A-Z_]+=)"', '"\1') | map('from_yaml') | list }}
+# What the units, minio.env and the client's command line can hold.
+__minio_forms:
+  - name: minio_drives, minio_tls_dir
+    given: "{{ minio_drives + [minio_tls_dir] }}"
+    pattern: '/[\w./@+:,=~-]+\Z'
+    rule: an absolute path of letters, digits and ./@+:,=~_-
+  - name: minio_bucket, minio_further_buckets (name)
+    given: "{{ __minio_buckets | map(attribute='name') | list }}"
+    pattern: '[a-z0-9][a-z0-9.-]{2,62}\Z'
+    rule: 3 to 63 lower-case letters, digits, dots and hyphens
+  - name: minio_access_key, minio_further_buckets (access_key)
+    given: "{{ __minio_buckets | map(attribute='access_key') | list }}"
+    pattern: '\w[\w./@+:-]{2,}\Z'
+    rule: at least 3 letters, digits and ./@+:_-, beginning with a letter or digit
+  - name: minio_root_access_key, minio_root_user, minio_root_password, minio_secret_key, minio_further_buckets (secret_key)
+    given: "{{ [__minio_root_user, minio_root_password] + __minio_buckets | map(attribute='secret_key') | list }}"
+    pattern: '(?! )[^\x00-\x1f\x7f-\x9f\u2028\u2029]+(?<! )\Z'
+    rule: one line without control characters or surrounding spaces
+  - name: minio_region, minio_memory_max, minio_tls_group, minio_scrub_calendar
+    given: "{{ [minio_region, minio_memory_max, minio_tls_group, minio_scrub_calendar] }}"
+    pattern: '[\w *.,:/~%+-]*\Z'
+    rule: letters, digits, spaces and *.,:/~%+_-
+__minio_malformed: >-
+  {%- set found = [] -%}
+  {%- for form in __minio_forms if form.given | map('string') | reject('match', form.pattern) | list -%}
+  {{- found.append(form.name ~ ': use ' ~ form.rule) -}}
+  {%- endfor -%}
+  {{- found -}}
 __minio_health: "https://{{ minio_address }}:{{ minio_port }}/minio/health"
 # Debian renames "mc".
 __minio_client: "/usr/bin/minio-client --config-dir {{ __minio_config_dir }}/client --json --no-color"

@@ -1,0 +1,214 @@
+"""Restore the missing or damaged parts of MinIO's objects.
+
+MinIO retries a part that it could not write only once, and its scanner needs weeks to find it and compares only sizes.
+"""
+
+import argparse
+import fcntl
+import json
+import os
+import subprocess
+import sys
+import time
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+import store_watch as watch
+
+CLIENT_DIRECTORY = "/etc/minio/client"
+CLIENT = ["/usr/bin/minio-client", "--config-dir", CLIENT_DIRECTORY, "--json", "--no-color"]
+MARGIN = 120
+"""Seconds before an absence in which writes count as affected: clocks differ, and a power cut loses the page cache."""
+SINGLE_COST = 200
+"""Healing one object by name takes about as long as walking over this many."""
+MOST_SINGLES = 10_000
+CHECK_SECONDS = 10
+
+Record = dict[str, Any]
+
+
+class HealError(Exception):
+    """The heal is incomplete and has to be repeated."""
+
+
+def client(*arguments: str) -> Iterator[Record]:
+    """Yield the client's output line by line, so that memory does not grow with the store."""
+    record: Record = {}
+    with subprocess.Popen(
+        [*CLIENT, *arguments], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE
+    ) as process:
+        try:
+            for line in process.stdout or ():
+                record = json.loads(line)
+                yield record
+        except BaseException:
+            process.kill()
+            raise
+    if process.returncode:
+        raise HealError(f"minio-client {' '.join(arguments)} failed: {record.get('error')}")
+
+
+def buckets() -> list[str]:
+    """Return the names of all buckets."""
+    return [record["key"].rstrip("/") for record in client("ls", "ha")]
+
+
+@contextmanager
+def exclusive() -> Iterator[None]:
+    """Wait for this member's other heal or scrub, because MinIO refuses two on overlapping paths."""
+    descriptor = os.open(CLIENT_DIRECTORY, os.O_RDONLY)
+    try:
+        fcntl.flock(descriptor, fcntl.LOCK_EX)
+        yield
+    finally:
+        os.close(descriptor)
+
+
+def outcome(record: Record) -> str:
+    """Classify a line of `admin heal`: intact, healed, incomplete (a retry may help) or unreadable."""
+    if record.get("type") == "summary" or "not found" in record.get("detail", "").lower():
+        return "intact"  # Not found: deleted meanwhile.
+    before, after = (
+        {drive["state"] for drive in record.get(when, {}).get("drives") or ()}
+        for when in ("before", "after")
+    )
+    if "offline" in after:
+        return "incomplete"
+    if "error" in record or record["after"]["color"] == "grey":
+        return "unreadable"
+    if after - {"ok"}:
+        return "incomplete"
+    return "healed" if before - {"ok"} else "intact"
+
+
+def walk(place: str, scan: str) -> Iterator[str]:
+    """Heal everything under a path, log what was not intact, and yield each outcome."""
+    # MinIO keeps the walk of a killed client for a day, and refuses any other in that bucket meanwhile.
+    bucket = place.partition("/")[0]
+    list(client("admin", "heal", "--force-stop", "--recursive", f"ha/{bucket}"))
+    options = ("--force", "--recursive", "--scan", scan)
+    for record in client("admin", "heal", *options, f"ha/{place}"):
+        result = outcome(record)
+        if result != "intact" or record.get("type") == "summary":
+            print(json.dumps(record, separators=(",", ":")), flush=True)
+        yield result
+
+
+def places(bucket: str, versions: Iterable[Record], since: float) -> list[str]:
+    """Return the cheapest paths that cover every version written after `since`: single objects, or the bucket."""
+    recent, total = set(), 0
+    for version in versions:
+        total += 1
+        if datetime.fromisoformat(version["lastModified"]).timestamp() >= since:
+            recent.add(f"{bucket}/{version['key']}")
+            if len(recent) > MOST_SINGLES:
+                return [bucket]
+    return [bucket] if len(recent) * SINGLE_COST > total else sorted(recent)
+
+
+def heal_since(since: float, present: Callable[[], bool]) -> None:
+    """Heal what was written after `since`. Raises HealError if a part stays missing or a member leaves meanwhile."""
+    checked = time.monotonic()
+
+    def watched(items: Iterable[Any]) -> Iterator[Any]:
+        nonlocal checked
+        for item in items:
+            if time.monotonic() - checked > CHECK_SECONDS:
+                if not present():
+                    raise HealError("a member left during the heal")
+                checked = time.monotonic()
+            yield item
+
+    incomplete = 0
+    for bucket in buckets():
+        versions = watched(client("ls", "--recursive", "--versions", f"ha/{bucket}"))
+        for place in places(bucket, versions, since):
+            # No retry brings back an unreadable object. The scrub reports it.
+            incomplete += sum(result == "incomplete" for result in watched(walk(place, "normal")))
+    if incomplete:
+        raise HealError(f"{incomplete} objects still lack parts; check the drives")
+
+
+def modified(path: str) -> float:
+    """Return a file's mtime, or 0 if it does not exist."""
+    try:
+        return Path(path).stat().st_mtime
+    except FileNotFoundError:
+        return 0
+
+
+def heal(present: Callable[[], bool]) -> None:
+    """Heal once and remove the marker. Raises HealError, and keeps the marker, unless all members were there throughout."""
+    with exclusive():
+        marked, began = modified(watch.HEALING), time.time()
+        if not marked:
+            return
+        heal_since(modified(watch.COMPLETE) - MARGIN, present)
+        # A restart of this member renews the marker.
+        if not present() or modified(watch.HEALING) != marked:
+            raise HealError("a member left during the heal")
+        watch.touch(watch.COMPLETE, began)
+        Path(watch.HEALING).unlink()
+        print("The heal is complete.", flush=True)
+
+
+def keep_healing(present: Callable[[], bool]) -> None:
+    """Wait for all members and heal, until that has succeeded."""
+    pause = 2
+    while modified(watch.HEALING):
+        if not present():
+            pause = 2
+            time.sleep(pause)
+            continue
+        try:
+            heal(present)
+        except HealError as error:
+            print(f"The heal is repeated in {pause} s: {error}", flush=True)
+            time.sleep(pause)
+            pause = min(pause * 2, 300)
+
+
+def scrub(paths: list[str], scan: str) -> None:
+    """Check everything under the paths, or all buckets. Raises HealError if damage remains."""
+    with exclusive():
+        results = (result for place in paths or buckets() for result in walk(place, scan))
+        damaged = sum(result in ("incomplete", "unreadable") for result in results)
+    if damaged:
+        raise HealError(f"{damaged} objects could not be repaired; the lines above name them")
+
+
+def main() -> None:
+    """Run the command line."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    commands = parser.add_subparsers(dest="command", required=True)
+    healing = commands.add_parser("heal", help="heal after an absence that was noticed")
+    healing.add_argument("--now", action="store_true", help="try once, even if none was noticed")
+    healing.add_argument("ca_file")
+    healing.add_argument("members", nargs="+", help="ADDRESS:PORT, this member first")
+    scrubbing = commands.add_parser("scrub", prog="langflow-ha-store-scrub")
+    scrubbing.add_argument("--bucket", required=True, help="the bucket that contains the path")
+    scrubbing.add_argument("--missing", action="store_true", help="do not verify checksums")
+    scrubbing.add_argument("path", nargs="?", help="default: all buckets")
+    given = parser.parse_args()
+
+    def present() -> bool:
+        return watch.check(given.ca_file, given.members)
+
+    try:
+        if given.command == "scrub":
+            paths = [] if given.path is None else [f"{given.bucket}/{given.path}"]
+            scrub(paths, "normal" if given.missing else "deep")
+        elif given.now:
+            watch.touch(watch.HEALING)
+            heal(present)
+        else:
+            keep_healing(present)
+    except HealError as error:
+        sys.exit(str(error))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,55 @@
+---
+- name: Create the directories of the MinIO heal and scrub
+  ansible.builtin.file:
+    path: "{{ item }}"
+    state: directory
+    owner: root
+    group: root
+    mode: "0755"
+  loop: ["{{ __minio_library }}", "{{ __minio_state_dir }}", /etc/systemd/system/minio.service.d]
+
+- name: Install the MinIO heal and scrub scripts
+  ansible.builtin.copy:
+    src: "{{ item }}"
+    dest: "{{ __minio_library }}/{{ item }}"
+    owner: root
+    group: root
+    mode: "0644"
+  loop: [store_format.py, store_heal.py, store_watch.py]
+
+- name: Write the MinIO scrub command and the heal and scrub units
+  ansible.builtin.template:
+    src: "{{ item | basename }}.j2"
+    dest: "{{ item }}"
+    owner: root
+    group: root
+    mode: "{{ '0755' if item == __minio_scrub_command else '0644' }}"
+  loop: "{{ __minio_scrub_paths + (__minio_heal_paths if __minio_heals else []) }}"
+  register: __minio_repair_files
+  vars:
+    __minio_scrub_paths:
+      - "{{ __minio_scrub_command }}"
+      - /etc/systemd/system/langflow-ha-store-scrub.service
+      - /etc/systemd/system/langflow-ha-store-scrub.timer
+    __minio_heal_paths:
+      - /etc/systemd/system/langflow-ha-store-heal.service
+      - /etc/systemd/system/langflow-ha-store-heal.timer
+      - /etc/systemd/system/minio.service.d/heal.conf
+
+# One scrub reads the drives of all members, so one timer is enough.
+- name: Schedule the MinIO scrub on the first member only
+  ansible.builtin.systemd_service:
+    name: langflow-ha-store-scrub.timer
+    state: "{{ 'started' if __minio_scrubs else 'stopped' }}"
+    enabled: "{{ __minio_scrubs }}"
+    daemon_reload: "{{ __minio_repair_files is changed }}"
+  when: not ansible_check_mode or __minio_repair_files is not changed
+  vars:
+    __minio_scrubs: "{{ minio_scrub_enabled and (minio_members | first).name == minio_node_name }}"
+
+# From now on, minio.service starts and stops this timer.
+- name: Start the timer of the MinIO heal
+  ansible.builtin.systemd_service:
+    name: langflow-ha-store-heal.timer
+    state: started
+  when: __minio_heals and (not ansible_check_mode or __minio_repair_files is not changed)

@@ -1,0 +1,123 @@
+"""The heal after an absence: what it covers, and when it may remove its marker."""
+
+from __future__ import annotations
+
+import importlib
+import json
+import sys
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+import pytest
+from langflow_ha import ROOT
+
+sys.path.append(str(ROOT / "roles" / "minio" / "files"))
+store_format, heal, watch = map(
+    importlib.import_module, ("store_format", "store_heal", "store_watch")
+)
+
+ERRORS = b"minio_system_network_internode_errors_total{} %d\n"
+
+
+def version(key: str, written: float) -> dict[str, str]:
+    return {"key": key, "lastModified": datetime.fromtimestamp(written, UTC).isoformat()}
+
+
+def item(before: str, after: str, color: str = "yellow") -> dict[str, Any]:
+    """A line of `admin heal` for an object, with the state of one of its drives."""
+    states = {"before": before, "after": after}
+    drives = {when: {"drives": [{"state": "ok"}, {"state": s}]} for when, s in states.items()}
+    drives["after"]["color"] = color
+    return {"status": "success", "type": "object", **drives}
+
+
+class Store:
+    """Answers for minio-client: 1000 old objects and a new one."""
+
+    def __init__(self) -> None:
+        self.result = item("missing", "ok")
+        self.walked: list[str] = []
+
+    def __call__(self, *arguments: str) -> Iterator[dict[str, Any]]:
+        if arguments == ("ls", "ha"):
+            yield {"key": "files/"}
+        elif arguments[0] == "ls":
+            yield from (version(f"old{number}", 1000) for number in range(1000))
+            yield version("new", 4990)
+        elif "--force-stop" not in arguments:
+            self.walked.append(arguments[-1])
+            yield self.result
+
+
+@pytest.fixture
+def store(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Store:
+    """A member that was complete at the time 5000 and has noticed an absence since."""
+    for name in ("HEALING", "COMPLETE", "ERRORS"):
+        monkeypatch.setattr(watch, name, str(tmp_path / name))
+    monkeypatch.setattr(heal, "CLIENT_DIRECTORY", str(tmp_path))
+    monkeypatch.setattr(heal, "client", Store())
+    watch.touch(watch.COMPLETE, 5000)
+    watch.touch(watch.HEALING, 5010)
+    return heal.client
+
+
+def test_a_short_absence_heals_only_recent_objects(store: Store) -> None:
+    heal.heal(lambda: True)
+    assert store.walked == ["ha/files/new"]
+    assert not Path(watch.HEALING).exists()
+    assert heal.modified(watch.COMPLETE) > 5010
+
+
+def test_a_member_without_state_heals_whole_buckets(store: Store) -> None:
+    Path(watch.COMPLETE).unlink()
+    heal.heal(lambda: True)
+    assert store.walked == ["ha/files"]
+
+
+@pytest.mark.parametrize("trouble", ["offline", "missing", "left", "restarted"])
+def test_a_disturbed_heal_keeps_the_marker_and_its_starting_point(
+    store: Store, trouble: str
+) -> None:
+    if trouble in ("offline", "missing"):
+        store.result = item(trouble, trouble)
+
+    def present() -> bool:
+        if trouble == "restarted":
+            watch.touch(watch.HEALING)
+        return trouble != "left"
+
+    with pytest.raises(heal.HealError):
+        heal.heal(present)
+    assert Path(watch.HEALING).exists()
+    assert heal.modified(watch.COMPLETE) == 5000
+
+
+def test_an_unreadable_object_fails_the_scrub_but_not_the_heal(store: Store) -> None:
+    store.result = item("corrupt", "corrupt", color="grey")
+    heal.heal(lambda: True)
+    assert not Path(watch.HEALING).exists()
+    with pytest.raises(heal.HealError, match="1 objects"):
+        heal.scrub([], "deep")
+
+
+@pytest.mark.usefixtures("store")
+def test_errors_between_two_checks_count_once() -> None:
+    readings = [b"", ERRORS % 3, ERRORS % 3, b"", ERRORS % 3]
+    assert list(map(watch.has_new_errors, readings)) == [False, True, False, False, True]
+    Path(watch.ERRORS).write_bytes(bytes(512))
+    assert [watch.has_new_errors(ERRORS % 3) for _ in range(2)] == [True, False]
+
+
+WHOLE = json.dumps({"version": "1", "format": "xl"}).encode()
+
+
+@pytest.mark.parametrize("content", [WHOLE, b"", WHOLE[:9], WHOLE + bytes(512), b"\xff" * 9])
+def test_only_a_torn_format_file_is_set_aside(tmp_path: Path, content: bytes) -> None:
+    directory = tmp_path / ".minio.sys"
+    directory.mkdir()
+    (directory / "format.json").write_bytes(content)
+    store_format.set_aside_if_torn(tmp_path)
+    name = "format.json" if content == WHOLE else "format.damaged"
+    assert {path.name: path.read_bytes() for path in directory.iterdir()} == {name: content}
