@@ -20,7 +20,7 @@ __firewall_map:
   - {name: valkey clients, ports: [6379], from: langflow, at: valkey}
   - {name: minio members, ports: [9000], from: minio, at: minio}
   - {name: minio clients, ports: [9000], from: langflow, at: minio}
-  - {name: metrics of minio, ports: [9000], from: cluster, at: minio}
+  - {name: metrics of minio, ports: [9000], from: monitoring, at: minio}
   - {name: minio from database nodes, ports: [9000], from: postgresql, at: "{{ 'minio' if __backup_target != 'none' else '' }}"}
   - {name: shared files, ports: [2049], from: langflow, at: nfs_server}
   - {name: shared files for the backups, ports: [2049], from: postgresql, at: nfs_server}
