@@ -11,9 +11,9 @@ import yaml
 from cryptography import x509
 from cryptography.fernet import Fernet
 from langflow_ha.secrets.authority import certificate_fits_key
-from langflow_ha.secrets.catalogue import GENERATORS, full_name
+from langflow_ha.secrets.catalogue import GENERATORS, ROOT_PASSWORD, ROOT_USER, full_name
 from langflow_ha.secrets.cli import app
-from langflow_ha.secrets.init import create_password_file, init_secrets, paths
+from langflow_ha.secrets.init import create_password_file, dump, init_secrets, paths, set_secret
 from langflow_ha.secrets.vault import Vault, VaultError
 from typer.testing import CliRunner
 
@@ -48,6 +48,26 @@ def test_everything_is_made_encrypted_and_private(site: tuple[Path, Path]) -> No
     assert len(set(values.values())) == len(values)
     assert all(isinstance(value, str) and len(value) >= 20 for value in values.values())
     Fernet(values["secret_langflow_secret_key"])
+
+
+def test_an_older_vault_keeps_its_root_user(site: tuple[Path, Path]) -> None:
+    """A new name would restart all MinIO members at once."""
+    init_secrets(*site, "demo")
+    older = {name: value for name, value in read(site).items() if name != ROOT_USER}
+    Vault(paths(site[0])[0], site[1]).write_text(dump(older))
+    outcome = init_secrets(*site, "demo")
+    assert (read(site), set(outcome.kept)) == (older, set(older))
+
+
+@pytest.mark.parametrize("short", ["store-root", "minio", "root", "minio_root"])
+def test_short_names_of_the_root_password(short: str) -> None:
+    assert full_name(short) == ROOT_PASSWORD
+
+
+@pytest.mark.parametrize("mark", ["{{", "{%", "{#"])
+def test_a_value_that_ansible_would_evaluate_is_refused(site: tuple[Path, Path], mark: str) -> None:
+    with pytest.raises(ValueError, match=f"{ROOT_PASSWORD}: .*template"):
+        set_secret(*site, ROOT_PASSWORD, f"Kq7vT2mX{mark}9pL4wZr8")
 
 
 def test_authority_is_a_ca_for_ten_years_and_fits_its_key(site: tuple[Path, Path]) -> None:

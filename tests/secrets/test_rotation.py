@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from langflow_ha.secrets.catalogue import GENERATORS
+from langflow_ha.secrets.catalogue import GENERATORS, ROOT_PASSWORD, ROOT_USER
 from langflow_ha.secrets.cli import app
 from langflow_ha.secrets.init import create_password_file, init_secrets, paths
 from langflow_ha.secrets.rotation import (
@@ -89,10 +89,19 @@ def test_all_are_the_ones_that_can(tmp_path: Path) -> None:
     assert set(all_rotatable({})) == set(GENERATORS) - set(REFUSED) - set(WITH_A_PAUSE)
 
 
-@pytest.mark.parametrize("name", WITH_A_PAUSE)
+@pytest.mark.parametrize("name", [ROOT_PASSWORD, LANGFLOW_KEY])
 def test_one_with_a_pause_is_under_way_until_it_has_ended(name: str) -> None:
     half = {**PRESENT, **decide(PRESENT, [name], {}, MAKE).values}
     assert (half[name], pending(half)) == (f"new {name}", (name,))
+
+
+def test_rotating_the_root_password_gives_an_older_vault_a_root_user() -> None:
+    older = {name: value for name, value in PRESENT.items() if name != ROOT_USER}
+    assert decide(older, [ROOT_PASSWORD], {}, MAKE).values == {
+        ROOT_USER: f"new {ROOT_USER}",
+        ROOT_PASSWORD: f"new {ROOT_PASSWORD}",
+        f"{ROOT_PASSWORD}_former": f"old {ROOT_PASSWORD}",
+    }
 
 
 def test_a_second_rotation_waits_for_the_first() -> None:

@@ -15,6 +15,9 @@ from langflow_ha.secrets.authority import new_authority_key
 ALPHABET = string.ascii_letters + string.digits
 
 CA_KEY = "secret_tls_ca_key"
+ROOT_PASSWORD = "secret_minio_root_password"  # noqa: S105
+ROOT_USER = "secret_minio_root_user"
+"""Made only together with ROOT_PASSWORD: older vaults lack it, and a new name restarts all MinIO members at once."""
 
 
 def password(length: int = 32) -> str:
@@ -45,7 +48,8 @@ GENERATORS: dict[str, Callable[[], str]] = {
     "secret_patroni_rest_password": password,
     "secret_langflow_database_password": password,
     "secret_valkey_password": password,
-    "secret_minio_root_password": password,
+    ROOT_USER: _access_key,
+    ROOT_PASSWORD: password,
     "secret_object_store_access_key": _access_key,
     "secret_object_store_secret_key": lambda: password(40),
     "secret_langflow_secret_key": _fernet_key,
@@ -65,8 +69,9 @@ GENERATORS: dict[str, Callable[[], str]] = {
 TOGETHER: tuple[frozenset[str], ...] = (
     frozenset({"secret_object_store_access_key", "secret_object_store_secret_key"}),
     frozenset({"secret_backup_access_key", "secret_backup_secret_key"}),
+    frozenset({ROOT_USER, ROOT_PASSWORD}),
 )
-"""Secrets that rotate as a pair. With a new access key, the old pair keeps working until all clients have switched."""
+"""Secrets that rotate as a pair. With a new access key for a bucket, the old pair keeps working until all clients have switched."""
 
 
 SHORT = {
@@ -102,6 +107,8 @@ def full_name(name: str) -> str:
         if exact in GENERATORS:
             return exact
     fitting = [candidate for candidate in GENERATORS if wanted in candidate]
+    if fitting == [ROOT_USER, ROOT_PASSWORD]:
+        return ROOT_PASSWORD
     if len(fitting) == 1:
         return fitting[0]
     raise KeyError(

@@ -10,7 +10,7 @@ import typer
 import yaml
 
 from langflow_ha.preflight.secret_forms import PREVIOUS
-from langflow_ha.secrets.catalogue import full_name, rotated_together
+from langflow_ha.secrets.catalogue import ROOT_USER, full_name, rotated_together
 from langflow_ha.secrets.init import create_password_file, init_secrets, paths, set_secret
 from langflow_ha.secrets.rotation import (
     WITH_A_PAUSE,
@@ -108,6 +108,8 @@ def show(
         value = Vault(paths(inventory)[0], vault_password_file).read().get(variable)
     except (VaultError, KeyError) as error:
         raise _fail(str(error.args[0])) from error
+    if not value and variable == ROOT_USER:
+        raise _fail(f"{variable} is not in the vault; `secrets rotate store-root` generates it")
     if not value:
         raise _fail(f"{variable} is not in the vault; run `langflow-ha secrets init` first")
     typer.echo(str(value))

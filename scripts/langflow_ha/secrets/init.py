@@ -11,7 +11,7 @@ import yaml
 
 from langflow_ha.preflight.secret_forms import PREVIOUS, is_fernet_key, weakness
 from langflow_ha.secrets.authority import authority_certificate, certificate_fits_key
-from langflow_ha.secrets.catalogue import CA_KEY, GENERATORS, password
+from langflow_ha.secrets.catalogue import CA_KEY, GENERATORS, ROOT_PASSWORD, ROOT_USER, password
 from langflow_ha.secrets.vault import Vault, VaultError, write_private
 
 PLACEHOLDER = "CHANGE_ME"
@@ -96,6 +96,8 @@ def init_secrets(
 
     rotated = [name for name in GENERATORS if name in rotate and not is_missing(present.get(name))]
     created = [name for name in GENERATORS if is_missing(present.get(name))]
+    if ROOT_USER in created and ROOT_PASSWORD not in (*created, *rotated):
+        created.remove(ROOT_USER)
     fresh = {name: GENERATORS[name]() for name in GENERATORS if name in created or name in rotated}
     merged = {**present, **fresh}
     if fresh or not vault.is_encrypted():
@@ -112,7 +114,7 @@ def init_secrets(
         write_private(ca_file, text.encode("utf-8"), mode=0o644)
         certificate_written = True
 
-    kept = [name for name in GENERATORS if name not in fresh]
+    kept = [name for name in GENERATORS if name in present and name not in fresh]
     return Outcome(tuple(created), tuple(rotated), tuple(kept), certificate_written)
 
 
@@ -138,6 +140,10 @@ def set_secret(
         )
     if not value or "\n" in value:
         raise ValueError(f"{name}: one line that is not empty is needed")
+    if any(mark in value for mark in ("{{", "{%", "{#")):
+        raise ValueError(
+            f"{name}: Ansible would read {{{{, {{% or {{# as a template; use a value without them"
+        )
     if name == "secret_langflow_superuser_password" and (reason := weakness(value)):
         raise ValueError(
             f"{name}: this one {reason}, and site.yml would refuse it; change it on the old instance first"

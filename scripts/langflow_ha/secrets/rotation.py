@@ -18,14 +18,14 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha.preflight.secret_forms import DATABASE_LOGIN, FORMER, PREVIOUS
-from langflow_ha.secrets.catalogue import GENERATORS, rotated_together
+from langflow_ha.secrets.catalogue import GENERATORS, ROOT_PASSWORD, ROOT_USER, rotated_together
 from langflow_ha.secrets.init import HEADER, dump, is_missing, paths
 from langflow_ha.secrets.vault import Vault, VaultError
 
 TWO_VALUES = ("secret_valkey_password", "secret_langflow_superuser_password")
 LANGFLOW_KEY = "secret_langflow_secret_key"
 """Has its own playbook and must be rotated alone."""
-WITH_A_PAUSE = ("secret_minio_root_password", LANGFLOW_KEY)
+WITH_A_PAUSE = (ROOT_USER, ROOT_PASSWORD, LANGFLOW_KEY)
 """Excluded from `--all`, because rotating them causes downtime."""
 DATABASE = "secret_langflow_database_password"
 LOGINS = ("langflow_a", "langflow_b")
@@ -47,7 +47,8 @@ GIVEN_BY_OTHERS = {
     "secret_object_store_secret_key": ("storage_backend", "minio"),
     "secret_backup_access_key": ("backup_target", "minio"),
     "secret_backup_secret_key": ("backup_target", "minio"),
-    "secret_minio_root_password": ("storage_backend", "minio"),
+    ROOT_USER: ("storage_backend", "minio"),
+    ROOT_PASSWORD: ("storage_backend", "minio"),
 }
 """Secrets that the kit can generate only if the setting has this value. Otherwise external object storage issues them."""
 
@@ -109,7 +110,7 @@ def decide(
         raise RotationError("\n".join(refused))
     if LANGFLOW_KEY in wanted and len(wanted) > 1:
         raise RotationError(f"{LANGFLOW_KEY} changes alone: LangFlow stops for it")
-    if absent := [name for name in wanted if is_missing(present.get(name))]:
+    if absent := [name for name in wanted if name != ROOT_USER and is_missing(present.get(name))]:
         raise RotationError(
             f"{', '.join(absent)}: not in the vault yet; `langflow-ha secrets init` makes it"
         )
@@ -120,7 +121,7 @@ def decide(
     values: dict[str, str] = {}
     for name in wanted:
         values[name] = make[name]()
-        if name in (*TWO_VALUES, *WITH_A_PAUSE, STORE_USER):
+        if name in (*TWO_VALUES, ROOT_PASSWORD, LANGFLOW_KEY, STORE_USER):
             values[name + FORMER] = str(present[name])
         if name == DATABASE:
             login = str(present.get(DATABASE_LOGIN, "langflow"))
