@@ -84,11 +84,14 @@ def outcome(record: Record) -> str:
     return "healed" if before - {"ok"} else "intact"
 
 
+def stop(place: str) -> None:
+    """End a walk whose client is gone. MinIO would keep it for a day, and refuse any that overlaps."""
+    list(client("admin", "heal", "--force-stop", "--recursive", f"ha/{place}"))
+
+
 def walk(place: str, scan: str) -> Iterator[str]:
     """Heal everything under a path, log what was not intact, and yield each outcome."""
-    # MinIO keeps the walk of a killed client for a day, and refuses any other in that bucket meanwhile.
-    bucket = place.partition("/")[0]
-    list(client("admin", "heal", "--force-stop", "--recursive", f"ha/{bucket}"))
+    stop(place.partition("/")[0])
     options = ("--force", "--recursive", "--scan", scan)
     for record in client("admin", "heal", *options, f"ha/{place}"):
         result = outcome(record)
@@ -175,7 +178,12 @@ def scrub(paths: list[str], scan: str) -> None:
     """Check everything under the paths, or all buckets. Raises HealError if damage remains."""
     with exclusive():
         results = (result for place in paths or buckets() for result in walk(place, scan))
-        damaged = sum(result in ("incomplete", "unreadable") for result in results)
+        try:
+            damaged = sum(result in ("incomplete", "unreadable") for result in results)
+        except KeyboardInterrupt:
+            for place in paths:
+                stop(place)
+            raise
     if damaged:
         raise HealError(f"{damaged} objects could not be repaired; the lines above name them")
 
