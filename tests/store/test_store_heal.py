@@ -70,6 +70,11 @@ def test_a_short_absence_heals_only_recent_objects(store: Store) -> None:
     assert heal.modified(watch.COMPLETE) > 5010
 
 
+def test_a_name_that_the_client_cannot_take_heals_the_bucket() -> None:
+    versions = [version("old", 1000)] * 1000 + [version("100%.txt", 5000)]
+    assert heal.places("files", versions, 4000) == ["files"]
+
+
 def test_a_member_without_state_heals_whole_buckets(store: Store) -> None:
     Path(watch.COMPLETE).unlink()
     heal.heal(lambda: True)

@@ -73,3 +73,9 @@ def test_credentials_stay_text(seed: int) -> None:
 def test_what_cannot_stay_text_is_refused_by_name(name: str, value: Any) -> None:
     (message,) = evaluate("__minio_malformed", **{name: value})
     assert name in message
+
+
+def test_the_heal_gets_its_own_member_first() -> None:
+    members = [{"name": f"n{n}", "address": f"192.0.2.{n}"} for n in (1, 2, 3)]
+    watched = evaluate("__minio_watched", minio_members=members, minio_address="192.0.2.2")
+    assert watched[1:] == ["192.0.2.2:9000", "192.0.2.1:9000", "192.0.2.3:9000"]

@@ -7,6 +7,7 @@ import argparse
 import fcntl
 import json
 import os
+import re
 import subprocess
 import sys
 import time
@@ -25,6 +26,8 @@ MARGIN = 120
 SINGLE_COST = 200
 """Healing one object by name takes about as long as walking over this many."""
 MOST_SINGLES = 10_000
+PLAIN_NAME = re.compile(r"[\w./ ()+,=@-]*\w")
+"""The client parses a path as a URL, so it cannot heal every object by name."""
 CHECK_SECONDS = 10
 
 Record = dict[str, Any]
@@ -107,7 +110,7 @@ def places(bucket: str, versions: Iterable[Record], since: float) -> list[str]:
         total += 1
         if datetime.fromisoformat(version["lastModified"]).timestamp() >= since:
             recent.add(f"{bucket}/{version['key']}")
-            if len(recent) > MOST_SINGLES:
+            if len(recent) > MOST_SINGLES or not PLAIN_NAME.fullmatch(version["key"]):
                 return [bucket]
     return [bucket] if len(recent) * SINGLE_COST > total else sorted(recent)
 
