@@ -32,6 +32,7 @@ def test_more_full_backups_do_not_shorten_what_can_be_restored() -> None:
     kept = parser["global"]
     assert kept["repo1-retention-full-type"] == "time", "pgBackRest counts them otherwise"
     assert int(kept["repo1-retention-full"]) == values["backup_retention_database_days"]
+    assert "archive-async" not in kept, "it ignores archive-push-queue-max for a rejected segment"
 
 
 def test_backups_are_made_under_their_own_names() -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -73,10 +73,11 @@ class FakeRun:
         environment: Mapping[str, str] | None = None,
         stdin: str = "",
         group_of: str = "",
+        each_line: Callable[[str], None] | None = None,
     ) -> Done:
         self.asked.append(list(argv))
         self.environments.append(environment or {})
         for word, answer in self.answers.items():
             if word in argv:
                 return answer
-        return Done(0, "", "")
+        return Done(0, '{"count":0,"bytes":0}' if "size" in argv else "", "")

@@ -1,9 +1,11 @@
 from __future__ import annotations
 
+import itertools
 import json
 from contextlib import nullcontext
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from keeper_helpers import FakeRun, raw
@@ -47,6 +49,16 @@ def test_a_restore_point_counts_when_its_wal_is_in_the_archive(
     monkeypatch.setattr(figures, "ARCHIVE_S", 0)
     with pytest.raises(KeeperError, match=f"{SEGMENT} was not archived"):
         figures.mark(Server("/run", 5432, "langflow", run), "upgrade-1")
+
+
+def test_a_backlog_that_is_being_archived_is_waited_for(monkeypatch: pytest.MonkeyPatch) -> None:
+    clock = itertools.count(step=figures.ARCHIVE_S / 2)
+    fake_time = SimpleNamespace(monotonic=lambda: next(clock), sleep=lambda _: None)
+    monkeypatch.setattr(figures, "time", fake_time)
+    answers = ["", SEGMENT, *(f"{SEGMENT[:-2]}{n:02X}" for n in range(0x90, 0xA2))]
+    server = Server("/run", 5432, "langflow", lambda *_, **__: Done(0, answers.pop(0), ""))
+    figures.mark(server, "upgrade-1")
+    assert answers == []
 
 
 @pytest.mark.parametrize("archives", [True, False])

@@ -24,13 +24,15 @@ class Databases:
         self.logins: set[tuple[str, str]] = set()
         self.scripts: list[str] = []
 
-    def __call__(self, argv: Sequence[str], *, stdin: str = "", **_: Any) -> Done:
+    def __call__(self, argv: Sequence[str], *, stdin: str = "", **more: Any) -> Done:
         if argv[0] != "psql":
             return Done(0, "[]", "")
         told = dict(word.lstrip("-").split("=", 1) for word in argv if "=" in word)
         self.logins.add((told["dbname"], told["username"]))
         self.scripts.append(stdin)
         own = told["dbname"] == "postgres"
+        if each_line := more.get("each_line"):
+            each_line(HOSTILE)
         return Done(0, "langflow\nlangflow_kb\n" if own else f"{HOSTILE}|1:1\n", "")
 
 

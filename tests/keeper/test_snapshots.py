@@ -6,6 +6,7 @@ import shutil
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from types import SimpleNamespace
+from typing import Any
 
 import pytest
 from keeper_helpers import FakeRun, configured, raw
@@ -74,7 +75,10 @@ def test_a_damaged_snapshot_changes_no_file_of_langflow(tmp_path: Path, said: st
     run = FakeRun({"snapshots": listed, "--dry-run": SAME, "restore": Done(1, "", said)})
     with pytest.raises(KeeperError, match="snapshot abcd1234: the backup is damaged"):
         bring_back.files(Stock(configured(tmp_path), run), None, "abcd1234")
-    assert [argv[-1] for argv in run.asked if argv[0] == "rclone"] == [str(tmp_path / "files")]
+    assert [argv[-1] for argv in run.asked if argv[0] == "rclone"] == [
+        "store:langflow",
+        str(tmp_path / "files"),
+    ]
 
 
 def test_what_is_damaged_is_named(tmp_path: Path) -> None:
@@ -167,7 +171,7 @@ def test_files_without_room_are_refused_before_anything_is_changed(
         }
     )
     free = (200 - 100 * (full == "copy")) * 2**20
-    monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=free))
+    monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=free, total=0))
     share = {"files_store": None, "files_directory": "/srv/files", "files_owner_id": os.getuid()}
     stock = Stock(configured(tmp_path, **(share if shared else {})), run)
     place = "/srv/files" if full == "share" else str(tmp_path)
@@ -219,19 +223,30 @@ def test_a_repository_that_was_locked_is_not_called_damaged(tmp_path: Path) -> N
     assert not (tmp_path / "damage.json").exists()
 
 
-def test_a_backup_that_finds_the_repository_locked_is_no_failed_unit(
+def test_a_daily_backup_waits_for_a_locked_repository(tmp_path: Path) -> None:
+    run = FakeRun({"snapshots": Done(0, "[]", "")})
+    codes = [11, 11, 0]
+
+    def locked_twice(argv: list[str], **more: Any) -> Done:
+        done = run(argv, **more)
+        return Done(codes.pop(0), "", "") if "backup" in argv else done
+
+    assert make.make(Stock(configured(tmp_path), locked_twice), "files") == "saved files"
+    assert commands(run)[2:8] == ["unlock", "backup"] * 3
+
+
+def test_an_hourly_backup_that_finds_the_repository_locked_is_no_failed_unit(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     file = tmp_path / "backup.json"
     file.write_text(json.dumps(raw(tmp_path, ages=[])), "utf-8")
-    (tmp_path / "config").mkdir()
     monkeypatch.setattr(cli, "is_primary", lambda _: True)
     monkeypatch.setattr("langflow_ha.keeper.stock.is_primary", lambda _: False)
     monkeypatch.setattr(cli, "run", FakeRun({"backup": Done(11, "", "already locked")}))
-    assert cli.main(["--config", str(file), "run", "config"]) == cli.UNSOUND
+    assert cli.main(["--config", str(file), "run", "flows"]) == cli.UNSOUND
     assert "already locked" in capsys.readouterr().err
     monkeypatch.setattr(cli, "run", FakeRun({"backup": Done(1, "", "no way to it")}))
-    assert cli.main(["--config", str(file), "run", "config"]) == cli.FAILED
+    assert cli.main(["--config", str(file), "run", "flows"]) == cli.FAILED
 
 
 def test_no_secret_is_on_a_command_line(tmp_path: Path) -> None:

@@ -3,6 +3,7 @@ from __future__ import annotations
 import json
 import os
 import shutil
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from pathlib import Path
 from types import SimpleNamespace
@@ -43,6 +44,10 @@ class Script:
     def lines(self, script: str, name: str = "postgres") -> list[str]:
         self.scripts.append(script)
         return self.answers.pop(0)
+
+    def stream(self, query: str, name: str, each_row: Callable[[str], None]) -> None:
+        for row in self.lines(query, name):
+            each_row(row)
 
 
 def server(*answers: list[str]) -> tuple[Server, Script]:
@@ -163,8 +168,8 @@ def test_rclone_has_its_keys_in_the_environment_only(tmp_path: Path) -> None:
     files.put_back()
     assert "s3cret" not in json.dumps(run.asked)
     assert run.environments[0]["RCLONE_CONFIG_STORE_SECRET_ACCESS_KEY"] == "s3cret"
-    assert run.asked[0][-2:] == ["store:langflow", str(tmp_path / "files")]
-    assert run.asked[1][-2:] == [str(tmp_path / "files"), "store:langflow"]
+    assert run.asked[1][-2:] == ["store:langflow", str(tmp_path / "files")]
+    assert run.asked[2][-2:] == [str(tmp_path / "files"), "store:langflow"]
 
 
 def test_files_that_are_newer_than_the_snapshot_stay(tmp_path: Path) -> None:
@@ -181,11 +186,12 @@ def test_a_share_is_read_and_written_as_its_owner(tmp_path: Path) -> None:
     files = Files(configured(tmp_path, files_owner_id=owner, **share), run)
     files.gather()
     files.put_back()
-    assert run.asked[0][-2:] == ["/srv/langflow/files", str(tmp_path / "files")]
-    assert run.asked[1][-2:] == [str(tmp_path / "files"), "/srv/langflow/files"]
+    assert run.asked[1][-2:] == ["/srv/langflow/files", str(tmp_path / "files")]
+    assert run.asked[2][-2:] == [str(tmp_path / "files"), "/srv/langflow/files"]
     assert all(asked[:2] == ["setpriv", f"--reuid={owner}"] for asked in run.asked)
     # Code in flows may put links there: what is written through one is written by their user, without root's rights.
-    assert [any("dac_override" in word for word in asked) for asked in run.asked] == [True, False]
+    overrides = [any("dac_override" in word for word in asked) for asked in run.asked]
+    assert overrides == [False, True, False]
 
 
 @pytest.mark.parametrize("both", [True, False])

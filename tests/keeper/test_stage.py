@@ -4,12 +4,16 @@ from __future__ import annotations
 
 import fcntl
 import json
+import os
 import shutil
+from contextlib import nullcontext
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from keeper_helpers import FakeRun, configured
+from langflow_ha.keeper import postgres
 from langflow_ha.keeper.bring_back import Plan, refuse_overtaken, stage
 from langflow_ha.keeper.model import Backup, KeeperError, Kind
 from langflow_ha.keeper.repository import Target
@@ -114,6 +118,37 @@ def test_a_segment_that_cannot_be_read_is_not_the_end_of_the_archive(
     with pytest.raises(KeeperError, match=told):
         stage(stock, planned(tmp_path / "data.restored"))
     assert not (tmp_path / "data.restored").exists()
+
+
+@pytest.mark.parametrize(
+    ("advances", "free", "failure"),
+    [(True, 2**30, ""), (False, 2**30, "got no WAL"), (True, 2**20, "before it filled the disk")],
+)
+def test_a_recovery_goes_on_while_it_has_progress_and_disk_space(
+    tmp_path: Path,
+    stock: Stock,
+    monkeypatch: pytest.MonkeyPatch,
+    advances: bool,
+    free: int,
+    failure: str,
+) -> None:
+    staged, run, hours = tmp_path / "data.restored", stock.run, [0]
+    assert isinstance(run, Restoring)
+    run.answers["psql"] = Done(0, "", "")
+
+    def an_hour_passes(_: float) -> None:
+        hours[0] += 1
+        if advances:
+            os.utime(staged / "pg_wal", (hours[0], hours[0]))
+        if hours[0] == 24:
+            run.answers["psql"] = Done(0, "1\n", "")
+
+    clock = SimpleNamespace(monotonic=lambda: hours[0] * 3600, sleep=an_hour_passes)
+    monkeypatch.setattr(postgres, "time", clock)
+    monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=free))
+    with pytest.raises(KeeperError, match=failure) if failure else nullcontext():
+        stage(stock, planned(staged))
+    assert staged.exists() == (not failure)
 
 
 LATER = 4e9

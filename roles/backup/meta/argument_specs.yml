@@ -183,7 +183,7 @@ argument_specs:
       backup_work_directory:
         type: str
         default: /var/lib/langflow-ha-backup
-        description: Directory for staging copies and records. If LangFlow's files are in a bucket, it needs enough space for all of them.
+        description: Directory for staging copies and records. It needs space for all of LangFlow's files and flows.
       backup_scratch_port:
         type: int
         default: 5499

@@ -15,7 +15,6 @@
   loop:
     - {path: /etc/langflow-ha, owner: root, mode: "0755"}
     - {path: /etc/pgbackrest, owner: postgres, mode: "0750"}
-    - {path: /var/lib/postgresql/pgbackrest-spool, owner: postgres, mode: "0750"}
     - {path: "{{ backup_work_directory }}", owner: root, mode: "0711"}
   loop_control:
     label: "{{ item.path }}"

@@ -82,7 +82,7 @@ argument_specs:
       restore_wait_seconds:
         type: int
         default: 600
-        description: How long to wait for the cluster before giving up.
+        description: How long to wait for PostgreSQL to stop or start. Restoring and cloning the data have no time limit.
   reach:
     short_description: Check that all nodes are reachable before anything is stopped
     options: *options

@@ -13,8 +13,8 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from langflow_ha.keeper import decide, metrics, timelines
-from langflow_ha.keeper.model import REPLACED, Backup, KeeperError, Kind
+from langflow_ha.keeper import decide, metrics, room, timelines
+from langflow_ha.keeper.model import REPLACED, Backup, KeeperError, Kind, NoRoomError
 from langflow_ha.keeper.postgres import Scratch, live
 from langflow_ha.keeper.repository import Target, backups
 from langflow_ha.keeper.sources import (
@@ -57,6 +57,8 @@ class Plan:
     """The timeline that recovery follows."""
     doubts: tuple[str, ...] = ()
     """Possible problems that only the staged restore can confirm."""
+    needed: int = 0
+    """Bytes that the backup and the replayed WAL take on disk."""
 
     def as_data(self) -> dict[str, Any]:
         """Return the plan as data for Ansible."""
@@ -109,18 +111,21 @@ def plan(stock: Stock, target: Target, label: str, timeline: int = 0) -> Plan:
     refusals = decide.misfits(
         backup, database.version, stock.config.langflow_version, backups(info)
     )
-    refusals += [
-        f"{line} (older *.replaced-* directories there are from earlier restores, *.restored is from one that was interrupted)"
-        for line in decide.lacking(backup.size, free, str(data.parent))
-    ]
     way = line or timelines.Line(timelines.of(backup))
     wal = {name: when for name, when in stock.repository.wal().items() if way.has(name)}
+    needed = backup.size + decide.replay_bytes(wal, backup, target)
+    refusals += [
+        f"{line} (older *.replaced-* directories there are from earlier restores, *.restored is from one that was interrupted)"
+        for line in decide.lacking(needed, free, str(data.parent))
+    ]
     in_the_way, doubts = decide.lost(wal, backup, target, at)
     refusals += in_the_way
     if line and target.type == "xid" and not timeline:
         refusals += timelines.doubts(target.value, line, backup)
     directory = str(data) + STAGED
-    return Plan(backup, target, directory, free, tuple(refusals), way.timeline, tuple(doubts))
+    return Plan(
+        backup, target, directory, free, tuple(refusals), way.timeline, tuple(doubts), needed
+    )
 
 
 @contextmanager
@@ -202,11 +207,11 @@ def snapshot_at(found: list[Backup], kind: Kind, at: float | None, label: str) -
 
 
 @contextmanager
-def _drawer(stock: Stock, kind: Kind, label: str, path: Path) -> Iterator[Path]:
-    """Extract a snapshot into a temporary directory for the duration of the block."""
+def _drawer(stock: Stock, kind: Kind, label: str, path: Path, name: str) -> Iterator[Path]:
+    """Extract the file `name` of a snapshot into a temporary directory for the duration of the block."""
     directory = Path(tempfile.mkdtemp(dir=stock.config.work, prefix=f".{kind}."))
     try:
-        stock.snapshots.restore(label, path, directory)
+        stock.snapshots.restore(label, path, directory, name)
         yield directory
     finally:
         shutil.rmtree(directory)
@@ -223,8 +228,15 @@ def _refuse_full(stock: Stock, chosen: Backup, free: Mapping[str, int]) -> None:
 def planned_files(stock: Stock, at: float | None, label: str) -> Backup:
     """Return the snapshot that `files` would restore, or raise KeeperError if this node lacks the disk space."""
     chosen = snapshot_at(stock.snapshots.saved(), Kind.FILES, at, label)
-    work = stock.config.work
-    _refuse_full(stock, chosen, {str(work): shutil.disk_usage(work).free})
+    source = Files(stock.config, stock.run)
+    _refuse_full(stock, chosen, {str(source.disk): room.spare(source.disk)})
+    try:
+        source.require_room()
+    except NoRoomError:
+        raise
+    except KeeperError:
+        # Storage that is down must not block a restore of `all`, which then restores the database only.
+        pass
     return chosen
 
 
@@ -259,7 +271,7 @@ def flow(
     config = stock.config
     directory = config.work / "flows"
     chosen = snapshot_at(stock.snapshots.saved(), Kind.FLOWS, at, label)
-    with _drawer(stock, Kind.FLOWS, chosen.label, directory) as drawer:
+    with _drawer(stock, Kind.FLOWS, chosen.label, directory, f"{flow_id}.json") as drawer:
         wanted = find_flow(drawer, flow_id)
     server = live(config.database, stock.run)
     columns = columns_here(server, config.database.application)

@@ -20,7 +20,7 @@ from pathlib import Path
 from uuid import UUID
 
 from langflow_ha.keeper import bring_back, config, figures, prove
-from langflow_ha.keeper.make import JOBS, make
+from langflow_ha.keeper.make import JOBS, bridge_gap, make
 from langflow_ha.keeper.model import KeeperError, LockedError
 from langflow_ha.keeper.postgres import is_primary, is_standby, live
 from langflow_ha.keeper.repository import UNMADE, Target, explained
@@ -41,7 +41,7 @@ def _make(stock: Stock, arguments: argparse.Namespace) -> int:
     try:
         print(make(stock, arguments.job))
     except LockedError as error:
-        # `verify` can hold the lock for hours. The next run catches up, and an alert watches the backup age.
+        # `verify` can hold the lock for hours. The next hourly run catches up, and an alert watches the backup age.
         print(error, file=sys.stderr)
         return UNSOUND
     finally:
@@ -57,7 +57,8 @@ def _list(stock: Stock, _: argparse.Namespace) -> int:
 def _check(stock: Stock, _: argparse.Namespace) -> int:
     """Archive one WAL segment to test the path from the primary to the target, and report backup problems."""
     code = OK
-    if is_primary(stock.config.database):
+    primary = is_primary(stock.config.database)
+    if primary:
         done = stock.repository.call("check")
         if done.code:
             print(explained(done, "checking the archive"), file=sys.stderr)
@@ -66,6 +67,12 @@ def _check(stock: Stock, _: argparse.Namespace) -> int:
     problems = told["problems"] + told["complaints"]
     for problem in problems:
         print(problem, file=sys.stderr)
+    if primary and code == OK and told["problems"]:
+        try:
+            if bridge_gap(stock):
+                print("started a differential backup, so that later changes can be restored")
+        except KeeperError as error:
+            print(error, file=sys.stderr)
     return UNSOUND if problems else code
 
 
@@ -233,7 +240,7 @@ def _arguments() -> argparse.ArgumentParser:
     make_ = command("run", _make, "make a backup, if this node is the primary")
     make_.add_argument("job", choices=[str(job) for job in JOBS])
     command("list", _list, "all that the target holds, as JSON; also writes the metrics")
-    command("check", _check, "archive a WAL segment, look for gaps and for old backups")
+    command("check", _check, "test archiving, look for old backups and gaps; back up after a gap")
     command("verify", _verify, "read and check every byte of the target")
     init = command("init", _init, "make the repositories in the target")
     init.add_argument(
@@ -275,7 +282,7 @@ def _arguments() -> argparse.ArgumentParser:
         "prove", _prove, "restore to that point, compare with the figures on standard input"
     )
     for made in (marked, proved):
-        made.add_argument("--point", required=True)
+        made.add_argument("--point", required=True, type=_named)
     return parser
 
 

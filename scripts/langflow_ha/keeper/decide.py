@@ -11,6 +11,9 @@ from langflow_ha.keeper.repository import Target
 
 SEGMENTS_PER_LOG = 0x100
 """Number of 16 MiB WAL segments per log number; the kit never sets another segment size."""
+SEGMENT_BYTES = 16 * 2**20
+KEPT_SEGMENTS = 144
+"""The WAL that a recovering server keeps with the defaults: max_wal_size plus wal_keep_size."""
 HOUR_S = 3600.0
 
 
@@ -81,6 +84,20 @@ def gaps(wal: Iterable[str], start: str) -> list[Gap]:
     if not lines:
         found.append(Gap(start, start, ""))
     return found
+
+
+def needs_backup(backups: Sequence[Backup], wal: Iterable[str]) -> bool:
+    """Return whether a gap keeps the newest of the database's `backups` from being recovered to the present."""
+    return bool(backups) and bool(gaps(wal, max(backups, key=lambda b: b.at).wal_start))
+
+
+def replay_bytes(wal: Iterable[str], backup: Backup, target: Target) -> int:
+    """Return the disk space that WAL takes while `backup` is recovered along the segments `wal`."""
+    first = segment_number(backup.wal_start)
+    numbers = [number for number in map(segment_number, wal) if number >= first]
+    if target.type == "immediate":
+        numbers = [number for number in numbers if number <= segment_number(backup.wal_stop)]
+    return min(len(numbers), KEPT_SEGMENTS) * SEGMENT_BYTES
 
 
 def _in_the_way(

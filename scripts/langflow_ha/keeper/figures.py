@@ -29,6 +29,10 @@ FROM (
 ) tables
 """
 # \gexec sends the statements to the server verbatim. In a script, psql would execute backslash commands in a table name, as the system user postgres.
+EXCLUDE_VACUUM = f"""
+SELECT 'LOCK TABLE ' || string_agg(name, ', ') || ' IN SHARE UPDATE EXCLUSIVE MODE' {TABLES} \\gexec
+"""
+"""Waits for VACUUM, and cancels autovacuum, without blocking writers. They would queue behind `LOCK` if that had to wait for it."""
 LOCK = f"""
 SELECT 'LOCK TABLE ' || string_agg(name, ', ') || ' IN SHARE MODE' {TABLES} \\gexec
 """
@@ -40,13 +44,17 @@ SELECT format(
 ) {TABLES} \\gexec
 """  # noqa: S608 - constants
 """Prints `table|rows:checksum`, independent of row order. It lifts the role's statement timeout, because counting can take longer."""
+VACUUM_WAIT = "60s"
 LOCK_WAIT = "1s"
 TRIES = 10
+PAUSE_S = 5.0
+"""Lets the writers catch up between two attempts."""
 ARCHIVES = """
 SELECT 1 FROM pg_stat_archiver
 WHERE NOT pg_is_in_recovery() AND last_archived_time > coalesce(last_failed_time, '-infinity')
 """
 ARCHIVE_S = 180.0
+"""How long to wait for an archiver that makes no progress."""
 POLL_S = 1.0
 
 
@@ -116,14 +124,17 @@ def _frozen(server: Server, databases: Sequence[str], point: str) -> Figures:
         for name in databases:
             locker = _Session(server, name)
             stack.callback(locker.close)
-            locker.ask(f"SET lock_timeout = '{LOCK_WAIT}'; BEGIN;")
-            locker.ask(LOCK)
+            locker.ask(f"SET lock_timeout = '{VACUUM_WAIT}'; BEGIN; {EXCLUDE_VACUUM}")
             lockers.append(locker)
-        for name in databases:
             readers[name] = _Session(server, name)
             stack.callback(readers[name].close)
+            # A reader is idle while the databases before it are counted.
+            readers[name].ask("SET idle_in_transaction_session_timeout = 0;")
+        for locker in lockers:
+            locker.ask(f"SET lock_timeout = '{LOCK_WAIT}'; {LOCK}")
+        for reader in readers.values():
             # The first query of such a transaction takes its snapshot.
-            readers[name].ask("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT 1;")
+            reader.ask("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT 1;")
         superuser.ask(f"SELECT pg_create_restore_point('{point}');")
         for locker in lockers:
             locker.ask("ROLLBACK;")
@@ -136,7 +147,7 @@ def _frozen(server: Server, databases: Sequence[str], point: str) -> Figures:
 def _archived(server: Server) -> None:
     """Switch to a new WAL segment and wait until the previous one is archived."""
     (segment,) = server.lines("SELECT pg_walfile_name(pg_switch_wal());")
-    until = time.monotonic() + ARCHIVE_S
+    seen, until = "", time.monotonic() + ARCHIVE_S
     while time.monotonic() < until:
         # `last_archived_wal` may also name a timeline history file, whose name is shorter.
         (last,) = server.lines(
@@ -144,9 +155,11 @@ def _archived(server: Server) -> None:
         )
         if len(last.strip()) == len(segment) and last.strip() >= segment:
             return
+        if last != seen:
+            seen, until = last, time.monotonic() + ARCHIVE_S
         time.sleep(POLL_S)
     raise KeeperError(
-        f"WAL segment {segment} was not archived within {ARCHIVE_S:.0f} s: `langflow-ha-backup check` says why"
+        f"WAL segment {segment} was not archived, nor any other for {ARCHIVE_S:.0f} s: `langflow-ha-backup check` says why"
     )
 
 
@@ -170,7 +183,7 @@ def catch_up(server: Server) -> None:
 def at_restore_point(server: Server, point: str) -> Figures:
     """Create the restore point `point` on the primary, and return the row counts and checksums at that point.
 
-    Each attempt waits at most one second for a lock, then releases the blocked writers and retries. Raises KeeperError after ten attempts.
+    An attempt that blocks writers for a second without getting its lock releases them and is repeated. Raises KeeperError after ten attempts.
     """
     databases = server.databases()
     refusal = ""
@@ -179,6 +192,7 @@ def at_restore_point(server: Server, point: str) -> Figures:
             found = _frozen(server, databases, point)
         except KeeperError as error:
             refusal = str(error)
+            time.sleep(PAUSE_S)
             continue
         if not found:
             raise KeeperError("there is no table yet that could be compared")

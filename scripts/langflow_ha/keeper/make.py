@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import shutil
+import sys
+from pathlib import Path
 
-from langflow_ha.keeper.model import KeeperError, Kind
+from langflow_ha.keeper import decide
+from langflow_ha.keeper.model import KeeperError, Kind, LockedError
 from langflow_ha.keeper.postgres import Server, live
 from langflow_ha.keeper.repository import backups
 from langflow_ha.keeper.sources import Files, export_flows
@@ -14,6 +17,7 @@ DATABASE_TYPES = ("full", "diff", "incr")
 FLOOR = 64 * 2**20
 """Minimum free bytes for any backup: a few WAL segments."""
 JOBS = (*DATABASE_TYPES, Kind.FILES, Kind.FLOWS, Kind.CONFIG)
+DIFF_UNIT = "langflow-ha-backup-run@diff.service"
 
 
 def make(stock: Stock, job: str) -> str:
@@ -38,9 +42,36 @@ def make(stock: Stock, job: str) -> str:
         directory, told = config.work / "config", "the configuration"
         if not directory.is_dir():
             raise KeeperError(f"{directory} is not there: run site.yml, which puts it there")
-    stock.snapshots.save(kind, directory)
+    _save(stock, kind, directory)
     stock.snapshots.thin_out(kind)
     return f"saved {told}"
+
+
+def _save(stock: Stock, kind: Kind, directory: Path) -> None:
+    """Take a snapshot. A daily kind waits for a locked repository, because its next run is a day away."""
+    while True:
+        try:
+            # Each attempt removes stale locks, then waits five minutes for the others.
+            return stock.snapshots.save(kind, directory)
+        except LockedError:
+            if kind is Kind.FLOWS:
+                raise
+            print("the repository is locked by another job: still waiting", file=sys.stderr)
+
+
+def bridge_gap(stock: Stock) -> bool:
+    """Start a differential backup if WAL is missing after the newest backup, and return whether it did.
+
+    A primary that dies takes its unarchived WAL with it. Nothing later can be restored until there is a new backup.
+    """
+    info = stock.repository.info()
+    running = any(s["status"].get("lock", {}).get("backup", {}).get("held") for s in info)
+    if running or not decide.needs_backup(backups(info), stock.repository.wal()):
+        return False
+    done = stock.run(["systemctl", "start", "--no-block", DIFF_UNIT])
+    if done.code:
+        raise KeeperError(f"starting {DIFF_UNIT}: {done.reason}")
+    return True
 
 
 def _database(stock: Stock, type_: str) -> str:

@@ -23,6 +23,10 @@ class KeeperError(Exception):
     """An operation failed; the message says what, why and how to fix it."""
 
 
+class NoRoomError(KeeperError):
+    """A local copy would fill this node's disk."""
+
+
 class LockedError(KeeperError):
     """Another process holds the lock on the restic repository."""
 

@@ -8,7 +8,7 @@ import ssl
 import time
 import urllib.error
 import urllib.request
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -19,7 +19,12 @@ from langflow_ha.keeper.repository import USER, Repository, Target
 from langflow_ha.keeper.shell import Done, Run
 
 PATRONI_S = 5
-RECOVERY_S = 3600.0
+STALLED_S = 3600.0
+"""A recovery fails after this long without a new WAL segment."""
+WAIT = f"--timeout={7 * 86400}"
+"""pg_ctl cannot wait without a limit, and syncing a large database takes longer than its default of a minute."""
+LAST_FREE = 256 * 2**20
+"""A recovery stops when the disk, which the live server shares, has fewer free bytes."""
 POLL_S = 0.5
 OWN = "postgres"
 """The maintenance database, in which applications cannot create objects."""
@@ -106,6 +111,13 @@ class Server:
         # Not splitlines(): user text may contain Unicode line separators.
         return [line for line in done.out.split("\n") if line]
 
+    def stream(self, query: str, name: str, each_row: Callable[[str], None]) -> None:
+        """Pass the rows of a query to `each_row` as they arrive, however long that takes; raises KeeperError like `lines`."""
+        script = f"SET statement_timeout = 0;\n\\set FETCH_COUNT 1\n{query}"
+        done = self.run(self.command(name), user=USER, stdin=script, each_line=each_row)
+        if done.code:
+            raise KeeperError(f"database {name}: {done.reason}")
+
     def databases(self) -> list[str]:
         """Return the application's databases, including those that were set aside."""
         return self.lines(
@@ -150,16 +162,11 @@ class Scratch:
             shutil.chown(path, USER, USER)
 
     def fill(self, target: Target, label: str) -> None:
-        """Restore the files of backup `label`, and configure recovery to stop at `target`.
-
-        Uses a separate spool path, because the restore empties the stanza's spool. The running server would lose the acknowledgement of a segment
-        being archived, and its shutdown would wait for `archive-timeout`.
-        """
+        """Restore the files of backup `label`, and configure recovery to stop at `target`."""
         self.repository.demand(
             f"restoring backup {label}",
             "restore",
             f"--pg1-path={self.directory}",
-            f"--spool-path={self.socket}",
             f"--set={label}",
             "--archive-mode=off",
             *target.options,
@@ -191,7 +198,7 @@ class Scratch:
         return self._run(
             [
                 f"{bin_directory}/pg_ctl",
-                *("start", "--wait", f"--timeout={RECOVERY_S:.0f}", f"--pgdata={self.directory}"),
+                *("start", "--wait", WAIT, f"--pgdata={self.directory}"),
                 *(f"--log={self.log}", f"--options={options}"),
             ],
             user=USER,
@@ -202,13 +209,25 @@ class Scratch:
         """Start the server, wait until recovery ends, and return the seconds taken."""
         begun = time.monotonic()
         done = self._start()
-        while done.code == 0 and time.monotonic() - begun < RECOVERY_S:
+        seen, progressed = 0, time.monotonic()
+        while done.code == 0:
             if self.server.psql("SELECT 1 WHERE NOT pg_is_in_recovery()", OWN).out.strip():
                 if reason := cut_short(self._logged()):
                     raise KeeperError(f"the restored database lacks what came last: {reason}")
                 return time.monotonic() - begun
             if not self.running():
                 break
+            if shutil.disk_usage(self.directory).free < LAST_FREE:
+                raise KeeperError(
+                    f"the recovery was stopped before it filled the disk of {self.directory.parent}: free space there"
+                )
+            # Every segment from the archive is a new entry in this directory.
+            if (changed := (self.directory / "pg_wal").stat().st_mtime_ns) != seen:
+                seen, progressed = changed, time.monotonic()
+            elif time.monotonic() - progressed > STALLED_S:
+                raise KeeperError(
+                    f"the recovery got no WAL for {STALLED_S:.0f} s: check that the backup target answers"
+                )
             time.sleep(POLL_S)
         raise KeeperError(f"the restored database does not open: {self._why(done)}")
 
@@ -237,13 +256,14 @@ class Scratch:
         binary = f"{self.repository.database.bin_directory}/pg_ctl"
         return self._run([binary, "status", f"--pgdata={self.directory}"], user=USER).code == 0
 
-    def stop(self) -> None:
-        """Shut the server down cleanly if it is running."""
+    def stop(self, mode: str = "fast") -> None:
+        """Shut the server down if it is running."""
         if not self.running():
             return
         binary = f"{self.repository.database.bin_directory}/pg_ctl"
         done = self._run(
-            [binary, "stop", "--wait", "--mode=fast", f"--pgdata={self.directory}"], user=USER
+            [binary, "stop", "--wait", WAIT, f"--mode={mode}", f"--pgdata={self.directory}"],
+            user=USER,
         )
         if done.code:
             raise KeeperError(f"the server on {self.directory} does not stop: {done.reason}")
@@ -279,7 +299,7 @@ class Scratch:
     def remove(self) -> None:
         """Stop the server and delete its files."""
         if self.directory.exists():
-            self.stop()
+            self.stop("immediate")
         for path in (self.directory, self.socket):
             shutil.rmtree(path, ignore_errors=True)
         self.log.unlink(missing_ok=True)

@@ -8,12 +8,12 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from langflow_ha.keeper import figures, metrics
+from langflow_ha.keeper import figures, metrics, room
 from langflow_ha.keeper.bring_back import plan
 from langflow_ha.keeper.model import KeeperError
 from langflow_ha.keeper.postgres import Scratch, cleared
 from langflow_ha.keeper.repository import Target
-from langflow_ha.keeper.stock import PROOF, Stock
+from langflow_ha.keeper.stock import PROOF, PROOFS, Stock
 from langflow_ha.node.files import write_atomically
 
 ADMIN = "/usr/local/lib/langflow-ha/langflow-admin"
@@ -74,14 +74,15 @@ def unfinished(point: str, reason: str, at: float) -> dict[str, Any]:
 
 def prove(stock: Stock, point: str, claimed: figures.Figures) -> Proof:
     """Restore the newest backup to the restore point `point` in a scratch server and compare."""
-    chosen = plan(stock, Target("name", point), "")
-    if chosen.refusals:
-        raise KeeperError("; ".join(chosen.refusals))
     config = stock.config
     directory = Path(config.database.data_directory).parent / SCRATCH
     scratch = Scratch(stock.repository, directory, config.scratch_port, stock.run)
-    # Remove what a killed restore test left behind.
+    # Remove what a killed restore test left behind, before the free space is measured.
     scratch.remove()
+    chosen = plan(stock, Target("name", point), "")
+    if chosen.refusals:
+        raise KeeperError("; ".join(chosen.refusals))
+    room.require(directory.parent, chosen.needed, "the restore test")
     with cleared(scratch):
         scratch.prepare()
         with metrics.stopwatch() as watch:
@@ -145,5 +146,8 @@ def judge(stock: Stock, point: str, claimed: figures.Figures) -> dict[str, Any]:
 def _record(stock: Stock, data: dict[str, Any]) -> None:
     """Save a result as the latest one for the metrics, and append it to the history."""
     write_atomically(stock.config.work / PROOF, json.dumps(data))
-    with (stock.config.work / "proofs.jsonl").open("a", encoding="utf-8") as journal:
-        journal.write(json.dumps(data) + "\n")
+    with (stock.config.work / PROOFS).open("a+b") as history:
+        # A power cut can leave the last line unfinished.
+        history.seek(max(history.tell() - 1, 0))
+        start = b"" if history.read(1) in (b"", b"\n") else b"\n"
+        history.write(start + json.dumps(data).encode() + b"\n")

@@ -5,8 +5,10 @@ from __future__ import annotations
 import os
 import pwd
 import re
+import shutil
 import subprocess
-from collections.abc import Mapping, Sequence
+import tempfile
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Protocol
@@ -55,6 +57,7 @@ class Run(Protocol):
         environment: Mapping[str, str] | None = None,
         stdin: str = "",
         group_of: str = "",
+        each_line: Callable[[str], None] | None = None,
     ) -> Done:
         """Return the result without raising on a non-zero exit code."""
 
@@ -66,32 +69,50 @@ def run(
     environment: Mapping[str, str] | None = None,
     stdin: str = "",
     group_of: str = "",
+    each_line: Callable[[str], None] | None = None,
 ) -> Done:
     """Run a program without a shell and without any of the caller's environment.
 
-    `user` gets the group of the file `group_of` as a supplementary group, as in the database's unit.
+    `user` gets the group of the file `group_of` as a supplementary group, as in the database's unit. `each_line` receives the output line by
+    line, which is then not kept in memory.
     """
     more = [Path(group_of).stat().st_gid] if group_of else []
     identity: dict[str, Any] = (
         {"user": user, "group": user, "extra_groups": [*_groups(user), *more]} if user else {}
     )
-    try:
-        done = subprocess.run(
-            list(argv),
-            input=stdin,
-            capture_output=True,
-            text=True,
-            # With a wrong passphrase, the output may contain binary garbage.
-            errors="replace",
-            check=False,
-            cwd="/",
-            umask=0o077,
-            env={"PATH": SEARCH_PATH, "LC_ALL": "C.UTF-8", "HOME": "/root", **(environment or {})},
-            **identity,
-        )
-    except FileNotFoundError as error:
-        raise KeeperError(f"{argv[0]} is not installed on this node: {error}") from error
+    options: dict[str, Any] = {
+        "encoding": "utf-8",
+        # With a wrong passphrase, the output may contain binary garbage.
+        "errors": "replace",
+        "cwd": "/",
+        "umask": 0o077,
+        "env": {"PATH": SEARCH_PATH, "LC_ALL": "C.UTF-8", "HOME": "/root", **(environment or {})},
+        **identity,
+    }
+    if not shutil.which(argv[0], path=SEARCH_PATH):
+        raise KeeperError(f"{argv[0]} is not installed on this node")
+    if each_line:
+        return _streamed(argv, stdin, each_line, options)
+    done = subprocess.run(list(argv), input=stdin, capture_output=True, check=False, **options)
     return Done(done.returncode, done.stdout, done.stderr)
+
+
+def _streamed(
+    argv: Sequence[str], stdin: str, each_line: Callable[[str], None], options: Mapping[str, Any]
+) -> Done:
+    # Files instead of pipes, which could fill up and block the program while its output is being read.
+    with tempfile.TemporaryFile() as given, tempfile.TemporaryFile() as error:
+        given.write(stdin.encode())
+        given.seek(0)
+        with subprocess.Popen(
+            list(argv), stdin=given, stdout=subprocess.PIPE, stderr=error, **options
+        ) as process:
+            for line in process.stdout or ():
+                # A program that dies can leave half a line. Its exit code reports the failure.
+                if line.endswith("\n"):
+                    each_line(line[:-1])
+        error.seek(0)
+        return Done(process.returncode, "", error.read().decode("utf-8", "replace"))
 
 
 def _groups(user: str) -> list[int]:

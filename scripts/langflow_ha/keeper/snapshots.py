@@ -104,7 +104,7 @@ class Snapshots:
         }
         if store:
             values |= {
-                "RESTIC_REPOSITORY": f"s3:{store.endpoint}/{store.bucket}/restic",
+                "RESTIC_REPOSITORY": f"s3:{store.endpoint.rstrip('/')}/{store.bucket}/restic",
                 "AWS_ACCESS_KEY_ID": store.access_key,
                 "AWS_SECRET_ACCESS_KEY": store.secret_key,
                 "AWS_DEFAULT_REGION": store.region,
@@ -175,9 +175,10 @@ class Snapshots:
         text = self.demand(doing, *command, f"{label}:{path}", f"--target={into}")
         return int(json.loads(text).get("bytes_restored", 0))
 
-    def restore(self, label: str, path: Path, into: Path) -> None:
-        """Restore the snapshot of `path` to `into`, and verify each file."""
+    def restore(self, label: str, path: Path, into: Path, only: str = "") -> None:
+        """Restore the snapshot of `path` to `into`, or `only` its files of that name, and verify each file."""
         command = ["restore", "--quiet", f"{label}:{path}", f"--target={into}", "--verify"]
+        command += [f"--include={only}"] if only else []
         self._unlock()
         # The lock prevents pruning during the restore, but a dead node's lock must not block the restore.
         done = self.call(*command)

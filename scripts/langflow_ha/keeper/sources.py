@@ -5,11 +5,11 @@ from __future__ import annotations
 import json
 import os
 import re
-import shutil
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from langflow_ha.keeper import room
 from langflow_ha.keeper.config import Config, ObjectStore
 from langflow_ha.keeper.decide import release
 from langflow_ha.keeper.model import KeeperError
@@ -19,13 +19,15 @@ from langflow_ha.node.files import write_atomically
 
 FLOWS = """
 SELECT to_jsonb(f) || jsonb_build_object('project', p.name, 'user', u.username)
-FROM flow f JOIN "user" u ON u.id = f.user_id LEFT JOIN folder p ON p.id = f.folder_id ORDER BY f.id;
+FROM flow f JOIN "user" u ON u.id = f.user_id LEFT JOIN folder p ON p.id = f.folder_id;
 """
 VOLATILE = ("updated_at", "version_token", "last_modified_by")
 """Columns that change even when the flow does not, and would distort comparisons."""
 VERSION = "langflow_version"
 ADDED = frozenset({"project", "user", VERSION})
 """Keys that the export adds to a flow's columns."""
+BLOCK = 4096
+"""What a file can take on disk beyond its size."""
 
 
 def rclone_environment(store: ObjectStore) -> dict[str, str]:
@@ -41,9 +43,8 @@ def rclone_environment(store: ObjectStore) -> dict[str, str]:
         f"{prefix}FORCE_PATH_STYLE": "true",
         f"{prefix}NO_CHECK_BUCKET": "true",
         "RCLONE_CONFIG": "/dev/null",
-        # One listing instead of one request for each object.
+        # Saves one request for each object. No --fast-list, which would hold the whole bucket's listing in memory.
         "RCLONE_USE_SERVER_MODTIME": "true",
-        "RCLONE_FAST_LIST": "true",
     }
     if store.ca_file:
         values["RCLONE_CA_CERT"] = store.ca_file
@@ -75,7 +76,7 @@ class Files:
         store = self.config.files_store
         return f"store:{store.bucket}" if store else self.config.files_directory
 
-    def _rclone(self, verb: str, rights: Sequence[str], *arguments: str) -> None:
+    def _rclone(self, verb: str, rights: Sequence[str], *arguments: str) -> str:
         config = self.config
         command = ["rclone", "--quiet", verb, *arguments]
         if config.files_store:
@@ -85,21 +86,36 @@ class Files:
             environment = {"RCLONE_CONFIG": "/dev/null"}
         done = self._run(command, environment=environment)
         if done.code:
-            doing = {"sync": "copying", "copy": "writing"}[verb]
+            doing = {"size": "listing", "sync": "copying", "copy": "writing"}[verb]
             raise KeeperError(f"{doing} {self._place}: {done.reason}")
+        return done.out
+
+    @property
+    def disk(self) -> Path:
+        """An existing directory on the file system of the local copy."""
+        return self.directory if self.directory.exists() else self.config.work
+
+    def require_room(self) -> None:
+        """Raise NoRoomError if this node lacks the space to update the local copy."""
+        there = json.loads(self._rclone("size", ("dac_read_search",), "--json", self._place))
+        here = sum(os.lstat(file).st_size + BLOCK for file in _files(self.directory))
+        needed = there["bytes"] + there["count"] * BLOCK - here
+        room.require(self.disk, needed, "the local copy of LangFlow's files")
 
     def gather(self) -> None:
-        """Update the local copy, fetching only what changed."""
+        """Update the local copy, fetching only what changed, or raise NoRoomError before fetching anything."""
+        self.require_room()
         self.directory.mkdir(mode=0o700, parents=True, exist_ok=True)
         if not self.config.files_store:
             os.chown(self.directory, self.config.files_owner_id, self.config.files_owner_id)
         # Parts of the copy may be owned by root if the files used to be in a bucket.
         rights = ("dac_override", "dac_read_search")
-        self._rclone("sync", rights, self._place, str(self.directory))
+        # Deleting first keeps the copy within the size that was checked.
+        self._rclone("sync", rights, "--delete-before", self._place, str(self.directory))
 
     def free(self) -> dict[str, int]:
-        """Return the free bytes for the local copy and, unless they are in a bucket, for LangFlow's files."""
-        found = {str(self.directory): shutil.disk_usage(self.directory).free}
+        """Return the available bytes for the local copy and, unless they are in a bucket, for LangFlow's files."""
+        found = {str(self.directory): room.spare(self.directory)}
         if not self.config.files_store:
             # On an NFS share, root may be unable to see the directory.
             ask = ["df", "--output=avail", "--block-size=1", self.config.files_directory]
@@ -140,19 +156,32 @@ def export_flows(server: Server, database: str, directory: Path, version: str) -
     Each file records the LangFlow `version`. The flows come from the database, because LangFlow's API (1.13) shows each user, even the superuser,
     only their own.
     """
-    wanted = {}
-    for line in server.lines(FLOWS, database):
-        flow: dict[str, Any] = json.loads(line) | {VERSION: version}
-        text = json.dumps(flow, indent=2, sort_keys=True, ensure_ascii=False) + "\n"
-        wanted[directory / flow_path(flow)] = text
     directory.mkdir(mode=0o700, parents=True, exist_ok=True)
-    for path in [path for path in directory.rglob("*.json") if path not in wanted]:
-        path.unlink()
-    for path, text in wanted.items():
-        if not path.exists() or path.read_text("utf-8") != text:
-            path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+    wanted: set[str] = set()
+
+    def export(row: str) -> None:
+        flow: dict[str, Any] = json.loads(row) | {VERSION: version}
+        text = json.dumps(flow, indent=2, sort_keys=True, ensure_ascii=False) + "\n"
+        path, content = directory / flow_path(flow), text.encode()
+        wanted.add(str(path))
+        # Compare bytes, because a damaged file may not be valid UTF-8.
+        before = path.read_bytes() if path.exists() else b""
+        if before != content:
+            room.require(directory, len(content) - len(before), "the next flow of the export")
+            path.parent.mkdir(mode=0o700, exist_ok=True)
             write_atomically(path, text, mode=0o600)
+
+    server.stream(FLOWS, database, export)
+    for file in _files(directory):
+        if file not in wanted:
+            Path(file).unlink()
     return len(wanted)
+
+
+def _files(directory: Path) -> Iterator[str]:
+    """Yield the path of every file below a directory, without holding more than one directory's names."""
+    for here, _, names in os.walk(directory):
+        yield from (f"{here}/{name}" for name in names)
 
 
 def find_flow(directory: Path, flow_id: str) -> dict[str, Any]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import asdict
 from pathlib import Path
 from typing import Any
@@ -20,7 +21,17 @@ from langflow_ha.node.files import write_atomically
 
 STATUS = "status.json"
 PROOF = "proof.json"
+PROOFS = "proofs.jsonl"
 DAMAGE = "damage.json"
+
+
+def _intact(file: Path) -> list[Any]:
+    """Return the JSON documents in a file, one per line, without those that a power cut has damaged."""
+    found = []
+    for line in file.read_bytes().splitlines() if file.exists() else []:
+        with suppress(ValueError):
+            found.append(json.loads(line.strip(b"\0")))
+    return found
 
 
 class Stock:
@@ -68,18 +79,25 @@ class Stock:
     def known_damage(self) -> list[str]:
         """Return the damage that the last full verification found."""
         file = self.config.work / DAMAGE
-        found = json.loads(file.read_text("utf-8")) if file.exists() else []
-        return [str(line) for line in found]
+        if not file.exists():
+            return []
+        lost = [
+            f"the result of the last verification is lost ({file}): run langflow-ha-backup verify"
+        ]
+        return [str(line) for line in next(iter(_intact(file)), lost)]
 
     def read_everything(self) -> list[str]:
         """Verify every byte of the target, then record and return the damage found."""
         # restic goes first: a locked repository raises, which would discard hours of pgBackRest's verification.
         found = self.snapshots.verify() + self.repository.verify()
-        write_atomically(self.config.work / DAMAGE, json.dumps(found))
+        if found:
+            write_atomically(self.config.work / DAMAGE, json.dumps(found))
+        else:
+            self.forget_damage()
         return found
 
     def forget_damage(self) -> None:
-        """Clear this node's damage record, which may be outdated now that another node is primary and verifies the target."""
+        """Clear this node's damage record after a clean verification, or because another node is now primary and verifies the target."""
         (self.config.work / DAMAGE).unlink(missing_ok=True)
 
     def archive(self) -> metrics.Archive | None:
@@ -98,8 +116,8 @@ class Stock:
         """Write the metrics and the status file, and return the status."""
         inventory = self.inventory()
         states = decide.states(inventory, self.config.limits)
-        proof = self.config.work / PROOF
-        figures: dict[str, Any] = json.loads(proof.read_text("utf-8")) if proof.exists() else {}
+        proofs = _intact(self.config.work / PROOF) or _intact(self.config.work / PROOFS)
+        figures: dict[str, Any] = proofs[-1] if proofs else {}
         told = {
             "at": inventory.at,
             "states": [asdict(state) for state in states],
