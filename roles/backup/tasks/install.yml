@@ -13,6 +13,8 @@
       message: "backup_target_s3.endpoint={{ backup_target_s3.endpoint | default('') }}: pgBackRest speaks https only."
     - that: "{{ backup_passphrase | length >= 16 }}"
       message: "backup_passphrase is shorter than 16 characters: make it with langflow-ha secrets init."
+    - that: "{{ __backup_texts | backup_refusals == [] }}"
+      message: "{{ __backup_texts | backup_refusals | join(' ') }}"
   loop_control:
     label: "{{ item.message | truncate(40) }}"
 

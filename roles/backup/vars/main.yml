@@ -32,3 +32,24 @@ __backup_stores: >-
   {{- found.append(store.keys() | intersect(['endpoint', 'bucket', 'access_key', 'secret_key'])) -}}
   {%- endfor -%}
   {{- found -}}
+# The settings that go into files without quoting, by the form that each must have.
+__backup_texts:
+  passphrase:
+    backup_passphrase: "{{ backup_passphrase }}"
+  line:
+    backup_target_s3.access_key: "{{ backup_target_s3.access_key | default('') }}"
+    backup_target_s3.secret_key: "{{ backup_target_s3.secret_key | default('') }}"
+    backup_target_s3.ca_file: "{{ backup_target_s3.ca_file | default('') }}"
+  name:
+    backup_target_s3.bucket: "{{ backup_target_s3.bucket | default('') }}"
+    backup_target_s3.region: "{{ backup_target_s3.region | default('') }}"
+    backup_files_s3.bucket: "{{ backup_files_s3.bucket | default('') }}"
+  url:
+    backup_target_s3.endpoint: "{{ backup_target_s3.endpoint | default('') }}"
+  directory:
+    backup_target_directory: "{{ backup_target_directory }}"
+    backup_work_directory: "{{ backup_work_directory }}"
+    backup_textfile_directory: "{{ backup_textfile_directory }}"
+  shell path:
+    backup_database_directory: "{{ backup_database_directory }}"
+    backup_code: "{{ backup_code }}"

@@ -104,8 +104,8 @@ class Files:
 
     def gather(self) -> None:
         """Update the local copy, fetching only what changed, or raise NoRoomError before fetching anything."""
-        self.require_room()
         self.directory.mkdir(mode=0o700, parents=True, exist_ok=True)
+        self.require_room()
         if not self.config.files_store:
             os.chown(self.directory, self.config.files_owner_id, self.config.files_owner_id)
         # Parts of the copy may be owned by root if the files used to be in a bucket.
