@@ -604,6 +604,10 @@ argument_specs:
         description: Valkey and its Sentinels.
         type: str
         required: true
+      secret_minio_root_user:
+        description: Random name of MinIO's root user. An older vault gets it from `langflow-ha secrets rotate store-root`.
+        type: str
+        default: ''
       secret_minio_root_password:
         description: MinIO's root user.
         type: str

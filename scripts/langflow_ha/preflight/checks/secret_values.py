@@ -27,12 +27,9 @@ def _values(site: Site) -> dict[str, str]:
 
 def missing(site: Site) -> Iterator[Problem]:
     """Report missing secrets, as a single problem if all are missing."""
-    absent = [
-        name
-        for name in site.specs.secrets
-        if site.raw(name) is Unset or site.raw(name) in ("", None)
-    ]
-    if len(absent) == len(site.specs.secrets):
+    required = [name for name, option in site.specs.secrets.items() if option.required]
+    absent = [name for name in required if site.raw(name) is Unset or site.raw(name) in ("", None)]
+    if len(absent) == len(required):
         yield Problem(
             "secret",
             "secret_*",
