@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 
 from langflow_ha.preflight.checks import (
+    backup_text,
     backups,
     certificates,
     company,
@@ -37,6 +38,7 @@ CHECKS: tuple[Check, ...] = (
     *vip.CHECKS,
     *settings.CHECKS,
     *backups.CHECKS,
+    *backup_text.CHECKS,
     *storage.CHECKS,
     *secret_values.CHECKS,
     *databases.CHECKS,
