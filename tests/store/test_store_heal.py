@@ -70,8 +70,9 @@ def test_a_short_absence_heals_only_recent_objects(store: Store) -> None:
     assert heal.modified(watch.COMPLETE) > 5010
 
 
-def test_a_name_that_the_client_cannot_take_heals_the_bucket() -> None:
-    versions = [version("old", 1000)] * 1000 + [version("100%.txt", 5000)]
+@pytest.mark.parametrize("name", ["100%.txt", "a b.txt", "é.txt"])
+def test_a_name_that_the_client_cannot_take_heals_the_bucket(name: str) -> None:
+    versions = [version("old", 1000)] * 1000 + [version(name, 5000)]
     assert heal.places("files", versions, 4000) == ["files"]
 
 

@@ -26,8 +26,8 @@ MARGIN = 120
 SINGLE_COST = 200
 """Healing one object by name takes about as long as walking over this many."""
 MOST_SINGLES = 10_000
-PLAIN_NAME = re.compile(r"[\w./ ()+,=@-]*\w")
-"""The client parses a path as a URL, so it cannot heal every object by name."""
+PLAIN_NAME = re.compile(r"[\w./-]*\w", re.ASCII)
+"""The client mangles a name that a URL must escape, and then heals nothing."""
 CHECK_SECONDS = 10
 
 Record = dict[str, Any]
