@@ -106,7 +106,7 @@ class FakeLangflow:
                 content = self.files.get(path.rsplit("/", 1)[1])
                 return (200, content) if content is not None else (404, {})
             case "PATCH", _ if path.startswith("/api/v1/flows/"):
-                if not self.stale:
+                if not self.stale and "description" in json.loads(body):
                     self.revisions[path.rsplit("/", 1)[1]] = json.loads(body)["description"]
             case "GET", _ if path.startswith("/api/v1/flows/"):
                 return 200, {"description": self.revisions.get(path.rsplit("/", 1)[1], "")}

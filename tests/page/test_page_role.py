@@ -91,9 +91,11 @@ def test_nobody_passes_both_locks_before_the_status_page() -> None:
         haproxy_status_networks=["198.18.0.0/15", "fd00::/8"],
         haproxy_status_password="pass",
     )
-    network = lines.index(
-        "http-request deny deny_status 403 if status_page !{ src 198.18.0.0/15 fd00::/8 }"
-    )
+    assert [line for line in lines if line.startswith("acl from_operators")] == [
+        "acl from_operators src -- '198.18.0.0/15'",
+        "acl from_operators src -- 'fd00::/8'",
+    ]
+    network = lines.index("http-request deny deny_status 403 if status_page !from_operators")
     password = lines.index(
         "http-request auth realm status if status_page !{ http_auth(operators) }"
     )

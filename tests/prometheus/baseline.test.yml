@@ -6,7 +6,7 @@ rule_files:
   - ../../roles/prometheus/files/rules/langflow.yml
 evaluation_interval: 15m
 # At steps of a quarter of an hour an alert that is asked before its series is recorded finds none.
-group_eval_order: [langflow-nodes, langflow-flows, langflow-baseline, langflow-edge, langflow-promises]
+group_eval_order: [langflow-node-series, langflow-flows, langflow-baseline, langflow-edge, langflow-promises]
 tests:
   - name: LangflowP99OverBaseline (warning) fires
     interval: 15m

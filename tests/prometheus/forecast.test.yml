@@ -4,6 +4,8 @@ rule_files:
   - ../../roles/prometheus/files/rules/recording.yml
   - ../../roles/prometheus/files/rules/nodes.yml
 evaluation_interval: 30m
+# The alert must see the sample of the same round: the previous one is stale.
+group_eval_order: [langflow-node-series, langflow-nodes]
 tests:
   - name: LangflowDiskFullSoon (warning) fires
     interval: 30m

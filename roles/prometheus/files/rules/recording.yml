@@ -2,7 +2,7 @@
 # Precomputed series that alerts and dashboards query often.
 groups:
   # Host resource usage.
-  - name: langflow-nodes
+  - name: langflow-node-series
     interval: 1m
     rules:
       - record: node:cpu_busy:ratio_rate5m
