@@ -15,11 +15,11 @@ FURTHER = {
     "background_runs": ("await",),
     "etcd": ("forget", "leave"),
     "haproxy": ("leave",),
-    "keepalived": ("leave",),
+    "keepalived": ("leave", "prove"),
     "valkey": ("forget",),
     "minio": ("healed", "retire", "running"),
     "node_exporter": ("timed",),
-    "preflight": ("inventory",),
+    "preflight": ("address", "inventory"),
 }
 STOPS = {
     "keepalived.service": "keepalived.service",
