@@ -2,7 +2,7 @@
 # Before the first deployment: a network that filters by address would otherwise show itself only at the first failover.
 - name: Check whether Keepalived runs or the node has the VIP
   ansible.builtin.shell:
-    cmd: systemctl is-active --quiet keepalived.service || ip -oneline address show to {{ __keepalived_vip_address | quote }}/32 | grep -q .
+    cmd: test -n "$(ip -oneline address show to {{ __keepalived_vip_address | quote }}/32)" || systemctl is-active --quiet keepalived.service
   register: __keepalived_in_use
   changed_when: false
   failed_when: false
