@@ -171,7 +171,7 @@ def test_bad_inventory_is_refused_with_its_message(case: dict[str, Any], good: I
     apply(good, case)
     found = good.problems()
     assert [message(problem) for problem in found] == [item["message"] for item in case["expect"]]
-    assert [problem.fix for problem in found] == [item["mend"] for item in case["expect"]]
+    assert [problem.fix for problem in found] == [item["fix"] for item in case["expect"]]
 
 
 def test_there_are_enough_bad_inventories() -> None:

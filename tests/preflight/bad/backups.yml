@@ -6,7 +6,7 @@
     backup_target: directory
   expect:
     - message: 'backup_directory: backup_target directory needs an absolute path'
-      mend: name the mount point of storage that every database node has, such as /srv/langflow-backup
+      fix: name the mount point of storage that every database node has, such as /srv/langflow-backup
 
 - name: directory on the node's own disk
   set:
@@ -14,7 +14,7 @@
     backup_directory: /var/lib/postgresql/backup
   expect:
     - message: "backup_directory = /var/lib/postgresql/backup: is on the node's own disk, which is lost with the node"
-      mend: name the mount point of storage that every database node has, such as /srv/langflow-backup
+      fix: name the mount point of storage that every database node has, such as /srv/langflow-backup
 
 - name: root as the directory
   set:
@@ -22,16 +22,16 @@
     backup_directory: /
   expect:
     - message: "backup_directory = /: is on the node's own disk, which is lost with the node"
-      mend: name the mount point of storage that every database node has, such as /srv/langflow-backup
+      fix: name the mount point of storage that every database node has, such as /srv/langflow-backup
 
 - name: bucket without endpoint and name
   set:
     backup_target: s3
   expect:
     - message: 'backup_s3_endpoint: backup_target s3 needs it'
-      mend: URL of the object store for backups (https), with `backup_target` s3.
+      fix: URL of the object store for backups (https), with `backup_target` s3.
     - message: 'backup_s3_bucket: backup_target s3 needs it'
-      mend: Bucket for backups, with `backup_target` s3. It has to exist.
+      fix: Bucket for backups, with `backup_target` s3. It has to exist.
 
 - name: bucket in clear text
   set:
@@ -40,7 +40,7 @@
     backup_s3_bucket: backup
   expect:
     - message: 'backup_s3_endpoint = http://s3.example.org: pgBackRest speaks to object stores over TLS only'
-      mend: use https://; add its authority to extra_ca_certificates if it is your own
+      fix: use https://; add its authority to extra_ca_certificates if it is your own
 
 - name: bucket as URL
   set:
@@ -49,21 +49,21 @@
     backup_s3_bucket: s3://backup
   expect:
     - message: 'backup_s3_bucket = s3://backup: is not a bucket name: 3 to 63 of a-z, 0-9, dot and hyphen'
-      mend: use the bucket's bare name, without s3:// and path
+      fix: use the bucket's bare name, without s3:// and path
 
 - name: a target that does not exist
   set:
     backup_target: tape
   expect:
     - message: 'backup_target = tape: is not one of none, directory, s3, minio'
-      mend: "Where backups go: a directory that all database nodes have mounted, a bucket (s3), the cluster's own store (minio), or nowhere."
+      fix: "Where backups go: a directory that all database nodes have mounted, a bucket (s3), the cluster's own store (minio), or nowhere."
 
 - name: the cluster's own store in production
   set:
     backup_target: minio
   expect:
     - message: "backup_target = minio: is the store of LangFlow's files too: whoever loses it loses the files and their backup at once"
-      mend: use a directory or another object store; or set backup_live_store_accepted to true if the store has a second copy elsewhere
+      fix: use a directory or another object store; or set backup_live_store_accepted to true if the store has a second copy elsewhere
 
 - name: the cluster's own store where there is none
   set:
@@ -75,7 +75,7 @@
     minio: []
   expect:
     - message: 'backup_target = minio: storage_backend is s3: the cluster has no store of its own'
-      mend: use directory or s3
+      fix: use directory or s3
 
 - name: the same object store for files and backups
   set:
@@ -89,4 +89,4 @@
     minio: []
   expect:
     - message: "backup_s3_endpoint = https://s3.example.org/: is the store of LangFlow's files too: whoever loses it loses the files and their backup at once"
-      mend: use a directory or another object store; or set backup_live_store_accepted to true if the store has a second copy elsewhere
+      fix: use a directory or another object store; or set backup_live_store_accepted to true if the store has a second copy elsewhere

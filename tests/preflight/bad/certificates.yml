@@ -6,14 +6,14 @@
     edge_certificate_file: /pki/good.crt
   expect:
     - message: 'edge_private_key_file: is empty although edge_certificate_file is set'
-      mend: set both or neither
+      fix: set both or neither
 
 - name: key without certificate
   set:
     edge_private_key_file: /pki/good.key
   expect:
     - message: 'edge_certificate_file: is empty although edge_private_key_file is set'
-      mend: set both or neither
+      fix: set both or neither
 
 - name: files missing
   set:
@@ -21,9 +21,9 @@
     edge_private_key_file: /pki/gone.key
   expect:
     - message: 'edge_certificate_file = /pki/gone.crt: there is no such file on the controller'
-      mend: correct the path; start it with "/"
+      fix: correct the path; start it with "/"
     - message: 'edge_private_key_file = /pki/gone.key: there is no such file on the controller'
-      mend: correct the path; start it with "/"
+      fix: correct the path; start it with "/"
 
 - name: expired
   set:
@@ -31,7 +31,7 @@
     edge_private_key_file: /pki/good.key
   expect:
     - message: 'edge_certificate_file = /pki/expired.crt: expired on 2026-10-22'
-      mend: have it renewed, and put the site's own certificate first in the file
+      fix: have it renewed, and put the site's own certificate first in the file
 
 - name: not yet valid
   set:
@@ -39,7 +39,7 @@
     edge_private_key_file: /pki/good.key
   expect:
     - message: 'edge_certificate_file = /pki/future.crt: is valid only from 2026-11-30'
-      mend: have it renewed, and put the site's own certificate first in the file
+      fix: have it renewed, and put the site's own certificate first in the file
 
 - name: another certificate's key
   set:
@@ -47,7 +47,7 @@
     edge_private_key_file: /pki/other.key
   expect:
     - message: 'edge_private_key_file = /pki/other.key: is not the key of the first certificate in edge_certificate_file'
-      mend: use the key that the certificate was requested with; the site's own certificate comes first in its file
+      fix: use the key that the certificate was requested with; the site's own certificate comes first in its file
 
 - name: key with passphrase
   set:
@@ -55,7 +55,7 @@
     edge_private_key_file: /pki/locked.key
   expect:
     - message: 'edge_private_key_file = /pki/locked.key: holds no private key in PEM form that opens without a passphrase'
-      mend: 'convert it: openssl pkey -in OLD -out NEW'
+      fix: 'convert it: openssl pkey -in OLD -out NEW'
 
 - name: made out for another name
   set:
@@ -64,7 +64,7 @@
   expect:
     - message: 'edge_certificate_file = /pki/other-name.crt: is not made out for langflow.example.org, which users
         will type, so browsers would refuse it'
-      mend: have langflow.example.org added to its subject alternative names, or correct vip_fqdn
+      fix: have langflow.example.org added to its subject alternative names, or correct vip_fqdn
 
 - name: not PEM
   set:
@@ -72,9 +72,9 @@
     edge_private_key_file: /pki/garbage
   expect:
     - message: 'edge_private_key_file = /pki/garbage: holds no private key in PEM form that opens without a passphrase'
-      mend: 'convert it: openssl pkey -in OLD -out NEW'
+      fix: 'convert it: openssl pkey -in OLD -out NEW'
     - message: 'edge_certificate_file = /pki/garbage: holds no certificate in PEM form'
-      mend: 'convert it: openssl x509 -in OLD -inform der -out NEW'
+      fix: 'convert it: openssl x509 -in OLD -inform der -out NEW'
 
 - name: extra authorities missing, not PEM, expired
   set:
@@ -84,29 +84,29 @@
       - /pki/expired.crt
   expect:
     - message: 'extra_ca_certificates = /pki/gone.pem: there is no such file on the controller'
-      mend: correct the file or its path; start that with "{{ inventory_dir }}/" or "/"
+      fix: correct the file or its path; start that with "{{ inventory_dir }}/" or "/"
     - message: 'extra_ca_certificates = /pki/garbage: holds no certificate in PEM form'
-      mend: correct the file or its path; start that with "{{ inventory_dir }}/" or "/"
+      fix: correct the file or its path; start that with "{{ inventory_dir }}/" or "/"
     - message: 'extra_ca_certificates = /pki/expired.crt: expired on 2026-10-22 (CN=edge)'
-      mend: correct the file or its path; start that with "{{ inventory_dir }}/" or "/"
+      fix: correct the file or its path; start that with "{{ inventory_dir }}/" or "/"
 
 - name: own CA is no certificate
   set:
     tls_ca_certificate: MIIB
   expect:
     - message: 'tls_ca_certificate: is not a certificate in PEM form'
-      mend: remove group_vars/all/tls_ca.yml and run langflow-ha secrets init again
+      fix: remove group_vars/all/tls_ca.yml and run langflow-ha secrets init again
 
 - name: own CA's key is another one
   set_file:
     secret_tls_ca_key: /pki/other.key
   expect:
     - message: 'tls_ca_certificate: does not belong to secret_tls_ca_key, so no node would trust what that key signs'
-      mend: run langflow-ha secrets init; it makes a certificate for the key in the vault
+      fix: run langflow-ha secrets init; it makes a certificate for the key in the vault
 
 - name: own CA never made
   unset:
     - tls_ca_certificate
   expect:
     - message: 'tls_ca_certificate: is not set and has no default'
-      mend: 'run: langflow-ha secrets init --inventory <directory of this inventory>'
+      fix: 'run: langflow-ha secrets init --inventory <directory of this inventory>'

@@ -6,21 +6,21 @@
     alert_webhook_urls: ["https://alerts.example.org/x"]
   expect:
     - message: "alert_webhook_urls = ['https://alerts.example.org/x']: no host is in the group monitoring, so nobody would send an alert"
-      mend: put one or two hosts into the group monitoring, or remove it
+      fix: put one or two hosts into the group monitoring, or remove it
 
 - name: logs without anybody who keeps them
   set:
     central_logs: true
   expect:
     - message: "central_logs = true: no host is in the group monitoring, so there is no store for logs"
-      mend: put one or two hosts into the group monitoring, or set it to false
+      fix: put one or two hosts into the group monitoring, or set it to false
 
 - name: traces without anybody who keeps them
   set:
     traces_enabled: true
   expect:
     - message: "traces_enabled = true: no host is in the group monitoring and trace_forward_url is empty, so nobody would keep a trace"
-      mend: put one or two hosts into the group monitoring, set trace_forward_url, or set it to false
+      fix: put one or two hosts into the group monitoring, set trace_forward_url, or set it to false
 
 - name: traces with settings that are none
   set:
@@ -30,13 +30,13 @@
     trace_forward_url: otel.example.org:4318
   expect:
     - message: "trace_sample_percent = 101: is no share of requests"
-      mend: use a number from 0 to 100, such as 1 or 0.1
+      fix: use a number from 0 to 100, such as 1 or 0.1
     - message: "trace_flows = my flow: is neither a flow's id or name as it stands in a path, nor the beginning of a path"
-      mend: write it like my-flow or /api/v2/workflows
+      fix: write it like my-flow or /api/v2/workflows
     - message: "trace_flows = \"}: is neither a flow's id or name as it stands in a path, nor the beginning of a path"
-      mend: write it like my-flow or /api/v2/workflows
+      fix: write it like my-flow or /api/v2/workflows
     - message: "trace_forward_url = otel.example.org:4318: is not a URL that starts with http:// or https://"
-      mend: write it like https://otel.example.org/v1/traces
+      fix: write it like https://otel.example.org/v1/traces
 
 - name: mail without a server
   groups:
@@ -46,7 +46,7 @@
     alert_mail_from: langflow@example.org
   expect:
     - message: "alert_smtp_server: alert_mail_to needs it"
-      mend: HOST:PORT of the mail server, with `alert_mail_to`.
+      fix: HOST:PORT of the mail server, with `alert_mail_to`.
 
 - name: a mail server without a port
   groups:
@@ -57,7 +57,7 @@
     alert_smtp_server: mail.example.org
   expect:
     - message: "alert_smtp_server = mail.example.org: is not HOST:PORT"
-      mend: write it like mail.example.org:587
+      fix: write it like mail.example.org:587
 
 - name: a receiver that is no mail address
   groups:
@@ -68,7 +68,7 @@
     alert_smtp_server: mail.example.org:587
   expect:
     - message: "alert_mail_to = oncall: is not a mail address"
-      mend: write it like oncall@example.org
+      fix: write it like oncall@example.org
 
 - name: a user at the mail server without a password
   groups:
@@ -80,7 +80,7 @@
     alert_smtp_user: langflow
   expect:
     - message: "alert_smtp_password: alert_smtp_user needs it"
-      mend: put it into the vault (ansible-vault edit), or empty alert_smtp_user
+      fix: put it into the vault (ansible-vault edit), or empty alert_smtp_user
 
 - name: webhooks that are no URLs
   groups:
@@ -90,9 +90,9 @@
     alert_deadman_url: hc.example.org
   expect:
     - message: "alert_deadman_url = hc.example.org: is not a URL that starts with http:// or https://"
-      mend: URL of a service outside the cluster that is told every minute that the alerting works, and calls you when it is not.
+      fix: URL of a service outside the cluster that is told every minute that the alerting works, and calls you when it is not.
     - message: "alert_webhook_urls = alerts.example.org: is not a URL that starts with http:// or https://"
-      mend: write it like https://alerts.example.org/langflow
+      fix: write it like https://alerts.example.org/langflow
 
 - name: a host that watches and is not of the cluster
   add_hosts:
@@ -101,4 +101,4 @@
     monitoring: [n9]
   expect:
     - message: "group monitoring = n9: n9 is in monitoring but not in cluster, so it would get no base configuration and no firewall"
-      mend: add n9 to the group cluster
+      fix: add n9 to the group cluster

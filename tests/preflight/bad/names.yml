@@ -6,7 +6,7 @@
     vip_timming: fast
   expect:
     - message: 'vip_timming = fast: no role has a variable of this name'
-      mend: did you mean vip_timing? If it is your own, list it in preflight_foreign_variables
+      fix: did you mean vip_timing? If it is your own, list it in preflight_foreign_variables
 
 - name: a company's own variables
   set:
@@ -26,21 +26,21 @@
     langflow_ssrf_allowed_hosts: models.example.org
   expect:
     - message: 'langflow_ssrf_allowed_hosts = models.example.org: has to be a list'
-      mend: 'write langflow_ssrf_allowed_hosts: [VALUE]'
+      fix: 'write langflow_ssrf_allowed_hosts: [VALUE]'
 
 - name: auto-login asked for
   set:
     langflow_auto_login: true
   expect:
     - message: 'langflow_auto_login = true: this kit has no such variable'
-      mend: auto-login gives everyone the superuser's rights. Remove it
+      fix: auto-login gives everyone the superuser's rights. Remove it
 
 - name: value not filled in
   set:
     vip_ipv4: CHANGE_ME
   expect:
     - message: 'vip_ipv4 = CHANGE_ME: the value is still the placeholder'
-      mend: fill it in; the comment beside it says what belongs there
+      fix: fill it in; the comment beside it says what belongs there
 
 - name: host value not filled in
   hosts:
@@ -48,14 +48,14 @@
       ansible_host: CHANGE_ME
   expect:
     - message: 'ansible_host of n2 = CHANGE_ME: the value is still the placeholder'
-      mend: fill it in; the comment beside it says what belongs there
+      fix: fill it in; the comment beside it says what belongs there
 
 - name: unknown timing
   set:
     vip_timing: quick
   expect:
     - message: 'vip_timing = quick: is not one of conservative, balanced, fast'
-      mend: 'How fast a lost balancer is noticed: an advert every 1 s (conservative), 0.3 s (balanced) or 0.1 s
+      fix: 'How fast a lost balancer is noticed: an advert every 1 s (conservative), 0.3 s (balanced) or 0.1 s
         (fast). Faster is more sensitive to a busy hypervisor.'
 
 - name: unknown mode
@@ -63,7 +63,7 @@
     langflow_ha_mode: active_activ
   expect:
     - message: 'langflow_ha_mode = active_activ: is not one of active_active, active_standby'
-      mend: did you mean active_active?
+      fix: did you mean active_active?
 
 - name: one value for a list
   set:
@@ -77,28 +77,28 @@
     client_networks: {office: 198.18.0.0/16}
   expect:
     - message: "client_networks = {'office': '198.18.0.0/16'}: has to be of type list"
-      mend: Networks that may use the service (ports 80 and 443).
+      fix: Networks that may use the service (ports 80 and 443).
 
 - name: number expected
   set:
     vip_router_id: fifty-one
   expect:
     - message: 'vip_router_id = fifty-one: has to be of type int'
-      mend: VRRP router id, 1 to 255. No other VRRP pair in the balancers' subnet may use it.
+      fix: VRRP router id, 1 to 255. No other VRRP pair in the balancers' subnet may use it.
 
 - name: truth expected
   set:
     time_sync_enabled: perhaps
   expect:
     - message: 'time_sync_enabled = perhaps: has to be of type bool'
-      mend: Whether the kit keeps the nodes' clocks in step.
+      fix: Whether the kit keeps the nodes' clocks in step.
 
 - name: environment that does not exist
   set:
     site_environment: prod
   expect:
     - message: 'site_environment = prod: is not one of production, test'
-      mend: did you mean production?
+      fix: did you mean production?
 
 - name: required variable missing
   unset:
@@ -106,7 +106,7 @@
     - vip_fqdn
   expect:
     - message: 'vip_ipv4: is not set and has no default'
-      mend: 'set it in group_vars/all/main.yml: Virtual IPv4 address, such as 198.18.10.100/24.
+      fix: 'set it in group_vars/all/main.yml: Virtual IPv4 address, such as 198.18.10.100/24.
         Free, and in the balancers'' subnet. Only `vip_interface` requires the prefix length.'
 
 - name: site variable differs between hosts
@@ -115,4 +115,4 @@
       vip_timing: fast
   expect:
     - message: 'vip_timing: differs between the hosts of a site: balanced on n1, n3; fast on n2'
-      mend: set it once, in group_vars/all/main.yml
+      fix: set it once, in group_vars/all/main.yml

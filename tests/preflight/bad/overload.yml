@@ -6,13 +6,13 @@
     overload_enabled: true
   expect:
     - message: 'overload_enabled = true: no host is in the group monitoring, so nobody would send an alert'
-      mend: put one or two hosts into the group monitoring, or set it to false
+      fix: put one or two hosts into the group monitoring, or set it to false
     - message: 'group spare = empty: overload_enabled is true, and there is nobody to add'
-      mend: put a prepared machine into it, with its ansible_host, or set overload_enabled to false
+      fix: put a prepared machine into it, with its ansible_host, or set overload_enabled to false
     - message: 'overload_url: is not where a receiver could be'
-      mend: write it like https://controller.example.org:8790/overload
+      fix: write it like https://controller.example.org:8790/overload
     - message: 'overload_token = 0 characters: could be guessed'
-      mend: put 24 or more into the vault (openssl rand -hex 24)
+      fix: put 24 or more into the vault (openssl rand -hex 24)
 
 - name: a receiver in clear text, a short token, no pause
   add_hosts:
@@ -27,8 +27,8 @@
     overload_cooldown_minutes: 0
   expect:
     - message: 'overload_url = http://controller.example.org:8790/overload: is not where a receiver could be'
-      mend: write it like https://controller.example.org:8790/overload
+      fix: write it like https://controller.example.org:8790/overload
     - message: 'overload_token = 3 characters: could be guessed'
-      mend: put 24 or more into the vault (openssl rand -hex 24)
+      fix: put 24 or more into the vault (openssl rand -hex 24)
     - message: 'overload_cooldown_minutes = 0: would add one spare after the other'
-      mend: set it to the minutes in which a new node shows its effect, 60 say
+      fix: set it to the minutes in which a new node shows its effect, 60 say

@@ -24,49 +24,49 @@
     - secret_tls_ca_key
   expect:
     - message: 'secret_*: none of the 19 secrets is set; the inventory has no vault yet'
-      mend: 'run: langflow-ha secrets init --inventory <directory of this inventory>; it makes them all'
+      fix: 'run: langflow-ha secrets init --inventory <directory of this inventory>; it makes them all'
 
 - name: one secret missing
   unset:
     - secret_valkey_password
   expect:
     - message: 'secret_valkey_password: is not set'
-      mend: 'run: langflow-ha secrets init --inventory <directory of this inventory>; it adds what is missing'
+      fix: 'run: langflow-ha secrets init --inventory <directory of this inventory>; it adds what is missing'
 
 - name: empty secret
   set:
     secret_valkey_password: ''
   expect:
     - message: 'secret_valkey_password: is not set'
-      mend: 'run: langflow-ha secrets init --inventory <directory of this inventory>; it adds what is missing'
+      fix: 'run: langflow-ha secrets init --inventory <directory of this inventory>; it adds what is missing'
 
 - name: placeholder secret
   set:
     secret_valkey_password: CHANGE_ME
   expect:
     - message: 'secret_valkey_password = CHANGE_ME: the value is still the placeholder'
-      mend: fill it in; the comment beside it says what belongs there
+      fix: fill it in; the comment beside it says what belongs there
 
 - name: short secret
   set:
     secret_valkey_password: aB3$xY9
   expect:
     - message: 'secret_valkey_password = (7 characters): has fewer than 16 characters'
-      mend: 'run: langflow-ha secrets init --inventory <directory of this inventory> --rotate secret_valkey_password'
+      fix: 'run: langflow-ha secrets init --inventory <directory of this inventory> --rotate secret_valkey_password'
 
 - name: default-like secret
   set:
     secret_minio_root_password: minioadmin2026!xy
   expect:
     - message: 'secret_minio_root_password = (17 characters): is built round "minioadmin", which is tried first'
-      mend: 'run: langflow-ha secrets init --inventory <directory of this inventory> --rotate secret_minio_root_password'
+      fix: 'run: langflow-ha secrets init --inventory <directory of this inventory> --rotate secret_minio_root_password'
 
 - name: secret of one letter
   set:
     secret_haproxy_stats_password: aaaaaaaaaaaaaaaaaaaaaaaa
   expect:
     - message: 'secret_haproxy_stats_password = (24 characters): uses fewer than 6 different characters'
-      mend: 'run: langflow-ha secrets init --inventory <directory of this inventory> --rotate secret_haproxy_stats_password'
+      fix: 'run: langflow-ha secrets init --inventory <directory of this inventory> --rotate secret_haproxy_stats_password'
 
 - name: two equal secrets
   set:
@@ -74,7 +74,7 @@
     secret_patroni_rest_password: m7Kq2Zt9Lw4Xc8Vb
   expect:
     - message: 'secret_valkey_password = (16 characters): has the same value as secret_patroni_rest_password'
-      mend: 'run: langflow-ha secrets init --inventory <directory of this inventory> --rotate secret_valkey_password'
+      fix: 'run: langflow-ha secrets init --inventory <directory of this inventory> --rotate secret_valkey_password'
 
 - name: invalid Fernet key
   set:
@@ -82,7 +82,7 @@
   expect:
     - message: 'secret_langflow_secret_key = (31 characters): is not a Fernet key (32 bytes in URL-safe base64,
         44 characters)'
-      mend: 'take over the key of the old installation unchanged, or for a new site run: langflow-ha secrets init
+      fix: 'take over the key of the old installation unchanged, or for a new site run: langflow-ha secrets init
         --inventory <directory of this inventory> --rotate secret_langflow_secret_key'
 
 - name: secret that YAML read as a number
@@ -90,11 +90,11 @@
     secret_valkey_password: 83761029475610293847
   expect:
     - message: 'secret_valkey_password: is of type int, so YAML changed what was typed'
-      mend: put the value in quotes
+      fix: put the value in quotes
 
 - name: a new key of LangFlow that the database does not have yet
   set:
     secret_langflow_secret_key_former: m7Kq2Zt9Lw4Xc8Vb1Jh5Ng3Rd6Fs0PaTy2Ue5Io8Pq0=
   expect:
     - message: "secret_langflow_secret_key_former = (44 characters): LangFlow's own key is being changed"
-      mend: run playbooks/rotate_langflow_key.yml first; it takes this value away
+      fix: run playbooks/rotate_langflow_key.yml first; it takes this value away

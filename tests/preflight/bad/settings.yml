@@ -6,42 +6,42 @@
     langflow_version: latest
   expect:
     - message: 'langflow_version = latest: is a moving target: two nodes installed on different days would differ'
-      mend: name one release in full, such as 1.13.0
+      fix: name one release in full, such as 1.13.0
 
 - name: version of a component stable
   set:
     haproxy_version: stable
   expect:
     - message: 'haproxy_version = stable: is a moving target: two nodes installed on different days would differ'
-      mend: name one release in full, such as 1.13.0
+      fix: name one release in full, such as 1.13.0
 
 - name: version range
   set:
     langflow_version: '>=1.13'
   expect:
     - message: 'langflow_version = >=1.13: is not one release'
-      mend: name one release in full, such as 1.13.0
+      fix: name one release in full, such as 1.13.0
 
 - name: version with a wildcard
   set:
     base_version: 3.x
   expect:
     - message: 'base_version = 3.x: is not one release but a range or a word'
-      mend: name one release in full, such as 1.13.0
+      fix: name one release in full, such as 1.13.0
 
 - name: incomplete version
   set:
     langflow_version: '1.13'
   expect:
     - message: 'langflow_version = 1.13: is not one release'
-      mend: name one release in full, such as 1.13.0
+      fix: name one release in full, such as 1.13.0
 
 - name: site name with a blank
   set:
     site_name: Blue Site
   expect:
     - message: 'site_name = Blue Site: is used in names of services and keys, so it is a lower-case word'
-      mend: use up to 31 of a-z, 0-9 and hyphens, starting with a letter
+      fix: use up to 31 of a-z, 0-9 and hyphens, starting with a letter
 
 - name: packages from an archive and from a mirror
   set:
@@ -49,7 +49,7 @@
     apt_mirror: http://mirror.example.org/debian
   expect:
     - message: 'apt_mirror = http://mirror.example.org/debian: is never asked while packages_from_archive is true'
-      mend: empty it, or set packages_from_archive to false
+      fix: empty it, or set packages_from_archive to false
 
 - name: a mirror without Debian's security updates
   set:
@@ -57,7 +57,7 @@
   expect:
     - message: 'apt_mirror = http://mirror.example.org/debian: is set without apt_security_mirror, and together they
         replace the nodes'' own sources, also of security updates'
-      mend: set apt_security_mirror too, or empty both to keep the nodes' own package sources
+      fix: set apt_security_mirror too, or empty both to keep the nodes' own package sources
 
 - name: S3 in clear text
   set:
@@ -68,14 +68,14 @@
     minio: []
   expect:
     - message: 'external_s3_endpoint = http://s3.example.org: files and keys would cross the network in clear text'
-      mend: use https://; or set site_environment to test if this is a laboratory
+      fix: use https://; or set site_environment to test if this is a laboratory
 
 - name: proxy without scheme
   set:
     http_proxy_url: proxy.example.org:3128
   expect:
     - message: 'http_proxy_url = proxy.example.org:3128: is not a URL that starts with http:// or https://'
-      mend: Proxy through which the nodes fetch packages. Empty for none.
+      fix: Proxy through which the nodes fetch packages. Empty for none.
 
 - name: client network malformed
   set:
@@ -84,7 +84,7 @@
   expect:
     - message: 'client_networks = 198.18.0.0/33: is not a network in CIDR notation: it does not appear to be an
         IPv4 or IPv6 network'
-      mend: write it like 198.18.0.0/16 or fd00:198::/32
+      fix: write it like 198.18.0.0/16 or fd00:198::/32
 
 - name: network with host bits
   set:
@@ -92,14 +92,14 @@
       - 198.18.10.5/24
   expect:
     - message: 'operator_networks = 198.18.10.5/24: is not a network in CIDR notation: it has host bits set'
-      mend: write it like 198.18.0.0/16 or fd00:198::/32
+      fix: write it like 198.18.0.0/16 or fd00:198::/32
 
 - name: nobody may use the service
   set:
     client_networks: []
   expect:
     - message: 'client_networks = []: nobody could use the service'
-      mend: list the networks of its users, or remove it to admit all
+      fix: list the networks of its users, or remove it to admit all
 
 - name: time server with options
   set:
@@ -107,7 +107,7 @@
       - ntp.example.org iburst
   expect:
     - message: 'ntp_servers = ntp.example.org iburst: is neither a host name nor an address'
-      mend: list names or addresses only; options are the kit's
+      fix: list names or addresses only; options are the kit's
 
 - name: laboratory settings in production
   set:
@@ -117,11 +117,11 @@
       - 0.0.0.0/0
   expect:
     - message: 'firewall_enabled = false: databases, queue and inner ports would be open to every network'
-      mend: set it to true; or set site_environment to test if this is a laboratory
+      fix: set it to true; or set site_environment to test if this is a laboratory
     - message: 'time_sync_enabled = false: leases and certificates go wrong when clocks drift apart'
-      mend: set it to true; or set site_environment to test if this is a laboratory
+      fix: set it to true; or set site_environment to test if this is a laboratory
     - message: 'operator_networks = 0.0.0.0/0: SSH and the inner ports would be open to everyone'
-      mend: list the networks of your administrators; or set site_environment to test if this is a laboratory
+      fix: list the networks of your administrators; or set site_environment to test if this is a laboratory
 
 - name: fast failover without survivors
   set:
@@ -130,10 +130,10 @@
     etcd: [n1]
   expect:
     - message: 'group etcd = n1: with fewer than three etcd members none can be lost (found 1, needed 3)'
-      mend: put at least 3 hosts into the group etcd
+      fix: put at least 3 hosts into the group etcd
     - message: 'fast_failover = true: with 1 host in the group etcd nobody is left who could tell a dead host from a
         cut cable'
-      mend: have at least 3 there, or set fast_failover to false
+      fix: have at least 3 there, or set fast_failover to false
 
 - name: further addresses that are none of this node's
   hosts:
@@ -141,23 +141,23 @@
       cluster_further_addresses: [n1.example.org, 198.18.10.12, "fd00:198:18:10::11"]
   expect:
     - message: 'cluster_further_addresses of n1 = n1.example.org: is not an IP address'
-      mend: list the other addresses of this very node, or remove it
+      fix: list the other addresses of this very node, or remove it
     - message: 'cluster_further_addresses of n1 = 198.18.10.12: is a node''s cluster address'
-      mend: list the other addresses of this very node, or remove it
+      fix: list the other addresses of this very node, or remove it
 
 - name: a bound for gentle restarts above the limit
   set:
     health_agent_recycle_percent: 120
   expect:
     - message: 'health_agent_recycle_percent = 120: is not from 0 to 95'
-      mend: set the share of langflow_memory_high above which LangFlow is restarted gently, or 0 for never
+      fix: set the share of langflow_memory_high above which LangFlow is restarted gently, or 0 for never
 
 - name: gentle restarts where memory has no limit
   set:
     langflow_memory_high: infinity
   expect:
     - message: 'langflow_memory_high = infinity: has no number of bytes that a bound for gentle restarts could be a share of'
-      mend: write it like 3G, or set health_agent_recycle_percent to 0
+      fix: write it like 3G, or set health_agent_recycle_percent to 0
 
 - name: a port that only HAProxy would know
   set:
@@ -165,7 +165,7 @@
     langflow_port: "7860"
   expect:
     - message: 'haproxy_https_port = 8443: the packet filters, the probes and the other roles know this port as 443'
-      mend: 'remove it: docs/ports.md has the kit''s ports, which are the same on every site'
+      fix: 'remove it: docs/ports.md has the kit''s ports, which are the same on every site'
 
 - name: memory above where the kernel kills
   set:
@@ -174,14 +174,14 @@
   expect:
     - message: 'langflow_memory_high = 6G: is not below langflow_memory_max (4G): LangFlow is killed before it is slowed down
         or restarted gently'
-      mend: raise langflow_memory_max too, or lower langflow_memory_high
+      fix: raise langflow_memory_max too, or lower langflow_memory_high
     - message: 'valkey_maxmemory = 1gb: is not below valkey_memory_max (1G): Valkey is killed before it is full, and needs more
         than its data while it rewrites its log'
-      mend: raise valkey_memory_max too, or lower valkey_maxmemory
+      fix: raise valkey_memory_max too, or lower valkey_maxmemory
 
 - name: a quote in the proxy's password
   set:
     http_proxy_url: http://ops:a"b@proxy.example.org:3128
   expect:
     - message: "http_proxy_url = (37 characters): has a character that apt's configuration cannot hold"
-      mend: in a URL write %20 for a space and %22 for a quote; list hosts one by one
+      fix: in a URL write %20 for a space and %22 for a quote; list hosts one by one

@@ -14,7 +14,7 @@
   expect:
     - message: 'group langflow = n4: n4 is in langflow but not in cluster, so it would get no base configuration
         and no firewall'
-      mend: add n4 to the group cluster
+      fix: add n4 to the group cluster
 
 - name: misspelt group
   groups:
@@ -25,10 +25,10 @@
       - n3
   expect:
     - message: 'group balancers = n1, n2, n3: no component goes by this group name'
-      mend: did you mean balancer?
+      fix: did you mean balancer?
     - message: 'group balancer = none: with fewer than two balancers the virtual IP cannot move (found 0, needed
         2)'
-      mend: put at least 2 hosts into the group balancer
+      fix: put at least 2 hosts into the group balancer
 
 - name: empty group
   groups:
@@ -36,7 +36,7 @@
   expect:
     - message: 'group postgresql = none: with fewer than two database nodes there is no standby (found 0, needed
         2)'
-      mend: put at least 2 hosts into the group postgresql
+      fix: put at least 2 hosts into the group postgresql
 
 - name: even number of etcd members
   add_hosts:
@@ -56,7 +56,7 @@
   expect:
     - message: 'group etcd = n1, n2, n3, n4: 4 is an even number of etcd members: it survives no more losses than
         3, and a split in the middle stops both halves'
-      mend: add one or take one away; a small witness node will do as the extra etcd member
+      fix: add one or take one away; a small witness node will do as the extra etcd member
 
 - name: too few etcd members
   groups:
@@ -64,7 +64,7 @@
       - n1
   expect:
     - message: 'group etcd = n1: with fewer than three etcd members none can be lost (found 1, needed 3)'
-      mend: put at least 3 hosts into the group etcd
+      fix: put at least 3 hosts into the group etcd
 
 - name: too many etcd members
   add_hosts:
@@ -96,7 +96,7 @@
   expect:
     - message: 'group etcd = n1, n2, n3, n4, n5, n6, n7: more than 5 etcd members make every write slower and
         nothing safer'
-      mend: use three or five
+      fix: use three or five
 
 - name: even number of Sentinels
   add_hosts:
@@ -116,7 +116,7 @@
   expect:
     - message: 'group valkey = n1, n2, n3, n4: 4 is an even number of Sentinels: it survives no more losses than
         3, and a split in the middle stops both halves'
-      mend: add one or take one away; a small witness node will do as the extra Sentinel
+      fix: add one or take one away; a small witness node will do as the extra Sentinel
 
 - name: active_active without Valkey
   groups:
@@ -124,7 +124,7 @@
   expect:
     - message: 'group valkey = none: active_active shares queue and cache in Valkey, whose Sentinels need a majority
         (found 0, needed 3)'
-      mend: put at least 3 hosts into the group valkey
+      fix: put at least 3 hosts into the group valkey
 
 - name: MinIO on two nodes
   groups:
@@ -134,28 +134,28 @@
   expect:
     - message: 'group minio = n1, n2: with fewer than three MinIO nodes files are lost or read-only with one node
         (found 2, needed 3)'
-      mend: put at least 3 hosts into the group minio
+      fix: put at least 3 hosts into the group minio
 
 - name: two nodes without a witness
   drop_hosts:
     - n3
   expect:
     - message: 'group etcd = n1, n2: with fewer than three etcd members none can be lost (found 2, needed 3)'
-      mend: put at least 3 hosts into the group etcd
+      fix: put at least 3 hosts into the group etcd
     - message: 'group valkey = n1, n2: active_active shares queue and cache in Valkey, whose Sentinels need a majority
         (found 2, needed 3)'
-      mend: put at least 3 hosts into the group valkey
+      fix: put at least 3 hosts into the group valkey
     - message: 'group minio = n1, n2: with fewer than three MinIO nodes files are lost or read-only with one node
         (found 2, needed 3)'
-      mend: put at least 3 hosts into the group minio
+      fix: put at least 3 hosts into the group minio
     - message: 'group etcd = n1, n2: 2 is an even number of etcd members: it survives no more losses than 1, and
         a split in the middle stops both halves'
-      mend: add one or take one away; a small witness node will do as the extra etcd member
+      fix: add one or take one away; a small witness node will do as the extra etcd member
     - message: 'group valkey = n1, n2: 2 is an even number of Sentinels: it survives no more losses than 1, and
         a split in the middle stops both halves'
-      mend: add one or take one away; a small witness node will do as the extra Sentinel
+      fix: add one or take one away; a small witness node will do as the extra Sentinel
     - message: 'group cluster = n1, n2: two nodes cannot tell a dead partner from a cut cable'
-      mend: add a witness node (etcd and Sentinel only) as inventories/minimal shows
+      fix: add a witness node (etcd and Sentinel only) as inventories/minimal shows
 
 - name: hosts given by name
   hosts:
@@ -171,7 +171,7 @@
       cluster_address: n2.example.org
   expect:
     - message: "cluster_address of n2 = n2.example.org: is not an IP address; a name would put DNS between the cluster's members"
-      mend: write the node's IPv4 address in the cluster's network
+      fix: write the node's IPv4 address in the cluster's network
 
 - name: loopback address
   hosts:
@@ -179,10 +179,10 @@
       cluster_address: 127.0.0.1
   expect:
     - message: 'cluster_address of n2 = 127.0.0.1: other nodes cannot reach this address'
-      mend: use the address that the node has in the cluster's network
+      fix: use the address that the node has in the cluster's network
     - message: 'vip_ipv4 = 198.18.10.100/24: its subnet 198.18.10.0/24 does not hold the address of n2 127.0.0.1,
         so the network would not deliver to the virtual address there'
-      mend: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
+      fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
 
 - name: same address twice
   hosts:
@@ -190,7 +190,7 @@
       ansible_host: 198.18.10.11
   expect:
     - message: 'cluster_address = 198.18.10.11: is the address of n1, n2 at once'
-      mend: give each host its own address
+      fix: give each host its own address
 
 - name: IPv6 between the nodes
   hosts:
@@ -198,7 +198,7 @@
       ansible_host: fd00:198:18:10::12
   expect:
     - message: 'ansible_host of n2 = fd00:198:18:10::12: is an IPv6 address, and the nodes speak IPv4 with each other'
-      mend: set cluster_address of n2 to its IPv4 address; for users the cluster has an IPv6 one with vip_ipv6
+      fix: set cluster_address of n2 to its IPv4 address; for users the cluster has an IPv6 one with vip_ipv6
 
 - name: host names of a company
   add_hosts:
@@ -217,9 +217,9 @@
     cluster: [n1, n2, n3, N1, node 5]
   expect:
     - message: "inventory_hostname = N1: differs from n1 only in case or punctuation, which PostgreSQL's replication slots ignore"
-      mend: give the host another name in the inventory, and put this one into ansible_host
+      fix: give the host another name in the inventory, and put this one into ansible_host
     - message: 'inventory_hostname = node 5: is not a member name: up to 63 letters, digits, dots, hyphens and underscores'
-      mend: give the host another name in the inventory, and put this one into ansible_host
+      fix: give the host another name in the inventory, and put this one into ansible_host
 
 - name: priority that the health agent cannot lower
   hosts:
@@ -228,7 +228,7 @@
   expect:
     - message: 'vip_base_priority of n1 = 100: has to be between 101 and 214, so that the health agent''s weights
         keep it within VRRP''s range'
-      mend: choose one in that range, or remove it and let the order in the inventory decide
+      fix: choose one in that range, or remove it and let the order in the inventory decide
 
 - name: same priority twice
   hosts:
@@ -238,7 +238,7 @@
       vip_base_priority: 150
   expect:
     - message: 'vip_base_priority = 150: is the priority of n1, n2 at once, so both would claim the virtual IP'
-      mend: give each balancer its own priority; by their order in the inventory they have 200, 185, 170
+      fix: give each balancer its own priority; by their order in the inventory they have 200, 185, 170
 
 - name: priority that another balancer has by default
   hosts:
@@ -246,7 +246,7 @@
       vip_base_priority: 170
   expect:
     - message: 'vip_base_priority = 170: is the priority of n1, n3 at once, so both would claim the virtual IP'
-      mend: give each balancer its own priority; by their order in the inventory they have 200, 185, 170
+      fix: give each balancer its own priority; by their order in the inventory they have 200, 185, 170
 
 - name: priority too far above the others' defaults
   hosts:
@@ -255,4 +255,4 @@
   expect:
     - message: 'vip_base_priority = n1 210, n2 185, n3 170: are 40 or more apart, but holding the virtual IP adds
         only 40: a balancer that returns would take it back'
-      mend: keep them less than 40 apart; by their order in the inventory they have 200, 185, 170
+      fix: keep them less than 40 apart; by their order in the inventory they have 200, 185, 170

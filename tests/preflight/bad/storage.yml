@@ -8,9 +8,9 @@
     minio: []
   expect:
     - message: 'external_s3_endpoint: storage_backend s3 needs it'
-      mend: URL of the object store, with `storage_backend` s3.
+      fix: URL of the object store, with `storage_backend` s3.
     - message: 'external_s3_bucket: storage_backend s3 needs it'
-      mend: Bucket for LangFlow's files, with `storage_backend` s3.
+      fix: Bucket for LangFlow's files, with `storage_backend` s3.
 
 - name: S3 without scheme, bucket as URL
   set:
@@ -21,9 +21,9 @@
     minio: []
   expect:
     - message: 'external_s3_endpoint = s3.example.org: is not a URL that starts with http:// or https://'
-      mend: URL of the object store, with `storage_backend` s3.
+      fix: URL of the object store, with `storage_backend` s3.
     - message: 'external_s3_bucket = s3://langflow: is not a bucket name: 3 to 63 of a-z, 0-9, dot and hyphen'
-      mend: use the bucket's bare name, without s3:// and path
+      fix: use the bucket's bare name, without s3:// and path
 
 - name: hosts for two stores at once
   set:
@@ -31,14 +31,14 @@
     external_shared_directory: /mnt/filer/langflow
   expect:
     - message: 'group minio = n1, n2, n3: storage_backend is nfs, so nothing would use it'
-      mend: leave the group minio empty, or set storage_backend to minio
+      fix: leave the group minio empty, or set storage_backend to minio
 
 - name: an NFS server that nobody asked for
   groups:
     nfs_server: [n1]
   expect:
     - message: 'group nfs_server = n1: storage_backend is minio, so nothing would use it'
-      mend: leave the group nfs_server empty, or set storage_backend to nfs
+      fix: leave the group nfs_server empty, or set storage_backend to nfs
 
 - name: NFS without a place
   set:
@@ -47,7 +47,7 @@
     minio: []
   expect:
     - message: 'storage_backend = nfs: nothing says where it is'
-      mend: either put one host into the group nfs_server, or name your filer (external_nfs_server and
+      fix: either put one host into the group nfs_server, or name your filer (external_nfs_server and
         external_nfs_export), or a directory that you mount (external_shared_directory)
 
 - name: NFS in two places
@@ -61,7 +61,7 @@
   expect:
     - message: 'storage_backend = nfs: the files are in external_nfs_server (198.18.10.40) and in
         external_shared_directory (/mnt/filer)'
-      mend: either put one host into the group nfs_server, or name your filer (external_nfs_server and
+      fix: either put one host into the group nfs_server, or name your filer (external_nfs_server and
         external_nfs_export), or a directory that you mount (external_shared_directory)
 
 - name: two NFS servers, on LangFlow nodes
@@ -72,13 +72,13 @@
     nfs_server: [n1, n2]
   expect:
     - message: 'group nfs_server = n1, n2: two servers do not have the same files'
-      mend: leave one; for files without a single point of failure use minio or a filer (docs/storage.md)
+      fix: leave one; for files without a single point of failure use minio or a filer (docs/storage.md)
     - message: 'group nfs_server = n1: a machine that mounts its own export can lock up when memory runs short, and
         its loss would take a LangFlow or a database along'
-      mend: use a machine without either, such as the witness
+      fix: use a machine without either, such as the witness
     - message: 'group nfs_server = n2: a machine that mounts its own export can lock up when memory runs short, and
         its loss would take a LangFlow or a database along'
-      mend: use a machine without either, such as the witness
+      fix: use a machine without either, such as the witness
 
 - name: filer as mount takes it, without a path
   set:
@@ -88,9 +88,9 @@
     minio: []
   expect:
     - message: 'external_nfs_server = filer.example.org:/export: is neither an address nor a name'
-      mend: write the path into external_nfs_export, and IPv6 addresses without brackets
+      fix: write the path into external_nfs_export, and IPv6 addresses without brackets
     - message: 'external_nfs_export: external_nfs_server needs it'
-      mend: Path that your filer exports, with `external_nfs_server`.
+      fix: Path that your filer exports, with `external_nfs_server`.
 
 - name: shared directory that is none, of root
   set:
@@ -101,9 +101,9 @@
     minio: []
   expect:
     - message: 'external_shared_directory = mnt/filer: is not an absolute path of letters, digits and ._- below the root'
-      mend: write it like /srv/langflow
+      fix: write it like /srv/langflow
     - message: 'shared_files_owner_id = 0: servers take root''s number for nobody''s'
-      mend: use one between 1 and 65533 that nobody else has on the nodes, such as 860
+      fix: use one between 1 and 65533 that nobody else has on the nodes, such as 860
 
 - name: shared directory that is the root, of nobody
   set:
@@ -114,6 +114,6 @@
     minio: []
   expect:
     - message: 'external_shared_directory = /: is not an absolute path of letters, digits and ._- below the root'
-      mend: write it like /srv/langflow
+      fix: write it like /srv/langflow
     - message: 'shared_files_owner_id = 65534: is no user''s number'
-      mend: use one between 1 and 65533 that nobody else has on the nodes, such as 860
+      fix: use one between 1 and 65533 that nobody else has on the nodes, such as 860

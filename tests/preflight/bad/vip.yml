@@ -12,28 +12,28 @@
     vip_ipv4: 198.18.10.300/24
   expect:
     - message: 'vip_ipv4 = 198.18.10.300/24: is not an IPv4 address'
-      mend: write it like 198.18.10.100/24
+      fix: write it like 198.18.10.100/24
 
 - name: malformed IPv6
   set:
     vip_ipv6: fd00::10::100/64
   expect:
     - message: 'vip_ipv6 = fd00::10::100/64: is not an IPv6 address'
-      mend: write it like fd00:198:18:10::100/64
+      fix: write it like fd00:198:18:10::100/64
 
 - name: IPv4 where IPv6 belongs
   set:
     vip_ipv6: 198.18.10.101/24
   expect:
     - message: 'vip_ipv6 = 198.18.10.101/24: is not an IPv6 address'
-      mend: write it like fd00:198:18:10::100/64
+      fix: write it like fd00:198:18:10::100/64
 
 - name: a node's address
   set:
     vip_ipv4: 198.18.10.12/24
   expect:
     - message: 'vip_ipv4 = 198.18.10.12/24: is also the address of n2'
-      mend: choose an address that no machine has
+      fix: choose an address that no machine has
 
 - name: outside the subnet
   set:
@@ -41,7 +41,7 @@
   expect:
     - message: 'vip_ipv4 = 198.18.99.100/24: its subnet 198.18.99.0/24 does not hold the address of n1 198.18.10.11,
         n2 198.18.10.12, n3 198.18.10.13, so the network would not deliver to the virtual address there'
-      mend: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
+      fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
 
 - name: one balancer in another subnet
   hosts:
@@ -50,7 +50,7 @@
   expect:
     - message: 'vip_ipv4 = 198.18.10.100/24: its subnet 198.18.10.0/24 does not hold the address of n3 198.18.20.13,
         so the network would not deliver to the virtual address there'
-      mend: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
+      fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
 
 - name: another subnet is good where the interface is named
   hosts:
@@ -63,49 +63,49 @@
   expect:
     - message: 'vip_ipv4 = 198.18.99.100/24: its subnet 198.18.99.0/24 does not hold the address of n3 198.18.10.13,
         so the network would not deliver to the virtual address there'
-      mend: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
+      fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
 
 - name: broadcast address
   set:
     vip_ipv4: 198.18.10.255/24
   expect:
     - message: 'vip_ipv4 = 198.18.10.255/24: is the broadcast address of 198.18.10.0/24'
-      mend: choose a free address in the balancers' subnet
+      fix: choose a free address in the balancers' subnet
 
 - name: network address
   set:
     vip_ipv4: 198.18.10.0/24
   expect:
     - message: 'vip_ipv4 = 198.18.10.0/24: is the network address of 198.18.10.0/24'
-      mend: choose a free address in the balancers' subnet
+      fix: choose a free address in the balancers' subnet
 
 - name: host prefix
   set:
     vip_ipv4: 198.18.10.100/32
   expect:
     - message: 'vip_ipv4 = 198.18.10.100/32: has the prefix /32, so no node can be in its subnet'
-      mend: choose a free address in the balancers' subnet
+      fix: choose a free address in the balancers' subnet
 
 - name: router id out of range
   set:
     vip_router_id: 256
   expect:
     - message: 'vip_router_id = 256: a VRRP router id is between 1 and 255'
-      mend: choose one that no other VRRP pair in this subnet uses
+      fix: choose one that no other VRRP pair in this subnet uses
 
 - name: name with scheme
   set:
     vip_fqdn: https://langflow.example.org/
   expect:
     - message: 'vip_fqdn = https://langflow.example.org/: is not a host name'
-      mend: write the bare name, without https:// and path, such as langflow.example.org
+      fix: write the bare name, without https:// and path, such as langflow.example.org
 
 - name: name is a foreign address
   set:
     vip_fqdn: 203.0.113.7
   expect:
     - message: 'vip_fqdn = 203.0.113.7: is an address, but not a virtual one (198.18.10.100, fd00:198:18:10::100)'
-      mend: use the name that users type, or leave it empty
+      fix: use the name that users type, or leave it empty
 
 - name: two sites with one virtual address and router id
   add_hosts:
@@ -170,12 +170,12 @@
       - m3
   expect:
     - message: 'vip_ipv4 = 198.18.10.100/24: is the virtual address of the sites blue and green at once'
-      mend: give each site its own
+      fix: give each site its own
     - message: 'vip_router_id = 51: the sites blue and green share the subnet 198.18.10.0/24 and this router id,
         so each would take the other''s adverts for its own'
-      mend: give each site its own router id
+      fix: give each site its own router id
     - message: 'vip_ipv6 = fd00:198:18:10::100/64: is the virtual address of the sites blue and green at once'
-      mend: give each site its own
+      fix: give each site its own
 
 - name: two sites in one subnet with one router id
   add_hosts:
@@ -247,4 +247,4 @@
   expect:
     - message: 'vip_router_id = 51: the sites blue and green share the subnet 198.18.10.0/24 and this router id,
         so each would take the other''s adverts for its own'
-      mend: give each site its own router id
+      fix: give each site its own router id
