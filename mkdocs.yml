@@ -9,7 +9,7 @@ theme:
   font: false # nothing is fetched from elsewhere
   features: [navigation.sections, navigation.top, search.highlight, content.code.copy]
 plugins: [search]
-hooks: [scripts/langflow_ha/handbook/hooks.py]
+hooks: [scripts/langflow_ha/dev/docs/hooks.py]
 markdown_extensions:
   - admonition
   - attr_list

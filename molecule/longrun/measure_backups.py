@@ -27,7 +27,7 @@ BIN = "/usr/lib/postgresql/17/bin"
 CGROUP = Path("/sys/fs/cgroup")
 TOOL = [
     *(sys.executable, "-B", "-c"),
-    f"import sys; sys.path.insert(0, {str(KIT / 'scripts')!r}); from langflow_ha.keeper import cli, postgres; "
+    f"import sys; sys.path.insert(0, {str(KIT / 'scripts')!r}); from langflow_ha.node.backup import cli, postgres; "
     "postgres._is = lambda _, role: role == 'primary'; sys.exit(cli.main())",
     f"--config={BASE}/backup.json",
 ]

@@ -1,4 +1,4 @@
-"""Expose the filters from langflow_ha.filters, where they are typed and tested."""
+"""Expose the filters from langflow_ha.controller.filters, where they are typed and tested."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "scripts"))
 
-from langflow_ha.filters import members, values
+from langflow_ha.controller.filters import members, values
 
 
 class FilterModule:

@@ -1,6 +1,6 @@
 """The kit's Python code: the controller's commands and the programs that run on the nodes.
 
-The nodes get only the modules that `health_agent_sources` lists, packed into one zip archive.
+`dev` may import `controller`, and `controller` may import `node`, never the other way. The nodes get only `node`.
 """
 
 import os

@@ -17,25 +17,25 @@ from typer.core import TyperGroup
 from typer.main import get_command
 
 from langflow_ha import INSTALLED, ROOT, version
-from langflow_ha.init import directory
-from langflow_ha.status import sudo
+from langflow_ha.controller.init import directory
+from langflow_ha.controller.site import sudo
 
 SUBCOMMANDS = {
-    "init": "langflow_ha.init.cli",
-    "lab": "langflow_ha.lab.cli",
-    "bundle": "langflow_ha.bundle.cli",
-    "secrets": "langflow_ha.secrets.cli",
-    "status": "langflow_ha.status.cli",
-    "backup": "langflow_ha.backup.cli",
-    "drill": "langflow_ha.drill.cli",
-    "demo": "langflow_ha.demo.cli",
-    "bench": "langflow_ha.bench.cli",
-    "canary": "langflow_ha.canary.cli",
-    "cost": "langflow_ha.cost.cli",
-    "compare": "langflow_ha.compare.cli",
-    "overload": "langflow_ha.overload.cli",
-    "browser": "langflow_ha.browser.cli",
-    "reference": "langflow_ha.reference.cli",
+    "init": "langflow_ha.controller.init.cli",
+    "lab": "langflow_ha.dev.lab.cli",
+    "bundle": "langflow_ha.controller.bundle.cli",
+    "secrets": "langflow_ha.controller.secrets.cli",
+    "status": "langflow_ha.controller.status.cli",
+    "backup": "langflow_ha.controller.backup.cli",
+    "drill": "langflow_ha.controller.drill.cli",
+    "demo": "langflow_ha.dev.demo.cli",
+    "bench": "langflow_ha.dev.bench.cli",
+    "canary": "langflow_ha.controller.canary.cli",
+    "cost": "langflow_ha.controller.cost.cli",
+    "compare": "langflow_ha.dev.compare.cli",
+    "overload": "langflow_ha.controller.overload.cli",
+    "browser": "langflow_ha.controller.browser.cli",
+    "reference": "langflow_ha.dev.reference.cli",
 }
 """Name of the sub-command -> module that has its Typer application as `app`."""
 if INSTALLED:

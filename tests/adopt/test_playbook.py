@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.preflight.secret_forms import is_fernet_key
+from langflow_ha.controller.site.secret_forms import is_fernet_key
 from playbook_helpers import run_playbook, said
 
 PLAYS: list[dict[str, Any]] = yaml.safe_load((ROOT / "playbooks/adopt.yml").read_text("utf-8"))

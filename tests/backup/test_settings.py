@@ -10,9 +10,9 @@ from types import SimpleNamespace
 from typing import Any, cast
 
 import pytest
-from langflow_ha.backup.settings import advice, refusals
-from langflow_ha.preflight.checks.backup_text import plain_text
-from langflow_ha.preflight.model import Site
+from langflow_ha.controller.backup.settings import advice, refusals
+from langflow_ha.controller.preflight.checks.backup_text import plain_text
+from langflow_ha.controller.preflight.model import Site
 from playbook_helpers import run_playbook, said
 from postgresql_scripts import rendered
 

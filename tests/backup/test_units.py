@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 from jinja2 import Environment, FileSystemLoader
-from langflow_ha.keeper import cli
+from langflow_ha.node.backup import cli
 
 ROLE = Path(__file__).parents[2] / "roles/backup"
 VARS = yaml.safe_load((ROLE / "vars/main.yml").read_text("utf-8"))

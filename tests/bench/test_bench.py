@@ -7,8 +7,8 @@ from dataclasses import replace
 
 import httpx
 import pytest
-from langflow_ha.bench.clients import Result, open_loop
-from langflow_ha.bench.targets import Measurement, Step, judge
+from langflow_ha.dev.bench.clients import Result, open_loop
+from langflow_ha.dev.bench.targets import Measurement, Step, judge
 
 OK, SHED = Result(0.2, 200), Result(1.6, 503, retry_after=True)
 LIGHT = Step("0.5 x", 5, 2, [OK] * 10, [OK], [OK], [OK])

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.bundle import archive, components, langflow, minio, packages
-from langflow_ha.bundle.cli import app
+from langflow_ha.controller.bundle import archive, components, langflow, minio, packages
+from langflow_ha.controller.bundle.cli import app
 from typer.testing import CliRunner
 
 # What a task's expression comes to, where it is more than a list.

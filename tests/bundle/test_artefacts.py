@@ -8,9 +8,21 @@ from typing import Any
 
 import pytest
 import yaml
-from langflow_ha.bundle import artefacts, collector, container, langflow, lock, minio, victorialogs
-from langflow_ha.bundle.cli import app
-from langflow_ha.bundle.container import BuildError, passed_environment, pip_configurations
+from langflow_ha.controller.bundle import (
+    artefacts,
+    collector,
+    container,
+    langflow,
+    lock,
+    minio,
+    victorialogs,
+)
+from langflow_ha.controller.bundle.cli import app
+from langflow_ha.controller.bundle.container import (
+    BuildError,
+    passed_environment,
+    pip_configurations,
+)
 from typer.testing import CliRunner
 
 

@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from langflow_ha.bundle import container
+from langflow_ha.controller.bundle import container
 
 SUDO = f"""\
 #!{sys.executable}

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from langflow_ha import ROOT
-from langflow_ha.lab import inventory, model
+from langflow_ha.dev.lab import inventory, model
 from playbook_helpers import run_playbook, said
 
 pytestmark = pytest.mark.playbooks

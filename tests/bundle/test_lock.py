@@ -3,7 +3,7 @@ from __future__ import annotations
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from langflow_ha.bundle import lock
+from langflow_ha.controller.bundle import lock
 
 A, B, C = ("a" * 64, "b" * 64, "c" * 64)
 LOCK = f"""\

@@ -15,9 +15,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from langflow_ha.bundle import archive, opener
-from langflow_ha.bundle.container import BuildError
-from langflow_ha.bundle.opener import Machine, OpenError
+from langflow_ha.controller.bundle import archive, opener
+from langflow_ha.controller.bundle.container import BuildError
+from langflow_ha.controller.bundle.opener import Machine, OpenError
 
 HERE = Machine("x86_64", "cp313")
 PLAN = archive.Plan(

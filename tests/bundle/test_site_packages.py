@@ -16,12 +16,19 @@ from typing import Any
 
 import pytest
 from langflow_ha import ROOT
-from langflow_ha.bundle import archive, artefacts, container, langflow, lock, site_packages
-from langflow_ha.bundle import inventory as inventories
-from langflow_ha.bundle.cli import app
-from langflow_ha.bundle.container import BuildError
-from langflow_ha.preflight.artefacts import bundle_problems
-from langflow_ha.preflight.checks.names import shown
+from langflow_ha.controller.bundle import (
+    archive,
+    artefacts,
+    container,
+    langflow,
+    lock,
+    site_packages,
+)
+from langflow_ha.controller.bundle import inventory as inventories
+from langflow_ha.controller.bundle.cli import app
+from langflow_ha.controller.bundle.container import BuildError
+from langflow_ha.controller.preflight.artefacts import bundle_problems
+from langflow_ha.controller.preflight.checks.names import shown
 from playbook_helpers import run_playbook, said
 from typer.testing import CliRunner, Result
 

@@ -6,7 +6,7 @@ import math
 import random
 
 import pytest
-from langflow_ha.canary.decide import (
+from langflow_ha.controller.canary.decide import (
     ABORT,
     PROMOTE,
     UNDECIDED,
@@ -18,8 +18,8 @@ from langflow_ha.canary.decide import (
     together,
     troubles_of,
 )
-from langflow_ha.canary.look import step_of
-from langflow_ha.status.model import NodeStatus
+from langflow_ha.controller.canary.look import step_of
+from langflow_ha.node.cluster_status.model import NodeStatus
 
 WANTED = 200
 

@@ -10,16 +10,15 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from langflow_ha.canary import cli
-from langflow_ha.canary.decide import PROMOTE, UNDECIDED
-from langflow_ha.canary.gather import LOOK, Comparison, NoCanaryError, compare
-from langflow_ha.canary.look import count, step_of
-from langflow_ha.status.remote import Completed, RemoteError
-from langflow_ha.status.site import Node, Site
+from langflow_ha import ROOT
+from langflow_ha.controller.canary import cli
+from langflow_ha.controller.canary.decide import PROMOTE, UNDECIDED
+from langflow_ha.controller.canary.gather import LOOK, Comparison, NoCanaryError, compare
+from langflow_ha.controller.canary.look import count, step_of
+from langflow_ha.controller.site.inventory import Node, Site
+from langflow_ha.controller.site.remote import Completed, RemoteError
 
-TEMPLATE = (Path(cli.__file__).parents[3] / "roles/haproxy/templates/haproxy.cfg.j2").read_text(
-    "utf-8"
-)
+TEMPLATE = (ROOT / "roles/haproxy/templates/haproxy.cfg.j2").read_text("utf-8")
 
 
 def line(server: str = "n1", status: int = 200, waited: int = 99, **changes: Any) -> str:

@@ -26,19 +26,19 @@ HERE = Path(__file__).resolve().parent
 HELPER_ROLES = ("schedule", "unread")
 """Only other roles set their variables."""
 JSON_WRITERS = {
-    "status/model.py": "Kept BackupStatus DrillStatus NodeStatus Verdict ClusterView as_data",
-    "drill/model.py": "Record Check ClassStats",
-    "canary/decide.py": "Traffic Verdict",
-    "canary/gather.py": "Comparison",
-    "lab/model.py": "NodeSpec info",
-    "bundle/cli.py": "migrations",
-    "bundle/archive.py": "manifest",
-    "keeper/model.py": "Backup State",
-    "keeper/stock.py": "tell",
-    "keeper/bring_back.py": "as_data files flow",
-    "keeper/prove.py": "as_data",
-    "health/snapshot.py": "peer_json status_json",
-    "node/journal.py": "Event",
+    "node/cluster_status/model.py": "Kept BackupStatus DrillStatus NodeStatus Verdict ClusterView as_data",
+    "controller/drill/model.py": "Record Check ClassStats",
+    "controller/canary/decide.py": "Traffic Verdict",
+    "controller/canary/gather.py": "Comparison",
+    "dev/lab/model.py": "NodeSpec info",
+    "controller/bundle/cli.py": "migrations",
+    "controller/bundle/archive.py": "manifest",
+    "node/backup/model.py": "Backup State",
+    "node/backup/stock.py": "tell",
+    "node/backup/restore.py": "as_data files flow",
+    "node/backup/restore_test.py": "as_data",
+    "node/health_agent/snapshot.py": "peer_json status_json",
+    "node/runtime/journal.py": "Event",
 }
 """Classes and functions that define the keys of public JSON. Read only when a release is recorded."""
 
@@ -122,7 +122,7 @@ class Checkout:
             # The manual lacks the metrics of drills and GPUs, which the site behind it did not have.
             users = text([*self.root.glob("roles/*/files/**/*"), *self.root.glob("tests/gpu/*")])
             names = re.findall(r"\blangflow_ha_gpu_\w+", users)
-            drills = text([self.root / "scripts/langflow_ha/drill/metrics.py"])
+            drills = text([self.root / "scripts/langflow_ha/controller/drill/report/metrics.py"])
             names += [f"langflow_ha_drill_{n}" for n in re.findall(r'family\(\s*"(\w+)"', drills)]
             names += re.findall(r"\n\| `(langflow_\w+)`", text([self.root / "docs/metrics.md"]))
             names += re.findall(

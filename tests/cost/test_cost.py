@@ -12,11 +12,11 @@ from queue import Queue
 from typing import Any
 
 import pytest
-from langflow_ha.cost import cli
-from langflow_ha.cost.decide import JOBS, Cost, Look, costs, group_of, parsed, watching
-from langflow_ha.cost.look import AGENT
-from langflow_ha.node.threads import start
-from langflow_ha.status.remote import Completed, RemoteError
+from langflow_ha.controller.cost import cli
+from langflow_ha.controller.cost.decide import JOBS, Cost, Look, costs, group_of, parsed, watching
+from langflow_ha.controller.cost.look import AGENT
+from langflow_ha.controller.site.remote import Completed, RemoteError
+from langflow_ha.node.runtime.threads import start
 
 BEFORE = Look(
     100.0,

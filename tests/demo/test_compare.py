@@ -7,13 +7,18 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from langflow_ha.compare.cli import without_agent
-from langflow_ha.compare.plain import haproxy_cfg, install_script, keepalived_conf, restore_script
-from langflow_ha.compare.result import ratio, rows
-from langflow_ha.drill.model import ClassStats, Outcome, Record
-from langflow_ha.status.decide import decide
-from langflow_ha.status.model import ClusterView, NodeStatus
-from langflow_ha.status.site import Node
+from langflow_ha.controller.drill.model import ClassStats, Outcome, Record
+from langflow_ha.controller.site.inventory import Node
+from langflow_ha.dev.compare.cli import without_agent
+from langflow_ha.dev.compare.plain import (
+    haproxy_cfg,
+    install_script,
+    keepalived_conf,
+    restore_script,
+)
+from langflow_ha.dev.compare.result import ratio, rows
+from langflow_ha.node.cluster_status.decide import decide
+from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus
 
 NODES = [
     Node(f"n{i}", f"10.0.0.{i}", f"10.0.0.{i}", frozenset({"balancer"}), ("ssh",), sudo=False)

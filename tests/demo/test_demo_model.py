@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 import yaml
-from langflow_ha.demo import model
-from langflow_ha.demo.steps import StepError, Steps
-from langflow_ha.lab import inventory, models
-from langflow_ha.lab import model as lab_model
-from langflow_ha.models import ollama
-from langflow_ha.models.server import ModelError, ModelServer
+from langflow_ha.controller.models import lab_servers, ollama
+from langflow_ha.controller.models.server import ModelError, ModelServer
+from langflow_ha.dev.demo import model
+from langflow_ha.dev.demo.steps import StepError, Steps
+from langflow_ha.dev.lab import inventory
+from langflow_ha.dev.lab import model as lab_model
 from rich.console import Console
 
 
@@ -62,7 +62,7 @@ def test_without_ollama_the_demo_says_why_and_uses_the_scripted_server(
     scripted, said = ModelServer("p", "u", "m"), []
     monkeypatch.setenv("PATH", str(tmp_path))
     monkeypatch.setattr(ollama, "CACHE", tmp_path)
-    monkeypatch.setattr(models, "start_scripted", lambda *_: scripted)
+    monkeypatch.setattr(lab_servers, "start_scripted", lambda *_: scripted)
     assert model.start(lab_model.plan("t"), said.append) is scripted
     assert "neither ollama nor micromamba" in said[0] and "not a real model" in said[1]
 

@@ -19,23 +19,24 @@ from typing import Any
 
 import pytest
 import yaml
-from langflow_ha.drill import cli as drill_cli
-from langflow_ha.drill import faults as drill_faults
-from langflow_ha.drill.alerts import alarms, cli, judge, node_ear, show
-from langflow_ha.drill.alerts.alertmanager import overheard, paces, seconds
-from langflow_ha.drill.alerts.catalogue import CAUSES, SWITCH, chosen
-from langflow_ha.drill.alerts.faults import FAULTS
-from langflow_ha.drill.alerts.model import Expected, Heard, Pace, Result, Rule
-from langflow_ha.drill.alerts.plan import planned
-from langflow_ha.drill.alerts.traffic import TRAFFIC
-from langflow_ha.drill.engine import Engine
-from langflow_ha.drill.model import Outcome
-from langflow_ha.drill.select import NoTarget, targets
-from langflow_ha.drill.session import SessionError
-from langflow_ha.status.decide import decide
-from langflow_ha.status.model import ClusterView, NodeStatus
-from langflow_ha.status.remote import Completed
-from langflow_ha.status.site import Node, Site
+from langflow_ha.controller.drill import cli as drill_cli
+from langflow_ha.controller.drill import faults as drill_faults
+from langflow_ha.controller.drill.alerts import alarms, cli, judge, show
+from langflow_ha.controller.drill.alerts.alertmanager import overheard, paces, seconds
+from langflow_ha.controller.drill.alerts.catalogue import CAUSES, SWITCH, chosen
+from langflow_ha.controller.drill.alerts.faults import FAULTS
+from langflow_ha.controller.drill.alerts.model import Expected, Heard, Pace, Result, Rule
+from langflow_ha.controller.drill.alerts.plan import planned
+from langflow_ha.controller.drill.alerts.traffic import TRAFFIC
+from langflow_ha.controller.drill.engine import Engine
+from langflow_ha.controller.drill.model import Outcome
+from langflow_ha.controller.drill.remote_scripts import node_receiver
+from langflow_ha.controller.drill.select import NoTarget, targets
+from langflow_ha.controller.drill.session import SessionError
+from langflow_ha.controller.site.inventory import Node, Site
+from langflow_ha.controller.site.remote import Completed
+from langflow_ha.node.cluster_status.decide import decide
+from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus
 from promtool import AMTOOL
 from typer.testing import CliRunner
 
@@ -201,7 +202,7 @@ def test_the_ear_on_a_node_passes_on_and_refuses_what_it_shall(tmp_path: Path) -
     command = [sys.executable, "-u", "-", str(port), str(deaf)]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         assert process.stdin and process.stdout
-        process.stdin.write(Path(node_ear.__file__).read_bytes())
+        process.stdin.write(Path(node_receiver.__file__).read_bytes())
         process.stdin.close()
         assert process.stdout.readline() == b"[]\n"
         body = {"alerts": [{"status": "firing", "labels": {"alertname": "A"}, "annotations": {}}]}

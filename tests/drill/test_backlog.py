@@ -12,8 +12,9 @@ from typing import Any
 
 import httpx
 import pytest
-from langflow_ha.drill import backlog as module
-from langflow_ha.drill.backlog import (
+from langflow_ha.controller.drill.catalogue import CATALOGUE
+from langflow_ha.controller.drill.clients import backlog as module
+from langflow_ha.controller.drill.clients.backlog import (
     AT_ONCE,
     BEHIND,
     SLOW_S,
@@ -21,12 +22,11 @@ from langflow_ha.drill.backlog import (
     LangflowBacklog,
     slow_flow,
 )
-from langflow_ha.drill.catalogue import CATALOGUE
-from langflow_ha.drill.http import Api
-from langflow_ha.drill.judge import Evidence, judge
-from langflow_ha.drill.model import BackgroundRun, Outcome, Reader, Sample
-from langflow_ha.status.remote import Completed
-from langflow_ha.status.site import Node, Site
+from langflow_ha.controller.drill.clients.http import Api
+from langflow_ha.controller.drill.judge import Evidence, judge
+from langflow_ha.controller.drill.model import BackgroundRun, Outcome, Reader, Sample
+from langflow_ha.controller.site.inventory import Node, Site
+from langflow_ha.controller.site.remote import Completed
 
 GROUPS = frozenset({"cluster", "langflow"})
 DRILL = next(drill for drill in CATALOGUE if drill.id == "runs-kill")

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from langflow_ha import ROOT
-from langflow_ha.drill.catalogue import CATALOGUE
-from langflow_ha.drill.faults import FAULTS
-from langflow_ha.drill.load import HEAVY
-from langflow_ha.drill.model import Budget, BudgetKind
+from langflow_ha.controller.drill.catalogue import CATALOGUE
+from langflow_ha.controller.drill.clients.load import HEAVY
+from langflow_ha.controller.drill.faults import FAULTS
+from langflow_ha.controller.drill.model import Budget, BudgetKind
 
 SECTIONS = {"A": 7, "L": 9, "D": 14, "R": 4, "S": 3, "N": 2, "O": 3, "B": 3, "X": 3, "U": 2}
 """How many faults each section of the project's catalogue has."""

@@ -8,13 +8,13 @@ import subprocess
 import sys
 import time
 from collections.abc import AsyncIterator
-from importlib.resources import files
 from pathlib import Path
 
 import pytest
-from langflow_ha.drill.database_load import ALL_ROWS, DatabaseLoad, parse
-from langflow_ha.status.remote import Completed, RemoteError
-from langflow_ha.status.site import Node, Site
+from langflow_ha.controller.drill import remote_scripts
+from langflow_ha.controller.drill.clients.database_load import ALL_ROWS, DatabaseLoad, parse
+from langflow_ha.controller.site.inventory import Node, Site
+from langflow_ha.controller.site.remote import Completed, RemoteError
 
 NAMES = ("n1", "n2", "n3")
 
@@ -128,7 +128,7 @@ def connect(**_): return Connection()
 
 
 def test_the_writer_tells_only_what_was_committed(tmp_path: Path) -> None:
-    source = files("langflow_ha.drill").joinpath("node_writer.py").read_text("utf-8")
+    source = remote_scripts.source("node_writer")
     (tmp_path / "psycopg2.py").write_text(DRIVER)
     # No user is changed into in a test.
     source = source.replace('    entry = pwd.getpwnam("postgres")\n', "").replace(

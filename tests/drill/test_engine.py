@@ -15,22 +15,23 @@ from typing import Any
 from urllib.parse import parse_qsl
 
 import pytest
-from langflow_ha.drill import during, http, verify
-from langflow_ha.drill import engine as engine_module
-from langflow_ha.drill.catalogue import CATALOGUE
-from langflow_ha.drill.engine import INTEGRITY, INVOCATION, STARTING, Engine
-from langflow_ha.drill.faults import PREPARATIONS
-from langflow_ha.drill.http import Api, client
-from langflow_ha.drill.load import Load
-from langflow_ha.drill.measure import STALE_S
-from langflow_ha.drill.model import Budget, BudgetKind, Drill, Outcome, Record
-from langflow_ha.drill.orders import drawn
-from langflow_ha.drill.series import TimedRecord
-from langflow_ha.models.client import Flow
-from langflow_ha.status.decide import decide
-from langflow_ha.status.model import ClusterView, NodeStatus
-from langflow_ha.status.remote import Completed, RemoteError
-from langflow_ha.status.site import Node, Site
+from langflow_ha.controller.drill import during
+from langflow_ha.controller.drill import engine as engine_module
+from langflow_ha.controller.drill.catalogue import CATALOGUE
+from langflow_ha.controller.drill.clients import http, verify
+from langflow_ha.controller.drill.clients.http import Api, client
+from langflow_ha.controller.drill.clients.load import Load
+from langflow_ha.controller.drill.engine import INTEGRITY, INVOCATION, STARTING, Engine
+from langflow_ha.controller.drill.faults import PREPARATIONS
+from langflow_ha.controller.drill.measure import STALE_S
+from langflow_ha.controller.drill.model import Budget, BudgetKind, Drill, Outcome, Record
+from langflow_ha.controller.drill.orders import drawn
+from langflow_ha.controller.drill.series import TimedRecord
+from langflow_ha.controller.models.client import Flow
+from langflow_ha.controller.site.inventory import Node, Site
+from langflow_ha.controller.site.remote import Completed, RemoteError
+from langflow_ha.node.cluster_status.decide import decide
+from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus
 
 GROUPS = frozenset({"cluster", "balancer", "langflow", "postgresql"})
 NAMES = ("n1", "n2", "n3")

@@ -12,12 +12,12 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from langflow_ha.drill import faults
-from langflow_ha.drill.alerts.faults import FAULTS as CAUSES
-from langflow_ha.drill.faults import Around, script
-from langflow_ha.drill.faults.prepare import REFILLED
-from langflow_ha.drill.faults.script import DATABASE_DISK
-from langflow_ha.node.drills import COLLECTED
+from langflow_ha.controller.drill import faults
+from langflow_ha.controller.drill.alerts.faults import FAULTS as CAUSES
+from langflow_ha.controller.drill.faults import Around, script
+from langflow_ha.controller.drill.faults.prepare import REFILLED
+from langflow_ha.controller.drill.faults.script import DATABASE_DISK
+from langflow_ha.node.runtime.drills import COLLECTED
 
 COMMANDS = (
     *("systemd-run", "systemctl", "nft", "pkill", "pgrep", "id", "sleep", "tc", "ip"),

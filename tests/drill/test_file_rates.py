@@ -7,8 +7,8 @@ import math
 
 import httpx
 import pytest
-from langflow_ha.drill import file_rates
-from langflow_ha.drill.http import Api
+from langflow_ha.controller.drill.benchmarks import file_rates
+from langflow_ha.controller.drill.clients.http import Api
 
 
 def test_figures_are_of_what_went_well() -> None:

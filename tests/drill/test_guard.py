@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 import typer
-from langflow_ha.drill.guard import confirm_production, objection
-from langflow_ha.status.site import Site
+from langflow_ha.controller.drill.guard import confirm_production, objection
+from langflow_ha.controller.site.inventory import Site
 
 
 def site(*, production: bool, name: str = "prod1") -> Site:

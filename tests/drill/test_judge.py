@@ -4,12 +4,12 @@ import io
 from dataclasses import replace
 
 import pytest
-from langflow_ha.drill.catalogue import ALL, CATALOGUE, WIDE
-from langflow_ha.drill.engine import for_safety_only
-from langflow_ha.drill.faults import FAULTS
-from langflow_ha.drill.judge import Evidence, judge, skipped
-from langflow_ha.drill.measure import recovered
-from langflow_ha.drill.model import (
+from langflow_ha.controller.drill.catalogue import ALL, CATALOGUE, WIDE
+from langflow_ha.controller.drill.engine import for_safety_only
+from langflow_ha.controller.drill.faults import FAULTS
+from langflow_ha.controller.drill.judge import Evidence, judge, skipped
+from langflow_ha.controller.drill.measure import recovered
+from langflow_ha.controller.drill.model import (
     Acknowledged,
     BackgroundRun,
     Budget,
@@ -20,7 +20,7 @@ from langflow_ha.drill.model import (
     Request,
     Sample,
 )
-from langflow_ha.drill.record import exit_code, markdown, summarise, table
+from langflow_ha.controller.drill.record import exit_code, markdown, summarise, table
 from rich.console import Console
 
 DRILLS = {drill.id: drill for drill in CATALOGUE}

@@ -8,9 +8,9 @@ import uuid
 
 import httpx
 import pytest
-from langflow_ha.drill import http, leftovers
-from langflow_ha.drill.http import Api
-from langflow_ha.drill.leftovers import Leftovers, left
+from langflow_ha.controller.drill.clients import http, leftovers
+from langflow_ha.controller.drill.clients.http import Api
+from langflow_ha.controller.drill.clients.leftovers import Leftovers, left
 
 # Not drawn: they are in the names of tests, which have to be the same in each process that runs some of them.
 UUID = "5b0f4a52-6c0e-4a8e-9d43-0e8a7c1f2b96"

@@ -8,10 +8,10 @@ from collections.abc import Callable
 
 import httpx
 import pytest
-from langflow_ha.drill.heavy import HeavyClients
-from langflow_ha.drill.http import Api, background_state
-from langflow_ha.drill.load import Load
-from langflow_ha.drill.model import Answer, Request
+from langflow_ha.controller.drill.clients.heavy import HeavyClients
+from langflow_ha.controller.drill.clients.http import Api, background_state
+from langflow_ha.controller.drill.clients.load import Load
+from langflow_ha.controller.drill.model import Answer, Request
 
 Handler = Callable[[httpx.Request], httpx.Response]
 

@@ -7,8 +7,8 @@ import math
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from langflow_ha.drill import measure
-from langflow_ha.drill.model import BackgroundRun, Holders, Request, Sample, Update
+from langflow_ha.controller.drill import measure
+from langflow_ha.controller.drill.model import BackgroundRun, Holders, Request, Sample, Update
 
 
 def ticks(

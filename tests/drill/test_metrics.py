@@ -8,16 +8,16 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from langflow_ha.drill.metrics import exposition, file_name, number
-from langflow_ha.drill.model import Outcome
-from langflow_ha.drill.publish import send_metrics, write_metrics, write_page
-from langflow_ha.drill.record import Journal
-from langflow_ha.drill.series import TimedRecord
-from langflow_ha.node.drills import COLLECTED, last_runs
-from langflow_ha.status.model import DrillStatus
-from langflow_ha.status.remote import Completed, RemoteError, execute
-from langflow_ha.status.report import drills
-from langflow_ha.status.site import Node, Site
+from langflow_ha.controller.drill.model import Outcome
+from langflow_ha.controller.drill.record import Journal
+from langflow_ha.controller.drill.report.metrics import exposition, file_name, number
+from langflow_ha.controller.drill.report.publish import send_metrics, write_metrics, write_page
+from langflow_ha.controller.drill.series import TimedRecord
+from langflow_ha.controller.site.inventory import Node, Site
+from langflow_ha.controller.site.remote import Completed, RemoteError, execute
+from langflow_ha.node.cluster_status.model import DrillStatus
+from langflow_ha.node.cluster_status.report import drills
+from langflow_ha.node.runtime.drills import COLLECTED, last_runs
 
 GOOD = TimedRecord(
     "vip-power", "The VIP owner loses power", 1, "t", 1000.0, Outcome.PASSED,

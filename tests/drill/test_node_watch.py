@@ -11,7 +11,8 @@ from collections.abc import Sequence
 from types import ModuleType, SimpleNamespace
 
 import pytest
-from langflow_ha.drill import node_watch, watch
+from langflow_ha.controller.drill import watch
+from langflow_ha.controller.drill.remote_scripts import node_watch
 
 MASTER = "# Replication\r\nrole:master\r\nconnected_slaves:2\r\nmin_slaves_good_slaves:{}\r\n"
 

@@ -8,13 +8,14 @@ from typing import Any
 
 import httpx
 import pytest
-from langflow_ha.drill import during, optional
-from langflow_ha.drill.catalogue.classes import ALL
-from langflow_ha.drill.engine import Engine
-from langflow_ha.drill.http import Api
-from langflow_ha.drill.load import HEAVY
-from langflow_ha.drill.model import Drill
-from langflow_ha.status.site import Site
+from langflow_ha.controller.drill import during
+from langflow_ha.controller.drill.catalogue.classes import ALL
+from langflow_ha.controller.drill.clients import optional
+from langflow_ha.controller.drill.clients.http import Api
+from langflow_ha.controller.drill.clients.load import HEAVY
+from langflow_ha.controller.drill.engine import Engine
+from langflow_ha.controller.drill.model import Drill
+from langflow_ha.controller.site.inventory import Site
 
 UNUSED: Any = None
 

@@ -8,18 +8,18 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from langflow_ha.drill import cli, plan
-from langflow_ha.drill.catalogue import CATALOGUE
-from langflow_ha.drill.engine import WARM_UP_MAX_S
-from langflow_ha.drill.model import Outcome
-from langflow_ha.drill.plan import duration, planned, text
-from langflow_ha.drill.publish import PAGE
-from langflow_ha.drill.record import Journal
-from langflow_ha.drill.series import TimedRecord
-from langflow_ha.status.decide import decide
-from langflow_ha.status.model import ClusterView, NodeStatus
-from langflow_ha.status.remote import Completed
-from langflow_ha.status.site import Node, Site
+from langflow_ha.controller.drill import cli, plan
+from langflow_ha.controller.drill.catalogue import CATALOGUE
+from langflow_ha.controller.drill.engine import WARM_UP_MAX_S
+from langflow_ha.controller.drill.model import Outcome
+from langflow_ha.controller.drill.plan import duration, planned, text
+from langflow_ha.controller.drill.record import Journal
+from langflow_ha.controller.drill.report.publish import PAGE
+from langflow_ha.controller.drill.series import TimedRecord
+from langflow_ha.controller.site.inventory import Node, Site
+from langflow_ha.controller.site.remote import Completed
+from langflow_ha.node.cluster_status.decide import decide
+from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus
 from typer.testing import CliRunner
 
 DRILLS = {drill.id: drill for drill in CATALOGUE}

@@ -5,9 +5,9 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from langflow_ha.drill.model import Check, ClassStats, Outcome, Record, Request
-from langflow_ha.drill.record import Journal, latest
-from langflow_ha.drill.series import MOST, Series, TimedRecord, Timeline, timed, timeline
+from langflow_ha.controller.drill.model import Check, ClassStats, Outcome, Record, Request
+from langflow_ha.controller.drill.record import Journal, latest
+from langflow_ha.controller.drill.series import MOST, Series, TimedRecord, Timeline, timed, timeline
 
 RECORD = TimedRecord(
     "vip-power", "The VIP owner loses power", 1, "t", 1000.0, Outcome.PASSED,

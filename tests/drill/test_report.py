@@ -12,12 +12,11 @@ from typing import Any
 from xml.etree import ElementTree
 
 import pytest
-from langflow_ha.drill.catalogue import CATALOGUE
-from langflow_ha.drill.judge import Evidence, checks
-from langflow_ha.drill.model import Check, Outcome
-from langflow_ha.drill.publish import write_atomically
-from langflow_ha.drill.report import plot
-from langflow_ha.drill.report.figures import (
+from langflow_ha.controller.drill.catalogue import CATALOGUE
+from langflow_ha.controller.drill.judge import Evidence, checks
+from langflow_ha.controller.drill.model import Check, Outcome
+from langflow_ha.controller.drill.report import plot
+from langflow_ha.controller.drill.report.figures import (
     COLUMNS,
     OWNER_CHECK,
     WRITABLE_CHECKS,
@@ -26,8 +25,9 @@ from langflow_ha.drill.report.figures import (
     timeline_figure,
     track,
 )
-from langflow_ha.drill.report.render import page
-from langflow_ha.drill.series import Series, TimedRecord, Timeline
+from langflow_ha.controller.drill.report.publish import write_atomically
+from langflow_ha.controller.drill.report.render import page
+from langflow_ha.controller.drill.series import Series, TimedRecord, Timeline
 
 HOSTILE = "</td><script>alert(1)</script><img src=x onerror='alert(2)'>&\"'"
 NOW = 1_800_000_000.0

@@ -4,11 +4,11 @@ from dataclasses import replace
 from random import Random
 
 import pytest
-from langflow_ha.drill.catalogue import CATALOGUE
-from langflow_ha.drill.select import NoTarget, not_now, refusal, suited, targets
-from langflow_ha.status.decide import decide
-from langflow_ha.status.model import BackupStatus, ClusterView, Kept, NodeStatus
-from langflow_ha.status.site import Node
+from langflow_ha.controller.drill.catalogue import CATALOGUE
+from langflow_ha.controller.drill.select import NoTarget, not_now, refusal, suited, targets
+from langflow_ha.controller.site.inventory import Node
+from langflow_ha.node.cluster_status.decide import decide
+from langflow_ha.node.cluster_status.model import BackupStatus, ClusterView, Kept, NodeStatus
 
 DRILLS = {drill.id: drill for drill in CATALOGUE}
 GROUPS = frozenset({"cluster", "balancer", "langflow", "etcd", "postgresql", "valkey", "minio"})

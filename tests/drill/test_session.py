@@ -12,13 +12,14 @@ from pathlib import Path
 import httpx
 import pytest
 import typer
-from langflow_ha.drill import http, session
-from langflow_ha.drill.http import tls_context
-from langflow_ha.drill.load import Load
-from langflow_ha.drill.session import SessionError, logged_in, only_one
-from langflow_ha.drill.terminal import carry_out
-from langflow_ha.secrets.authority import authority_certificate, new_authority_key
-from langflow_ha.status.site import Node, Site
+from langflow_ha.controller.drill import session
+from langflow_ha.controller.drill.clients import http
+from langflow_ha.controller.drill.clients.http import tls_context
+from langflow_ha.controller.drill.clients.load import Load
+from langflow_ha.controller.drill.session import SessionError, logged_in, only_one
+from langflow_ha.controller.drill.terminal import carry_out
+from langflow_ha.controller.secrets.authority import authority_certificate, new_authority_key
+from langflow_ha.controller.site.inventory import Node, Site
 
 NODE = Node("n1", "n1", "n1", frozenset({"langflow"}), ("ssh",), sudo=False)
 

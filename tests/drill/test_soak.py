@@ -7,9 +7,9 @@ from itertools import islice
 from typing import Any
 
 import pytest
-from langflow_ha.drill import cli, soak
-from langflow_ha.drill.model import Drill, Outcome, Record
-from langflow_ha.drill.soak import CONTROL, POOL, planned, steps, verdict
+from langflow_ha.controller.drill import cli, soak
+from langflow_ha.controller.drill.model import Drill, Outcome, Record
+from langflow_ha.controller.drill.soak import CONTROL, POOL, planned, steps, verdict
 from typer.testing import CliRunner
 
 

@@ -8,9 +8,9 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
-from langflow_ha.drill.measure import stats
-from langflow_ha.drill.model import ClassStats, Outcome, Record, Request
-from langflow_ha.drill.terminal import add_row, class_lines, failure_lines, span_line
+from langflow_ha.controller.drill.measure import stats
+from langflow_ha.controller.drill.model import ClassStats, Outcome, Record, Request
+from langflow_ha.controller.drill.terminal import add_row, class_lines, failure_lines, span_line
 
 
 def test_what_failed_is_told_by_kind_and_with_its_time() -> None:

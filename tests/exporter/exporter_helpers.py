@@ -5,10 +5,10 @@ from __future__ import annotations
 import copy
 from typing import Any
 
-from langflow_ha.exporter import config
-from langflow_ha.exporter.config import Config
-from langflow_ha.exporter.decide import decide
-from langflow_ha.exporter.model import Look, Pending, Question, Run, State
+from langflow_ha.node.langflow_exporter import config
+from langflow_ha.node.langflow_exporter.config import Config
+from langflow_ha.node.langflow_exporter.decide import decide
+from langflow_ha.node.langflow_exporter.model import Look, Pending, Question, Run, State
 
 RAW: dict[str, Any] = {
     "listen_addresses": ["127.0.0.1"],

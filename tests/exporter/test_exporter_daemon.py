@@ -12,12 +12,12 @@ from typing import Any
 
 import pytest
 from exporter_helpers import Server, make, raw, run
-from langflow_ha.exporter import config
-from langflow_ha.exporter.daemon import Reader
-from langflow_ha.exporter.database import Database
-from langflow_ha.exporter.model import Look, Pending, Question
-from langflow_ha.exporter.snapshot import Snapshot, metrics_text, status_json
-from langflow_ha.node.strict import ConfigError
+from langflow_ha.node.langflow_exporter import config
+from langflow_ha.node.langflow_exporter.daemon import Reader
+from langflow_ha.node.langflow_exporter.database import Database
+from langflow_ha.node.langflow_exporter.model import Look, Pending, Question
+from langflow_ha.node.langflow_exporter.snapshot import Snapshot, metrics_text, status_json
+from langflow_ha.node.runtime.strict import ConfigError
 from promtool import PROMTOOL
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from exporter_helpers import EPOCH, Server, make, run
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from langflow_ha.exporter.decide import OTHER, decide
-from langflow_ha.exporter.model import BUCKETS, Pending
+from langflow_ha.node.langflow_exporter.decide import OTHER, decide
+from langflow_ha.node.langflow_exporter.model import BUCKETS, Pending
 
 
 def total(server: Server) -> int:

@@ -8,12 +8,12 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from langflow_ha.failover import config
-from langflow_ha.failover.config import Config
-from langflow_ha.failover.decide import ETCD, decide
-from langflow_ha.failover.model import ClusterState, Decision, Lease, Reach, State
-from langflow_ha.failover.witnesses import AGENT, REACH
-from langflow_ha.health.model import Observation, Outcome, PeerView
+from langflow_ha.node.fast_failover import config
+from langflow_ha.node.fast_failover.config import Config
+from langflow_ha.node.fast_failover.decide import ETCD, decide
+from langflow_ha.node.fast_failover.model import ClusterState, Decision, Lease, Reach, State
+from langflow_ha.node.health_agent.model import Observation, Outcome, PeerView
+from langflow_ha.node.probing.witnesses import AGENT, REACH
 from node_helpers import view
 
 NAMES = ("n1", "n2", "n3")

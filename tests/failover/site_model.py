@@ -13,13 +13,13 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from failover_helpers import make, time_to_live, transaction
-from langflow_ha.failover import act
-from langflow_ha.failover.config import Config
-from langflow_ha.failover.decide import ETCD, decide
-from langflow_ha.failover.etcd import EtcdError, cluster_state
-from langflow_ha.failover.model import Decision, Reach, State
-from langflow_ha.failover.witnesses import AGENT, REACH
-from langflow_ha.health.model import Observation, Outcome
+from langflow_ha.node.fast_failover import act
+from langflow_ha.node.fast_failover.config import Config
+from langflow_ha.node.fast_failover.decide import ETCD, decide
+from langflow_ha.node.fast_failover.etcd import EtcdError, cluster_state
+from langflow_ha.node.fast_failover.model import Decision, Reach, State
+from langflow_ha.node.health_agent.model import Observation, Outcome
+from langflow_ha.node.probing.witnesses import AGENT, REACH
 from node_helpers import view
 
 STEP = 0.1

@@ -9,16 +9,16 @@ from typing import Any
 
 import pytest
 from failover_helpers import RAW, cluster, lease, make, raw, time_to_live, transaction
-from langflow_ha.failover import config, daemon, gather
-from langflow_ha.failover.decide import ETCD
-from langflow_ha.failover.etcd import Gateway
-from langflow_ha.failover.gather import Suspects
-from langflow_ha.failover.model import Reach
-from langflow_ha.failover.snapshot import metrics_text, status_json
-from langflow_ha.failover.witnesses import AGENT, REACH
-from langflow_ha.health.gather import Board, Network
-from langflow_ha.health.model import Observation, Outcome
-from langflow_ha.node.strict import ConfigError
+from langflow_ha.node.fast_failover import config, daemon, gather
+from langflow_ha.node.fast_failover.decide import ETCD
+from langflow_ha.node.fast_failover.etcd import Gateway
+from langflow_ha.node.fast_failover.gather import Suspects
+from langflow_ha.node.fast_failover.model import Reach
+from langflow_ha.node.fast_failover.snapshot import metrics_text, status_json
+from langflow_ha.node.health_agent.gather import Board, Network
+from langflow_ha.node.health_agent.model import Observation, Outcome
+from langflow_ha.node.probing.witnesses import AGENT, REACH
+from langflow_ha.node.runtime.strict import ConfigError
 from node_helpers import check_by_command, view, with_value
 
 

@@ -12,9 +12,9 @@ from typing import Any
 
 import pytest
 from failover_helpers import PREFIX, b64, lease, make, time_to_live, transaction
-from langflow_ha.failover import act
-from langflow_ha.failover.etcd import EtcdError, Gateway, cluster_state
-from langflow_ha.failover.model import ClusterState, Ended, Lease
+from langflow_ha.node.fast_failover import act
+from langflow_ha.node.fast_failover.etcd import EtcdError, Gateway, cluster_state
+from langflow_ha.node.fast_failover.model import ClusterState, Ended, Lease
 
 NOT_FOUND = {"error": "etcdserver: requested lease not found", "code": 5, "message": "not found"}
 UNAVAILABLE = {"error": "etcdserver: request timed out", "code": 14, "message": "timed out"}

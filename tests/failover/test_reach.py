@@ -8,7 +8,7 @@ import time
 from collections.abc import Iterator
 
 import pytest
-from langflow_ha.failover.reach import who_answers
+from langflow_ha.node.probing.reach import who_answers
 
 NOWHERE = ("192.0.2.1", 9)
 """TEST-NET-1: no route, or silence, on any machine."""

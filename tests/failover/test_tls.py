@@ -16,8 +16,8 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
-from langflow_ha.failover.config import Etcd
-from langflow_ha.failover.etcd import Gateway
+from langflow_ha.node.fast_failover.config import Etcd
+from langflow_ha.node.fast_failover.etcd import Gateway
 
 KEY = ec.generate_private_key(ec.SECP256R1())
 

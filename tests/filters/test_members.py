@@ -3,8 +3,8 @@
 from pathlib import Path
 
 import pytest
-from langflow_ha.filters import addresses
-from langflow_ha.filters.members import MemberError, cluster_members, dns_name
+from langflow_ha.controller.filters import addresses
+from langflow_ha.controller.filters.members import MemberError, cluster_members, dns_name
 
 HOSTS = {
     "n1": {"ansible_host": "198.18.10.11"},

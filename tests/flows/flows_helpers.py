@@ -7,8 +7,8 @@ from pathlib import Path
 from typing import Any
 from uuid import UUID
 
-from langflow_ha.flows.api import Langflow, RefusedError
-from langflow_ha.flows.model import Flow, FlowsError
+from langflow_ha.node.flows.api import Langflow, RefusedError
+from langflow_ha.node.flows.model import Flow, FlowsError
 
 SECRET = "sk-of-nobody"
 

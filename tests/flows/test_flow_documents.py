@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from flows_helpers import SECRET, document, field
-from langflow_ha.flows.documents import (
+from langflow_ha.node.flows.documents import (
     MOST_DIFFERENCES,
     differences,
     normalized,

@@ -21,7 +21,8 @@ import pytest
 from flows_helpers import document, flow, write
 from flows_helpers import field as value
 from langflow_ha import ROOT
-from langflow_ha.flows.model import Flow
+from langflow_ha.node.flows.model import Flow
+from node_helpers import packed
 from playbook_helpers import run_playbook, said
 
 pytestmark = pytest.mark.playbooks
@@ -68,7 +69,7 @@ class Site:
         (self.directory / "hosts.yml").write_text(json.dumps(hosts))
         here = {
             "ansible_become": False,
-            "flows_code": str(ROOT / "scripts"),
+            "flows_code": packed(self.directory),
             "flows_lfx": str(self.directory / "bin/lfx"),
             "flows_run_as": getpass.getuser(),
             "flows_textfile_directory": str(self.directory),

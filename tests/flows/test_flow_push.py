@@ -6,10 +6,10 @@ from dataclasses import replace
 
 import pytest
 from flows_helpers import FakeLangflow, field, flow, identity
-from langflow_ha.flows.documents import differences
-from langflow_ha.flows.model import Flow, FlowsError, Smoke, State, Tree
-from langflow_ha.flows.plan import canary, different, refusals, steps
-from langflow_ha.flows.push import push
+from langflow_ha.node.flows.documents import differences
+from langflow_ha.node.flows.model import Flow, FlowsError, Smoke, State, Tree
+from langflow_ha.node.flows.plan import canary, different, refusals, steps
+from langflow_ha.node.flows.push import push
 
 CANARIES = "flows canary"
 

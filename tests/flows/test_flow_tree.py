@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 from flows_helpers import SECRET, field, flow, write
-from langflow_ha.flows.model import FlowsError
-from langflow_ha.flows.tree import read
+from langflow_ha.node.flows.model import FlowsError
+from langflow_ha.node.flows.tree import read
 
 
 def test_flows_are_read_with_their_projects_and_how_they_are_tried(tmp_path: Path) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from gpu_helpers import CONSUMER, LOST, NAMELESS, T4, TITLES, said
-from langflow_ha.gpu.cards import QUERY, learn, lines, parse
+from langflow_ha.node.gpu_metrics.cards import QUERY, learn, lines, parse
 
 BOTH = parse(said(T4, CONSUMER))
 

@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 from gpu_helpers import CONSUMER, T4, said, stand_in
-from langflow_ha import ROOT
-from langflow_ha.gpu.cards import parse
-from langflow_ha.gpu.daemon import Recorder
-from langflow_ha.gpu.smi import Smi, UnansweredError
+from langflow_ha.node.gpu_metrics.cards import parse
+from langflow_ha.node.gpu_metrics.daemon import Recorder
+from langflow_ha.node.gpu_metrics.smi import Smi, UnansweredError
+from node_helpers import packed
 from promtool import PROMTOOL
 
 
@@ -68,7 +68,7 @@ def test_runs_writes_and_ends(tmp_path: Path) -> None:
     daemon = subprocess.Popen(
         [sys.executable, "-m", "langflow_ha.gpu", "--interval=0.1"]
         + [f"--{name}={value}" for name, value in options.items()],
-        env={**os.environ, "PYTHONPATH": str(ROOT / "scripts")},
+        env={**os.environ, "PYTHONPATH": packed(tmp_path)},
     )
     try:
         end = time.monotonic() + 20

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from langflow_ha.handbook.links import beyond, for_site
+from langflow_ha.dev.docs.links import beyond, for_site
 
 
 @pytest.mark.parametrize(

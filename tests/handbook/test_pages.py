@@ -7,7 +7,7 @@ import re
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.reference.ports import ports
+from langflow_ha.dev.reference.ports import ports
 
 PARTS = {
     "preflight_inventory",

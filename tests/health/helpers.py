@@ -5,10 +5,17 @@ from __future__ import annotations
 import copy
 from typing import Any
 
-from langflow_ha.health import config
-from langflow_ha.health.config import Config
-from langflow_ha.health.decide import Decision, decide
-from langflow_ha.health.model import Observation, Outcome, PeerView, Stage, State, Surroundings
+from langflow_ha.node.health_agent import config
+from langflow_ha.node.health_agent.config import Config
+from langflow_ha.node.health_agent.decide import Decision, decide
+from langflow_ha.node.health_agent.model import (
+    Observation,
+    Outcome,
+    PeerView,
+    Stage,
+    State,
+    Surroundings,
+)
 
 OK, FAILED, TIMED_OUT = Outcome.OK, Outcome.FAILED, Outcome.TIMED_OUT
 

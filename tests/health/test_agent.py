@@ -15,13 +15,14 @@ from typing import Any
 
 import pytest
 from helpers import FAILED, OK, RAW, Node, make, raw, view
-from langflow_ha.health import act, agent, check, cli, config, gather, probes
-from langflow_ha.health.model import Observation, PeerView, Stage, Surroundings
-from langflow_ha.health.server import Server
-from langflow_ha.health.snapshot import Snapshot
-from langflow_ha.node.clock import boottime
-from langflow_ha.node.command import OK as DONE
-from langflow_ha.node.command import USAGE
+from langflow_ha.node.health_agent import act, agent, check, cli, config, gather
+from langflow_ha.node.health_agent.model import Observation, PeerView, Stage, Surroundings
+from langflow_ha.node.health_agent.server import Server
+from langflow_ha.node.health_agent.snapshot import Snapshot
+from langflow_ha.node.probing import probes
+from langflow_ha.node.runtime.clock import boottime
+from langflow_ha.node.runtime.command import OK as DONE
+from langflow_ha.node.runtime.command import USAGE
 
 NOT_HELD = Surroundings(vip_held=False, maintenance=False)
 HELD = Surroundings(vip_held=True, maintenance=False)
@@ -324,9 +325,7 @@ def test_bad_requests_do_no_harm(server: Server, request_: bytes) -> None:
 
 def test_a_report_does_not_load_the_server() -> None:
     """Every node makes one about once a minute, and most of its cost is its start."""
-    code = (
-        "import sys, langflow_ha.health.cli; sys.exit('langflow_ha.health.server' in sys.modules)"
-    )
+    code = "import sys, langflow_ha.node.health_agent.cli; sys.exit('langflow_ha.node.health_agent.server' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
 
 

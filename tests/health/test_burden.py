@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from langflow_ha.health import burden
+from langflow_ha.node.health_agent import resource_usage
 
 OWN = "/system.slice/langflow-ha-agent.service"
 V2 = "anon 700\nfile 9000\nkernel 30\nshmem 20\nsock 5\n"
@@ -47,17 +47,17 @@ def version_1(tmp_path: Path, root: str = "/", above: str = "") -> Path:
 
 def test_version_2_without_page_cache_and_with_swap(tmp_path: Path) -> None:
     unit(tmp_path / "fs", V2, memory_swap_current="3\n")
-    assert burden.memory_held("langflow.service", version_2(tmp_path)) == 723
+    assert resource_usage.memory_held("langflow.service", version_2(tmp_path)) == 723
 
 
 def test_version_2_where_swap_is_not_counted(tmp_path: Path) -> None:
     unit(tmp_path / "fs", V2)
-    assert burden.memory_held("langflow.service", version_2(tmp_path)) == 720
+    assert resource_usage.memory_held("langflow.service", version_2(tmp_path)) == 720
 
 
 def test_version_1_and_both_at_once(tmp_path: Path) -> None:
     unit(tmp_path / "fs", V1)
-    assert burden.memory_held("langflow.service", version_1(tmp_path)) == 723
+    assert resource_usage.memory_held("langflow.service", version_1(tmp_path)) == 723
 
 
 @pytest.mark.parametrize(("root", "below"), [("/", "docker/4f"), ("/docker/4f", "")])
@@ -68,25 +68,25 @@ def test_in_a_container_that_sees_the_tree_of_its_host(
     stat = V1 if version is version_1 else V2
     unit(tmp_path / "fs" / below, stat)
     proc = version(tmp_path, above="/docker/4f", root=root)  # type: ignore[operator]
-    assert burden.memory_held("langflow.service", proc) in (720, 723)
+    assert resource_usage.memory_held("langflow.service", proc) in (720, 723)
 
 
 def test_a_unit_that_does_not_run_is_said(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError, match=r"langflow\.service is not running"):
-        burden.memory_held("langflow.service", version_2(tmp_path))
+        resource_usage.memory_held("langflow.service", version_2(tmp_path))
 
 
 def test_an_agent_by_hand_cannot_tell(tmp_path: Path) -> None:
     proc = machine(tmp_path, "0::/user.slice/session-1.scope\n", [])
     with pytest.raises(FileNotFoundError, match="not a unit of"):
-        burden.memory_held("langflow.service", proc)
+        resource_usage.memory_held("langflow.service", proc)
 
 
 def test_without_counted_memory(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError, match="the agent's cgroup has no memory controller"):
-        burden.memory_held("langflow.service", machine(tmp_path, f"1:cpu:{OWN}\n", []))
+        resource_usage.memory_held("langflow.service", machine(tmp_path, f"1:cpu:{OWN}\n", []))
     with pytest.raises(FileNotFoundError, match="is mounted"):
-        burden.memory_held("langflow.service", machine(tmp_path, f"0::{OWN}\n", []))
+        resource_usage.memory_held("langflow.service", machine(tmp_path, f"0::{OWN}\n", []))
 
 
 # --- work --------------------------------------------------------------------------------------
@@ -112,9 +112,9 @@ def sockets(tmp_path: Path) -> Path:
 
 def test_requests_are_connections_that_are_open(tmp_path: Path) -> None:
     net = sockets(tmp_path)
-    assert burden.work_in_flight(7860, "", 1.0, net) == 2, "and IPv6 may be switched off"
+    assert resource_usage.work_in_flight(7860, "", 1.0, net) == 2, "and IPv6 may be switched off"
     (net / "tcp6").write_text(HEADER + "   0: 000000000000000000000000:1EB4 0:0 01 0:0\n")
-    assert burden.work_in_flight(7860, "", 1.0, net) == 3
+    assert resource_usage.work_in_flight(7860, "", 1.0, net) == 3
 
 
 @pytest.fixture
@@ -139,7 +139,7 @@ def runs() -> Iterator[tuple[str, dict[str, object]]]:
 def test_runs_that_wait_count(tmp_path: Path, runs: tuple[str, dict[str, object]]) -> None:
     url, status = runs
     status["queued_here"] = 5
-    assert burden.work_in_flight(7860, url, 2.0, sockets(tmp_path)) == 7
+    assert resource_usage.work_in_flight(7860, url, 2.0, sockets(tmp_path)) == 7
 
 
 @pytest.mark.parametrize("said", [{}, {"queued_here": None}])
@@ -149,4 +149,4 @@ def test_runs_that_cannot_be_counted_are_not_none(
     url, status = runs
     status |= said
     with pytest.raises(ValueError, match="does not report"):
-        burden.work_in_flight(7860, url, 2.0, sockets(tmp_path))
+        resource_usage.work_in_flight(7860, url, 2.0, sockets(tmp_path))

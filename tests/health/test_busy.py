@@ -6,10 +6,10 @@ from unittest.mock import Mock
 
 import pytest
 from helpers import FAILED, OK, TIMED_OUT, Node, make
-from langflow_ha.health.events import transitions
-from langflow_ha.health.gather import Network, probes_for
-from langflow_ha.health.model import Activity, Observation
-from langflow_ha.health.probes import Reply
+from langflow_ha.node.health_agent.events import transitions
+from langflow_ha.node.health_agent.gather import Network, probes_for
+from langflow_ha.node.health_agent.model import Activity, Observation
+from langflow_ha.node.probing.probes import Reply
 
 
 def stall(node: Node, activity: Callable[[int], Activity]) -> tuple[int, list[str]]:

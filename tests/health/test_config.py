@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 from helpers import RAW, raw
-from langflow_ha.health import config
-from langflow_ha.node.strict import ConfigError
+from langflow_ha.node.health_agent import config
+from langflow_ha.node.runtime.strict import ConfigError
 from node_helpers import with_value
 
 changed = partial(with_value, RAW)

@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 from helpers import FAILED, OK, TIMED_OUT, Node, make, view
-from langflow_ha.health import burden
-from langflow_ha.health.decide import Decision
-from langflow_ha.health.events import transitions
-from langflow_ha.health.model import PeerView
-from langflow_ha.node.journal import PAGE, WARNING
+from langflow_ha.node.health_agent import resource_usage
+from langflow_ha.node.health_agent.decide import Decision
+from langflow_ha.node.health_agent.events import transitions
+from langflow_ha.node.health_agent.model import PeerView
+from langflow_ha.node.runtime.journal import PAGE, WARNING
 
 STEP = 1.9
 
@@ -129,15 +129,18 @@ def test_systemd_is_asked(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> No
     )
     systemctl.chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
-    assert burden.restarts("x.service", 5.0) == 4
+    assert resource_usage.restarts("x.service", 5.0) == 4
 
 
 def test_systemd_is_not_asked_again_about_the_same_start(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     answers = iter(range(10))
-    monkeypatch.setattr(burden, "restarts", lambda _unit, _timeout: next(answers))
-    count, link = burden.RestartCount("x.service", tmp_path), tmp_path / "invocation:x.service"
+    monkeypatch.setattr(resource_usage, "restarts", lambda _unit, _timeout: next(answers))
+    count, link = (
+        resource_usage.RestartCount("x.service", tmp_path),
+        tmp_path / "invocation:x.service",
+    )
     assert [count.ask(1.0), count.ask(1.0)] == [0, 1], "nothing is known of one that does not run"
     for invocation, told in (("first", 2), ("second", 3)):
         link.unlink(missing_ok=True)

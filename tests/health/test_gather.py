@@ -13,9 +13,10 @@ from pathlib import Path
 
 import pytest
 from helpers import FAILED, OK, RAW, TIMED_OUT, make, raw, view
-from langflow_ha.health import config, gather, probes
-from langflow_ha.health.model import Observation, Outcome, PeerView
-from langflow_ha.node.clock import boottime
+from langflow_ha.node.health_agent import config, gather
+from langflow_ha.node.health_agent.model import Observation, Outcome, PeerView
+from langflow_ha.node.probing import probes
+from langflow_ha.node.runtime.clock import boottime
 
 
 class Fake:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from langflow_ha.health.pressure import starved
+from langflow_ha.node.health_agent.pressure import starved
 
 FULL = "full avg10=0.00 avg60=0.00 avg300=0.00 total=0\n"
 

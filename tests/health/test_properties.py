@@ -7,8 +7,8 @@ from itertools import pairwise
 from helpers import Node, make, view
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from langflow_ha.health.decide import Decision
-from langflow_ha.health.model import Outcome, Standing
+from langflow_ha.node.health_agent.decide import Decision
+from langflow_ha.node.health_agent.model import Outcome, Standing
 
 CHECKS = ("haproxy", "usable", "langflow", "postgresql", "valkey", "share", "n2", "n3")
 OWN = CHECKS[:6]

@@ -11,11 +11,11 @@ import pytest
 from helpers import FAILED, OK, RAW, TIMED_OUT, Node, make, view
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from langflow_ha.health.config import Config
-from langflow_ha.health.decide import Decision
-from langflow_ha.health.events import transitions
-from langflow_ha.health.model import OUT, PeerView, Stage
-from langflow_ha.node.journal import PAGE, WARNING
+from langflow_ha.node.health_agent.config import Config
+from langflow_ha.node.health_agent.decide import Decision
+from langflow_ha.node.health_agent.events import transitions
+from langflow_ha.node.health_agent.model import OUT, PeerView, Stage
+from langflow_ha.node.runtime.journal import PAGE, WARNING
 
 STEP = 0.9
 LEAKS, FITS = 1001, 1000

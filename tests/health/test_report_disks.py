@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 from helpers import raw
-from langflow_ha.health import report
-from langflow_ha.health.config import parse
+from langflow_ha.node.health_agent import report
+from langflow_ha.node.health_agent.config import parse
 
 
 def test_a_disk_is_told_of_once_however_many_directories_are_on_it(tmp_path: Path) -> None:

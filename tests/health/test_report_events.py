@@ -5,7 +5,7 @@ import json
 from pathlib import Path
 
 from helpers import RAW
-from langflow_ha.health import config, report
+from langflow_ha.node.health_agent import config, report
 
 
 def line(second: int, event: str) -> str:

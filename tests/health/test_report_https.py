@@ -8,8 +8,8 @@ from unittest.mock import Mock
 
 import pytest
 from helpers import raw
-from langflow_ha.health.config import parse
-from langflow_ha.health.report import collect
+from langflow_ha.node.health_agent.config import parse
+from langflow_ha.node.health_agent.report import collect
 
 Answer = int | bytes | Exception
 

@@ -6,8 +6,8 @@ import pytest
 import yaml
 from helpers import raw
 from langflow_ha import ROOT
-from langflow_ha.health.config import parse
-from langflow_ha.health.report import collect
+from langflow_ha.node.health_agent.config import parse
+from langflow_ha.node.health_agent.report import collect
 
 DEBIAN_12 = """\
 Id=valkey-sentinel.service

@@ -12,7 +12,7 @@ import pytest
 
 PROGRAM = """
 import pathlib, socket, time
-from langflow_ha.health.reporter import Reporter
+from langflow_ha.node.health_agent.reporter import Reporter
 Reporter(socket.socket(fileno=0), lambda: eval(pathlib.Path("report").read_text()), 2).serve_forever()
 """
 Ask = Callable[[str], bytes]

@@ -14,9 +14,9 @@ import pytest
 from helpers import make
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from langflow_ha.health import gather, share
-from langflow_ha.health.model import Outcome
-from langflow_ha.node.clock import boottime
+from langflow_ha.node.health_agent import gather, share
+from langflow_ha.node.health_agent.model import Outcome
+from langflow_ha.node.runtime.clock import boottime
 
 
 @pytest.fixture

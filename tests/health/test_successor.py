@@ -7,10 +7,11 @@ from pathlib import Path
 
 import pytest
 from helpers import FAILED, RAW, Node, make, view
-from langflow_ha.health import gather, probes, report
-from langflow_ha.health.decide import decide
-from langflow_ha.health.model import Standing, Surroundings
-from langflow_ha.health.snapshot import Snapshot, metrics_text, peer_json
+from langflow_ha.node.health_agent import gather, report
+from langflow_ha.node.health_agent.decide import decide
+from langflow_ha.node.health_agent.model import Standing, Surroundings
+from langflow_ha.node.health_agent.snapshot import Snapshot, metrics_text, peer_json
+from langflow_ha.node.probing import probes
 
 
 def snapshot(node: Node, around: Surroundings) -> Snapshot:

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from langflow_ha.keeper.config import Config, parse
-from langflow_ha.keeper.shell import Done
+from langflow_ha.node.backup.config import Config, parse
+from langflow_ha.node.backup.shell import Done
 
 STORE = {
     "endpoint": "https://localhost:9010",

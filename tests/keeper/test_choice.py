@@ -1,9 +1,9 @@
 from __future__ import annotations
 
 import pytest
-from langflow_ha.keeper import decide
-from langflow_ha.keeper.model import Backup, Inventory, KeeperError, Kind
-from langflow_ha.keeper.repository import Target
+from langflow_ha.node.backup import decide
+from langflow_ha.node.backup.model import Backup, Inventory, KeeperError, Kind
+from langflow_ha.node.backup.repository import Target
 
 HOUR = 3600.0
 

@@ -11,12 +11,21 @@ from typing import Any
 
 import pytest
 from keeper_helpers import FakeRun, configured, raw
-from langflow_ha.keeper import bring_back, cli, decide, make, prove, room, shell, sources
-from langflow_ha.keeper.model import Backup, KeeperError, Kind, NoRoomError
-from langflow_ha.keeper.postgres import Server
-from langflow_ha.keeper.repository import Target
-from langflow_ha.keeper.shell import Done
-from langflow_ha.keeper.stock import Stock
+from langflow_ha.node.backup import (
+    cli,
+    create,
+    decide,
+    disk_space,
+    restore,
+    restore_test,
+    shell,
+    sources,
+)
+from langflow_ha.node.backup.model import Backup, KeeperError, Kind, NoRoomError
+from langflow_ha.node.backup.postgres import Server
+from langflow_ha.node.backup.repository import Target
+from langflow_ha.node.backup.shell import Done
+from langflow_ha.node.backup.stock import Stock
 
 MIB, GIB = 2**20, 2**30
 TEARS: dict[str, Callable[[bytes], bytes]] = {
@@ -81,7 +90,7 @@ def test_the_reserve_is_a_tenth_up_to_6_gib(
     monkeypatch: pytest.MonkeyPatch, total: int, spare: int
 ) -> None:
     disk(monkeypatch, 10 * GIB, total * GIB)
-    assert room.spare(Path()) == spare * GIB
+    assert disk_space.spare(Path()) == spare * GIB
 
 
 def bucket(tmp_path: Path, size: int, count: int) -> tuple[Stock, FakeRun]:
@@ -95,9 +104,9 @@ def bucket(tmp_path: Path, size: int, count: int) -> tuple[Stock, FakeRun]:
 @pytest.mark.parametrize(
     "job",
     [
-        lambda stock: make.make(stock, "files"),
-        lambda stock: bring_back.planned_files(stock, None, ""),
-        lambda stock: bring_back.files(stock, None, ""),
+        lambda stock: create.make(stock, "files"),
+        lambda stock: restore.planned_files(stock, None, ""),
+        lambda stock: restore.files(stock, None, ""),
     ],
 )
 def test_a_bucket_that_does_not_fit_is_not_fetched(
@@ -116,13 +125,13 @@ def test_only_what_the_local_copy_lacks_needs_space(
     disk(monkeypatch, GIB + MIB)
     (tmp_path / "files").mkdir()
     (tmp_path / "files/one").write_bytes(bytes(MIB))
-    assert make.make(bucket(tmp_path, 2 * MIB, 1)[0], "files") == "saved files"
+    assert create.make(bucket(tmp_path, 2 * MIB, 1)[0], "files") == "saved files"
 
 
 def test_a_bucket_that_is_down_does_not_block_the_plan(tmp_path: Path) -> None:
     stock, run = bucket(tmp_path, 0, 0)
     run.answers["size"] = Done(1, "", "connection refused")
-    assert bring_back.planned_files(stock, None, "").label == "S1"
+    assert restore.planned_files(stock, None, "").label == "S1"
 
 
 def segment(number: int) -> str:
@@ -141,10 +150,10 @@ def test_replayed_wal_needs_space(last: int, type_: str, kept: int) -> None:
 def test_a_restore_test_leaves_the_reserve(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     disk(monkeypatch, 2 * GIB)
     backup = Backup(Kind.DATABASE, "B", 0, 1, 1)
-    plan = bring_back.Plan(backup, Target(), "", 2 * GIB, (), 1, needed=GIB + 1)
-    monkeypatch.setattr(prove, "plan", lambda *_: plan)
+    plan = restore.Plan(backup, Target(), "", 2 * GIB, (), 1, needed=GIB + 1)
+    monkeypatch.setattr(restore_test, "plan", lambda *_: plan)
     with pytest.raises(NoRoomError, match="the restore test"):
-        prove.prove(Stock(configured(tmp_path), FakeRun()), "point", {})
+        restore_test.prove(Stock(configured(tmp_path), FakeRun()), "point", {})
 
 
 @pytest.mark.parametrize(
@@ -180,7 +189,7 @@ def test_a_gap_after_the_newest_backup_starts_another(
     monkeypatch.setattr(cli, "is_primary", lambda _: True)
     monkeypatch.setattr(cli, "run", run)
     assert cli.main(["--config", str(file), "check"]) == cli.UNSOUND
-    assert (["systemctl", "start", "--no-block", make.DIFF_UNIT] in run.asked) == started
+    assert (["systemctl", "start", "--no-block", create.DIFF_UNIT] in run.asked) == started
 
 
 @pytest.mark.parametrize("tear", TEARS)
@@ -191,9 +200,9 @@ def test_torn_records_neither_stop_the_check_nor_hide_a_failure(tmp_path: Path, 
         for file in (tmp_path / name for name in names):
             file.write_bytes(TEARS[tear](file.read_bytes()))
 
-    prove._record(stock, prove.unfinished("first", "damaged", 1.0))
+    restore_test._record(stock, restore_test.unfinished("first", "damaged", 1.0))
     torn("proofs.jsonl")
-    prove._record(stock, prove.unfinished("second", "damaged", 2.0))
+    restore_test._record(stock, restore_test.unfinished("second", "damaged", 2.0))
     (tmp_path / "damage.json").write_text('["pack 1e0d is damaged"]')
     stock.tell()
     torn("proof.json", "damage.json", "status.json")

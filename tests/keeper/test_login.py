@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 from keeper_helpers import configured
-from langflow_ha.keeper import figures, make
-from langflow_ha.keeper.postgres import live
-from langflow_ha.keeper.shell import Done
-from langflow_ha.keeper.stock import Stock
+from langflow_ha.node.backup import checksums, create
+from langflow_ha.node.backup.postgres import live
+from langflow_ha.node.backup.shell import Done
+from langflow_ha.node.backup.stock import Stock
 
 HOSTILE = "x$t$ \\! touch /tmp/owned #"
 FLOW = "11111111-1111-1111-1111-111111111111"
@@ -38,7 +38,7 @@ class Databases:
 
 def _flows(stock: Stock) -> None:
     with pytest.raises(ValueError, match="Expecting value"):
-        make.make(stock, "flows")
+        create.make(stock, "flows")
 
 
 @pytest.mark.parametrize(
@@ -46,11 +46,11 @@ def _flows(stock: Stock) -> None:
     [
         pytest.param(_flows, id="flows"),
         pytest.param(
-            lambda stock: make._schema(live(stock.config.database, stock.run), "langflow"),
+            lambda stock: create._schema(live(stock.config.database, stock.run), "langflow"),
             id="schema",
         ),
         pytest.param(
-            lambda stock: figures.now(live(stock.config.database, stock.run)), id="figures"
+            lambda stock: checksums.now(live(stock.config.database, stock.run)), id="figures"
         ),
     ],
 )

@@ -4,10 +4,10 @@ import re
 from collections.abc import Mapping
 
 import yaml
-from langflow_ha.keeper import metrics
-from langflow_ha.keeper.decide import states
-from langflow_ha.keeper.model import Backup, Inventory, Kind
-from langflow_ha.preflight.specs import ROOT
+from langflow_ha import ROOT
+from langflow_ha.node.backup import metrics
+from langflow_ha.node.backup.decide import states
+from langflow_ha.node.backup.model import Backup, Inventory, Kind
 
 RULES = ROOT / "roles/prometheus/files/rules/backup.yml"
 PROOF = {

@@ -11,11 +11,11 @@ from typing import Any
 
 import pytest
 from keeper_helpers import FakeRun, configured, raw
-from langflow_ha.keeper import cli, prove, stock
-from langflow_ha.keeper.model import KeeperError
-from langflow_ha.keeper.prove import Proof, langflows_verdict
-from langflow_ha.keeper.shell import Done
-from langflow_ha.keeper.stock import Stock
+from langflow_ha.node.backup import cli, restore_test, stock
+from langflow_ha.node.backup.model import KeeperError
+from langflow_ha.node.backup.restore_test import Proof, langflows_verdict
+from langflow_ha.node.backup.shell import Done
+from langflow_ha.node.backup.stock import Stock
 
 OLD = "│ No such command 'check-integrity'. │"
 
@@ -26,8 +26,8 @@ def settings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     file.write_text("LANGFLOW_DATABASE_URL=postgresql://langflow:x@127.0.0.1:5432/langflow\n")
     admin = tmp_path / "langflow-admin"
     admin.touch()
-    monkeypatch.setattr(prove, "ENVIRONMENT", file)
-    monkeypatch.setattr(prove, "ADMIN", str(admin))
+    monkeypatch.setattr(restore_test, "ENVIRONMENT", file)
+    monkeypatch.setattr(restore_test, "ADMIN", str(admin))
     return file
 
 
@@ -72,7 +72,7 @@ def test_a_proof_that_could_not_be_made_is_a_failed_one(
     def broken(*_: object) -> None:
         raise KeeperError("restoring: the backup is damaged")
 
-    monkeypatch.setattr(prove, "prove", broken)
+    monkeypatch.setattr(restore_test, "prove", broken)
     monkeypatch.setattr(stock, "is_primary", lambda _: False)
     monkeypatch.setattr(sys, "stdin", io.StringIO("{}"))
     assert cli.main(["--config", str(file), "prove", "--point=p"]) == cli.FAILED

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 from keeper_helpers import FakeRun, configured
-from langflow_ha.keeper import repository
-from langflow_ha.keeper.model import KeeperError
-from langflow_ha.keeper.repository import Repository, Target
-from langflow_ha.keeper.shell import Done
+from langflow_ha.node.backup import repository
+from langflow_ha.node.backup.model import KeeperError
+from langflow_ha.node.backup.repository import Repository, Target
+from langflow_ha.node.backup.shell import Done
 
 INFO = [
     {

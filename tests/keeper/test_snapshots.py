@@ -10,13 +10,13 @@ from typing import Any
 
 import pytest
 from keeper_helpers import FakeRun, configured, raw
-from langflow_ha.keeper import bring_back, cli, make, snapshots
-from langflow_ha.keeper.bring_back import parsed_time, snapshot_at
-from langflow_ha.keeper.decide import states
-from langflow_ha.keeper.model import KeeperError, Kind
-from langflow_ha.keeper.shell import Done
-from langflow_ha.keeper.snapshots import Snapshots
-from langflow_ha.keeper.stock import Stock
+from langflow_ha.node.backup import cli, create, restore, snapshots
+from langflow_ha.node.backup.decide import states
+from langflow_ha.node.backup.model import KeeperError, Kind
+from langflow_ha.node.backup.restore import parsed_time, snapshot_at
+from langflow_ha.node.backup.shell import Done
+from langflow_ha.node.backup.snapshots import Snapshots
+from langflow_ha.node.backup.stock import Stock
 
 SNAPSHOT = {
     "time": "2026-11-24T02:00:00.123456789Z",
@@ -74,7 +74,7 @@ def test_a_damaged_snapshot_changes_no_file_of_langflow(tmp_path: Path, said: st
     listed = Done(0, json.dumps([SNAPSHOT, REPLACED]), "")
     run = FakeRun({"snapshots": listed, "--dry-run": SAME, "restore": Done(1, "", said)})
     with pytest.raises(KeeperError, match="snapshot abcd1234: the backup is damaged"):
-        bring_back.files(Stock(configured(tmp_path), run), None, "abcd1234")
+        restore.files(Stock(configured(tmp_path), run), None, "abcd1234")
     assert [argv[-1] for argv in run.asked if argv[0] == "rclone"] == [
         "store:langflow",
         str(tmp_path / "files"),
@@ -151,11 +151,11 @@ def test_locks_of_dead_nodes_are_removed_before_a_lock_is_taken(tmp_path: Path) 
 def test_what_a_restore_saves_first_costs_no_older_snapshot(tmp_path: Path) -> None:
     run = FakeRun({"snapshots": Done(0, json.dumps([SNAPSHOT, REPLACED]), ""), "--dry-run": SAME})
     stock = Stock(configured(tmp_path), run)
-    bring_back.files(stock, None, "abcd1234")
+    restore.files(stock, None, "abcd1234")
     asked = commands(run)
     assert asked.index("backup") < asked.index("restore")
     assert "forget" not in asked
-    make.make(stock, "files")
+    create.make(stock, "files")
     assert "forget" in commands(run)
 
 
@@ -176,21 +176,21 @@ def test_files_without_room_are_refused_before_anything_is_changed(
     stock = Stock(configured(tmp_path, **(share if shared else {})), run)
     place = "/srv/files" if full == "share" else str(tmp_path)
     with pytest.raises(KeeperError, match=f"no file .*{place}.* has 100 MiB free.* needs 110 MiB"):
-        bring_back.files(stock, None, "")
+        restore.files(stock, None, "")
     assert "backup" not in commands(run)
     if full == "copy":
         with pytest.raises(KeeperError, match="needs 110 MiB"):
-            bring_back.planned_files(stock, None, "")
+            restore.planned_files(stock, None, "")
 
 
 def test_a_second_try_does_not_bring_back_what_the_first_one_replaced(tmp_path: Path) -> None:
     later = REPLACED | {"summary": None, "time": "2026-11-25T02:00:00Z"}
     run = FakeRun({"snapshots": Done(0, json.dumps([SNAPSHOT, later]), ""), "--dry-run": SAME})
     stock = Stock(configured(tmp_path), run)
-    told = bring_back.files(stock, None, "")
+    told = restore.files(stock, None, "")
     assert (told["backup"]["label"], told["kept_aside"]) == ("abcd1234", "ef567890")
     assert any("--tag=files,replaced" in argv for argv in run.asked)
-    assert bring_back.files(stock, None, "ef567890")["backup"]["label"] == "ef567890"
+    assert restore.files(stock, None, "ef567890")["backup"]["label"] == "ef567890"
     # Nor does it count as a young backup.
     (state,) = states(stock.inventory(), {Kind.FILES: 30.0})
     assert state.newest and state.newest.label == "abcd1234"
@@ -231,7 +231,7 @@ def test_a_daily_backup_waits_for_a_locked_repository(tmp_path: Path) -> None:
         done = run(argv, **more)
         return Done(codes.pop(0), "", "") if "backup" in argv else done
 
-    assert make.make(Stock(configured(tmp_path), locked_twice), "files") == "saved files"
+    assert create.make(Stock(configured(tmp_path), locked_twice), "files") == "saved files"
     assert commands(run)[2:8] == ["unlock", "backup"] * 3
 
 
@@ -241,7 +241,7 @@ def test_an_hourly_backup_that_finds_the_repository_locked_is_no_failed_unit(
     file = tmp_path / "backup.json"
     file.write_text(json.dumps(raw(tmp_path, ages=[])), "utf-8")
     monkeypatch.setattr(cli, "is_primary", lambda _: True)
-    monkeypatch.setattr("langflow_ha.keeper.stock.is_primary", lambda _: False)
+    monkeypatch.setattr("langflow_ha.node.backup.stock.is_primary", lambda _: False)
     monkeypatch.setattr(cli, "run", FakeRun({"backup": Done(11, "", "already locked")}))
     assert cli.main(["--config", str(file), "run", "flows"]) == cli.UNSOUND
     assert "already locked" in capsys.readouterr().err

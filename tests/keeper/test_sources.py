@@ -11,14 +11,14 @@ from typing import Any, cast
 
 import pytest
 from keeper_helpers import FakeRun, configured, raw
-from langflow_ha.keeper import bring_back, make, sources
-from langflow_ha.keeper.config import parse
-from langflow_ha.keeper.model import KeeperError
-from langflow_ha.keeper.postgres import Server
-from langflow_ha.keeper.shell import Done
-from langflow_ha.keeper.sources import Files
-from langflow_ha.keeper.stock import Stock
-from langflow_ha.node.strict import ConfigError
+from langflow_ha.node.backup import create, restore, sources
+from langflow_ha.node.backup.config import parse
+from langflow_ha.node.backup.model import KeeperError
+from langflow_ha.node.backup.postgres import Server
+from langflow_ha.node.backup.shell import Done
+from langflow_ha.node.backup.sources import Files
+from langflow_ha.node.backup.stock import Stock
+from langflow_ha.node.runtime.strict import ConfigError
 
 ID = "11111111-1111-1111-1111-111111111111"
 FLOW = {
@@ -101,11 +101,11 @@ def test_a_flow_whose_project_is_gone_goes_into_another_of_its_user(
     """The database refused it."""
     project = {"id": ID if gone else FLOW["folder_id"], "name": "Other"}
     asked, script = server(["id", "folder_id"], [], [json.dumps(project)], [])
-    monkeypatch.setattr(bring_back, "live", lambda *_: asked)
-    monkeypatch.setattr(bring_back, "find_flow", lambda *_: dict(FLOW))
+    monkeypatch.setattr(restore, "live", lambda *_: asked)
+    monkeypatch.setattr(restore, "find_flow", lambda *_: dict(FLOW))
     saved = {"short_id": "S1", "tags": ["flows"], "time": "2026-11-24T02:00:00Z"}
     run = FakeRun({"snapshots": Done(0, json.dumps([saved]), "")})
-    told = bring_back.flow(Stock(configured(tmp_path), run), ID, None, "", write=True)
+    told = restore.flow(Stock(configured(tmp_path), run), ID, None, "", write=True)
     assert (told["project"], told["moves"]) == ("Other", gone)
     assert f'"folder_id": "{project["id"]}"' in script.scripts[-1]
 
@@ -145,15 +145,15 @@ def test_a_flow_of_a_newer_langflow_loses_nothing_in_silence(
     asked, _ = server([json.dumps(FLOW | {"hints": hints})], columns, [], [project], [])
     sources.export_flows(asked, "langflow", tmp_path / "export", made_by)
     wanted = sources.find_flow(tmp_path / "export", ID)
-    monkeypatch.setattr(bring_back, "live", lambda *_: asked)
-    monkeypatch.setattr(bring_back, "find_flow", lambda *_: wanted)
+    monkeypatch.setattr(restore, "live", lambda *_: asked)
+    monkeypatch.setattr(restore, "find_flow", lambda *_: wanted)
     saved = {"short_id": "S1", "tags": ["flows"], "time": "2026-11-24T02:00:00Z"}
     stock = Stock(configured(tmp_path), FakeRun({"snapshots": Done(0, json.dumps([saved]), "")}))
     if refused:
         with pytest.raises(KeeperError, match=r"1\.14\.0, and 1\.13\.0 here cannot keep its hints"):
-            bring_back.flow(stock, ID, None, "", write=False)
+            restore.flow(stock, ID, None, "", write=False)
     else:
-        assert bring_back.flow(stock, ID, None, "", write=True)["name"] == FLOW["name"]
+        assert restore.flow(stock, ID, None, "", write=True)["name"] == FLOW["name"]
 
 
 def test_a_flow_that_is_not_there(tmp_path: Path) -> None:
@@ -234,10 +234,10 @@ def test_a_directory_without_room_for_a_full_backup_is_refused(
     monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=free * 2**20))
     if refused:
         with pytest.raises(KeeperError, match="the target is full"):
-            make.make(stock, job)
+            create.make(stock, job)
         assert not any({"backup", "restic"} & set(argv) for argv in run.asked)
     else:
-        assert "full backup a in 1 s" in make.make(stock, job)
+        assert "full backup a in 1 s" in create.make(stock, job)
 
 
 @pytest.mark.parametrize(

@@ -13,12 +13,12 @@ from typing import Any
 
 import pytest
 from keeper_helpers import FakeRun, configured
-from langflow_ha.keeper import postgres
-from langflow_ha.keeper.bring_back import Plan, refuse_overtaken, stage
-from langflow_ha.keeper.model import Backup, KeeperError, Kind
-from langflow_ha.keeper.repository import Target
-from langflow_ha.keeper.shell import Done
-from langflow_ha.keeper.stock import Stock
+from langflow_ha.node.backup import postgres
+from langflow_ha.node.backup.model import Backup, KeeperError, Kind
+from langflow_ha.node.backup.repository import Target
+from langflow_ha.node.backup.restore import Plan, refuse_overtaken, stage
+from langflow_ha.node.backup.shell import Done
+from langflow_ha.node.backup.stock import Stock
 
 
 class Restoring(FakeRun):

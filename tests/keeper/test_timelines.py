@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 from keeper_helpers import FakeRun, configured
-from langflow_ha.keeper import bring_back
-from langflow_ha.keeper.model import Backup, KeeperError, Kind
-from langflow_ha.keeper.repository import Target
-from langflow_ha.keeper.shell import Done
-from langflow_ha.keeper.stock import Stock
-from langflow_ha.keeper.timelines import Fork, Line, forks, live, towards
+from langflow_ha.node.backup import restore
+from langflow_ha.node.backup.model import Backup, KeeperError, Kind
+from langflow_ha.node.backup.repository import Target
+from langflow_ha.node.backup.shell import Done
+from langflow_ha.node.backup.stock import Stock
+from langflow_ha.node.backup.timelines import Fork, Line, forks, live, towards
 
 HISTORY = (
     "1\t0/3000000\tno recovery target specified\n\n\n"
@@ -138,7 +138,7 @@ def at(seconds: int) -> Target:
 def test_the_plan(
     stock: Stock, target: Target, label: str, timeline: int, chosen: tuple[str, int, str]
 ) -> None:
-    plan = bring_back.plan(stock, target, label, timeline)
+    plan = restore.plan(stock, target, label, timeline)
     assert (plan.backup.label, plan.timeline, plan.target.timeline) == chosen
     assert not plan.refusals
     asked = f"--target-timeline={chosen[2]}"
@@ -163,7 +163,7 @@ def test_a_gap_may_lie_behind_what_is_wanted(
 ) -> None:
     assert isinstance(stock.repository._run, FakeRun)
     stock.repository._run.answers["--recurse"] = archive((2,), (2, 3, 7))
-    found = bring_back.plan(stock, target, "after-the-failover", 2 * (target.type != "immediate"))
+    found = restore.plan(stock, target, "after-the-failover", 2 * (target.type != "immediate"))
     assert (bool(found.refusals), bool(found.doubts)) == (refused, doubted)
     assert all(
         "missing in the archive: 000000020000000000000004..000000020000000000000006" in line
@@ -175,7 +175,7 @@ def test_a_gap_may_lie_behind_what_is_wanted(
 def test_a_backup_without_its_own_wal_serves_no_restore(stock: Stock, target: Target) -> None:
     assert isinstance(stock.repository._run, FakeRun)
     stock.repository._run.answers["--recurse"] = archive((4,), (3, 4))
-    (refusal,) = bring_back.plan(stock, target, "after-the-restore").refusals
+    (refusal,) = restore.plan(stock, target, "after-the-restore").refusals
     assert "000000040000000000000002" in refusal
 
 
@@ -184,15 +184,15 @@ def test_a_gap_on_a_timeline_that_was_left_before_it_is_in_nobodys_way(stock: St
     assert isinstance(stock.repository._run, FakeRun)
     listed = json.loads(archive((2,), (2, 3, 4, 6)).out) | json.loads(archive((4,), (5, 6)).out)
     stock.repository._run.answers["--recurse"] = Done(0, json.dumps(listed), "")
-    assert not bring_back.plan(stock, Target(), "after-the-failover").refusals
+    assert not restore.plan(stock, Target(), "after-the-failover").refusals
 
 
 def test_a_transaction_that_two_timelines_may_have_is_asked_about(stock: Stock) -> None:
     target = Target("xid", "9")
-    (refusal,) = bring_back.plan(stock, target, "after-the-failover").refusals
+    (refusal,) = restore.plan(stock, target, "after-the-failover").refusals
     assert "timeline 2 or 4" in refusal
     assert "restore_timeline" in refusal
-    assert not bring_back.plan(stock, target, "after-the-failover", 2).refusals
+    assert not restore.plan(stock, target, "after-the-failover", 2).refusals
 
 
 @pytest.mark.parametrize(
@@ -204,4 +204,4 @@ def test_a_transaction_that_two_timelines_may_have_is_asked_about(stock: Stock) 
 )
 def test_no_way(stock: Stock, label: str, timeline: int, message: str) -> None:
     with pytest.raises(KeeperError, match=message):
-        bring_back.plan(stock, Target(), label, timeline)
+        restore.plan(stock, Target(), label, timeline)

@@ -1,7 +1,7 @@
 from __future__ import annotations
 
-from langflow_ha.lab.container import SYSTEMD, node_command
-from langflow_ha.lab.model import plan
+from langflow_ha.dev.lab.container import SYSTEMD, node_command
+from langflow_ha.dev.lab.model import plan
 
 LAB = plan("demo")
 

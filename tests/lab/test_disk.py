@@ -7,10 +7,11 @@ import shutil
 from pathlib import Path
 
 import pytest
-from langflow_ha.lab import disk, image, model, service
-from langflow_ha.lab.container import node_command
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab, LabError, plan
+from langflow_ha.controller.containers import image
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab import disk, model, service
+from langflow_ha.dev.lab.container import node_command
+from langflow_ha.dev.lab.model import Lab, LabError, plan
 
 LAB = plan("d", "tiers")
 

@@ -7,7 +7,13 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric.ec import SECP256R1, generate_private_key
 from cryptography.x509.oid import NameOID
-from langflow_ha.lab.host import Mirrors, extra_certificates, nameservers, parse_mirrors, proxy
+from langflow_ha.controller.containers.host import (
+    Mirrors,
+    extra_certificates,
+    nameservers,
+    parse_mirrors,
+    proxy,
+)
 
 DEB822 = """\
 Types: deb

@@ -7,9 +7,9 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
-from langflow_ha.lab import image
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.host import Mirrors
+from langflow_ha.controller.containers import image
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.containers.host import Mirrors
 
 
 def test_two_that_want_an_image_at_once_build_it_once(

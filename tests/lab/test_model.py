@@ -3,7 +3,7 @@ from __future__ import annotations
 import json
 
 import pytest
-from langflow_ha.lab.model import (
+from langflow_ha.dev.lab.model import (
     CONTAINER,
     GROUPS,
     VM,

@@ -5,9 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from langflow_ha.lab import container, disk, image, inventory, model, service
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab, LabError, plan, with_added_node, without_node
+from langflow_ha.controller.containers import image
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab import container, disk, inventory, model, service
+from langflow_ha.dev.lab.model import Lab, LabError, plan, with_added_node, without_node
 
 
 class Notes(Engine):

@@ -5,11 +5,12 @@ from pathlib import Path
 
 import pytest
 from langflow_ha import ROOT
-from langflow_ha.lab import image, model, service, vm, vm_image
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.host import Mirrors
-from langflow_ha.lab.image import recipe
-from langflow_ha.lab.model import LabError, plan
+from langflow_ha.controller.containers import image
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.containers.host import Mirrors
+from langflow_ha.controller.containers.image import recipe
+from langflow_ha.dev.lab import model, service, vm, vm_image
+from langflow_ha.dev.lab.model import LabError, plan
 
 LAB = plan("v", "vms", "198.18.77.0/24", nodes=2, memory=512)
 HERE = Mirrors("http://a.example/debian", "http://a.example/security")

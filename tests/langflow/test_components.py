@@ -7,7 +7,7 @@ from pathlib import Path
 from types import ModuleType
 
 import pytest
-from langflow_ha.preflight.specs import ROOT
+from langflow_ha import ROOT
 
 COMPONENT = "x = 1\n"
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import httpx
 import pytest
-from langflow_ha.models import script, scripted
+from langflow_ha.controller.models import script, scripted
 
 CHAT = "/v1/chat/completions"
 TOOLS = [{"type": "function", "function": {"name": "evaluate_expression"}}]

@@ -11,30 +11,30 @@ from pathlib import Path
 
 import httpx
 import pytest
-from langflow_ha.lab import model, models
-from langflow_ha.models import ollama, process
-from langflow_ha.models.server import ModelError
+from langflow_ha.controller.models import lab_servers, ollama, process
+from langflow_ha.controller.models.server import ModelError
+from langflow_ha.dev.lab import model
 
 
 @pytest.fixture
 def lab(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[model.Lab]:
     """A lab whose gateway is 127.0.0.1."""
     with socket.create_server(("127.0.0.1", 0)) as free:
-        monkeypatch.setattr(models, "SCRIPTED_PORT", free.getsockname()[1])
+        monkeypatch.setattr(lab_servers, "SCRIPTED_PORT", free.getsockname()[1])
     monkeypatch.setattr(model, "LABS", tmp_path)
     made = model.plan("t", subnet="127.0.0.0/24")
     yield made
-    models.stop(made.directory)
+    lab_servers.stop(made.directory)
 
 
 def test_the_server_starts_once_and_stops(lab: model.Lab) -> None:
     pid_file = lab.directory / "models" / "scripted.pid"
-    server = models.start_scripted(lab)
+    server = lab_servers.start_scripted(lab)
     pid = process.running(pid_file)
-    assert models.start_scripted(lab) == server
+    assert lab_servers.start_scripted(lab) == server
     assert process.running(pid_file) == pid != 0
     assert server.chat_model in httpx.get(f"{server.url}/models", trust_env=False).text
-    models.stop(lab.directory)
+    lab_servers.stop(lab.directory)
     with pytest.raises(httpx.ConnectError):
         httpx.get(f"{server.url}/models", trust_env=False)
 
@@ -47,7 +47,9 @@ def test_a_reused_pid_is_not_the_server(tmp_path: Path) -> None:
 def test_a_server_that_exits_is_reported_with_its_last_line(lab: model.Lab) -> None:
     argv = [sys.executable, "-c", "raise SystemExit('no such address')"]
     with pytest.raises(ModelError, match="no such address"):
-        process.start(lab.directory / "x.pid", argv, f"http://127.0.0.1:{models.SCRIPTED_PORT}", {})
+        process.start(
+            lab.directory / "x.pid", argv, f"http://127.0.0.1:{lab_servers.SCRIPTED_PORT}", {}
+        )
 
 
 def test_a_download_is_checked_and_kept(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -8,9 +8,9 @@ from collections.abc import Callable
 
 import httpx
 import pytest
-from langflow_ha.models import starters
-from langflow_ha.models.client import Client, Flow
-from langflow_ha.models.server import VLLM, ModelError, ModelServer
+from langflow_ha.controller.models import starters
+from langflow_ha.controller.models.client import Client, Flow
+from langflow_ha.controller.models.server import VLLM, ModelError, ModelServer
 
 SERVER = ModelServer(VLLM, "http://models.example/v1", "m", api_key="secret")
 FLOW = Flow("f", {"nodes": [], "edges": []})

@@ -4,15 +4,25 @@ from __future__ import annotations
 
 import copy
 import os
+import runpy
 import subprocess
 import sys
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
-from langflow_ha.health.model import PeerView
+from langflow_ha import ROOT
+from langflow_ha.node.health_agent.model import PeerView
 
-SCRIPTS = Path(__file__).parents[2] / "scripts"
+SOURCE = ROOT / "scripts/langflow_ha/node"
+PACKER = runpy.run_path(str(ROOT / "roles/health_agent/filter_plugins/health_agent_archive.py"))
+
+
+def packed(directory: Path) -> str:
+    """Write the archive that the nodes get into the directory, and return its path."""
+    file = directory / "langflow-ha.pyz"
+    file.write_bytes(PACKER["archive"]([str(SOURCE)]))
+    return str(file)
 
 
 def with_value(configuration: Mapping[str, Any], path: str, value: Any) -> dict[str, Any]:
@@ -49,6 +59,6 @@ def check_by_command(package: str, directory: Path, text: str) -> int:
     return subprocess.run(
         [*command, "--config", "file.json"],
         cwd=directory,
-        env={**os.environ, "PYTHONPATH": str(SCRIPTS)},
+        env={**os.environ, "PYTHONPATH": packed(directory)},
         check=False,
     ).returncode

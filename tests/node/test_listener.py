@@ -8,8 +8,8 @@ from collections.abc import Callable, Iterator
 from contextlib import ExitStack, suppress
 
 import pytest
-from langflow_ha.node import listener
-from langflow_ha.node.http import LONGEST_REQUEST, MOST_CONNECTIONS
+from langflow_ha.node.runtime import listener
+from langflow_ha.node.runtime.http import LONGEST_REQUEST, MOST_CONNECTIONS
 
 LARGE = bytes(range(256)) * 65536
 """More than the buffers of a connection take."""

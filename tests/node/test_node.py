@@ -10,12 +10,12 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
-from langflow_ha.node import command
-from langflow_ha.node.files import ask_systemd, write_atomically
-from langflow_ha.node.journal import INFO, Event, Journal
-from langflow_ha.node.loop import Loop
-from langflow_ha.node.notify import Notifier
-from langflow_ha.node.strict import ConfigError
+from langflow_ha.node.runtime import command
+from langflow_ha.node.runtime.files import ask_systemd, write_atomically
+from langflow_ha.node.runtime.journal import INFO, Event, Journal
+from langflow_ha.node.runtime.loop import Loop
+from langflow_ha.node.runtime.notify import Notifier
+from langflow_ha.node.runtime.strict import ConfigError
 
 
 def test_a_file_is_whole_and_as_open_as_it_was_meant(tmp_path: Path) -> None:

@@ -8,15 +8,15 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
-from langflow_ha.health import act, canary
-from langflow_ha.node import drills
-from langflow_ha.node.files import write_atomically
-from langflow_ha.node.journal import INFO, Event, Journal
-from langflow_ha.node.strict import read_json
-from langflow_ha.overload.decide import Outcome
-from langflow_ha.overload.state import read_run, read_spares, write_spares
-from langflow_ha.ship import courier, journal
-from langflow_ha.status import report
+from langflow_ha.controller.overload.decide import Outcome
+from langflow_ha.controller.overload.state import read_run, read_spares, write_spares
+from langflow_ha.node.cluster_status import report
+from langflow_ha.node.health_agent import act, canary
+from langflow_ha.node.log_shipper import journal, sender
+from langflow_ha.node.runtime import drills
+from langflow_ha.node.runtime.files import write_atomically
+from langflow_ha.node.runtime.journal import INFO, Event, Journal
+from langflow_ha.node.runtime.strict import read_json
 
 PADDING = bytes(512)
 CURSOR = f"s={'3f' * 16};i=3;b={'17' * 16};m=6d42da044;t=6638fdd291304;x=392c48c636221d2a"
@@ -40,7 +40,7 @@ def still_a_canary(file: Path) -> bool:
 
 
 def journal_position(file: Path) -> bool:
-    start = journal.command(courier._read(file), 24)[-1]
+    start = journal.command(sender._read(file), 24)[-1]
     position = f"--after-cursor={CURSOR.partition(';x=')[0]};x=3"
     return start == "--since=-86400s" or (start.startswith(position) and "\0" not in start)
 
@@ -86,7 +86,7 @@ def test_padding_loses_nothing(tmp_path: Path) -> None:
 
     assert read_json(padded(b'{"a": 1}\n')) == {"a": 1}
     assert canary.weight(padded(b"22\n")) == 22
-    assert journal.command(courier._read(padded(CURSOR.encode())), 24)[-1].endswith(CURSOR)
+    assert journal.command(sender._read(padded(CURSOR.encode())), 24)[-1].endswith(CURSOR)
     write_spares(file, ("cluster",), ("LF_4.example.org",))
     assert read_spares(padded(file.read_bytes())) == ("LF_4.example.org",)
 

@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from langflow_ha.overload.config import Config
-from langflow_ha.overload.decide import Outcome, Run, judge
+from langflow_ha.controller.overload.config import Config
+from langflow_ha.controller.overload.decide import Outcome, Run, judge
 
 NOW = 1_000_000.0
 CONFIG = Config(

@@ -18,10 +18,10 @@ from typing import Any
 import pytest
 import yaml
 from langflow_ha.cli import app
-from langflow_ha.overload import receiver
-from langflow_ha.overload.config import Config
-from langflow_ha.overload.receiver import Hook
-from langflow_ha.overload.state import read_spares
+from langflow_ha.controller.overload import receiver
+from langflow_ha.controller.overload.config import Config
+from langflow_ha.controller.overload.receiver import Hook
+from langflow_ha.controller.overload.state import read_spares
 from typer.testing import CliRunner
 
 TOKEN = "0123456789abcdef01234567"

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 from langflow_ha import ROOT, cli, version
-from langflow_ha.init import layout
+from langflow_ha.controller.init import layout
 from typer.testing import CliRunner, Result
 
 

@@ -6,10 +6,10 @@ import copy
 import time
 from typing import Any
 
-from langflow_ha.page.config import Config, parse
-from langflow_ha.page.decide import firing, page
-from langflow_ha.page.history import HOUR, WINDOWS, history, requests
-from langflow_ha.page.model import Alerting, Answer, Page, Plots, Window
+from langflow_ha.node.status_page.config import Config, parse
+from langflow_ha.node.status_page.decide import firing, page
+from langflow_ha.node.status_page.history import HOUR, WINDOWS, history, requests
+from langflow_ha.node.status_page.model import Alerting, Answer, Page, Plots, Window
 
 AT = 1795573812.0
 GROUPS = ["cluster", "balancer", "langflow", "etcd", "postgresql", "valkey", "minio"]

@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from langflow_ha.browser.visit import FLAGS, executable
-from langflow_ha.page import render
-from langflow_ha.page.assets import POLICY
-from langflow_ha.page.model import Page
+from langflow_ha.controller.browser.visit import FLAGS, executable
+from langflow_ha.node.status_page import render
+from langflow_ha.node.status_page.assets import POLICY
+from langflow_ha.node.status_page.model import Page
 from page_helpers import alerting, half_down, healthy, made, one_down, plots
 from playwright.sync_api import sync_playwright
 

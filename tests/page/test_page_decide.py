@@ -6,10 +6,10 @@ from typing import Any
 
 import pytest
 import yaml
-from langflow_ha.page.config import parse
-from langflow_ha.page.decide import ALWAYS_FIRES, firing, page, without_paths
-from langflow_ha.page.model import Alerting, Answer, Chip, Level, Page
-from langflow_ha.status.decide import decide
+from langflow_ha.node.cluster_status.decide import decide
+from langflow_ha.node.status_page.config import parse
+from langflow_ha.node.status_page.decide import ALWAYS_FIRES, firing, page, without_paths
+from langflow_ha.node.status_page.model import Alerting, Answer, Chip, Level, Page
 from page_helpers import (
     AT,
     NODES,
@@ -289,7 +289,7 @@ def test_no_directory_of_a_report_reaches_the_page() -> None:
 
 
 def test_config_names_what_it_refuses() -> None:
-    from langflow_ha.node.strict import ConfigError
+    from langflow_ha.node.runtime.strict import ConfigError
 
     bad: list[tuple[dict[str, Any], str]] = [
         ({"node": "n9"}, "must be one of the nodes"),

@@ -16,10 +16,10 @@ from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
 import pytest
-from langflow_ha.page import prometheus, render
-from langflow_ha.page.history import HOUR, WINDOWS, coverage, history, requests
-from langflow_ha.page.model import Failover, History, Plots, Window
-from langflow_ha.page.server import Server
+from langflow_ha.node.status_page import prometheus, render
+from langflow_ha.node.status_page.history import HOUR, WINDOWS, coverage, history, requests
+from langflow_ha.node.status_page.model import Failover, History, Plots, Window
+from langflow_ha.node.status_page.server import Server
 from page_helpers import AT, GROUPS, config, healthy, made, plots, results
 from promtool import PROMTOOL
 from test_page_server import LIMITS, get

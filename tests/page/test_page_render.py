@@ -9,10 +9,10 @@ from html.parser import HTMLParser
 from typing import Any
 
 import pytest
-from langflow_ha.page import assets, render
-from langflow_ha.page.decide import firing, page
-from langflow_ha.page.model import Alerting, Answer, Level
-from langflow_ha.status.model import as_data
+from langflow_ha.node.cluster_status.model import as_data
+from langflow_ha.node.status_page import assets, render
+from langflow_ha.node.status_page.decide import firing, page
+from langflow_ha.node.status_page.model import Alerting, Answer, Level
 from page_helpers import (
     AT,
     DRILLS,

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import subprocess
 import sys
 from pathlib import Path
@@ -13,6 +12,7 @@ from typing import Any
 import yaml
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from langflow_ha import ROOT
+from node_helpers import packed
 from page_helpers import RAW
 
 ROLE = ROOT / "roles/status_page"
@@ -38,21 +38,10 @@ def rendered() -> str:
 
 
 def test_what_is_delivered_runs_by_itself(tmp_path: Path) -> None:
-    """With the sources of the wiring, without site-packages."""
-    sources = re.search(r"health_agent_sources: (\[.*?\])", WIRING, re.S)
-    assert sources
-    paths = yaml.safe_load(sources[1])
-    code = tmp_path / "langflow-ha.pyz"
-    plugin = ROOT / "roles/health_agent/filter_plugins"
-    sys.path.insert(0, str(plugin))
-    try:
-        from health_agent_archive import archive  # type: ignore[import-not-found]
-    finally:
-        sys.path.remove(str(plugin))
-    code.write_bytes(archive([path.replace("{{ __project }}", str(ROOT)) for path in paths]))
+    """From the archive, without site-packages."""
     (tmp_path / "page.json").write_text(rendered(), "utf-8")
     command = [sys.executable, "-S", "-m", "langflow_ha.page", "--check-config"]
-    environment = {**os.environ, "PYTHONPATH": str(code)}
+    environment = {**os.environ, "PYTHONPATH": packed(tmp_path)}
     done = subprocess.run(
         [*command, "--config", "page.json"],
         cwd=tmp_path,

@@ -6,19 +6,22 @@ import ast
 
 import pytest
 from langflow_ha import ROOT
-from langflow_ha.page.sentences import KINDS, sentence
+from langflow_ha.node.status_page.sentences import KINDS, sentence
 
 NODES = ("n3", "LF1.corp.example.org")
 
 
 def emitted() -> set[str]:
     """Return the kinds in all `Event(level, kind, detail)` calls of the daemons whose journals the page shows."""
-    daemons = (ROOT / "scripts/langflow_ha" / name for name in ("health", "failover", "runs"))
+    daemons = (
+        ROOT / "scripts/langflow_ha/node" / name
+        for name in ("health_agent", "fast_failover", "background_runs")
+    )
     sources = (file.read_text("utf-8") for daemon in daemons for file in daemon.glob("*.py"))
     return {
         kind.value
         for source in sources
-        if "from langflow_ha.node.journal import" in source
+        if "from langflow_ha.node.runtime.journal import" in source
         for call in ast.walk(ast.parse(source))
         if isinstance(call, ast.Call) and getattr(call.func, "id", "") == "Event"
         for kind in ast.walk(call.args[1])

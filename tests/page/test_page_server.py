@@ -14,8 +14,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from langflow_ha.page.assets import POLICY
-from langflow_ha.page.server import Server
+from langflow_ha.node.status_page.assets import POLICY
+from langflow_ha.node.status_page.server import Server
 from page_helpers import GROUPS, alert, config, report
 
 # On a busy machine everything takes long; what is about waiting waits for less.
@@ -165,7 +165,7 @@ def test_with_everything_dead_there_is_still_a_page() -> None:
 def test_a_page_that_cannot_be_made_says_where_to_look(
     server: Server, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("langflow_ha.page.render.html", lambda page, _: page.nothing)
+    monkeypatch.setattr("langflow_ha.node.status_page.render.html", lambda page, _: page.nothing)
     status, headers, body = get(server.port, "/ha/")
     assert (status, headers["Cache-Control"]) == (500, "no-store")
     assert b"journalctl -u langflow-ha-page on n2" in body

@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.preflight.checks import databases
-from langflow_ha.preflight.model import Site, World
-from langflow_ha.preflight.specs import load_specs
+from langflow_ha.controller.preflight.checks import databases
+from langflow_ha.controller.preflight.model import Site, World
+from langflow_ha.controller.preflight.specs import load_specs
 from postgresql_scripts import rendered
 
 SPECS = load_specs()

@@ -1,7 +1,7 @@
 """The cluster address of a node that the inventory gives by name."""
 
 import pytest
-from langflow_ha.preflight.address import AmbiguousError, candidates, choose
+from langflow_ha.controller.preflight.address import AmbiguousError, candidates, choose
 
 A, B, VIP = "198.18.10.11", "198.19.0.11", "198.18.10.100"
 

@@ -7,9 +7,9 @@ import re
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.preflight.checks.company import CHECKS
-from langflow_ha.preflight.model import Site, World
-from langflow_ha.preflight.specs import load_specs
+from langflow_ha.controller.preflight.checks.company import CHECKS
+from langflow_ha.controller.preflight.model import Site, World
+from langflow_ha.controller.preflight.specs import load_specs
 
 SPECS = load_specs()
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from langflow_ha import ROOT
-from langflow_ha.preflight.daemons import problems
+from langflow_ha.controller.preflight.daemons import problems
 
 
 @pytest.fixture

@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 import yaml
-from langflow_ha.overload.state import write_spares
-from langflow_ha.preflight.specs import ROOT
-from langflow_ha.secrets.init import create_password_file, init_secrets
+from langflow_ha import ROOT
+from langflow_ha.controller.overload.state import write_spares
+from langflow_ha.controller.secrets.init import create_password_file, init_secrets
 from playbook_helpers import run_playbook
 
 INVENTORIES = sorted(path.name for path in (ROOT / "inventories").iterdir() if path.is_dir())

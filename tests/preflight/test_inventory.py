@@ -16,12 +16,12 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
-from langflow_ha.preflight.inventory import notes, problems
-from langflow_ha.preflight.model import Note, Problem, Unreadable, World
-from langflow_ha.preflight.report import note_lines, plain
-from langflow_ha.preflight.specs import Specs, load_specs
-from langflow_ha.secrets.authority import authority_certificate
-from langflow_ha.secrets.catalogue import GENERATORS
+from langflow_ha.controller.preflight.inventory import notes, problems
+from langflow_ha.controller.preflight.model import Note, Problem, Unreadable, World
+from langflow_ha.controller.preflight.report import note_lines, plain
+from langflow_ha.controller.preflight.specs import Specs, load_specs
+from langflow_ha.controller.secrets.authority import authority_certificate
+from langflow_ha.controller.secrets.catalogue import GENERATORS
 
 HERE = Path(__file__).parent
 NOW = datetime(2026, 11, 1, tzinfo=UTC)

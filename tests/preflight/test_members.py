@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 from langflow_ha import ROOT
-from langflow_ha.preflight.members import from_results, problems
-from langflow_ha.preflight.model import Problem
+from langflow_ha.controller.preflight.members import from_results, problems
+from langflow_ha.controller.preflight.model import Problem
 
 NODES = {name: f"198.18.10.1{name[1]}" for name in ("n1", "n2", "n3", "n4", "n5")}
 COMPONENTS = ("etcd", "postgresql", "valkey", "minio")

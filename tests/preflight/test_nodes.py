@@ -11,12 +11,12 @@ from typing import Any
 
 import pytest
 import yaml
-from langflow_ha.bundle import artefacts, langflow
-from langflow_ha.preflight.artefacts import bundle_problems, manifest_problems
-from langflow_ha.preflight.model import Problem
-from langflow_ha.preflight.nodes import PORTS, from_result, notes, problems
-from langflow_ha.preflight.specs import ROOT
-from langflow_ha.secrets.authority import authority_certificate, new_authority_key
+from langflow_ha import ROOT
+from langflow_ha.controller.bundle import artefacts, langflow
+from langflow_ha.controller.preflight.artefacts import bundle_problems, manifest_problems
+from langflow_ha.controller.preflight.model import Problem
+from langflow_ha.controller.preflight.nodes import PORTS, from_result, notes, problems
+from langflow_ha.controller.secrets.authority import authority_certificate, new_authority_key
 
 DEFAULTS = yaml.safe_load((ROOT / "roles/preflight/defaults/main.yml").read_text())
 EVERYTHING = [component for component in PORTS if component not in {"nfs_server", "traces"}]

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from langflow_ha.preflight.checks import retention
-from langflow_ha.preflight.model import Site, World
-from langflow_ha.preflight.specs import load_specs
+from langflow_ha.controller.preflight.checks import retention
+from langflow_ha.controller.preflight.model import Site, World
+from langflow_ha.controller.preflight.specs import load_specs
 
 SPECS = load_specs()
 

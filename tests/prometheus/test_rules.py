@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.status.decide import DISK_WARNING_PERCENT, LAG_WARNING_BYTES
+from langflow_ha.node.cluster_status.decide import DISK_WARNING_PERCENT, LAG_WARNING_BYTES
 from promtool import PROMTOOL
 
 HERE = Path(__file__).parent

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.preflight.checks.monitoring_text import refusal
+from langflow_ha.controller.preflight.checks.monitoring_text import refusal
 from promtool import AMTOOL, PROMTOOL
 from written import rendered
 

@@ -6,13 +6,13 @@ import copy
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from langflow_ha.failover.model import Reach
-from langflow_ha.failover.witnesses import AGENT, REACH
-from langflow_ha.health.model import Observation, Outcome, PeerView
-from langflow_ha.runs import config
-from langflow_ha.runs.config import Config
-from langflow_ha.runs.decide import QUEUE, decide, noted
-from langflow_ha.runs.model import Decision, Queued, State
+from langflow_ha.node.background_runs import config
+from langflow_ha.node.background_runs.config import Config
+from langflow_ha.node.background_runs.decide import QUEUE, decide, noted
+from langflow_ha.node.background_runs.model import Decision, Queued, State
+from langflow_ha.node.fast_failover.model import Reach
+from langflow_ha.node.health_agent.model import Observation, Outcome, PeerView
+from langflow_ha.node.probing.witnesses import AGENT, REACH
 from node_helpers import view
 
 NAMES = ("n1", "n2", "n3")

@@ -7,8 +7,8 @@ import types
 from typing import Any
 
 import pytest
-from langflow_ha.runs.database import NAME, VERSION, Database
-from langflow_ha.runs.model import Queued
+from langflow_ha.node.background_runs.database import NAME, VERSION, Database
+from langflow_ha.node.background_runs.model import Queued
 
 ROWS = [("job-1", "user-1", "langflow/0/n1", False)]
 
@@ -98,7 +98,7 @@ def test_after_trouble_there_is_a_new_connection(server: Server) -> None:
 
 def test_the_trigger_names_no_column_in_its_definition() -> None:
     """PostgreSQL refuses to change a column that a trigger's own definition names."""
-    from langflow_ha.runs import database
+    from langflow_ha.node.background_runs import database
 
     (definition,) = [
         line for line in database._MARK.splitlines() if line.startswith("CREATE OR REPLACE TRIGGER")

@@ -13,16 +13,16 @@ from pathlib import Path
 from typing import Any, ClassVar
 
 import pytest
-from langflow_ha.failover.gather import Suspects
-from langflow_ha.health.gather import Board, Network
-from langflow_ha.health.model import Observation, Outcome
-from langflow_ha.node.strict import ConfigError
-from langflow_ha.runs import config, gather
-from langflow_ha.runs.daemon import Daemon
-from langflow_ha.runs.decide import CLOSE, QUEUE
-from langflow_ha.runs.langflow import Closer
-from langflow_ha.runs.model import Closing
-from langflow_ha.runs.snapshot import metrics_text, status_json
+from langflow_ha.node.background_runs import config, gather
+from langflow_ha.node.background_runs.daemon import Daemon
+from langflow_ha.node.background_runs.decide import CLOSE, QUEUE
+from langflow_ha.node.background_runs.langflow import Closer
+from langflow_ha.node.background_runs.model import Closing
+from langflow_ha.node.background_runs.snapshot import metrics_text, status_json
+from langflow_ha.node.fast_failover.gather import Suspects
+from langflow_ha.node.health_agent.gather import Board, Network
+from langflow_ha.node.health_agent.model import Observation, Outcome
+from langflow_ha.node.runtime.strict import ConfigError
 from node_helpers import check_by_command, with_value
 from runs_helpers import RAW, make, queued, raw, start
 

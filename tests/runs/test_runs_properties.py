@@ -7,11 +7,11 @@ from dataclasses import dataclass, field
 
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from langflow_ha.failover.model import Reach
-from langflow_ha.failover.witnesses import AGENT, REACH
-from langflow_ha.health.model import Observation, Outcome
-from langflow_ha.runs.decide import QUEUE, decide, noted
-from langflow_ha.runs.model import Closing, Queued, State
+from langflow_ha.node.background_runs.decide import QUEUE, decide, noted
+from langflow_ha.node.background_runs.model import Closing, Queued, State
+from langflow_ha.node.fast_failover.model import Reach
+from langflow_ha.node.health_agent.model import Observation, Outcome
+from langflow_ha.node.probing.witnesses import AGENT, REACH
 from node_helpers import view
 from runs_helpers import NAMES, make, start
 

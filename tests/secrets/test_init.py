@@ -10,11 +10,17 @@ import pytest
 import yaml
 from cryptography import x509
 from cryptography.fernet import Fernet
-from langflow_ha.secrets.authority import certificate_fits_key
-from langflow_ha.secrets.catalogue import GENERATORS, ROOT_PASSWORD, ROOT_USER, full_name
-from langflow_ha.secrets.cli import app
-from langflow_ha.secrets.init import create_password_file, dump, init_secrets, paths, set_secret
-from langflow_ha.secrets.vault import Vault, VaultError
+from langflow_ha.controller.secrets.authority import certificate_fits_key
+from langflow_ha.controller.secrets.catalogue import GENERATORS, ROOT_PASSWORD, ROOT_USER, full_name
+from langflow_ha.controller.secrets.cli import app
+from langflow_ha.controller.secrets.init import (
+    create_password_file,
+    dump,
+    init_secrets,
+    paths,
+    set_secret,
+)
+from langflow_ha.controller.secrets.vault import Vault, VaultError
 from typer.testing import CliRunner
 
 

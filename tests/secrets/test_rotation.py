@@ -5,10 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from langflow_ha.secrets.catalogue import GENERATORS, ROOT_PASSWORD, ROOT_USER
-from langflow_ha.secrets.cli import app
-from langflow_ha.secrets.init import create_password_file, init_secrets, paths
-from langflow_ha.secrets.rotation import (
+from langflow_ha.controller.secrets.catalogue import GENERATORS, ROOT_PASSWORD, ROOT_USER
+from langflow_ha.controller.secrets.cli import app
+from langflow_ha.controller.secrets.init import create_password_file, init_secrets, paths
+from langflow_ha.controller.secrets.rotation import (
     GIVEN_BY_OTHERS,
     LANGFLOW_KEY,
     REFUSED,
@@ -22,7 +22,7 @@ from langflow_ha.secrets.rotation import (
     refusal,
     rotate_secrets,
 )
-from langflow_ha.secrets.vault import Vault
+from langflow_ha.controller.secrets.vault import Vault
 from typer.testing import CliRunner
 
 PRESENT = {name: f"old {name}" for name in GENERATORS}

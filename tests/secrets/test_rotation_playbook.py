@@ -6,9 +6,10 @@ import re
 from typing import Any
 
 import yaml
-from langflow_ha.preflight.specs import ROOT, load_specs, wiring
-from langflow_ha.secrets.catalogue import GENERATORS
-from langflow_ha.secrets.rotation import LANGFLOW_KEY, REFUSED
+from langflow_ha import ROOT
+from langflow_ha.controller.preflight.specs import load_specs, wiring
+from langflow_ha.controller.secrets.catalogue import GENERATORS
+from langflow_ha.controller.secrets.rotation import LANGFLOW_KEY, REFUSED
 
 
 def plays(playbook: str) -> list[dict[str, Any]]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from langflow_ha.ship.config import Limits
+from langflow_ha.node.log_shipper.config import Limits
 
 LIMITS = Limits(
     batch_lines=10,

@@ -9,14 +9,14 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from langflow_ha.node.strict import ConfigError
-from langflow_ha.ship import courier as courier_module
-from langflow_ha.ship.config import parse
-from langflow_ha.ship.courier import Courier
-from langflow_ha.ship.entry import entry
-from langflow_ha.ship.mask import masker
-from langflow_ha.ship.snapshot import lag, metrics_text, status_json
-from langflow_ha.ship.store import RejectedError
+from langflow_ha.node.log_shipper import sender as courier_module
+from langflow_ha.node.log_shipper.config import parse
+from langflow_ha.node.log_shipper.entry import entry
+from langflow_ha.node.log_shipper.mask import masker
+from langflow_ha.node.log_shipper.sender import Courier
+from langflow_ha.node.log_shipper.snapshot import lag, metrics_text, status_json
+from langflow_ha.node.log_shipper.store import RejectedError
+from langflow_ha.node.runtime.strict import ConfigError
 from ship_helpers import LIMITS, FakeJournal, FakeStore
 
 EPOCH = 1_800_000_000

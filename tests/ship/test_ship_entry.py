@@ -4,8 +4,8 @@ import json
 from typing import Any
 
 import pytest
-from langflow_ha.ship.entry import entry
-from langflow_ha.ship.mask import masker
+from langflow_ha.node.log_shipper.entry import entry
+from langflow_ha.node.log_shipper.mask import masker
 
 
 def shipped(longest: int = 1000, **fields: Any) -> dict[str, str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 
 import pytest
-from langflow_ha.ship.journal import Journal
+from langflow_ha.node.log_shipper.journal import Journal
 
 
 @pytest.mark.parametrize(("priority", "hurries"), [(4, True), (5, False)])

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 import yaml
-from langflow_ha.ship.mask import MASK, masker
+from langflow_ha.node.log_shipper.mask import MASK, masker
 
 CORPUS = yaml.safe_load((Path(__file__).parent / "corpus.yml").read_text("utf-8"))
 

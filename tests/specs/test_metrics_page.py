@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 from langflow_ha import ROOT
-from langflow_ha.preflight.specs import wiring
-from langflow_ha.reference.cli import METRICS_FILE, known
-from langflow_ha.reference.metrics import HEAD, SOURCES, metrics
-from langflow_ha.status.remote import Completed, RemoteError
+from langflow_ha.controller.preflight.specs import wiring
+from langflow_ha.controller.site.remote import Completed, RemoteError
+from langflow_ha.dev.reference.cli import METRICS_FILE, known
+from langflow_ha.dev.reference.metrics import HEAD, SOURCES, metrics
 
 RECORDED = (ROOT / "tests/data/known_metrics.json").read_text("utf-8")
 

@@ -6,7 +6,7 @@ from pathlib import Path
 from string import Template
 
 import yaml
-from langflow_ha.preflight.specs import ROOT
+from langflow_ha import ROOT
 
 SCENARIOS = sorted(file.parent for file in (ROOT / "molecule").glob("*/molecule.yml"))
 BASE = yaml.safe_load((ROOT / ".config/molecule/config.yml").read_text("utf-8"))

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from langflow_ha.preflight.specs import Option, Specs, load_specs
-from langflow_ha.reference.cli import FILE, app
-from langflow_ha.reference.render import reference
+from langflow_ha.controller.preflight.specs import Option, Specs, load_specs
+from langflow_ha.dev.reference.cli import FILE, app
+from langflow_ha.dev.reference.render import reference
 from typer.testing import CliRunner
 
 

@@ -10,7 +10,8 @@ from typing import Any
 import pytest
 import yaml
 from jinja2 import Environment
-from langflow_ha.preflight.specs import ROOT, Option, load_specs, wiring_names
+from langflow_ha import ROOT
+from langflow_ha.controller.preflight.specs import Option, load_specs, wiring_names
 
 SPECS = load_specs()
 ROLES = sorted(path.name for path in (ROOT / "roles").iterdir() if path.is_dir())

@@ -12,7 +12,8 @@ from typing import Any
 
 import pytest
 import yaml
-from langflow_ha.preflight.specs import ROOT, load_specs, wiring
+from langflow_ha import ROOT
+from langflow_ha.controller.preflight.specs import load_specs, wiring
 
 SPECS = load_specs()
 ROLES = sorted(SPECS.roles)

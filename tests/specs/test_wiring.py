@@ -17,10 +17,10 @@ from ansible.template import Templar, trust_as_template
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 from ansible.vars.manager import VariableManager
 from langflow_ha import ROOT
-from langflow_ha.lab import inventory
-from langflow_ha.lab.model import plan
-from langflow_ha.preflight.model import convert
-from langflow_ha.preflight.specs import load_specs, wiring
+from langflow_ha.controller.preflight.model import convert
+from langflow_ha.controller.preflight.specs import load_specs, wiring
+from langflow_ha.dev.lab import inventory
+from langflow_ha.dev.lab.model import plan
 
 
 def hosts_of(

@@ -3,11 +3,11 @@
 import csv
 
 import pytest
-from langflow_ha.health.report import admission
-from langflow_ha.page.decide import layers
-from langflow_ha.status.model import as_data
-from langflow_ha.status.render import show
-from langflow_ha.status.report import cluster_view
+from langflow_ha.controller.status.render import show
+from langflow_ha.node.cluster_status.model import as_data
+from langflow_ha.node.cluster_status.report import cluster_view
+from langflow_ha.node.health_agent.report import admission
+from langflow_ha.node.status_page.decide import layers
 from rich.console import Console
 
 STAT = """pxname,svname,qcur,scur,slim,econ

@@ -3,8 +3,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from langflow_ha.status.decide import DISK_WARNING_PERCENT, decide
-from langflow_ha.status.model import BackupStatus, Kept, NodeStatus
+from langflow_ha.node.cluster_status.decide import DISK_WARNING_PERCENT, decide
+from langflow_ha.node.cluster_status.model import BackupStatus, Kept, NodeStatus
 
 GROUPS = frozenset({"cluster", "balancer", "langflow", "etcd", "postgresql", "valkey", "minio"})
 

@@ -6,7 +6,7 @@ import asyncio
 import logging
 
 import pytest
-from langflow_ha.status import remote
+from langflow_ha.controller.site import remote
 
 
 def test_a_process_that_has_just_ended_is_not_reaped_behind_asyncios_back(

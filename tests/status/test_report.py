@@ -9,13 +9,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from langflow_ha.secrets.init import create_password_file, init_secrets
-from langflow_ha.status.gather import gather
-from langflow_ha.status.model import ClusterView, as_data
-from langflow_ha.status.remote import Completed, RemoteError
-from langflow_ha.status.render import page
-from langflow_ha.status.report import certificate_days, node_status, traffic
-from langflow_ha.status.site import Node, Site, SiteError, build_site, load_site
+from langflow_ha.controller.secrets.init import create_password_file, init_secrets
+from langflow_ha.controller.site.inventory import Node, Site, SiteError, build_site, load_site
+from langflow_ha.controller.site.remote import Completed, RemoteError
+from langflow_ha.controller.status.gather import gather
+from langflow_ha.controller.status.render import page
+from langflow_ha.node.cluster_status.model import ClusterView, as_data
+from langflow_ha.node.cluster_status.report import certificate_days, node_status, traffic
 from rich.console import Console
 
 NOW = datetime(2030, 1, 1, tzinfo=UTC)
@@ -314,7 +314,7 @@ def test_a_lab_that_is_named_wins_over_what_the_environment_says(
             f"cluster: {{hosts: {{n1: }}, vars: {{vip_ipv4: {address}}}}}\n"
         )
     (tmp_path / "demo" / "lab.json").write_text('{"url": "https://demo"}')
-    monkeypatch.setattr("langflow_ha.status.site.LABS", tmp_path)
+    monkeypatch.setattr("langflow_ha.controller.site.inventory.LABS", tmp_path)
     production, demo = (tmp_path / name / "inventory" for name in ("production", "demo"))
     assert load_site(inventory=production).lab is None
     assert load_site(lab="demo", inventory=production).url == "https://demo"
@@ -331,7 +331,7 @@ def test_a_secret_may_come_from_a_collections_lookup(tmp_path: Path) -> None:
     )
     # In a process of its own, as the commands are: other tests load collections in their own ways.
     program = (
-        "import sys, pathlib; from langflow_ha.status.site import load_site; "
+        "import sys, pathlib; from langflow_ha.controller.site.inventory import load_site; "
         "print(load_site(inventory=pathlib.Path(sys.argv[1])).credentials['password'])"
     )
     done = subprocess.run(

@@ -5,8 +5,8 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from langflow_ha.status import sudo
-from langflow_ha.status.site import build_site
+from langflow_ha.controller.site import sudo
+from langflow_ha.controller.site.inventory import build_site
 
 PASSWORD = ' it\'s $HOME \\n "#1"'
 # As sudo -A does: ask the askpass program with the prompt, then run the command in a clean environment.

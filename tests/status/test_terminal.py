@@ -4,7 +4,7 @@ import io
 import sys
 
 import pytest
-from langflow_ha import terminal
+from langflow_ha.controller import terminal
 
 
 @pytest.fixture(autouse=True)

@@ -6,9 +6,9 @@ import io
 from typing import Any
 
 import pytest
-from langflow_ha.status.model import ClusterView
-from langflow_ha.status.render import page
-from langflow_ha.status.report import cluster_view
+from langflow_ha.controller.status.render import page
+from langflow_ha.node.cluster_status.model import ClusterView
+from langflow_ha.node.cluster_status.report import cluster_view
 from rich.console import Console
 
 AT = 1893456000.0  # 2030-01-01

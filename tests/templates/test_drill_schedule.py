@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.drill import cli, window
-from langflow_ha.drill.catalogue import CATALOGUE
-from langflow_ha.drill.faults import FAULTS
-from langflow_ha.drill.window import WindowError, first_opening, parsed, remaining
+from langflow_ha.controller.drill import cli, window
+from langflow_ha.controller.drill.catalogue import CATALOGUE
+from langflow_ha.controller.drill.faults import FAULTS
+from langflow_ha.controller.drill.window import WindowError, first_opening, parsed, remaining
 from schedule_helpers import complaints, defaults, rendered, settings, words
 from typer.main import get_command
 from typer.testing import CliRunner

@@ -6,7 +6,7 @@ import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
-from langflow_ha.browser.visit import FLAGS, executable
+from langflow_ha.controller.browser.visit import FLAGS, executable
 from playwright.sync_api import sync_playwright
 from real_haproxy import edge
 

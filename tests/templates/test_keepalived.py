@@ -12,7 +12,7 @@ import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
 from langflow_ha import ROOT
-from langflow_ha.preflight.checks.shape import priorities_by_order
+from langflow_ha.controller.preflight.checks.shape import priorities_by_order
 
 ROLE = ROOT / "roles/keepalived"
 

@@ -6,7 +6,7 @@ import json
 from dataclasses import dataclass, field
 
 import yaml
-from langflow_ha.preflight.specs import ROOT
+from langflow_ha import ROOT
 from upgrade_helpers import REAL, World
 
 FURTHER_REAL = ("removal", "replacement", "shared_settings")

@@ -11,10 +11,9 @@ from pathlib import Path
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from langflow_ha.bundle import artefacts
-from langflow_ha.bundle.cli import app
-from langflow_ha.upgrade import release
-from langflow_ha.upgrade.migrations import (
+from langflow_ha.controller.bundle import artefacts, release
+from langflow_ha.controller.bundle.cli import app
+from langflow_ha.controller.bundle.migrations import (
     Migration,
     UnknownRevisionError,
     graph,

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from langflow_ha.preflight.specs import ROOT
+from langflow_ha import ROOT
 
 LOOK = ROOT / "roles/update_packages/files/packages_look.py"
 # As apt-get of Debian 13 writes it.

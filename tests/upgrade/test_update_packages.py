@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 import yaml
-from langflow_ha.preflight.specs import ROOT
+from langflow_ha import ROOT
 from upgrade_helpers import DETAIL, DOES, World
 
 pytest_plugins = ["upgrade_fixtures"]

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from langflow_ha.preflight.specs import ROOT
+from langflow_ha import ROOT
 from playbook_helpers import run_playbook, said
 
 NODES = ("n1", "n2")

@@ -70,7 +70,7 @@ def test_the_first_flow_after_a_start_may_be_slow(langflow: Starting, tmp_path: 
         "ansible_python_interpreter": sys.executable,
         "verify_url": f"http://127.0.0.1:{langflow.server_port}",
         "verify_superuser_password": "p",
-        "verify_flow_file": str(ROOT / "scripts/langflow_ha/drill/data/echo_flow.json"),
+        "verify_flow_file": str(ROOT / "scripts/langflow_ha/controller/drill/data/echo_flow.json"),
         "verify_delay_seconds": 0,
     }
     task = {"ansible.builtin.include_role": {"name": "verify", "tasks_from": "flow"}}

@@ -16,10 +16,11 @@ from collections.abc import Callable
 from pathlib import Path
 
 from langflow_ha import ROOT
-from langflow_ha.bundle import archive, opener
-from langflow_ha.lab import image, service
-from langflow_ha.lab.engine import LABEL, Engine
-from langflow_ha.lab.model import Lab
+from langflow_ha.controller.bundle import archive, opener
+from langflow_ha.controller.containers import image
+from langflow_ha.controller.containers.engine import LABEL, Engine
+from langflow_ha.dev.lab import service
+from langflow_ha.dev.lab.model import Lab
 
 KIT = "/srv/kit"
 CARRIED = "/carried"

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 
 import offline
 import pytest
-from langflow_ha.lab import image
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab
+from langflow_ha.controller.containers import image
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab.model import Lab
 
 
 @pytest.fixture(scope="session")

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import offline
 import pytest
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab.model import Lab
 
 UNITS = (
     "etcd",

@@ -8,9 +8,9 @@ from pathlib import Path
 
 import yaml
 from lab_user import lab_name
-from langflow_ha.lab import service
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab import service
+from langflow_ha.dev.lab.model import Lab
 
 DOMAIN = "corp.example.org"
 SUDO_PASSWORD = "it's a $ecret #1"

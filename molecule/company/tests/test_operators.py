@@ -9,8 +9,8 @@ import pytest
 from company import SUDO_PASSWORD
 from lab_fixtures import until
 from langflow_ha import ROOT
-from langflow_ha.demo.steps import tool
-from langflow_ha.filters import addresses
+from langflow_ha.controller.filters import addresses
+from langflow_ha.dev.demo.steps import tool
 
 
 def test_the_addresses_were_found(lab) -> None:

@@ -16,9 +16,9 @@ import httpx
 import pytest
 import yaml
 from lab_fixtures import until
-from langflow_ha.drill import flows
-from langflow_ha.lab.model import Lab
-from langflow_ha.models.client import Client
+from langflow_ha.controller.drill.clients import flows
+from langflow_ha.controller.models.client import Client
+from langflow_ha.dev.lab.model import Lab
 
 pytestmark = pytest.mark.anyio
 On = Callable[..., str]

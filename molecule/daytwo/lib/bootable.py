@@ -7,9 +7,9 @@ from __future__ import annotations
 
 import sys
 
-from langflow_ha.lab import service
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab import service
+from langflow_ha.dev.lab.model import Lab
 
 # Mounts end with the boot. That the kernel's own boot id is back then tells Ansible that it is over.
 DISGUISE = """set -e

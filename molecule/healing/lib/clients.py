@@ -6,12 +6,12 @@ import asyncio
 from collections.abc import Callable
 from typing import Any
 
-from langflow_ha.drill import flows
-from langflow_ha.drill.http import FLOW_PREFIX, tls_context
-from langflow_ha.drill.load import Load
-from langflow_ha.drill.model import Request
-from langflow_ha.drill.session import logged_in
-from langflow_ha.status.site import Site
+from langflow_ha.controller.drill.clients import flows
+from langflow_ha.controller.drill.clients.http import FLOW_PREFIX, tls_context
+from langflow_ha.controller.drill.clients.load import Load
+from langflow_ha.controller.drill.model import Request
+from langflow_ha.controller.drill.session import logged_in
+from langflow_ha.controller.site.inventory import Site
 
 CLASSES = ("ui", "api", "write", "run")
 SHARE = 0.2

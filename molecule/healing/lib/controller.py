@@ -13,9 +13,10 @@ import time
 
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.lab import container, image, service
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import SPARE, Lab, NodeSpec
+from langflow_ha.controller.containers import image
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab import container, service
+from langflow_ha.dev.lab.model import SPARE, Lab, NodeSpec
 
 HOST, PORT = 50, 8790
 RECEIVER = "langflow-ha-overload.service"

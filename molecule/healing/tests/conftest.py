@@ -9,9 +9,9 @@ from typing import Any
 
 import controller
 import pytest
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab
-from langflow_ha.status.site import Site, load_site
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.site.inventory import Site, load_site
+from langflow_ha.dev.lab.model import Lab
 
 
 @pytest.fixture(scope="session")

@@ -10,8 +10,8 @@ from typing import Any
 import clients
 import controller
 import pytest
-from langflow_ha.lab.model import Lab
-from langflow_ha.status.site import Site
+from langflow_ha.controller.site.inventory import Site
+from langflow_ha.dev.lab.model import Lab
 
 FIRES_S, JOINS_S = 480, 1500
 MADE_UP = "/var/lib/prometheus/node-exporter/scenario.prom"

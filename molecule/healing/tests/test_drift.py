@@ -9,9 +9,9 @@ from collections.abc import Callable, Iterator
 import commit_flow
 import controller
 import pytest
-from langflow_ha.drill.session import logged_in
-from langflow_ha.lab.model import Lab
-from langflow_ha.status.site import Site
+from langflow_ha.controller.drill.session import logged_in
+from langflow_ha.controller.site.inventory import Site
+from langflow_ha.dev.lab.model import Lab
 
 FIGURE = "/var/lib/prometheus/node-exporter/langflow_ha_flows.prom"
 

@@ -9,9 +9,9 @@ from datetime import datetime
 from typing import Any
 
 import clients
-from langflow_ha.drill import flows
-from langflow_ha.lab.model import Lab
-from langflow_ha.status.site import Site
+from langflow_ha.controller.drill.clients import flows
+from langflow_ha.controller.site.inventory import Site
+from langflow_ha.dev.lab.model import Lab
 
 NODES = ("n1", "n2")
 HEAD = "    async def message_response(self) -> Message:\n"

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 import httpx
-from langflow_ha.drill.flows import echo_that
+from langflow_ha.controller.drill.clients.flows import echo_that
 
 
 def test_data_is_stored(admin: httpx.Client, lab: Path) -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import secrets
 
 import httpx
-from langflow_ha.drill.flows import echo_that
+from langflow_ha.controller.drill.clients.flows import echo_that
 
 
 def test_a_custom_component_imports_the_package(admin: httpx.Client, nodes: list[str]) -> None:

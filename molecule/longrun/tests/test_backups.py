@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Callable
 
 import pytest
-from langflow_ha.lab.model import Lab
+from langflow_ha.dev.lab.model import Lab
 
 On = Callable[..., str]
 WORK = "/var/lib/langflow-ha-backup"

@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Callable
 from uuid import uuid4
 
-from langflow_ha.status.site import Site
+from langflow_ha.controller.site.inventory import Site
 
 UNIT = "langflow-ha-retention"
 OLD = 3000

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 from lab_fixtures import until
-from langflow_ha.models.client import Client
+from langflow_ha.controller.models.client import Client
 
 pytestmark = pytest.mark.anyio
 

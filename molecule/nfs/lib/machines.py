@@ -17,8 +17,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any
 
-from langflow_ha.lab import service
-from langflow_ha.lab.model import Lab
+from langflow_ha.dev.lab import service
+from langflow_ha.dev.lab.model import Lab
 
 CLIENTS = ("app1", "app2")
 SERVER = "nfs1"

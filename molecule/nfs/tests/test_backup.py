@@ -11,8 +11,8 @@ COPY = "/var/lib/langflow-ha-backup/files"
 FILES = f"""\
 from pathlib import Path
 from types import SimpleNamespace
-from langflow_ha.keeper.shell import run
-from langflow_ha.keeper.sources import Files
+from langflow_ha.node.backup.shell import run
+from langflow_ha.node.backup.sources import Files
 config = SimpleNamespace(
     files_store=None, files_directory="/srv/langflow/files", files_owner_id=860, work=Path("{COPY}").parent
 )

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable
 
 import pytest
-from langflow_ha.lab.model import Lab
+from langflow_ha.dev.lab.model import Lab
 from machines import CLIENTS, FILE_BYTES, SERVER, Machines, Write
 
 REPORT_BOUND_S = 5.0

@@ -15,17 +15,18 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
-from langflow_ha.bundle import container
-from langflow_ha.lab import image, service
-from langflow_ha.lab.engine import LABEL, Engine
-from langflow_ha.lab.model import STORE_PORT, Lab
-from langflow_ha.secrets.authority import (
+from langflow_ha.controller.bundle import container
+from langflow_ha.controller.containers import image
+from langflow_ha.controller.containers.engine import LABEL, Engine
+from langflow_ha.controller.secrets.authority import (
     authority_certificate,
     load_authority_key,
     new_authority_key,
 )
-from langflow_ha.secrets.init import paths
-from langflow_ha.secrets.vault import Vault
+from langflow_ha.controller.secrets.init import paths
+from langflow_ha.controller.secrets.vault import Vault
+from langflow_ha.dev.lab import service
+from langflow_ha.dev.lab.model import STORE_PORT, Lab
 
 MODULE, VERSION = "github.com/versity/versitygw", "v1.8.0"
 BINARY = container.CACHE / f"versitygw-{VERSION}" / "versitygw"

@@ -8,8 +8,8 @@ from collections.abc import Iterator
 
 import httpx
 import pytest
-from langflow_ha.lab import service
-from langflow_ha.lab.model import Lab
+from langflow_ha.dev.lab import service
+from langflow_ha.dev.lab.model import Lab
 from store import Account, accounts
 
 

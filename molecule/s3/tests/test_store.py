@@ -12,8 +12,8 @@ from xml.etree import ElementTree
 
 import httpx
 import pytest
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab.model import Lab
 from store import NAMESPACE, Account, ask, container_name, run
 
 ADMIN = "/usr/local/lib/langflow-ha/langflow-admin"

@@ -8,8 +8,8 @@ import time
 
 import httpx
 from langflow_ha import ROOT
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab.model import Lab
 
 
 def play(lab: Lab, name: str, *options: str) -> tuple[int, str]:

@@ -11,12 +11,12 @@ from typing import Any, TypeVar
 
 import pytest
 from lab_user import lab_name, user_of
-from langflow_ha.demo.steps import tool
-from langflow_ha.lab import service
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab
-from langflow_ha.models.client import Client
-from langflow_ha.status.site import Site, load_site
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.models.client import Client
+from langflow_ha.controller.site.inventory import Site, load_site
+from langflow_ha.dev.demo.steps import tool
+from langflow_ha.dev.lab import service
+from langflow_ha.dev.lab.model import Lab
 
 __all__ = ["anyio_backend", "code", "lab", "nodes", "on", "site", "status", "user"]
 

@@ -7,9 +7,9 @@ import os
 from collections.abc import AsyncIterator
 from http.cookiejar import CookieJar, DefaultCookiePolicy
 
-from langflow_ha.drill.session import logged_in
-from langflow_ha.models.client import Client
-from langflow_ha.status.site import Site
+from langflow_ha.controller.drill.session import logged_in
+from langflow_ha.controller.models.client import Client
+from langflow_ha.controller.site.inventory import Site
 
 
 def lab_name() -> str:

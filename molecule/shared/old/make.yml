@@ -47,7 +47,7 @@
         src: "{{ item }}"
         dest: "{{ old }}/"
         mode: "0644"
-      loop: [fill.py, "{{ project }}/scripts/langflow_ha/drill/data/echo_flow.json"]
+      loop: [fill.py, "{{ project }}/scripts/langflow_ha/controller/drill/data/echo_flow.json"]
 
     - name: Read the old instance's superuser password
       ansible.builtin.slurp:

@@ -9,11 +9,11 @@ from typing import Any
 
 import httpx
 import pytest
-from langflow_ha.lab import service
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab
-from langflow_ha.secrets.init import paths
-from langflow_ha.secrets.vault import Vault
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.secrets.init import paths
+from langflow_ha.controller.secrets.vault import Vault
+from langflow_ha.dev.lab import service
+from langflow_ha.dev.lab.model import Lab
 
 JOURNAL = (
     "journalctl",

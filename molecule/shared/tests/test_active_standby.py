@@ -6,8 +6,8 @@ import csv
 import io
 
 import pytest
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab.model import Lab
 
 SHOW = """
 import socket

@@ -9,8 +9,8 @@ from typing import Any
 
 import httpx
 import pytest
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab, NodeSpec
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab.model import Lab, NodeSpec
 
 ADMIN = "/usr/local/lib/langflow-ha/langflow-admin"
 UNLOCK = """

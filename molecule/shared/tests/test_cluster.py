@@ -9,9 +9,9 @@ import uuid
 
 import httpx
 import pytest
-from langflow_ha.drill.flows import echo
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab, NodeSpec
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.drill.clients.flows import echo
+from langflow_ha.dev.lab.model import Lab, NodeSpec
 
 EXPORTS = "/var/lib/langflow-ha-backup/flows"
 

@@ -14,8 +14,8 @@ from urllib.parse import unquote
 import httpx
 import pytest
 from langflow_ha import ROOT
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab, NodeSpec
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab.model import Lab, NodeSpec
 
 UNITS = ("langflow-ha-ship", "langflow-ha-log-store", "langflow-ha-log-gate")
 

@@ -6,14 +6,14 @@ import asyncio
 import secrets
 
 from lab_user import lab_name, user_of
-from langflow_ha.lab import models, service
-from langflow_ha.models import starters
-from langflow_ha.models.client import Streamed
-from langflow_ha.status.site import load_site
+from langflow_ha.controller.models import lab_servers, starters
+from langflow_ha.controller.models.client import Streamed
+from langflow_ha.controller.site.inventory import load_site
+from langflow_ha.dev.lab import service
 
 
 def test_basic_prompting_streams_the_answer_of_the_model() -> None:
-    site, server = load_site(lab=lab_name()), models.start_scripted(service.load(lab_name()))
+    site, server = load_site(lab=lab_name()), lab_servers.start_scripted(service.load(lab_name()))
     question = f"Hello {secrets.token_hex(4)}"
 
     async def ask() -> Streamed:

@@ -14,11 +14,11 @@ import httpx
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.drill.session import logged_in
-from langflow_ha.exporter.database import PENDING
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab, NodeSpec
-from langflow_ha.status.site import load_site
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.drill.session import logged_in
+from langflow_ha.controller.site.inventory import load_site
+from langflow_ha.dev.lab.model import Lab, NodeSpec
+from langflow_ha.node.langflow_exporter.database import PENDING
 
 JOBS = {
     "cluster": ("node", "units", "agent", "probe_certificates"),

@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab, NodeSpec
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab.model import Lab, NodeSpec
 
 testinfra_hosts = ["ansible://cluster"]
 

@@ -11,8 +11,8 @@ from importlib.resources import files
 
 import httpx
 import pytest
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab.model import Lab
 
 STICKY = "LANGFLOW_NODE"
 """The balancer's cookie: a request that carries it goes to the node that it names."""
@@ -93,7 +93,9 @@ def test_a_build_is_followed_on_another_node(
     if lab.mode != "active_active":
         pytest.skip("builds are followed on the node that serves")
     nodes = langflow_nodes(lab)
-    document = json.loads(files("langflow_ha.drill").joinpath("data/echo_flow.json").read_text())
+    document = json.loads(
+        files("langflow_ha.controller.drill").joinpath("data/echo_flow.json").read_text()
+    )
     flow = browser.post("/api/v1/flows/", json={**document, "name": f"session-{trace}"})
     flow.raise_for_status()
     url = f"/api/v1/build/{flow.json()['id']}/flow"

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 import shown
-from langflow_ha.lab.model import Lab
+from langflow_ha.dev.lab.model import Lab
 
 
 @pytest.fixture

@@ -8,15 +8,15 @@ from typing import Any
 import pytest
 from lab_fixtures import *  # noqa: F403
 from lab_user import lab_name
-from langflow_ha.lab import models, service
-from langflow_ha.models import starters
-from langflow_ha.models.client import Client, Flow
-from langflow_ha.models.server import ModelServer
+from langflow_ha.controller.models import lab_servers, starters
+from langflow_ha.controller.models.client import Client, Flow
+from langflow_ha.controller.models.server import ModelServer
+from langflow_ha.dev.lab import service
 
 
 @pytest.fixture(scope="session")
 def server() -> ModelServer:
-    return models.start_scripted(service.load(lab_name()))
+    return lab_servers.start_scripted(service.load(lab_name()))
 
 
 @pytest.fixture

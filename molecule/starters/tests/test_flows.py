@@ -1,4 +1,4 @@
-"""Starter flows with each step on another node. `langflow_ha/models/script.py` explains the model's answers."""
+"""Starter flows with each step on another node. `langflow_ha/controller/models/script.py` explains the model's answers."""
 
 from __future__ import annotations
 
@@ -6,13 +6,13 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 
 import pytest
-from langflow_ha.drill.catalogue import chosen
-from langflow_ha.drill.model import Outcome
-from langflow_ha.drill.session import session
-from langflow_ha.models import starters
-from langflow_ha.models.client import Client, Flow
-from langflow_ha.models.server import ModelServer
-from langflow_ha.status.site import Site
+from langflow_ha.controller.drill.catalogue import chosen
+from langflow_ha.controller.drill.model import Outcome
+from langflow_ha.controller.drill.session import session
+from langflow_ha.controller.models import starters
+from langflow_ha.controller.models.client import Client, Flow
+from langflow_ha.controller.models.server import ModelServer
+from langflow_ha.controller.site.inventory import Site
 
 pytestmark = pytest.mark.anyio
 Starter = Callable[..., Awaitable[Flow]]

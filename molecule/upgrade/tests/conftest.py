@@ -5,8 +5,8 @@ from __future__ import annotations
 import os
 
 import pytest
-from langflow_ha.lab import service
-from langflow_ha.lab.model import Lab
+from langflow_ha.dev.lab import service
+from langflow_ha.dev.lab.model import Lab
 
 
 @pytest.fixture(scope="session")

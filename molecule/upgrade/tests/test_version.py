@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 import yaml
-from langflow_ha.lab.model import Lab
+from langflow_ha.dev.lab.model import Lab
 
 testinfra_hosts = ["ansible://langflow"]
 

@@ -9,21 +9,7 @@ __is:
   minio: "{{ inventory_hostname in __members.minio | map(attribute='name') }}"
   nfs_server: "{{ inventory_hostname in __members.nfs_server | map(attribute='name') }}"
   monitoring: "{{ inventory_hostname in groups['monitoring'] | default([]) }}"
-health_agent_sources: ["{{ __project }}/scripts/langflow_ha/node",
-                       "{{ __project }}/scripts/langflow_ha/health",
-                       "{{ __project }}/scripts/langflow_ha/failover",
-                       "{{ __project }}/scripts/langflow_ha/runs",
-                       "{{ __project }}/scripts/langflow_ha/exporter",
-                       "{{ __project }}/scripts/langflow_ha/keeper",
-                       "{{ __project }}/scripts/langflow_ha/page",
-                       "{{ __project }}/scripts/langflow_ha/ship",
-                       "{{ __project }}/scripts/langflow_ha/gpu",
-                       "{{ __project }}/scripts/langflow_ha/flows",
-                       "{{ __project }}/scripts/langflow_ha/status/decide.py",
-                       "{{ __project }}/scripts/langflow_ha/status/model.py",
-                       "{{ __project }}/scripts/langflow_ha/status/repairs.py",
-                       "{{ __project }}/scripts/langflow_ha/status/report.py",
-                       "{{ __project }}/scripts/langflow_ha/status/words.py"]
+health_agent_sources: ["{{ __project }}/scripts/langflow_ha/node"]
 health_agent_node_name: "{{ inventory_hostname }}"
 health_agent_address: "{{ __address }}"
 health_agent_members: "{{ __members.cluster }}"

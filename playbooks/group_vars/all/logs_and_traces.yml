@@ -2,7 +2,7 @@
 # --- central logs ---
 __central_logs: "{{ __monitored and (central_logs | default(false) | bool) }}"
 __log_store_version: >-
-  {{ (lookup('ansible.builtin.file', __project ~ '/scripts/langflow_ha/bundle/pins.json') | from_json).victorialogs.version }}
+  {{ (lookup('ansible.builtin.file', __project ~ '/scripts/langflow_ha/controller/bundle/pins.json') | from_json).victorialogs.version }}
 log_store_enabled: "{{ __central_logs and __is.monitoring }}"
 log_store_address: "{{ __address }}"
 log_store_password: "{{ secret_monitoring_password }}"
@@ -25,7 +25,7 @@ __trace_collectors: >-
   {{ (__members.langflow + (__members.monitoring | rejectattr('name', 'in', __members.langflow | map(attribute='name'))))
      if __traces else [] }}
 __collector_version: >-
-  {{ (lookup('ansible.builtin.file', __project ~ '/scripts/langflow_ha/bundle/pins.json') | from_json).collector.version }}
+  {{ (lookup('ansible.builtin.file', __project ~ '/scripts/langflow_ha/controller/bundle/pins.json') | from_json).collector.version }}
 trace_collector_enabled: "{{ inventory_hostname in __trace_collectors | map(attribute='name') }}"
 trace_collector_node_name: "{{ inventory_hostname }}"
 trace_collector_address: "{{ __address }}"

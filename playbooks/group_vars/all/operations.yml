@@ -3,7 +3,7 @@
 verify_url: "https://{{ __public_name }}"
 verify_vip: "{{ __vip_addresses[0] }}"
 verify_balancers: "{{ groups['balancer'] }}"
-verify_flow_file: "{{ __project }}/scripts/langflow_ha/drill/data/echo_flow.json"
+verify_flow_file: "{{ __project }}/scripts/langflow_ha/controller/drill/data/echo_flow.json"
 verify_superuser: "{{ langflow_superuser | default('admin') }}"
 verify_superuser_password: "{{ secret_langflow_superuser_password }}"
 

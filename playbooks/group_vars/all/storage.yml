@@ -22,7 +22,7 @@ nfs_mount_before_units: [langflow.service]
 # --- minio ---
 minio_members: "{{ __members.minio }}"
 __minio_release: >-
-  {{ (lookup('ansible.builtin.file', __project ~ '/scripts/langflow_ha/bundle/pins.json') | from_json).minio.version
+  {{ (lookup('ansible.builtin.file', __project ~ '/scripts/langflow_ha/controller/bundle/pins.json') | from_json).minio.version
      | regex_replace('^.*-(....)(..)(..)(..)(..)(..)-.*$', 'DEVELOPMENT.\1-\2-\3T\4-\5-\6Z') }}
 minio_binary: "{{ __artefacts }}/minio-{{ __minio_release }}-linux-amd64"
 minio_binary_sha256: "{{ lookup('ansible.builtin.file', minio_binary ~ '.sha256').split()[0] }}"

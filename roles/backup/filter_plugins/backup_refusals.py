@@ -1,4 +1,4 @@
-"""Expose the check of the backup settings from langflow_ha.backup.settings, which preflight also uses."""
+"""Expose the check of the backup settings from langflow_ha.controller.backup.settings, which preflight also uses."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from pathlib import Path
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "scripts"))
 
-from langflow_ha.backup import settings
+from langflow_ha.controller.backup import settings
 
 
 def backup_refusals(forms: Mapping[str, Mapping[str, object]]) -> list[str]:

@@ -15,26 +15,43 @@ from ansible.errors import AnsibleFilterError
 _PACKAGE = "langflow_ha"
 _EPOCH = (1980, 1, 1, 0, 0, 0)
 
+ENTRY_POINTS = {
+    "exporter/__main__": "langflow_exporter.cli",
+    "failover/__main__": "fast_failover.cli",
+    "flows/__main__": "flows.cli",
+    "gpu/__main__": "gpu_metrics.daemon",
+    "health/__main__": "health_agent.cli",
+    # A 0.1.0 agent starts its share worker by this name, also after its archive was replaced.
+    "health/share": "health_agent.share",
+    "keeper/__main__": "backup.cli",
+    "page/__main__": "status_page.cli",
+    "runs/__main__": "background_runs.cli",
+    "ship/__main__": "log_shipper.cli",
+}
+"""Generated module -> the module of `langflow_ha.node` whose `main` it runs.
+
+Units and commands call these, as in `python3 -m langflow_ha.keeper`. The names must stay, because a deployment replaces the archive
+several plays before the units.
+"""
+
 
 def archive(sources: list[str]) -> bytes:
-    """Return a zip, for `PYTHONPATH`, with each source's *.py files as a sub-package of `langflow_ha`.
-
-    A source is a package, or a single module of a controller-side package.
+    """Return a zip, for `PYTHONPATH`, with the entry points and each source as a sub-package of `langflow_ha`.
 
     The zip is reproducible on every controller (sorted, uncompressed, fixed times and modes),
     so a second run changes nothing.
     """
     content = {f"{_PACKAGE}/__init__.py": b""}
-    for source in map(Path, sources):
-        files = [source] if source.suffix == ".py" else list(source.glob("*.py"))
-        if not files or not files[0].exists():
+    for name, module in ENTRY_POINTS.items():
+        program = f"from {_PACKAGE}.node.{module} import main\n\nraise SystemExit(main())\n"
+        content[f"{_PACKAGE}/{Path(name).parent}/__init__.py"] = b""
+        content[f"{_PACKAGE}/{name}.py"] = program.encode()
+    for source in (Path(source).resolve() for source in sources):
+        files = list(source.rglob("*.py"))
+        if not files:
             raise AnsibleFilterError(f"health_agent_sources: no *.py in {source}; name packages")
         for file in files:
-            package = file.resolve().parent.name
-            content |= {
-                f"{_PACKAGE}/{package}/__init__.py": (file.parent / "__init__.py").read_bytes(),
-                f"{_PACKAGE}/{package}/{file.name}": file.read_bytes(),
-            }
+            content[f"{_PACKAGE}/{file.relative_to(source.parent)}"] = file.read_bytes()
     buffer = io.BytesIO()
     with zipfile.ZipFile(buffer, "w", zipfile.ZIP_STORED) as target:
         for name, data in sorted(content.items()):

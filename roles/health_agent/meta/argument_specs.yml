@@ -4,9 +4,7 @@ argument_specs:
     short_description: Install and run the health agent.
     options: &options
       health_agent_sources:
-        description: >-
-          Python sources on the controller that are packed into one archive on the node. Each is a package directory (the agent, shared code, other
-          node daemons) or a single module (*.py) of a controller-side package.
+        description: Python package directories on the controller that are packed into one archive on the node. The kit's is C(scripts/langflow_ha/node).
         type: list
         elements: path
         required: true

@@ -11,8 +11,8 @@ from ansible.plugins.action import ActionBase
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "scripts"))
 
-from langflow_ha.bundle import langflow, site_packages
-from langflow_ha.preflight.gather import plain
+from langflow_ha.controller.bundle import langflow, site_packages
+from langflow_ha.controller.preflight.gather import plain
 
 
 class ActionModule(ActionBase):  # type: ignore[misc]

@@ -14,8 +14,8 @@ from ansible.utils.display import Display
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "scripts"))
 
-from langflow_ha.filters import addresses
-from langflow_ha.preflight.address import AmbiguousError, candidates, choose
+from langflow_ha.controller.filters import addresses
+from langflow_ha.controller.preflight.address import AmbiguousError, candidates, choose
 
 
 def resolve(name: str) -> list[str]:

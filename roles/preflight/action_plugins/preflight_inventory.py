@@ -1,4 +1,4 @@
-"""Run the checks of langflow_ha.preflight.inventory without connecting to a node."""
+"""Run the checks of langflow_ha.controller.preflight.inventory without connecting to a node."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from ansible.utils.display import Display
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "scripts"))
 
-from langflow_ha.preflight.gather import file_reader, host_variables, site_hosts
-from langflow_ha.preflight.inventory import notes, problems
-from langflow_ha.preflight.model import World
-from langflow_ha.preflight.report import count, lines, note_lines
-from langflow_ha.preflight.specs import load_specs, wiring_names
+from langflow_ha.controller.preflight.gather import file_reader, host_variables, site_hosts
+from langflow_ha.controller.preflight.inventory import notes, problems
+from langflow_ha.controller.preflight.model import World
+from langflow_ha.controller.preflight.report import count, lines, note_lines
+from langflow_ha.controller.preflight.specs import load_specs, wiring_names
 
 
 class ActionModule(ActionBase):  # type: ignore[misc]

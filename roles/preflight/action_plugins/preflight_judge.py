@@ -1,4 +1,4 @@
-"""Pass the observations of all nodes to the checks of langflow_ha.preflight.nodes."""
+"""Pass the observations of all nodes to the checks of langflow_ha.controller.preflight.nodes."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ from ansible.utils.display import Display
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "scripts"))
 
-from langflow_ha.preflight import daemons, members
-from langflow_ha.preflight.artefacts import bundle_problems, manifest_problems
-from langflow_ha.preflight.gather import plain
-from langflow_ha.preflight.nodes import from_result, notes, problems
-from langflow_ha.preflight.report import count, lines, note_lines
+from langflow_ha.controller.preflight import daemons, members
+from langflow_ha.controller.preflight.artefacts import bundle_problems, manifest_problems
+from langflow_ha.controller.preflight.gather import plain
+from langflow_ha.controller.preflight.nodes import from_result, notes, problems
+from langflow_ha.controller.preflight.report import count, lines, note_lines
 
 
 class ActionModule(ActionBase):  # type: ignore[misc]

@@ -1,7 +1,7 @@
 #!/usr/bin/python
 """Report which cluster data this node stores and which members it knows (read-only Ansible module).
 
-Standard library only. langflow_ha.preflight.members validates the result on the controller.
+Standard library only. langflow_ha.controller.preflight.members validates the result on the controller.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 #!/usr/bin/python
 """Ansible module: observe a node for preflight. Reads only; standard library only.
 
-langflow_ha.preflight.nodes validates the result on the controller.
+langflow_ha.controller.preflight.nodes validates the result on the controller.
 """
 
 from __future__ import annotations

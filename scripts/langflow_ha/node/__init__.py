@@ -1,4 +1,5 @@
-"""Runtime shared by the kit's programs on the nodes: configuration, main loop, journal and HTTP endpoints.
+"""Code that runs on the nodes, from one zip archive and with the standard library alone.
 
-It needs only the standard library, except for psycopg2 in `database`, and contains no logic specific to one daemon.
+`runtime`, `probing` and `cluster_status` are libraries. Every other package is the program of the role of that name.
+The role health_agent packs the archive and adds the `python3 -m` entry points.
 """

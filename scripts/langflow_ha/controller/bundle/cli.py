@@ -1,0 +1,341 @@
+"""`langflow-ha bundle`: build, import and list the artefacts that nodes install from."""
+
+from __future__ import annotations
+
+import json
+import os
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import date
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from langflow_ha import INSTALLED
+from langflow_ha.controller.bundle import archive as archives
+from langflow_ha.controller.bundle import (
+    artefacts,
+    collector,
+    components,
+    langflow,
+    minio,
+    opener,
+    release,
+    site_lock,
+    victorialogs,
+)
+from langflow_ha.controller.bundle import inventory as inventories
+from langflow_ha.controller.bundle.container import BuildError
+from langflow_ha.controller.bundle.migrations import UnknownRevisionError, harms, heads, pending
+from langflow_ha.controller.bundle.site_packages import REQUIREMENTS, SitePackages
+from langflow_ha.dev.lab.model import LabError
+
+app = typer.Typer(
+    help="The artefacts that nodes install from, built once under .artefacts/.",
+    no_args_is_help=True,
+)
+
+InventoryOption = Annotated[
+    Path | None,
+    typer.Option(
+        "--inventory",
+        "-i",
+        help=f"Inventory of a site with {REQUIREMENTS}; default: ANSIBLE_INVENTORY.",
+    ),
+]
+VersionOption = Annotated[
+    str, typer.Option(help=f"LangFlow version; default: the inventory's, or {langflow.VERSION}.")
+]
+
+
+@contextmanager
+def _errors() -> Iterator[None]:
+    try:
+        yield
+    except (BuildError, LabError, opener.OpenError, OSError, ValueError) as error:
+        typer.secho(f"error: {error}", fg="red", err=True)
+        raise typer.Exit(1) from error
+
+
+def _say(text: str) -> None:
+    typer.echo(f"bundle: {text}")
+
+
+def _known(systems: list[str]) -> list[str]:
+    for system in systems:
+        if system not in langflow.PYTHON:
+            raise ValueError(f"--os {system!r}: there are {', '.join(langflow.PYTHON)}")
+    return systems
+
+
+def _site(inventory: Path | None) -> tuple[str, SitePackages | None]:
+    """Return the LangFlow version and the site's packages.
+
+    ANSIBLE_INVENTORY is used only if that site has packages, because stock LangFlow may be built before the inventory is filled in.
+    """
+    if inventory:
+        return inventories.read(inventory)
+    if named := os.environ.get("ANSIBLE_INVENTORY"):
+        try:
+            version, site = inventories.read(Path(named))
+        except inventories.InventoryError as error:
+            typer.secho(f"warning: ignoring ANSIBLE_INVENTORY: {error}", fg="yellow", err=True)
+        else:
+            if site:
+                return version, site
+    return langflow.VERSION, None
+
+
+@app.command()
+def build(
+    systems: Annotated[
+        list[str] | None,
+        typer.Option("--os", help="debian13 or debian12 (repeatable); default: debian13."),
+    ] = None,
+    only: Annotated[
+        list[str] | None,
+        typer.Option(help="Build only langflow, minio, logs or traces (repeatable)."),
+    ] = None,
+    logs: Annotated[
+        bool, typer.Option(help="Also build VictoriaLogs, for central_logs sites.")
+    ] = False,
+    traces: Annotated[
+        bool, typer.Option(help="Also build the collector, for traces_enabled sites.")
+    ] = False,
+    version: VersionOption = "",
+    inventory: InventoryOption = None,
+) -> None:
+    """Build missing artefacts. Existing ones with a valid checksum are kept."""
+    started = time.monotonic()
+    with _errors():
+        wanted = _known(systems or ["debian13"])
+        parts = set(only or ("langflow", "minio"))
+        if unknown := parts - {"langflow", "minio", "logs", "traces"}:
+            raise ValueError(f"--only {min(unknown)!r}: it is langflow, minio, logs or traces")
+        if "langflow" in parts:
+            default, site = _site(inventory)
+            for system in wanted:
+                langflow.build(system, _say, version or default, site)
+        if "minio" in parts:
+            minio.build(_say)
+        if logs or "logs" in parts:
+            victorialogs.build(_say)
+        if traces or "traces" in parts:
+            collector.build(_say)
+    _say(f"done after {time.monotonic() - started:.0f} s")
+
+
+@app.command()
+def lock(
+    inventory: InventoryOption = None,
+    version: VersionOption = "",
+    before: Annotated[
+        str,
+        typer.Option(
+            help="Lock a release for the kit instead, from files uploaded before this date, as 2026-11-01."
+        ),
+    ] = "",
+    systems: Annotated[
+        list[str] | None,
+        typer.Option("--os", help="debian13 or debian12 (repeatable); default: both."),
+    ] = None,
+) -> None:
+    """Pin LangFlow and a site's own packages by hash, beside its inventory. See docs/packages.md.
+
+    With --version and --before: pin a release of stock LangFlow in the kit. The same version and date give the same lock.
+    """
+    with _errors():
+        wanted = _known(systems or list(langflow.PYTHON))
+        if before:
+            if inventory or not version:
+                raise ValueError(
+                    "--before locks a release for the kit: give --version with it, and no --inventory"
+                )
+            if INSTALLED:
+                raise ValueError(
+                    "--before adds a lock to the kit, and this kit is an installed package: "
+                    "run it in a checkout, and install that"
+                )
+            date.fromisoformat(before)
+            for system in wanted:
+                langflow.make_lock(system, version, before, _say)
+            return
+        default, site = _site(inventory)
+        if site is None:
+            raise ValueError(
+                f"nothing to lock: give --inventory of a site that sets {REQUIREMENTS}, "
+                "or --version and --before for a release of stock LangFlow"
+            )
+        site_lock.make(site, wanted, version or default, _say)
+
+
+@app.command()
+def supply(
+    minio_binary: Annotated[Path, typer.Option(help="A MinIO server binary for linux/amd64.")],
+    sha256: Annotated[str, typer.Option(help="The binary's hex SHA-256, from a trusted source.")],
+) -> None:
+    """Use a MinIO binary of your own instead of compiling one."""
+    with _errors():
+        if len(sha256) != 64:
+            raise ValueError(f"--sha256 {sha256!r}: 64 hexadecimal digits are expected")
+        minio.supply(minio_binary, sha256.lower(), _say)
+
+
+@app.command()
+def migrations(
+    schema: Annotated[
+        list[str],
+        typer.Argument(
+            help="Database schema revision, from `langflow-admin schema` on a LangFlow node."
+        ),
+    ],
+    system: Annotated[str, typer.Option("--os", help="debian13 or debian12.")] = "debian13",
+    version: VersionOption = "",
+    inventory: InventoryOption = None,
+    bundle: Annotated[
+        Path | None, typer.Option(help="Path of a bundle; default: the bundle of this version.")
+    ] = None,
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False,
+) -> None:
+    """Report a database's pending migrations, and whether the previous version can run alongside this one.
+
+    Exit codes: 0 it can; 3 all LangFlow nodes must be stopped; 1 the database is newer, or the bundle is missing.
+    """
+    with _errors():
+        default, site = _site(inventory)
+        version = version or default
+        file = bundle or langflow.bundle_file(_known([system])[0], version, site)
+        if not artefacts.is_sealed(file):
+            raise ValueError(
+                f"{file} is not there with the digest beside it; make it with "
+                f"`{langflow.build_command(system, version, site)}`"
+            )
+        known = release.migrations(file)
+        try:
+            waiting = pending(known, schema)
+        except UnknownRevisionError as error:
+            raise ValueError(
+                f"LangFlow {version} does not know the database's revision {error}: a newer LangFlow made it. "
+                "A schema cannot be taken back; playbooks/upgrade_undo.yml restores the one from before"
+            ) from error
+        harmful = harms(waiting)
+    if as_json:
+        told = {"pending": [m.revision for m in waiting], "harms": harmful}
+        typer.echo(json.dumps(told | {"heads": heads(known)}))
+    else:
+        _say(
+            f"{len(waiting)} migrations wait, {len(harmful)} forbid two versions beside each other"
+        )
+        for name, reasons in harmful.items():
+            typer.echo(f"  {name}: {', '.join(reasons)}")
+    raise typer.Exit(3 if harmful else 0)
+
+
+@app.command()
+def archive(
+    key: Annotated[
+        Path,
+        typer.Option(
+            help="SSH signing key, or its .pub file if an agent or a token holds the key."
+        ),
+    ],
+    systems: Annotated[
+        list[str] | None,
+        typer.Option("--os", help="Node OS (repeatable); default: debian13."),
+    ] = None,
+    controllers: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--controller-os", help="OS of the site's controller (repeatable); default: debian13."
+        ),
+    ] = None,
+    parts: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--component", help="Site component (repeatable); default: all but logs and traces."
+        ),
+    ] = None,
+    versions: Annotated[
+        list[str] | None, typer.Option("--version", help="LangFlow version (repeatable).")
+    ] = None,
+    package: Annotated[
+        list[str] | None, typer.Option(help="An additional Debian package (repeatable).")
+    ] = None,
+    deb: Annotated[
+        list[Path] | None,
+        typer.Option(help="A .deb that Debian does not have, such as Grafana's (repeatable)."),
+    ] = None,
+    output: Annotated[Path | None, typer.Option(help="Default: below .artefacts/archives.")] = None,
+    again: Annotated[
+        bool, typer.Option(help="Rebuild an existing archive with the latest packages.")
+    ] = False,
+    only_plan: Annotated[
+        bool, typer.Option("--plan", help="Only show what the archive would contain.")
+    ] = False,
+    inventory: InventoryOption = None,
+) -> None:
+    """Build one signed archive for deploying an air-gapped site. See docs/airgap.md."""
+    started = time.monotonic()
+    with _errors():
+        extra = deb or []
+        if absent := [file for file in extra if not file.is_file() or file.suffix != ".deb"]:
+            raise ValueError(f"--deb {absent[0]}: there is no such .deb file")
+        usual = [name for name in components.components() if name not in components.BY_CHOICE]
+        default, site = _site(inventory)
+        plan = archives.Plan(
+            kit=archives.kit_name(),
+            systems=tuple(_known(sorted(set(systems or ["debian13"])))),
+            controllers=tuple(_known(sorted(set(controllers or ["debian13"])))),
+            components=tuple(components.checked(parts or usual)),
+            langflow=tuple(sorted(set(versions or [default]))),
+            packages=tuple(sorted(set(package or []))),
+            extra=tuple(artefacts.sha256(file) for file in extra),
+            site=site,
+        )
+        archives.check_locks(plan)
+        target = output or archives.DIRECTORY / f"{plan.stem}.tar"
+        if changed := archives.uncommitted():
+            _say(f"not in it, as it is not committed: {', '.join(changed)}")
+        _say(f"{plan.kit}; components {', '.join(plan.components)}")
+        for name, file, version in plan.files():
+            state = "is there" if artefacts.is_sealed(file) else "would be built"
+            _say(f"{name} {version} {state}")
+        for system in plan.all_systems():
+            _say(f"packages for {system}: {', '.join(plan.wanted(system))}")
+        if not again and archives.is_current(target, plan, key):
+            _say(f"{target} is there ({artefacts.megabytes(target)}); --again for today's packages")
+            return
+        if only_plan:
+            _say(f"{target} would be made")
+            return
+        archives.make(plan, extra, key, target, _say)
+    _say(f"done after {time.monotonic() - started:.0f} s")
+
+
+@app.command("open")
+def open_archive(
+    file: Annotated[Path, typer.Argument(help="The archive.")],
+    key: Annotated[Path, typer.Option(help="Public key of the archive's signer (.pub).")],
+    into: Annotated[
+        Path | None, typer.Option(help="New directory to unpack into; omit to only verify.")
+    ] = None,
+) -> None:
+    """Verify an archive and unpack it into a new directory. On a site without the kit, use open-langflow-ha instead."""
+    with _errors():
+        machine = opener.Machine.here()
+        if into:
+            opener.unpack(file, key, into, machine, _say)
+        else:
+            opener.check(file, key, machine, _say)
+
+
+@app.command("list")
+def list_artefacts() -> None:
+    """List the artefacts and verify their checksums."""
+    for path in sorted(artefacts.DIRECTORY.glob("*.sha256")):
+        file = path.with_suffix("")
+        state = "ok" if artefacts.is_sealed(file) else "DAMAGED"
+        size = artefacts.megabytes(file) if file.is_file() else "absent"
+        typer.echo(f"{state:<8}{size:>8}  {file.name}")

@@ -1,0 +1,1 @@
+"""The container engine and the Debian base image, for building artefacts and for labs."""

@@ -1,0 +1,44 @@
+"""Dry run of the alert drill, which queries the nodes and changes nothing."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Sequence
+from random import Random
+
+from langflow_ha.controller.drill.alerts import judge
+from langflow_ha.controller.drill.alerts.faults import FAULTS
+from langflow_ha.controller.drill.alerts.model import Cause
+from langflow_ha.controller.drill.orders import phases
+from langflow_ha.controller.drill.select import NoTarget, targets
+from langflow_ha.controller.site.inventory import Site
+from langflow_ha.controller.site.remote import Remote
+from langflow_ha.controller.status.gather import gather
+
+
+async def planned(
+    site: Site, remote: Remote, causes: Sequence[Cause], *, commands: bool
+) -> list[str]:
+    """Describe each cause's targets and alerts and, with `commands`, its scripts."""
+    view = await gather(site, remote)
+    rules = judge.rules()
+    lines = []
+    for cause in causes:
+        try:
+            names = targets(cause.target, view, Random(0))  # noqa: S311 - an order of nodes, no secret
+            where = ", ".join(names) or cause.traffic.replace("_", " ")
+        except NoTarget as none:
+            names, where = (), f"not here: {none}"
+        lines.append(f"{cause.title}{' (made-up metric)' if cause.made_up else ''}: {where}")
+        lines += [
+            f"  {expected.name}, {rules[expected.name].level}, seen within {expected.seen_s:g} s"
+            f" and told when it has lasted {rules[expected.name].lasts_s:g} s"
+            for expected in cause.alerts
+        ]
+        for orders in phases(site, FAULTS[cause.fault], names, 0) if commands else ():
+            for order in orders:
+                lines.append(f"  inject on {order.node.name}:")
+                lines.append(textwrap.indent(order.fault.inject, "    "))
+                lines.append(f"  undo on {order.node.name}:")
+                lines.append(textwrap.indent(order.fault.undo, "    "))
+    return lines

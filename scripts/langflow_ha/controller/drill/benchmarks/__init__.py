@@ -1,0 +1,1 @@
+"""Throughput measurements that inject no fault."""

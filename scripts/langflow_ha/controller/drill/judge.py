@@ -1,0 +1,393 @@
+"""Evaluate a drill's observations with pure functions built on `measure.py`."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from math import inf
+
+from langflow_ha.controller.drill import measure
+from langflow_ha.controller.drill.model import (
+    Acknowledged,
+    BackgroundRun,
+    BudgetKind,
+    Check,
+    Drill,
+    Holders,
+    Hook,
+    Outcome,
+    Reader,
+    Record,
+    Request,
+    Sample,
+)
+
+SECOND_GAP_S = 1.5
+"""Longest `ui` gap allowed when a node returns, if the drill's budget does not cover `ui`."""
+FAILED_SHARE = 0.1
+"""The share of a class's requests that may fail outside the fault's outage."""
+FAILED_FEW = 5
+"""Failures tolerated regardless of their share, because slow classes send few requests."""
+OUTAGE_S = 30.0
+"""Longest tolerated outage of a class, unless the drill allows more. It covers a failover by Patroni's TTL."""
+SLOW_HANDOVER = 5
+"""Multiplier for the failover windows with `--safety-only`."""
+
+
+@dataclass(frozen=True, slots=True)
+class Evidence:
+    """All observations of one run; times are seconds since the epoch."""
+
+    drill: Drill
+    site: str
+    repetition: int
+    started: float
+    targets: tuple[str, ...]
+    nodes: frozenset[str]
+    without_power: frozenset[str]
+    """Targets that lost power and therefore cannot report whether they own the VIP."""
+    fault_at: float
+    undo_at: float
+    load_end: float
+    steady_s: float | None
+    """None: the steady state was not reached in time."""
+    unsteady: str = ""
+    """Why the steady state was not reached."""
+    requests: Sequence[Request] = ()
+    samples: Sequence[Sample] = ()
+    acknowledged: Sequence[Acknowledged] = ()
+    lost: Sequence[Acknowledged] = ()
+    unverified: str = ""
+    """Why the acknowledged writes could not be verified; empty when they were."""
+    integrity: str | None = None
+    """Output of a failed integrity check, "" for a clean one, None when it was not run."""
+    runs: Sequence[BackgroundRun] = ()
+    """Accepted background runs and their results."""
+    hooks: Sequence[Hook] = ()
+    """Webhook calls that were accepted."""
+    readers: Sequence[Reader] = ()
+    """Clients that read events through a LangFlow that is not a target."""
+    restarted: Sequence[str] = ()
+    """Nodes whose LangFlow restarted during the drill."""
+    trouble: str = ""
+    """What went wrong with the drill itself (injection, undo)."""
+    seed: int = 0
+    extra_checks: Sequence[Check] = field(default_factory=tuple)
+
+
+def measured(evidence: Evidence) -> float | None:
+    """Return the value that the drill's budget limits, or None if it could not be measured."""
+    budget, e = evidence.drill.budget, evidence
+    if budget.kind is BudgetKind.GAP:
+        return max(
+            measure.longest_gap(e.requests, cls, e.fault_at, e.load_end)
+            for cls in measure.sent(e.requests, budget.classes)
+        )
+    if budget.kind is BudgetKind.FAILED:
+        return float(measure.failed(e.requests, budget.classes, e.fault_at))
+    if budget.kind is BudgetKind.EXPOSURE:
+        return measure.exposure(e.requests, budget.classes, e.fault_at, e.undo_at)
+    if budget.kind is BudgetKind.SETTLED:
+        return measure.settled_last(e.runs, e.targets, e.fault_at)
+    if budget.kind is BudgetKind.RELEASE:
+        return max(measure.release(e.samples, target, e.fault_at) for target in e.targets)
+    if budget.kind is BudgetKind.MOVES:
+        lines = (measure.holders(e.samples, kind) for kind in ("vip", "pg", "valkey"))
+        return float(max(measure.moves(line, e.fault_at) for line in lines))
+    return e.steady_s
+
+
+def checks(evidence: Evidence) -> tuple[Check, ...]:
+    """Return the results of all checks other than the budget."""
+    e = evidence
+    line = [p for p in measure.holders(e.samples, "vip") if p.at >= e.fault_at - 2]
+    found = [
+        Check("drill execution", not e.trouble, e.trouble),
+        Check("steady state afterwards", e.steady_s is not None, e.unsteady),
+        Check(
+            "acknowledged writes are intact",
+            not e.lost and not e.unverified,
+            e.unverified or f"{len(e.lost)} of {len(e.acknowledged)} lost",
+        ),
+        *_owner_checks(e, line),
+        _one_database(e),
+        *_client_checks(e),
+        *(() if e.drill.safety_only else _service_checks(e)),
+        *_backlog_checks(e),
+        *_return_checks(e, line),
+    ]
+    if kind := e.drill.no_successor:
+        early = measure.successors(e.samples, kind, e.targets, e.fault_at, e.undo_at)
+        where = ", ".join(sorted({s.node for s in early}))
+        found.append(Check("no failover during the fault", not early, where))
+    if e.drill.no_restart:
+        found.append(
+            Check("LangFlow recovered without a restart", not e.restarted, ", ".join(e.restarted))
+        )
+    if e.integrity is not None:
+        found.append(Check("langflow check-integrity", not e.integrity, e.integrity))
+    return (*found, *e.extra_checks)
+
+
+def _owner_checks(e: Evidence, line: Sequence[Holders]) -> list[Check]:
+    """Check VIP ownership, if the site has balancers."""
+    if not e.nodes:
+        return []
+    factor = SLOW_HANDOVER if e.drill.safety_only else 1
+    windows = [(e.fault_at, e.fault_at + factor * e.drill.handover_s)]
+    if e.drill.return_s:
+        windows.append((e.undo_at, e.undo_at + factor * e.drill.return_s))
+    powered = [p for p in line if p.at > e.undo_at or not e.without_power]
+    in_fault = [p for p in line if p.at <= e.undo_at and e.without_power]
+    wrong = measure.wrong_owner_counts(powered, e.nodes, windows)
+    wrong += measure.wrong_owner_counts(in_fault, e.nodes - e.without_power, windows)
+    if e.without_power == e.nodes:
+        # With all nodes off, the VIP has no owner until the steady state. Two owners are always an error.
+        wrong = measure.several(line)
+    if e.drill.safety_only:
+        # Time without an owner is a duration and is ignored. The steady state proves that there is an owner again.
+        wrong = measure.several(wrong)
+    return [
+        Check("VIP ownership was sampled", len(line) > 0, f"{len(line)} samples"),
+        Check("exactly one VIP owner outside the hand-over", not wrong, _points(wrong, e.fault_at)),
+    ]
+
+
+def _one_database(e: Evidence) -> Check:
+    """Check for split brain. With `may_linger`, count only databases that would acknowledge a commit."""
+    if e.drill.may_linger:
+        both = measure.several(measure.acknowledging(e.samples))
+        return Check("never two databases that acknowledge", not both, _points(both, e.fault_at))
+    both = measure.several(measure.holders(e.samples, "pg"))
+    return Check("never two writable databases", not both, _points(both, e.fault_at))
+
+
+def _client_checks(e: Evidence) -> list[Check]:
+    """Check the results of background runs and webhooks."""
+    found = []
+    if e.runs:
+        wrong = [trouble for run in e.runs if (trouble := measure.run_trouble(run))]
+        found.append(
+            Check(
+                "background runs ended once and ran once",
+                not wrong,
+                f"{len(wrong)} of {len(e.runs)}, first: {wrong[0]}" if wrong else "",
+            )
+        )
+    if e.hooks:
+        found.append(_hooks_check(e))
+    return found
+
+
+def _service_checks(e: Evidence) -> list[Check]:
+    """Check the clients' failure rates and response times."""
+    found = [_failed_share(e)]
+    if e.drill.wait_s:
+        queued_until = e.fault_at + e.drill.queued_s
+        judged = (r for r in e.requests if not e.drill.queued_s or r.start >= queued_until)
+        waited = measure.longest_wait(judged, measure.IDEMPOTENT, e.fault_at)
+        found.append(
+            Check("clients got an answer in time", waited <= e.drill.wait_s, f"{waited:.1f} s")
+        )
+    if e.drill.clean:
+        dirty = measure.unclean(e.requests, e.drill.clean, e.fault_at)
+        shown = [f"{r.note or r.status} after {r.end - r.start:.1f} s" for r in dirty]
+        detail = f"{len(shown)}, first: {shown[0]}" if shown else ""
+        found.append(Check("failures are clean 503s", not dirty, detail))
+    return found
+
+
+def _failed_share(e: Evidence) -> Check:
+    """Check that no class had many failures outside the fault's outage."""
+    ok, figures = True, []
+    for cls in e.drill.classes:
+        latest_end = measure.outage_end(e.requests, cls, e.undo_at, e.load_end)
+        if _is_announced(e.drill):
+            latest_end = e.load_end
+        longest_s = _excused_s(e.drill, cls)
+        counted = measure.outside_outage(e.requests, cls, e.fault_at, latest_end, longest_s)
+        if failed := sum(not r.ok for r in counted):
+            ok = ok and failed <= max(FAILED_FEW, FAILED_SHARE * len(counted))
+            figures.append(f"{cls} {failed} of {len(counted)} ({failed / len(counted):.0%})")
+    name = f"at most {FAILED_SHARE:.0%} failed outside the outage"
+    return Check(name, ok, ", ".join(figures) or "none failed")
+
+
+def _is_announced(drill: Drill) -> bool:
+    """Tell whether this is planned work with an allowed outage, which may come after the command has ended."""
+    return drill.budget.kind is BudgetKind.GAP and drill.fault == "none"
+
+
+def _excused_s(drill: Drill, cls: str) -> float:
+    """Return how long `cls` may be down because of the fault."""
+    kind = drill.budget.kind
+    if kind is BudgetKind.RECOVERY or cls in drill.clean or _is_announced(drill):
+        return inf
+    return max(OUTAGE_S, drill.budget.limit) if kind is BudgetKind.GAP else OUTAGE_S
+
+
+def _hooks_check(e: Evidence) -> Check:
+    """Check that no accepted webhook ran twice and, if the budget covers webhooks, that each ran.
+
+    LangFlow runs a webhook after responding and does not persist it, so a crash can lose it.
+    """
+    every = "webhook" in e.drill.budget.classes
+    allowed = (1,) if every else (0, 1)
+    wrong = [hook for hook in e.hooks if hook.executions not in allowed]
+    lost = sum(hook.executions == 0 for hook in e.hooks)
+    return Check(
+        "accepted webhooks ran once" if every else "no accepted webhook ran twice",
+        not wrong,
+        f"{len(wrong)} wrong, {lost} not run, of {len(e.hooks)}",
+    )
+
+
+def _backlog_checks(e: Evidence) -> list[Check]:
+    """Check the background runs submitted to the target and to the second LangFlow."""
+    if not e.drill.backlog:
+        return []
+    mine = [run for run in e.runs if run.node in e.targets]
+    others = [run for run in e.runs if run.node and run.node not in e.targets]
+    waiting = sum(run.waiting for run in mine)
+    spoilt = [f"{run.state or 'open'}" for run in others if run.state != "completed"]
+    never = [run for run in mine if run.waiting and run.state == "cancelled"]
+    # A retry after the cancellation correctly creates a new run.
+    other = [
+        run for run in mine if run.retried != run.job and (run not in never or not run.retried)
+    ]
+    anew = {run.token for run in e.runs if not run.node}
+    not_once = [r for r in never if r.token not in anew or r.executions != 1]
+    limit = inf if e.drill.safety_only else e.fault_at + e.drill.budget.limit
+    hanging = [r.job for r in e.readers if not r.attached or r.ended is None or r.ended > limit]
+    return [
+        Check(
+            "the target had running and queued runs",
+            0 < waiting < len(mine),
+            f"{len(mine) - waiting} and {waiting}",
+        ),
+        Check(
+            "runs queued on healthy nodes were not affected",
+            bool(others) and not spoilt,
+            f"{len(spoilt)} of {len(others)}: {', '.join(spoilt[:3])}" if spoilt else "",
+        ),
+        Check("a retry found the same run", not other, f"{len(other)} of {len(mine)} did not"),
+        Check(
+            "closed runs ran once when resubmitted",
+            not not_once,
+            f"{len(not_once)} of {len(never)} did not",
+        ),
+        Check(
+            "event streams on other nodes ended",
+            bool(e.readers) and not hanging,
+            f"{len(hanging)} of {len(e.readers)} hung",
+        ),
+    ]
+
+
+def _return_is_judged(e: Evidence) -> bool:
+    """Tell whether a target owned the VIP or lost power. False if all balancers are targets, since one must take the VIP."""
+    everybody = frozenset(e.targets) >= e.nodes
+    if e.drill.fault == "none" or everybody:
+        return False
+    return e.drill.target == "vip_holder" or bool(e.without_power)
+
+
+def _return_checks(e: Evidence, line: Sequence[Holders]) -> list[Check]:
+    """Check that a returning node neither takes the VIP back nor causes a second gap (row L8)."""
+    if not _return_is_judged(e):
+        return []
+    back = measure.took_back(line, frozenset(e.targets), e.undo_at)
+    # A target that recovered in place and still owned the VIP at the undo has not taken it back.
+    before = [p for p in line if p.at <= e.undo_at]
+    kept = bool(before) and bool(before[-1].owners & frozenset(e.targets))
+    found = [
+        Check(
+            "the recovered node did not take the VIP back",
+            kept or not back,
+            _points(back, e.fault_at),
+        )
+    ]
+    budget = e.drill.budget
+    if budget.kind is BudgetKind.GAP and not e.drill.safety_only:
+        limit = budget.limit if "ui" in budget.classes else SECOND_GAP_S
+        second = measure.longest_gap(e.requests, "ui", e.undo_at, e.load_end)
+        found.append(
+            Check("no second outage when the node returned", second <= limit, f"{second:.2f} s")
+        )
+    return found
+
+
+def _points(points: Sequence[Holders], origin: float) -> str:
+    if not points:
+        return ""
+    first, last = points[0], points[-1]
+    owners = ",".join(sorted(first.owners)) or "nobody"
+    return f"{len(points)} samples from {first.at - origin:+.2f} s to {last.at - origin:+.2f} s, first: {owners}"
+
+
+def judge(evidence: Evidence) -> Record:
+    """Return the record of a completed run; it passes only if every check and the budget hold."""
+    e = evidence
+    figure = measured(e)
+    results = checks(e)
+    safe = all(check.ok for check in results)
+    within = figure is not None and figure <= e.drill.budget.limit
+    wrong = [f"{check.name}: {check.detail}" for check in results if not check.ok]
+    acceptable = within or e.drill.safety_only
+    if not acceptable:
+        shown = "nothing" if figure is None else f"{figure:.2f}"
+        wrong.insert(0, f"over budget: measured {shown}, limit {e.drill.budget.limit:g}")
+    return Record(
+        drill=e.drill.id,
+        title=e.drill.title,
+        repetition=e.repetition,
+        site=e.site,
+        started=e.started,
+        outcome=Outcome.PASSED if safe and acceptable else Outcome.FAILED,
+        reason="; ".join(wrong),
+        targets=e.targets,
+        fault_at=e.fault_at,
+        undo_at=e.undo_at,
+        seed=e.seed,
+        measured=None if figure is None else round(figure, 3),
+        budget_kind=str(e.drill.budget.kind),
+        limit=e.drill.budget.limit,
+        within_budget=within,
+        safe=safe,
+        steady_s=_rounded(e.steady_s),
+        acknowledged=len(e.acknowledged),
+        lost=len(e.lost),
+        classes={
+            cls: measure.stats(e.requests, cls, e.fault_at, e.load_end)
+            for cls in measure.sent(e.requests, e.drill.classes)
+        },
+        checks=results,
+        owners=measure.changes(measure.holders(e.samples, "vip"), e.fault_at),
+        writable=measure.changes(measure.holders(e.samples, "pg"), e.fault_at),
+        masters=measure.changes(measure.holders(e.samples, "valkey"), e.fault_at),
+        runs=len(e.runs),
+        runs_wrong=sum(bool(measure.run_trouble(run)) for run in e.runs),
+        runs_settled_s=_rounded(measure.settling(e.runs, e.fault_at)),
+        samples=len(e.samples),
+        safety_only=e.drill.safety_only,
+    )
+
+
+def _rounded(value: float | None) -> float | None:
+    return None if value is None else round(value, 1)
+
+
+def skipped(drill: Drill, site: str, repetition: int, started: float, reason: str) -> Record:
+    """Return the record of a skipped run, which does not count as passed."""
+    return Record(
+        drill=drill.id,
+        title=drill.title,
+        repetition=repetition,
+        site=site,
+        started=started,
+        outcome=Outcome.SKIPPED,
+        reason=reason,
+        budget_kind=str(drill.budget.kind),
+        limit=drill.budget.limit,
+        safety_only=drill.safety_only,
+    )

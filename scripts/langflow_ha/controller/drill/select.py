@@ -1,0 +1,164 @@
+"""Select a drill's target nodes and decide whether the drill may run. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from random import Random
+
+from langflow_ha.controller.drill.catalogue.classes import DATABASE
+from langflow_ha.controller.drill.faults import FAULTS
+from langflow_ha.controller.drill.model import Drill, Request
+from langflow_ha.controller.site.inventory import Node
+from langflow_ha.node.cluster_status.model import ClusterView
+
+
+class NoTarget(Exception):  # noqa: N818 - it is an answer, not an error
+    """The cluster has no suitable target, so the drill is skipped; the message says why."""
+
+
+def targets(selector: str, view: ClusterView, random: Random) -> tuple[str, ...]:
+    """Return the names of the nodes that `selector` matches now, in the order in which they are restored.
+
+    `all of GROUP` and `one of GROUP` refer to an inventory group. `one of` picks the node with the fewest leader roles.
+    """
+    if selector == "nobody":
+        return ()
+    if selector == "everybody":
+        names = [node.name for node in view.nodes]
+        random.shuffle(names)
+        return tuple(names)
+    if selector == "vip_holder":
+        return _single(view.vip_owners, "VIP owner")
+    if selector == "primary":
+        return _single(view.primaries, "PostgreSQL primary")
+    if selector == "valkey_master":
+        return _single(view.valkey_masters, "Valkey master")
+    if selector == "langflow":
+        return _langflows(view)[:1]
+    if selector == "all_langflows_but_one":
+        return _langflows(view)[:-1]
+    if selector == "valkeys":
+        return _some(_members(view, "valkey"), "Valkey")
+    if selector == "etcd":
+        # Prefer the primary's local member, whose loss affects its Patroni first.
+        members = _some(_members(view, "etcd"), "etcd member")
+        return (next((name for name in members if name in view.primaries), members[0]),)
+    if selector == "etcd_majority":
+        members = _some(_members(view, "etcd"), "etcd member")
+        return members[: len(members) // 2 + 1]
+    if selector == "store":
+        return _some(_plainest_first(view, _members(view, "minio")), "MinIO node")[:1]
+    if selector == "valkey_replicas":
+        replicas = [n for n in _members(view, "valkey") if n not in view.valkey_masters]
+        return _some(tuple(replicas), "Valkey replica")
+    if selector == "unwatching":
+        members = _members(view, "cluster")
+        others = [name for name in members if name not in _members(view, "monitoring")]
+        return _some(_plainest_first(view, tuple(others)), "node without monitoring")[:1]
+    if selector == "primary_and_standbys":
+        standbys = _some(view.synchronous_standbys, "synchronous standby")
+        return (*_single(view.primaries, "PostgreSQL primary"), *standbys)
+    if selector == "synchronous_standby":
+        return _some(_plainest_first(view, view.synchronous_standbys), "synchronous standby")[:1]
+    many, _, group = selector.partition(" of ")
+    if group:
+        members = _some(_plainest_first(view, _members(view, group)), f"node in {group}")
+        return members if many == "all" else members[:1]
+    raise ValueError(f"unknown target selector {selector!r}")
+
+
+def _langflows(view: ClusterView) -> tuple[str, ...]:
+    """Return the ready LangFlow nodes, fewest leader roles first; raises NoTarget if there are fewer than two."""
+    ready = _plainest_first(view, view.ready_langflows)
+    if len(ready) < 2:
+        raise NoTarget("fewer than two LangFlow nodes are ready")
+    return ready
+
+
+def _members(view: ClusterView, group: str) -> tuple[str, ...]:
+    return tuple(node.name for node in view.nodes if group in node.groups)
+
+
+def _plainest_first(view: ClusterView, names: tuple[str, ...]) -> tuple[str, ...]:
+    """Sort nodes by their number of leader roles, so that a fault triggers as few other failovers as possible."""
+    roles = (view.vip_owners, view.primaries, view.valkey_masters)
+    return tuple(
+        sorted(names, key=lambda name: (sum(name in r for r in roles), name in roles[0], name))
+    )
+
+
+def _some(names: tuple[str, ...], what: str) -> tuple[str, ...]:
+    if not names:
+        raise NoTarget(f"there is no {what} in this cluster")
+    return names
+
+
+def _single(names: tuple[str, ...], what: str) -> tuple[str, ...]:
+    if len(names) != 1:
+        raise NoTarget(f"there is no single {what}: {', '.join(names) or 'none'}")
+    return names
+
+
+def suited(drill: Drill, nodes: Sequence[Node]) -> Drill:
+    """Return the drill unchanged, or with database-only clients if the site has no LangFlow."""
+    if any("langflow" in node.groups for node in nodes):
+        return drill
+    return replace(drill, classes=DATABASE)
+
+
+def disturbed(active: Sequence[str]) -> str:
+    """Return a reason to skip the drill if `active` lists signs of another fault on the nodes."""
+    return f"another fault is active: {active[0]}" if active else ""
+
+
+def not_now(drill: Drill, view: ClusterView, active: list[str]) -> str:
+    """Return why the drill must not start now (`refusal`, or a node in maintenance), or "" if it may.
+
+    A node in maintenance has the fewest roles, so many drills would target it. Its loss would not affect clients, and some drills would
+    send it traffic again.
+    """
+    if reason := refusal(drill, view, active):
+        return reason
+    if out := [node.name for node in view.nodes if node.set_aside]:
+        return f"LangFlow is drained on {', '.join(out)}: end the maintenance first (maintenance.yml, maintenance_state=off)"
+    return ""
+
+
+def refusal(drill: Drill, view: ClusterView, active: list[str]) -> str:
+    """Return why the drill must not run now, or "" if it may.
+
+    `active` is as for `disturbed`. On an unhealthy cluster, a drill would measure the existing problem and could make it worse.
+    """
+    if alien := [cls for cls in drill.budget.classes if cls not in drill.classes]:
+        return f"its budget covers {', '.join(alien)}, and this cluster has no LangFlow"
+    if reason := disturbed(active):
+        return reason
+    if not view.verdict.can_fail_over:
+        return f"the cluster cannot fail over now: {view.verdict.because[0]}"
+    if drill.needs_standby and view.primaries and not view.synchronous_standbys:
+        return "PostgreSQL has no synchronous standby"
+    if view.backup:
+        if not view.backup.kept:
+            return f"the backups cannot be read, and a drill may need one: {'; '.join(view.backup.problems)}"
+        for kept in view.backup.kept:
+            if complaint := kept.complaint(view.at):
+                return f"{complaint}: a drill may need it; make one first (langflow-ha-backup run, on the primary)"
+    unwell = [node.name for node in view.nodes if "langflow" in node.groups and not node.langflow]
+    if unwell:
+        return f"LangFlow is not ready on {', '.join(unwell)}"
+    if "build" in drill.classes and not view.valkey_masters:
+        return "there is no Valkey in this cluster"
+    if FAULTS[drill.fault].needs_second and len(view.nodes) < 3:
+        return "a partition needs at least three nodes, so that a majority remains"
+    return ""
+
+
+def unfit(requests: list[Request], drill: Drill) -> str:
+    """Return a reason to skip the drill if a request class had no success before the fault."""
+    for cls in drill.classes:
+        mine = [r for r in requests if r.cls == cls]
+        if not any(r.ok for r in mine):
+            notes = sorted({r.note for r in mine if r.note})
+            return f"no {cls} request succeeds before the fault ({', '.join(notes) or 'no answer yet'})"
+    return ""

@@ -1,0 +1,125 @@
+"""Build an engine for a site: login, client load and a lock against concurrent drills."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import fcntl
+import signal
+from collections.abc import AsyncIterator, Iterator
+
+import httpx
+
+from langflow_ha.controller.drill import tasks
+from langflow_ha.controller.drill.clients import leftovers, optional
+from langflow_ha.controller.drill.clients.database_load import DatabaseLoad
+from langflow_ha.controller.drill.clients.http import Api, ApiError, client, tls_context
+from langflow_ha.controller.drill.clients.load import Load
+from langflow_ha.controller.drill.engine import Engine, Say
+from langflow_ha.controller.site.inventory import Site
+from langflow_ha.controller.site.remote import Remote, SshRemote
+from langflow_ha.controller.status.gather import gather
+from langflow_ha.node.cluster_status.model import ClusterView
+
+ATTEMPTS = 6
+TIDY_S = 60.0
+"""Timeout for the cleanup at the end; `langflow-ha drill clean` removes what remains."""
+
+
+class SessionError(Exception):
+    """Drills cannot start; the text says why and what to do."""
+
+
+@contextlib.contextmanager
+def only_one(site: Site) -> Iterator[None]:
+    """Hold the lock of a site; raises SessionError when another drill of this controller runs."""
+    site.state_directory.mkdir(parents=True, exist_ok=True)
+    with (site.state_directory / "lock").open("w") as stream:
+        try:
+            fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise SessionError(
+                f"another drill is running against {site.name}; wait for it to end"
+            ) from None
+        yield
+
+
+async def logged_in(site: Site) -> Api:
+    """Return the API of a site with a login, a key and the echo flow; raises SessionError."""
+    password = site.credentials.get("password")
+    if not password:
+        raise SessionError(
+            "secret_langflow_superuser_password is not in the inventory; "
+            "give --vault-password-file so that the vault can be read"
+        )
+    api = Api(client(site.url, site.ca_file))
+    try:
+        for attempt in range(ATTEMPTS):
+            try:
+                await api.login(site.superuser, password, site.credentials.get("former", ""))
+                break
+            except (httpx.HTTPError, ApiError) as error:
+                limited = isinstance(error, ApiError) and error.status == 429
+                if attempt == ATTEMPTS - 1 or (isinstance(error, ApiError) and not limited):
+                    raise
+                # LangFlow allows five logins a minute from one address.
+                await asyncio.sleep(15 if limited else 2)
+        await api.prepare()
+    except (httpx.HTTPError, ApiError, KeyError, ValueError, OSError) as error:
+        await api.close()
+        raise SessionError(
+            f"login at {site.url} failed: {str(error) or type(error).__name__}"
+        ) from error
+    return api
+
+
+def _interrupt_on_signals() -> None:
+    """Treat SIGTERM and SIGHUP like Ctrl-C, so that the fault is reverted before exit."""
+    task = asyncio.current_task()
+
+    def interrupt() -> None:
+        # A terminal that closes sends more than one signal, and the second would interrupt the undo.
+        if task and not task.cancelling():
+            task.cancel()
+
+    for number in (signal.SIGTERM, signal.SIGHUP):
+        # Leave a signal ignored if `nohup` set it so.
+        if signal.getsignal(number) is not signal.SIG_IGN:
+            asyncio.get_running_loop().add_signal_handler(number, interrupt)
+
+
+@contextlib.asynccontextmanager
+async def session(
+    site: Site, say: Say, remote: Remote | None = None, seed: int = 0, load: float = 1.0
+) -> AsyncIterator[Engine]:
+    """Yield an engine that is ready to run drills; removes what it left in LangFlow afterwards.
+
+    `load`: share of the usual client load.
+    """
+    connection = remote or SshRemote()
+    _interrupt_on_signals()
+
+    async def view() -> ClusterView:
+        return await gather(site, connection)
+
+    with only_one(site):
+        if not any("langflow" in node.groups for node in site.nodes):
+            yield Engine(site, connection, view, lambda: DatabaseLoad(site, connection), say, seed)
+            return
+        api = await logged_in(site)
+        context = tls_context(site.ca_file)
+        beside = [asyncio.create_task(api.stay_logged_in())]
+        try:
+
+            def clients() -> Load:
+                return Load(site.url, context, api, load)
+
+            engine = optional.PartialLoadEngine(site, connection, view, clients, say, seed)
+            engine.left_out = await optional.prepare(site, api, say)
+            yield engine
+        finally:
+            await tasks.end(beside)
+            with contextlib.suppress(httpx.HTTPError, ApiError, TimeoutError, ValueError):
+                async with asyncio.timeout(TIDY_S):
+                    await leftovers.remove_own(api)
+            await api.close()

@@ -1,0 +1,60 @@
+"""Convert inventory host names to the member lists that roles take as input."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import Any
+
+from langflow_ha.controller.filters import addresses
+
+IPV4 = re.compile(r"\d+(\.\d+){3}")
+
+
+class MemberError(ValueError):
+    """A host has no address to use as a cluster member."""
+
+
+def is_address(text: str) -> bool:
+    """Tell whether `text` is meant as an IP address and not as a name."""
+    return ":" in text or IPV4.fullmatch(text) is not None
+
+
+def node_address(name: str, given: str, inventory_dir: str) -> str:
+    """Return a host's cluster address: `given` if that is an IP address, else the one that preflight recorded.
+
+    A name is never returned, because it would put DNS between the members of a quorum.
+    """
+    if is_address(given or name):
+        return given or name
+    if found := addresses.read(Path(inventory_dir)).get(name):
+        return found
+    raise MemberError(
+        f"the cluster address of {name} is not known. Run playbooks/preflight.yml while {name} is reachable, "
+        f"which records it in {addresses.FILE} beside the inventory, or set cluster_address for {name}"
+    )
+
+
+def member_address(name: str, host: Mapping[str, Any]) -> str:
+    """Return the cluster address of a host with the variables `host`."""
+    given = host.get("cluster_address") or host.get("ansible_host") or ""
+    return node_address(name, str(given), str(host.get("inventory_dir") or ""))
+
+
+def cluster_members(
+    names: Iterable[str], hostvars: Mapping[str, Mapping[str, Any]]
+) -> list[dict[str, str]]:
+    """Return `[{name, address}, …]` for the hosts in `names`, in that order."""
+    members = []
+    for name in map(str, names):
+        host = hostvars.get(name)
+        if host is None:
+            raise MemberError(f"host {name} is in a group but not in the inventory")
+        members.append({"name": name, "address": member_address(name, host)})
+    return members
+
+
+def dns_name(name: str) -> str:
+    """Return the name for the hosts file and the certificate. It differs only for a host that is named by its address."""
+    return f"ip-{name.replace('.', '-')}" if IPV4.fullmatch(name) else name

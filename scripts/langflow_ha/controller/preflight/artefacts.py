@@ -1,0 +1,93 @@
+"""Check that the installation artefacts on the controller exist and match their checksums."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Iterable
+from pathlib import Path
+
+from langflow_ha.controller.bundle import artefacts, langflow, site_packages
+from langflow_ha.controller.preflight.model import Problem, listing
+from langflow_ha.controller.preflight.nodes import Node
+from langflow_ha.dev.lab.model import RELEASES
+
+LINE = re.compile(r"(?P<digest>[0-9a-f]{64}) [ *](?P<path>.+)")
+ARCHIVE = "or open the archive of the kit again (docs/airgap.md)"
+FIX = (
+    "build the artefacts again (langflow-ha bundle build; --logs for central_logs, --traces for traces_enabled), "
+    f"{ARCHIVE}"
+)
+VARIABLE = "preflight_artefact_manifests"
+
+
+def bundle_problems(nodes: Iterable[Node]) -> list[Problem]:
+    """Return problems with the LangFlow locks and bundles that nodes have yet to install."""
+    systems = {codename: system for system, codename in RELEASES.items()}
+    alike: dict[tuple[str, str], list[Node]] = {}
+    for node in nodes:
+        version = node.node["langflow_version"] if node.seen else ""
+        if version and (system := systems.get(node.seen["os"]["codename"])):
+            alike.setdefault((system, version), []).append(node)
+    return [problem for key, group in alike.items() for problem in _release_problems(*key, group)]
+
+
+def _release_problems(system: str, version: str, nodes: list[Node]) -> list[Problem]:
+    if not langflow.lock_file(system, version).is_file():
+        reason = (
+            f"the kit has no lock of it for {system}, only of {listing(langflow.locked_versions())}"
+        )
+        fix = f"take one of these, or make it: langflow-ha bundle lock --version {version} --before DATE"
+        return [Problem("artefact", "langflow_version", version, reason, fix)]
+    settings = nodes[0].node
+    requirements = settings.get("langflow_requirements", [])
+    try:
+        site = site_packages.parse(Path(settings.get("langflow_lock_directory", "")), requirements)
+        release = langflow.release(system, version, site)
+    except ValueError as error:
+        # Hide the entries: a rejected URL may contain a password.
+        reason, _, fix = str(error).rpartition(": ")
+        return [Problem("artefact", site_packages.REQUIREMENTS, "[…]", reason, fix)]
+    if all(release in node.seen["langflow_releases"] for node in nodes):
+        return []
+    manifest = artefacts.checksum_file(langflow.bundle_file(system, version, site))
+    command = langflow.build_command(system, version, site)
+    return manifest_problems(manifest, f"build it ({command}), {ARCHIVE}")
+
+
+def manifest_problems(manifest: Path, fix: str = FIX) -> list[Problem]:
+    """Return problems with the files that `manifest` lists, relative to its directory."""
+
+    def problem(value: object, reason: str) -> Problem:
+        return Problem("artefact", VARIABLE, str(value), reason, fix)
+
+    try:
+        rows = manifest.read_text("utf-8").splitlines()
+    except OSError:
+        return [problem(manifest, "there is no such file on the controller")]
+    found = []
+    named = 0
+    for row in filter(None, rows):
+        match = LINE.fullmatch(row)
+        if not match:
+            found.append(problem(manifest, f"is not in sha256sum format: {row[:40]}"))
+            continue
+        named += 1
+        path = manifest.parent / match["path"]
+        try:
+            with path.open("rb") as stream:
+                digest = hashlib.file_digest(stream, "sha256").hexdigest()
+        except OSError:
+            found.append(problem(path, f"is named in {manifest.name} but missing"))
+            continue
+        if digest != match["digest"]:
+            found.append(
+                problem(
+                    path,
+                    f"has the digest {digest[:12]}…, but {manifest.name} says "
+                    f"{match['digest'][:12]}…",
+                )
+            )
+    if not named and not found:
+        found.append(problem(manifest, "names no file"))
+    return found

@@ -1,0 +1,165 @@
+"""Check what PostgreSQL, Patroni, etcd and Valkey can take: connections, passwords and member names."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from langflow_ha.controller.preflight.checks.names import shown
+from langflow_ha.controller.preflight.checks.secret_values import ROTATE
+from langflow_ha.controller.preflight.model import Note, Problem, Site, whole
+from langflow_ha.controller.site.secret_forms import weakness
+
+SIDE_POOLS = 22
+"""Connections of a worker besides its main pool: 2 for telemetry and 20 for knowledge base locks."""
+KIT_PER_SITE = 10
+"""Connections for the superuser's reserve, Patroni, backups and an operator."""
+KIT_PER_NODE = 2
+"""Connections of a LangFlow node's exporter and background-run daemon."""
+
+NOT_A_HASH = r"(?!md5[0-9a-f]{32}\Z|SCRAM-SHA-256\$)"
+PATRONI_LOGIN = (
+    re.compile(NOT_A_HASH + r"(?!.*\$\$)[ -~]+"),
+    "must be printable ASCII without $$, and no password hash: Patroni could not create the user",
+)
+PASSWORDS = {
+    "secret_postgresql_superuser_password": PATRONI_LOGIN,
+    "secret_postgresql_replication_password": PATRONI_LOGIN,
+    "secret_postgresql_rewind_password": PATRONI_LOGIN,
+    "secret_patroni_rest_password": (
+        re.compile(r"[ -~]+"),
+        "must be printable ASCII: patronictl could not log in",
+    ),
+    "secret_langflow_database_password": (
+        re.compile(NOT_A_HASH + r"[^\x00-\x1f\x7f]+"),
+        "must have no line break or other control character, and be no password hash",
+    ),
+    "secret_valkey_password": (
+        re.compile(r"[A-Za-z0-9._~-]+"),
+        "may have only letters, digits and ._~-: it is written unquoted into configuration files and URLs",
+    ),
+}
+"""Secret → the form that its consumers need, and why."""
+
+LONGEST_NAME = 63
+"""PostgreSQL truncates a longer application_name, and Patroni would then never find a synchronous standby."""
+MEMBER_NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.:-]*")
+
+
+@dataclass(frozen=True)
+class Connections:
+    """What the site may ask of the primary, and the primary's limit."""
+
+    workers: int
+    main_pools: int
+    kit: int
+    limit: int
+
+    @property
+    def peak(self) -> int:
+        """The connections when every pool is full."""
+        return self.main_pools + self.workers * SIDE_POOLS + self.kit
+
+    @property
+    def fix(self) -> str:
+        """What to set."""
+        return (
+            f"set postgresql_max_connections to {self.peak} or more, or lower langflow_workers "
+            "or langflow_database_max_overflow"
+        )
+
+
+def _setting(site: Site, host: str, role: str, name: str) -> Any:
+    return site.hosts[host].get(name, site.specs.roles[role]["main"][name].default)
+
+
+def _limit(site: Site, host: str) -> int | None:
+    limit = _setting(site, host, "postgresql", "postgresql_max_connections")
+    for name in ("postgresql_parameters", "postgresql_extra_parameters"):
+        if isinstance(parameters := site.hosts[host].get(name), Mapping):
+            limit = parameters.get("max_connections", limit)
+    return whole(limit)
+
+
+def _connections(site: Site) -> Connections | None:
+    """Add up the connections; None if a setting is no number, which the role's own spec reports."""
+    servers, nodes = site.members("postgresql"), site.members("langflow")
+    limit = _limit(site, servers[0]) if servers else None
+    workers = main_pools = 0
+    for host in nodes:
+        count, size, overflow = (
+            whole(_setting(site, host, "langflow", f"langflow_{name}"))
+            for name in ("workers", "database_pool_size", "database_max_overflow")
+        )
+        if count is None or size is None or overflow is None:
+            return None
+        workers += count
+        main_pools += count * (size + overflow)
+    kit = KIT_PER_SITE + KIT_PER_NODE * len(nodes)
+    return None if limit is None else Connections(workers, main_pools, kit, limit)
+
+
+def connections(site: Site) -> Iterator[Problem]:
+    """Reject a limit that ordinary requests alone can exceed."""
+    found = _connections(site)
+    if found and found.main_pools + found.kit > found.limit:
+        yield Problem(
+            "connections",
+            "postgresql_max_connections",
+            str(found.limit),
+            f"under load, {found.workers} LangFlow workers open {found.main_pools} connections "
+            f'and the kit {found.kit}, so requests would fail with "too many clients"',
+            found.fix,
+        )
+
+
+def notes(site: Site) -> Iterator[Note]:
+    """Warn about a limit that is exceeded only if knowledge bases are busy too."""
+    found = _connections(site)
+    if found and found.main_pools + found.kit <= found.limit < found.peak:
+        yield Note(
+            "postgresql_max_connections",
+            str(found.limit),
+            f"{found.workers} LangFlow workers and the kit can open {found.peak} connections if "
+            f"knowledge bases are busy at peak load. To cover that, {found.fix}.",
+        )
+
+
+def passwords(site: Site) -> Iterator[Problem]:
+    """Reject passwords that a daemon would not take as they are."""
+    for name, (form, reason) in PASSWORDS.items():
+        value = site.value(name)
+        # A weak password has its own finding, with the same fix.
+        if value and not weakness(value) and not form.fullmatch(value):
+            yield Problem("secret", name, shown(name, value), reason, ROTATE.format(name=name))
+
+
+def slot_name(member: str) -> str:
+    """Return the replication slot that Patroni uses for a member whose name matches MEMBER_NAME."""
+    return re.sub(r"[.-]", "_", member.lower()).replace(":", "u0058")[:LONGEST_NAME]
+
+
+def member_names(site: Site) -> Iterator[Problem]:
+    """Reject host names that etcd or Patroni cannot use as member names."""
+
+    def problem(host: str, reason: str) -> Problem:
+        fix = "give the host another name in the inventory, and put its DNS name into ansible_host"
+        return Problem("host_name", "inventory_hostname", host, reason, fix)
+
+    slots: dict[str, str] = {}
+    for host in dict.fromkeys(site.members("etcd") + site.members("postgresql")):
+        if not MEMBER_NAME.fullmatch(host):
+            yield problem(
+                host, "an etcd or PostgreSQL member's name may have only A-Z a-z 0-9 _.:-"
+            )
+        elif host not in site.members("postgresql"):
+            continue
+        elif len(host) > LONGEST_NAME:
+            yield problem(host, f"a PostgreSQL member's name has at most {LONGEST_NAME} characters")
+        elif (other := slots.setdefault(slot_name(host), host)) != host:
+            yield problem(host, f"would share the replication slot {slot_name(host)} with {other}")
+
+
+CHECKS = (connections, passwords, member_names)

@@ -1,0 +1,25 @@
+"""Refuse to overwrite a daemon that someone else has set up on a node. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from typing import Any
+
+from langflow_ha.controller.preflight.model import Problem
+
+
+def problems(
+    foreign: Mapping[str, Iterable[Mapping[str, Any]]], take_over: Collection[str]
+) -> Iterator[Problem]:
+    """Report each host's foreign daemons, except those that the operator hands over."""
+    for host, daemons in foreign.items():
+        for daemon in daemons:
+            name = daemon["name"]
+            if name not in take_over:
+                yield Problem(
+                    "foreign_daemon",
+                    f"{name} of {host}",
+                    daemon["evidence"],
+                    f"the kit did not set up this {name}, and would replace its configuration",
+                    f"use another machine, or add {name} to take_over: the kit then stops it and keeps its files in /var/backups",
+                )

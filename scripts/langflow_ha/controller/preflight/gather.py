@@ -1,0 +1,78 @@
+"""Convert Ansible's `hostvars` to plain data for the checks."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from langflow_ha.controller.preflight.checks.names import MAGIC
+from langflow_ha.controller.preflight.checks.shape import GROUPS, REMOVED
+from langflow_ha.controller.preflight.model import Foreign, Unreadable
+from langflow_ha.controller.preflight.specs import Specs
+from langflow_ha.controller.site.secret_forms import FORMER, PREVIOUS
+
+
+def plain(value: Any) -> Any:
+    """Return a deep copy made of Python's own types; Ansible's containers evaluate lazily."""
+    if isinstance(value, Mapping):
+        return {str(key): plain(item) for key, item in value.items()}
+    if isinstance(value, list | tuple):
+        return [plain(item) for item in value]
+    if isinstance(value, bool) or value is None:
+        return value
+    for kind in (str, int, float):
+        if isinstance(value, kind):
+            return kind(value)
+    return str(value)
+
+
+def site_hosts(groups: Mapping[str, Sequence[str]]) -> list[str]:
+    """Return the hosts that are in a group of the kit. The inventory's other hosts are left alone."""
+    own = {host for name in (*GROUPS, REMOVED, "spare") for host in groups.get(name, ())}
+    return [host for host in groups.get("all", ()) if host in own]
+
+
+def host_variables(
+    raw: Mapping[str, Any],
+    evaluate: Callable[[str], Any],
+    specs: Specs,
+    wiring: Collection[str],
+) -> dict[str, Any]:
+    """Return the evaluated variables of one host; an operator variable that fails to evaluate becomes Unreadable.
+
+    `raw` holds the unevaluated variables, and `evaluate` evaluates one by name. The playbooks' own
+    variables (`wiring`) are skipped, because they refer to facts that have not been gathered yet. A variable that no role knows is not evaluated.
+    """
+    variables: dict[str, Any] = {}
+    operators = {*specs.site, *specs.host, *specs.secrets, "ansible_host"}
+    known = specs.names() | operators
+    for name in raw:
+        if name in MAGIC or name in wiring:
+            continue
+        if name.startswith("ansible_") and name != "ansible_host":
+            continue
+        if name.removeprefix(PREVIOUS).removesuffix(FORMER) not in known:
+            variables[name] = Foreign(
+                str(raw[name]) if isinstance(raw[name], str | int | float) else ""
+            )
+            continue
+        try:
+            variables[name] = plain(evaluate(name))
+        except Exception as error:
+            # Other variables may refer to node facts, but operator variables must not.
+            message = " ".join(str(error).split())
+            variables[name] = Unreadable(message) if name in operators else str(raw[name])
+    return variables
+
+
+def file_reader(base: Path) -> Callable[[str], bytes | None]:
+    """Return a function that reads a controller file; relative paths start at `base`."""
+
+    def read(path: str) -> bytes | None:
+        try:
+            return (base / Path(path).expanduser()).read_bytes()
+        except OSError:
+            return None
+
+    return read

@@ -1,0 +1,198 @@
+"""Level B: compare the members of the running cluster with the inventory. Pure.
+
+A quorum depends on the members' stored data, not on the inventory. So a node missing from the inventory, a changed
+MinIO layout and too many empty machines at once are rejected before anything is changed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from langflow_ha.controller.preflight.model import Problem, listing
+
+BY_NAME = ("cluster", "etcd", "postgresql")
+BY_ADDRESS = ("valkey", "minio")
+REPLACE = "playbooks/replace_node.yml"
+REMOVE = "playbooks/remove_node.yml"
+
+
+@dataclass(frozen=True)
+class Members:
+    """The desired members, and each node's report from `roles/preflight/library/preflight_members.py`."""
+
+    wanted: Mapping[str, Mapping[str, str]]
+    """Component (and `cluster`) → name → address, in the inventory's order."""
+    site_name: str
+    told: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+    """Node → its report. Nodes that did not report are omitted."""
+    removed: Mapping[str, str] = field(default_factory=dict)
+    """Name → address of the hosts in the group `removed`."""
+    leaving: Collection[str] = ()
+    """Names of the hosts that the current run removes."""
+    left_out: Collection[str] = ()
+    """Names of the nodes that --limit excludes from the play."""
+
+    def key(self, component: str, host: str, address: str) -> str:
+        """Return the identifier, name or address, that the running component uses for a host."""
+        return host if component in BY_NAME else address
+
+    def name(self, component: str, member: str) -> str:
+        """Return the host name of a component's member, or the member's identifier if no host matches."""
+        everybody = {**self.wanted["cluster"], **self.removed}
+        by_key = {self.key(component, name, address): name for name, address in everybody.items()}
+        return by_key.get(member, member)
+
+    def running(self, component: str) -> list[str]:
+        """Return the member names of the running component; empty if no node reported any."""
+        told = [answer[component]["members"] or [] for answer in self.told.values()]
+        return list(dict.fromkeys(self.name(component, m) for each in told for m in each if m))
+
+    def holders(self, component: str) -> list[str]:
+        """Return the nodes that have the component's data. Nodes excluded by --limit are assumed to have it."""
+        members = set(self.wanted[component])
+        asked = [host for host, answer in self.told.items() if answer[component]["data"]]
+        return [host for host in (*asked, *self.left_out) if host in members]
+
+
+def strangers(site: Members) -> Iterator[Problem]:
+    """Report running members that the inventory omits, by mistake or because they still have to be removed."""
+    for component in (*BY_NAME, "valkey"):
+        for name in site.running(component):
+            if name in site.wanted[component] or name in site.leaving:
+                continue
+            if name in site.removed:
+                reason = "is in the group removed, and still takes part"
+                fix = f"run {REMOVE}: it takes {name} out in the right order, dead or alive"
+            else:
+                reason = (
+                    "takes part in the running cluster, and this inventory does not have it there"
+                )
+                fix = (
+                    f"put {name} back into the group {component}; if it is to go, dead or alive, move it into the "
+                    f"group removed (with its ansible_host) and run {REMOVE}"
+                )
+            yield Problem("lost_member", f"group {component}", name, reason, fix)
+
+
+def renamed(site: Members) -> Iterator[Problem]:
+    """Reject a changed site name: Patroni would bootstrap a second, empty database cluster."""
+    for answer in site.told.values():
+        name = answer["postgresql"].get("scope")
+        if name and name != site.site_name:
+            yield Problem(
+                "renamed",
+                "site_name",
+                site.site_name,
+                f"the running database is that of the site {name}; under another name its members would found an empty one",
+                f"set it back to {name}: a site keeps the name that it was deployed with",
+            )
+
+
+def layout(site: Members) -> Iterator[Problem]:
+    """Reject MinIO members that differ from the existing layout."""
+    wanted = list(site.wanted["minio"].values())
+    for laid_out in (answer["minio"]["members"] for answer in site.told.values()):
+        # A single-node MinIO lists only drive paths, and a site that no longer uses MinIO has no members.
+        if laid_out is None or not wanted or laid_out == (wanted if len(wanted) > 1 else []):
+            continue
+        before = [site.name("minio", address) for address in laid_out] or ["one member"]
+        yield Problem(
+            "store_layout",
+            "group minio",
+            listing(site.wanted["minio"]),
+            f"the store was laid out over {listing(before)}, in this order: which drives an object is on follows from "
+            "it. MinIO grows by whole pools of further members, which this kit does not do",
+            f"put it back to {listing(before)}; a machine that is lost is replaced by an empty one of the same name "
+            f"and address: {REPLACE}",
+        )
+        return
+
+
+def drives(site: Members) -> Iterator[Problem]:
+    """Reject MinIO drives that differ from the existing layout."""
+    for store in (answer["minio"] for answer in site.told.values()):
+        before, wanted = store["drives"], store["drives_wanted"]
+        # A node that has left MinIO has no drives configured.
+        if wanted and before != wanted:
+            yield Problem(
+                "store_layout",
+                "minio_drives",
+                listing(wanted),
+                f"the store was laid out over {listing(before)}, in this order, and MinIO takes no drive more or less. "
+                "Others are empty, or in another's place",
+                f"put it back to {listing(before)}; a new disk is mounted at the path of the one that it replaces",
+            )
+
+
+def quorum(site: Members) -> Iterator[Problem]:
+    """Require a majority of members with data: empty members would bootstrap a new, empty cluster."""
+    for component, mend in (
+        (
+            "etcd",
+            "the others have to come back with their disks; if all are lost, see playbooks/restore.yml",
+        ),
+        (
+            "minio",
+            "bring machines back with their drives; objects that are lost come from a backup",
+        ),
+    ):
+        holders, members = site.holders(component), site.running(component)
+        members = members or list(site.wanted[component])
+        needed = len(members) // 2 + 1
+        if not holders or len(set(holders) & set(members)) >= needed:
+            continue
+        yield Problem(
+            "quorum",
+            f"group {component}",
+            listing(site.wanted[component]),
+            f"only {listing(holders)} of {listing(members)} {'has' if len(holders) == 1 else 'have'} data, "
+            f"{needed} are needed",
+            f"{mend}. If a first deployment got stuck here and nothing is on these nodes yet: empty the data directory "
+            f"of {component} on {listing(holders)}",
+        )
+
+
+def limited(site: Members) -> Iterator[Problem]:
+    """Reject a new node when --limit excludes nodes that have to admit it."""
+    new = [host for host, answer in site.told.items() if not answer["installed"]]
+    if new and site.left_out:
+        yield Problem(
+            "limit",
+            "--limit",
+            listing(site.told),
+            f"{listing(new)} is not deployed yet, and {listing(site.left_out)} would not learn of it: their packet "
+            "filters and member lists keep it out",
+            "run it without --limit; what is right already is not changed",
+        )
+
+
+def problems(site: Members, skip: Collection[str] = ()) -> list[Problem]:
+    """Return all membership problems."""
+    checks = (renamed, strangers, layout, drives, quorum, limited)
+    found = [problem for check in checks for problem in check(site)]
+    return [problem for problem in dict.fromkeys(found) if problem.check not in skip]
+
+
+def from_results(
+    results: Mapping[str, Mapping[str, Any]],
+    wanted: Mapping[str, Sequence[Mapping[str, str]]],
+    removed: Sequence[Mapping[str, str]],
+    leaving: Collection[str],
+    site_name: str,
+) -> Members:
+    """Build `Members` from the registered results of preflight_members and lists of {name, address}."""
+
+    def table(members: Sequence[Mapping[str, str]]) -> dict[str, str]:
+        return {member["name"]: member["address"] for member in members}
+
+    cluster = table(wanted["cluster"])
+    return Members(
+        wanted={component: table(wanted[component]) for component in (*BY_NAME, *BY_ADDRESS)},
+        site_name=site_name,
+        told={host: result["members"] for host, result in results.items() if "members" in result},
+        removed=table(removed),
+        leaving=leaving,
+        left_out=[host for host in cluster if host not in results],
+    )

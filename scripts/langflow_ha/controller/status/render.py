@@ -1,0 +1,102 @@
+"""Terminal output of the status. It fits 80 columns and never relies on colour alone."""
+
+from __future__ import annotations
+
+from rich.console import Console, Group, RenderableType
+from rich.table import Table
+from rich.text import Text
+
+from langflow_ha.controller import terminal
+from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus
+from langflow_ha.node.cluster_status.words import age, slots
+
+
+def _yes(value: bool | None) -> str:
+    return "-" if value is None else "ok" if value else "BAD"
+
+
+def _database(node: NodeStatus) -> str:
+    if not node.postgresql:
+        return "BAD" if "postgresql" in node.groups else "-"
+    if node.postgresql == "primary":
+        return "primary"
+    if node.streaming is False:
+        return "stale BAD"
+    lag = "" if node.lag_bytes is None else f" {node.lag_bytes / 1048576:.0f}M"
+    return f"{'sync' if node.synchronous else 'async'}{lag}"
+
+
+def _valkey(node: NodeStatus) -> str:
+    if "valkey" not in node.groups:
+        return "-"
+    if not node.valkey:
+        return "BAD"
+    return f"{node.valkey} BAD" if node.valkey_link is False or node.valkey_full else node.valkey
+
+
+def _row(node: NodeStatus) -> list[str]:
+    if not node.reachable:
+        return [node.name, "DOWN", *["?"] * 7]
+    days = "-" if node.certificate_days is None else f"{node.certificate_days:.0f} d"
+    store = _yes(node.share if node.store is None else node.store)
+    if node.store and node.store_healing:
+        store = "heals"
+    langflow = "-" if node.langflow is None else ("ready" if node.langflow else "BAD")
+    return [
+        node.name,
+        ("VIP " if node.holds_vip else "")
+        + ("BAD" if node.keepalived is False else node.standing or "-"),
+        langflow,
+        (node.traffic or "-") + ("" if node.canary is None else f" {node.canary}%"),
+        _database(node),
+        _yes(node.etcd),
+        _valkey(node),
+        store,
+        days,
+    ]
+
+
+def page(view: ClusterView) -> RenderableType:
+    """Return the whole page."""
+    # No borders, because the table would not fit 80 columns.
+    table = Table(
+        title=Text(f"{view.site}: VIP {', '.join(view.vips)}", style="table.title"),
+        title_justify="left",
+        box=None,
+        pad_edge=False,
+    )
+    table.add_column("node", overflow="fold")
+    for name in ("balancer", "LangFlow", "traffic", "database", "etcd", "Valkey", "store"):
+        table.add_column(name, no_wrap=True)
+    table.add_column("cert", justify="right", no_wrap=True)
+    for node in view.nodes:
+        row = _row(node)
+        bad = not node.reachable or "BAD" in " ".join(row[1:])
+        # As Text, because Rich reads markup and emoji codes in plain strings.
+        table.add_row(*map(Text, row), style="red" if bad else None)
+    parts: list[RenderableType] = [table]
+    if admission := view.admission:
+        runs = ", ".join(f"{n.name} {slots(n.in_flight, n.limit)}" for n in admission.nodes)
+        parts.append(Text(f"runs in flight/limit: {runs}; queued: {admission.queued}"))
+        parts.append(Text(f"requests shed since HAProxy's last reload: {admission.shed}"))
+    if view.versions:
+        shown = ", ".join(f"{name} {' / '.join(found)}" for name, found in view.versions.items())
+        parts.append(Text(f"versions: {shown}"))
+    if view.backup:
+        ages = (
+            f"{k.kind} {'none' if k.at is None else age(view.at - k.at)}" for k in view.backup.kept
+        )
+        parts.append(Text(f"newest backups: {', '.join(ages)}"))
+    parts += [Text(f"warning: {w}", style="yellow") for w in view.verdict.warnings]
+    if view.verdict.can_fail_over:
+        but = "".join(f", except for the NFS server {name}" for name in view.verdict.except_for)
+        parts.append(Text(f"can fail over now: yes{but}", style="bold green"))
+    else:
+        parts.append(Text("can fail over now: NO, because", style="bold red"))
+        parts += [Text(f"  {reason}") for reason in view.verdict.because]
+    return Group(*parts)
+
+
+def show(view: ClusterView, console: Console | None = None) -> None:
+    """Print the page."""
+    (console or terminal.console()).print(page(view))

@@ -1,0 +1,1 @@
+"""Tools for developing and trying out the kit: labs, the demo, benchmarks and the manual's generators."""

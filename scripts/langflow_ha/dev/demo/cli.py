@@ -1,0 +1,196 @@
+"""`langflow-ha demo`: build a local cluster from scratch and measure a failover.
+
+Exit codes: 0 the model answered before and after a failover that was within its budget and lost nothing; 1 otherwise.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from pathlib import Path
+from typing import Annotated
+from urllib.parse import urlsplit
+
+import httpx
+import typer
+from rich.markup import escape
+
+from langflow_ha import DATA, ROOT
+from langflow_ha.controller import terminal
+from langflow_ha.controller.drill import record
+from langflow_ha.controller.drill.catalogue import chosen
+from langflow_ha.controller.drill.clients.http import ApiError
+from langflow_ha.controller.drill.model import Outcome, Record
+from langflow_ha.controller.drill.report.publish import send_metrics
+from langflow_ha.controller.drill.session import SessionError, logged_in, session
+from langflow_ha.controller.models import starters
+from langflow_ha.controller.models.client import Client, Flow
+from langflow_ha.controller.models.server import ModelError, ModelServer
+from langflow_ha.controller.site.inventory import Site, SiteError, load_site
+from langflow_ha.controller.site.remote import SshRemote
+from langflow_ha.controller.status.gather import gather
+from langflow_ha.controller.status.render import show
+from langflow_ha.dev.demo import model
+from langflow_ha.dev.demo.deployed import digest, is_deployed
+from langflow_ha.dev.demo.result import failover_table
+from langflow_ha.dev.demo.steps import StepError, Steps, duration, tool
+from langflow_ha.dev.lab import inventory, service
+
+app = typer.Typer(
+    help="Start a cluster in containers, query a model through the VIP, and measure a failover."
+)
+
+QUESTIONS = (
+    "What is a large language model? Answer in one sentence.",
+    "Suggest one small project for a beginner.",
+)
+ANSWER_S = 300.0
+"""The model may share two CPUs with three nodes."""
+
+
+@app.callback(invoke_without_command=True)
+def demo(
+    name: Annotated[str, typer.Option("--name", "--lab", help="Name of the lab.")] = "demo",
+    deploy: Annotated[
+        bool, typer.Option("--deploy", help="Run site.yml even if nothing has changed.")
+    ] = False,
+    drill: Annotated[str, typer.Option(help="The drill to show.")] = "vip-power",
+    model_url: Annotated[
+        str,
+        typer.Option(
+            envvar=model.URL,
+            help=f"An OpenAI-compatible server of your own. Its API key, if any, goes into {model.KEY}.",
+        ),
+    ] = "",
+    model_name: Annotated[
+        str, typer.Option("--model", envvar=model.MODEL, help="A chat model of that server.")
+    ] = "",
+) -> None:
+    """Bring up a cluster, ask a model, power off the node that holds the VIP, and ask again."""
+    console = terminal.console()
+    steps = Steps(console)
+    try:
+        result = _demo(steps, name, drill, model.named(model_url, model_name), deploy=deploy)
+    except (StepError, SiteError, SessionError, ModelError) as error:
+        console.print(f"[bold red]error:[/] {escape(str(error))}")
+        raise typer.Exit(1) from error
+    raise typer.Exit(0 if result.outcome is Outcome.PASSED else 1)
+
+
+def _demo(steps: Steps, name: str, drill: str, own: ModelServer | None, *, deploy: bool) -> Record:
+    download = None if own else model.prefetch()
+    directory = DATA / ".lab" / name
+    logs = directory / "logs"
+    command = tool("langflow-ha")
+    with steps.step("Start three nodes as containers"):
+        if not (directory / "lab.json").exists():
+            # The lab's directory does not exist yet, so this log goes elsewhere.
+            logs = DATA / ".lab" / "logs"
+        steps.run([command, "lab", "up", "--name", name], logs / "lab.log")
+        logs = directory / "logs"
+    with steps.step("Build the installation artefacts"):
+        steps.run_all(
+            {
+                logs / f"bundle-{part}.log": [command, "bundle", "build", "--only", part]
+                for part in ("langflow", "minio")
+            }
+        )
+    lab = service.load(name)
+    if own:
+        inventory.allow_model_host(lab, urlsplit(own.url).hostname or "")
+    site = load_site(lab=name)
+    with steps.step("Deploy the cluster with playbooks/site.yml"):
+        _deploy(steps, site, directory, logs, deploy=deploy)
+    with steps.step("Start the model server"):
+        if download:
+            download.join()
+        server = own or model.start(lab, steps.say)
+        steps.say(str(server))
+    with steps.step(f"Run the starter flow Basic Prompting at {site.url}/"):
+        asyncio.run(_ask(steps, site, server, QUESTIONS[0]))
+    with steps.step("Power off the node that owns the VIP"):
+        result = asyncio.run(_drill(steps, site, drill))
+    if result.outcome is Outcome.SKIPPED:
+        steps.console.print(f"[bold yellow]SKIPPED[/] {escape(result.reason)}")
+    else:
+        steps.console.print(failover_table(result))
+    with steps.step("Run the flow again"):
+        flow = asyncio.run(_ask(steps, site, server, QUESTIONS[1]))
+    _farewell(steps, site, directory, name, flow)
+    return result
+
+
+def _deploy(steps: Steps, site: Site, directory: Path, logs: Path, *, deploy: bool) -> None:
+    marker, current = directory / "deployed", digest(site.inventory)
+    if not deploy and is_deployed(marker, current):
+        view = asyncio.run(gather(site, SshRemote()))
+        if view.verdict.can_fail_over:
+            steps.say(
+                "skipped: the cluster is healthy, and nothing has changed since its deployment"
+            )
+            return
+    marker.unlink(missing_ok=True)
+    environment = {"ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_FORCE_COLOR": "0"}
+    environment["ANSIBLE_VAULT_PASSWORD_FILE"] = str(directory / "vault-password")
+    steps.run(
+        [tool("ansible-playbook"), "-i", str(site.inventory), "playbooks/site.yml"],
+        logs / "site.log",
+        environment,
+    )
+    marker.write_text(current, "utf-8")
+
+
+async def _ask(steps: Steps, site: Site, server: ModelServer, question: str) -> str:
+    """Print the answer of Basic Prompting and return the flow's id. The flow stays, for the playground."""
+    api = await logged_in(site)
+    try:
+        client = Client(api.http, api.token, api.key, ANSWER_S)
+        name = f"{starters.BASIC_PROMPTING} ({server.chat_model})"
+        if found := (await api.flow_names()).get(name):
+            await starters.connect(client, server)
+            flow = Flow(found, (await client.call("GET", f"/api/v1/flows/{found}"))["data"])
+        else:
+            flow = await starters.add(client, starters.BASIC_PROMPTING, server, name)
+        steps.say(f"question: {question}")
+        # Use a separate chat session, so that the playground opens empty.
+        answer = (await client.stream(flow, question, "demo")).text.strip()
+    except (httpx.HTTPError, ApiError) as error:
+        raise StepError(
+            f"no answer from {site.url}: {str(error) or type(error).__name__}"
+        ) from error
+    finally:
+        await api.close()
+    if not answer:
+        raise StepError(f"the answer of {server} is empty")
+    steps.say(f"answer:   {answer}")
+    return flow.id
+
+
+async def _drill(steps: Steps, site: Site, id_: str) -> Record:
+    (drill,) = chosen([id_], "full")
+    async with session(site, steps.say) as engine:
+        result = await engine.run(drill)
+    journal = record.Journal(site.state_directory)
+    journal.add(result)
+    # The status page reads its "Last drills" from these metrics.
+    for node, why in (await send_metrics(journal, site, SshRemote())).items():
+        steps.say(f"could not copy the result to {node}: {why}")
+    return result
+
+
+def _farewell(steps: Steps, site: Site, directory: Path, name: str, flow: str) -> None:
+    show(asyncio.run(gather(site, SshRemote())), steps.console)
+    total = sum(took for _, took in steps.times)
+    lines = (
+        f"The cluster stays up. The demo took {duration(total)}.",
+        f"  browser      {site.url}/  (the certificate is signed by the CA below)",
+        f"  the flow     {site.url}/flow/{flow}  (press Playground)",
+        f"  status page  {site.url}/ha/  (user operator; the next command prints the password)",
+        f"               langflow-ha secrets show status_page -i {site.inventory} --vault-password-file {directory / 'vault-password'}",
+        f"  credentials  {directory / 'credentials'}",
+        f"  CA           {site.ca_file}",
+        f"  inventory    {site.inventory}",
+        "  status       langflow-ha status" + ("" if name == "demo" else f" --name {name}"),
+        "  remove it    make demo-down" + ("" if name == "demo" else f" LAB={name}"),
+    )
+    for line in lines:
+        steps.console.print(line, markup=False, soft_wrap=True)

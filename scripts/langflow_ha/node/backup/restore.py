@@ -1,0 +1,302 @@
+"""Plan and run restores of the database, the files or one flow."""
+
+from __future__ import annotations
+
+import fcntl
+import json
+import shutil
+import tempfile
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import asdict, dataclass, replace
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from langflow_ha.node.backup import decide, disk_space, metrics, timelines
+from langflow_ha.node.backup.model import REPLACED, Backup, KeeperError, Kind, NoRoomError
+from langflow_ha.node.backup.postgres import Scratch, live
+from langflow_ha.node.backup.repository import Target, backups
+from langflow_ha.node.backup.sources import (
+    Files,
+    columns_here,
+    find_flow,
+    home,
+    refuse_newer,
+    write_flow,
+)
+from langflow_ha.node.backup.stock import Stock
+from langflow_ha.node.runtime.files import write_atomically
+
+STAGED = ".restored"
+
+
+def parsed_time(text: str) -> float:
+    """Parse a time into seconds since the epoch, and reject one without a UTC offset."""
+    try:
+        moment = datetime.fromisoformat(text)
+    except ValueError:
+        moment = None
+    if moment is None or moment.tzinfo is None:
+        raise KeeperError(
+            f"time {text!r} is not complete: write it with its offset from UTC, as in 2026-11-24 22:10:00+00:00"
+        )
+    return moment.timestamp()
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """The plan for a database restore."""
+
+    backup: Backup
+    target: Target
+    directory: str
+    free: int
+    refusals: tuple[str, ...]
+    timeline: int
+    """The timeline that recovery follows."""
+    doubts: tuple[str, ...] = ()
+    """Possible problems that only the staged restore can confirm."""
+    needed: int = 0
+    """Bytes that the backup and the replayed WAL take on disk."""
+
+    def as_data(self) -> dict[str, Any]:
+        """Return the plan as data for Ansible."""
+        return {
+            "backup": asdict(self.backup),
+            "target": asdict(self.target),
+            "directory": self.directory,
+            "free": self.free,
+            "refusals": list(self.refusals),
+            "timeline": self.timeline,
+            "doubts": list(self.doubts),
+        }
+
+
+def _line(
+    stock: Stock, info: Sequence[Mapping[str, Any]], at: float | None, timeline: int
+) -> timelines.Line:
+    """Return the timeline to follow: `timeline` if set, else the one for time `at` (None: now)."""
+    found, births = backups(info), stock.repository.births(info)
+
+    def line(number: int) -> timelines.Line:
+        text = stock.repository.history(info, number) if number in births else ""
+        return timelines.Line(number, timelines.forks(text))
+
+    if timeline:
+        timelines.refuse_unknown(timeline, found, births)
+        return line(timeline)
+    newest = line(timelines.live(found, births, None))
+    if at is None:
+        return newest
+    wanted = timelines.towards(newest, timelines.live(found, births, at))
+    return newest if wanted == newest.timeline else line(wanted)
+
+
+def plan(stock: Stock, target: Target, label: str, timeline: int = 0) -> Plan:
+    """Choose the backup and collect the reasons to refuse the restore, without changing anything."""
+    database = stock.config.database
+    at = parsed_time(target.value) if target.type == "time" else None
+    info = stock.repository.info()
+    # An `immediate` restore stays on the backup's own timeline.
+    line = (
+        _line(stock, info, at, timeline) if backups(info) and target.type != "immediate" else None
+    )
+    backup = decide.chosen(backups(info), target, at, label, line)
+    if line:
+        same = line.timeline == timelines.of(backup)
+        target = replace(target, timeline="current" if same else str(line.timeline))
+    data = Path(database.data_directory)
+    free = shutil.disk_usage(data.parent).free
+    refusals = decide.misfits(
+        backup, database.version, stock.config.langflow_version, backups(info)
+    )
+    way = line or timelines.Line(timelines.of(backup))
+    wal = {name: when for name, when in stock.repository.wal().items() if way.has(name)}
+    needed = backup.size + decide.replay_bytes(wal, backup, target)
+    refusals += [
+        f"{line} (older *.replaced-* directories there are from earlier restores, *.restored is from one that was interrupted)"
+        for line in decide.lacking(needed, free, str(data.parent))
+    ]
+    in_the_way, doubts = decide.lost(wal, backup, target, at)
+    refusals += in_the_way
+    if line and target.type == "xid" and not timeline:
+        refusals += timelines.doubts(target.value, line, backup)
+    directory = str(data) + STAGED
+    return Plan(
+        backup, target, directory, free, tuple(refusals), way.timeline, tuple(doubts), needed
+    )
+
+
+@contextmanager
+def _only_one(stock: Stock) -> Iterator[None]:
+    """Hold this node's restore lock, which is released when the process exits."""
+    with (stock.config.work / "stage.lock").open("w") as stream:
+        try:
+            fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise KeeperError(
+                "another restore of the database is under way on this node: wait for its end "
+                "(pgrep --full --list-full 'langflow-ha-backup stage')"
+            ) from None
+        yield
+
+
+def stage(stock: Stock, chosen: Plan) -> float:
+    """Restore and recover the database beside the running one, and return the seconds taken.
+
+    A bad backup fails here, while the cluster is still serving.
+    """
+    if chosen.refusals:
+        raise KeeperError("; ".join(chosen.refusals))
+    scratch = Scratch(
+        stock.repository, Path(chosen.directory), stock.config.scratch_port, stock.run
+    )
+    with _only_one(stock):
+        # A run that ended before the swap may have left a copy that is incomplete, outdated or for another target.
+        scratch.remove()
+        return _staged(scratch, chosen)
+
+
+def _staged(scratch: Scratch, chosen: Plan) -> float:
+    scratch.prepare()
+    try:
+        with metrics.stopwatch() as watch:
+            scratch.fill(chosen.target, chosen.backup.label)
+            scratch.recover()
+    except BaseException:
+        scratch.remove()
+        raise
+    scratch.settle()
+    return watch.seconds
+
+
+def refuse_overtaken(stock: Stock) -> None:
+    """Raise KeeperError if the staged database's timeline, or a later one, was archived after staging.
+
+    A failover of the running cluster takes the same timeline number, and the archive would then reject the restored database's WAL permanently. A
+    higher number from before staging is no conflict: PostgreSQL uses the first number missing from the archive.
+    """
+    staged = Path(stock.config.database.data_directory + STAGED)
+    history = max(staged.glob("pg_wal/*.history"), default=None)
+    if history is None:
+        raise KeeperError(f"{staged} holds no restored database: run the restore again")
+    begun, at = int(history.stem, 16), history.stat().st_mtime
+    births = stock.repository.births(stock.repository.info())
+    taken = [n for n, born in births.items() if n == begun or (n > begun and born > at)]
+    if taken:
+        raise KeeperError(
+            f"the cluster failed over while the database was restored beside it: timeline {max(taken)} is in the archive, "
+            f"and the restored one began {begun}. No database was replaced: run it again"
+        )
+
+
+def snapshot_at(found: list[Backup], kind: Kind, at: float | None, label: str) -> Backup:
+    """Return the snapshot `label`, or the newest one that was complete at time `at` (None: now)."""
+    mine = [
+        backup
+        for backup in found
+        if backup.kind is kind and (backup.label == label if label else backup.type != REPLACED)
+    ]
+    fitting = [backup for backup in mine if at is None or backup.at <= at]
+    if not fitting:
+        when = datetime.fromtimestamp(at).astimezone().isoformat(" ", "seconds") if at else ""
+        which = f"called {label}" if label else f"from before {when}" if when else "at all"
+        raise KeeperError(f"there is no backup of the {kind} {which}")
+    return max(fitting, key=lambda backup: backup.at)
+
+
+@contextmanager
+def _drawer(stock: Stock, kind: Kind, label: str, path: Path, name: str) -> Iterator[Path]:
+    """Extract the file `name` of a snapshot into a temporary directory for the duration of the block."""
+    directory = Path(tempfile.mkdtemp(dir=stock.config.work, prefix=f".{kind}."))
+    try:
+        stock.snapshots.restore(label, path, directory, name)
+        yield directory
+    finally:
+        shutil.rmtree(directory)
+
+
+def _refuse_full(stock: Stock, chosen: Backup, free: Mapping[str, int]) -> None:
+    """Raise KeeperError if a location lacks the space for the snapshot's files that the local copy does not have."""
+    copy = Files(stock.config, stock.run).directory
+    needed = stock.snapshots.missing(chosen.label, copy, copy)
+    if lines := [line for place in free for line in decide.lacking(needed, free[place], place)]:
+        raise KeeperError(f"no file of LangFlow was changed: {'; '.join(lines)}")
+
+
+def planned_files(stock: Stock, at: float | None, label: str) -> Backup:
+    """Return the snapshot that `files` would restore, or raise KeeperError if this node lacks the disk space."""
+    chosen = snapshot_at(stock.snapshots.saved(), Kind.FILES, at, label)
+    source = Files(stock.config, stock.run)
+    _refuse_full(stock, chosen, {str(source.disk): disk_space.spare(source.disk)})
+    try:
+        source.require_room()
+    except NoRoomError:
+        raise
+    except KeeperError:
+        # Storage that is down must not block a restore of `all`, which then restores the database only.
+        pass
+    return chosen
+
+
+def files(stock: Stock, at: float | None, label: str) -> dict[str, Any]:
+    """Snapshot LangFlow's current files, then restore those that were deleted or changed.
+
+    Newer files stay, because the database may refer to them.
+    """
+    source = Files(stock.config, stock.run)
+    chosen = snapshot_at(stock.snapshots.saved(), Kind.FILES, at, label)
+    source.gather()
+    # Check the space only now that the local copy matches LangFlow's files.
+    _refuse_full(stock, chosen, source.free())
+    # Do not apply retention here: it could remove the chosen snapshot.
+    stock.snapshots.save(Kind.FILES, source.directory, REPLACED)
+    kept = [backup for backup in stock.snapshots.saved() if backup.type == REPLACED][-1]
+    with metrics.stopwatch() as watch:
+        stock.snapshots.restore(chosen.label, source.directory, source.directory)
+        source.put_back()
+    return {
+        "backup": asdict(chosen),
+        "kept_aside": kept.label,
+        "seconds": round(watch.seconds, 1),
+        "bytes": chosen.size,
+    }
+
+
+def flow(
+    stock: Stock, flow_id: str, at: float | None, label: str, *, write: bool
+) -> dict[str, Any]:
+    """Restore one flow, and save the replaced version as a file."""
+    config = stock.config
+    directory = config.work / "flows"
+    chosen = snapshot_at(stock.snapshots.saved(), Kind.FLOWS, at, label)
+    with _drawer(stock, Kind.FLOWS, chosen.label, directory, f"{flow_id}.json") as drawer:
+        wanted = find_flow(drawer, flow_id)
+    server = live(config.database, stock.run)
+    columns = columns_here(server, config.database.application)
+    refuse_newer(wanted, columns, config.langflow_version)
+    there = server.lines(
+        f"SELECT to_jsonb(f) FROM flow f WHERE id = '{flow_id}'",  # noqa: S608 - a UUID, read strictly
+        config.database.application,
+    )
+    project = home(server, config.database.application, wanted)
+    told = {
+        "backup": asdict(chosen),
+        "name": wanted["name"],
+        "replaces": bool(there),
+        "project": project["name"],
+        "moves": project["id"] != wanted["folder_id"],
+    }
+    if not write:
+        return told
+    if there:
+        aside = config.work / "replaced"
+        aside.mkdir(mode=0o700, exist_ok=True)
+        kept = aside / f"{flow_id}-{datetime.now().astimezone():%Y%m%dT%H%M%S}.json"
+        text = json.dumps(json.loads(there[0]), indent=2, sort_keys=True, ensure_ascii=False)
+        write_atomically(kept, text + "\n", mode=0o600)
+        told["kept_aside"] = str(kept)
+    wanted["folder_id"] = project["id"]
+    write_flow(server, config.database.application, wanted, columns)
+    return told

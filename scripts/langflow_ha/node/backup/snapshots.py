@@ -1,0 +1,200 @@
+"""Backups of files, flows and configuration: a thin wrapper around restic."""
+
+from __future__ import annotations
+
+import json
+import re
+import time
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from langflow_ha.node.backup.config import Config
+from langflow_ha.node.backup.model import REPLACED, Backup, KeeperError, Kind, LockedError
+from langflow_ha.node.backup.shell import Done, Run
+
+NO_REPOSITORY = 10
+LOCKED = 11
+WRONG_PASSWORD = 12
+"""Exit codes of restic (its manual, "Scripting")."""
+DAMAGED = re.compile(
+    r"ciphertext verification failed|invalid data returned|file .*is too short|ReadFull.*no such file"
+)
+"""restic's messages for an altered, truncated or missing file, which has no exit code of its own."""
+DAY_S = 86400.0
+
+
+def explained(done: Done, doing: str) -> KeeperError:
+    """Return the error for a failed restic run, with the fix if the cause is known."""
+    if done.code == WRONG_PASSWORD:
+        return KeeperError(
+            f"{doing}: the passphrase does not open the repository; give the secret_backup_passphrase "
+            "that the backups were made with"
+        )
+    if done.code == NO_REPOSITORY:
+        return KeeperError(f"{doing}: there is no repository in the target yet; run site.yml")
+    if done.code == LOCKED:
+        return LockedError(
+            f"{doing}: another node is at work in the repository, or died at it less than half an hour ago; "
+            f"try again after that time (restic: {done.reason})"
+        )
+    text = done.reason
+    if DAMAGED.search(done.error):
+        return KeeperError(
+            f"{doing}: the backup is damaged. Choose another one (restore_backup); the runbook LangflowBackupDamaged "
+            f"mends the rest (restic: {text})"
+        )
+    if done.full:
+        return KeeperError(
+            f"{doing}: the target is full. Free space there, or keep fewer backups "
+            f"(backup_retention_days); earlier backups are intact (restic: {text})"
+        )
+    return KeeperError(f"{doing}: {text}")
+
+
+def backups(raw: Sequence[Mapping[str, Any]]) -> list[Backup]:
+    """Return the snapshots of known kinds in `restic snapshots --json`, oldest first."""
+    found = []
+    for snapshot in raw:
+        tags = snapshot.get("tags") or []
+        kinds = [tag for tag in tags if tag in list(Kind)]
+        if not kinds:
+            continue
+        summary = snapshot.get("summary") or {}
+        begun, ended = summary.get("backup_start"), summary.get("backup_end")
+        at = _seconds(str(ended or snapshot["time"]))
+        found.append(
+            Backup(
+                kind=Kind(kinds[0]),
+                label=str(snapshot["short_id"]),
+                at=at,
+                size=int(summary.get("total_bytes_processed", 0)),
+                stored=int(summary.get("data_added_packed", 0)),
+                type=REPLACED if REPLACED in tags else "",
+                seconds=at - _seconds(str(begun)) if begun else 0.0,
+            )
+        )
+    return sorted(found, key=lambda backup: backup.at)
+
+
+def _seconds(text: str) -> float:
+    """Return restic's time (RFC 3339, nanoseconds) as seconds since the epoch."""
+    head, dot, tail = text.partition(".")
+    if dot:
+        digits = tail[: len(tail) - len(tail.lstrip("0123456789"))]
+        text = f"{head}.{digits[:6]:0<6}{tail[len(digits) :]}"
+    return datetime.fromisoformat(text.replace("Z", "+00:00")).timestamp()
+
+
+class Snapshots:
+    """The restic repository in the target."""
+
+    def __init__(self, config: Config, run: Run) -> None:
+        self.config = config
+        self._run = run
+
+    @property
+    def _environment(self) -> dict[str, str]:
+        store = self.config.target_store
+        values = {
+            "RESTIC_PASSWORD_FILE": self.config.passphrase_file,
+            "RESTIC_CACHE_DIR": str(self.config.work / "cache"),
+            "RESTIC_REPOSITORY": f"{self.config.target_directory}/restic",
+        }
+        if store:
+            values |= {
+                "RESTIC_REPOSITORY": f"s3:{store.endpoint.rstrip('/')}/{store.bucket}/restic",
+                "AWS_ACCESS_KEY_ID": store.access_key,
+                "AWS_SECRET_ACCESS_KEY": store.secret_key,
+                "AWS_DEFAULT_REGION": store.region,
+            }
+            if store.ca_file:
+                values["RESTIC_CACERT"] = store.ca_file
+        return values
+
+    def call(self, *arguments: str) -> Done:
+        """Run a restic command without raising on a non-zero exit code."""
+        return self._run(["restic", "--retry-lock=5m", *arguments], environment=self._environment)
+
+    def demand(self, doing: str, *arguments: str) -> str:
+        """Run one command and return its output; raises KeeperError with the reason."""
+        done = self.call(*arguments)
+        if done.code:
+            raise explained(done, doing)
+        return done.out
+
+    def ensure(self, *, create: bool) -> bool:
+        """Return whether the repository was missing, and create it if `create`; raises KeeperError if it cannot be opened."""
+        done = self.call("cat", "config", "--no-lock")
+        if done.code == 0:
+            return False
+        if done.code != NO_REPOSITORY:
+            raise explained(done, "opening the repository of files")
+        if create:
+            self.demand("making the repository of files", "init")
+        return True
+
+    def saved(self) -> list[Backup]:
+        """Return all snapshots of known kinds."""
+        # No lock: every node lists snapshots every few minutes, and a lock left by a crash would block writers.
+        text = self.demand("listing snapshots", "snapshots", "--json", "--no-lock")
+        return backups(json.loads(text))
+
+    def _unlock(self) -> None:
+        """Remove the stale locks of dead nodes, which restic would otherwise honour forever."""
+        self.demand("removing stale locks", "unlock", "--quiet")
+
+    def save(self, kind: Kind, path: Path, *more_tags: str) -> None:
+        """Take a snapshot of a directory."""
+        self._unlock()
+        tag, host = f"--tag={','.join([kind, *more_tags])}", f"--host={self.config.site}"
+        self.demand(f"saving {path}", "backup", "--quiet", tag, host, str(path))
+
+    def thin_out(self, kind: Kind) -> None:
+        """Remove the snapshots that the retention policy does not keep."""
+        keep = self.config.retention
+        # Expire these by age: restic counts only days that have a snapshot, and there may never be another restore.
+        oldest = time.time() - keep.days * DAY_S
+        old = [b.label for b in self.saved() if b.type == REPLACED and b.at < oldest]
+        self._unlock()
+        if old:
+            self.demand("removing what restores replaced", "forget", "--quiet", *old)
+        self.demand(
+            "thinning out old snapshots",
+            *("forget", "--quiet", "--prune", f"--tag={kind}", "--group-by=tags"),
+            *(f"--keep-daily={keep.days}", f"--keep-weekly={keep.weeks}"),
+            *(f"--keep-monthly={keep.months}", "--keep-within=2d"),
+            f"--keep-tag={REPLACED}",
+        )
+
+    def missing(self, label: str, path: Path, into: Path) -> int:
+        """Return how many bytes a restore of the snapshot of `path` would write to `into`."""
+        command = ["restore", "--dry-run", "--json", "--quiet", "--no-lock"]
+        doing = f"comparing with snapshot {label}"
+        text = self.demand(doing, *command, f"{label}:{path}", f"--target={into}")
+        return int(json.loads(text).get("bytes_restored", 0))
+
+    def restore(self, label: str, path: Path, into: Path, only: str = "") -> None:
+        """Restore the snapshot of `path` to `into`, or `only` its files of that name, and verify each file."""
+        command = ["restore", "--quiet", f"{label}:{path}", f"--target={into}", "--verify"]
+        command += [f"--include={only}"] if only else []
+        self._unlock()
+        # The lock prevents pruning during the restore, but a dead node's lock must not block the restore.
+        done = self.call(*command)
+        if done.code == LOCKED:
+            done = self.call(*command, "--no-lock")
+        if done.code:
+            raise explained(done, f"restoring snapshot {label}")
+
+    def verify(self) -> list[str]:
+        """Read and check the whole repository, which is slow, and return the damage found."""
+        self._unlock()
+        done = self.call("check", "--read-data", "--quiet")
+        if done.code == LOCKED:
+            raise explained(done, "reading all snapshots")
+        if not done.code:
+            return []
+        # The first paragraph lists the damage; the rest is restic's advice.
+        named = (done.error.strip() or done.reason).partition("\n\n")[0]
+        return [f"snapshots: {line.strip()}" for line in named.splitlines()]

@@ -1,0 +1,258 @@
+"""Collect LangFlow's files and flows into local directories for backup."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from langflow_ha.node.backup import disk_space
+from langflow_ha.node.backup.config import Config, ObjectStore
+from langflow_ha.node.backup.decide import release
+from langflow_ha.node.backup.model import KeeperError
+from langflow_ha.node.backup.postgres import Server
+from langflow_ha.node.backup.shell import Run
+from langflow_ha.node.runtime.files import write_atomically
+
+FLOWS = """
+SELECT to_jsonb(f) || jsonb_build_object('project', p.name, 'user', u.username)
+FROM flow f JOIN "user" u ON u.id = f.user_id LEFT JOIN folder p ON p.id = f.folder_id;
+"""
+VOLATILE = ("updated_at", "version_token", "last_modified_by")
+"""Columns that change even when the flow does not, and would distort comparisons."""
+VERSION = "langflow_version"
+ADDED = frozenset({"project", "user", VERSION})
+"""Keys that the export adds to a flow's columns."""
+BLOCK = 4096
+"""What a file can take on disk beyond its size."""
+
+
+def rclone_environment(store: ObjectStore) -> dict[str, str]:
+    """Return the environment for an rclone remote named `store`, which keeps the keys off the command line."""
+    prefix = "RCLONE_CONFIG_STORE_"
+    values = {
+        f"{prefix}TYPE": "s3",
+        f"{prefix}PROVIDER": "Other",
+        f"{prefix}ENDPOINT": store.endpoint,
+        f"{prefix}REGION": store.region,
+        f"{prefix}ACCESS_KEY_ID": store.access_key,
+        f"{prefix}SECRET_ACCESS_KEY": store.secret_key,
+        f"{prefix}FORCE_PATH_STYLE": "true",
+        f"{prefix}NO_CHECK_BUCKET": "true",
+        "RCLONE_CONFIG": "/dev/null",
+        # Saves one request for each object. No --fast-list, which would hold the whole bucket's listing in memory.
+        "RCLONE_USE_SERVER_MODTIME": "true",
+    }
+    if store.ca_file:
+        values["RCLONE_CA_CERT"] = store.ca_file
+    return values
+
+
+def as_owner(number: int, *rights: str) -> list[str]:
+    """Return a command prefix that runs a program as UID `number` with the given capabilities."""
+    more = ",".join(f"+{right}" for right in rights)
+    identity = [f"--reuid={number}", f"--regid={number}", "--clear-groups"]
+    return ["setpriv", *identity, f"--inh-caps={more}", f"--ambient-caps={more}"]
+
+
+class Files:
+    """LangFlow's uploaded files, in a bucket or in a directory, and their copy on this node."""
+
+    def __init__(self, config: Config, run: Run) -> None:
+        self.config = config
+        self._run = run
+
+    @property
+    def directory(self) -> Path:
+        """The local copy, from which snapshots are taken."""
+        return self.config.work / "files"
+
+    @property
+    def _place(self) -> str:
+        """The location of LangFlow's files, in rclone's notation."""
+        store = self.config.files_store
+        return f"store:{store.bucket}" if store else self.config.files_directory
+
+    def _rclone(self, verb: str, rights: Sequence[str], *arguments: str) -> str:
+        config = self.config
+        command = ["rclone", "--quiet", verb, *arguments]
+        if config.files_store:
+            environment = rclone_environment(config.files_store)
+        else:
+            command = [*as_owner(config.files_owner_id, *rights), *command]
+            environment = {"RCLONE_CONFIG": "/dev/null"}
+        done = self._run(command, environment=environment)
+        if done.code:
+            doing = {"size": "listing", "sync": "copying", "copy": "writing"}[verb]
+            raise KeeperError(f"{doing} {self._place}: {done.reason}")
+        return done.out
+
+    @property
+    def disk(self) -> Path:
+        """An existing directory on the file system of the local copy."""
+        return self.directory if self.directory.exists() else self.config.work
+
+    def require_room(self) -> None:
+        """Raise NoRoomError if this node lacks the space to update the local copy."""
+        there = json.loads(self._rclone("size", ("dac_read_search",), "--json", self._place))
+        here = sum(os.lstat(file).st_size + BLOCK for file in _files(self.directory))
+        needed = there["bytes"] + there["count"] * BLOCK - here
+        disk_space.require(self.disk, needed, "the local copy of LangFlow's files")
+
+    def gather(self) -> None:
+        """Update the local copy, fetching only what changed, or raise NoRoomError before fetching anything."""
+        self.directory.mkdir(mode=0o700, parents=True, exist_ok=True)
+        self.require_room()
+        if not self.config.files_store:
+            os.chown(self.directory, self.config.files_owner_id, self.config.files_owner_id)
+        # Parts of the copy may be owned by root if the files used to be in a bucket.
+        rights = ("dac_override", "dac_read_search")
+        # Deleting first keeps the copy within the size that was checked.
+        self._rclone("sync", rights, "--delete-before", self._place, str(self.directory))
+
+    def free(self) -> dict[str, int]:
+        """Return the available bytes for the local copy and, unless they are in a bucket, for LangFlow's files."""
+        found = {str(self.directory): disk_space.spare(self.directory)}
+        if not self.config.files_store:
+            # On an NFS share, root may be unable to see the directory.
+            ask = ["df", "--output=avail", "--block-size=1", self.config.files_directory]
+            done = self._run([*as_owner(self.config.files_owner_id, "dac_read_search"), *ask])
+            if done.code:
+                raise KeeperError(f"asking {self._place} for its room: {done.reason}")
+            found[self._place] = int(done.out.split()[-1])
+        return found
+
+    def put_back(self) -> None:
+        """Write the local copy over LangFlow's files.
+
+        Files missing from the copy stay, because the database may refer to them. A versioned bucket keeps the replaced versions.
+        """
+        # No dac_override: flows may have put symlinks into the share.
+        rights = ("dac_read_search",)
+        self._rclone("copy", rights, "--checksum", str(self.directory), self._place)
+
+
+def slug(name: str) -> str:
+    """Return a name as a safe path component."""
+    return re.sub(r"[^A-Za-z0-9]+", "-", name).strip("-").lower()[:40] or "none"
+
+
+def flow_path(flow: Mapping[str, Any]) -> str:
+    """Return a flow's path in the export, `<project>/<id>.json`, independent of the flow's name.
+
+    Root writes the file and the table contents are untrusted, so every component is sanitised against path traversal.
+    """
+    folder = re.sub(r"\W", "", str(flow.get("folder_id") or ""))[:8]
+    project = f"{slug(str(flow.get('project') or ''))}-{folder}"
+    return f"{project.rstrip('-')}/{slug(str(flow['id']))}.json"
+
+
+def export_flows(server: Server, database: str, directory: Path, version: str) -> int:
+    """Export every user's flows to one file each, delete obsolete files, and return the number of flows.
+
+    Each file records the LangFlow `version`. The flows come from the database, because LangFlow's API (1.13) shows each user, even the superuser,
+    only their own.
+    """
+    directory.mkdir(mode=0o700, parents=True, exist_ok=True)
+    wanted: set[str] = set()
+
+    def export(row: str) -> None:
+        flow: dict[str, Any] = json.loads(row) | {VERSION: version}
+        text = json.dumps(flow, indent=2, sort_keys=True, ensure_ascii=False) + "\n"
+        path, content = directory / flow_path(flow), text.encode()
+        wanted.add(str(path))
+        # Compare bytes, because a damaged file may not be valid UTF-8.
+        before = path.read_bytes() if path.exists() else b""
+        if before != content:
+            disk_space.require(directory, len(content) - len(before), "the next flow of the export")
+            path.parent.mkdir(mode=0o700, exist_ok=True)
+            write_atomically(path, text, mode=0o600)
+
+    server.stream(FLOWS, database, export)
+    for file in _files(directory):
+        if file not in wanted:
+            Path(file).unlink()
+    return len(wanted)
+
+
+def _files(directory: Path) -> Iterator[str]:
+    """Yield the path of every file below a directory, without holding more than one directory's names."""
+    for here, _, names in os.walk(directory):
+        yield from (f"{here}/{name}" for name in names)
+
+
+def find_flow(directory: Path, flow_id: str) -> dict[str, Any]:
+    """Return the flow of that id in an export; raises KeeperError when it is not there."""
+    for path in directory.rglob(f"{flow_id}.json"):
+        flow: dict[str, Any] = json.loads(path.read_text("utf-8"))
+        return flow
+    raise KeeperError(f"flow {flow_id} is not in this backup")
+
+
+def home(server: Server, database: str, flow: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the id and name of the project to restore a flow into: its own or, if that is gone, another of its owner."""
+    text = _quoted(flow, "folder_id", "user_id")
+    found = server.lines(
+        "SELECT jsonb_build_object('id', p.id, 'name', p.name) "  # noqa: S608 - quoted
+        f"FROM folder p, jsonb_populate_record(NULL::flow, {text}) f "
+        "WHERE p.id = f.folder_id OR p.user_id = f.user_id ORDER BY p.id = f.folder_id DESC, p.name LIMIT 1;",
+        database,
+    )
+    place: dict[str, Any] = json.loads(found[0]) if found else {"id": None, "name": "none"}
+    return place
+
+
+def _quoted(flow: Mapping[str, Any], *columns: str) -> str:
+    """Return the given columns of a flow as a dollar-quoted JSON literal for SQL."""
+    fence = "$lfha$"
+    text = json.dumps({column: flow[column] for column in columns})
+    if fence in text:
+        raise KeeperError(f"flow {flow['id']} holds the text {fence}, which cannot be written back")
+    return f"{fence}{text}{fence}"
+
+
+def columns_here(server: Server, database: str) -> list[str]:
+    """Return the columns of the installed LangFlow's `flow` table."""
+    return server.lines(
+        "SELECT attname FROM pg_attribute WHERE attrelid = 'flow'::regclass AND attnum > 0 "
+        "AND NOT attisdropped ORDER BY attnum",
+        database,
+    )
+
+
+def refuse_newer(flow: Mapping[str, Any], columns: Sequence[str], version: str) -> None:
+    """Raise KeeperError if a flow from a LangFlow newer than `version` would lose data here.
+
+    An older flow is accepted, because an upgrade would have dropped its obsolete columns too.
+    """
+    made_by = str(flow.get(VERSION, ""))
+    lost = sorted(name for name in flow.keys() - ADDED - {*columns} if flow[name] is not None)
+    if lost and release(made_by) > release(version):
+        raise KeeperError(
+            f"flow {flow['id']} was saved under LangFlow {made_by}, and {version} here cannot keep its {', '.join(lost)}: "
+            f"set langflow_version to {made_by} or later and run upgrade.yml, or choose a backup from before the upgrade"
+        )
+
+
+def write_flow(
+    server: Server, database: str, flow: Mapping[str, Any], known: Sequence[str]
+) -> None:
+    """Insert or replace a flow by its id, in one transaction.
+
+    `known` lists the table's columns.
+    """
+    columns = [column for column in known if column in flow and column not in VOLATILE]
+    text = _quoted(flow, *columns)
+    # Column names are untrusted: without quotes, psql would execute backslash commands in them.
+    quoted = {column: '"' + column.replace('"', '""') + '"' for column in columns}
+    names = ", ".join(quoted.values())
+    sets = ", ".join(f"{q} = EXCLUDED.{q}" for column, q in quoted.items() if column != "id")
+    server.lines(
+        f"INSERT INTO flow ({names}, updated_at, version_token) "  # noqa: S608 - names from the catalogue
+        f"SELECT {names}, now(), gen_random_uuid() FROM jsonb_populate_record(NULL::flow, {text}) "
+        f"ON CONFLICT (id) DO UPDATE SET {sets}, updated_at = now(), version_token = gen_random_uuid();",
+        database,
+    )

@@ -1,0 +1,254 @@
+"""Decide from the node reports whether the cluster can fail over now. Pure.
+
+"Yes" means that the service survives the loss of any single node without manual action. The check removes each node in turn and looks for
+requirements that the remaining nodes cannot meet.
+
+Playbooks depend on the prefixes of the reasons. "now:" blocks the replacement or removal of a node, so a fault that only reduces redundancy
+must appear under "without NODE:".
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from langflow_ha.node.cluster_status.model import NodeStatus, Verdict
+from langflow_ha.node.cluster_status.repairs import repairs
+
+CERTIFICATE_WARNING_DAYS = 30.0
+DISK_WARNING_PERCENT = 80.0
+LOOK_S = 3600.0
+"""Seconds after which a backup check is overdue. The nodes check every ten minutes."""
+LAG_WARNING_BYTES = 64 * 1024 * 1024
+
+Nodes = Sequence[NodeStatus]
+
+
+def majority(members: int) -> int:
+    """Return how many of `members` are a majority."""
+    return members // 2 + 1
+
+
+def _members(nodes: Sequence[NodeStatus], group: str) -> list[NodeStatus]:
+    return [node for node in nodes if group in node.groups]
+
+
+def holes(everybody: Sequence[NodeStatus], left: Sequence[NodeStatus]) -> list[str]:
+    """Return the requirements that `left`, the remaining nodes of `everybody`, cannot meet.
+
+    Quorums are counted over all members in the inventory, including any that have been down for a long time.
+    """
+    alive = [node for node in left if node.reachable]
+    lost = [node for node in everybody if node not in left]
+    tiers = {
+        "balancer": _balancer,
+        "langflow": _langflow,
+        "postgresql": _postgresql,
+        "etcd": _etcd,
+        "minio": _minio,
+        "valkey": _valkey,
+    }
+    return [
+        hole
+        for group, check in tiers.items()
+        if (members := _members(everybody, group))
+        for hole in check(members, _members(alive, group), _members(lost, group))
+    ]
+
+
+def _balancer(members: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:
+    if not any(
+        n.standing in ("fit", "") and n.keepalived is not False and not n.certificate_expired
+        for n in alive
+    ):
+        reasons = "; ".join(f"{n.name}: {n.standing_reason}" for n in members if n.standing_reason)
+        yield "no balancer fit to hold the VIP" + (f" ({reasons})" if reasons else "")
+
+
+def _langflow(_all: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:
+    if not any(
+        n.langflow and n.share is not False and n.in_traffic and n.traffic != "DOWN" for n in alive
+    ):
+        yield "no LangFlow that is ready and in traffic"
+
+
+def _postgresql(members: Nodes, alive: Nodes, lost: Nodes) -> Iterator[str]:
+    if not any(
+        n.postgresql == "primary" or (n.postgresql == "replica" and n.synchronous) for n in alive
+    ):
+        yield "no primary and no synchronous standby of PostgreSQL"
+        return
+    # A primary without a standby still accepts writes, but keeps the only copy. A cluster of three or more is built to avoid that.
+    needed = 2 if len(members) > 2 else 1
+    stale = [n for n in members if n.reachable and (not n.postgresql or n.streaming is False)]
+    copies = sum(n not in stale for n in alive)
+    has_primary = any(n.postgresql == "primary" for n in members)
+    if has_primary and stale and any(n not in stale for n in lost) and copies < needed:
+        yield (
+            f"PostgreSQL: {copies} of {len(members)} copies up to date, {needed} needed; "
+            f"redundancy is reduced (not streaming: {_names(stale)})"
+        )
+
+
+def _etcd(members: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:
+    if alarm := next((n.etcd_alarm for n in members if n.etcd_alarm), ""):
+        yield (
+            f"etcd has the alarm {alarm} and refuses writes, so Patroni cannot promote a standby. "
+            "Fix the cause (docs/operations.md), then run `etcdctl alarm disarm`"
+        )
+    else:
+        yield from _quorum("etcd", sum(bool(n.etcd) for n in alive), len(members))
+
+
+def _minio(members: Nodes, alive: Nodes, lost: Nodes) -> Iterator[str]:
+    if too_few := list(_quorum("object store", sum(bool(n.store) for n in alive), len(members))):
+        yield from too_few
+    # All MinIO servers can respond even though some of their drives have failed.
+    elif any(n.store_spare is False for n in lost):
+        yield "object store: too few healthy drives (others have failed or are being healed)"
+    elif lost and (healing := [n for n in members if n.store_healing]):
+        yield f"object store: still healing on {_names(healing)}, so recent files may be unreadable"
+
+
+def _valkey(members: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:
+    if sentinels := sum(n.sentinel is not None or not n.reachable for n in members):
+        running = sum(bool(n.sentinel) for n in alive)
+        if running < majority(sentinels):
+            yield f"Sentinel: {running} of {sentinels}, {majority(sentinels)} needed"
+    linked = sum(n.valkey == "master" or bool(n.valkey_link) for n in alive)
+    # With more than two members, a master accepts writes only while it and its replicas form a majority.
+    needed = majority(len(members)) if len(members) > 2 else 1
+    if linked < needed:
+        yield f"Valkey: {linked} of {len(members)} members connected, {needed} needed"
+    # The replicas have the same data, so a failover does not help.
+    if any(n.valkey_full for n in members):
+        yield (
+            "Valkey is at its memory limit, so logins and builds fail. "
+            "Raise valkey_maxmemory and run playbooks/site.yml"
+        )
+
+
+def _quorum(name: str, healthy: int, total: int) -> Iterator[str]:
+    if healthy < majority(total):
+        yield f"{name}: {healthy} of {total} members, {majority(total)} needed"
+
+
+def _names(nodes: Nodes) -> str:
+    return ", ".join(node.name for node in nodes)
+
+
+def silent(nodes: Sequence[NodeStatus]) -> dict[str, str]:
+    """Return an error message for each node that does not answer, keyed by node name."""
+    return {n.name: f"{n.name} does not answer: {n.error}" for n in nodes if n.error}
+
+
+def conflicts(nodes: Sequence[NodeStatus]) -> list[str]:
+    """Return a message for each leader role (VIP owner, primary, master) that does not have exactly one holder."""
+    found = []
+    owners = [n.name for n in nodes if n.holds_vip]
+    if _members(nodes, "balancer") and len(owners) != 1:
+        found.append(
+            f"the VIP has {len(owners)} owners ({', '.join(owners) or 'none'}) instead of one"
+        )
+    for kind, names in (
+        ("PostgreSQL primaries", [n.name for n in nodes if n.postgresql == "primary"]),
+        ("Valkey masters", [n.name for n in nodes if n.valkey == "master"]),
+    ):
+        group = "postgresql" if kind.startswith("P") else "valkey"
+        if _members(nodes, group) and len(names) != 1:
+            found.append(f"{len(names)} {kind} ({', '.join(names) or 'none'}) instead of one")
+    return found
+
+
+def suspended(nodes: Sequence[NodeStatus]) -> list[str]:
+    """Return a message if automatic failover is paused, with the command to resume it."""
+    if not any(node.patroni_paused for node in nodes):
+        return []
+    return [
+        "Patroni is paused: it promotes no standby until `patronictl resume` is run on a database node"
+    ]
+
+
+def wrong_now(nodes: Sequence[NodeStatus]) -> list[str]:
+    """Return the problems that exist before any further node is lost."""
+    return [*silent(nodes).values(), *conflicts(nodes), *suspended(nodes)]
+
+
+def warnings(nodes: Sequence[NodeStatus]) -> list[str]:
+    """Return the problems that need attention but do not prevent a failover."""
+    found = []
+    for node in nodes:
+        if not node.reachable:
+            continue
+        # Only a warning: the NFS server has no standby by design, and a permanent "no" would hide other problems.
+        if "nfs_server" in node.groups:
+            found.append(
+                f"{node.name}: it is the only NFS server, so files are unavailable while it is down (docs/storage.md)"
+            )
+        if "balancer" in node.groups and node.standing_reason:
+            found.append(f"{node.name}: it cannot hold the VIP: {node.standing_reason}")
+        if "langflow" in node.groups and node.langflow is False:
+            found.append(f"{node.name}: LangFlow is not ready")
+        if node.canary is not None:
+            version = node.versions.get("langflow", "(unknown version)")
+            found.append(
+                f"{node.name}: a canary, LangFlow {version} with {node.canary} % of a full share: "
+                "promote it or abort it (docs/upgrade.md)"
+            )
+        if "postgresql" in node.groups and not node.postgresql:
+            found.append(f"{node.name}: redundancy is reduced: PostgreSQL is not running")
+        if node.lag_bytes is not None and node.lag_bytes > LAG_WARNING_BYTES:
+            found.append(f"{node.name}: replica is {node.lag_bytes // 1048576} MiB behind")
+        if node.etcd is False:
+            found.append(f"{node.name}: etcd is unhealthy")
+        if node.valkey == "replica" and node.valkey_link is False:
+            found.append(f"{node.name}: Valkey replica has no link to its master")
+        if node.store is False:
+            found.append(f"{node.name}: the object store does not answer")
+        days = node.certificate_days
+        if days is not None and 0 < days < CERTIFICATE_WARNING_DAYS:
+            found.append(f"{node.name}: certificate expires in {days:.0f} days")
+        found += [
+            f"{node.name}: the file system of {path} is {percent:.0f} % full"
+            for path, percent in node.disks.items()
+            if percent > DISK_WARNING_PERCENT
+        ]
+        found += [f"{node.name}: {problem}" for problem in (*node.problems, *repairs(node, nodes))]
+    return found
+
+
+def backup_warnings(nodes: Sequence[NodeStatus], now: float) -> list[str]:
+    """Return the backup problems found by the most recent check on any node."""
+    looked = [node.backup for node in nodes if node.backup]
+    if not looked:
+        return []
+    newest = max(looked, key=lambda backup: backup.at)
+    found = [kept.complaint(now) for kept in newest.kept]
+    if now - newest.at > LOOK_S:
+        found.append(f"the backups have not been checked for {(now - newest.at) / 3600:.0f} h")
+    return [f"backup: {text}" for text in (*found, *newest.problems) if text]
+
+
+def losses(nodes: Sequence[NodeStatus]) -> dict[str, tuple[str, ...]]:
+    """Return, for each node, the additional requirements that its loss would break."""
+    base = holes(nodes, nodes)
+    return {
+        lost.name: tuple(
+            hole
+            for hole in holes(nodes, [node for node in nodes if node is not lost])
+            if hole not in base
+        )
+        for lost in nodes
+    }
+
+
+def decide(nodes: Sequence[NodeStatus], now: float) -> Verdict:
+    """Return whether the cluster survives the loss of any one node now (seconds since the epoch)."""
+    because = wrong_now(nodes)
+    because += [f"now: {hole}" for hole in holes(nodes, nodes)]
+    because += [f"without {lost}: {hole}" for lost, new in losses(nodes).items() for hole in new]
+    return Verdict(
+        can_fail_over=not because,
+        because=tuple(because),
+        warnings=tuple(warnings(nodes) + backup_warnings(nodes, now)),
+        except_for=tuple(node.name for node in _members(nodes, "nfs_server")),
+    )

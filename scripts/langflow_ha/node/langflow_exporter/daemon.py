@@ -1,0 +1,68 @@
+"""The main loop: gather, decide, publish; a separate thread polls the database, so that a hung query blocks no scrape."""
+
+from __future__ import annotations
+
+import queue
+import threading
+from collections.abc import Callable
+
+from langflow_ha.node.langflow_exporter.config import Config, Secrets
+from langflow_ha.node.langflow_exporter.database import Database
+from langflow_ha.node.langflow_exporter.decide import decide
+from langflow_ha.node.langflow_exporter.model import Look, Question, State
+from langflow_ha.node.langflow_exporter.snapshot import Snapshot, metrics_text, status_json
+from langflow_ha.node.runtime.clock import boottime
+from langflow_ha.node.runtime.loop import Loop
+from langflow_ha.node.runtime.pages import JSON, TEXT, PageServer
+
+_PULSE = 3.0
+"""Seconds between watchdog notifications to systemd, a fraction of WatchdogSec."""
+_TICK = 1.0
+"""Seconds that a step waits for a poll result."""
+
+
+class Reader:
+    """A thread that runs polls one at a time."""
+
+    def __init__(self, look: Callable[[Question], Look]) -> None:
+        self._look = look
+        self._questions: queue.SimpleQueue[Question] = queue.SimpleQueue()
+        self._looks: queue.SimpleQueue[Look] = queue.SimpleQueue()
+        threading.Thread(target=self._work, name="reader", daemon=True).start()
+
+    def ask(self, question: Question) -> None:
+        """Queue a poll, whose result `news` returns later."""
+        self._questions.put(question)
+
+    def news(self, timeout: float) -> list[Look]:
+        """Return the next result as a list, which is empty if none arrives within `timeout` seconds."""
+        try:
+            return [self._looks.get(timeout=timeout)]
+        except queue.Empty:
+            return []
+
+    def _work(self) -> None:
+        while True:
+            self._looks.put(self._look(self._questions.get()))
+
+
+def run(config: Config, secrets: Secrets) -> None:
+    """Run until SIGTERM or SIGINT. Raises `OSError` when the port is taken."""
+    loop, limits = Loop(), config.limits
+    database = Database(secrets.database, limits.timeout, limits.runs, boottime)
+    reader = Reader(database.look)
+    pages = {b"/status": (JSON, status_json), b"/metrics": (TEXT, metrics_text)}
+    server: PageServer[Snapshot] = PageServer(pages, boottime)
+    server.serve(config.listen_addresses, config.http_port)
+    state = State()
+
+    def step() -> str:
+        nonlocal state
+        decision = decide(config, state, reader.news(_TICK), boottime())
+        state = decision.state
+        if decision.ask:
+            reader.ask(decision.ask)
+        server.publish(Snapshot(config, state))
+        return state.error or f"{len(state.flows)} flows"
+
+    loop.run(step, _PULSE)

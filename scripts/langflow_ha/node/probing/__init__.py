@@ -1,0 +1,1 @@
+"""Probes of services and peers, and the evidence that a host is dead."""
