@@ -5,8 +5,9 @@ from __future__ import annotations
 from exporter_helpers import EPOCH, Server, make, run
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from langflow_ha.node.langflow_exporter.decide import OTHER, decide
+from langflow_ha.node.langflow_exporter.decide import decide
 from langflow_ha.node.langflow_exporter.model import BUCKETS, Pending
+from langflow_ha.node.runtime.prometheus import OTHER
 
 
 def total(server: Server) -> int:

@@ -11,8 +11,8 @@ from typing import Any
 from langflow_ha.node.fast_failover import config
 from langflow_ha.node.fast_failover.config import Config
 from langflow_ha.node.fast_failover.decide import ETCD, decide
-from langflow_ha.node.fast_failover.model import ClusterState, Decision, Lease, Reach, State
-from langflow_ha.node.health_agent.model import Observation, Outcome, PeerView
+from langflow_ha.node.fast_failover.model import ClusterState, Decision, Lease, State
+from langflow_ha.node.probing.model import Observation, Outcome, PeerView, Reach
 from langflow_ha.node.probing.witnesses import AGENT, REACH
 from node_helpers import view
 

@@ -17,8 +17,8 @@ from langflow_ha.node.fast_failover import act
 from langflow_ha.node.fast_failover.config import Config
 from langflow_ha.node.fast_failover.decide import ETCD, decide
 from langflow_ha.node.fast_failover.etcd import EtcdError, cluster_state
-from langflow_ha.node.fast_failover.model import Decision, Reach, State
-from langflow_ha.node.health_agent.model import Observation, Outcome
+from langflow_ha.node.fast_failover.model import Decision, State
+from langflow_ha.node.probing.model import Observation, Outcome, Reach
 from langflow_ha.node.probing.witnesses import AGENT, REACH
 from node_helpers import view
 

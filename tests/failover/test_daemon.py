@@ -12,11 +12,10 @@ from failover_helpers import RAW, cluster, lease, make, raw, time_to_live, trans
 from langflow_ha.node.fast_failover import config, daemon, gather
 from langflow_ha.node.fast_failover.decide import ETCD
 from langflow_ha.node.fast_failover.etcd import Gateway
-from langflow_ha.node.fast_failover.gather import Suspects
-from langflow_ha.node.fast_failover.model import Reach
 from langflow_ha.node.fast_failover.snapshot import metrics_text, status_json
-from langflow_ha.node.health_agent.gather import Board, Network
-from langflow_ha.node.health_agent.model import Observation, Outcome
+from langflow_ha.node.probing.board import Board
+from langflow_ha.node.probing.hosts import Suspects
+from langflow_ha.node.probing.model import Observation, Outcome, Reach
 from langflow_ha.node.probing.witnesses import AGENT, REACH
 from langflow_ha.node.runtime.strict import ConfigError
 from node_helpers import check_by_command, view, with_value
@@ -46,7 +45,7 @@ class World:
         self.etcd = FakeEtcd()
         self.suspects = Suspects()
         settings = make(**paths)
-        probes = gather.probes_for(settings, Network(), self.etcd, self.suspects)
+        probes = gather.probes_for(settings, self.etcd, self.suspects)
         self.board = Board(probes, lambda: self.now)
         self.daemon = daemon.Daemon(settings, self.board, self.suspects, self.etcd)
 
@@ -98,7 +97,7 @@ def test_a_cut_off_leader_asks_for_its_fence(tmp_path: Path) -> None:
 def test_every_member_is_asked_and_only_a_suspect_is_tried() -> None:
     suspects = Suspects()
     settings = make()
-    probes = gather.probes_for(settings, Network(), Gateway(settings.etcd, 0.1), suspects)
+    probes = gather.probes_for(settings, Gateway(settings.etcd, 0.1), suspects)
     names = [probe.check for probe in probes]
     assert names == ["etcd", "agent:n1", "agent:n2", "agent:n3", "reach:n1", "reach:n3"]
     assert probes[4].ask() == Reach(asked=False)

@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 from failover_helpers import Node, cluster, lease, make
 from langflow_ha.node.fast_failover.decide import END
-from langflow_ha.node.fast_failover.model import Ended, Reach
-from langflow_ha.node.health_agent.model import Observation, Outcome
+from langflow_ha.node.fast_failover.model import Ended
+from langflow_ha.node.probing.model import Observation, Outcome, Reach
 from langflow_ha.node.probing.witnesses import REACH
 from node_helpers import view
 

@@ -8,14 +8,8 @@ from typing import Any
 from langflow_ha.node.health_agent import config
 from langflow_ha.node.health_agent.config import Config
 from langflow_ha.node.health_agent.decide import Decision, decide
-from langflow_ha.node.health_agent.model import (
-    Observation,
-    Outcome,
-    PeerView,
-    Stage,
-    State,
-    Surroundings,
-)
+from langflow_ha.node.health_agent.model import Stage, State, Surroundings
+from langflow_ha.node.probing.model import Observation, Outcome, PeerView
 
 OK, FAILED, TIMED_OUT = Outcome.OK, Outcome.FAILED, Outcome.TIMED_OUT
 

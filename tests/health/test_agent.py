@@ -16,10 +16,13 @@ from typing import Any
 import pytest
 from helpers import FAILED, OK, RAW, Node, make, raw, view
 from langflow_ha.node.health_agent import act, agent, check, cli, config, gather
-from langflow_ha.node.health_agent.model import Observation, PeerView, Stage, Surroundings
+from langflow_ha.node.health_agent.model import Stage, Surroundings
 from langflow_ha.node.health_agent.server import Server
 from langflow_ha.node.health_agent.snapshot import Snapshot
 from langflow_ha.node.probing import probes
+from langflow_ha.node.probing.board import Board
+from langflow_ha.node.probing.model import Observation, PeerView
+from langflow_ha.node.probing.peer import parse_peer
 from langflow_ha.node.runtime.clock import boottime
 from langflow_ha.node.runtime.command import OK as DONE
 from langflow_ha.node.runtime.command import USAGE
@@ -49,15 +52,15 @@ def weight(settings: config.Config) -> int:
     return int(Path(settings.paths.weight_file).read_text())
 
 
-def all_well(board: gather.Board, settings: config.Config, now: float, **found: int) -> None:
+def all_well(board: Board, settings: config.Config, now: float, **found: int) -> None:
     for probe in gather.probes_for(settings, gather.Network()):
         name = probe.check.removeprefix("peer:")
         peer = view(name) if probe.check != name else None
         board.post(Observation(probe.check, now, OK, peer=peer, found=found.get(probe.check)))
 
 
-def started(settings: config.Config, clock: Clock) -> tuple[agent.Agent, gather.Board]:
-    board = gather.Board(gather.probes_for(settings, gather.Network()), clock)
+def started(settings: config.Config, clock: Clock) -> tuple[agent.Agent, Board]:
+    board = Board(gather.probes_for(settings, gather.Network()), clock)
     return agent.Agent(settings, board, clock, "boot"), board
 
 
@@ -206,7 +209,7 @@ def test_before_the_first_decision(server: Server) -> None:
 
 def test_a_peer_reads_what_a_peer_shows(server: Server) -> None:
     server.publish(shown())
-    peer = gather.parse_peer(get(server, "/peer").body)
+    peer = parse_peer(get(server, "/peer").body)
     assert (peer.name, peer.fit, peer.sees, peer.seq) == ("n1", True, ("n2", "n3"), 7)
     assert peer.vip_held_for is not None and peer.loop_age == pytest.approx(1.2)
     assert peer.checks == dict.fromkeys(
@@ -222,7 +225,7 @@ def test_a_peer_reads_what_a_peer_shows(server: Server) -> None:
 def test_a_peer_learns_who_holds_the_vip(server: Server) -> None:
     """Also from one that it cannot ask itself."""
     server.publish(shown(held=False, n2=view("n2", vip_held_for=5.0)))
-    (owner,) = gather.parse_peer(get(server, "/peer").body).owners
+    (owner,) = parse_peer(get(server, "/peer").body).owners
     assert (owner.name, owner.fit) == ("n2", True)
     assert owner.held_for == pytest.approx(5.0 + 1.2), "that old is the word"
 
@@ -235,14 +238,14 @@ def test_a_peer_learns_who_gets_requests(server: Server, word: str, carries: boo
     snapshot = shown()
     verdict = replace(snapshot.decision.verdict, agent_word=word)
     server.publish(replace(snapshot, decision=replace(snapshot.decision, verdict=verdict)))
-    assert gather.parse_peer(get(server, "/peer").body).carries is carries
+    assert parse_peer(get(server, "/peer").body).carries is carries
 
 
 def test_a_peer_that_is_older_is_read_without_what_it_does_not_tell(server: Server) -> None:
     server.publish(shown())
     page = json.loads(get(server, "/peer").body)
     del page["recycling"], page["carries"]
-    older = gather.parse_peer(json.dumps(page).encode())
+    older = parse_peer(json.dumps(page).encode())
     assert older.stage is None and older.carries
 
 

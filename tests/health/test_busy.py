@@ -8,7 +8,8 @@ import pytest
 from helpers import FAILED, OK, TIMED_OUT, Node, make
 from langflow_ha.node.health_agent.events import transitions
 from langflow_ha.node.health_agent.gather import Network, probes_for
-from langflow_ha.node.health_agent.model import Activity, Observation
+from langflow_ha.node.health_agent.model import Activity
+from langflow_ha.node.probing.model import Observation
 from langflow_ha.node.probing.probes import Reply
 
 

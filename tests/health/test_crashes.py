@@ -11,7 +11,7 @@ from helpers import FAILED, OK, TIMED_OUT, Node, make, view
 from langflow_ha.node.health_agent import resource_usage
 from langflow_ha.node.health_agent.decide import Decision
 from langflow_ha.node.health_agent.events import transitions
-from langflow_ha.node.health_agent.model import PeerView
+from langflow_ha.node.probing.model import PeerView
 from langflow_ha.node.runtime.journal import PAGE, WARNING
 
 STEP = 1.9

@@ -6,7 +6,8 @@ from typing import Any
 
 import pytest
 from helpers import FAILED, TIMED_OUT, Node, make, two_members, view
-from langflow_ha.node.health_agent.model import WEIGHT_FAULT, Observation, Outcome, Owner, Standing
+from langflow_ha.node.health_agent.model import WEIGHT_FAULT, Standing
+from langflow_ha.node.probing.model import Observation, Outcome, Owner
 
 WORSE = {"haproxy": False, "usable": False, "langflow": False}
 

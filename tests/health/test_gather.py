@@ -14,8 +14,9 @@ from pathlib import Path
 import pytest
 from helpers import FAILED, OK, RAW, TIMED_OUT, make, raw, view
 from langflow_ha.node.health_agent import config, gather
-from langflow_ha.node.health_agent.model import Observation, Outcome, PeerView
 from langflow_ha.node.probing import probes
+from langflow_ha.node.probing.board import Board, Probe, next_after, observe, start
+from langflow_ha.node.probing.model import Observation, Outcome, Pace, PeerView
 from langflow_ha.node.runtime.clock import boottime
 
 
@@ -54,7 +55,7 @@ def body(peer: PeerView) -> bytes:
 
 def observed(check: str, transport: gather.Transport) -> Observation:
     (probe,) = [p for p in gather.probes_for(make(), transport) if p.check == check]
-    return gather.observe(probe, lambda: 1.0)
+    return observe(probe, lambda: 1.0)
 
 
 @pytest.mark.parametrize(
@@ -129,8 +130,8 @@ def test_work_is_counted_only_for_a_langflow_over_its_bound(
 
 
 def test_doubt_is_settled_quickly() -> None:
-    pace = config.Pace(interval=0.2, timeout=0.25, retry=0.05, fall=2, fall_timeout=3, rise=3)
-    assert [gather.next_after(pace, n) for n in range(5)] == [0.2, 0.05, 0.05, 0.2, 0.2]
+    pace = Pace(interval=0.2, timeout=0.25, retry=0.05, fall=2, fall_timeout=3, rise=3)
+    assert [next_after(pace, n) for n in range(5)] == [0.2, 0.05, 0.05, 0.2, 0.2]
 
 
 def test_two_members_also_ask_the_tie_breaker() -> None:
@@ -140,15 +141,15 @@ def test_two_members_also_ask_the_tie_breaker() -> None:
 
 def test_a_hanging_probe_fails_and_delays_nobody() -> None:
     for_ever = threading.Event()
-    pace = config.Pace(interval=0.02, timeout=0.05, retry=0.02, fall=1, fall_timeout=1, rise=1)
+    pace = Pace(interval=0.02, timeout=0.05, retry=0.02, fall=1, fall_timeout=1, rise=1)
 
     def hang() -> None:
         for_ever.wait()
 
-    hangs = gather.Probe("hangs", pace, hang)
-    well = gather.Probe("well", pace, lambda: None)
-    board = gather.Board((hangs, well), boottime)
-    gather.start((hangs, well), board, boottime)
+    hangs = Probe("hangs", pace, hang)
+    well = Probe("well", pace, lambda: None)
+    board = Board((hangs, well), boottime)
+    start((hangs, well), board, boottime)
     seen: list[Observation] = []
 
     def of(check: str) -> list[Outcome]:
@@ -163,9 +164,9 @@ def test_a_hanging_probe_fails_and_delays_nobody() -> None:
 
 
 def test_a_failure_wakes_the_loop_and_good_news_wait_for_it() -> None:
-    pace = config.Pace(interval=99, timeout=99, retry=99, fall=1, fall_timeout=1, rise=1)
-    probes_ = tuple(gather.Probe(name, pace, lambda: None) for name in ("one", "two"))
-    board = gather.Board(probes_, boottime)
+    pace = Pace(interval=99, timeout=99, retry=99, fall=1, fall_timeout=1, rise=1)
+    probes_ = tuple(Probe(name, pace, lambda: None) for name in ("one", "two"))
+    board = Board(probes_, boottime)
     board.post(Observation("one", boottime(), OK))
     begun = time.monotonic()
     threading.Timer(0.05, board.post, [Observation("two", boottime(), OK)]).start()
@@ -181,8 +182,8 @@ def test_a_failure_wakes_the_loop_and_good_news_wait_for_it() -> None:
 
 def test_after_a_sleep_nobody_is_overdue() -> None:
     now = [1000.0]
-    pace = config.Pace(interval=0.2, timeout=0.3, retry=0.2, fall=1, fall_timeout=1, rise=1)
-    board = gather.Board((gather.Probe("one", pace, lambda: None),), lambda: now[0])
+    pace = Pace(interval=0.2, timeout=0.3, retry=0.2, fall=1, fall_timeout=1, rise=1)
+    board = Board((Probe("one", pace, lambda: None),), lambda: now[0])
     now[0] += 0.9
     assert [o.detail for o in board.collect(0.0)] == ["probe hangs"]
     now[0] += 60

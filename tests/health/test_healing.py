@@ -7,7 +7,7 @@ from itertools import pairwise
 
 import pytest
 from helpers import FAILED, TIMED_OUT, Node, make, two_members, view
-from langflow_ha.node.health_agent.model import Observation, Outcome
+from langflow_ha.node.probing.model import Observation, Outcome
 
 
 def hang(node: Node, seconds: float, **more: object) -> list[float]:

@@ -8,7 +8,8 @@ from helpers import Node, make, view
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from langflow_ha.node.health_agent.decide import Decision
-from langflow_ha.node.health_agent.model import Outcome, Standing
+from langflow_ha.node.health_agent.model import Standing
+from langflow_ha.node.probing.model import Outcome
 
 CHECKS = ("haproxy", "usable", "langflow", "postgresql", "valkey", "share", "n2", "n3")
 OWN = CHECKS[:6]

@@ -14,7 +14,8 @@ from hypothesis import strategies as st
 from langflow_ha.node.health_agent.config import Config
 from langflow_ha.node.health_agent.decide import Decision
 from langflow_ha.node.health_agent.events import transitions
-from langflow_ha.node.health_agent.model import OUT, PeerView, Stage
+from langflow_ha.node.health_agent.model import OUT, Stage
+from langflow_ha.node.probing.model import PeerView
 from langflow_ha.node.runtime.journal import PAGE, WARNING
 
 STEP = 0.9

@@ -15,7 +15,8 @@ from helpers import make
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from langflow_ha.node.health_agent import gather, share
-from langflow_ha.node.health_agent.model import Outcome
+from langflow_ha.node.probing.board import observe
+from langflow_ha.node.probing.model import Outcome
 from langflow_ha.node.runtime.clock import boottime
 
 
@@ -146,7 +147,7 @@ def test_the_probe_of_a_hung_share_is_a_failed_probe(directory: Path) -> None:
     settings = make(share={"directory": str(directory.parent)})
     (probe,) = [p for p in gather.probes_for(settings, gather.Network()) if p.check == "share"]
     begun = time.monotonic()
-    observation = gather.observe(probe, boottime)
+    observation = observe(probe, boottime)
     assert time.monotonic() - begun < probe.pace.timeout + 30, "it would wait for ever"
     assert observation.outcome is Outcome.TIMED_OUT
 

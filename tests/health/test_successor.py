@@ -12,6 +12,7 @@ from langflow_ha.node.health_agent.decide import decide
 from langflow_ha.node.health_agent.model import Standing, Surroundings
 from langflow_ha.node.health_agent.snapshot import Snapshot, metrics_text, peer_json
 from langflow_ha.node.probing import probes
+from langflow_ha.node.probing.peer import parse_peer
 
 
 def snapshot(node: Node, around: Surroundings) -> Snapshot:
@@ -33,7 +34,7 @@ def test_a_balancer_is_unfit_while_the_vips_interface_is_down_or_missing(
         (tmp_path / "eth1/operstate").write_text(f"{state}\n")
     node = Node(make(vip_interface="eth1"))
     snap = snapshot(node, gather.look_around(node.config))
-    assert gather.parse_peer(peer_json(snap, node.now)).fit is fit
+    assert parse_peer(peer_json(snap, node.now)).fit is fit
     reasons = () if fit else ("eth1 is down, so Keepalived is in FAULT",)
     assert snap.decision.verdict.reasons == reasons
 
@@ -41,7 +42,7 @@ def test_a_balancer_is_unfit_while_the_vips_interface_is_down_or_missing(
 def test_the_vip_is_not_released_to_a_peer_without_keepalived() -> None:
     peer = Node(make(node="n2"))
     stopped = snapshot(peer, Surroundings(False, False, keepalived=False))
-    views = {"n2": gather.parse_peer(peer_json(stopped, peer.now)), "n3": view("n3", fit=False)}
+    views = {"n2": parse_peer(peer_json(stopped, peer.now)), "n3": view("n3", fit=False)}
     owner = Node(make())
     owner.held = True
     owner.rounds(3)

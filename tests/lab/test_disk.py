@@ -9,9 +9,10 @@ from pathlib import Path
 import pytest
 from langflow_ha.controller.containers import image
 from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.containers.model import LabError
 from langflow_ha.dev.lab import disk, model, service
 from langflow_ha.dev.lab.container import node_command
-from langflow_ha.dev.lab.model import Lab, LabError, plan
+from langflow_ha.dev.lab.model import Lab, plan
 
 LAB = plan("d", "tiers")
 

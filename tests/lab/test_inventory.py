@@ -6,8 +6,9 @@ import pytest
 import yaml
 from langflow_ha.controller.containers.host import Mirrors
 from langflow_ha.controller.containers.image import recipe
+from langflow_ha.controller.containers.model import LabError
 from langflow_ha.dev.lab import inventory, model, service
-from langflow_ha.dev.lab.model import BACKUPS, LabError, plan, with_added_node
+from langflow_ha.dev.lab.model import BACKUPS, plan, with_added_node
 
 
 def test_hosts_are_in_the_groups_of_their_node() -> None:

@@ -3,16 +3,8 @@ from __future__ import annotations
 import json
 
 import pytest
-from langflow_ha.dev.lab.model import (
-    CONTAINER,
-    GROUPS,
-    VM,
-    Lab,
-    LabError,
-    from_info,
-    plan,
-    with_added_node,
-)
+from langflow_ha.controller.containers.model import LabError
+from langflow_ha.dev.lab.model import CONTAINER, GROUPS, VM, Lab, from_info, plan, with_added_node
 
 
 def test_standard_lab_has_every_node_in_every_group() -> None:

@@ -7,8 +7,9 @@ from pathlib import Path
 import pytest
 from langflow_ha.controller.containers import image
 from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.containers.model import LabError
 from langflow_ha.dev.lab import container, disk, inventory, model, service
-from langflow_ha.dev.lab.model import Lab, LabError, plan, with_added_node, without_node
+from langflow_ha.dev.lab.model import Lab, plan, with_added_node, without_node
 
 
 class Notes(Engine):

@@ -9,8 +9,9 @@ from langflow_ha.controller.containers import image
 from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.controller.containers.host import Mirrors
 from langflow_ha.controller.containers.image import recipe
+from langflow_ha.controller.containers.model import LabError
 from langflow_ha.dev.lab import model, service, vm, vm_image
-from langflow_ha.dev.lab.model import LabError, plan
+from langflow_ha.dev.lab.model import plan
 
 LAB = plan("v", "vms", "198.18.77.0/24", nodes=2, memory=512)
 HERE = Mirrors("http://a.example/debian", "http://a.example/security")

@@ -29,9 +29,9 @@ def lab(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[model.Lab]:
 
 def test_the_server_starts_once_and_stops(lab: model.Lab) -> None:
     pid_file = lab.directory / "models" / "scripted.pid"
-    server = lab_servers.start_scripted(lab)
+    server = lab_servers.start_scripted(lab.directory, lab.gateway)
     pid = process.running(pid_file)
-    assert lab_servers.start_scripted(lab) == server
+    assert lab_servers.start_scripted(lab.directory, lab.gateway) == server
     assert process.running(pid_file) == pid != 0
     assert server.chat_model in httpx.get(f"{server.url}/models", trust_env=False).text
     lab_servers.stop(lab.directory)

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha import ROOT
-from langflow_ha.node.health_agent.model import PeerView
+from langflow_ha.node.probing.model import PeerView
 
 SOURCE = ROOT / "scripts/langflow_ha/node"
 PACKER = runpy.run_path(str(ROOT / "roles/health_agent/filter_plugins/health_agent_archive.py"))

@@ -10,8 +10,7 @@ from langflow_ha.node.background_runs import config
 from langflow_ha.node.background_runs.config import Config
 from langflow_ha.node.background_runs.decide import QUEUE, decide, noted
 from langflow_ha.node.background_runs.model import Decision, Queued, State
-from langflow_ha.node.fast_failover.model import Reach
-from langflow_ha.node.health_agent.model import Observation, Outcome, PeerView
+from langflow_ha.node.probing.model import Observation, Outcome, PeerView, Reach
 from langflow_ha.node.probing.witnesses import AGENT, REACH
 from node_helpers import view
 

@@ -6,7 +6,7 @@ import hashlib
 
 import pytest
 from langflow_ha.node.background_runs.decide import noted
-from langflow_ha.node.fast_failover.model import Reach
+from langflow_ha.node.probing.model import Reach
 from node_helpers import view
 from runs_helpers import NAMES, Node, closed, make, queued, raw, start
 

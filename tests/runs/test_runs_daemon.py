@@ -19,9 +19,9 @@ from langflow_ha.node.background_runs.decide import CLOSE, QUEUE
 from langflow_ha.node.background_runs.langflow import Closer
 from langflow_ha.node.background_runs.model import Closing
 from langflow_ha.node.background_runs.snapshot import metrics_text, status_json
-from langflow_ha.node.fast_failover.gather import Suspects
-from langflow_ha.node.health_agent.gather import Board, Network
-from langflow_ha.node.health_agent.model import Observation, Outcome
+from langflow_ha.node.probing.board import Board
+from langflow_ha.node.probing.hosts import Suspects
+from langflow_ha.node.probing.model import Observation, Outcome
 from langflow_ha.node.runtime.strict import ConfigError
 from node_helpers import check_by_command, with_value
 from runs_helpers import RAW, make, queued, raw, start
@@ -51,7 +51,7 @@ def test_from_a_restart_to_the_closed_run(tmp_path: Path) -> None:
     link.symlink_to(start(1))
     settings = make(journal=str(tmp_path / "events"), invocation=str(link))
     now, suspects, closer = 100.0, Suspects(), FakeCloser()
-    probes = gather.probes_for(settings, Network(), tuple, suspects)
+    probes = gather.probes_for(settings, tuple, suspects)
     board = Board(probes, lambda: now)
     daemon = Daemon(settings, board, suspects, closer)
 

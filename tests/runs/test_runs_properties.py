@@ -9,8 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from langflow_ha.node.background_runs.decide import QUEUE, decide, noted
 from langflow_ha.node.background_runs.model import Closing, Queued, State
-from langflow_ha.node.fast_failover.model import Reach
-from langflow_ha.node.health_agent.model import Observation, Outcome
+from langflow_ha.node.probing.model import Observation, Outcome, Reach
 from langflow_ha.node.probing.witnesses import AGENT, REACH
 from node_helpers import view
 from runs_helpers import NAMES, make, start

@@ -9,8 +9,8 @@ from pathlib import Path
 
 import httpx
 import pytest
+from langflow_ha.controller.containers.model import LABS
 from langflow_ha.controller.site.inventory import Site, load_site
-from langflow_ha.dev.lab.model import LABS
 
 
 @pytest.fixture(scope="session")

@@ -13,7 +13,8 @@ from langflow_ha.dev.lab import service
 
 
 def test_basic_prompting_streams_the_answer_of_the_model() -> None:
-    site, server = load_site(lab=lab_name()), lab_servers.start_scripted(service.load(lab_name()))
+    lab = service.load(lab_name())
+    site, server = load_site(lab=lab.name), lab_servers.start_scripted(lab.directory, lab.gateway)
     question = f"Hello {secrets.token_hex(4)}"
 
     async def ask() -> Streamed:

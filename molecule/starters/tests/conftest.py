@@ -16,7 +16,8 @@ from langflow_ha.dev.lab import service
 
 @pytest.fixture(scope="session")
 def server() -> ModelServer:
-    return lab_servers.start_scripted(service.load(lab_name()))
+    lab = service.load(lab_name())
+    return lab_servers.start_scripted(lab.directory, lab.gateway)
 
 
 @pytest.fixture

@@ -15,8 +15,13 @@ import typer
 from langflow_ha.controller import terminal
 from langflow_ha.controller.backup.gather import NoAnswer, ask
 from langflow_ha.controller.backup.render import page, wrong
+from langflow_ha.controller.site.options import (
+    InventoryOption,
+    LabOption,
+    VaultOption,
+    site_or_exit,
+)
 from langflow_ha.controller.site.remote import SshRemote
-from langflow_ha.controller.status.cli import InventoryOption, LabOption, VaultOption, site_or_exit
 
 FEWEST_COLUMNS = 120
 

@@ -11,7 +11,12 @@ import typer
 from langflow_ha.controller.browser.visit import QUESTION, BrowserError, visit
 from langflow_ha.controller.drill.session import SessionError, logged_in
 from langflow_ha.controller.site.inventory import Site
-from langflow_ha.controller.status.cli import InventoryOption, LabOption, VaultOption, site_or_exit
+from langflow_ha.controller.site.options import (
+    InventoryOption,
+    LabOption,
+    VaultOption,
+    site_or_exit,
+)
 
 app = typer.Typer(help="Log in with a browser, run a flow in the playground, take a screenshot.")
 FLOW = "Echo"

@@ -30,7 +30,7 @@ from langflow_ha.controller.bundle import inventory as inventories
 from langflow_ha.controller.bundle.container import BuildError
 from langflow_ha.controller.bundle.migrations import UnknownRevisionError, harms, heads, pending
 from langflow_ha.controller.bundle.site_packages import REQUIREMENTS, SitePackages
-from langflow_ha.dev.lab.model import LabError
+from langflow_ha.controller.containers.model import LabError
 
 app = typer.Typer(
     help="The artefacts that nodes install from, built once under .artefacts/.",

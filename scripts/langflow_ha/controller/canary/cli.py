@@ -16,8 +16,13 @@ from rich.table import Table
 from langflow_ha.controller import terminal
 from langflow_ha.controller.canary.decide import EXIT, Traffic
 from langflow_ha.controller.canary.gather import Comparison, NoCanaryError, compare
+from langflow_ha.controller.site.options import (
+    InventoryOption,
+    LabOption,
+    VaultOption,
+    site_or_exit,
+)
 from langflow_ha.controller.site.remote import RemoteError, SshRemote
-from langflow_ha.controller.status.cli import InventoryOption, LabOption, VaultOption, site_or_exit
 
 app = typer.Typer(help="Compare a canary node with the other nodes.")
 

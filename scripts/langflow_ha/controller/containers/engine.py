@@ -7,7 +7,7 @@ import subprocess
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
-from langflow_ha.dev.lab.model import SETUP, Lab, LabError
+from langflow_ha.controller.containers.model import SETUP, LabError
 
 LABEL = "langflow-ha.lab"
 
@@ -67,25 +67,6 @@ class Engine:
         return {
             name: state for name, _, state in (line.partition(" ") for line in listing.splitlines())
         }
-
-    def create_network(self, lab: Lab) -> None:
-        """Create the lab's network unless it exists."""
-        if self.succeeds("network", "inspect", lab.network):
-            return
-        self.run(
-            "network",
-            "create",
-            "--label",
-            f"{LABEL}={lab.name}",
-            "--subnet",
-            lab.subnet,
-            "--gateway",
-            lab.gateway,
-            "--ipv6",
-            "--subnet",
-            lab.subnet6,
-            lab.network,
-        )
 
     def remove(self, lab: str, network: str) -> None:
         """Remove the containers (with their data), the disks, the backups and the network of a lab."""

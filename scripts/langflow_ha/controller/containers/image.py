@@ -13,7 +13,7 @@ from pathlib import Path
 
 from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.controller.containers.host import Mirrors, mirrors
-from langflow_ha.dev.lab.model import LABS, RELEASES, SETUP, LabError
+from langflow_ha.controller.containers.model import LABS, RELEASES, SETUP, LabError
 
 NAME = "langflow-ha-node"
 """Name of the container images, without the tag."""

@@ -15,8 +15,13 @@ from rich.table import Table
 from langflow_ha.controller import terminal
 from langflow_ha.controller.cost.decide import Cost, Look, costs, parsed, watching
 from langflow_ha.controller.site.inventory import Node, Site
+from langflow_ha.controller.site.options import (
+    InventoryOption,
+    LabOption,
+    VaultOption,
+    site_or_exit,
+)
 from langflow_ha.controller.site.remote import Remote, RemoteError, SshRemote
-from langflow_ha.controller.status.cli import InventoryOption, LabOption, VaultOption, site_or_exit
 
 app = typer.Typer(help="Measure the CPU and memory use of the kit's daemons.")
 LOOK = Path(__file__).with_name("look.py")

@@ -8,7 +8,7 @@ from fnmatch import fnmatch
 
 from langflow_ha.controller.cost.look import AGENT
 from langflow_ha.node.health_agent.server import AGENT_CHECK
-from langflow_ha.node.health_agent.state_queries import HAPROXY, PEER, TIE_BREAKER, USABLE
+from langflow_ha.node.probing.checks import HAPROXY, PEER, TIE_BREAKER, USABLE
 
 STEERING = "(threads of the health agent)"
 STEERING_THREADS = (HAPROXY, USABLE, PEER, TIE_BREAKER, AGENT_CHECK)

@@ -43,8 +43,13 @@ from langflow_ha.controller.drill.terminal import (
     speaker,
 )
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.controller.site.options import (
+    InventoryOption,
+    LabOption,
+    VaultOption,
+    site_or_exit,
+)
 from langflow_ha.controller.site.remote import SshRemote
-from langflow_ha.controller.status.cli import InventoryOption, LabOption, VaultOption, site_or_exit
 
 app = typer.Typer(
     help="Inject one fault at a time and measure what clients see.", no_args_is_help=True

@@ -25,7 +25,12 @@ from langflow_ha.controller.drill.terminal import (
     speaker,
 )
 from langflow_ha.controller.site.inventory import Site
-from langflow_ha.controller.status.cli import InventoryOption, LabOption, VaultOption, site_or_exit
+from langflow_ha.controller.site.options import (
+    InventoryOption,
+    LabOption,
+    VaultOption,
+    site_or_exit,
+)
 
 CODES = {Outcome.PASSED: 0, Outcome.FAILED: 1, Outcome.SKIPPED: 3}
 

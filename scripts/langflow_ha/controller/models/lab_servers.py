@@ -7,30 +7,29 @@ from pathlib import Path
 
 from langflow_ha.controller.models import ollama, process, script
 from langflow_ha.controller.models.server import OPENAI_COMPATIBLE, ModelServer
-from langflow_ha.dev.lab.model import Lab
 
 SCRIPTED_PORT = 11480
 OLLAMA_PORT = 11481
 """Not Ollama's usual port, which an installed service may have bound on all addresses."""
 
 
-def start_scripted(lab: Lab, provider: str = OPENAI_COMPATIBLE) -> ModelServer:
+def start_scripted(directory: Path, gateway: str, provider: str = OPENAI_COMPATIBLE) -> ModelServer:
     """Start the scripted server unless it runs; raises ModelError."""
-    url = f"http://{lab.gateway}:{SCRIPTED_PORT}/v1"
+    url = f"http://{gateway}:{SCRIPTED_PORT}/v1"
     argv = [
         sys.executable,
         "-m",
         "langflow_ha.controller.models.scripted",
-        lab.gateway,
+        gateway,
         str(SCRIPTED_PORT),
     ]
-    process.start(lab.directory / "models" / "scripted.pid", argv, f"{url}/models", {})
+    process.start(directory / "models" / "scripted.pid", argv, f"{url}/models", {})
     return ModelServer(provider, url, script.CHAT_MODEL, script.EMBEDDING_MODEL)
 
 
-def start_ollama(lab: Lab) -> ModelServer:
+def start_ollama(directory: Path, gateway: str) -> ModelServer:
     """Start Ollama unless it runs; raises ModelError."""
-    return ollama.start(lab.directory / "models" / "ollama.pid", lab.gateway, OLLAMA_PORT)
+    return ollama.start(directory / "models" / "ollama.pid", gateway, OLLAMA_PORT)
 
 
 def stop(directory: Path) -> None:

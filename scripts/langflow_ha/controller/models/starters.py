@@ -1,6 +1,6 @@
 """LangFlow's own starter flows, taken from the running LangFlow and pointed at a model server.
 
-    server = langflow_ha.controller.models.lab_servers.start_scripted(lab)
+    server = lab_servers.start_scripted(lab.directory, lab.gateway)
     client = Client(api.http, api.token, api.key)        # api: drill.session.logged_in(site)
     flow = await starters.add(client, starters.BASIC_PROMPTING, server, name="benchmark")
     text = await client.run(flow, "wait 8 s")            # or client.stream, client.run_in_editor

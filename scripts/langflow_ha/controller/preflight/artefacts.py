@@ -8,9 +8,9 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from langflow_ha.controller.bundle import artefacts, langflow, site_packages
+from langflow_ha.controller.containers.model import RELEASES
 from langflow_ha.controller.preflight.model import Problem, listing
 from langflow_ha.controller.preflight.nodes import Node
-from langflow_ha.dev.lab.model import RELEASES
 
 LINE = re.compile(r"(?P<digest>[0-9a-f]{64}) [ *](?P<path>.+)")
 ARCHIVE = "or open the archive of the kit again (docs/airgap.md)"

@@ -16,10 +16,10 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha import DATA
+from langflow_ha.controller.containers.model import LABS
 from langflow_ha.controller.filters.members import MemberError, member_address
 from langflow_ha.controller.site import sudo
 from langflow_ha.controller.site.secret_forms import FORMER
-from langflow_ha.dev.lab.model import LABS
 
 SUPERUSER_PASSWORD = "secret_langflow_superuser_password"  # noqa: S105 - a variable's name
 

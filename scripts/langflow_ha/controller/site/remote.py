@@ -13,8 +13,8 @@ from tempfile import TemporaryDirectory
 from typing import Protocol
 
 from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.containers.model import LabError
 from langflow_ha.controller.site.inventory import Node
-from langflow_ha.dev.lab.model import LabError
 
 # An SSH command gets no login shell, so its PATH may lack the sbin directories.
 SEARCH_PATH = "export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"

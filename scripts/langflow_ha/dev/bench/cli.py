@@ -12,16 +12,16 @@ import typer
 from rich.table import Table
 
 from langflow_ha.controller import terminal
+from langflow_ha.controller.containers.model import LabError
 from langflow_ha.controller.drill.clients.http import ApiError
 from langflow_ha.controller.drill.session import SessionError
 from langflow_ha.controller.models import lab_servers
 from langflow_ha.controller.models.server import ModelError
+from langflow_ha.controller.site.options import LabOption, site_or_exit
 from langflow_ha.controller.site.remote import RemoteError, SshRemote
-from langflow_ha.controller.status.cli import LabOption, site_or_exit
 from langflow_ha.dev.bench.overload import measure
 from langflow_ha.dev.bench.targets import Measurement, Target, failed, judge, latency
 from langflow_ha.dev.lab import service
-from langflow_ha.dev.lab.model import LabError
 
 app = typer.Typer(help="Overload a lab's cluster and compare the result with the targets.")
 
@@ -32,7 +32,8 @@ def bench(name: LabOption = "demo") -> None:
     site = site_or_exit(name, None, None)
     console = terminal.console()
     try:
-        server = lab_servers.start_scripted(service.load(name))
+        lab = service.load(name)
+        server = lab_servers.start_scripted(lab.directory, lab.gateway)
         measurement = asyncio.run(measure(site, server, SshRemote(), console.print))
     except (LabError, ModelError, SessionError, RemoteError, ApiError, httpx.HTTPError) as error:
         typer.secho(f"error: {str(error) or type(error).__name__}", fg="red", err=True)

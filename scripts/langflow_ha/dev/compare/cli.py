@@ -21,8 +21,13 @@ from langflow_ha.controller.drill.record import Journal
 from langflow_ha.controller.drill.session import SessionError, session
 from langflow_ha.controller.drill.terminal import outcome_line
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.controller.site.options import (
+    InventoryOption,
+    LabOption,
+    VaultOption,
+    site_or_exit,
+)
 from langflow_ha.controller.site.remote import Remote, RemoteError, SshRemote
-from langflow_ha.controller.status.cli import InventoryOption, LabOption, VaultOption, site_or_exit
 from langflow_ha.controller.status.gather import gather
 from langflow_ha.dev.compare.plain import install_script, restore_script
 from langflow_ha.dev.compare.result import rows, table

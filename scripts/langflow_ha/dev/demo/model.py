@@ -58,14 +58,14 @@ def prefetch() -> threading.Thread:
 def start(lab: Lab, say: Callable[[str], None]) -> ModelServer:
     """Start Ollama, or say why not and start the scripted server."""
     try:
-        server = lab_servers.start_ollama(lab)
+        server = lab_servers.start_ollama(lab.directory, lab.gateway)
     except (ModelError, OSError) as error:
         say(f"no Ollama: {error}")
         say(
             "using the scripted server instead: it is not a real model and only repeats the question"
         )
         # As in the drills, so that the provider OpenAI Compatible stays free for --model-url.
-        return lab_servers.start_scripted(lab, VLLM)
+        return lab_servers.start_scripted(lab.directory, lab.gateway, VLLM)
     say("using Ollama with a real but tiny model: expect fluent answers, not correct ones")
     return server
 

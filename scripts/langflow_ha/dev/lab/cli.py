@@ -10,10 +10,11 @@ from typing import Annotated
 import typer
 
 from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.containers.model import LabError
 from langflow_ha.controller.models import lab_servers
 from langflow_ha.controller.models.server import ModelError
 from langflow_ha.dev.lab import service
-from langflow_ha.dev.lab.model import MEMORY, LabError, plan
+from langflow_ha.dev.lab.model import MEMORY, plan
 
 app = typer.Typer(
     help="Run a cluster's nodes as local containers or VMs, with an inventory.",
@@ -124,9 +125,9 @@ def start_models(
         if stop:
             lab_servers.stop(lab.directory)
             return
-        _say(str(lab_servers.start_scripted(lab)))
+        _say(str(lab_servers.start_scripted(lab.directory, lab.gateway)))
         if ollama:
-            _say(str(lab_servers.start_ollama(lab)))
+            _say(str(lab_servers.start_ollama(lab.directory, lab.gateway)))
 
 
 @app.command("list")

@@ -15,7 +15,8 @@ from pathlib import Path
 
 from langflow_ha.controller.containers.engine import LABEL, Engine
 from langflow_ha.controller.containers.image import NAME
-from langflow_ha.dev.lab.model import CONTAINER, Lab, LabError, NodeSpec
+from langflow_ha.controller.containers.model import LabError
+from langflow_ha.dev.lab.model import CONTAINER, Lab, NodeSpec
 
 MOUNT = "/var/lib/postgresql"
 SIZE = 10 * 1024**3

@@ -9,11 +9,8 @@ from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import Any
 
-from langflow_ha import DATA, INSTALLED
+from langflow_ha.controller.containers.model import LABS, RELEASES, LabError, gateway
 
-LABS = DATA / ".lab"
-SETUP = "install and start Docker, and install mmdebstrap" if INSTALLED else "run `make setup`"
-"""The fix for a missing container engine."""
 CONTAINER, VM = "container", "vm"
 GROUPS = ("balancer", "langflow", "etcd", "postgresql", "valkey", "minio")
 # System calls are slow in user-mode Linux, so LangFlow would take minutes to start. Without LangFlow,
@@ -27,7 +24,6 @@ SHARED_OWNER = 860
 GROWING = ("standard", "unwatched")
 """Topologies that nodes can be added to."""
 TOPOLOGIES = (*GROWING, "tiers", "shared", "vms", "nfs", "s3")
-RELEASES = {"debian13": "trixie", "debian12": "bookworm"}
 SHARE = "/srv/langflow"
 FIRST_NODE = 11
 VIP = 100
@@ -42,10 +38,6 @@ ADDED_GROUPS = ("balancer", "langflow", "postgresql")
 SPARE = "spare"
 """Group of prepared machines that are not members yet; the overload hook adds them."""
 _NAME = re.compile(r"[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?")
-
-
-class LabError(Exception):
-    """The lab cannot do what was asked; the text says why and what to do."""
 
 
 @dataclass(frozen=True)
@@ -125,7 +117,7 @@ class Lab:
     @property
     def gateway(self) -> str:
         """This machine's address in the lab's network; the lab's model servers listen on it."""
-        return str(ipaddress.ip_network(self.subnet).network_address + 1)
+        return gateway(self.subnet)
 
     @property
     def store_address(self) -> str:

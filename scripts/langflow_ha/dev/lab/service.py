@@ -10,15 +10,14 @@ from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 
 from langflow_ha.controller.containers import image
-from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.containers.engine import LABEL, Engine
+from langflow_ha.controller.containers.model import LABS, LabError
 from langflow_ha.controller.models import lab_servers
 from langflow_ha.dev.lab import container, disk, inventory, vm, vm_image
 from langflow_ha.dev.lab.model import (
     CONTAINER,
-    LABS,
     VM,
     Lab,
-    LabError,
     NodeSpec,
     from_info,
     with_added_node,
@@ -55,6 +54,26 @@ def load(name: str) -> Lab:
 def names() -> list[str]:
     """Return the names of the labs that have a directory."""
     return sorted(file.parent.name for file in LABS.glob("*/lab.json"))
+
+
+def _create_network(engine: Engine, lab: Lab) -> None:
+    """Create the lab's network unless it exists."""
+    if engine.succeeds("network", "inspect", lab.network):
+        return
+    engine.run(
+        "network",
+        "create",
+        "--label",
+        f"{LABEL}={lab.name}",
+        "--subnet",
+        lab.subnet,
+        "--gateway",
+        lab.gateway,
+        "--ipv6",
+        "--subnet",
+        lab.subnet6,
+        lab.network,
+    )
 
 
 def _create(engine: Engine, lab: Lab, node: NodeSpec, say: Say) -> None:
@@ -105,7 +124,7 @@ def up(lab: Lab, say: Say) -> None:
         )
     lab.directory.mkdir(parents=True, exist_ok=True)
     lab.directory.chmod(0o700)
-    engine.create_network(lab)
+    _create_network(engine, lab)
     _write_keys(lab)
     states = engine.states(lab.name)
     _provide_disks(engine, lab, states, say)

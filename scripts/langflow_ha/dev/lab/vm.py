@@ -15,7 +15,8 @@ from pathlib import Path
 
 from langflow_ha.controller.containers import host
 from langflow_ha.controller.containers.engine import LABEL, Engine
-from langflow_ha.dev.lab.model import Lab, LabError, NodeSpec
+from langflow_ha.controller.containers.model import LabError
+from langflow_ha.dev.lab.model import Lab, NodeSpec
 
 MAX_MAP_COUNT = 262144
 """Minimum `vm.max_map_count`: each page of a process in the VM may be a separate mapping on the host."""

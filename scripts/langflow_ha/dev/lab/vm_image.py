@@ -10,7 +10,7 @@ from langflow_ha.controller.containers import image
 from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.controller.containers.host import Mirrors, mirrors
 from langflow_ha.controller.containers.image import Recipe
-from langflow_ha.dev.lab.model import LABS, RELEASES
+from langflow_ha.controller.containers.model import LABS, RELEASES
 
 # Debian testing: since Linux 6.16, user-mode Linux traps system calls with seccomp, three times as fast as
 # with ptrace. Older versions also fail to start on CPUs with larger register state (AMX).

@@ -10,8 +10,13 @@ import typer
 from langflow_ha import ROOT
 from langflow_ha.controller.preflight.specs import load_specs, wiring
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.controller.site.options import (
+    InventoryOption,
+    LabOption,
+    VaultOption,
+    site_or_exit,
+)
 from langflow_ha.controller.site.remote import Remote, RemoteError, SshRemote
-from langflow_ha.controller.status.cli import InventoryOption, LabOption, VaultOption, site_or_exit
 from langflow_ha.dev.reference import metrics
 from langflow_ha.dev.reference.ports import ports
 from langflow_ha.dev.reference.render import reference

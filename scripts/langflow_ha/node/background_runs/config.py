@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
-from langflow_ha.node.fast_failover.config import Host, Times, check_hosts, check_times
+from langflow_ha.node.probing.config import Host, Times, check_hosts, check_times
 from langflow_ha.node.runtime.members import Member, addresses, majority, unique
 from langflow_ha.node.runtime.strict import ConfigError, build, literal_addresses, read_json
 

@@ -14,9 +14,9 @@ from langflow_ha.node.background_runs.gather import probes_for, running_start
 from langflow_ha.node.background_runs.langflow import Closer, signer
 from langflow_ha.node.background_runs.model import Closing, Decision, State
 from langflow_ha.node.background_runs.snapshot import Snapshot, metrics_text, status_json
-from langflow_ha.node.fast_failover.gather import Suspects
-from langflow_ha.node.health_agent.gather import Board, Network, start
-from langflow_ha.node.health_agent.model import Observation
+from langflow_ha.node.probing.board import Board, start
+from langflow_ha.node.probing.hosts import Suspects
+from langflow_ha.node.probing.model import Observation
 from langflow_ha.node.runtime.clock import Clock, boottime
 from langflow_ha.node.runtime.journal import Journal
 from langflow_ha.node.runtime.loop import Loop
@@ -75,7 +75,7 @@ def run(config: Config, secrets: Secrets) -> None:
     addresses = [host.addresses[0] for host in hosts]
     sign = signer(secrets.secret_key)
     closer = Closer(addresses, config.langflow_port, sign, config.limits, boottime)
-    all_probes = probes_for(config, Network(), database.queued, suspects)
+    all_probes = probes_for(config, database.queued, suspects)
     board = Board(all_probes, boottime)
     daemon = Daemon(config, board, suspects, closer)
     pages = {b"/status": (JSON, status_json), b"/metrics": (TEXT, metrics_text)}

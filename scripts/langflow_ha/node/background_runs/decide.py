@@ -25,7 +25,7 @@ from dataclasses import replace
 
 from langflow_ha.node.background_runs.config import Config
 from langflow_ha.node.background_runs.model import Closing, Decision, Queue, Queued, State, Verdict
-from langflow_ha.node.health_agent.model import Observation
+from langflow_ha.node.probing.model import Observation
 from langflow_ha.node.probing.witnesses import AGENT, REACH, fresh_views, note, signs_of_life
 
 QUEUE, CLOSE = "queue", "close"

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import asdict
 
 from langflow_ha.node.background_runs.model import Closing, Decision
-from langflow_ha.node.health_agent.model import Observation
+from langflow_ha.node.probing.model import Observation
 from langflow_ha.node.runtime.journal import INFO, WARNING, Event
 
 

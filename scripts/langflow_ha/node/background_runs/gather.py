@@ -11,21 +11,21 @@ from pathlib import Path
 
 from langflow_ha.node.background_runs.config import Config
 from langflow_ha.node.background_runs.decide import QUEUE
-from langflow_ha.node.fast_failover.gather import Question, Suspects, ask_agents, evenly, try_hosts
-from langflow_ha.node.health_agent.gather import Probe, Transport
+from langflow_ha.node.probing.board import Probe
+from langflow_ha.node.probing.hosts import Question, Suspects, ask_agents, evenly, try_hosts
 
 _START = re.compile(r"[0-9a-f]{32}")
 
 
 def probes_for(
-    config: Config, transport: Transport, queued: Callable[[], object], suspects: Suspects
+    config: Config, queued: Callable[[], object], suspects: Suspects
 ) -> tuple[Probe, ...]:
     """Return all probes for this node, including one for its own health agent."""
     timeout = config.limits.timeout
     others = [host for host in config.langflows if host.name != config.node]
     questions: list[Question] = [
         (QUEUE, queued),
-        *ask_agents(transport, config.members, config.agent_port, timeout),
+        *ask_agents(config.members, config.agent_port, timeout),
         *try_hosts(others, suspects, timeout),
     ]
     return evenly(questions, config.limits.poll, timeout)

@@ -16,7 +16,7 @@ from collections.abc import Callable, Iterable, Sequence
 from langflow_ha.node.background_runs.config import Limits
 from langflow_ha.node.background_runs.decide import CLOSE
 from langflow_ha.node.background_runs.model import Closing
-from langflow_ha.node.health_agent.model import Observation, Outcome
+from langflow_ha.node.probing.model import Observation, Outcome
 from langflow_ha.node.runtime.clock import Clock
 
 TOKEN_S = 60

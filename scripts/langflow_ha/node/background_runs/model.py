@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from langflow_ha.node.fast_failover.model import Hosts
+from langflow_ha.node.probing.model import Hosts
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,11 +12,12 @@ from langflow_ha.node.fast_failover import act, events
 from langflow_ha.node.fast_failover.config import Config
 from langflow_ha.node.fast_failover.decide import decide
 from langflow_ha.node.fast_failover.etcd import Gateway
-from langflow_ha.node.fast_failover.gather import Suspects, probes_for
+from langflow_ha.node.fast_failover.gather import probes_for
 from langflow_ha.node.fast_failover.model import Decision, Lease, State
 from langflow_ha.node.fast_failover.snapshot import Snapshot, metrics_text, status_json
-from langflow_ha.node.health_agent.gather import Board, Network, start
-from langflow_ha.node.health_agent.model import Observation
+from langflow_ha.node.probing.board import Board, start
+from langflow_ha.node.probing.hosts import Suspects
+from langflow_ha.node.probing.model import Observation
 from langflow_ha.node.runtime.clock import Clock, boottime
 from langflow_ha.node.runtime.files import ask_systemd
 from langflow_ha.node.runtime.journal import Journal
@@ -77,7 +78,7 @@ def run(config: Config) -> None:
     loop, timeout, suspects = Loop(), config.limits.timeout, Suspects()
     # The loop needs its own connection, because the probe thread may have a request in progress.
     for_probe, for_loop = Gateway(config.etcd, timeout), Gateway(config.etcd, timeout)
-    all_probes = probes_for(config, Network(), for_probe, suspects)
+    all_probes = probes_for(config, for_probe, suspects)
     board = Board(all_probes, boottime)
     daemon = Daemon(config, board, suspects, for_loop)
     pages = {b"/status": (JSON, status_json), b"/metrics": (TEXT, metrics_text)}

@@ -17,11 +17,10 @@ from langflow_ha.node.fast_failover.model import (
     Decision,
     Ended,
     Lease,
-    Seen,
     State,
     Verdict,
 )
-from langflow_ha.node.health_agent.model import Observation
+from langflow_ha.node.probing.model import Observation, Seen
 from langflow_ha.node.probing.witnesses import blind, fresh_views, note, signs_of_life
 
 ETCD, END = "etcd", "end"

@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterator
 
 from langflow_ha.node.fast_failover.model import Decision
-from langflow_ha.node.health_agent.model import Observation
+from langflow_ha.node.probing.model import Observation
 from langflow_ha.node.runtime.journal import INFO, PAGE, WARNING, Event
 
 

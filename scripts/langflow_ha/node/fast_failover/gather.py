@@ -2,70 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
-
-from langflow_ha.node.fast_failover.config import Config, Host
+from langflow_ha.node.fast_failover.config import Config
 from langflow_ha.node.fast_failover.decide import ETCD
 from langflow_ha.node.fast_failover.etcd import Gateway, cluster_state
-from langflow_ha.node.fast_failover.model import Reach
-from langflow_ha.node.health_agent.config import Pace
-from langflow_ha.node.health_agent.gather import Probe, Transport, ask_peer
-from langflow_ha.node.probing.reach import who_answers
-from langflow_ha.node.probing.witnesses import AGENT, REACH
-from langflow_ha.node.runtime.members import Member
-
-Question = tuple[str, Callable[[], object]]
-"""The name of a probe and the function that runs it."""
-
-
-class Suspects:
-    """The hosts to probe at all addresses and ports. The loop writes the set, and the probe threads read it."""
-
-    def __init__(self) -> None:
-        self.names: frozenset[str] = frozenset()
+from langflow_ha.node.probing.board import Probe
+from langflow_ha.node.probing.hosts import (
+    Question,
+    Suspects,
+    ask_agents,
+    evenly,
+    try_hosts,
+)
 
 
-def probes_for(
-    config: Config, transport: Transport, gateway: Gateway, suspects: Suspects
-) -> tuple[Probe, ...]:
+def probes_for(config: Config, gateway: Gateway, suspects: Suspects) -> tuple[Probe, ...]:
     """Return all probes for this node, including one for its own health agent."""
     timeout = config.limits.timeout
     others = [host for host in config.hosts if host.name != config.node]
     questions: list[Question] = [
         (ETCD, lambda: cluster_state(gateway.post, config.key_prefix)),
-        *ask_agents(transport, config.members, config.agent_port, timeout),
+        *ask_agents(config.members, config.agent_port, timeout),
         *try_hosts(others, suspects, timeout),
     ]
     return evenly(questions, config.limits.poll, timeout)
-
-
-def ask_agents(
-    transport: Transport, members: Iterable[Member], port: int, timeout: float
-) -> Iterator[Question]:
-    """Yield a probe for each member's health agent."""
-    for member in members:
-        yield AGENT + member.name, ask_peer(transport, member, port, timeout)
-
-
-def try_hosts(hosts: Iterable[Host], suspects: Suspects, timeout: float) -> Iterator[Question]:
-    """Yield a reachability probe for each host. It connects only while the host is suspected."""
-    for host in hosts:
-        yield REACH + host.name, every_way(host, suspects, timeout)
-
-
-def evenly(questions: Iterable[Question], poll: float, timeout: float) -> tuple[Probe, ...]:
-    """Run each probe every `poll` seconds regardless of its result, without rise or fall thresholds."""
-    pace = Pace(poll, timeout, poll, fall=1, fall_timeout=1, rise=1)
-    return tuple(Probe(check, pace, ask) for check, ask in questions)
-
-
-def every_way(host: Host, suspects: Suspects, timeout: float) -> Callable[[], Reach]:
-    """Build a probe of all the host's addresses and ports. Only suspects are probed, to keep healthy hosts' logs clean."""
-
-    def ask() -> Reach:
-        if host.name not in suspects.names:
-            return Reach(asked=False)
-        ways = [(address, port) for address in host.addresses for port in host.ports]
-        return Reach(asked=True, answered=who_answers(ways, timeout))
-
-    return ask

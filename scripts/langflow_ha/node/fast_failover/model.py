@@ -5,9 +5,9 @@ Times are seconds of `CLOCK_BOOTTIME` unless a field says otherwise.
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
-from langflow_ha.node.health_agent.model import PeerView
+from langflow_ha.node.probing.model import Hosts, Seen
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,36 +46,10 @@ class ClusterState:
 
 
 @dataclass(frozen=True, slots=True)
-class Reach:
-    """The result of probing all addresses and ports of a host. `answered` is the endpoint that responded; "" = none."""
-
-    asked: bool
-    answered: str = ""
-
-
-@dataclass(frozen=True, slots=True)
 class Ended:
     """A lease that this node revoked, or that was already gone when it tried."""
 
     lease: str
-
-
-@dataclass(frozen=True, slots=True)
-class Seen:
-    """The last successful result of a probe, and when that probe started."""
-
-    at: float
-    what: ClusterState | PeerView | Reach
-
-
-@dataclass(frozen=True, slots=True)
-class Hosts:
-    """What is known about the members' hosts."""
-
-    views: dict[str, Seen] = field(default_factory=dict)
-    unanswered: frozenset[str] = frozenset()
-    """Members whose health agent missed the last probe."""
-    reach: dict[str, Seen] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,10 +21,10 @@ from langflow_ha.node.health_agent import act, gather
 from langflow_ha.node.health_agent.config import Config
 from langflow_ha.node.health_agent.decide import Decision, decide
 from langflow_ha.node.health_agent.events import transitions
-from langflow_ha.node.health_agent.gather import Board
 from langflow_ha.node.health_agent.model import WEIGHT_UNFIT, Standing, State, Surroundings
 from langflow_ha.node.health_agent.server import Server
 from langflow_ha.node.health_agent.snapshot import Snapshot
+from langflow_ha.node.probing.board import Board, start
 from langflow_ha.node.runtime.clock import Clock, boottime
 from langflow_ha.node.runtime.files import ask_systemd, write_atomically
 from langflow_ha.node.runtime.journal import INFO, Event, Journal
@@ -148,7 +148,7 @@ def run(config: Config, boot_id: str) -> None:
     board = Board(all_probes, boottime)
     agent = Agent(config, board, boottime, boot_id)
     server.start(config.listen_address, config.http_port, config.agent_check_port)
-    gather.start(all_probes, board, boottime)
+    start(all_probes, board, boottime)
     guard = Guard(agent, config.limits.stall, boottime)
     threading.Thread(target=guard.watch, name="guard", daemon=True).start()
 

@@ -7,8 +7,10 @@ from dataclasses import dataclass
 
 from langflow_ha.node.health_agent import gather
 from langflow_ha.node.health_agent.config import Config
-from langflow_ha.node.health_agent.model import Observation, Surroundings
-from langflow_ha.node.health_agent.state_queries import HAPROXY, LANGFLOW, PEER, SHARE, USABLE
+from langflow_ha.node.health_agent.model import Surroundings
+from langflow_ha.node.probing.board import observe
+from langflow_ha.node.probing.checks import HAPROXY, LANGFLOW, PEER, SHARE, USABLE
+from langflow_ha.node.probing.model import Observation
 from langflow_ha.node.runtime.clock import boottime
 from langflow_ha.node.runtime.command import OK
 
@@ -43,9 +45,7 @@ def _run_one(config: Config, name: str, net: gather.Transport, around: Surroundi
         "vip": lambda check: check.startswith(PEER),
     }.get(name, lambda check: check == name)
     seen = [
-        gather.observe(probe, boottime)
-        for probe in gather.probes_for(config, net)
-        if wanted(probe.check)
+        observe(probe, boottime) for probe in gather.probes_for(config, net) if wanted(probe.check)
     ]
     if name == "vip":
         return _vip(config, seen, around)

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from langflow_ha.node.probing.model import Pace
 from langflow_ha.node.runtime.members import Member, addresses, unique
 from langflow_ha.node.runtime.strict import (
     ConfigError,
@@ -72,23 +73,6 @@ class Share:
     """
 
     directory: str
-
-
-@dataclass(frozen=True, slots=True)
-class Pace:
-    """Timing and thresholds of a check. `interval`, `timeout` and `retry` are in seconds.
-
-    After a failure, the probe repeats after `retry` instead of `interval` until the thresholds are reached. This confirms a failure quickly
-    and keeps steady states cheap. The check goes down after `fall` definite failures or `fall_timeout` failures of any kind, and up after
-    `rise` successes.
-    """
-
-    interval: float
-    timeout: float
-    retry: float
-    fall: int
-    fall_timeout: int
-    rise: int
 
 
 @dataclass(frozen=True, slots=True)

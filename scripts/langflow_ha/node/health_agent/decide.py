@@ -15,7 +15,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from langflow_ha.node.health_agent.config import Config, Pace
+from langflow_ha.node.health_agent.config import Config
 from langflow_ha.node.health_agent.healing import heal, in_crash_loop
 from langflow_ha.node.health_agent.model import (
     OUT,
@@ -24,10 +24,6 @@ from langflow_ha.node.health_agent.model import (
     WEIGHT_FIT,
     WEIGHT_UNFIT,
     CheckState,
-    Observation,
-    Outcome,
-    Owner,
-    PeerView,
     Standing,
     State,
     Surroundings,
@@ -36,12 +32,6 @@ from langflow_ha.node.health_agent.model import (
 from langflow_ha.node.health_agent.recycling import forget, recycle
 from langflow_ha.node.health_agent.restart_blockers import hindrances
 from langflow_ha.node.health_agent.state_queries import (
-    HAPROXY,
-    LANGFLOW,
-    PEER,
-    SHARE,
-    TIE_BREAKER,
-    USABLE,
     fresh_views,
     own_backends_work,
     owners_by_hearsay,
@@ -49,6 +39,8 @@ from langflow_ha.node.health_agent.state_queries import (
     pace_of,
     up,
 )
+from langflow_ha.node.probing.checks import HAPROXY, LANGFLOW, PEER, SHARE, TIE_BREAKER, USABLE
+from langflow_ha.node.probing.model import Observation, Outcome, Owner, Pace, PeerView
 
 _SAME_AGE = 0.5
 """VIP ownership ages that differ by at most this many seconds (a polling round) count as equal."""

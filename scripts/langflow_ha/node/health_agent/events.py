@@ -8,7 +8,8 @@ from langflow_ha.node.health_agent.config import Config
 from langflow_ha.node.health_agent.decide import Decision
 from langflow_ha.node.health_agent.healing import in_crash_loop
 from langflow_ha.node.health_agent.model import OUT, Recycling, Stage
-from langflow_ha.node.health_agent.state_queries import PEER, fresh_views
+from langflow_ha.node.health_agent.state_queries import fresh_views
+from langflow_ha.node.probing.checks import PEER
 from langflow_ha.node.runtime.journal import INFO, PAGE, WARNING, Event
 
 

@@ -1,35 +1,25 @@
-"""Probes that each run in their own thread and post their results to a board.
-
-A probe that hangs past its timeout blocks nothing else. The board detects the overdue result and reports a timeout, so the probe counts as
-failed.
-"""
+"""The agent's probes, and the local facts that it reads on every iteration."""
 
 from __future__ import annotations
 
-import json
 import os
-import threading
-import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass
-from functools import partial
 from pathlib import Path
 from typing import Protocol
 from urllib.parse import urlsplit
 
 from langflow_ha.node.health_agent import canary, pressure, resource_usage
-from langflow_ha.node.health_agent.config import Backend, Config, Langflow, Pace, Share
-from langflow_ha.node.health_agent.model import (
-    Activity,
-    Observation,
-    Outcome,
-    Owner,
-    PeerView,
-    Surroundings,
-)
+from langflow_ha.node.health_agent.config import Backend, Config, Langflow, Share
+from langflow_ha.node.health_agent.model import Activity, Surroundings
 from langflow_ha.node.health_agent.share import Writer
-from langflow_ha.node.health_agent.state_queries import (
+from langflow_ha.node.health_agent.state_queries import pace_of
+from langflow_ha.node.probing import probes
+from langflow_ha.node.probing.board import (
+    HttpError,
+    Probe,
+)
+from langflow_ha.node.probing.checks import (
     ACTIVITY,
     HAPROXY,
     LANGFLOW,
@@ -41,25 +31,13 @@ from langflow_ha.node.health_agent.state_queries import (
     USABLE,
     WHOLE,
     WORK,
-    pace_of,
 )
-from langflow_ha.node.probing import probes
-from langflow_ha.node.runtime import threads
-from langflow_ha.node.runtime.clock import Clock
-from langflow_ha.node.runtime.members import Member
+from langflow_ha.node.probing.peer import ask_peer
 
-_OVERDUE_SLACK = 0.25
-"""Extra seconds allowed for CPU contention before the board reports a probe as timed out."""
-_NAP = 1.0
-"""A longer gap in seconds between reads of the board means that the process was suspended, so no probe is overdue."""
 _KEEPALIVED = "/run/systemd/units/invocation:keepalived.service"
 """A dangling link that systemd keeps while the unit is running."""
 _STORE_HEALING = "/var/lib/langflow-ha-store/healing"
 """Exists on a MinIO member while healing is due or running (role minio)."""
-
-
-class HttpError(ConnectionError):
-    """An HTTP status other than 200."""
 
 
 class Transport(Protocol):
@@ -116,41 +94,11 @@ class Network:
         return resource_usage.cpu_seconds(unit, timeout)
 
 
-@dataclass(frozen=True, slots=True)
-class Probe:
-    """A named probe and its timing. `ask` returns the result or raises on failure."""
-
-    check: str
-    pace: Pace
-    ask: Callable[[], object]
-
-
 def probes_for(config: Config, transport: Transport) -> tuple[Probe, ...]:
     """Return all probes for this node."""
     return tuple(
         Probe(check, pace_of(config, check), ask) for check, ask in _questions(config, transport)
     )
-
-
-def observe(probe: Probe, clock: Clock) -> Observation:
-    """Run a probe once, and turn any exception into a failed observation.
-
-    The observation carries the probe's start time, so it never appears newer than it is.
-    """
-    asked = clock()
-    try:
-        found = probe.ask()
-    except TimeoutError:
-        detail = f"no answer in {probe.pace.timeout:g} s"
-        return Observation(probe.check, asked, Outcome.TIMED_OUT, detail)
-    except ConnectionRefusedError as error:
-        return Observation(probe.check, asked, Outcome.FAILED, str(error), refused=True)
-    except HttpError as error:
-        return Observation(probe.check, asked, Outcome.FAILED, str(error), answered=True)
-    except Exception as error:  # a bug in a probe must not count as healthy
-        return Observation(probe.check, asked, Outcome.FAILED, str(error) or type(error).__name__)
-    peer = found if isinstance(found, PeerView) else None
-    return Observation(probe.check, asked, Outcome.OK, peer=peer, found=found)
 
 
 def look_around(config: Config, proc: Path = Path("/proc/self/net")) -> Surroundings:
@@ -169,68 +117,6 @@ def look_around(config: Config, proc: Path = Path("/proc/self/net")) -> Surround
 def store_healing() -> bool:
     """Return whether healing of the local MinIO is due or running."""
     return os.access(_STORE_HEALING, os.F_OK)
-
-
-class Board:
-    """Thread-safe mailbox that passes observations from the probes to the loop."""
-
-    def __init__(self, all_probes: tuple[Probe, ...], clock: Clock) -> None:
-        self._clock = clock
-        self._news = threading.Condition()
-        self._waiting: list[Observation] = []
-        self._patience = {p.check: _patience(p.pace) for p in all_probes}
-        self._looked = clock()
-        self._last = dict.fromkeys(self._patience, self._looked)
-
-    def post(self, observation: Observation) -> None:
-        """Post an observation. Only a failure wakes the loop, because successes are frequent."""
-        with self._news:
-            self._last[observation.check] = observation.at
-            self._waiting.append(observation)
-            if not observation.ok:
-                self._news.notify()
-
-    def collect(self, wait: float) -> list[Observation]:
-        """Wait `wait` seconds or until a failure, then return new observations and overdue timeouts, oldest first."""
-        with self._news:
-            if all(observation.ok for observation in self._waiting):
-                self._news.wait(wait)
-            news, self._waiting = self._waiting, []
-            now = self._clock()
-            if now - self._looked > _NAP:
-                self._last = dict.fromkeys(self._patience, now)
-            self._looked = now
-            for check, last in self._last.items():
-                if now - last > self._patience[check]:
-                    self._last[check] = now
-                    news.append(Observation(check, now, Outcome.TIMED_OUT, "probe hangs"))
-        return sorted(news, key=lambda observation: observation.at)
-
-
-def start(all_probes: tuple[Probe, ...], board: Board, clock: Clock) -> None:
-    """Start one daemon thread per probe; they end with the process."""
-    for probe in all_probes:
-        threads.start(probe.check, partial(_keep_asking, probe, board, clock))
-
-
-def _keep_asking(probe: Probe, board: Board, clock: Clock) -> None:
-    failures = 0
-    while True:
-        begun = clock()
-        observation = observe(probe, clock)
-        board.post(observation)
-        failures = 0 if observation.ok else failures + 1
-        time.sleep(max(0.01, begun + next_after(probe.pace, failures) - clock()))
-
-
-def next_after(pace: Pace, failures: int) -> float:
-    """Return the seconds until the next probe, given the number of consecutive failures."""
-    in_doubt = 0 < failures < max(pace.fall, pace.fall_timeout)
-    return min(pace.retry, pace.interval) if in_doubt else pace.interval
-
-
-def _patience(pace: Pace) -> float:
-    return max(pace.interval, pace.timeout) + pace.timeout + _OVERDUE_SLACK
 
 
 def _questions(config: Config, net: Transport) -> Iterator[tuple[str, Callable[[], object]]]:
@@ -336,51 +222,3 @@ def _work(
 
 def _host(net: Transport, address: str, port: int, timeout: float) -> Callable[[], None]:
     return lambda: net.host_answers(address, port, timeout)
-
-
-def ask_peer(net: Transport, peer: Member, port: int, timeout: float) -> Callable[[], PeerView]:
-    """Build the probe that fetches the view of `peer`'s health agent. `timeout` is in seconds."""
-    url = f"http://{_bracketed(peer.address)}:{port}/peer"
-
-    def ask() -> PeerView:
-        reply = net.http_get(url, timeout, want_body=True)
-        if reply.status != 200:
-            raise ConnectionError(f"HTTP {reply.status}")
-        view = parse_peer(reply.body)
-        if view.name != peer.name:
-            raise ConnectionError(f"{url} is {view.name}, not {peer.name}")
-        return view
-
-    return ask
-
-
-def parse_peer(body: bytes) -> PeerView:
-    """Decode a `/peer` response. Raises `ValueError` if it is malformed."""
-    try:
-        raw = json.loads(body)
-        held_for = raw["vip_held_for"]
-        return PeerView(
-            name=str(raw["name"]),
-            fit=raw["fit"] is True,
-            isolated=raw["isolated"] is True,
-            vip_held_for=None if held_for is None else float(held_for),
-            checks={str(k): v is True for k, v in raw["checks"].items()},
-            sees=tuple(map(str, raw["sees"])),
-            boot_id=str(raw["boot_id"]),
-            seq=int(raw["seq"]),
-            loop_age=float(raw["loop_age"]),
-            stage=raw.get("recycling"),
-            carries=raw.get("carries", True) is True,
-            keepalived=raw.get("keepalived", True) is True,
-            steady=raw.get("steady", True) is True,
-            owners=tuple(
-                Owner(str(owner["name"]), owner["fit"] is True, float(owner["held_for"]))
-                for owner in raw.get("owners", ())
-            ),
-        )
-    except (KeyError, TypeError, AttributeError) as error:
-        raise ValueError(f"invalid response from the peer: {error!r}") from None
-
-
-def _bracketed(address: str) -> str:
-    return f"[{address}]" if ":" in address else address

@@ -14,8 +14,9 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from langflow_ha.node.health_agent.config import HealingRules
-from langflow_ha.node.health_agent.model import Activity, Healing, Observation, Outcome
-from langflow_ha.node.health_agent.state_queries import ACTIVITY, LANGFLOW, RESTARTS
+from langflow_ha.node.health_agent.model import Activity, Healing
+from langflow_ha.node.probing.checks import ACTIVITY, LANGFLOW, RESTARTS
+from langflow_ha.node.probing.model import Observation, Outcome
 
 _STARVED_GRACES = 4
 """After this many start grace periods without a response, LangFlow counts as hung even on a CPU-starved machine."""

@@ -8,6 +8,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from enum import StrEnum
 
+from langflow_ha.node.probing.model import PeerView
+
 WEIGHT_FIT = 0
 WEIGHT_BONUS = 40
 """Added while a fit node owns the VIP.
@@ -17,16 +19,6 @@ It exceeds any difference between base priorities and is smaller than the unfit 
 WEIGHT_UNFIT = -100
 WEIGHT_FAULT = -254
 """Keepalived turns a tracked weight of -254 into FAULT: the address is released at once."""
-
-
-class Outcome(StrEnum):
-    """The result of a probe. The two kinds of failure differ in the strength of their evidence."""
-
-    OK = "ok"
-    FAILED = "failed"
-    """A definite failure: a refusal, a reset or a bad response. The service is absent or reports that it is unhealthy."""
-    TIMED_OUT = "timed_out"
-    """No response in time: frozen, partitioned or just slow. Weaker evidence than FAILED."""
 
 
 class Stage(StrEnum):
@@ -42,65 +34,6 @@ class Stage(StrEnum):
 
 OUT = (Stage.DRAIN, Stage.RESTART)
 """Stages without traffic."""
-
-
-@dataclass(frozen=True, slots=True)
-class Owner:
-    """Another node that holds the VIP."""
-
-    name: str
-    fit: bool
-    held_for: float
-    """Seconds."""
-
-
-@dataclass(frozen=True, slots=True)
-class PeerView:
-    """The state that a peer reports at `/peer`."""
-
-    name: str
-    fit: bool
-    isolated: bool
-    vip_held_for: float | None
-    """Seconds that the peer has held the VIP, None when it does not."""
-    checks: dict[str, bool]
-    """The peer's own checks with a known state: `haproxy`, `usable`, `langflow`, backends."""
-    sees: tuple[str, ...]
-    boot_id: str
-    seq: int
-    loop_age: float
-    """Age of the peer's last decision when it answered. A stale view is ignored."""
-    stage: str | None = None
-    """A `Stage`; None from older agents that lack this field."""
-    carries: bool = True
-    """Whether the peer's agent-check response allows traffic; True from older agents that lack this field."""
-    steady: bool = True
-    """Whether the peer's LangFlow is not in a crash loop; True from older agents that lack this field."""
-    owners: tuple[Owner, ...] = ()
-    """Other VIP owners that reported directly to this peer; empty from older agents that lack this field."""
-    keepalived: bool = True
-    """Whether the peer's Keepalived is running; True from older agents that lack this field."""
-
-
-@dataclass(frozen=True, slots=True)
-class Observation:
-    """One result of one probe."""
-
-    check: str
-    at: float
-    outcome: Outcome
-    detail: str = ""
-    peer: PeerView | None = None
-    refused: bool = False
-    """The connection was refused: the host is reachable, but nothing listens on the port."""
-    answered: bool = False
-    """The failure was an HTTP error response, so the process is running."""
-    found: object = None
-    """The probe's return value. Its type depends on the probe."""
-
-    @property
-    def ok(self) -> bool:
-        return self.outcome is Outcome.OK
 
 
 @dataclass(frozen=True, slots=True)

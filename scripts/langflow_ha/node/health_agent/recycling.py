@@ -13,8 +13,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from langflow_ha.node.health_agent.config import RecyclingRules
-from langflow_ha.node.health_agent.model import Observation, Recycling, Stage
-from langflow_ha.node.health_agent.state_queries import MEMORY, WORK
+from langflow_ha.node.health_agent.model import Recycling, Stage
+from langflow_ha.node.probing.checks import MEMORY, WORK
+from langflow_ha.node.probing.model import Observation
 
 _HEARD = 5.0
 """Seconds after which every balancer has polled the agent and its last requests to this node have started."""

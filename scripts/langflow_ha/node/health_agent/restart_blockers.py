@@ -8,15 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from langflow_ha.node.health_agent.config import Config
-from langflow_ha.node.health_agent.model import OUT, PeerView, Stage, State, Surroundings
-from langflow_ha.node.health_agent.state_queries import (
-    HAPROXY,
-    LANGFLOW,
-    WHOLE,
-    fresh_views,
-    own_backends_work,
-    up,
-)
+from langflow_ha.node.health_agent.model import OUT, Stage, State, Surroundings
+from langflow_ha.node.health_agent.state_queries import fresh_views, own_backends_work, up
+from langflow_ha.node.probing.checks import HAPROXY, LANGFLOW, WHOLE
+from langflow_ha.node.probing.model import PeerView
 
 
 def hindrances(

@@ -1,14 +1,23 @@
-"""Check names, and queries on the state of checks and peers. Pure."""
+"""Queries on the state of checks and peers. Pure."""
 
 from __future__ import annotations
 
-from langflow_ha.node.health_agent.config import Config, Pace
-from langflow_ha.node.health_agent.model import Owner, PeerView, State
-
-HAPROXY, USABLE, LANGFLOW, SHARE = "haproxy", "usable", "langflow", "share"
-WHOLE, MEMORY, WORK, RESTARTS = "whole", "memory", "work", "restarts"
-ACTIVITY = "activity"
-PEER, TIE_BREAKER = "peer:", "tie:"
+from langflow_ha.node.health_agent.config import Config
+from langflow_ha.node.health_agent.model import State
+from langflow_ha.node.probing.checks import (
+    ACTIVITY,
+    HAPROXY,
+    LANGFLOW,
+    MEMORY,
+    PEER,
+    RESTARTS,
+    SHARE,
+    TIE_BREAKER,
+    USABLE,
+    WHOLE,
+    WORK,
+)
+from langflow_ha.node.probing.model import Owner, Pace, PeerView
 
 
 def fresh_views(config: Config, state: State) -> dict[str, PeerView]:

@@ -27,9 +27,8 @@ from langflow_ha.node.langflow_exporter.model import (
     Run,
     State,
 )
+from langflow_ha.node.runtime.prometheus import OTHER
 
-OTHER = "other"
-"""Id of all flows without metrics of their own."""
 IDLE = 3600.0
 """Seconds without a run after which a flow may lose its own metrics."""
 LONGEST_PAUSE = 240.0

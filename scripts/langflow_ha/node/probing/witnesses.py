@@ -9,8 +9,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import TypeVar
 
-from langflow_ha.node.fast_failover.model import Hosts, Reach, Seen
-from langflow_ha.node.health_agent.model import Observation, PeerView
+from langflow_ha.node.probing.model import Hosts, Observation, PeerView, Reach, Seen
 
 AGENT, REACH = "agent:", "reach:"
 

@@ -6,6 +6,8 @@ from collections.abc import Iterable, Iterator, Mapping
 
 Sample = tuple[str, Mapping[str, str], float]
 """Metric name suffix (such as "_bucket" or ""), labels and value."""
+OTHER = "other"
+"""The `flow_id` label of all flows without metrics of their own."""
 
 
 def page(lines: Iterable[str]) -> bytes:

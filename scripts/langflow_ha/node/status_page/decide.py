@@ -24,7 +24,7 @@ from langflow_ha.node.cluster_status.decide import (
 from langflow_ha.node.cluster_status.model import Admission, ClusterView, NodeStatus
 from langflow_ha.node.cluster_status.report import cluster_view, drills, node_status, traffic
 from langflow_ha.node.cluster_status.words import age, slots
-from langflow_ha.node.health_agent.state_queries import PEER
+from langflow_ha.node.probing.checks import PEER
 from langflow_ha.node.status_page.config import Config
 from langflow_ha.node.status_page.model import (
     Alert,

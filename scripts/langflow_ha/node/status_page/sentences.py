@@ -11,7 +11,19 @@ import re
 from collections.abc import Collection
 from contextlib import suppress
 
-from langflow_ha.node.health_agent import state_queries
+from langflow_ha.node.probing.checks import (
+    ACTIVITY,
+    HAPROXY,
+    LANGFLOW,
+    MEMORY,
+    PEER,
+    RESTARTS,
+    SHARE,
+    TIE_BREAKER,
+    USABLE,
+    WHOLE,
+    WORK,
+)
 
 _LONGEST = 300
 _ERRNO = re.compile(r"\[Errno -?\d+\] (\w)")
@@ -49,26 +61,26 @@ KINDS = {
 
 # The sentences for a check that passes and for one that fails.
 _CHECKS = {
-    state_queries.LANGFLOW: ("{node}'s LangFlow is ready", "{node}'s LangFlow left the pool{why}"),
-    state_queries.HAPROXY: ("{node}'s HAProxy is up", "{node}'s HAProxy is down{why}"),
-    state_queries.USABLE: (
+    LANGFLOW: ("{node}'s LangFlow is ready", "{node}'s LangFlow left the pool{why}"),
+    HAPROXY: ("{node}'s HAProxy is up", "{node}'s HAProxy is down{why}"),
+    USABLE: (
         "{node}'s HAProxy reaches a LangFlow",
         "{node}'s HAProxy reaches no LangFlow",
     ),
-    state_queries.WHOLE: (
+    WHOLE: (
         "{node}'s HAProxy has every LangFlow in its pool",
         "{node}'s HAProxy no longer has every LangFlow in its pool",
     ),
-    state_queries.SHARE: (
+    SHARE: (
         "{node} can write to the shared files",
         "{node} cannot write to the shared files{why}",
     ),
 }
 _MEASURED = {
-    state_queries.MEMORY: "memory use",
-    state_queries.WORK: "requests in flight",
-    state_queries.RESTARTS: "restarts",
-    state_queries.ACTIVITY: "CPU use",
+    MEMORY: "memory use",
+    WORK: "requests in flight",
+    RESTARTS: "restarts",
+    ACTIVITY: "CPU use",
 }
 _BACKENDS = {"postgresql": "the database", "valkey": "Valkey"}
 _STANDINGS = {
@@ -124,10 +136,10 @@ def _check(check: str, *, up: bool) -> tuple[str, str]:
     if check in _MEASURED:
         verb = "measures" if up else "cannot measure"
         return f"{{node}} {verb} its LangFlow's {{other}}{{why}}", _MEASURED[check]
-    if check.startswith(state_queries.PEER):
-        other = f"{check.removeprefix(state_queries.PEER)}'s health agent"
-    elif check.startswith(state_queries.TIE_BREAKER):
-        other = f"the tie-breaker {check.removeprefix(state_queries.TIE_BREAKER)}"
+    if check.startswith(PEER):
+        other = f"{check.removeprefix(PEER)}'s health agent"
+    elif check.startswith(TIE_BREAKER):
+        other = f"the tie-breaker {check.removeprefix(TIE_BREAKER)}"
     else:
         other = _BACKENDS.get(check, check)
     return "{node} reaches {other}" if up else "{node} cannot reach {other}{why}", other

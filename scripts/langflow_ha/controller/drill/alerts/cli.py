@@ -23,8 +23,13 @@ from langflow_ha.controller.drill.model import Outcome
 from langflow_ha.controller.drill.session import session
 from langflow_ha.controller.drill.terminal import DirectoryOption, carry_out, console, speaker
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.controller.site.options import (
+    InventoryOption,
+    LabOption,
+    VaultOption,
+    site_or_exit,
+)
 from langflow_ha.controller.site.remote import SshRemote
-from langflow_ha.controller.status.cli import InventoryOption, LabOption, VaultOption, site_or_exit
 
 
 def alerts(

@@ -8,15 +8,14 @@ from dataclasses import replace
 
 import httpx
 
+from langflow_ha.controller.containers.model import LABS, gateway
 from langflow_ha.controller.drill.clients.http import FLOW_PREFIX, Api
 from langflow_ha.controller.drill.engine import Engine, Say
 from langflow_ha.controller.drill.model import Drill, Record
 from langflow_ha.controller.models import lab_servers, starters
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.models.server import VLLM, ModelError, ModelServer
-from langflow_ha.controller.site.inventory import Site
-from langflow_ha.dev.lab import service
-from langflow_ha.dev.lab.model import LabError
+from langflow_ha.controller.site.inventory import Site, lab_description
 
 NO_SUCH_API = (404, 405, 422, 501)
 """What a LangFlow release without the streamed workflow API may answer."""
@@ -49,11 +48,11 @@ async def prepare(site: Site, api: Api, say: Say) -> list[str]:
 
 def _server(site: Site) -> ModelServer:
     # Another checkout's `lab down` would not stop a server started from this one.
-    lab = service.load(site.name) if site.lab and site.name in service.names() else None
-    if not (lab and site.lab and lab.directory.resolve() == site.lab.resolve()):
+    file = LABS / site.name / "lab.json"
+    if not (site.lab and file.is_file() and file.parent.resolve() == site.lab.resolve()):
         raise ModelError("only a lab of this checkout has the scripted model server")
     # As vLLM, so that the provider OpenAI Compatible stays free for the user's own server.
-    return lab_servers.start_scripted(lab, VLLM)
+    return lab_servers.start_scripted(file.parent, gateway(lab_description(file)["subnet"]), VLLM)
 
 
 async def _model(site: Site, api: Api) -> str:
@@ -66,7 +65,7 @@ async def _model(site: Site, api: Api) -> str:
         for node in site.nodes:
             if "langflow" in node.groups:
                 await client.on(node.name).stream(flow, "Hello")
-    except (ModelError, LabError, httpx.HTTPError) as error:
+    except (ModelError, httpx.HTTPError) as error:
         return str(error) or type(error).__name__
     api.model_flow = flow
     return ""

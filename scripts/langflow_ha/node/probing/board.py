@@ -1,0 +1,118 @@
+"""Probes that each run in their own thread and post their results to a board.
+
+A probe that hangs past its timeout blocks nothing else. The board detects the overdue result and reports a timeout, so the probe counts as
+failed.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import partial
+
+from langflow_ha.node.probing.model import Observation, Outcome, Pace, PeerView
+from langflow_ha.node.runtime import threads
+from langflow_ha.node.runtime.clock import Clock
+
+_OVERDUE_SLACK = 0.25
+"""Extra seconds allowed for CPU contention before the board reports a probe as timed out."""
+_NAP = 1.0
+"""A longer gap in seconds between reads of the board means that the process was suspended, so no probe is overdue."""
+
+
+class HttpError(ConnectionError):
+    """An HTTP status other than 200."""
+
+
+@dataclass(frozen=True, slots=True)
+class Probe:
+    """A named probe and its timing. `ask` returns the result or raises on failure."""
+
+    check: str
+    pace: Pace
+    ask: Callable[[], object]
+
+
+def observe(probe: Probe, clock: Clock) -> Observation:
+    """Run a probe once, and turn any exception into a failed observation.
+
+    The observation carries the probe's start time, so it never appears newer than it is.
+    """
+    asked = clock()
+    try:
+        found = probe.ask()
+    except TimeoutError:
+        detail = f"no answer in {probe.pace.timeout:g} s"
+        return Observation(probe.check, asked, Outcome.TIMED_OUT, detail)
+    except ConnectionRefusedError as error:
+        return Observation(probe.check, asked, Outcome.FAILED, str(error), refused=True)
+    except HttpError as error:
+        return Observation(probe.check, asked, Outcome.FAILED, str(error), answered=True)
+    except Exception as error:  # a bug in a probe must not count as healthy
+        return Observation(probe.check, asked, Outcome.FAILED, str(error) or type(error).__name__)
+    peer = found if isinstance(found, PeerView) else None
+    return Observation(probe.check, asked, Outcome.OK, peer=peer, found=found)
+
+
+class Board:
+    """Thread-safe mailbox that passes observations from the probes to the loop."""
+
+    def __init__(self, all_probes: tuple[Probe, ...], clock: Clock) -> None:
+        self._clock = clock
+        self._news = threading.Condition()
+        self._waiting: list[Observation] = []
+        self._patience = {p.check: _patience(p.pace) for p in all_probes}
+        self._looked = clock()
+        self._last = dict.fromkeys(self._patience, self._looked)
+
+    def post(self, observation: Observation) -> None:
+        """Post an observation. Only a failure wakes the loop, because successes are frequent."""
+        with self._news:
+            self._last[observation.check] = observation.at
+            self._waiting.append(observation)
+            if not observation.ok:
+                self._news.notify()
+
+    def collect(self, wait: float) -> list[Observation]:
+        """Wait `wait` seconds or until a failure, then return new observations and overdue timeouts, oldest first."""
+        with self._news:
+            if all(observation.ok for observation in self._waiting):
+                self._news.wait(wait)
+            news, self._waiting = self._waiting, []
+            now = self._clock()
+            if now - self._looked > _NAP:
+                self._last = dict.fromkeys(self._patience, now)
+            self._looked = now
+            for check, last in self._last.items():
+                if now - last > self._patience[check]:
+                    self._last[check] = now
+                    news.append(Observation(check, now, Outcome.TIMED_OUT, "probe hangs"))
+        return sorted(news, key=lambda observation: observation.at)
+
+
+def start(all_probes: tuple[Probe, ...], board: Board, clock: Clock) -> None:
+    """Start one daemon thread per probe; they end with the process."""
+    for probe in all_probes:
+        threads.start(probe.check, partial(_keep_asking, probe, board, clock))
+
+
+def _keep_asking(probe: Probe, board: Board, clock: Clock) -> None:
+    failures = 0
+    while True:
+        begun = clock()
+        observation = observe(probe, clock)
+        board.post(observation)
+        failures = 0 if observation.ok else failures + 1
+        time.sleep(max(0.01, begun + next_after(probe.pace, failures) - clock()))
+
+
+def next_after(pace: Pace, failures: int) -> float:
+    """Return the seconds until the next probe, given the number of consecutive failures."""
+    in_doubt = 0 < failures < max(pace.fall, pace.fall_timeout)
+    return min(pace.retry, pace.interval) if in_doubt else pace.interval
+
+
+def _patience(pace: Pace) -> float:
+    return max(pace.interval, pace.timeout) + pace.timeout + _OVERDUE_SLACK

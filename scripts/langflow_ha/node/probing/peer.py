@@ -1,0 +1,65 @@
+"""Fetch the view of another member's health agent."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from typing import Protocol
+
+from langflow_ha.node.probing import probes
+from langflow_ha.node.probing.model import Owner, PeerView
+from langflow_ha.node.runtime.members import Member
+
+
+class Http(Protocol):
+    """The module `probes`, or a fake in tests."""
+
+    def http_get(self, url: str, timeout: float, *, want_body: bool = False) -> probes.Reply: ...
+
+
+def ask_peer(net: Http, peer: Member, port: int, timeout: float) -> Callable[[], PeerView]:
+    """Build the probe that fetches the view of `peer`'s health agent. `timeout` is in seconds."""
+    url = f"http://{_bracketed(peer.address)}:{port}/peer"
+
+    def ask() -> PeerView:
+        reply = net.http_get(url, timeout, want_body=True)
+        if reply.status != 200:
+            raise ConnectionError(f"HTTP {reply.status}")
+        view = parse_peer(reply.body)
+        if view.name != peer.name:
+            raise ConnectionError(f"{url} is {view.name}, not {peer.name}")
+        return view
+
+    return ask
+
+
+def parse_peer(body: bytes) -> PeerView:
+    """Decode a `/peer` response. Raises `ValueError` if it is malformed."""
+    try:
+        raw = json.loads(body)
+        held_for = raw["vip_held_for"]
+        return PeerView(
+            name=str(raw["name"]),
+            fit=raw["fit"] is True,
+            isolated=raw["isolated"] is True,
+            vip_held_for=None if held_for is None else float(held_for),
+            checks={str(k): v is True for k, v in raw["checks"].items()},
+            sees=tuple(map(str, raw["sees"])),
+            boot_id=str(raw["boot_id"]),
+            seq=int(raw["seq"]),
+            loop_age=float(raw["loop_age"]),
+            stage=raw.get("recycling"),
+            carries=raw.get("carries", True) is True,
+            keepalived=raw.get("keepalived", True) is True,
+            steady=raw.get("steady", True) is True,
+            owners=tuple(
+                Owner(str(owner["name"]), owner["fit"] is True, float(owner["held_for"]))
+                for owner in raw.get("owners", ())
+            ),
+        )
+    except (KeyError, TypeError, AttributeError) as error:
+        raise ValueError(f"invalid response from the peer: {error!r}") from None
+
+
+def _bracketed(address: str) -> str:
+    return f"[{address}]" if ":" in address else address
