@@ -120,7 +120,9 @@ class Checkout:
         yield from (rule["record"] for rule in self.rules if "record" in rule)
         if self.release:
             # The manual lacks the metrics of drills and GPUs, which the site behind it did not have.
-            users = text([*self.root.glob("roles/*/files/**/*"), *self.root.glob("tests/gpu/*")])
+            users = text(
+                [*self.root.glob("roles/*/files/**/*"), *self.root.glob("tests/node/gpu_metrics/*")]
+            )
             names = re.findall(r"\blangflow_ha_gpu_\w+", users)
             drills = text([self.root / "scripts/langflow_ha/controller/drill/report/metrics.py"])
             names += [f"langflow_ha_drill_{n}" for n in re.findall(r'family\(\s*"(\w+)"', drills)]

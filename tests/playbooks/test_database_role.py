@@ -10,7 +10,8 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
 import pytest
-from playbook_helpers import run_playbook, said
+
+from tests.support.playbooks import run_playbook, said
 
 pytestmark = pytest.mark.playbooks
 

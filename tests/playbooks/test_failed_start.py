@@ -7,7 +7,8 @@ import sys
 from pathlib import Path
 
 import pytest
-from playbook_helpers import run_playbook, said
+
+from tests.support.playbooks import run_playbook, said
 
 pytestmark = pytest.mark.playbooks
 

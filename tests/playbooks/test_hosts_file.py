@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 import yaml
-from playbook_helpers import run_playbook, said
+
+from tests.support.playbooks import run_playbook, said
 
 
 @pytest.mark.playbooks

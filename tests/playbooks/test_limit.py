@@ -9,7 +9,8 @@ from typing import Any
 import pytest
 import yaml
 from langflow_ha import ROOT
-from playbook_helpers import run_playbook, said
+
+from tests.support.playbooks import run_playbook, said
 
 GUARD = "whole_site.yml"
 ON_ONE_MACHINE = {"localhost", "langflow[0]"}

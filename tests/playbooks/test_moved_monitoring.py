@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 import yaml
 from langflow_ha import ROOT
-from playbook_helpers import run_playbook, said
+
+from tests.support.playbooks import run_playbook, said
 
 pytestmark = pytest.mark.playbooks
 

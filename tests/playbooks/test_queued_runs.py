@@ -10,7 +10,8 @@ from threading import Thread
 
 import pytest
 import yaml
-from playbook_helpers import run_playbook, said
+
+from tests.support.playbooks import run_playbook, said
 
 pytestmark = pytest.mark.playbooks
 

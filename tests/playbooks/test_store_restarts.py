@@ -11,7 +11,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playbook_helpers import run_playbook, said
+
+from tests.support.playbooks import run_playbook, said
 
 pytestmark = pytest.mark.playbooks
 

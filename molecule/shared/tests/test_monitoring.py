@@ -210,7 +210,7 @@ DASHBOARDS = sorted((ROOT / "roles/grafana/files/dashboards").glob("*.yml"))
 def test_every_panel_of_a_dashboard_has_something_to_show(
     operator: httpx.Client, lab: Lab, watching: list[NodeSpec], dashboard: Any, a_run: None
 ) -> None:
-    """Unless what it says when it is empty is true. The others are tried with made-up series: tests/grafana/test_marked_panels.py."""
+    """Unless what it says when it is empty is true. The others are tried with made-up series: tests/roles/grafana/test_marked_panels.py."""
     described = yaml.safe_load(dashboard.read_text("utf-8"))
     excuses = _excuses(lab)
 

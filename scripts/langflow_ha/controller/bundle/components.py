@@ -8,7 +8,7 @@ CONTROLLER = "controller"
 BY_CHOICE = ("logs", "traces")
 """Optional components, included only on request."""
 
-# The packages that each component's roles install. tests/bundle/test_archive.py compares this with the roles.
+# The packages that each component's roles install. tests/controller/bundle/test_archive.py compares this with the roles.
 # python3-apt is listed because Ansible's apt module would otherwise download it.
 PACKAGES: dict[str, tuple[str, ...]] = {
     "cluster": (

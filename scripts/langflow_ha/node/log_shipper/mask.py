@@ -1,7 +1,7 @@
 """Pure functions that mask secrets in a log line.
 
 Secrets are matched by pattern, so that a daemon that reads every log need not hold the site's secrets too. Every pattern runs in linear time and has
-examples in tests/ship/corpus.yml.
+examples in tests/node/log_shipper/corpus.yml.
 """
 
 from __future__ import annotations

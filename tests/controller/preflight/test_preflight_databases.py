@@ -1,0 +1,104 @@
+"""Preflight refuses what the databases cannot take, and what it accepts reaches Patroni unchanged."""
+
+from __future__ import annotations
+
+import random
+import string
+from typing import Any
+
+import pytest
+import yaml
+from langflow_ha import ROOT
+from langflow_ha.controller.preflight.checks import databases
+from langflow_ha.controller.preflight.model import Site, World
+from langflow_ha.controller.preflight.specs import load_specs
+
+from tests.support.postgresql import rendered
+
+SPECS = load_specs()
+
+
+def site(names: tuple[str, ...] = ("n1", "n2", "n3"), **variables: Any) -> Site:
+    groups = dict.fromkeys(("langflow", "etcd", "postgresql"), names)
+    return Site("test", dict.fromkeys(names, variables), groups, SPECS, (), World())
+
+
+@pytest.mark.parametrize(
+    ("variables", "refused", "noted"),
+    [
+        ({}, False, False),
+        ({"langflow_workers": 2}, False, True),
+        ({"langflow_workers": 3}, False, True),
+        ({"langflow_workers": "4"}, True, False),
+        ({"langflow_workers": 4, "langflow_database_max_overflow": 5}, False, True),
+        ({"langflow_workers": 4, "postgresql_max_connections": 640}, False, False),
+        ({"postgresql_extra_parameters": {"max_connections": 100}}, True, False),
+        ({"langflow_workers": "many"}, False, False),
+    ],
+)
+def test_connections_are_added_up(variables: dict[str, Any], refused: bool, noted: bool) -> None:
+    assert bool(list(databases.connections(site(**variables)))) is refused
+    assert bool(list(databases.notes(site(**variables)))) is noted
+
+
+def test_the_refusal_says_what_to_set() -> None:
+    (problem,) = databases.connections(site(langflow_workers=4))
+    assert "postgresql_max_connections to 640" in problem.fix
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("secret_postgresql_superuser_password", "Kq7$$vT2mX9pL4wZr8"),
+        ("secret_postgresql_replication_password", "Kq7vT2mX9pL4wZr8\n"),
+        ("secret_postgresql_rewind_password", "Kq7évT2mX9pL4wZr8"),
+        ("secret_patroni_rest_password", "Kq7évT2mX9pL4wZr8"),
+        ("secret_langflow_database_password", "md5" + "0123456789abcdef" * 2),
+        ("secret_valkey_password", "Kq7#vT2mX9pL4wZr8"),
+        ("secret_valkey_password", "Kq7vT2mX9pL4wZr8\n"),
+    ],
+)
+def test_an_unusable_password_is_refused_by_name_and_not_shown(name: str, value: str) -> None:
+    (problem,) = databases.passwords(site(**{name: value}))
+    assert problem.variable == name
+    assert value[:6] not in str(problem)
+
+
+@pytest.mark.parametrize(
+    ("names", "refused"),
+    [
+        (("DB_1.Corp.example.org", "198.18.10.12", "2001:db8::1", "x" * 63), []),
+        (("n1", "x" * 64), ["x" * 64]),
+        (("db-1", "DB.1"), ["DB.1"]),
+        (("a=b", "a,b", "a b"), ["a=b", "a,b", "a b"]),
+    ],
+)
+def test_member_names(names: tuple[str, ...], refused: list[str]) -> None:
+    assert [problem.value for problem in databases.member_names(site(names))] == refused
+
+
+@pytest.mark.parametrize("name", ["123", "1.10", "no", "null", "2001:db8::", "DB_1.example.org"])
+def test_accepted_names_and_passwords_stay_text_in_patronis_file(name: str) -> None:
+    """Patroni reads its file with PyYAML's safe_load."""
+    chance = random.Random(name)
+    passwords: dict[str, str] = {}
+    for user in ("superuser", "replication", "rewind", "rest"):
+        characters = chance.sample(string.punctuation + "  aZ0", k=37)
+        passwords[user] = "".join(characters)
+        assert databases.PATRONI_LOGIN[0].fullmatch(passwords[user])
+    template = (ROOT / "roles/postgresql/templates/config.yml.j2").read_text()
+    text = rendered(
+        "postgresql",
+        template,
+        ansible_managed="",
+        postgresql_scope="on",
+        postgresql_node_name=name,
+        postgresql_address="198.18.10.11",
+        postgresql_members=[{"name": name, "address": "198.18.10.11"}],
+        postgresql_etcd_hosts=["198.18.10.11:2379"],
+        **{f"postgresql_{user}_password": value for user, value in passwords.items()},
+    )
+    config = yaml.safe_load(text)
+    logins = config["postgresql"]["authentication"] | {"rest": config["restapi"]["authentication"]}
+    assert (config["scope"], config["name"]) == ("on", name)
+    assert {user: login["password"] for user, login in logins.items()} == passwords

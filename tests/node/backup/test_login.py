@@ -1,0 +1,66 @@
+"""Who the keeper is in which database, and what becomes of names that the application's owner chose."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import Any
+
+import pytest
+from langflow_ha.node.backup import checksums, create
+from langflow_ha.node.backup.postgres import live
+from langflow_ha.node.backup.shell import Done
+from langflow_ha.node.backup.stock import Stock
+
+from tests.support.backup import configured
+
+HOSTILE = "x$t$ \\! touch /tmp/owned #"
+FLOW = "11111111-1111-1111-1111-111111111111"
+
+
+class Databases:
+    """Two databases of the application, whose owner answers every question with a command for psql."""
+
+    def __init__(self) -> None:
+        self.logins: set[tuple[str, str]] = set()
+        self.scripts: list[str] = []
+
+    def __call__(self, argv: Sequence[str], *, stdin: str = "", **more: Any) -> Done:
+        if argv[0] != "psql":
+            return Done(0, "[]", "")
+        told = dict(word.lstrip("-").split("=", 1) for word in argv if "=" in word)
+        self.logins.add((told["dbname"], told["username"]))
+        self.scripts.append(stdin)
+        own = told["dbname"] == "postgres"
+        if each_line := more.get("each_line"):
+            each_line(HOSTILE)
+        return Done(0, "langflow\nlangflow_kb\n" if own else f"{HOSTILE}|1:1\n", "")
+
+
+def _flows(stock: Stock) -> None:
+    with pytest.raises(ValueError, match="Expecting value"):
+        create.make(stock, "flows")
+
+
+@pytest.mark.parametrize(
+    "work",
+    [
+        pytest.param(_flows, id="flows"),
+        pytest.param(
+            lambda stock: create._schema(live(stock.config.database, stock.run), "langflow"),
+            id="schema",
+        ),
+        pytest.param(
+            lambda stock: checksums.now(live(stock.config.database, stock.run)), id="figures"
+        ),
+    ],
+)
+def test_the_superuser_works_in_no_database_of_the_application(
+    tmp_path: Path, work: Callable[[Stock], Any]
+) -> None:
+    """What the owner left there would run with the superuser's rights."""
+    run = Databases()
+    work(Stock(configured(tmp_path), run))
+    assert {login for name, login in run.logins if name == "postgres"} <= {"postgres"}
+    assert {login for name, login in run.logins if name != "postgres"} == {"langflow_b"}
+    assert not any(HOSTILE in script for script in run.scripts), "psql would run it as postgres"

@@ -1,0 +1,258 @@
+from __future__ import annotations
+
+import json
+import os
+import shutil
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any, cast
+
+import pytest
+from langflow_ha.node.backup import create, restore, sources
+from langflow_ha.node.backup.config import parse
+from langflow_ha.node.backup.model import KeeperError
+from langflow_ha.node.backup.postgres import Server
+from langflow_ha.node.backup.shell import Done
+from langflow_ha.node.backup.sources import Files
+from langflow_ha.node.backup.stock import Stock
+from langflow_ha.node.runtime.strict import ConfigError
+
+from tests.support.backup import FakeRun, configured, raw
+
+ID = "11111111-1111-1111-1111-111111111111"
+FLOW = {
+    "id": ID,
+    "name": "Über flow / one",
+    "folder_id": "22222222-2222-2222-2222-222222222222",
+    "project": "My Project!",
+    "user": "admin",
+    "user_id": ID,
+    "data": {"nodes": []},
+    "updated_at": "2026-11-24T00:00:00",
+}
+FILE = f"my-project-22222222/{ID}.json"
+
+
+@dataclass
+class Script:
+    """Stands for a server: answers each script with fixed lines and keeps the scripts."""
+
+    answers: list[list[str]]
+    scripts: list[str] = field(default_factory=list)
+
+    def lines(self, script: str, name: str = "postgres") -> list[str]:
+        self.scripts.append(script)
+        return self.answers.pop(0)
+
+    def stream(self, query: str, name: str, each_row: Callable[[str], None]) -> None:
+        for row in self.lines(query, name):
+            each_row(row)
+
+
+def server(*answers: list[str]) -> tuple[Server, Script]:
+    script = Script(list(answers))
+    return cast(Server, script), script
+
+
+def test_a_flow_keeps_its_file_when_it_is_renamed() -> None:
+    assert sources.flow_path(FLOW) == FILE
+    assert sources.flow_path(FLOW | {"name": "other"}) == FILE
+    assert sources.flow_path({"id": "a", "folder_id": None, "project": None}) == "none/a.json"
+
+
+@pytest.mark.parametrize("key", ["id", "folder_id", "project"])
+def test_no_flow_is_written_outside_the_export(key: str) -> None:
+    """Whoever owns the tables can make any text of an id."""
+    path = Path(sources.flow_path(FLOW | {key: "../../../etc/x"}))
+    assert len(path.parts) == 2
+    assert ".." not in path.parts
+
+
+def test_export_writes_changes_only_and_removes_what_is_gone(tmp_path: Path) -> None:
+    other = FLOW | {"id": "33333333-3333-3333-3333-333333333333"}
+    lines = [json.dumps(FLOW), json.dumps(other)]
+    asked, _ = server(lines, [lines[0]])
+    assert sources.export_flows(asked, "langflow", tmp_path, "1.13.0") == 2
+    file = tmp_path / FILE
+    before = file.stat()
+    assert json.loads(file.read_text("utf-8"))["name"] == "Über flow / one"
+    assert "Über" in file.read_text("utf-8")
+    assert before.st_mode & 0o777 == 0o600
+    assert sources.export_flows(asked, "langflow", tmp_path, "1.13.0") == 1
+    assert file.stat().st_ino == before.st_ino
+    assert [path.name for path in tmp_path.rglob("*.json")] == [f"{ID}.json"]
+
+
+def test_a_flow_goes_back_under_its_id_and_not_with_its_old_times(tmp_path: Path) -> None:
+    asked, script = server([])
+    known = ["id", "name", "data", "updated_at", "version_token", "newer"]
+    sources.write_flow(asked, "langflow", FLOW, known)
+    written = script.scripts[-1]
+    assert 'INSERT INTO flow ("id", "name", "data", updated_at, version_token)' in written
+    assert 'DO UPDATE SET "name" = EXCLUDED."name", "data" = EXCLUDED."data", ' in written
+    assert "2026-11-24T00:00:00" not in written
+
+
+@pytest.mark.parametrize("gone", [True, False])
+def test_a_flow_whose_project_is_gone_goes_into_another_of_its_user(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, gone: bool
+) -> None:
+    """The database refused it."""
+    project = {"id": ID if gone else FLOW["folder_id"], "name": "Other"}
+    asked, script = server(["id", "folder_id"], [], [json.dumps(project)], [])
+    monkeypatch.setattr(restore, "live", lambda *_: asked)
+    monkeypatch.setattr(restore, "find_flow", lambda *_: dict(FLOW))
+    saved = {"short_id": "S1", "tags": ["flows"], "time": "2026-11-24T02:00:00Z"}
+    run = FakeRun({"snapshots": Done(0, json.dumps([saved]), "")})
+    told = restore.flow(Stock(configured(tmp_path), run), ID, None, "", write=True)
+    assert (told["project"], told["moves"]) == ("Other", gone)
+    assert f'"folder_id": "{project["id"]}"' in script.scripts[-1]
+
+
+def test_a_column_cannot_have_psql_run_a_command() -> None:
+    column = 'x" \\! id'
+    asked, script = server([])
+    sources.write_flow(asked, "langflow", FLOW | {column: 1}, ["id", column])
+    assert '"x"" \\! id"' in script.scripts[-1]
+    assert (
+        script.scripts[-1].count(column.replace('"', '""'))
+        == script.scripts[-1].count("\\! id") - 1
+    )
+
+
+def test_a_flow_that_could_end_its_own_quotes_is_refused() -> None:
+    asked, _ = server()
+    flow = FLOW | {"name": "$lfha$; DROP TABLE flow; --"}
+    with pytest.raises(KeeperError, match="cannot be written back"):
+        sources.write_flow(asked, "langflow", flow, ["id", "name"])
+
+
+@pytest.mark.parametrize(
+    ("made_by", "hints", "refused"),
+    [
+        ("1.14.0", "dear", True),
+        ("1.14.0", None, False),
+        # An upgrade took the column away, and the flow comes back as it would be now.
+        ("1.12.8", "dear", False),
+    ],
+)
+def test_a_flow_of_a_newer_langflow_loses_nothing_in_silence(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, made_by: str, hints: str | None, refused: bool
+) -> None:
+    columns = [*FLOW.keys() - {"project", "user"}]
+    project = json.dumps({"id": ID, "name": "Other"})
+    asked, _ = server([json.dumps(FLOW | {"hints": hints})], columns, [], [project], [])
+    sources.export_flows(asked, "langflow", tmp_path / "export", made_by)
+    wanted = sources.find_flow(tmp_path / "export", ID)
+    monkeypatch.setattr(restore, "live", lambda *_: asked)
+    monkeypatch.setattr(restore, "find_flow", lambda *_: wanted)
+    saved = {"short_id": "S1", "tags": ["flows"], "time": "2026-11-24T02:00:00Z"}
+    stock = Stock(configured(tmp_path), FakeRun({"snapshots": Done(0, json.dumps([saved]), "")}))
+    if refused:
+        with pytest.raises(KeeperError, match=r"1\.14\.0, and 1\.13\.0 here cannot keep its hints"):
+            restore.flow(stock, ID, None, "", write=False)
+    else:
+        assert restore.flow(stock, ID, None, "", write=True)["name"] == FLOW["name"]
+
+
+def test_a_flow_that_is_not_there(tmp_path: Path) -> None:
+    with pytest.raises(KeeperError, match="is not in this backup"):
+        sources.find_flow(tmp_path, ID)
+
+
+def test_rclone_has_its_keys_in_the_environment_only(tmp_path: Path) -> None:
+    run = FakeRun()
+    files = Files(configured(tmp_path), run)
+    files.gather()
+    files.put_back()
+    assert "s3cret" not in json.dumps(run.asked)
+    assert run.environments[0]["RCLONE_CONFIG_STORE_SECRET_ACCESS_KEY"] == "s3cret"
+    assert run.asked[1][-2:] == ["store:langflow", str(tmp_path / "files")]
+    assert run.asked[2][-2:] == [str(tmp_path / "files"), "store:langflow"]
+
+
+def test_files_that_are_newer_than_the_snapshot_stay(tmp_path: Path) -> None:
+    """`rclone sync` would delete them, and the database goes on knowing them."""
+    run = FakeRun()
+    Files(configured(tmp_path), run).put_back()
+    assert run.asked[0][:3] == ["rclone", "--quiet", "copy"]
+
+
+def test_a_share_is_read_and_written_as_its_owner(tmp_path: Path) -> None:
+    run = FakeRun()
+    owner = os.getuid()
+    share = {"files_store": None, "files_directory": "/srv/langflow/files"}
+    files = Files(configured(tmp_path, files_owner_id=owner, **share), run)
+    files.gather()
+    files.put_back()
+    assert run.asked[1][-2:] == ["/srv/langflow/files", str(tmp_path / "files")]
+    assert run.asked[2][-2:] == [str(tmp_path / "files"), "/srv/langflow/files"]
+    assert all(asked[:2] == ["setpriv", f"--reuid={owner}"] for asked in run.asked)
+    # Code in flows may put links there: what is written through one is written by their user, without root's rights.
+    overrides = [any("dac_override" in word for word in asked) for asked in run.asked]
+    assert overrides == [False, True, False]
+
+
+@pytest.mark.parametrize("both", [True, False])
+def test_files_are_in_a_bucket_or_in_a_directory(tmp_path: Path, both: bool) -> None:
+    more = {"files_directory": "/srv/langflow/files"} if both else {"files_store": None}
+    with pytest.raises(ConfigError, match="give it or files_store, and not both"):
+        configured(tmp_path, **more)
+
+
+@pytest.mark.parametrize(
+    ("job", "free", "refused"),
+    [
+        ("full", 799, True),
+        ("full", 800, False),
+        ("diff", 799, False),
+        ("diff", 63, True),
+        ("flows", 63, True),
+    ],
+)
+def test_a_directory_without_room_for_a_full_backup_is_refused(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, job: str, free: int, refused: bool
+) -> None:
+    stanza = {
+        "status": {"code": 0},
+        "db": [{"id": 1, "version": "17"}],
+        "backup": [
+            {
+                "label": "a",
+                "type": "full",
+                "error": False,
+                "timestamp": {"start": 1, "stop": 2},
+                "archive": {"start": "0" * 24, "stop": "0" * 24},
+                "info": {"size": 5000, "repository": {"delta": 800 * 2**20}},
+                "database": {"id": 1},
+            }
+        ],
+    }
+    run = FakeRun({"info": Done(0, json.dumps([stanza]), "")})
+    stock = Stock(configured(tmp_path, target_store=None, target_directory=str(tmp_path)), run)
+    monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=free * 2**20))
+    if refused:
+        with pytest.raises(KeeperError, match="the target is full"):
+            create.make(stock, job)
+        assert not any({"backup", "restic"} & set(argv) for argv in run.asked)
+    else:
+        assert "full backup a in 1 s" in create.make(stock, job)
+
+
+@pytest.mark.parametrize(
+    ("changes", "told"),
+    [
+        ({"target_directory": "/srv"}, "not both"),
+        ({"target_store": None}, "not both"),
+        ({"ages": [{"kind": "tapes", "hours": 1}]}, "must be one of"),
+        ({"ages": [{"kind": "files", "hours": 0}]}, "above 0"),
+        ({"passphrase": "x"}, "unknown key"),
+    ],
+)
+def test_a_configuration_that_cannot_work(
+    tmp_path: Path, changes: dict[str, Any], told: str
+) -> None:
+    with pytest.raises(ConfigError, match=told):
+        parse(raw(tmp_path, **changes))

@@ -1,0 +1,189 @@
+"""The database that is restored beside the running one: always the one that was asked for."""
+
+from __future__ import annotations
+
+import fcntl
+import json
+import os
+import shutil
+from contextlib import nullcontext
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from langflow_ha.node.backup import postgres
+from langflow_ha.node.backup.model import Backup, KeeperError, Kind
+from langflow_ha.node.backup.repository import Target
+from langflow_ha.node.backup.restore import Plan, refuse_overtaken, stage
+from langflow_ha.node.backup.shell import Done
+from langflow_ha.node.backup.stock import Stock
+
+from tests.support.backup import FakeRun, configured
+
+
+class Restoring(FakeRun):
+    """Writes what `pgbackrest restore` would, and the server that starts on it its log."""
+
+    log = ""
+
+    def __call__(self, argv: Any, **more: Any) -> Done:
+        for log in (word.partition("=")[2] for word in argv if word.startswith("--log=")):
+            Path(log).write_text(self.log)
+        if "restore" in argv:
+            (path,) = (a.partition("=")[2] for a in argv if a.startswith("--pg1-path="))
+            assert list(Path(path).iterdir()) == []
+            Path(path, "PG_VERSION").write_text("17\n")
+            status = Path(path, "pg_wal", "archive_status")
+            status.mkdir(parents=True)
+            # Two came from the archive; the third began with the opening of these files.
+            for number in (2, 3, 4):
+                (status.parent / f"{number:08}.history").touch()
+            for number in (2, 3):
+                (status / f"{number:08}.history.done").touch()
+            Path(path, "postgresql.auto.conf").write_text("recovery_target_time = 'then'\n")
+        return super().__call__(argv, **more)
+
+
+@pytest.fixture
+def stock(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Stock:
+    monkeypatch.setattr(shutil, "chown", lambda *_: None)
+    return Stock(configured(tmp_path), Restoring({"psql": Done(0, "1\n", "")}))
+
+
+def planned(directory: Path) -> Plan:
+    return Plan(
+        Backup(Kind.DATABASE, "B2", 0, 1, 1), Target("time", "then"), str(directory), 9, (), 1
+    )
+
+
+def test_what_an_interrupted_run_left_is_not_taken_for_the_new_one(
+    tmp_path: Path, stock: Stock
+) -> None:
+    left = tmp_path / "data.restored"
+    left.mkdir()
+    (left / "PG_VERSION").write_text("17\n")
+    (left / "of-another-moment").touch()
+    stage(stock, planned(left))
+    assert not (left / "of-another-moment").exists()
+    assert (left / "PG_VERSION").exists()
+
+
+def test_the_timeline_that_it_began_is_archived_later(tmp_path: Path, stock: Stock) -> None:
+    """Else the next restore takes its number again."""
+    stage(stock, planned(tmp_path / "data.restored"))
+    waiting = (tmp_path / "data.restored/pg_wal/archive_status").glob("*.ready")
+    assert [path.name for path in waiting] == ["00000004.history.ready"]
+
+
+def test_two_at_once_do_not_remove_each_others_files(tmp_path: Path, stock: Stock) -> None:
+    directory = tmp_path / "data.restored"
+    directory.mkdir()
+    (directory / "PG_VERSION").touch()
+    with (tmp_path / "stage.lock").open("w") as other:
+        fcntl.flock(other, fcntl.LOCK_EX)
+        with pytest.raises(KeeperError, match="another restore"):
+            stage(stock, planned(directory))
+    assert (directory / "PG_VERSION").exists()
+
+
+READ = """\
+2026-12-22 10:02:40.291 UTC [22324] LOG:  restored log file "000000010000000000000005" from archive
+"""
+UNREAD = """\
+2026-12-22 10:02:41.014 P00  ERROR: [042]: raised from local-1 protocol: unable to get 000000010000000000000006:
+                                    repo1: 17-1/0000000100000000/000000010000000000000006-7f18.zst [CryptoError] unable to flush
+2026-12-22 10:02:41.018 UTC [22324] LOG:  redo done at 0/5000090 system usage: CPU: user: 0.01 s, system: 0.01 s, elapsed: 1.17 s
+2026-12-22 10:02:41.018 UTC [22324] LOG:  last completed transaction was at log time 2026-12-22 10:00:42.351297+00
+"""
+"""PostgreSQL 17.12 with pgBackRest 2.55.1 on an archive whose last segment but one was truncated."""
+OPEN = """\
+2026-12-22 10:02:41.836 UTC [22295] LOG:  database system is ready to accept connections
+"""
+
+
+@pytest.mark.parametrize("opens", [True, False])
+def test_a_segment_that_cannot_be_read_is_not_the_end_of_the_archive(
+    tmp_path: Path, stock: Stock, opens: bool
+) -> None:
+    """PostgreSQL opens there, without all that came after it."""
+    run = stock.repository._run
+    assert isinstance(run, Restoring)
+    run.log = READ + OPEN
+    stage(stock, planned(tmp_path / "data.restored"))
+    run.log = READ + UNREAD + OPEN * opens
+    run.answers |= {} if opens else {"start": Done(1, "", "could not start")}
+    told = (
+        r"unable to get 000000010000000000000006.*to a time before 2026-12-22 10:00:42\.351297\+00"
+    )
+    with pytest.raises(KeeperError, match=told):
+        stage(stock, planned(tmp_path / "data.restored"))
+    assert not (tmp_path / "data.restored").exists()
+
+
+@pytest.mark.parametrize(
+    ("advances", "free", "failure"),
+    [(True, 2**30, ""), (False, 2**30, "got no WAL"), (True, 2**20, "before it filled the disk")],
+)
+def test_a_recovery_goes_on_while_it_has_progress_and_disk_space(
+    tmp_path: Path,
+    stock: Stock,
+    monkeypatch: pytest.MonkeyPatch,
+    advances: bool,
+    free: int,
+    failure: str,
+) -> None:
+    staged, run, hours = tmp_path / "data.restored", stock.run, [0]
+    assert isinstance(run, Restoring)
+    run.answers["psql"] = Done(0, "", "")
+
+    def an_hour_passes(_: float) -> None:
+        hours[0] += 1
+        if advances:
+            os.utime(staged / "pg_wal", (hours[0], hours[0]))
+        if hours[0] == 24:
+            run.answers["psql"] = Done(0, "1\n", "")
+
+    clock = SimpleNamespace(monotonic=lambda: hours[0] * 3600, sleep=an_hour_passes)
+    monkeypatch.setattr(postgres, "time", clock)
+    monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=free))
+    with pytest.raises(KeeperError, match=failure) if failure else nullcontext():
+        stage(stock, planned(staged))
+    assert staged.exists() == (not failure)
+
+
+LATER = 4e9
+
+
+@pytest.mark.parametrize(
+    ("births", "taken"),
+    [
+        ({2: 0, 3: 0}, 0),
+        ({2: 0, 3: 0, 4: LATER}, 4),
+        ({2: 0, 3: 0, 5: LATER}, 5),
+        # A gap from long ago: another run would take the same number.
+        ({2: 0, 3: 0, 5: 0}, 0),
+    ],
+)
+def test_a_failover_meanwhile_is_seen_before_the_exchange(
+    tmp_path: Path, stock: Stock, births: dict[int, float], taken: int
+) -> None:
+    """The cluster's new timeline has the number of the restored one, and came into the archive first."""
+    stage(stock, planned(tmp_path / "data.restored"))
+    info = [{"status": {"code": 0}, "db": [{"id": 1, "version": "17"}], "backup": []}]
+    files = {f"{n:08X}.history": {"type": "file", "time": born} for n, born in births.items()}
+    assert isinstance(stock.repository._run, FakeRun)
+    stock.repository._run.answers |= {
+        "info": Done(0, json.dumps(info), ""),
+        "repo-ls": Done(0, json.dumps(files), ""),
+    }
+    if not taken:
+        refuse_overtaken(stock)
+    else:
+        with pytest.raises(KeeperError, match=f"timeline {taken} is in the archive.*run it again"):
+            refuse_overtaken(stock)
+
+
+def test_nothing_is_exchanged_where_nothing_was_staged(stock: Stock) -> None:
+    with pytest.raises(KeeperError, match="no restored database"):
+        refuse_overtaken(stock)

@@ -1,0 +1,83 @@
+"""A LangFlow with a blocked event loop gets the time limit of a flow; a frozen one does not."""
+
+from collections.abc import Callable
+from contextlib import suppress
+from unittest.mock import Mock
+
+import pytest
+from langflow_ha.node.health_agent.events import transitions
+from langflow_ha.node.health_agent.gather import Network, probes_for
+from langflow_ha.node.health_agent.model import Activity
+from langflow_ha.node.probing.model import Observation
+from langflow_ha.node.probing.probes import Reply
+
+from tests.support.health_agent import FAILED, OK, TIMED_OUT, Node, make
+
+
+def stall(node: Node, activity: Callable[[int], Activity]) -> tuple[int, list[str]]:
+    """Let readiness time out; return the simulated seconds until the kill, and the events."""
+    events, before = [], node.see()
+    for second in range(1000):
+        decision = node.round(step=1, langflow=TIMED_OUT)
+        events += [event.event for event in transitions(node.config, before, decision)]
+        if decision.verdict.restart_langflow:
+            return second, events
+        before = node.see(Observation("activity", node.now, OK, found=activity(second)))
+    raise AssertionError("never killed")
+
+
+@pytest.fixture
+def node():
+    ready = Node(make())
+    ready.rounds(3)
+    return ready
+
+
+@pytest.mark.parametrize(
+    ("activity", "killed_at"),
+    [
+        pytest.param(lambda s: Activity(True), 300, id="sleeps"),
+        pytest.param(lambda s: Activity(False, 50 + 0.5 * s), 300, id="holds the GIL"),
+        pytest.param(lambda s: Activity(False, 50.0), 20, id="frozen"),
+        pytest.param(lambda s: Activity(False, 50 + 0.002 * s), 20, id="only the master runs"),
+        pytest.param(lambda s: Activity(False, None), 20, id="no CPU accounting"),
+        pytest.param(lambda s: Activity(s <= 60, 50.0), 80, id="freezes while busy"),
+    ],
+)
+def test_the_kill_waits_for_an_active_process(node, activity, killed_at):
+    second, events = stall(node, activity)
+    assert second == killed_at
+    assert events.count("langflow_busy") == (killed_at > 20)
+
+
+def test_cpu_time_from_before_the_freeze_is_no_activity(node):
+    node.see(Observation("activity", node.now, OK, found=Activity(False, 1.0)))
+    node.rounds(3)
+    stall(node, lambda s: Activity(False, 50.0))
+    assert node.state.healing.active_at == float("-inf")
+
+
+def test_a_start_that_hangs_keeps_its_own_limit(node):
+    node.rounds(2, langflow=FAILED)
+    assert stall(node, lambda s: Activity(True))[0] == node.config.healing.start_grace
+
+
+@pytest.mark.parametrize(
+    ("answers", "found"),
+    [
+        ([Reply(200)], None),
+        ([Reply(500)], None),
+        ([ConnectionRefusedError()], None),
+        ([TimeoutError(), Reply(200)], Activity(True)),
+        ([TimeoutError(), TimeoutError()], Activity(False, 7.0)),
+    ],
+)
+def test_activity_is_probed_only_while_readiness_times_out(answers, found):
+    net = Mock(Network)
+    net.http_get.side_effect = answers
+    net.cpu_seconds.return_value = 7.0
+    ask = {probe.check: probe.ask for probe in probes_for(make(), net)}
+    with suppress(OSError):
+        ask["langflow"]()
+    assert ask["activity"]() == found
+    assert net.http_get.call_count == len(answers)

@@ -1,0 +1,149 @@
+"""A LangFlow that ends again after every start gets no requests, while one that does not can have them."""
+
+from __future__ import annotations
+
+from itertools import pairwise
+from pathlib import Path
+from typing import Any
+
+import pytest
+from langflow_ha.node.health_agent import resource_usage
+from langflow_ha.node.health_agent.decide import Decision
+from langflow_ha.node.health_agent.events import transitions
+from langflow_ha.node.probing.model import PeerView
+from langflow_ha.node.runtime.journal import PAGE, WARNING
+
+from tests.support.health_agent import FAILED, OK, TIMED_OUT, Node, make, view
+
+STEP = 1.9
+
+
+def crash(node: Node, times: int = 1, serves: int = 30, **more: Any) -> list[Decision]:
+    """Let LangFlow end, start again and serve for some seconds, so many times."""
+    decisions = []
+    for _ in range(times):
+        decisions += [node.round(STEP, langflow=FAILED, **more) for _ in range(3)]
+        node.restarts += 1
+        decisions += [node.round(STEP, langflow=FAILED, **more) for _ in range(10)]
+        decisions += wait(node, serves, **more)
+    return decisions
+
+
+def wait(node: Node, seconds: float, **more: Any) -> list[Decision]:
+    end, decisions = node.now + seconds, []
+    while node.now < end:
+        decisions.append(node.round(STEP, **more))
+    return decisions
+
+
+def started(restarts: int = 0, **changes: Any) -> Node:
+    node = Node(make(**changes))
+    node.restarts = restarts
+    node.rounds(3)
+    return node
+
+
+def word(node: Node, **more: Any) -> str:
+    return node.round(STEP, **more).verdict.agent_word
+
+
+def test_after_the_third_crash_it_is_left_out_until_it_has_lasted() -> None:
+    node = started()
+    crash(node, times=2)
+    assert word(node) == "up 100%"
+    crash(node, serves=280)
+    assert word(node) == "down #crash loop"
+    wait(node, 30)
+    assert word(node) == "up 100%"
+    crash(node, times=2)
+    assert word(node) == "up 100%", "and they count anew"
+
+
+def test_each_is_in_the_journal_and_the_third_is_a_page() -> None:
+    node = started()
+    decisions = [node.round(STEP), *crash(node, times=3)]
+    events = [e for old, new in pairwise(decisions) for e in transitions(node.config, old, new)]
+    assert [e.level for e in events if e.event == "langflow_crashed"] == [WARNING, WARNING, PAGE]
+
+
+def test_crashes_far_apart_are_no_loop() -> None:
+    node = started()
+    crash(node, times=5, serves=310)
+    assert word(node) == "up 100%"
+
+
+def test_who_starts_it_by_hand_gives_it_its_traffic_back() -> None:
+    node = started()
+    crash(node, times=3)
+    node.restarts = 0
+    assert word(node) == "up 100%"
+
+
+def test_what_was_before_the_agent_does_not_count() -> None:
+    node = started(restarts=7)
+    assert word(node) == "up 100%"
+
+
+def test_restarts_that_the_agent_asked_for_are_no_crashes() -> None:
+    node = started()
+    for _ in range(3):
+        while not node.round(STEP, langflow=TIMED_OUT).verdict.restart_langflow:
+            pass
+        crash(node)
+    assert word(node) == "up 100%"
+
+
+def others(**changes: Any) -> dict[str, PeerView]:
+    return {name: view(name, **changes) for name in ("n2", "n3")}
+
+
+@pytest.mark.parametrize(
+    "more",
+    [
+        {"n2": TIMED_OUT, "n3": FAILED, "refusing": ("n3",)},
+        {"views": others(carries=False)},
+        {"views": others(steady=False)},
+        {"views": others(checks={"langflow": False})},
+    ],
+    ids=["gone", "get no requests", "crash too", "not ready"],
+)
+def test_it_serves_when_no_steady_one_does(more: dict[str, Any]) -> None:
+    node = started()
+    crash(node, times=3)
+    assert word(node).startswith("down")
+    assert [word(node, **more) for _ in range(4)][-1] == "up 100%"
+    assert [word(node) for _ in range(4)][-1].startswith("down"), "and leaves when one does again"
+
+
+def test_a_database_that_is_away_makes_no_crash_loop() -> None:
+    """LangFlow gives up every start meanwhile, on one node once more than on another."""
+    node = started()
+    node.rounds(2, postgresql=FAILED)
+    crash(node, times=5, postgresql=FAILED)
+    assert [word(node, postgresql=OK) for _ in range(3)][-1] == "up 100%"
+
+
+def test_systemd_is_asked(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    systemctl = tmp_path / "systemctl"
+    systemctl.write_text(
+        '#!/bin/sh\ntest "$*" = "show --property=NRestarts --value x.service" && echo 4\n'
+    )
+    systemctl.chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
+    assert resource_usage.restarts("x.service", 5.0) == 4
+
+
+def test_systemd_is_not_asked_again_about_the_same_start(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    answers = iter(range(10))
+    monkeypatch.setattr(resource_usage, "restarts", lambda _unit, _timeout: next(answers))
+    count, link = (
+        resource_usage.RestartCount("x.service", tmp_path),
+        tmp_path / "invocation:x.service",
+    )
+    assert [count.ask(1.0), count.ask(1.0)] == [0, 1], "nothing is known of one that does not run"
+    for invocation, told in (("first", 2), ("second", 3)):
+        link.unlink(missing_ok=True)
+        link.symlink_to(invocation)
+        assert [count.ask(1.0), count.ask(1.0)] == [told, told]

@@ -1,0 +1,73 @@
+from __future__ import annotations
+
+import http.client
+import ssl
+from collections.abc import Mapping
+from typing import Any
+from unittest.mock import Mock
+
+import pytest
+from langflow_ha.node.health_agent.config import parse
+from langflow_ha.node.health_agent.report import collect
+
+from tests.support.health_agent import raw
+
+Answer = int | bytes | Exception
+
+
+def told(monkeypatch: pytest.MonkeyPatch, of: str, answers: Mapping[str, Answer]) -> dict[str, Any]:
+    """Return the report of a node where the service behind the setting `of` answers so by path."""
+
+    class Connection:
+        def __init__(self, _address: str, **_options: object) -> None:
+            pass
+
+        def request(self, _method: str, path: str) -> None:
+            self.answer = answers[path]
+
+        def getresponse(self) -> Any:
+            if isinstance(self.answer, Exception):
+                raise self.answer
+            if isinstance(self.answer, bytes):
+                return Mock(status=200, read=lambda: self.answer)
+            return Mock(status=self.answer)
+
+        def close(self) -> None:
+            pass
+
+    monkeypatch.setattr(ssl, "create_default_context", Mock())
+    monkeypatch.setattr(http.client, "HTTPSConnection", Connection)
+    config = raw()
+    config["report"][of] = "https://192.0.2.1:9000"
+    return collect(parse(config))
+
+
+def minio(spare: Answer) -> dict[str, Answer]:
+    """A MinIO that lives and gives `spare` for its word on maintenance."""
+    return {"/minio/health/live": 200, "/minio/health/cluster?maintenance=true": spare}
+
+
+@pytest.mark.parametrize(("status", "possible"), [(200, True), (412, False)])
+def test_minio_says_whether_it_can_do_without_its_drives_here(
+    monkeypatch: pytest.MonkeyPatch, status: int, possible: bool
+) -> None:
+    assert told(monkeypatch, "minio_url", minio(status))["minio_spare"] == {"possible": possible}
+
+
+@pytest.mark.parametrize("answer", [TimeoutError("timed out"), 503])
+def test_a_minio_that_waits_for_a_peer_lives_and_has_not_said_no(
+    monkeypatch: pytest.MonkeyPatch, answer: int | Exception
+) -> None:
+    report = told(monkeypatch, "minio_url", minio(answer))
+    assert report["minio"] == {"live": True}
+    assert set(report["minio_spare"]) == {"error"}
+
+
+def test_a_patroni_without_etcd_tells_of_itself(monkeypatch: pytest.MonkeyPatch) -> None:
+    answers: dict[str, Answer] = {
+        "/cluster": TimeoutError("timed out"),
+        "/patroni": b'{"role": "primary"}',
+    }
+    report = told(monkeypatch, "patroni_url", answers)
+    assert report["patroni"] == {"error": "timed out"}
+    assert report["patroni_member"] == {"role": "primary"}

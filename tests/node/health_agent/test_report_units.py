@@ -1,0 +1,44 @@
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+import yaml
+from langflow_ha import ROOT
+from langflow_ha.node.health_agent.config import parse
+from langflow_ha.node.health_agent.report import collect
+
+from tests.support.health_agent import raw
+
+DEBIAN_12 = """\
+Id=valkey-sentinel.service
+LoadState=not-found
+ActiveState=inactive
+SubState=dead
+
+NRestarts=2
+Id=redis-sentinel.service
+LoadState=loaded
+ActiveState=failed
+SubState=failed
+"""
+
+
+def test_units_that_a_node_does_not_have_are_left_out(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "told").write_text(DEBIAN_12)
+    (tmp_path / "systemctl").write_text(f"#!/bin/sh\ncat {tmp_path}/told\n")
+    (tmp_path / "systemctl").chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
+    assert collect(parse(raw()))["units"] == {
+        "redis-sentinel.service": {"active": "failed", "sub": "failed", "restarts": "2"}
+    }
+
+
+def test_the_report_has_valkeys_units_of_every_debian() -> None:
+    defaults = yaml.safe_load((ROOT / "roles/health_agent/defaults/main.yml").read_text("utf-8"))
+    valkey = yaml.safe_load((ROOT / "roles/valkey/vars/main.yml").read_text("utf-8"))
+    names = [flavour["name"] for flavour in valkey["__valkey_flavours"].values()]
+    wanted = {f"{name}-{part}.service" for name in names for part in ("server", "sentinel")}
+    assert wanted <= set(defaults["health_agent_report_units"])

@@ -1,0 +1,128 @@
+"""What could fail once the old instance has stopped is looked at before."""
+
+from __future__ import annotations
+
+import base64
+import json
+import re
+import sys
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from langflow_ha import ROOT
+from langflow_ha.controller.site.secret_forms import is_fernet_key
+
+from tests.support.playbooks import run_playbook, said
+
+PLAYS: list[dict[str, Any]] = yaml.safe_load((ROOT / "playbooks/adopt.yml").read_text("utf-8"))
+
+
+def index(words: str) -> int:
+    (found,) = [number for number, play in enumerate(PLAYS) if words in play["name"]]
+    return found
+
+
+def test_every_node_is_judged_before_the_first_copy_and_reached_before_the_stop() -> None:
+    judged, reached = PLAYS[index("could start LangFlow")], PLAYS[index("still answers")]
+    assert judged["tasks"][0]["loop"] == ["check", "version"]
+    assert index("could start LangFlow") < index("Look at the old instance")
+    assert index("still answers") == index("stop the old instance") - 1
+    assert [(play["hosts"], play["any_errors_fatal"]) for play in (judged, reached)] == [
+        ("langflow", True)
+    ] * 2
+
+
+def test_a_key_that_the_vault_takes_is_one_that_the_nodes_take() -> None:
+    """Old instances may have one of `openssl rand -base64 32`."""
+    text = (ROOT / "roles/langflow/tasks/check.yml").read_text("utf-8")
+    (pattern,) = re.findall(r"langflow_secret_key is match\('(.*?)'\)", text)
+    for key in (
+        base64.b64encode(b"\xfb\xff" * 16).decode(),
+        base64.urlsafe_b64encode(b"\xfb\xff" * 16).decode(),
+    ):
+        assert is_fernet_key(key) and re.match(pattern, key)
+    assert not re.match(pattern, "too-short")
+
+
+def test_the_secrets_that_an_undo_needs_are_kept_where_the_handbook_says() -> None:
+    role = ROOT / "roles/adopt"
+    (move,) = yaml.safe_load((role / "tasks/move.yml").read_text("utf-8"))
+    (kept,) = [
+        task["ansible.builtin.copy"] for task in move["block"] if "ansible.builtin.copy" in task
+    ]
+    place = yaml.safe_load((role / "vars/main.yml").read_text("utf-8"))["__adopt_settings_before"]
+    assert (kept["src"], kept["mode"]) == ("/etc/langflow/langflow.env", "0600")
+    assert kept["dest"] == "{{ __adopt_settings_before }}"
+    assert place in (ROOT / "docs/adopt.md").read_text("utf-8")
+
+
+def test_the_end_says_how_the_old_instance_stays_away_after_a_boot() -> None:
+    said = (ROOT / "roles/adopt/tasks/clean.yml").read_text("utf-8")
+    handbook = (ROOT / "docs/adopt.md").read_text("utf-8")
+    for command in ("systemctl disable langflow", "docker update --restart=no NAME"):
+        assert command in said and command in handbook
+
+
+@pytest.mark.playbooks
+@pytest.mark.parametrize(("archive_bytes", "full"), [(1 << 20, ""), (1 << 60, "on the controller")])
+def test_a_copy_that_would_fill_a_disk_is_not_fetched(
+    tmp_path: Path, archive_bytes: int, full: str
+) -> None:
+    role = ROOT / "roles/adopt"
+    play = {
+        "hosts": "localhost",
+        "gather_facts": False,
+        "vars_files": [str(role / "vars/main.yml")],
+        "vars": {
+            "__adopt_here": {"path": str(tmp_path)},
+            "__adopt_copied": {"archive_bytes": archive_bytes},
+        },
+        "tasks": [
+            {
+                "ansible.builtin.import_tasks": str(role / "tasks/room.yml"),
+                "vars": {"__adopt_work": str(tmp_path)},
+            }
+        ],
+    }
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
+    done = run_playbook("-i", "localhost,", "-c", "local", tmp_path / "play.yml")
+    assert (done.returncode != 0) == bool(full), said(done)
+    assert ("MiB are needed for the copy" in said(done)) == bool(full)
+    assert full in said(done)
+
+
+@pytest.mark.playbooks
+def test_the_old_instance_is_started_again_when_the_move_fails(tmp_path: Path) -> None:
+    """Its last copy cannot be made here: there is no such directory."""
+    log, copy = tmp_path / "log", tmp_path / "copy"
+    copy.mkdir()
+    specs = yaml.safe_load((ROOT / "roles/adopt/meta/argument_specs.yml").read_text("utf-8"))
+    options = specs["argument_specs"]["move"]["options"]
+    variables = {name: "x" for name, option in options.items() if option.get("required")} | {
+        "adopt_source_host": "old",
+        "adopt_source_work_directory": str(tmp_path / "nowhere"),
+        "adopt_source_stop": ["sh", "-c", f"echo stopped >> {log}"],
+        "adopt_source_start": ["sh", "-c", f"echo started >> {log}"],
+        "__adopt_first_look": 0,
+        "__adopt_work": str(copy),
+        "__adopt_script": str(tmp_path / "judges"),
+        "__adopt_to_share": str(tmp_path / "relocates"),
+    }
+    here = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
+    (tmp_path / "hosts.yml").write_text(
+        yaml.safe_dump({"all": {"hosts": {"n1": here, "old": here}}})
+    )
+    move = {"ansible.builtin.include_role": {"name": "adopt", "tasks_from": "move"}}
+    play = {"hosts": "n1", "gather_facts": False, "tasks": [move]}
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
+    done = run_playbook(
+        f"--inventory={tmp_path / 'hosts.yml'}",
+        f"--extra-vars={json.dumps(variables)}",
+        tmp_path / "play.yml",
+    )
+    assert done.returncode != 0
+    assert "nowhere" in said(done) and "the old instance was started again" in said(done)
+    assert log.read_text().split() == ["stopped", "started"]
+    assert not copy.exists()

@@ -1,0 +1,74 @@
+"""The announced stop of an upgrade: who gets in, and what happens when a part of it goes wrong."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.support.upgrade import NEW, NODES, OLD, World
+
+pytest_plugins = ["tests.support.upgrade_fixtures"]
+pytestmark = pytest.mark.playbooks
+
+HARMS = {"abc (Drop it)": ["drop column"]}
+
+
+def test_nobody_gets_in_before_every_node_is_proved(world: World) -> None:
+    """What is written on a node that is ready early would be gone with the restore."""
+    world.fails = "n2 verify flow"
+    out = world.run("upgrade.yml", "-e", "upgrade_way=stop")
+    assert world.code != 0 and world.versions() == [OLD, OLD], out
+    for node in NODES:
+        assert world.calls(node, "haproxy", "langflow", "verify") == [
+            "langflow install",
+            *("langflow stop", "haproxy drain n1", "haproxy drain n2"),
+            *("langflow configure", "langflow start", "verify flow"),
+            # Before the restore, which may fail after it has started LangFlow.
+            *("langflow stop", "haproxy undrain n1", "haproxy undrain n2"),
+            *("langflow go_back", "langflow start"),
+            "verify main",
+        ]
+    # A site that serves nobody calls somebody soon, also when the controller dies in the middle.
+    felt = [line for line in world.silences if "LangflowApiTimeout" in line]
+    assert {line.split(" alertname")[0] for line in felt} == {
+        "silence 192.0.2.11 stop for an upgrade 30m"
+    }
+    lines = (world.path / "log").read_text().splitlines()
+    lifted = next(i for i, line in enumerate(lines) if line.endswith(" stop for an upgrade"))
+    assert max(lines.index(f"{node} langflow go_back") for node in NODES) < lifted
+    assert lifted < min(lines.index(f"{node} verify main") for node in NODES)
+
+
+def test_a_stop_after_the_migration_of_an_earlier_run_keeps_the_new_version(world: World) -> None:
+    """The version before would refuse the schema, and a restore would take back what was done since."""
+    world.upgraded()
+    world.traffic, world.fails = {"n2": "DRAIN"}, "n2 langflow start"
+    out = world.run("upgrade.yml", "-e", "upgrade_way=stop")
+    assert world.code != 0 and "An earlier run migrated the database" in out, out
+    assert world.versions() == [NEW, NEW]
+    assert "restore main" not in " ".join(world.log) and "go_back" not in " ".join(world.log)
+    assert world.calls("n1", "langflow", "haproxy")[-3:] == [
+        "langflow start",
+        "haproxy undrain n1",
+        "haproxy undrain n2",
+    ]
+
+
+def test_a_node_that_is_lost_when_the_others_are_through_takes_no_data_back(world: World) -> None:
+    """One failed connection would have restored the database around a member that may be alive."""
+    world.pending, world.harms, world.loses = ["new"], HARMS, "n2 langflow start"
+    # It held the database, and the other LangFlow was just starting.
+    world.gives_up = "n1"
+    out = world.run("upgrade.yml")
+    assert world.code != 0 and f"{NEW} is not on every node. n2: lost on the way" in out, out
+    assert world.versions() == [NEW, NEW]
+    assert "restore main" not in " ".join(world.log) and "go_back" not in " ".join(world.log)
+    assert world.calls("n1", "haproxy")[-2:] == ["haproxy undrain n1", "haproxy undrain n2"]
+
+
+def test_nothing_is_migrated_beside_a_langflow_that_may_still_run(world: World) -> None:
+    world.pending, world.harms, world.loses = ["new"], HARMS, "n2 langflow stop"
+    out = world.run("upgrade.yml")
+    assert world.code != 0 and "n2 was lost before its LangFlow was stopped" in out, out
+    assert world.versions() == [OLD, OLD] and (world.path / "schema").read_text() == "old"
+    assert world.calls("n1", "langflow")[-2:] == ["langflow go_back", "langflow start"]
+    assert "restore main" not in " ".join(world.log)

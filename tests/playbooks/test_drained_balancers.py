@@ -1,0 +1,116 @@
+"""A LangFlow that is taken out of traffic and put back: by which balancers, and for whose restart."""
+
+from __future__ import annotations
+
+import shutil
+import sys
+from pathlib import Path
+
+import pytest
+import yaml
+from langflow_ha import ROOT
+
+from tests.support.playbooks import run_playbook, said
+from tests.support.upgrade import World
+
+pytest_plugins = ["tests.support.upgrade_fixtures"]
+pytestmark = pytest.mark.playbooks
+
+TOOL = "/usr/local/libexec/langflow-ha-haproxy"
+
+
+def run(path: Path, verb: str, tool: str) -> tuple[int, str]:
+    """Drain or undrain n1, or hold requests, on a dead balancer, on one without the tool, and on one with this tool."""
+    shutil.copytree(ROOT / "roles/haproxy", path / "roles/haproxy")
+    tasks = path / f"roles/haproxy/tasks/{verb}.yml"
+    # Each balancer of this machine with a directory of its own.
+    text = tasks.read_text("utf-8")
+    assert f"[{TOOL}" in text
+    tasks.write_text(text.replace(f"[{TOOL}", f'["{path}/{{{{ balancer }}}}/tool"'), "utf-8")
+    (path / "roles/health_agent/tasks").mkdir(parents=True)
+    (path / "roles/health_agent/tasks/await_others.yml").write_text("[]")
+    (path / "living").mkdir()
+    (path / "living/tool").write_text(f"#!/bin/sh\necho $* >> {path}/log\n{tool}\n")
+    (path / "living/tool").chmod(0o755)
+    here = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
+    dead = {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": 1}
+    groups = {
+        "langflow": {"hosts": {"n1": here}},
+        "balancer": {"hosts": {"dead": dead, "bare": here, "living": here}},
+    }
+    (path / "hosts.yml").write_text(yaml.safe_dump({"all": {"children": groups}}))
+    play = {
+        "hosts": "langflow",
+        "gather_facts": False,
+        "any_errors_fatal": True,
+        "tasks": [
+            {"ansible.builtin.include_tasks": str(ROOT / f"playbooks/tasks/{verb}.yml")},
+            {"ansible.builtin.debug": {"msg": "it goes on"}},
+        ],
+    }
+    (path / "play.yml").write_text(yaml.safe_dump([play]))
+    done = run_playbook(
+        f"--inventory={path}/hosts.yml",
+        path / "play.yml",
+        ANSIBLE_ROLES_PATH=str(path / "roles"),
+    )
+    return done.returncode, said(done)
+
+
+@pytest.mark.parametrize("verb", ["drain", "undrain"])
+def test_a_balancer_without_requests_is_passed_over(tmp_path: Path, verb: str) -> None:
+    code, out = run(tmp_path, verb, """echo '{"changed": true}'""")
+    assert code == 0 and "it goes on" in out, out
+    assert (tmp_path / "log").read_text().startswith(f"{verb} n1")
+    assert "passed over: it does not answer" in out and "changed=1" in out
+
+
+def test_a_hand_over_goes_on_without_a_dead_balancer(tmp_path: Path) -> None:
+    code, out = run(tmp_path, "hold", "exit 0")
+    assert code == 0 and "it goes on" in out, out
+    assert (tmp_path / "log").read_text() == "hold 7\n"
+
+
+@pytest.mark.parametrize("verb", ["drain", "undrain"])
+def test_a_living_balancer_that_refuses_stops_the_play(tmp_path: Path, verb: str) -> None:
+    code, out = run(tmp_path, verb, "echo no server n1 >&2; exit 1")
+    assert code != 0 and "no server n1" in out and "it goes on" not in out, out
+
+
+@pytest.mark.parametrize("verb", ["drain", "undrain"])
+def test_a_balancer_whose_haproxy_is_stopped_is_passed_over(tmp_path: Path, verb: str) -> None:
+    code, out = run(tmp_path, verb, "echo HAProxy does not run here >&2; exit 3")
+    assert code == 0 and "it goes on" in out and "changed=0" in out, out
+    assert "passed over: its HAProxy is stopped" in out
+    # What was drained before it stopped is drained when it starts.
+    assert out.count(f"{TOOL} undrain n1") == (2 if verb == "undrain" else 0)
+
+
+def test_what_a_drain_had_to_end_is_said(tmp_path: Path) -> None:
+    _, out = run(tmp_path, "drain", """echo '{"changed": true}'; echo 2 sessions, ended >&2""")
+    assert "msg: 2 sessions, ended" in out
+
+
+@pytest.mark.parametrize(
+    ("marked", "restarts"),
+    [
+        (["backend_proxy"], ["backend_proxy restart", "langflow start"]),
+        (["backend_proxy", "langflow"], ["backend_proxy restart", "langflow restart"]),
+    ],
+)
+def test_a_local_proxy_restarts_beneath_a_langflow_that_is_out_of_traffic(
+    tmp_path: Path, facts: Path, marked: list[str], restarts: list[str]
+) -> None:
+    world = World(tmp_path, facts, further=tuple(f"restart_{role}" for role in marked))
+    world.make()
+    out = world.run("restart_marked.yml")
+    assert world.code == 0, out
+    for node in ("n1", "n2"):
+        assert world.calls(node) == [
+            "langflow turn",
+            "health_agent await_others",
+            *("haproxy drain n1", "haproxy drain n2"),
+            *restarts,
+            *("haproxy undrain n1", "haproxy undrain n2"),
+            "langflow turn",
+        ]

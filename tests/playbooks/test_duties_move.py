@@ -1,0 +1,151 @@
+"""Restarts and moves of what leads or stores: what users wait for, and whose turn it is."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from threading import Thread
+
+import certifi
+import pytest
+from langflow_ha import ROOT
+
+from tests.support.upgrade import DETAIL, World
+
+pytest_plugins = ["tests.support.upgrade_fixtures"]
+pytestmark = pytest.mark.playbooks
+
+# What it is asked for the second time has come to pass.
+VALKEY = """later() { test -e $0.$1 || { touch $0.$1; false; }; }
+case "$*" in
+*192.0.2.12*role) echo master ;;
+*failover*) echo failover >> LOG; echo OK ;;
+*get-master-addr*) later named && echo 192.0.2.11 || echo 192.0.2.12 ;;
+*192.0.2.11*replication) echo role:master
+  later followed && echo takes writes >> LOG && echo min_slaves_good_slaves:1 || echo min_slaves_good_slaves:0 ;;
+*192.0.2.12*replication) echo follows >> LOG; echo master_link_status:up ;;
+esac"""
+
+
+class Node(BaseHTTPRequestHandler):
+    """Patroni of both nodes, of whom n1 leads, and a store that is well."""
+
+    def do_GET(self) -> None:
+        self.send_response(200)
+        self.send_header("Content-Type", "application/json")
+        self.end_headers()
+        role = "primary" if self.path == "/n1/patroni" else "replica"
+        self.wfile.write(json.dumps({"role": role}).encode())
+
+    def log_message(self, *_: object) -> None:
+        """Say nothing among the tests' output."""
+
+
+@pytest.fixture
+def nodes() -> Iterator[str]:
+    with ThreadingHTTPServer(("127.0.0.1", 0), Node) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        yield f"http://127.0.0.1:{server.server_port}"
+        server.shutdown()
+
+
+class Stores(World):
+    """Nodes whose MinIO is there to be restarted."""
+
+    def tools(self) -> None:
+        super().tools()
+        self._tool(
+            "systemctl",
+            'case "$*" in *show*) echo LoadState=loaded; echo ActiveState=active ;;\n'
+            f"*restart*) echo restart >> {self.path}/log ;; esac",
+        )
+
+
+def real(world: World, role: str, *entries: str) -> None:
+    """Take these entries of a role as they are, and the others from the stand-ins."""
+    directory = world.path / "roles" / role
+    (directory / "tasks").mkdir(parents=True)
+    for part in ("defaults", "vars"):
+        (directory / part).symlink_to(ROOT / "roles" / role / part)
+    for entry in entries:
+        (directory / f"tasks/{entry}.yml").symlink_to(ROOT / f"roles/{role}/tasks/{entry}.yml")
+    world.entries[role] = tuple(e for e in world.entries[role] if e not in entries)
+
+
+def test_requests_wait_until_another_valkey_takes_writes_and_no_longer(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setitem(DETAIL, "haproxy hold", " {{ haproxy_hold_seconds }}")
+    world.entries["haproxy"] = (*world.entries["haproxy"], "hold")
+    real(world, "valkey", "hand_over", "role")
+    world._tool("valkey", VALKEY.replace("LOG", f"{world.path}/log"))
+    given = {"__valkey_ask": f"{world.path}/valkey", "valkey_min_replicas_to_write": 1}
+    out = world.run("switchover.yml", "-e", "switchover_what=master", "-e", json.dumps(given))
+    assert world.code == 0, out
+    assert [line for line in world.log if "verify" not in line] == [
+        *("n2 haproxy hold 7", "failover", "takes writes"),
+        *("n2 haproxy hold 0", "follows"),
+    ]
+
+
+def test_a_standby_has_nothing_to_hand_over_and_may_be_sick(world: World, nodes: str) -> None:
+    real(world, "postgresql", "hand_over", "role", "wait")
+    given = {
+        "__postgresql_rest_url": f"{nodes}/{{{{ inventory_hostname }}}}",
+        "postgresql_tls_ca_file": certifi.where(),
+        "postgresql_wait_seconds": 2,
+    }
+    maintenance = "maintenance_node=n2 maintenance_state=on"
+    out = world.run("maintenance.yml", "-e", maintenance, "-e", json.dumps(given))
+    assert world.code == 0, out
+
+
+def test_who_has_a_duty_is_restarted_last(tmp_path: Path, facts: Path, nodes: str) -> None:
+    parts = ("postgresql", "valkey", "keepalived", "haproxy")
+    world = World(tmp_path, facts, further=tuple(f"restart_{part}" for part in parts))
+    world.make()
+    real(world, "postgresql", "locate", "role")
+    real(world, "valkey", "locate", "role")
+    world._tool("valkey", 'case "$*" in *192.0.2.11*) echo master ;; *) echo slave ;; esac')
+    given = {
+        "__postgresql_rest_url": f"{nodes}/{{{{ inventory_hostname }}}}",
+        # Read before anybody is asked, with TLS or without.
+        "postgresql_tls_ca_file": certifi.where(),
+        "__valkey_ask": f"{world.path}/valkey",
+    }
+    out = world.run("restart_marked.yml", "-e", json.dumps(given))
+    assert world.code == 0, out
+    assert [line.strip() for line in world.log if "locate" not in line] == [
+        *("n2 postgresql restart", "n1 postgresql restart"),
+        *("n2 valkey restart", "n1 valkey restart"),
+        *("n2 keepalived restart", "n2 haproxy restart"),
+        *("n1 keepalived restart", "n1 haproxy restart"),
+    ]
+
+
+def test_a_store_restarts_when_clients_have_found_the_one_before(
+    tmp_path: Path, facts: Path, nodes: str
+) -> None:
+    world = Stores(tmp_path, facts, further=("minio", "restart_minio"))
+    world.make()
+    real(world, "minio", "restart", "wait")
+    servers = '{"state": "online", "uptime": 90}, {"state": "online"\'$up\'}, {"state": "offline"}'
+    world._tool(
+        "client",
+        # In its first second it says nothing of it.
+        f"""test -e $0.found && up=', "uptime": 40' || touch $0.found
+echo "found$up" >> {world.path}/log; echo '{{"info": {{"servers": [{servers}]}}}}'""",
+    )
+    (tmp_path / "ca.crt").symlink_to(certifi.where())
+    given = {
+        "__minio_client": f"{world.path}/client",
+        "__minio_health": nodes,
+        "minio_tls_dir": str(tmp_path),
+        "minio_members": [{"name": name, "address": name} for name in ("n1", "n2", "n3")],
+    }
+    out = world.run("restart_marked.yml", "-e", json.dumps(given))
+    assert world.code == 0, out
+    found = 'found, "uptime": 40'
+    assert world.log == ["found", found, "restart", found, "restart"]

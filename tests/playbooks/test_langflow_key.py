@@ -1,0 +1,262 @@
+"""LangFlow's own key: the wrapper and the playbook, with a script that behaves like LangFlow's."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
+from textwrap import dedent
+
+import pytest
+import yaml
+from langflow_ha import ROOT
+
+from tests.support.playbooks import run_playbook, said
+from tests.support.upgrade import DETAIL, NODES, World
+
+pytest_plugins = ["tests.support.upgrade_fixtures"]
+
+WRAPPER = ROOT / "roles/langflow_key/files/langflow_key.py"
+FORMER, WANTED = "-former" * 6, "-wanted" * 6
+"""A key may begin with a dash."""
+PASSWORD = "pa/ss"
+STAND_IN = '''
+    """The database is a file with the key that it has; another file says how the change goes wrong."""
+    import argparse, os, sys
+    from pathlib import Path
+
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--dry-run", action="store_true")
+    for name in ("--config-dir", "--database-url", "--old-key", "--new-key"):
+        parser.add_argument(name, required=True)
+    given = parser.parse_args()
+    here = Path(__file__).parent
+    database, harm = here / "database", (here / "harm").read_text()
+    command_line = Path("/proc/self/cmdline").read_text()
+    with (here / "seen").open("a") as seen:
+        print(given.config_dir, command_line, os.environ["PGPASSWORD"], file=seen)
+    print("Database:", given.database_url[:50], "new key:", given.new_key)
+    if harm == "jobs":
+        print("Error: jobs must finish")
+        sys.exit(1)
+    if harm == "away":
+        raise ConnectionError("no database")
+    failures = int(database.read_text() not in (given.old_key, "nothing"))
+    if not given.dry_run and not failures:
+        Path(given.config_dir, "secret_key").write_text(given.new_key)
+        if harm == "before commit":
+            raise ConnectionError("lost")
+        database.write_text(given.new_key)
+        if harm == "after commit":
+            print("ERROR: saving the key failed")
+            sys.exit(1)
+        if harm == "lost":
+            (here / "harm").write_text("away")
+            raise ConnectionError("lost")
+    if failures:
+        print(f"Warning: cannot open x with {given.old_key}")
+    print(f"{10 * failures} items, {10 * failures} failures")
+    sys.exit(1 if failures and not given.dry_run else 0)
+'''
+
+
+@pytest.fixture
+def place(tmp_path: Path) -> Path:
+    (tmp_path / "script.py").write_text(dedent(STAND_IN))
+    (tmp_path / "database").write_text(FORMER)
+    (tmp_path / "harm").write_text("")
+    return tmp_path
+
+
+def run(place: Path, verb: str, harm: str = "") -> tuple[int, dict[str, str], str]:
+    (place / "harm").write_text(harm)
+    done = subprocess.run(
+        [sys.executable, "-I", WRAPPER, verb, place / "script.py"],
+        input=json.dumps({"former": FORMER, "wanted": WANTED}),
+        env={
+            **os.environ,
+            "LANGFLOW_DATABASE_URL": "postgresql://u:pa%2Fss@localhost:5432/langflow?sslmode=x",
+        },
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    output = done.stdout + done.stderr
+    assert not [secret for secret in (FORMER, WANTED, PASSWORD, "pa%2Fss") if secret in output]
+    return done.returncode, json.loads(done.stdout or "{}"), done.stderr
+
+
+@pytest.mark.parametrize(
+    ("has", "key"), [(FORMER, "former"), (WANTED, "wanted"), ("nothing", "former"), ("other", "")]
+)
+def test_a_look_tells_the_key_and_changes_nothing(place: Path, has: str, key: str) -> None:
+    (place / "database").write_text(has)
+    code, answer, _ = run(place, "look")
+    assert (code, answer["key"]) == (0, key)
+    assert answer["said"] == ("" if key else "Warning: cannot open x with ***")
+    assert (place / "database").read_text() == has
+
+
+def test_a_change_leaves_no_trace_of_the_keys(place: Path) -> None:
+    assert run(place, "change")[:2] == (0, {"key": "wanted", "said": ""})
+    assert (place / "database").read_text() == WANTED
+    directory, command_line, password = (place / "seen").read_text().split(" ")
+    assert not Path(directory).exists()
+    assert FORMER not in command_line and WANTED not in command_line
+    assert password.strip() == PASSWORD
+
+
+@pytest.mark.parametrize(
+    ("harm", "key", "said"),
+    [
+        ("jobs", "former", "Error: jobs must finish"),
+        ("before commit", "former", "ConnectionError: lost"),
+        ("after commit", "wanted", ""),
+    ],
+)
+def test_a_change_that_fails_says_which_key_the_database_has(
+    place: Path, harm: str, key: str, said: str
+) -> None:
+    assert run(place, "change", harm)[:2] == (0, {"key": key, "said": said})
+    assert (place / "database").read_text() == {"former": FORMER, "wanted": WANTED}[key]
+
+
+@pytest.mark.parametrize(
+    ("verb", "harm"), [("look", "away"), ("change", "away"), ("change", "lost")]
+)
+def test_without_a_database_nobody_knows(place: Path, verb: str, harm: str) -> None:
+    code, answer, said = run(place, verb, harm)
+    assert (code, answer) == (1, {})
+    assert "ConnectionError: no database" in said
+
+
+def test_a_look_refuses_while_jobs_wait(place: Path) -> None:
+    assert run(place, "look", "jobs")[:2] == (0, {"key": "", "said": "Error: jobs must finish"})
+
+
+REAL = ("langflow_key", "rotate_secrets")
+
+
+class Site(World):
+    """The two nodes of a `World`; the vault has both keys, and `langflow-admin` the wrapper's Python."""
+
+    def make(self) -> None:
+        super().make()
+        for role in REAL:
+            (self.path / "roles" / role).symlink_to(ROOT / "roles" / role)
+        self.entries = {
+            "langflow": ("main", "check", "version", "stop", "start", "retire"),
+            **dict.fromkeys(("background_runs", "backup", "verify"), ("main",)),
+        }
+
+    def tools(self) -> None:
+        super().tools()
+        found = {"credentials": "ok", "files": "fail"}
+        checks = [{"name": n, "status": s, "summary": "", "problems": []} for n, s in found.items()]
+        self._tool(
+            "langflow-admin",
+            "export LANGFLOW_DATABASE_URL=postgresql://u:p@localhost/langflow\n"
+            f"case $1 in script) shift; exec {sys.executable} -I \"$@\" ;; *) echo '{json.dumps({'checks': checks})}'; exit 1 ;; esac",
+        )
+
+    def rotate(self, *options: str, **changes: object) -> str:
+        values = {
+            "secret_langflow_secret_key": WANTED,
+            "secret_langflow_secret_key_former": FORMER,
+            "langflow_key_script": str(self.path / "script.py"),
+            "__langflow_key_lib": str(self.path),
+            "rotate_secrets_accept": ["pause"],
+            **changes,
+        }
+        given = json.dumps({name: value for name, value in values.items() if value is not None})
+        return self.run("rotate_langflow_key.yml", "-e", given, *options)
+
+
+@pytest.fixture
+def site(place: Path, facts: Path, monkeypatch: pytest.MonkeyPatch) -> Site:
+    for role in ("langflow", "background_runs"):
+        monkeypatch.setitem(DETAIL, f"{role} main", f" {{{{ {role}_secret_key }}}}")
+    made = Site(place, facts)
+    made.make()
+    return made
+
+
+TRIED = ["langflow check", "langflow version"]
+STARTED = [f"langflow main {WANTED}", f"background_runs main {WANTED}"]
+ENDED = ["verify main", "langflow retire"]
+
+
+@pytest.mark.playbooks
+def test_the_key_changes_while_langflow_is_stopped_everywhere(site: Site) -> None:
+    out = site.rotate()
+    assert site.code == 0, out
+    assert FORMER not in out and WANTED not in out
+    for node in NODES:
+        assert site.calls(node) == [*TRIED, "langflow stop", *STARTED, *ENDED, "backup main"]
+    assert (site.path / "database").read_text() == WANTED
+
+
+@pytest.mark.playbooks
+def test_a_run_that_was_cut_off_after_the_commit_goes_on(site: Site) -> None:
+    (site.path / "database").write_text(WANTED)
+    site.healthy = False  # for no LangFlow is ready
+    out = site.rotate()
+    assert site.code == 0, out
+    assert "from a run that was interrupted" in out
+    assert site.calls("n2") == [*TRIED, "langflow stop", *STARTED, *ENDED, "backup main"]
+
+
+@pytest.mark.playbooks
+@pytest.mark.parametrize(
+    ("harm", "stop", "said"),
+    [("jobs", [], "jobs must finish"), ("before commit", ["langflow stop"], "lost")],
+)
+def test_where_the_key_cannot_change_langflow_goes_on_with_the_former(
+    site: Site, harm: str, stop: list[str], said: str
+) -> None:
+    (site.path / "harm").write_text(harm)
+    out = site.rotate()
+    assert site.code != 0
+    assert "goes on with the former one" in out and said in out
+    for node in NODES:
+        assert site.calls(node) == [*TRIED, *stop, "langflow start"]
+
+
+@pytest.mark.playbooks
+def test_langflow_stays_stopped_while_nobody_knows_the_key(site: Site) -> None:
+    (site.path / "harm").write_text("lost")
+    out = site.rotate()
+    assert site.code != 0 and "no database" in out
+    assert site.calls("n1") == [*TRIED, "langflow stop"]
+
+
+@pytest.mark.playbooks
+def test_a_check_and_a_site_without_a_former_key_change_nothing(site: Site) -> None:
+    out = site.rotate("--check", rotate_secrets_accept=None)
+    assert site.code == 0 and "everything can be encrypted with the new one" in out, out
+    assert site.log == []
+    out = site.rotate(secret_langflow_secret_key_former=None, langflow_key_script=None)
+    assert site.code == 0, out
+    assert {line.split(" ", 1)[1] for line in site.log} == {"verify main", "backup main"}
+
+
+@pytest.mark.playbooks
+def test_it_does_not_end_another_rotation(site: Site) -> None:
+    """Its last step takes all former values out of the vault."""
+    out = site.rotate(secret_langflow_secret_key_former=None, secret_valkey_password_former="old")
+    assert site.code != 0 and "names another playbook" in out
+    assert site.log == []
+
+
+@pytest.mark.playbooks
+def test_no_other_playbook_brings_the_new_key(tmp_path: Path) -> None:
+    play = {"hosts": "localhost", "connection": "local", "gather_facts": False}
+    task = {"name": "Use it", "ansible.builtin.debug": {"msg": "{{ background_runs_secret_key }}"}}
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([{**play, "tasks": [task]}]))
+    wiring = f"@{ROOT}/playbooks/group_vars/all/langflow.yml"
+    keys = {"secret_langflow_secret_key": WANTED, "secret_langflow_secret_key_former": FORMER}
+    done = run_playbook(tmp_path / "play.yml", "-e", wiring, "-e", json.dumps(keys))
+    assert done.returncode != 0
+    assert "run playbooks/rotate_langflow_key.yml first" in said(done)

@@ -1,0 +1,154 @@
+"""A node that is replaced and one that leaves: what is refused, and in which order things are done."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+from tests.support.site_playbook import Leaving
+
+pytest_plugins = ["tests.support.upgrade_fixtures"]
+pytestmark = pytest.mark.playbooks
+
+
+@pytest.fixture
+def site(tmp_path: Path, facts: Path) -> Leaving:
+    made = Leaving(tmp_path, facts)
+    made.make()
+    return made
+
+
+def position(site: Leaving, call: str) -> int:
+    return [line.strip() for line in site.log].index(call)
+
+
+def test_a_node_hands_over_before_it_stops_and_leaves_etcd_before_it_is_shut_out(
+    site: Leaving,
+) -> None:
+    out = site.run("remove_node.yml", "-e", "removal_yes=blue")
+    assert site.code == 0, out
+    order = [
+        "n1 preflight main",
+        # Its own balancer is neither drained nor held.
+        "keepalived stops",
+        "n3 health_agent await_others",
+        "n3 haproxy drain n1",
+        "n3 haproxy drain n2",
+        "n3 postgresql hand_over",
+        "n3 valkey hand_over",
+        "langflow stops",
+        # While the daemon that closes them still runs.
+        "n3 background_runs await",
+        "langflow-ha-runs stops",
+        "n1 etcd forget",
+        "n3 etcd leave",
+        "n1 firewall main",
+        "n1 valkey forget",
+    ]
+    found = [position(site, call) for call in order]
+    assert found == sorted(found)
+    assert "n3 is out, and any one node may be lost. Take it out of the group removed" in out
+    assert not [call for call in site.calls("n3") if call.endswith("main")], "n3 is nobody's node"
+
+
+def test_nobody_hands_over_to_one_that_leaves_too_and_has_had_its_turn(site: Leaving) -> None:
+    site.leaving = ("n4", "n3")
+    out = site.run("remove_node.yml", "-e", "removal_yes=blue")
+    assert site.code == 0, out
+    order = ["n3 valkey hand_over", "langflow-ha-runs stops", "n4 postgresql hand_over"]
+    found = [position(site, call) for call in order]
+    assert found == sorted(found)
+
+
+def test_one_that_does_not_answer_may_still_serve(site: Leaving) -> None:
+    site.alive = False
+    out = site.run("remove_node.yml", "-e", "removal_yes=blue")
+    assert site.code != 0 and "n3 does not answer" in out, out
+    assert site.log == []
+    accept = json.dumps({"removal_yes": "blue", "removal_accept": ["gone"]})
+    out = site.run("remove_node.yml", "-e", accept)
+    assert site.code == 0, out
+    assert site.calls("n3") == []
+    assert "etcd forget" in site.calls("n1") and "valkey forget" in site.calls("n2")
+
+
+def test_who_alone_has_the_files_stays_until_they_are_elsewhere(site: Leaving) -> None:
+    site.units = ("nfs-server.service",)
+    out = site.run("remove_node.yml", "-e", "removal_yes=blue")
+    assert site.code != 0 and "all files of the site are on it alone" in out, out
+    assert site.log == []
+
+
+@pytest.mark.parametrize(
+    ("playbook", "options", "words"),
+    [
+        ("remove_node.yml", "removal_yes=green", '"green" is not this site\'s name'),
+        ("replace_node.yml", "replacement_yes=blue replacement_node=n9", 'is "n9": name one of'),
+        (
+            "replace_node.yml",
+            "replacement_yes=green replacement_node=n1",
+            '"green" is not this site\'s name',
+        ),
+    ],
+)
+def test_what_is_not_meant_is_refused(
+    site: Leaving, playbook: str, options: str, words: str
+) -> None:
+    out = site.run(playbook, "-e", options)
+    assert site.code != 0 and words in out, out
+    assert site.log == []
+
+
+@pytest.mark.parametrize(
+    ("playbook", "options", "would", "did"),
+    [
+        ("remove_node.yml", "removal_yes=", "n3 leaves for good", "n3 is out"),
+        ("replace_node.yml", "replacement_node=n1", "n1 is deployed anew", "n1 is back"),
+    ],
+)
+def test_a_dry_run_says_what_would_be_done_and_not_that_it_was(
+    site: Leaving, playbook: str, options: str, would: str, did: str
+) -> None:
+    """Who believes it wipes disks that are in use."""
+    out = site.run(playbook, "--check", "-e", options)
+    assert site.code == 0 and would in out and did not in out, out
+    assert site.log == []
+
+
+@pytest.mark.parametrize(
+    ("playbook", "options"),
+    [
+        ("remove_node.yml", "removal_yes=blue"),
+        ("replace_node.yml", "replacement_yes=blue replacement_node=n1"),
+    ],
+)
+def test_a_hole_in_what_is_left_is_refused(site: Leaving, playbook: str, options: str) -> None:
+    site.because = ("without n2: no balancer", "now: etcd: 1 of 3 members, 2 needed")
+    out = site.run(playbook, "-e", options)
+    assert site.code != 0 and "do not do everything: etcd: 1 of 3 members, 2 needed" in out, out
+    assert site.log == []
+
+
+def test_a_former_balancer_gives_up_the_address_before_anybody_shuts_it_out(site: Leaving) -> None:
+    """Without the others' adverts it would take the virtual IP, beside its owner."""
+    site.balancers = ("n1",)
+    out = site.run("site.yml")
+    assert site.code == 0, out
+    order = ["n2 preflight main", "n2 keepalived leave", "n2 haproxy leave", "n1 firewall main"]
+    found = [position(site, call) for call in order]
+    assert found == sorted(found)
+    assert not {"keepalived leave", "haproxy leave"} & set(site.calls("n1"))
+
+
+def test_a_replaced_node_is_deployed_with_the_whole_site(site: Leaving) -> None:
+    """What its own loss has opened is no reason to refuse; that it is still open at the end is one to fail."""
+    site.because = ("without n2: no balancer fit to hold the VIP",)
+    out = site.run("replace_node.yml", "-e", "replacement_yes=blue replacement_node=n1")
+    assert position(site, "n1 preflight main") < position(site, "n1 etcd main")
+    assert position(site, "n1 valkey forget") < position(site, "n1 minio healed")
+    # It may have died while it was out of traffic.
+    assert site.calls("n1", "haproxy")[-2:] == ["haproxy undrain n1", "haproxy undrain n2"]
+    assert "haproxy undrain n1" not in site.calls("n2")
+    assert site.code != 0 and "n1 is deployed, and the cluster cannot fail over" in out, out

@@ -1,0 +1,54 @@
+"""A restart that was cut off left its node out of traffic: the next run gives it back before it takes another one out."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+import yaml
+from langflow_ha import ROOT
+
+from tests.support.upgrade import ENTRIES, World
+
+pytest_plugins = ["tests.support.upgrade_fixtures"]
+
+
+@pytest.mark.playbooks
+def test_who_was_left_out_of_traffic_has_the_first_turn(world: World) -> None:
+    """The run had restarted n2, so nothing else marks that; n1 waits for its own restart."""
+    role = world.path / "roles/langflow"
+    (role / "tasks").mkdir(parents=True)
+    (role / "defaults").symlink_to(ROOT / "roles/langflow/defaults")
+    for entry in ("turn", "resume"):
+        (role / f"tasks/{entry}.yml").symlink_to(ROOT / f"roles/langflow/tasks/{entry}.yml")
+    world.entries["langflow"] = tuple(e for e in ENTRIES["langflow"] if e != "turn")
+    note = world.path / "nodes/n2/turn"
+    note.touch()
+    marks = [
+        {"ansible.builtin.include_role": {"name": "langflow", "tasks_from": "resume"}},
+        {
+            "ansible.builtin.group_by": {"key": "restart_langflow"},
+            "when": "inventory_hostname == 'n1'",
+        },
+    ]
+    plays = [
+        {"hosts": "langflow", "gather_facts": False, "tasks": marks},
+        {"ansible.builtin.import_playbook": str(ROOT / "playbooks/restart_marked.yml")},
+    ]
+    (world.path / "play.yml").write_text(yaml.safe_dump(plays))
+    file = f"{world.path}/nodes/{{{{ inventory_hostname }}}}/turn"
+    given = json.dumps({"__langflow_turn_file": file})
+    out = world.run(str(world.path / "play.yml"), "-e", given)
+    assert world.code == 0, out
+    turns = {"n2": "langflow start", "n1": "langflow restart"}
+    assert world.log == [
+        f"{node} {call}"
+        for node, restart in turns.items()
+        for call in (
+            "health_agent await_others",
+            *("haproxy drain n1", "haproxy drain n2"),
+            restart,
+            *("haproxy undrain n1", "haproxy undrain n2"),
+        )
+    ]
+    assert not note.exists() and not (world.path / "nodes/n1/turn").exists()

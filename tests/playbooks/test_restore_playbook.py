@@ -1,0 +1,272 @@
+"""The real role on this machine, with stand-ins for the keeper and for a cluster that does not answer."""
+
+from __future__ import annotations
+
+import json
+import sys
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+from threading import Thread
+from typing import Any
+
+import pytest
+import yaml
+from langflow_ha import ROOT
+
+from tests.support.playbooks import run_playbook, said
+from tests.support.upgrade import World
+
+pytest_plugins = ["tests.support.upgrade_fixtures"]
+pytestmark = pytest.mark.playbooks
+RESTORE = ROOT / "playbooks/restore.yml"
+KEEPER = """#!/bin/sh
+echo "$*" >> {log}
+case "$*" in
+stage*) echo "langflow-ha-backup: enough for a test" >&2; exit 1 ;;
+flow*) echo '{{"name": "F", "backup": {{"at": 0}}, "replaces": false, "project": "Other", "moves": true}}' ;;
+files*) echo '{{"backup": {{"label": "S1", "size": 1, "at": 0}}}}' ;;
+plan*) echo '{{"backup": {{"label": "B1", "size": 1, "at": 0}}, "timeline": 1, "refusals": [], "doubts": ["WAL is missing."]}}' ;;
+esac
+"""
+
+
+class Node:
+    """One node, which is this machine, and what its keeper was asked."""
+
+    def __init__(self, path: Path) -> None:
+        self.path = path
+        self.log = path / "log"
+        self.data = path / "data"
+        keeper = path / "keeper"
+        keeper.write_text(KEEPER.format(log=self.log))
+        keeper.chmod(0o755)
+        self.variables: dict[str, Any] = {
+            "restore_command": str(keeper),
+            "restore_patroni_url": "https://127.0.0.1:1",
+            "restore_data_dir": str(self.data),
+            "restore_site_name": "blue",
+            "restore_confirm": "blue",
+        }
+
+    def run(self, *options: str | Path, dead: tuple[str, ...] = (), **variables: str) -> str:
+        here = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
+        gone = {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": 1}
+        hosts = {"n1": here} | dict.fromkeys(dead, gone)
+        inventory = {"all": {"children": {g: {"hosts": hosts} for g in ("postgresql", "langflow")}}}
+        (self.path / "hosts.yml").write_text(yaml.safe_dump(inventory))
+        done = run_playbook(
+            f"--inventory={self.path / 'hosts.yml'}",
+            f"--extra-vars={json.dumps(self.variables | variables)}",
+            *options,
+        )
+        self.code = done.returncode
+        return said(done)
+
+    @property
+    def asked(self) -> list[str]:
+        return self.log.read_text().splitlines() if self.log.exists() else []
+
+
+@pytest.fixture
+def node(tmp_path: Path) -> Node:
+    return Node(tmp_path)
+
+
+def test_each_run_restores_what_it_was_asked_for(node: Node) -> None:
+    left = Path(f"{node.data}.restored")
+    left.mkdir()
+    (left / "PG_VERSION").write_text("17\n")
+    out = node.run(RESTORE, restore_what="database", restore_type="immediate")
+    assert "enough for a test" in out
+    assert "stage --type immediate" in node.asked
+
+
+@pytest.mark.parametrize("answer", ["", "green"])
+def test_nothing_is_replaced_without_the_name_of_the_site(node: Node, answer: str) -> None:
+    out = node.run(RESTORE, restore_what="database", restore_confirm=answer)
+    assert node.code != 0 and "Nothing was changed: the answer is not the name of the site" in out
+    assert node.asked == ["plan --type default"]
+
+
+def test_files_go_back_to_the_time_of_the_database(node: Node) -> None:
+    then = "2026-11-24 22:10:00+00:00"
+    out = node.run(RESTORE, "--check", restore_what="all", restore_type="time", restore_target=then)
+    assert node.code == 0 and "WAL is missing." in out, out
+    assert node.asked == [f"plan --type time --target {then}", f"files --plan --at {then}"]
+
+
+def test_a_flow_that_cannot_go_back_into_its_project_is_told_of(node: Node) -> None:
+    out = node.run(RESTORE, "--check", restore_what="flow", restore_flow_id="7")
+    assert node.code == 0 and "it comes back in the project Other." in out, out
+
+
+def test_a_dead_node_is_named_before_anything_is_done(node: Node) -> None:
+    out = node.run(RESTORE, "--limit=!n4", dead=("n3", "n4"), restore_what="database")
+    assert node.code != 0
+    assert "n3 does not answer" in out
+    assert "--limit '!n4,!n3'" in out
+    assert node.asked == []
+    node.run(RESTORE, "--limit=!n4,!n3", dead=("n3", "n4"), restore_what="database")
+    assert "stage --type default" in node.asked
+
+
+STAND_INS = {
+    "keeper": """echo '{"seconds": 1}'""",
+    "patronictl": 'case $1 in show-config) cat {path}/shown ;; edit-config) cat "$4" > {path}/given ;; esac',
+    # The module asks before it starts anything.
+    "systemctl": "echo LoadState=loaded; echo ActiveState=active",
+}
+
+
+@pytest.mark.parametrize(
+    ("kept", "shown", "given"),
+    [
+        ("ttl: 20", "ttl: 30", "ttl: 30"),
+        # Cut off while the cluster was founded: it has none.
+        ("ttl: 20", "", "ttl: 20"),
+        ("", "", None),
+    ],
+)
+def test_a_second_try_gives_the_cluster_the_configuration_of_before_the_first(
+    tmp_path: Path, kept: str, shown: str, given: str | None
+) -> None:
+    for name, script in STAND_INS.items():
+        (tmp_path / name).write_text("#!/bin/sh\n" + script.replace("{path}", str(tmp_path)))
+        (tmp_path / name).chmod(0o755)
+    (tmp_path / "kept").write_text(kept)
+    (tmp_path / "shown").write_text(shown)
+    steps = [{"include_role": {"name": "restore", "tasks_from": t}} for t in ("stage", "found")]
+    play = {"hosts": "localhost", "gather_facts": False, "tasks": steps}
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
+    with HTTPServer(("127.0.0.1", 0), Leader) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        variables = {
+            "restore_command": str(tmp_path / "keeper"),
+            "restore_patroni_url": f"http://127.0.0.1:{server.server_port}",
+            "restore_tls_ca_file": "/etc/ssl/certs/ca-certificates.crt",
+            "__restore_configuration": str(tmp_path / "kept"),
+        }
+        options = f"--extra-vars={json.dumps(variables)}"
+        done = run_playbook(options, tmp_path / "play.yml", path=tmp_path)
+        server.shutdown()
+    assert done.returncode == 0, said(done)
+    there = tmp_path / "given"
+    assert (there.read_text() if there.exists() else None) == given
+
+
+class Patroni(BaseHTTPRequestHandler):
+    """A standby's, beside a member that only the controller does not reach."""
+
+    def do_GET(self) -> None:
+        self.send_response(503 if self.path == "/primary" else 200)
+        self.send_header("Content-Type", "application/json")
+        self.end_headers()
+        self.wfile.write(json.dumps({"members": [{"name": "n1"}, {"name": "n2"}]}).encode())
+
+    def log_request(self, *_: object) -> None:
+        """Say nothing."""
+
+
+class Leader(Patroni):
+    """The primary's."""
+
+    def do_GET(self) -> None:
+        self.send_response(200)
+        self.end_headers()
+
+
+def test_a_member_that_lives_out_of_reach_is_named_before_anything_is_done(node: Node) -> None:
+    """It took over after the files had been exchanged, and the new cluster could not be founded."""
+    with HTTPServer(("127.0.0.1", 0), Patroni) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        url = f"http://127.0.0.1:{server.server_port}"
+        node.variables |= {"restore_patroni_url": url, "restore_wait_seconds": 3}
+        # `uri` reads it, whether it is asked for or not.
+        node.variables["restore_tls_ca_file"] = "/etc/ssl/certs/ca-certificates.crt"
+        out = node.run(RESTORE, "--limit=!n2", dead=("n2",), restore_what="database")
+        server.shutdown()
+    assert node.code != 0 and "The database of n2 is alive" in out, out
+    assert node.asked == []
+
+
+ALL = (
+    "-e",
+    "restore_what=all restore_type=default restore_target='' restore_backup='' restore_confirm=blue",
+)
+
+
+def test_files_are_back_before_users_are(world: World) -> None:
+    """What they uploaded in between was removed."""
+    out = world.run("restore.yml", *ALL)
+    assert world.code == 0, out
+    assert world.log.count("n1 restore files") == 1
+    assert world.log.index("n1 restore found") < world.log.index("n1 restore files")
+    assert world.log.index("n1 restore files") < world.log.index("n1 langflow start")
+
+
+def test_langflow_does_not_stay_away_for_its_files(world: World) -> None:
+    world.fails = "n1 restore files"
+    out = world.run("restore.yml", *ALL)
+    assert world.code != 0 and "Its files are as they were" in out, out
+    assert {"n1 langflow start", "n1 restore save"} <= set(world.log)
+
+
+def test_standbys_come_back_whatever_becomes_of_langflow(world: World) -> None:
+    """One LangFlow that gave up its first start left them stopped."""
+    world.fails = "n2 langflow start"
+    assert "as wanted" in world.run("restore.yml", *ALL) and world.code != 0
+    assert world.calls("n2", "restore")[-2:] == ["restore aside", "restore join"]
+    assert world.log[-1] == "n1 restore save"
+
+
+def test_a_start_that_langflow_gives_up_is_tried_again(world: World) -> None:
+    world.gives_up = "n2"
+    out = world.run("restore.yml", "-e", "langflow_start_tries=2", *ALL)
+    assert world.code == 0, out
+    assert world.log[-2:] == ["n1 restore save", "n2 restore cloned"]
+
+
+class OfThree(Patroni):
+    """The members' on one port: n1 is the primary."""
+
+    def do_GET(self) -> None:
+        self.send_response(200 if self.path == "/n1/primary" else 503)
+        self.end_headers()
+
+
+# It reads its input as the real one does: Ansible fails when that pipe is closed before it has written.
+PROVES = """#!/bin/sh
+[ "$1" != prove ] || cat >/dev/null
+echo "$(basename $0) $1" >> {log}
+echo '{{"passed": true, "backup": "B1", "tables": 1, "rows": 1, "integrity": "clean", "bytes": 1, "seconds": 1, "differences": []}}'
+"""
+
+
+@pytest.mark.parametrize(("langflow", "prover"), [("n3", "n3"), ("n1", "n2"), ("n9", "n2")])
+def test_a_backup_is_proven_on_a_standby_that_can_ask_langflow(
+    tmp_path: Path, langflow: str, prover: str
+) -> None:
+    here = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
+    members = ("n1", "n2", "n3")
+    groups = {"postgresql": members, "langflow": (langflow,)}
+    inventory = {g: {"hosts": dict.fromkeys(names, here)} for g, names in groups.items()}
+    (tmp_path / "hosts.yml").write_text(yaml.safe_dump(inventory))
+    for name in members:
+        (tmp_path / name).write_text(PROVES.format(log=tmp_path / "log"))
+        (tmp_path / name).chmod(0o755)
+    with HTTPServer(("127.0.0.1", 0), OfThree) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        url = f"http://127.0.0.1:{server.server_port}"
+        variables = {
+            "restore_command": f"{tmp_path}/{{{{ inventory_hostname }}}}",
+            "restore_patroni_url": f"{url}/{{{{ inventory_hostname }}}}",
+            "restore_tls_ca_file": "/etc/ssl/certs/ca-certificates.crt",
+        }
+        done = run_playbook(
+            f"--inventory={tmp_path / 'hosts.yml'}",
+            f"--extra-vars={json.dumps(variables)}",
+            ROOT / "playbooks/verify_backup.yml",
+        )
+        server.shutdown()
+    assert done.returncode == 0, said(done)
+    assert (tmp_path / "log").read_text().splitlines() == ["n1 figures", f"{prover} prove"]

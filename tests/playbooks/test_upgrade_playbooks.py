@@ -1,0 +1,320 @@
+"""The order of the upgrade's plays, and what they do after a failure."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+import pytest
+import yaml
+from langflow_ha import ROOT
+
+from tests.support.upgrade import NEW, NODES, OLD, RETURNED, THROUGH, World
+
+pytest_plugins = ["tests.support.upgrade_fixtures"]
+pytestmark = pytest.mark.playbooks
+
+
+HARMS = {"abc (Drop it)": ["drop column"]}
+FINAL_CHECKS = ("verify main", "verify providers")
+
+
+def test_a_roll_takes_one_node_after_the_other_and_the_holder_last(world: World) -> None:
+    out = world.run("upgrade.yml")
+    assert world.code == 0, out
+    assert world.versions() == [NEW, NEW]
+    for node in NODES:
+        assert world.calls(node, "haproxy", "langflow", "verify")[1:9] == THROUGH
+        assert world.calls(node)[-1] == "verify providers"
+    changing = [
+        line for line in world.log if "install" not in line and not line.endswith(FINAL_CHECKS)
+    ]
+    assert [line.split()[0] for line in changing] == ["n2"] * 9 + ["n1"] * 9
+    assert "langflow migrate" not in " ".join(world.log)
+    assert "one node after the other" in out
+    assert [line.split(" alertname")[0] for line in world.silences] == [
+        "silence 192.0.2.11 upgrade 2h",
+        "lift 192.0.2.11 upgrade",
+    ]
+    assert "LangflowApiTimeout" not in world.silences[0], "users are to notice nothing"
+
+    (world.path / "log").write_text("")
+    out = world.run("upgrade.yml")
+    assert world.code == 0 and "nothing to do" in out
+    assert out.count("changed=0") == 2
+    assert {line.split(" ", 1)[1] for line in world.log} == {"verify main"}
+
+
+def test_days_before_it_the_release_is_installed_and_judges_the_flows_in_git(world: World) -> None:
+    out = world.run("upgrade_prepare.yml", "-e", "flows_repository=/srv/flows")
+    assert world.code == 0, out
+    lfx = world.path / f"nodes/n1/releases/{NEW}-abc/venv/bin/lfx"
+    beside = ["langflow check", "langflow install"]
+    assert world.log == [
+        *(f"{node} {step}" for node in NODES for step in beside),
+        f"n1 flows main check {lfx}",
+    ]
+    assert world.versions() == [OLD, OLD] and world.silences == []
+
+
+def test_a_node_that_fails_goes_back_and_so_do_those_before_it(world: World) -> None:
+    world.fails = "n1 verify flow"
+    out = world.run("upgrade.yml")
+    assert world.code != 0 and "was not accepted. n1: Fail verify flow: as wanted" in out
+    assert world.versions() == [OLD, OLD]
+    assert world.calls("n1", "haproxy", "langflow", "verify")[1:12] == [*THROUGH[:6], *RETURNED]
+    assert world.calls("n2", "haproxy", "langflow", "verify")[1:16] == [
+        *THROUGH,
+        *THROUGH[:2],
+        *RETURNED,
+    ]
+    assert "as wanted. The version before serves, and no data was taken back" in out
+
+
+def test_nothing_is_restarted_where_only_the_drain_failed(world: World) -> None:
+    world.fails = "n2 haproxy drain"
+    world.run("upgrade.yml")
+    assert world.code != 0 and world.versions() == [OLD, OLD]
+    assert world.calls("n2", "langflow") == ["langflow install"]
+    assert world.calls("n2", "haproxy")[-2:] == ["haproxy undrain n1", "haproxy undrain n2"]
+    assert world.calls("n1", "haproxy") == []
+
+
+def test_a_node_that_may_not_return_is_left_out_and_the_rest_goes_on_serving(world: World) -> None:
+    """Its release does not know the schema any more: a start would rewrite it."""
+    world.pending, world.fails = ["new"], "n1 langflow start"
+    out = world.run("upgrade.yml")
+    assert world.code != 0 and "n1 is stopped and out of traffic" in out
+    assert world.versions() == [NEW, NEW]
+    assert "langflow go_back" not in " ".join(world.log)
+    assert world.calls("n1", "haproxy") == ["haproxy drain n1", "haproxy drain n2"]
+    assert world.calls("n1", "langflow")[-1] == "langflow stop"
+    migrated = [line for line in world.log if line.endswith("langflow migrate")]
+    assert len(migrated) == 1 and world.log.index(migrated[0]) < world.log.index("n2 haproxy drain n1")  # fmt: skip
+
+    world.fails, world.pending = "", []
+    world.run("upgrade.yml")
+    assert world.versions() == [NEW, NEW]
+
+
+def test_a_stop_stops_all_before_it_migrates_once_and_starts_all(world: World) -> None:
+    world.pending, world.harms = ["new"], HARMS
+    out = world.run("upgrade.yml")
+    assert world.code == 0, out
+    assert world.versions() == [NEW, NEW]
+    steps = [line.split(" ", 1)[1] for line in world.log if not line.endswith(FINAL_CHECKS)]
+    assert steps == [
+        *["restore reach"] * 2,
+        *["langflow install"] * 2,
+        *["langflow stop"] * 2,
+        *["haproxy drain n1"] * 2,
+        *["haproxy drain n2"] * 2,
+        "langflow migrate",
+        *["langflow configure"] * 2,
+        *["langflow start"] * 2,
+        *["verify flow"] * 2,
+        *["haproxy undrain n1"] * 2,
+        *["haproxy undrain n2"] * 2,
+    ]
+    assert "forbids two versions beside each other: abc (Drop it): drop column" in out
+    assert world.silences[-1].startswith("lift")
+    for node in NODES:
+        record = json.loads((world.path / "nodes" / node / "upgrade.json").read_text())
+        assert record["version"] == OLD and record["schema"] == ["old"] and record["backup"] == "B1"
+        assert record["point"].startswith("upgrade-1.12.8-to-1.13.0-")
+
+
+@pytest.mark.parametrize("fails", ["any langflow migrate", "n2 langflow start", "n2 verify flow"])
+def test_a_stop_that_fails_restores_the_moment_of_the_stop(world: World, fails: str) -> None:
+    world.pending, world.harms, world.fails = ["new"], HARMS, fails
+    out = world.run("upgrade.yml")
+    assert world.code != 0 and "was not accepted" in out, out
+    assert "The database is the one of the restore point" in out
+    assert world.versions() == [OLD, OLD]
+    assert (world.path / "schema").read_text() == "old\n"
+    point = json.loads((world.path / "nodes/n1/upgrade.json").read_text())["point"]
+    assert f"n1 restore main database name {point} B1 blue" in world.log
+    for node in NODES:
+        calls = world.calls(node, "langflow")
+        back = calls.index("langflow go_back")
+        # By the restore, and where that went well once more.
+        assert calls[back - 1] == "langflow stop" and set(calls[back + 1 :]) == {"langflow start"}
+    restored = world.log.index("n1 restore found")
+    assert restored < world.log.index("n1 langflow start", restored)
+
+
+def test_another_node_migrates_where_the_first_is_lost(world: World) -> None:
+    """The way back was a restore, around a database that may be alive."""
+    world.pending, world.harms, world.loses = ["new"], HARMS, "first langflow migrate"
+    out = world.run("upgrade.yml")
+    assert world.code != 0 and "is not on every node" in out and "lost on the way" in out, out
+    lost, other = (line.split()[0] for line in world.log if line.endswith("langflow migrate"))
+    assert dict(zip(NODES, world.versions(), strict=True)) == {lost: OLD, other: NEW}
+    assert "restore main" not in " ".join(world.log)
+    left = {"n1": "192.0.2.11", "n2": "192.0.2.12"}[other]
+    assert world.silences[-1] == f"lift {left} upgrade", "by an Alertmanager that is left"
+
+
+def test_a_dead_database_node_is_named_before_a_stop_that_may_need_a_restore(world: World) -> None:
+    """Later the restore would refuse, with LangFlow stopped on every node."""
+    world.pending, world.harms = ["new"], HARMS
+    inventory = yaml.safe_load((world.path / "hosts.yml").read_text())
+    dead = {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": 1}
+    inventory["all"]["children"]["postgresql"]["hosts"]["n3"] = dead
+    (world.path / "hosts.yml").write_text(yaml.safe_dump(inventory))
+    world.entries["restore"] = tuple(e for e in world.entries["restore"] if e != "reach")
+    tasks = world.path / "roles/restore/tasks"
+    tasks.mkdir(parents=True)
+    (tasks / "reach.yml").symlink_to(ROOT / "roles/restore/tasks/reach.yml")
+    databases = ("-e", '{"upgrade_databases": ["n3", "n1"]}')
+    out = world.run("upgrade.yml", *databases)
+    assert world.code != 0 and "n3 does not answer" in out and "--limit '!n3'" in out, out
+    assert world.log == [] and world.versions() == [OLD, OLD]
+    out = world.run("upgrade.yml", *databases, "--limit=!n3")
+    assert world.code == 0 and world.versions() == [NEW, NEW], out
+
+
+def test_without_a_restore_point_nothing_is_migrated_and_nothing_restored(world: World) -> None:
+    world.pending, world.harms, world.point = ["new"], HARMS, '{"point": ""}'
+    out = world.run("upgrade.yml")
+    assert world.code != 0 and "No database node wrote a restore point" in out
+    assert world.versions() == [OLD, OLD]
+    assert not [line for line in world.log if "migrate" in line or "restore main" in line]
+    assert [calls[-1] for node in NODES if (calls := world.calls(node, "langflow"))] == ["langflow start"] * 2  # fmt: skip
+    assert "no data was taken back" in out
+
+
+def test_over_a_migration_there_is_no_way_back_without_a_restore_point(world: World) -> None:
+    """Whoever took that on (upgrade_accept) is told; LangFlow is left to the version that fits the schema."""
+    world.pending, world.harms, world.fails = ["new"], HARMS, "n2 langflow start"
+    without = (
+        '{"backup_target": "none", "upgrade_backup_enabled": false, "upgrade_accept": ["backup"]}'
+    )
+    out = world.run("upgrade.yml", "-e", without)
+    assert world.code != 0 and "there is no way back: mend the cause" in out
+    assert "restore main" not in " ".join(world.log) and "go_back" not in " ".join(world.log)
+    assert "[backup]" not in out
+    assert world.calls("n1", "langflow")[-1] == "langflow start"
+
+
+def test_check_says_the_way_and_does_nothing(world: World) -> None:
+    world.pending, world.harms = ["new"], HARMS
+    out = world.run("upgrade.yml", "--check")
+    assert world.code == 0, out
+    assert "an announced stop of a few minutes" in out and "abc (Drop it): drop column" in out
+    assert world.versions() == [OLD, OLD] and world.log == []
+    assert not (world.path / "nodes/n1/upgrade.json").exists()
+
+
+@pytest.mark.parametrize(
+    ("change", "options", "words"),
+    [
+        ({}, ["-e", "upgrade_yes=green"], '"green" is not this site\'s name'),
+        ({}, ["--limit", "n1"], "n2 would be left out: run it without --limit"),
+        ({"healthy": False}, [], "[health] the cluster cannot fail over now: no LangFlow that is"),
+        (
+            {"pending": ["new"]},
+            ["-e", '{"upgrade_backup_enabled": false}'],
+            "[backup] backup_target is none: the way back over a migration is a restore",
+        ),
+        ({"backups": '{"refusals": ["too little room"]}'}, [], "[backup] too little room"),
+    ],
+)
+def test_what_speaks_against_it_is_refused_before_any_change(
+    world: World, change: dict[str, Any], options: list[str], words: str
+) -> None:
+    for name, value in change.items():
+        setattr(world, name, value)
+    out = world.run("upgrade.yml", *options)
+    assert world.code != 0 and words in out, out
+    assert world.log == [] and world.versions() == [OLD, OLD]
+
+
+@pytest.mark.parametrize("playbook", ["upgrade.yml", "upgrade_undo.yml", "canary.yml"])
+def test_no_version_changes_while_new_secrets_are_on_their_way(world: World, playbook: str) -> None:
+    """LangFlow would get a login that the database does not know: a stop would end with a restore."""
+    former = '{"database_login_former": "langflow", "canary_node": "n2"}'
+    out = world.run(playbook, "-e", former)
+    assert world.code != 0 and "not on all nodes yet (database_login)" in out, out
+    assert world.log == [] and world.versions() == [OLD, OLD]
+
+
+def test_what_is_known_can_be_taken(world: World) -> None:
+    world.healthy = False
+    world.run("upgrade.yml", "-e", '{"upgrade_accept": ["health"]}')
+    assert world.code == 0 and world.versions() == [NEW, NEW]
+
+
+@pytest.mark.parametrize("links", [NEW, OLD])
+def test_what_an_interruption_left_stopped_is_started(world: World, links: str) -> None:
+    """The database is migrated, nothing runs, and the way back is still the one of the beginning."""
+    world.pending, world.harms = ["new"], HARMS
+    world.run("upgrade.yml")
+    records = [world.path / "nodes" / node / "upgrade.json" for node in NODES]
+    noted = [record.read_text() for record in records]
+    for record in records:
+        (record.parent / "current").unlink()
+        (record.parent / "current").symlink_to(record.parent / "releases" / f"{links}-abc")
+    (world.path / "log").write_text("")
+    (world.path / "stopped").touch()
+    world.pending, world.harms, world.healthy = [], {}, False
+    out = world.run("upgrade.yml", "-e", '{"upgrade_accept": ["health"]}')
+    assert world.code == 0, out
+    assert world.versions() == [NEW, NEW]
+    for node in NODES:
+        assert "langflow start" in world.calls(node)
+    assert [record.read_text() for record in records] == noted
+
+
+@pytest.mark.parametrize("fails", ["", "n1 verify flow"])
+def test_a_node_that_an_interruption_left_drained_goes_first_and_gets_its_traffic(
+    world: World, fails: str
+) -> None:
+    """It has the new release already, and nobody has proved it. With the holder last, nobody would serve meanwhile."""
+    world.run("upgrade.yml")
+    link = world.path / "nodes/n2/current"
+    link.unlink()
+    link.symlink_to(link.parent / f"releases/{OLD}-abc")
+    (world.path / "log").write_text("")
+    world.traffic, world.fails = {"n1": "DRAIN"}, fails
+    out = world.run("upgrade.yml")
+    changing = [
+        line for line in world.log if "install" not in line and not line.endswith(FINAL_CHECKS)
+    ]
+    if fails:
+        assert world.code != 0 and world.versions() == [OLD, OLD], out
+        assert {line.split()[0] for line in changing} == {"n1"}
+        assert changing[-1] == "n1 haproxy undrain n2"
+    else:
+        assert world.code == 0 and world.versions() == [NEW, NEW], out
+        assert [line.split()[0] for line in changing] == ["n1"] * 9 + ["n2"] * 9
+
+
+def test_an_undo_rolls_where_the_schema_is_the_same(world: World) -> None:
+    world.run("upgrade.yml")
+    (world.path / "log").write_text("")
+    out = world.run("upgrade_undo.yml")
+    assert world.code != 0 and "set langflow_version to that first" in out and world.log == []
+    out = world.run("upgrade_undo.yml", version=OLD)
+    assert world.code == 0, out
+    assert world.versions() == [OLD, OLD]
+    for node in NODES:
+        assert world.calls(node, "haproxy", "langflow", "verify")[1:9] == THROUGH
+
+
+def test_an_undo_over_a_migration_restores_and_says_what_that_costs(world: World) -> None:
+    world.pending, world.harms = ["new"], HARMS
+    world.run("upgrade.yml")
+    (world.path / "log").write_text("")
+    out = world.run("upgrade_undo.yml", "-e", "upgrade_yes=green", version=OLD)
+    assert world.code != 0 and "is gone from it" in out and world.log == []
+    out = world.run("upgrade_undo.yml", version=OLD)
+    assert world.code == 0, out
+    assert world.versions() == [OLD, OLD] and (world.path / "schema").read_text() == "old\n"
+    assert "restore found" in world.calls("n1")
+    assert world.calls("n2", "langflow")[-4:] == ["langflow stop", "langflow configure", *["langflow start"] * 2]  # fmt: skip
+
+
+def test_an_undo_without_an_upgrade_has_no_way_back(world: World) -> None:
+    out = world.run("upgrade_undo.yml", version=OLD)
+    assert world.code != 0 and "upgrade.json is not there" in out and world.log == []

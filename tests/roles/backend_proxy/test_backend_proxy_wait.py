@@ -1,0 +1,75 @@
+"""Connections to PostgreSQL wait in the local proxy while there is no primary, in a real HAProxy."""
+
+from __future__ import annotations
+
+import re
+import socket
+from contextlib import contextmanager
+
+import httpx
+import pytest
+import yaml
+from jinja2 import Environment
+from langflow_ha import ROOT
+
+from tests.support.fake_langflow import LangFlow
+from tests.support.real_haproxy import free_port, running, until
+
+ROLE = ROOT / "roles/backend_proxy"
+
+
+@contextmanager
+def proxy(directory, wait_seconds):
+    """The fake on 127.0.0.2 is both Patroni and the database behind the proxy."""
+    port, probe_port, stats_port = free_port(), free_port(), free_port()
+    values = yaml.safe_load((ROLE / "defaults/main.yml").read_text()) | {
+        "ansible_managed": "managed",
+        "backend_proxy_address": "127.0.0.3",
+        "backend_proxy_postgresql_members": [{"name": "n1", "address": "127.0.0.2"}],
+        "backend_proxy_postgresql_port": port,
+        "backend_proxy_patroni_port": port,
+        "backend_proxy_postgresql_probe_port": probe_port,
+        "backend_proxy_stats_port": stats_port,
+        "backend_proxy_database_wait_seconds": wait_seconds,
+        "backend_proxy_check_interval_ms": 200,
+        "backend_proxy_check_fast_interval_ms": 50,
+    }
+    template = (ROLE / "templates/haproxy.cfg.j2").read_text()
+    text = (
+        Environment(trim_blocks=True, keep_trailing_newline=True)
+        .from_string(template)
+        .render(values)
+    )
+    text = re.sub(r" check-ssl .*| verifyhost n1", "", text).replace("meth OPTIONS", "meth GET")
+    text = text.replace("/run/backend-proxy", str(directory))
+    text = text.replace("/etc/backend-proxy", str(ROLE / "files"))
+    with LangFlow("n1", ("127.0.0.2", port)) as database, running(directory, text):
+        database.primary = False
+        client = httpx.Client(transport=httpx.HTTPTransport(retries=6), trust_env=False)
+        url = f"http://127.0.0.3:{stats_port}/primary"
+        until(
+            lambda: client.get(url).status_code == 503, "the proxy tells that there is no primary"
+        )
+        yield database, port, probe_port
+
+
+def closed_without_answer(port):
+    with socket.create_connection(("127.0.0.1", port), timeout=20) as link:
+        return link.recv(1) == b""
+
+
+def test_a_connection_waits_for_the_next_primary_but_a_health_check_does_not(tmp_path):
+    with proxy(tmp_path, 60) as (database, port, probe_port):
+        assert closed_without_answer(probe_port)
+        with socket.create_connection(("127.0.0.1", port), timeout=0.5) as link:
+            link.sendall(b"GET /query HTTP/1.0\r\n\r\n")
+            with pytest.raises(TimeoutError):
+                link.recv(1)
+            database.primary = True
+            link.settimeout(20)
+            assert b" 200 " in link.recv(100)
+
+
+def test_the_wait_is_bounded(tmp_path):
+    with proxy(tmp_path, 1) as (_, port, _):
+        assert closed_without_answer(port)

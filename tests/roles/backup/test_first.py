@@ -1,0 +1,54 @@
+"""The first backups begin when PostgreSQL archives, for each kind that has none."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+import yaml
+from langflow_ha import ROOT
+
+from tests.support.playbooks import run_playbook, said
+
+PLAY = """
+- hosts: localhost
+  connection: local
+  gather_facts: false
+  tasks:
+    - ansible.builtin.include_role: {name: backup, tasks_from: first}
+"""
+
+
+def test_they_begin_after_the_restarts_that_turn_archiving_on() -> None:
+    plays = yaml.safe_load((ROOT / "playbooks/site.yml").read_text("utf-8"))
+    files = [play.get("ansible.builtin.import_playbook") for play in plays]
+    assert files.index("restart_marked.yml") < next(
+        number for number, play in enumerate(plays) if "tasks_from: first" in yaml.safe_dump(play)
+    )
+
+
+@pytest.mark.playbooks
+def test_only_kinds_without_one_begin(tmp_path: Path) -> None:
+    # `flows` could not be read, so nobody knows.
+    states = [{"kind": kind, "newest": None} for kind in ("database", "config")]
+    told = json.dumps({"states": [*states, {"kind": "files", "newest": {"label": "F1"}}]})
+    tools = {
+        "keeper": f"echo '{told}'",
+        "systemctl": f"""case "$*" in *show*) echo LoadState=loaded; echo ActiveState=inactive ;;
+*start*) echo "$*" >> {tmp_path}/log ;; esac""",
+    }
+    for name, script in tools.items():
+        (tmp_path / name).write_text(f"#!/bin/sh\n{script}\n")
+        (tmp_path / name).chmod(0o755)
+    (tmp_path / "play.yml").write_text(PLAY)
+    given = {"__backup_command": f"{tmp_path}/keeper"} | dict.fromkeys(
+        ("backup_site_name", "backup_passphrase", "backup_patroni_url", "backup_langflow_version"),
+        "made up",
+    )
+    done = run_playbook("-e", json.dumps(given), tmp_path / "play.yml", path=tmp_path)
+    assert done.returncode == 0, said(done)
+    begun = (tmp_path / "log").read_text().split()
+    assert [word for word in begun if "@" in word] == [
+        f"langflow-ha-backup-run@{job}.service" for job in ("full", "config")
+    ]

@@ -1,0 +1,41 @@
+"""Every timer of the role `backup` starts an instance of a unit that the role writes, and the keeper knows its command."""
+
+from __future__ import annotations
+
+import configparser
+from typing import Any
+
+import pytest
+import yaml
+from jinja2 import Environment, FileSystemLoader
+from langflow_ha import ROOT
+from langflow_ha.node.backup import cli
+
+ROLE = ROOT / "roles/backup"
+VARS = yaml.safe_load((ROLE / "vars/main.yml").read_text("utf-8"))
+
+
+@pytest.mark.parametrize("job", VARS["__backup_jobs"], ids=lambda job: str(job["name"]))
+def test_timer_starts_a_command_of_the_keeper(job: dict[str, Any]) -> None:
+    unit, _, instance = job["service"].removesuffix(".service").partition("@")
+    (service,) = (s for s in VARS["__backup_services"] if s["name"] == f"{unit}@.service")
+    words = service["command"].replace("%i", instance).split()
+    assert cli._arguments().parse_args(words).command == words[0]
+
+
+def test_more_full_backups_do_not_shorten_what_can_be_restored() -> None:
+    environment = Environment(loader=FileSystemLoader(ROLE / "templates"), trim_blocks=True)
+    values = yaml.safe_load((ROLE / "defaults/main.yml").read_text("utf-8"))
+    given = values | {"backup_passphrase": "x", "backup_site_name": "blue"}
+    parser = configparser.ConfigParser()
+    parser.read_string(environment.get_template("pgbackrest.conf.j2").render(given))
+    kept = parser["global"]
+    assert kept["repo1-retention-full-type"] == "time", "pgBackRest counts them otherwise"
+    assert int(kept["repo1-retention-full"]) == values["backup_retention_database_days"]
+    assert "archive-async" not in kept, "it ignores archive-push-queue-max for a rejected segment"
+
+
+def test_backups_are_made_under_their_own_names() -> None:
+    made = {j["name"]: j["service"] for j in VARS["__backup_jobs"] if "-run@" in j["service"]}
+    assert all(service.endswith(f"@{name}.service") for name, service in made.items())
+    assert "full" in made

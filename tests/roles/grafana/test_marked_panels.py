@@ -1,0 +1,98 @@
+"""Panels that may be empty (`empty:`) show something once there is something, and nothing before.
+
+A lab has no GPU, no failed unit and no week to look back on. So the queries are put to Prometheus' own engine, over series
+made up here; that the kit tells its own metrics by these names is tested beside this, what others tell in a lab.
+"""
+
+from __future__ import annotations
+
+import re
+import subprocess
+from pathlib import Path
+from typing import Any
+
+import yaml
+from langflow_ha import ROOT
+
+from tests.support.promtool import PROMTOOL
+
+FLOW = 'flow="Echo",flow_id="1"'
+CARD = 'node="n1",gpu="0"'
+DRILL = 'drill="vip-power",site="demo"'
+SERIES = (
+    'ALERTS{alertname="LangflowCpuBusy",alertstate="firing",severity="warning"}',
+    *(f"langflow_{name}{{{FLOW}}}" for name in ("throughput", "error_rate", "run_tokens_total")),
+    f'langflow_runs_total{{{FLOW},result="success"}}',
+    f'langflow_runs_pending{{{FLOW},state="queued"}}',
+    *(
+        f"langflow:run_duration_seconds:{name}{{{FLOW}}}"
+        for name in ("p50_1h", "p99_1h", "p99_baseline")
+    ),
+    *(
+        f"langflow_ha_gpu_{name}{{{CARD}}}"
+        for name in (
+            *("utilization_ratio", "temperature_celsius", "power_watts"),
+            "uncorrected_errors_total",
+        )
+    ),
+    f"node:gpu_memory_used:ratio{{{CARD}}}",
+    *(
+        f"langflow_ha_drill_{name}{{{DRILL}}}"
+        for name in (
+            *("success", "last_run_timestamp_seconds", "lost_writes"),
+            *("measured_seconds", "budget_seconds"),
+        )
+    ),
+    *(f'langflow_backup_{name}{{kind="full"}}' for name in ("last_size_bytes", "problems")),
+    'langflow_backup_last_success_timestamp_seconds{kind="full"}',
+    "minio_cluster_drive_offline_total",
+    "minio_cluster_nodes_offline_total",
+    "minio_cluster_capacity_usable_free_bytes",
+    "minio_cluster_usage_total_bytes",
+    "minio_cluster_usage_object_total",
+    'node_disk_written_bytes_total{node="n1",device="vda"}',
+    'node:disk_busy:ratio_rate5m{node="n1",device="vda"}',
+)
+"""Each rises by one in a minute, but for those below."""
+STILL = {
+    f"langflow_ha_gpu_up{{{CARD}}}": 0,
+    'node_systemd_unit_state{job="units",node="n1",name="x.service",state="failed"}': 1,
+}
+
+
+def marked() -> list[str]:
+    """Every query of a panel that may be empty, with a choice of "all"."""
+    return [
+        re.sub(r"\$\w+", ".*", expression)
+        for file in sorted((ROOT / "roles/grafana/files/dashboards").glob("*.yml"))
+        for row in yaml.safe_load(file.read_text("utf-8"))["rows"]
+        for panel in row["panels"]
+        if "empty" in panel
+        for expression in panel["queries"].values()
+    ]
+
+
+def asked(samples: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Every query, and whether it finds anything."""
+    return [
+        {"expr": f"count({expression}) > bool 0", "eval_time": "30m", "exp_samples": samples}
+        for expression in marked()
+    ]
+
+
+def test_they_are_empty_until_there_is_something_to_show(tmp_path: Path) -> None:
+    """A panel that fails the first half has an outdated mark; one that fails the second would never show anything."""
+    made_up = [{"series": name, "values": "1+1x60"} for name in SERIES]
+    made_up += [{"series": name, "values": f"{value}+0x60"} for name, value in STILL.items()]
+    found = [{"labels": "{}", "value": 1}]
+    cases = [
+        {"interval": "1m", "input_series": [], "promql_expr_test": asked([])},
+        {"interval": "1m", "input_series": made_up, "promql_expr_test": asked(found)},
+    ]
+    file = tmp_path / "panels.yml"
+    file.write_text(yaml.safe_dump({"tests": cases}))
+    done = subprocess.run(
+        [PROMTOOL, "test", "rules", file], capture_output=True, text=True, check=False
+    )
+    assert marked()
+    assert done.returncode == 0, done.stdout + done.stderr

@@ -1,0 +1,93 @@
+"""Admission control, in a real HAProxy."""
+
+from __future__ import annotations
+
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+from tests.support.real_haproxy import edge, until
+
+RUN = "/api/v1/run/some-flow"
+# So high that a busy test machine does not look like a lagging LangFlow.
+TOLERANT = {"haproxy_admission_target_lag_ms": 5000, "haproxy_run_queue_timeout_ms": 25000}
+
+
+def limit(found):
+    return int(found.stats("langflow_runs")["slim"] or 0)
+
+
+def queued(found, backends=("langflow_runs", "langflow_runs_alive")):
+    return sum(int(found.stats(backend, "BACKEND")["qcur"]) for backend in backends)
+
+
+def test_runs_that_only_wait_for_a_model_are_all_admitted(tmp_path):
+    with edge(tmp_path, **TOLERANT) as found, ThreadPoolExecutor(40) as pool:
+        until(lambda: limit(found) == 16, "an idle node has its first limit")
+        found.langflow.model_answers.clear()
+        runs = []
+
+        def all_admitted():
+            return found.langflow.seen[RUN] == len(runs)
+
+        for _ in range(8):
+            runs += [pool.submit(found.client.post, RUN, json={}) for _ in range(5)]
+            until(all_admitted, "the limit has followed the load")
+        found.langflow.model_answers.set()
+        assert {run.result().status_code for run in runs} == {200}
+
+
+def test_a_lagging_node_sheds_runs_serves_the_rest_and_recovers(tmp_path):
+    settings = {"haproxy_run_queue_timeout_ms": 60000}
+    with edge(tmp_path, **settings) as found, ThreadPoolExecutor(10) as pool:
+        found.langflow.model_answers.clear()
+        found.langflow.lag_s = 0.5
+        admitted = [pool.submit(found.client.post, RUN, json={}) for _ in range(2)]
+        until(lambda: found.langflow.seen[RUN] == 2 and limit(found) <= 2, "the limit has fallen")
+        # Each of the two backends for runs always has one slot.
+        admitted += [pool.submit(found.client.post, RUN, json={}) for _ in range(7)]
+        until(lambda: queued(found) == 6, "the queue is full")
+
+        for path in (RUN, "/api/v2/workflows", "/api/v1/webhook/some-flow"):
+            shed = found.client.post(path, json={})
+            assert (shed.status_code, shed.headers["retry-after"]) == (503, "5"), path
+            assert shed.headers["content-type"] == "application/json"
+        assert found.langflow.seen[RUN] == 3
+        assert found.stats("langflow_shed", "BACKEND")["econ"] == "3"
+        for path in ("/api/v1/login", "/api/v1/flows/", "/api/v2/workflows/stop"):
+            assert found.client.post(path, json={}).status_code == 200, path
+
+        found.langflow.lag_s = 0
+        found.langflow.model_answers.set()
+        assert {run.result().status_code for run in admitted} == {200}
+        until(lambda: limit(found) == 16, "the limit is back")
+        assert found.client.post("/api/v1/webhook/some-flow", json={}).status_code == 200
+
+
+def test_a_standing_api_queue_sheds_runs_and_api_requests_but_not_logins(tmp_path):
+    slow = "/api/v1/run/by-get"
+    with (
+        edge(tmp_path, haproxy_admission_max_in_flight=4, **TOLERANT) as found,
+        ThreadPoolExecutor(11) as pool,
+    ):
+        until(lambda: found.stats("langflow")["slim"] == "4", "the limit is set")
+        found.langflow.model_answers.clear()
+        waiting = [pool.submit(found.client.get, slow) for _ in range(10)]
+        until(lambda: queued(found, ("langflow", "langflow_alive")) >= 6, "requests queue")
+        time.sleep(1.6)
+        assert found.client.post("/api/v1/flows/", json={}).status_code == 503
+        assert found.client.post(RUN, json={}).status_code == 503
+        waiting.append(pool.submit(found.client.post, "/api/v1/login"))
+        until(lambda: queued(found, ("langflow", "langflow_alive")) >= 7, "the login queues")
+        found.langflow.model_answers.set()
+        assert {request.result().status_code for request in waiting} == {200}
+
+
+def test_the_limit_has_an_upper_bound(tmp_path):
+    with edge(tmp_path, haproxy_admission_max_in_flight=5) as found:
+        until(lambda: limit(found) == 5, "the limit is the bound")
+
+
+def test_it_can_be_turned_off(tmp_path):
+    with edge(tmp_path, haproxy_admission_control=False) as found:
+        assert found.client.post("/api/v1/webhook/some-flow", json={}).status_code == 200
+        assert limit(found) == 0

@@ -1,0 +1,59 @@
+"""A server that is drained, in a real HAProxy: what is in flight, and what has no end of its own."""
+
+from __future__ import annotations
+
+import json
+import socket
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import pytest
+
+from tests.support.real_haproxy import ENDLESS, edge, servers_command
+
+
+def test_a_stream_without_end_does_not_hold_a_drain_for_ever(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with edge(tmp_path) as found, found.client.stream("GET", ENDLESS) as stream:
+        heartbeats = stream.iter_raw()
+        assert any(b"heartbeat" in piece for piece in heartbeats)
+        assert found.command.main(["drain", "n1", "0.5"]) == 0
+        said = capsys.readouterr()
+        assert json.loads(said.out) == {"changed": True}
+        assert said.err == "n1: 1 sessions still open after 0.5 s, ended\n"
+        list(heartbeats)  # It has an end now.
+        # Nothing is left of it, so a second run says and changes nothing.
+        assert found.command.main(["drain", "n1", "5"]) == 0
+        assert capsys.readouterr() == ('{"changed": false}\n', "")
+
+
+def test_what_ends_in_time_ends_by_itself(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with edge(tmp_path) as found, ThreadPoolExecutor() as pool:
+        found.langflow.delay_s = 1
+        request = pool.submit(found.client.post, "/api/v1/run/x", json={})
+        while not found.command.sessions("n1"):
+            assert not request.done()
+        assert found.command.main(["drain", "n1", "30"]) == 0
+        assert request.result(5).status_code == 200
+        assert capsys.readouterr().err == ""
+        found.langflow.delay_s = 0
+        assert found.command.main(["undrain", "n1"]) == 0
+        assert found.client.get("/x").status_code == 200
+
+
+@pytest.mark.parametrize("killed", [False, True])
+def test_one_that_is_stopped_is_told_from_one_that_refuses(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], killed: bool
+) -> None:
+    path = tmp_path / "admin.sock"
+    if killed:
+        with socket.socket(socket.AF_UNIX) as left:
+            left.bind(str(path))
+    command = servers_command(SOCKET=str(path))
+    for call in (["drain", "n1", "0"], ["undrain", "n1"]):
+        assert command.main(call) == 3
+        assert "HAProxy does not run here" in capsys.readouterr().err
+    assert command.main(["drain", "n1", "soon"]) == 1

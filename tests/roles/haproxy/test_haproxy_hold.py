@@ -1,0 +1,104 @@
+"""API requests wait during a switchover and while there is no primary, in a real HAProxy."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
+from pathlib import Path
+
+import httpx
+import pytest
+
+from tests.support.real_haproxy import Edge, edge, free_port, until
+
+API = "/api/v1/flows/"
+
+
+@pytest.fixture(scope="module")
+def held(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Edge]:
+    with edge(tmp_path_factory.mktemp("edge")) as found:
+        yield found
+
+
+def asked(pool: ThreadPoolExecutor, found: Edge, path: str = API) -> Future[httpx.Response]:
+    return pool.submit(found.client.post, path, json={})
+
+
+def test_requests_to_the_api_wait_until_they_are_let_go(held: Edge) -> None:
+    with ThreadPoolExecutor() as pool:
+        held.command.hold(10)
+        waiting = [asked(pool, held) for _ in range(3)]
+        assert held.client.get("/a/page").status_code == 200
+        time.sleep(0.3)
+        assert not any(request.done() for request in waiting)
+        held.command.hold(0)
+        assert [request.result(5).status_code for request in waiting] == [200] * 3
+
+
+def test_a_hold_that_nobody_ends_is_over_by_itself(held: Edge) -> None:
+    begun = time.monotonic()
+    held.command.hold(0.5)
+    assert held.client.post(API, json={}).status_code == 200
+    assert 0.4 < time.monotonic() - begun < 5
+
+
+def test_it_ends_when_langflow_was_not_ready_and_is_again(held: Edge) -> None:
+    with ThreadPoolExecutor() as pool:
+        held.command.hold(30)
+        waiting = asked(pool, held)
+        held.langflow.ready = False
+        while "DOWN" not in held.command.servers("n1")["langflow"]["status"]:
+            time.sleep(0.05)
+        assert not waiting.done()
+        held.langflow.ready = True
+        assert waiting.result(10).status_code == 200
+        assert held.client.post(API, json={}, timeout=5).status_code == 200
+
+
+@pytest.mark.parametrize("seconds", ["-1", "31", "soon"])
+def test_a_hold_without_a_bound_is_refused(held: Edge, seconds: str) -> None:
+    assert "0 to 30" in held.command.ask(f"hold requests {seconds}")
+
+
+def lose_primary(found: Edge) -> None:
+    found.langflow.primary = False
+    until(lambda: found.stats("database")["status"] == "DOWN", "the balancer sees the outage")
+
+
+def test_writes_wait_for_the_next_primary_and_run_once(tmp_path: Path) -> None:
+    with edge(tmp_path, haproxy_database_wait_seconds=30) as found, ThreadPoolExecutor() as pool:
+        lose_primary(found)
+        waiting = [asked(pool, found) for _ in range(3)]
+        assert found.client.get("/a/page").status_code == 200
+        time.sleep(0.3)
+        assert found.langflow.seen[API] == 0
+        found.langflow.primary = True
+        assert [request.result().status_code for request in waiting] == [200] * 3
+        assert found.langflow.seen[API] == 3
+
+
+def test_the_wait_for_a_primary_is_bounded_in_time(tmp_path: Path) -> None:
+    with edge(tmp_path, haproxy_database_wait_seconds=1) as found:
+        lose_primary(found)
+        answer = found.client.post(API, json={})
+        assert (answer.status_code, answer.headers["retry-after"]) == (503, "5")
+        assert found.langflow.seen[API] == 0
+
+
+def test_the_wait_for_a_primary_is_bounded_in_number(tmp_path: Path) -> None:
+    settings = {"haproxy_database_wait_seconds": 30, "haproxy_max_waiting_requests": 2}
+    with edge(tmp_path, **settings) as found, ThreadPoolExecutor(5) as pool:
+        lose_primary(found)
+        requests = [asked(pool, found) for _ in range(5)]
+        until(lambda: sum(request.done() for request in requests) >= 3, "the surplus is shed")
+        found.langflow.primary = True
+        assert sorted(r.result().status_code for r in requests) == [200, 200, 503, 503, 503]
+
+
+def test_a_balancer_that_reaches_no_local_proxy_goes_on_serving(tmp_path: Path) -> None:
+    with edge(
+        tmp_path, haproxy_database_probe_port=free_port(), haproxy_database_wait_seconds=1
+    ) as found:
+        lose_primary(found)
+        assert found.client.post(API, json={}).status_code == 200

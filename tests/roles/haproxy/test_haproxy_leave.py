@@ -1,0 +1,51 @@
+"""A balancer that says goodbye to its clients before the virtual IP leaves it, in a real HAProxy."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+
+from tests.support.real_haproxy import ENDLESS, Edge, edge
+
+
+@pytest.fixture
+def found(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Edge]:
+    with edge(tmp_path_factory.mktemp("edge")) as running:
+        yield running
+
+
+def test_answers_close_their_connections_for_a_while(found: Edge) -> None:
+    assert "connection" not in found.client.get("/x").headers
+    found.command.order("leave clients 30")
+    assert found.client.get("/x").headers["connection"] == "close"
+    found.command.order("leave clients 0")
+    assert "connection" not in found.client.get("/x").headers
+
+
+def test_it_waits_for_what_is_in_flight(found: Edge, capsys: pytest.CaptureFixture[str]) -> None:
+    found.langflow.delay_s = 1
+    with ThreadPoolExecutor() as pool:
+        request = pool.submit(found.client.post, "/api/v1/run/x", json={})
+        while not found.command.in_flight(found.command.ask("show stat")):
+            assert not request.done()
+        assert found.command.main(["leave", "10"]) == 0
+        assert request.result(5).headers["connection"] == "close"
+    assert capsys.readouterr().err == ""
+
+
+def test_what_has_no_end_is_not_waited_for(found: Edge, capsys: pytest.CaptureFixture[str]) -> None:
+    with found.client.stream("GET", ENDLESS) as stream:
+        heartbeats = stream.iter_raw()
+        assert any(b"heartbeat" in piece for piece in heartbeats)
+        begun = time.monotonic()
+        assert found.command.main(["leave", "0.3"]) == 0
+        assert time.monotonic() - begun >= 0.3
+    assert capsys.readouterr().err == "1 requests still in flight after 0.3 s\n"
+
+
+@pytest.mark.parametrize("seconds", ["-1", "31", "soon"])
+def test_a_goodbye_without_a_bound_is_refused(found: Edge, seconds: str) -> None:
+    assert "0 to 30" in found.command.ask(f"leave clients {seconds}")

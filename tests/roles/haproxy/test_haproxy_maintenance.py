@@ -1,0 +1,52 @@
+"""A node in maintenance, as its health agent announces it to a real HAProxy."""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from socketserver import BaseRequestHandler, ThreadingTCPServer
+
+from tests.support.real_haproxy import edge
+
+BUILD = "/api/v1/build/some-flow/flow"
+
+
+class _Word(BaseRequestHandler):
+    def handle(self) -> None:
+        assert isinstance(self.server, Agent)
+        self.request.sendall(self.server.word)
+
+
+class Agent(ThreadingTCPServer):
+    """What HAProxy asks for the server's share."""
+
+    word = b"up 100%\n"
+
+
+@contextmanager
+def agent() -> Iterator[Agent]:
+    with Agent(("127.0.0.1", 0), _Word) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+def test_it_gets_no_new_builds_and_keeps_those_that_it_has(tmp_path: Path) -> None:
+    with (
+        agent() as told,
+        edge(
+            tmp_path, haproxy_agent_port=told.server_address[1], haproxy_agent_inter_ms=100
+        ) as found,
+    ):
+        assert found.client.post(BUILD, json={}).cookies["LANGFLOW_NODE"] == "n1"
+        told.word = b"up 0%\n"
+        end = time.monotonic() + 10
+        while any(row["weight"] != "0" for row in found.command.servers("n1").values()):
+            assert time.monotonic() < end, "a backend does not ask the agent"
+            time.sleep(0.05)
+        assert found.client.post(BUILD, json={}).status_code == 200
+        found.client.cookies.clear()
+        assert found.client.post(BUILD, json={}).status_code == 503

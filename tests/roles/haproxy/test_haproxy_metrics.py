@@ -1,0 +1,19 @@
+"""What a real HAProxy tells Prometheus."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import httpx
+
+from tests.support.real_haproxy import ENDLESS, edge
+
+
+def test_open_streams_are_told_apart(tmp_path: Path) -> None:
+    with edge(tmp_path) as found, found.client.stream("GET", ENDLESS) as stream:
+        # Kept: when nobody holds it, it is closed, and the connection with it.
+        pieces = stream.iter_raw()
+        assert any(b"heartbeat" in piece for piece in pieces)
+        told = httpx.get(f"{found.inner}/metrics", trust_env=False).text.splitlines()
+    assert 'haproxy_backend_current_sessions{proxy="langflow_sticky"} 1' in told
+    assert 'haproxy_backend_current_sessions{proxy="langflow"} 0' in told

@@ -1,0 +1,24 @@
+"""A LangFlow that is slow for want of processors, behind a real HAProxy."""
+
+from __future__ import annotations
+
+import time
+from pathlib import Path
+
+from tests.support.real_haproxy import Edge, edge
+
+
+def _out(found: Edge) -> bool:
+    return "DOWN" in found.command.servers("n1")["langflow"]["status"]
+
+
+def test_users_are_served_late_when_no_langflow_answers_in_time(tmp_path: Path) -> None:
+    with edge(tmp_path, haproxy_check_timeout_ms=200) as found:
+        found.langflow.delay_s = 0.6
+        end = time.monotonic() + 10
+        while not _out(found):
+            assert time.monotonic() < end, "the readiness check has more patience than it should"
+            time.sleep(0.05)
+        # Long enough for the other check to lose a patience of 200 ms as well.
+        time.sleep(2)
+        assert found.client.get("/a/page").status_code == 200

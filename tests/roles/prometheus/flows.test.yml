@@ -1,0 +1,121 @@
+---
+rule_files:
+  - ../../../roles/prometheus/files/rules/recording.yml
+  - ../../../roles/prometheus/files/rules/langflow.yml
+evaluation_interval: 1m
+tests:
+  - name: LangflowFlowFailing (warning) fires
+    interval: 1m
+    input_series:
+      - {series: 'langflow_runs_total{node="n1",flow_id="f",flow="F",result="success"}', values: "0+7x100"}
+      - {series: 'langflow_runs_total{node="n1",flow_id="f",flow="F",result="error"}', values: "0+3x100"}
+      - {series: 'langflow_runs_total{node="n2",flow_id="f",flow="F",result="success"}', values: "0+7x100"}
+      - {series: 'langflow_runs_total{node="n2",flow_id="f",flow="F",result="error"}', values: "0+3x100"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowFlowFailing",severity="warning",alertstate="firing"})
+        eval_time: 90m
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
+      # Two exporters count the same runs: ten a minute, not twenty.
+      - expr: langflow:runs:increase1h
+        eval_time: 90m
+        exp_samples: [{labels: 'langflow:runs:increase1h{flow_id="f"}', value: 600}]
+  - name: LangflowFlowFailing (warning) does not
+    interval: 1m
+    input_series:
+      - {series: 'langflow_runs_total{node="n1",flow_id="f",flow="F",result="success"}', values: "0+9x100"}
+      - {series: 'langflow_runs_total{node="n1",flow_id="f",flow="F",result="error"}', values: "0+1x100"}
+      # A flow that nobody uses fails now and then.
+      - {series: 'langflow_runs_total{node="n1",flow_id="g",flow="G",result="error"}', values: "0x80 1x20"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowFlowFailing",severity="warning",alertstate="firing"})
+        eval_time: 90m
+        exp_samples: []
+  # Two runs every six minutes, and all fail.
+  - name: LangflowFlowFailing (warning) fires
+    interval: 1m
+    input_series:
+      - {series: 'langflow_runs_total{node="n1",flow_id="f",flow="F",result="success"}', values: "0x80"}
+      - series: 'langflow_runs_total{node="n1",flow_id="f",flow="F",result="error"}'
+        values: "0x5 2x5 4x5 6x5 8x5 10x5 12x5 14x5 16x5 18x5 20x5 22x5 24x5"
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowFlowFailing",severity="warning",alertstate="firing"})
+        eval_time: 70m
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
+  - name: LangflowErrorBudgetBurn (critical) fires
+    interval: 1m
+    input_series:
+      - {series: 'haproxy_frontend_http_requests_total{node="n1",proxy="edge"}', values: "0+600x120"}
+      - {series: 'haproxy_frontend_http_responses_total{node="n1",proxy="edge",code="5xx"}', values: "0+12x120"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowErrorBudgetBurn",severity="critical",alertstate="firing"})
+        eval_time: 2h
+        exp_samples: [{labels: '{severity="critical"}', value: 1}]
+  - name: LangflowErrorBudgetBurn (critical) does not
+    interval: 1m
+    input_series:
+      - {series: 'haproxy_frontend_http_requests_total{node="n1",proxy="edge"}', values: "0+600x120"}
+      # A burst that is over.
+      - {series: 'haproxy_frontend_http_responses_total{node="n1",proxy="edge",code="5xx"}', values: "0x60 0+100x20 2000x40"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowErrorBudgetBurn",severity="critical",alertstate="firing"})
+        eval_time: 2h
+        exp_samples: []
+  - name: LangflowErrorBudgetBurn (warning) fires
+    interval: 1m
+    input_series:
+      - {series: 'haproxy_frontend_http_requests_total{node="n1",proxy="edge"}', values: "0+1000x500"}
+      - {series: 'haproxy_frontend_http_responses_total{node="n1",proxy="edge",code="5xx"}', values: "0+8x500"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowErrorBudgetBurn",alertstate="firing"})
+        eval_time: 8h
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
+  - name: LangflowErrorBudgetBurn (warning) does not
+    interval: 1m
+    input_series:
+      - {series: 'haproxy_frontend_http_requests_total{node="n1",proxy="edge"}', values: "0+1000x500"}
+      - {series: 'haproxy_frontend_http_responses_total{node="n1",proxy="edge",code="5xx"}', values: "0+4x500"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowErrorBudgetBurn",severity="warning",alertstate="firing"})
+        eval_time: 8h
+        exp_samples: []
+  - name: LangflowFlowsDiffer (warning) fires
+    interval: 1m
+    input_series:
+      - {series: 'langflow_ha_flows_different{node="n1"}', values: "2x100"}
+      - {series: 'langflow_ha_flows_looked_timestamp_seconds{node="n1"}', values: "1200x100"}
+      # Asked before n1 was, and began to be watched without an answer.
+      - {series: 'langflow_ha_flows_different{node="n2"}', values: "0x100"}
+      - {series: 'langflow_ha_flows_looked_timestamp_seconds{node="n2"}', values: "600x100"}
+      - {series: 'langflow_ha_flows_looked_timestamp_seconds{node="n3"}', values: "60x100"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowFlowsDiffer",severity="warning",alertstate="firing"})
+        eval_time: 90m
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
+  - name: LangflowFlowsDiffer (warning) does not
+    interval: 1m
+    input_series:
+      - {series: 'langflow_ha_flows_different{node="n1"}', values: "0x100"}
+      - {series: 'langflow_ha_flows_looked_timestamp_seconds{node="n1"}', values: "1200x100"}
+      - {series: 'langflow_ha_flows_different{node="n2"}', values: "2x100"}
+      - {series: 'langflow_ha_flows_looked_timestamp_seconds{node="n2"}', values: "600x100"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowFlowsDiffer",severity="warning",alertstate="firing"})
+        eval_time: 90m
+        exp_samples: []
+  - name: LangflowFlowsUnwatched (warning) fires
+    interval: 1m
+    input_series:
+      - {series: 'langflow_ha_flows_looked_timestamp_seconds{node="n1"}', values: "-100000x100"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowFlowsUnwatched",severity="warning",alertstate="firing"})
+        eval_time: 90m
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
+  - name: LangflowFlowsUnwatched (warning) does not
+    interval: 1m
+    input_series:
+      - {series: 'langflow_ha_flows_looked_timestamp_seconds{node="n1"}', values: "-100000x100"}
+      - {series: 'langflow_ha_flows_looked_timestamp_seconds{node="n2"}', values: "-80000x100"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowFlowsUnwatched",severity="warning",alertstate="firing"})
+        eval_time: 90m
+        exp_samples: []

@@ -1,0 +1,173 @@
+"""Messages arrive: the role's configuration in a real Alertmanager, before a mail server and a web server."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import threading
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack
+from email import message_from_bytes, policy
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from queue import Queue
+from socketserver import StreamRequestHandler, ThreadingTCPServer
+from typing import Any
+
+import httpx
+import pytest
+
+from tests.support.monitoring import rendered
+from tests.support.promtool import ALERTMANAGER
+from tests.support.real_haproxy import free_port
+
+PATIENCE_S = 30.0
+SOON = {"wait": "1s", "again": "1s", "repeat": "1h"}
+
+
+class MailServer(ThreadingTCPServer):
+    """Takes every mail."""
+
+    daemon_threads = True
+
+    def __init__(self, heard: Queue[tuple[str, Any]]) -> None:
+        super().__init__(("127.0.0.1", 0), _Mail)
+        self.heard = heard
+
+
+class _Mail(StreamRequestHandler):
+    server: MailServer
+
+    def handle(self) -> None:
+        self._say("220 here")
+        for line in self.rfile:
+            match line[:4].upper():
+                case b"DATA":
+                    self._say("354 go on")
+                    mail = b"".join(iter(self.rfile.readline, b".\r\n"))
+                    self.server.heard.put(("mail", message_from_bytes(mail, policy=policy.default)))
+                    self._say("250 taken")
+                case b"QUIT":
+                    self._say("221 bye")
+                case _:
+                    self._say("250 yes")
+
+    def _say(self, text: str) -> None:
+        self.wfile.write(f"{text}\r\n".encode())
+
+
+class WebServer(ThreadingHTTPServer):
+    """Takes every POST."""
+
+    def __init__(self, heard: Queue[tuple[str, Any]]) -> None:
+        super().__init__(("127.0.0.1", 0), _Post)
+        self.heard = heard
+
+
+class _Post(BaseHTTPRequestHandler):
+    server: WebServer
+
+    def do_POST(self) -> None:
+        body = self.rfile.read(int(self.headers["Content-Length"]))
+        self.server.heard.put((self.path, json.loads(body)))
+        self.send_response(200)
+        self.end_headers()
+
+    def log_message(self, *_: object) -> None:
+        """Stay silent."""
+
+
+class Alertmanager:
+    """A running one, and what its receivers heard."""
+
+    def __init__(self, url: str, heard: Queue[tuple[str, Any]]) -> None:
+        self.url = url
+        self._heard = heard
+
+    def tell(self, *alerts: dict[str, str]) -> None:
+        """Say that these fire, as Prometheus does."""
+        told = [{"labels": labels, "annotations": {"summary": "It burns"}} for labels in alerts]
+        httpx.post(f"{self.url}/api/v2/alerts", json=told, trust_env=False).raise_for_status()
+
+    def heard_at(self, *places: str) -> dict[str, Any]:
+        """Return the first message at each of these places."""
+        found: dict[str, Any] = {}
+        while not found.keys() >= set(places):
+            place, message = self._heard.get(timeout=PATIENCE_S)
+            found.setdefault(place, message)
+        return found
+
+
+@pytest.fixture
+def alertmanager(tmp_path: Path) -> Iterator[Alertmanager]:
+    heard: Queue[tuple[str, Any]] = Queue()
+    with ExitStack() as running:
+        mail, web = (running.enter_context(kind(heard)) for kind in (MailServer, WebServer))
+        for server in (mail, web):
+            threading.Thread(target=server.serve_forever, daemon=True).start()
+            running.callback(server.shutdown)
+        there = f"http://127.0.0.1:{web.server_address[1]}"
+        (tmp_path / "alertmanager.yml").write_text(
+            rendered(
+                "alertmanager",
+                "alertmanager.yml",
+                alertmanager_levels={"seconds": SOON, "minutes": SOON},
+                alertmanager_mail_to=["a@example.org", "b@example.org"],
+                alertmanager_mail_from="langflow@example.org",
+                alertmanager_smtp_server=f"127.0.0.1:{mail.server_address[1]}",
+                alertmanager_smtp_tls_required=False,
+                alertmanager_webhook_urls=[f"{there}/hook"],
+                alertmanager_slack_url=f"{there}/chat",
+                alertmanager_deadman_url=f"{there}/alive",
+            )
+        )
+        address = f"127.0.0.1:{free_port()}"
+        command = [
+            ALERTMANAGER,
+            f"--config.file={tmp_path}/alertmanager.yml",
+            f"--storage.path={tmp_path}",
+            f"--web.listen-address={address}",
+            "--cluster.listen-address=",
+        ]
+        with (tmp_path / "log").open("w") as log:
+            process = running.enter_context(subprocess.Popen(command, stdout=log, stderr=log))
+        running.callback(process.terminate)
+        _wait(f"http://{address}/-/ready", tmp_path / "log")
+        yield Alertmanager(f"http://{address}", heard)
+
+
+def _wait(url: str, log: Path) -> None:
+    end = time.monotonic() + PATIENCE_S
+    while time.monotonic() < end:
+        try:
+            if httpx.get(url, trust_env=False).status_code == 200:
+                return
+        except httpx.TransportError:
+            pass
+        time.sleep(0.1)
+    raise AssertionError(f"Alertmanager does not answer: {log.read_text()}")
+
+
+def test_every_receiver_is_told(alertmanager: Alertmanager) -> None:
+    alertmanager.tell(
+        {"alertname": "LangflowNoPrimary", "level": "seconds", "severity": "critical"},
+        {"alertname": "LangflowDeadMansSwitch", "level": "seconds", "severity": "none"},
+    )
+    heard = alertmanager.heard_at("mail", "/hook", "/chat", "/alive")
+    assert heard["mail"]["to"] == "a@example.org, b@example.org"
+    assert heard["mail"]["subject"] == "[blue] FIRING 1: LangflowNoPrimary"
+    assert [a["labels"]["alertname"] for a in heard["/hook"]["alerts"]] == ["LangflowNoPrimary"]
+    assert heard["/chat"]["attachments"][0]["title"] == heard["mail"]["subject"]
+    assert heard["/alive"]["groupLabels"]["alertname"] == "LangflowDeadMansSwitch"
+
+
+def test_a_node_that_is_down_speaks_for_all_that_is_on_it(alertmanager: Alertmanager) -> None:
+    target = {"alertname": "LangflowTargetDown", "level": "minutes", "severity": "warning"}
+    down = {"alertname": "LangflowNodeDown", "level": "seconds", "severity": "critical"}
+    alertmanager.tell(down | {"node": "n1"})
+    alertmanager.heard_at("/hook")
+    alertmanager.tell(target | {"node": "n1"}, target | {"node": "n2"})
+    # Of one name, so they would come together.
+    told = alertmanager.heard_at("/hook")["/hook"]["alerts"]
+    assert [alert["labels"]["node"] for alert in told] == ["n2"]

@@ -1,0 +1,1 @@
+"""Helpers, fakes and fixtures that test files share."""
