@@ -34,7 +34,7 @@ JSON_WRITERS = {
     "controller/bundle/cli.py": "migrations",
     "controller/bundle/archive.py": "manifest",
     "node/backup/model.py": "Backup State",
-    "node/backup/stock.py": "tell",
+    "node/backup/catalog.py": "publish",
     "node/backup/restore.py": "as_data files flow",
     "node/backup/restore_test.py": "as_data",
     "node/health_agent/snapshot.py": "peer_json status_json",

@@ -8,7 +8,7 @@ from typing import Any
 from langflow_ha.node.langflow_exporter import config
 from langflow_ha.node.langflow_exporter.config import Config
 from langflow_ha.node.langflow_exporter.decide import decide
-from langflow_ha.node.langflow_exporter.model import Look, Pending, Question, Run, State
+from langflow_ha.node.langflow_exporter.model import Pending, Poll, Question, Run, State
 
 RAW: dict[str, Any] = {
     "listen_addresses": ["127.0.0.1"],
@@ -56,20 +56,20 @@ class Server:
         self.took = 0.01
         self.questions: list[tuple[float, Question]] = []
         self.state = State()
-        self._answered: list[Look] = []
+        self._answered: list[Poll] = []
 
     def add(self, *runs: Run, late: float = 0.0) -> None:
         self.runs += [(run, run.ended + late) for run in runs]
 
-    def look(self, question: Question, at: float) -> Look:
+    def look(self, question: Question, at: float) -> Poll:
         if self.error:
-            return Look(at, self.took, error=self.error)
+            return Poll(at, self.took, error=self.error)
         now, most = EPOCH + at, self.config.limits.runs
         there = sorted((r for r, shown in self.runs if shown <= now), key=lambda r: r.ended)
         since = question.since
         found = [] if since is None else [r for r in there if r.ended >= since][:most]
         full = len(found) >= most
-        return Look(at, self.took, "", now, tuple(found), full, self.pending)
+        return Poll(at, self.took, "", now, tuple(found), full, self.pending)
 
     def live(self, start: int, end: int) -> State:
         """Let the daemon run from one second to another."""

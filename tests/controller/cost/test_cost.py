@@ -13,12 +13,12 @@ from typing import Any
 
 import pytest
 from langflow_ha.controller.cost import cli
-from langflow_ha.controller.cost.decide import JOBS, Cost, Look, costs, group_of, parsed, watching
+from langflow_ha.controller.cost.decide import JOBS, Cost, Sample, costs, group_of, parsed, watching
 from langflow_ha.controller.cost.look import AGENT
 from langflow_ha.controller.site.remote import Completed, RemoteError
 from langflow_ha.node.runtime.threads import start
 
-BEFORE = Look(
+BEFORE = Sample(
     100.0,
     {"prometheus-node-exporter.service": (5.0, 1024), "prometheus.service": (50.0, 99)},
     10.0,
@@ -26,7 +26,7 @@ BEFORE = Look(
 
 
 def test_the_share_is_that_of_the_time_between() -> None:
-    after = Look(
+    after = Sample(
         200.0,
         {
             "prometheus-node-exporter.service": (7.0, 2048.0),
@@ -49,14 +49,14 @@ def test_the_share_is_that_of_the_time_between() -> None:
 
 
 def test_what_ends_counts_from_the_first_look_on() -> None:
-    before = Look(100.0, {}, 10.0, {"7:100": 30.0, "8:100": 500.0})
+    before = Sample(100.0, {}, 10.0, {"7:100": 30.0, "8:100": 500.0})
     # 7 has taken two seconds more, and its number is another's by now.
-    after = Look(200.0, {}, 42.0, {"7:900": 0.0, "8:100": 510.0})
+    after = Sample(200.0, {}, 42.0, {"7:900": 0.0, "8:100": 510.0})
     assert costs("n1", before, after) == [Cost("n1", "rest", JOBS, 0.02, 0.0)]
 
 
 def test_a_unit_that_was_restarted_counts_what_the_new_one_took() -> None:
-    after = Look(110.0, {"prometheus-node-exporter.service": (1.0, 1024)}, 10.0)
+    after = Sample(110.0, {"prometheus-node-exporter.service": (1.0, 1024)}, 10.0)
     (exporter, _) = costs("n1", BEFORE, after)
     assert exporter.core == pytest.approx(0.1)
 
@@ -102,7 +102,7 @@ def test_what_does_not_watch_is_not(unit: str, group: str) -> None:
 def test_of_the_health_agent_all_is_bounded_but_what_only_steers() -> None:
     threads = {"python3": 1, "langflow": 2, "unheard-of": 4, "peer:n2": 8, "haproxy": 16}
     look = {"at": 100, "units": {AGENT: [31, 1024]}, "ended": 0, "children": {}, "threads": threads}
-    found = costs("n1", Look(0, {}, 0), parsed(json.dumps(look)))
+    found = costs("n1", Sample(0, {}, 0), parsed(json.dumps(look)))
     assert watching(found)["health agent"] == pytest.approx((0.07, 1))
     assert [cost.core for cost in found if cost.group == "failover"] == pytest.approx([0.24])
 

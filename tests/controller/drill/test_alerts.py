@@ -1,4 +1,4 @@
-"""Every alert has a cause, the drill's ears hear what the site's hear, and what it breaks is mended whatever happens."""
+"""Every alert has a cause, the drill's receivers hear what the site's hear, and what it breaks is mended whatever happens."""
 
 from __future__ import annotations
 
@@ -394,7 +394,7 @@ def test_nothing_is_broken_when_no_message_comes(
     assert world.remote.active == set()
 
 
-def test_an_interrupted_drill_mends_everything(world: World) -> None:
+def test_an_interrupted_drill_fixes_everything(world: World) -> None:
     world.remote.silent = ("LangflowUnitFailed", "LangflowTargetDown")
 
     async def interrupted() -> None:

@@ -104,7 +104,7 @@ class Cluster:
 def fast(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(module, "POLL_S", 0.01)
     monkeypatch.setattr(module, "BEGIN_S", 0.2)
-    monkeypatch.setattr(module, "PATIENCE_S", 0.5)
+    monkeypatch.setattr(module, "TIMEOUT_S", 0.5)
 
 
 def start(tmp_path: Path, cluster: Cluster, nodes: int = 3) -> LangflowBacklog:
@@ -227,7 +227,7 @@ def test_a_retry_goes_on_while_the_database_has_no_primary(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, refusals: int, found: bool
 ) -> None:
     # Only one that finds nobody is to run out of it, however slow the machine is.
-    monkeypatch.setattr(module, "PATIENCE_S", 60.0 if found else 0.5)
+    monkeypatch.setattr(module, "TIMEOUT_S", 60.0 if found else 0.5)
 
     async def story() -> LangflowBacklog:
         cluster = Cluster()

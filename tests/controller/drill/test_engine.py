@@ -649,7 +649,7 @@ def test_a_degraded_cluster_needs_allow_degraded(
 ) -> None:
     world.sync = False
 
-    async def mending() -> Record:
+    async def reverting() -> Record:
         command = ("sleep", "0.5")
         drill = replace(during.drill(command, None), steady_s=60.0)
         task = asyncio.create_task(
@@ -664,7 +664,7 @@ def test_a_degraded_cluster_needs_allow_degraded(
         world.sync = True
         return await task
 
-    record = asyncio.run(mending())
+    record = asyncio.run(reverting())
     assert record.outcome is outcome, record.reason
 
 

@@ -375,7 +375,7 @@ def test_without_a_standby_no_link_is_cut(node: Path) -> None:
     assert "drop" not in (node / "notes").read_text()
 
 
-def test_a_frozen_host_is_silent_and_still_but_for_what_mends_it(node: Path) -> None:
+def test_a_frozen_host_is_silent_and_still_but_for_what_fixes_it(node: Path) -> None:
     assert run(inject("host_frozen")).returncode == 0
     notes = (node / "notes").read_text()
     stopped = (

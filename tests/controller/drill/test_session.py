@@ -97,7 +97,7 @@ def test_until_a_rotation_has_run_the_former_password_counts(
     asyncio.run(session())
 
 
-def test_no_password_names_the_mend(tmp_path: Path) -> None:
+def test_no_password_names_the_fix(tmp_path: Path) -> None:
     with pytest.raises(SessionError, match="--vault-password-file"):
         asyncio.run(logged_in(site(tmp_path, "")))
 

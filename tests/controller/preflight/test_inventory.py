@@ -268,7 +268,7 @@ def test_report_is_a_numbered_list_that_says_what_why_and_how(good: Inventory) -
         "\n"
         "  1. vip_timing = fats  [choice]\n"
         "     why   is not one of conservative, balanced, fast\n"
-        "     mend  did you mean fast?\n"
+        "     fix   did you mean fast?\n"
     )
 
 

@@ -553,11 +553,11 @@ def test_langflow_has_a_bundle_for_every_node_that_needs_one(
         result["node"]["langflow_version"] = "1.13.0"
     records["n3"]["observation"]["os"] = {"id": "debian", "codename": "bookworm", "name": "12"}
 
-    def mends() -> list[str]:
+    def fixes() -> list[str]:
         found = bundle_problems([from_result(result) for result in records.values()])
         return [problem.fix.partition(")")[0] for problem in found]
 
-    assert mends() == [
+    assert fixes() == [
         f"build it (langflow-ha bundle build --version 1.13.0 --os {system}"
         for system in ("debian13", "debian12")
     ]
@@ -565,14 +565,14 @@ def test_langflow_has_a_bundle_for_every_node_that_needs_one(
     bundle.write_bytes(b"bundle")
     artefacts.seal(bundle)
     records["n3"]["observation"]["langflow_releases"] = [langflow.release("debian12", "1.13.0")]
-    assert mends() == []
+    assert fixes() == []
     bundle.write_bytes(b"bundlf")
-    assert mends() == ["build it (langflow-ha bundle build --version 1.13.0 --os debian13"]
+    assert fixes() == ["build it (langflow-ha bundle build --version 1.13.0 --os debian13"]
     artefacts.seal(bundle)
     records["n1"]["node"]["langflow_version"] = "9.9.9"
-    assert "bundle lock --version 9.9.9" in mends()[0]
+    assert "bundle lock --version 9.9.9" in fixes()[0]
     records["n1"] = {"unreachable": True}
-    assert mends() == []
+    assert fixes() == []
 
 
 def test_artefacts(tmp_path: Path) -> None:

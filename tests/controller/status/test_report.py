@@ -293,7 +293,7 @@ def test_backups_as_the_freshest_node_sees_them() -> None:
     assert status(REPORT | {"backup": {"error": "no such file"}}).backup is None
 
 
-def test_a_vault_without_a_password_names_the_mend(tmp_path: Path) -> None:
+def test_a_vault_without_a_password_names_the_fix(tmp_path: Path) -> None:
     password = tmp_path / "password"
     create_password_file(password)
     inventory = tmp_path / "inventory"

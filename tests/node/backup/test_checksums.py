@@ -9,7 +9,7 @@ from types import SimpleNamespace
 
 import pytest
 from langflow_ha.node.backup import checksums, cli, restore
-from langflow_ha.node.backup.model import Backup, KeeperError, Kind
+from langflow_ha.node.backup.model import Backup, BackupError, Kind
 from langflow_ha.node.backup.postgres import Server
 from langflow_ha.node.backup.repository import Target
 from langflow_ha.node.backup.shell import Done
@@ -48,7 +48,7 @@ def test_a_restore_point_counts_when_its_wal_is_in_the_archive(
     run = FakeRun({"psql": Done(0, f"{SEGMENT}\n", "")})
     checksums.mark(Server("/run", 5432, "langflow", run), "upgrade-1")
     monkeypatch.setattr(checksums, "ARCHIVE_S", 0)
-    with pytest.raises(KeeperError, match=f"{SEGMENT} was not archived"):
+    with pytest.raises(BackupError, match=f"{SEGMENT} was not archived"):
         checksums.mark(Server("/run", 5432, "langflow", run), "upgrade-1")
 
 
@@ -68,7 +68,7 @@ def test_what_happened_a_minute_ago_is_archived_for_a_restore(
 ) -> None:
     monkeypatch.setattr(checksums, "ARCHIVE_S", 0)
     run = FakeRun({"psql": Done(0, f"{SEGMENT}\n" if archives else "", "")})
-    with pytest.raises(KeeperError, match="not archived") if archives else nullcontext():
+    with pytest.raises(BackupError, match="not archived") if archives else nullcontext():
         checksums.catch_up(Server("/run", 5432, "langflow", run))
 
 

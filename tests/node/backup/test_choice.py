@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 from langflow_ha.node.backup import decide
-from langflow_ha.node.backup.model import Backup, Inventory, KeeperError, Kind
+from langflow_ha.node.backup.model import Backup, BackupError, Inventory, Kind
 from langflow_ha.node.backup.repository import Target
 
 HOUR = 3600.0
@@ -93,12 +93,12 @@ def test_the_newest_backup_before_the_target_is_chosen() -> None:
     ],
 )
 def test_no_fitting_backup(target: Target, at: float | None, label: str, message: str) -> None:
-    with pytest.raises(KeeperError, match=message):
+    with pytest.raises(BackupError, match=message):
         decide.chosen([backup("a", 100), backup("b", 200)], target, at, label, None)
 
 
 def test_no_backup_at_all() -> None:
-    with pytest.raises(KeeperError, match="no backup of the database"):
+    with pytest.raises(BackupError, match="no backup of the database"):
         decide.chosen([backup("f", 1, Kind.FILES)], Target(), None, "", None)
 
 

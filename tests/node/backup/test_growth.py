@@ -20,11 +20,11 @@ from langflow_ha.node.backup import (
     shell,
     sources,
 )
-from langflow_ha.node.backup.model import Backup, KeeperError, Kind, NoRoomError
+from langflow_ha.node.backup.catalog import Catalog
+from langflow_ha.node.backup.model import Backup, BackupError, Kind, NoSpaceError
 from langflow_ha.node.backup.postgres import Server
 from langflow_ha.node.backup.repository import Target
 from langflow_ha.node.backup.shell import Done
-from langflow_ha.node.backup.stock import Stock
 
 from tests.support.backup import FakeRun, configured, raw
 
@@ -62,7 +62,7 @@ def test_output_is_passed_on_in_whole_lines() -> None:
 
 def test_an_interrupted_export_deletes_no_flow(tmp_path: Path) -> None:
     assert export(tmp_path, "a", "b") == 2
-    with pytest.raises(KeeperError, match="connection lost"):
+    with pytest.raises(BackupError, match="connection lost"):
         export(tmp_path, "a", code=2)
     assert (tmp_path / "none/b.json").exists()
 
@@ -71,7 +71,7 @@ def test_an_export_stops_at_the_reserve(tmp_path: Path, monkeypatch: pytest.Monk
     export(tmp_path, "a")
     disk(monkeypatch, GIB)
     assert export(tmp_path, "a") == 1
-    with pytest.raises(NoRoomError, match="the export"):
+    with pytest.raises(NoSpaceError, match="the export"):
         export(tmp_path, "a", "b")
 
 
@@ -94,29 +94,29 @@ def test_the_reserve_is_a_tenth_up_to_6_gib(
     assert disk_space.spare(Path()) == spare * GIB
 
 
-def bucket(tmp_path: Path, size: int, count: int) -> tuple[Stock, FakeRun]:
+def bucket(tmp_path: Path, size: int, count: int) -> tuple[Catalog, FakeRun]:
     saved = {"short_id": "S1", "tags": ["files"], "time": "2026-11-24T02:00:00Z"}
     answers = {"size": {"bytes": size, "count": count}, "snapshots": [saved], "--dry-run": {}}
     run = FakeRun({word: Done(0, json.dumps(answer), "") for word, answer in answers.items()})
-    return Stock(configured(tmp_path), run), run
+    return Catalog(configured(tmp_path), run), run
 
 
 @pytest.mark.parametrize(("size", "count"), [(101 * MIB, 1), (MIB, 30_000)])
 @pytest.mark.parametrize(
     "job",
     [
-        lambda stock: create.make(stock, "files"),
-        lambda stock: restore.planned_files(stock, None, ""),
-        lambda stock: restore.files(stock, None, ""),
+        lambda catalog: create.make(catalog, "files"),
+        lambda catalog: restore.planned_files(catalog, None, ""),
+        lambda catalog: restore.files(catalog, None, ""),
     ],
 )
 def test_a_bucket_that_does_not_fit_is_not_fetched(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, job: Any, size: int, count: int
 ) -> None:
     disk(monkeypatch, GIB + 100 * MIB)
-    stock, run = bucket(tmp_path, size, count)
-    with pytest.raises(NoRoomError, match="has 100 MiB beyond the reserve"):
-        job(stock)
+    catalog, run = bucket(tmp_path, size, count)
+    with pytest.raises(NoSpaceError, match="has 100 MiB beyond the reserve"):
+        job(catalog)
     assert not any({"sync", "backup"} & set(argv) for argv in run.asked)
 
 
@@ -130,9 +130,9 @@ def test_only_what_the_local_copy_lacks_needs_space(
 
 
 def test_a_bucket_that_is_down_does_not_block_the_plan(tmp_path: Path) -> None:
-    stock, run = bucket(tmp_path, 0, 0)
+    catalog, run = bucket(tmp_path, 0, 0)
     run.answers["size"] = Done(1, "", "connection refused")
-    assert restore.planned_files(stock, None, "").label == "S1"
+    assert restore.planned_files(catalog, None, "").label == "S1"
 
 
 def segment(number: int) -> str:
@@ -153,8 +153,8 @@ def test_a_restore_test_leaves_the_reserve(tmp_path: Path, monkeypatch: pytest.M
     backup = Backup(Kind.DATABASE, "B", 0, 1, 1)
     plan = restore.Plan(backup, Target(), "", 2 * GIB, (), 1, needed=GIB + 1)
     monkeypatch.setattr(restore_test, "plan", lambda *_: plan)
-    with pytest.raises(NoRoomError, match="the restore test"):
-        restore_test.prove(Stock(configured(tmp_path), FakeRun()), "point", {})
+    with pytest.raises(NoSpaceError, match="the restore test"):
+        restore_test.run_test(Catalog(configured(tmp_path), FakeRun()), "point", {})
 
 
 @pytest.mark.parametrize(
@@ -195,19 +195,19 @@ def test_a_gap_after_the_newest_backup_starts_another(
 
 @pytest.mark.parametrize("tear", TEARS)
 def test_torn_records_neither_stop_the_check_nor_hide_a_failure(tmp_path: Path, tear: str) -> None:
-    stock = Stock(configured(tmp_path, ages=[], textfile_directory=""), FakeRun())
+    catalog = Catalog(configured(tmp_path, ages=[], textfile_directory=""), FakeRun())
 
     def torn(*names: str) -> None:
         for file in (tmp_path / name for name in names):
             file.write_bytes(TEARS[tear](file.read_bytes()))
 
-    restore_test._record(stock, restore_test.unfinished("first", "damaged", 1.0))
+    restore_test._record(catalog, restore_test.unfinished("first", "damaged", 1.0))
     torn("proofs.jsonl")
-    restore_test._record(stock, restore_test.unfinished("second", "damaged", 2.0))
+    restore_test._record(catalog, restore_test.unfinished("second", "damaged", 2.0))
     (tmp_path / "damage.json").write_text('["pack 1e0d is damaged"]')
-    stock.tell()
+    catalog.publish()
     torn("proof.json", "damage.json", "status.json")
-    told = stock.tell()
+    told = catalog.publish()
     assert told["proof"]["point"] == "second"
     (problem,) = told["problems"]
     assert ("pack 1e0d" if tear == "padded" else "run langflow-ha-backup verify") in problem

@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 from langflow_ha.node.backup import checksums, create
+from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.postgres import live
 from langflow_ha.node.backup.shell import Done
-from langflow_ha.node.backup.stock import Stock
 
 from tests.support.backup import configured
 
@@ -37,9 +37,9 @@ class Databases:
         return Done(0, "langflow\nlangflow_kb\n" if own else f"{HOSTILE}|1:1\n", "")
 
 
-def _flows(stock: Stock) -> None:
+def _flows(catalog: Catalog) -> None:
     with pytest.raises(ValueError, match="Expecting value"):
-        create.make(stock, "flows")
+        create.make(catalog, "flows")
 
 
 @pytest.mark.parametrize(
@@ -47,20 +47,20 @@ def _flows(stock: Stock) -> None:
     [
         pytest.param(_flows, id="flows"),
         pytest.param(
-            lambda stock: create._schema(live(stock.config.database, stock.run), "langflow"),
+            lambda catalog: create._schema(live(catalog.config.database, catalog.run), "langflow"),
             id="schema",
         ),
         pytest.param(
-            lambda stock: checksums.now(live(stock.config.database, stock.run)), id="figures"
+            lambda catalog: checksums.now(live(catalog.config.database, catalog.run)), id="figures"
         ),
     ],
 )
 def test_the_superuser_works_in_no_database_of_the_application(
-    tmp_path: Path, work: Callable[[Stock], Any]
+    tmp_path: Path, work: Callable[[Catalog], Any]
 ) -> None:
     """What the owner left there would run with the superuser's rights."""
     run = Databases()
-    work(Stock(configured(tmp_path), run))
+    work(Catalog(configured(tmp_path), run))
     assert {login for name, login in run.logins if name == "postgres"} <= {"postgres"}
     assert {login for name, login in run.logins if name != "postgres"} == {"langflow_b"}
     assert not any(HOSTILE in script for script in run.scripts), "psql would run it as postgres"

@@ -10,7 +10,7 @@ from langflow_ha.node.backup.decide import states
 from langflow_ha.node.backup.model import Backup, Inventory, Kind
 
 RULES = ROOT / "roles/prometheus/files/rules/backup.yml"
-PROOF = {
+LAST_TEST = {
     "verify_timestamp_seconds": 1.0,
     "verify_success": 1.0,
     "verify_restore_seconds": 2.0,
@@ -18,7 +18,7 @@ PROOF = {
 }
 
 
-def text(proof: Mapping[str, float] = PROOF) -> str:
+def text(proof: Mapping[str, float] = LAST_TEST) -> str:
     newest = Backup(Kind.DATABASE, "a", at=1700000000.5, size=5000, stored=800, seconds=6)
     found = states(Inventory(1700003600, (newest,)), {Kind.DATABASE: 30.0, Kind.FLOWS: 3.0})
     return metrics.rendered(

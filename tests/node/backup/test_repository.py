@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from langflow_ha.node.backup import repository
-from langflow_ha.node.backup.model import KeeperError
+from langflow_ha.node.backup.model import BackupError
 from langflow_ha.node.backup.repository import Repository, Target
 from langflow_ha.node.backup.shell import Done
 
@@ -124,7 +124,7 @@ def test_damage_is_told_from_a_wrong_passphrase(
     """What pgBackRest 2.55.1 says (its checksums shortened)."""
     text = f"2026-12-22 09:59:14.060 P00  ERROR: [{code:03}]: {said}\n"
     repo, _ = made(tmp_path, restore=Done(code, text, ""))
-    with pytest.raises(KeeperError, match=told):
+    with pytest.raises(BackupError, match=told):
         repo.demand("restoring backup 20261222-095716F", "restore")
 
 
@@ -147,9 +147,9 @@ def test_damage_is_told_from_a_wrong_passphrase(
         ),
     ],
 )
-def test_errors_say_how_to_mend_them(tmp_path: Path, said: str, told: str) -> None:
+def test_errors_say_how_to_fix_them(tmp_path: Path, said: str, told: str) -> None:
     repo, _ = made(tmp_path, backup=Done(28, "", f"P00 {said}\nmore text\n"))
-    with pytest.raises(KeeperError, match=told):
+    with pytest.raises(BackupError, match=told):
         repo.demand("making a backup", "backup")
 
 
@@ -212,7 +212,7 @@ def test_a_repository_that_does_not_open_is_no_empty_one(tmp_path: Path) -> None
         }
     ]
     repo, _ = made(tmp_path, info=Done(0, json.dumps(broken), ""))
-    with pytest.raises(KeeperError, match="passphrase does not open"):
+    with pytest.raises(BackupError, match="passphrase does not open"):
         repo.info()
 
 
@@ -246,7 +246,7 @@ def test_the_repository_of_another_cluster_is_refused(tmp_path: Path) -> None:
     repo, _ = made(tmp_path)
     repo.refuse_foreign(INFO, 7)
     repo.refuse_foreign([], 7)
-    with pytest.raises(KeeperError, match=r"another database cluster.*restore\.yml"):
+    with pytest.raises(BackupError, match=r"another database cluster.*restore\.yml"):
         repo.refuse_foreign(INFO, 8)
 
 
@@ -260,5 +260,5 @@ def test_a_busy_archiver_is_waited_for(tmp_path: Path, monkeypatch: pytest.Monke
     monkeypatch.setattr(
         repo, "call", lambda *_: Done(50, "", "ERROR: [050]: unable to acquire lock")
     )
-    with pytest.raises(KeeperError, match="unable to acquire lock"):
+    with pytest.raises(BackupError, match="unable to acquire lock"):
         repo.create()

@@ -10,11 +10,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from langflow_ha.node.backup import cli, restore_test, stock
-from langflow_ha.node.backup.model import KeeperError
-from langflow_ha.node.backup.restore_test import Proof, langflows_verdict
+from langflow_ha.node.backup import catalog, cli, restore_test
+from langflow_ha.node.backup.catalog import Catalog
+from langflow_ha.node.backup.model import BackupError
+from langflow_ha.node.backup.restore_test import Result, langflows_verdict
 from langflow_ha.node.backup.shell import Done
-from langflow_ha.node.backup.stock import Stock
 
 from tests.support.backup import FakeRun, configured, raw
 
@@ -51,7 +51,7 @@ def test_the_scratch_server_is_asked(
         assert list(argv[3:]) == ["check-integrity"]
         return answer
 
-    assert langflows_verdict(Stock(configured(tmp_path), run)) == verdict
+    assert langflows_verdict(Catalog(configured(tmp_path), run)) == verdict
     assert asked == [settings.read_text().replace(":5432/", ":5499/")]
     assert not (tmp_path / "integrity.env").exists(), "it has the database's password"
 
@@ -60,7 +60,7 @@ def test_the_scratch_server_is_asked(
 def test_a_node_without_langflow_asks_nobody(tmp_path: Path, settings: Path, absent: str) -> None:
     (settings.parent / absent).unlink()
     run = FakeRun({})
-    assert langflows_verdict(Stock(configured(tmp_path), run)) is None
+    assert langflows_verdict(Catalog(configured(tmp_path), run)) is None
     assert run.asked == []
 
 
@@ -71,10 +71,10 @@ def test_a_proof_that_could_not_be_made_is_a_failed_one(
     file.write_text(json.dumps(raw(tmp_path, ages=[])), "utf-8")
 
     def broken(*_: object) -> None:
-        raise KeeperError("restoring: the backup is damaged")
+        raise BackupError("restoring: the backup is damaged")
 
     monkeypatch.setattr(restore_test, "prove", broken)
-    monkeypatch.setattr(stock, "is_primary", lambda _: False)
+    monkeypatch.setattr(catalog, "is_primary", lambda _: False)
     monkeypatch.setattr(sys, "stdin", io.StringIO("{}"))
     assert cli.main(["--config", str(file), "prove", "--point=p"]) == cli.FAILED
     assert "the backup is damaged" in capsys.readouterr().err
@@ -88,6 +88,6 @@ def test_a_proof_that_could_not_be_made_is_a_failed_one(
 
 @pytest.mark.parametrize(("verdict", "passed"), [("", True), (None, True), ("broken", False)])
 def test_what_was_not_asked_is_told_and_fails_nothing(verdict: str | None, passed: bool) -> None:
-    data = Proof("point", "B1", 6, 10, 1000, 1.0, (), verdict).as_data(0)
+    data = Result("point", "B1", 6, 10, 1000, 1.0, (), verdict).as_data(0)
     assert data["passed"] is passed
     assert data["integrity"].startswith(("clean", "broken", "not run"))

@@ -10,12 +10,12 @@ from typing import Any
 
 import pytest
 from langflow_ha.node.backup import cli, create, restore, snapshots
+from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.decide import states
-from langflow_ha.node.backup.model import KeeperError, Kind
+from langflow_ha.node.backup.model import BackupError, Kind
 from langflow_ha.node.backup.restore import parsed_time, snapshot_at
 from langflow_ha.node.backup.shell import Done
 from langflow_ha.node.backup.snapshots import Snapshots
-from langflow_ha.node.backup.stock import Stock
 
 from tests.support.backup import FakeRun, configured, raw
 
@@ -53,7 +53,7 @@ def test_snapshots_of_other_tags_are_not_ours() -> None:
 )
 def test_exit_codes_of_restic(tmp_path: Path, code: int, told: str) -> None:
     run = FakeRun({"snapshots": Done(code, "", "Fatal: something else\n")})
-    with pytest.raises(KeeperError, match=told):
+    with pytest.raises(BackupError, match=told):
         Snapshots(configured(tmp_path), run).saved()
 
 
@@ -74,8 +74,8 @@ def test_a_damaged_snapshot_changes_no_file_of_langflow(tmp_path: Path, said: st
     """What restic 0.18.0 says."""
     listed = Done(0, json.dumps([SNAPSHOT, REPLACED]), "")
     run = FakeRun({"snapshots": listed, "--dry-run": SAME, "restore": Done(1, "", said)})
-    with pytest.raises(KeeperError, match="snapshot abcd1234: the backup is damaged"):
-        restore.files(Stock(configured(tmp_path), run), None, "abcd1234")
+    with pytest.raises(BackupError, match="snapshot abcd1234: the backup is damaged"):
+        restore.files(Catalog(configured(tmp_path), run), None, "abcd1234")
     assert [argv[-1] for argv in run.asked if argv[0] == "rclone"] == [
         "store:langflow",
         str(tmp_path / "files"),
@@ -106,7 +106,7 @@ def test_what_is_damaged_is_named(tmp_path: Path) -> None:
 def test_a_full_target_is_called_so(tmp_path: Path, said: str) -> None:
     """What restic 0.18.0 says."""
     run = FakeRun({"backup": Done(1, "", f"Fatal: unable to save snapshot: {said}\n")})
-    with pytest.raises(KeeperError, match=r"the target is full.*earlier backups are intact"):
+    with pytest.raises(BackupError, match=r"the target is full.*earlier backups are intact"):
         Snapshots(configured(tmp_path), run).save(Kind.FILES, tmp_path)
 
 
@@ -117,7 +117,7 @@ def test_a_missing_repository_is_made_and_a_locked_one_is_not(tmp_path: Path) ->
     assert Snapshots(configured(tmp_path), run).ensure(create=True)
     assert any("init" in argv for argv in run.asked)
     wrong = FakeRun({"cat": Done(12, "", "")})
-    with pytest.raises(KeeperError, match="does not open"):
+    with pytest.raises(BackupError, match="does not open"):
         Snapshots(configured(tmp_path), wrong).ensure(create=True)
     assert not any("init" in argv for argv in wrong.asked)
 
@@ -151,12 +151,12 @@ def test_locks_of_dead_nodes_are_removed_before_a_lock_is_taken(tmp_path: Path) 
 
 def test_what_a_restore_saves_first_costs_no_older_snapshot(tmp_path: Path) -> None:
     run = FakeRun({"snapshots": Done(0, json.dumps([SNAPSHOT, REPLACED]), ""), "--dry-run": SAME})
-    stock = Stock(configured(tmp_path), run)
-    restore.files(stock, None, "abcd1234")
+    catalog = Catalog(configured(tmp_path), run)
+    restore.files(catalog, None, "abcd1234")
     asked = commands(run)
     assert asked.index("backup") < asked.index("restore")
     assert "forget" not in asked
-    create.make(stock, "files")
+    create.make(catalog, "files")
     assert "forget" in commands(run)
 
 
@@ -174,26 +174,26 @@ def test_files_without_room_are_refused_before_anything_is_changed(
     free = (200 - 100 * (full == "copy")) * 2**20
     monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=free, total=0))
     share = {"files_store": None, "files_directory": "/srv/files", "files_owner_id": os.getuid()}
-    stock = Stock(configured(tmp_path, **(share if shared else {})), run)
+    catalog = Catalog(configured(tmp_path, **(share if shared else {})), run)
     place = "/srv/files" if full == "share" else str(tmp_path)
-    with pytest.raises(KeeperError, match=f"no file .*{place}.* has 100 MiB free.* needs 110 MiB"):
-        restore.files(stock, None, "")
+    with pytest.raises(BackupError, match=f"no file .*{place}.* has 100 MiB free.* needs 110 MiB"):
+        restore.files(catalog, None, "")
     assert "backup" not in commands(run)
     if full == "copy":
-        with pytest.raises(KeeperError, match="needs 110 MiB"):
-            restore.planned_files(stock, None, "")
+        with pytest.raises(BackupError, match="needs 110 MiB"):
+            restore.planned_files(catalog, None, "")
 
 
 def test_a_second_try_does_not_bring_back_what_the_first_one_replaced(tmp_path: Path) -> None:
     later = REPLACED | {"summary": None, "time": "2026-11-25T02:00:00Z"}
     run = FakeRun({"snapshots": Done(0, json.dumps([SNAPSHOT, later]), ""), "--dry-run": SAME})
-    stock = Stock(configured(tmp_path), run)
-    told = restore.files(stock, None, "")
+    catalog = Catalog(configured(tmp_path), run)
+    told = restore.files(catalog, None, "")
     assert (told["backup"]["label"], told["kept_aside"]) == ("abcd1234", "ef567890")
     assert any("--tag=files,replaced" in argv for argv in run.asked)
-    assert restore.files(stock, None, "ef567890")["backup"]["label"] == "ef567890"
+    assert restore.files(catalog, None, "ef567890")["backup"]["label"] == "ef567890"
     # Nor does it count as a young backup.
-    (state,) = states(stock.inventory(), {Kind.FILES: 30.0})
+    (state,) = states(catalog.inventory(), {Kind.FILES: 30.0})
     assert state.newest and state.newest.label == "abcd1234"
 
 
@@ -218,8 +218,8 @@ def test_a_restore_does_not_wait_for_a_lock_that_is_not_stale_yet(tmp_path: Path
 
 def test_a_repository_that_was_locked_is_not_called_damaged(tmp_path: Path) -> None:
     run = FakeRun({"check": Done(11, "", "already locked")})
-    with pytest.raises(KeeperError, match="try again"):
-        Stock(configured(tmp_path), run).read_everything()
+    with pytest.raises(BackupError, match="try again"):
+        Catalog(configured(tmp_path), run).read_everything()
     assert not any("pgbackrest" in argv for argv in run.asked)
     assert not (tmp_path / "damage.json").exists()
 
@@ -232,7 +232,7 @@ def test_a_daily_backup_waits_for_a_locked_repository(tmp_path: Path) -> None:
         done = run(argv, **more)
         return Done(codes.pop(0), "", "") if "backup" in argv else done
 
-    assert create.make(Stock(configured(tmp_path), locked_twice), "files") == "saved files"
+    assert create.make(Catalog(configured(tmp_path), locked_twice), "files") == "saved files"
     assert commands(run)[2:8] == ["unlock", "backup"] * 3
 
 
@@ -242,7 +242,7 @@ def test_an_hourly_backup_that_finds_the_repository_locked_is_no_failed_unit(
     file = tmp_path / "backup.json"
     file.write_text(json.dumps(raw(tmp_path, ages=[])), "utf-8")
     monkeypatch.setattr(cli, "is_primary", lambda _: True)
-    monkeypatch.setattr("langflow_ha.node.backup.stock.is_primary", lambda _: False)
+    monkeypatch.setattr("langflow_ha.node.backup.catalog.is_primary", lambda _: False)
     monkeypatch.setattr(cli, "run", FakeRun({"backup": Done(11, "", "already locked")}))
     assert cli.main(["--config", str(file), "run", "flows"]) == cli.UNSOUND
     assert "already locked" in capsys.readouterr().err
@@ -272,13 +272,13 @@ def test_the_snapshot_of_a_moment_is_chosen() -> None:
     assert snapshot_at(found, Kind.FILES, None, "").label == "day4"
     assert snapshot_at(found, Kind.FILES, parsed_time("2026-11-23 23:59+00:00"), "").label == "day3"
     assert snapshot_at(found, Kind.FILES, None, "day2").label == "day2"
-    with pytest.raises(KeeperError, match="no backup of the files from before"):
+    with pytest.raises(BackupError, match="no backup of the files from before"):
         snapshot_at(found, Kind.FILES, parsed_time("2026-11-01 00:00+00:00"), "")
-    with pytest.raises(KeeperError, match="no backup of the flows at all"):
+    with pytest.raises(BackupError, match="no backup of the flows at all"):
         snapshot_at(found, Kind.FLOWS, None, "")
 
 
 @pytest.mark.parametrize("text", ["yesterday", "2026-11-24 22:10", "22:10+00:00"])
 def test_a_time_without_offset_is_refused(text: str) -> None:
-    with pytest.raises(KeeperError, match="offset from UTC"):
+    with pytest.raises(BackupError, match="offset from UTC"):
         parsed_time(text)

@@ -11,12 +11,12 @@ from typing import Any, cast
 
 import pytest
 from langflow_ha.node.backup import create, restore, sources
+from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.config import parse
-from langflow_ha.node.backup.model import KeeperError
+from langflow_ha.node.backup.model import BackupError
 from langflow_ha.node.backup.postgres import Server
 from langflow_ha.node.backup.shell import Done
 from langflow_ha.node.backup.sources import Files
-from langflow_ha.node.backup.stock import Stock
 from langflow_ha.node.runtime.strict import ConfigError
 
 from tests.support.backup import FakeRun, configured, raw
@@ -106,7 +106,7 @@ def test_a_flow_whose_project_is_gone_goes_into_another_of_its_user(
     monkeypatch.setattr(restore, "find_flow", lambda *_: dict(FLOW))
     saved = {"short_id": "S1", "tags": ["flows"], "time": "2026-11-24T02:00:00Z"}
     run = FakeRun({"snapshots": Done(0, json.dumps([saved]), "")})
-    told = restore.flow(Stock(configured(tmp_path), run), ID, None, "", write=True)
+    told = restore.flow(Catalog(configured(tmp_path), run), ID, None, "", write=True)
     assert (told["project"], told["moves"]) == ("Other", gone)
     assert f'"folder_id": "{project["id"]}"' in script.scripts[-1]
 
@@ -125,7 +125,7 @@ def test_a_column_cannot_have_psql_run_a_command() -> None:
 def test_a_flow_that_could_end_its_own_quotes_is_refused() -> None:
     asked, _ = server()
     flow = FLOW | {"name": "$lfha$; DROP TABLE flow; --"}
-    with pytest.raises(KeeperError, match="cannot be written back"):
+    with pytest.raises(BackupError, match="cannot be written back"):
         sources.write_flow(asked, "langflow", flow, ["id", "name"])
 
 
@@ -149,16 +149,18 @@ def test_a_flow_of_a_newer_langflow_loses_nothing_in_silence(
     monkeypatch.setattr(restore, "live", lambda *_: asked)
     monkeypatch.setattr(restore, "find_flow", lambda *_: wanted)
     saved = {"short_id": "S1", "tags": ["flows"], "time": "2026-11-24T02:00:00Z"}
-    stock = Stock(configured(tmp_path), FakeRun({"snapshots": Done(0, json.dumps([saved]), "")}))
+    catalog = Catalog(
+        configured(tmp_path), FakeRun({"snapshots": Done(0, json.dumps([saved]), "")})
+    )
     if refused:
-        with pytest.raises(KeeperError, match=r"1\.14\.0, and 1\.13\.0 here cannot keep its hints"):
-            restore.flow(stock, ID, None, "", write=False)
+        with pytest.raises(BackupError, match=r"1\.14\.0, and 1\.13\.0 here cannot keep its hints"):
+            restore.flow(catalog, ID, None, "", write=False)
     else:
-        assert restore.flow(stock, ID, None, "", write=True)["name"] == FLOW["name"]
+        assert restore.flow(catalog, ID, None, "", write=True)["name"] == FLOW["name"]
 
 
 def test_a_flow_that_is_not_there(tmp_path: Path) -> None:
-    with pytest.raises(KeeperError, match="is not in this backup"):
+    with pytest.raises(BackupError, match="is not in this backup"):
         sources.find_flow(tmp_path, ID)
 
 
@@ -231,14 +233,14 @@ def test_a_directory_without_room_for_a_full_backup_is_refused(
         ],
     }
     run = FakeRun({"info": Done(0, json.dumps([stanza]), "")})
-    stock = Stock(configured(tmp_path, target_store=None, target_directory=str(tmp_path)), run)
+    catalog = Catalog(configured(tmp_path, target_store=None, target_directory=str(tmp_path)), run)
     monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=free * 2**20))
     if refused:
-        with pytest.raises(KeeperError, match="the target is full"):
-            create.make(stock, job)
+        with pytest.raises(BackupError, match="the target is full"):
+            create.make(catalog, job)
         assert not any({"backup", "restic"} & set(argv) for argv in run.asked)
     else:
-        assert "full backup a in 1 s" in create.make(stock, job)
+        assert "full backup a in 1 s" in create.make(catalog, job)
 
 
 @pytest.mark.parametrize(

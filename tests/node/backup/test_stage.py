@@ -13,11 +13,11 @@ from typing import Any
 
 import pytest
 from langflow_ha.node.backup import postgres
-from langflow_ha.node.backup.model import Backup, KeeperError, Kind
+from langflow_ha.node.backup.catalog import Catalog
+from langflow_ha.node.backup.model import Backup, BackupError, Kind
 from langflow_ha.node.backup.repository import Target
 from langflow_ha.node.backup.restore import Plan, refuse_overtaken, stage
 from langflow_ha.node.backup.shell import Done
-from langflow_ha.node.backup.stock import Stock
 
 from tests.support.backup import FakeRun, configured
 
@@ -46,9 +46,9 @@ class Restoring(FakeRun):
 
 
 @pytest.fixture
-def stock(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Stock:
+def catalog(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Catalog:
     monkeypatch.setattr(shutil, "chown", lambda *_: None)
-    return Stock(configured(tmp_path), Restoring({"psql": Done(0, "1\n", "")}))
+    return Catalog(configured(tmp_path), Restoring({"psql": Done(0, "1\n", "")}))
 
 
 def planned(directory: Path) -> Plan:
@@ -58,32 +58,32 @@ def planned(directory: Path) -> Plan:
 
 
 def test_what_an_interrupted_run_left_is_not_taken_for_the_new_one(
-    tmp_path: Path, stock: Stock
+    tmp_path: Path, catalog: Catalog
 ) -> None:
     left = tmp_path / "data.restored"
     left.mkdir()
     (left / "PG_VERSION").write_text("17\n")
     (left / "of-another-moment").touch()
-    stage(stock, planned(left))
+    stage(catalog, planned(left))
     assert not (left / "of-another-moment").exists()
     assert (left / "PG_VERSION").exists()
 
 
-def test_the_timeline_that_it_began_is_archived_later(tmp_path: Path, stock: Stock) -> None:
+def test_the_timeline_that_it_began_is_archived_later(tmp_path: Path, catalog: Catalog) -> None:
     """Else the next restore takes its number again."""
-    stage(stock, planned(tmp_path / "data.restored"))
+    stage(catalog, planned(tmp_path / "data.restored"))
     waiting = (tmp_path / "data.restored/pg_wal/archive_status").glob("*.ready")
     assert [path.name for path in waiting] == ["00000004.history.ready"]
 
 
-def test_two_at_once_do_not_remove_each_others_files(tmp_path: Path, stock: Stock) -> None:
+def test_two_at_once_do_not_remove_each_others_files(tmp_path: Path, catalog: Catalog) -> None:
     directory = tmp_path / "data.restored"
     directory.mkdir()
     (directory / "PG_VERSION").touch()
     with (tmp_path / "stage.lock").open("w") as other:
         fcntl.flock(other, fcntl.LOCK_EX)
-        with pytest.raises(KeeperError, match="another restore"):
-            stage(stock, planned(directory))
+        with pytest.raises(BackupError, match="another restore"):
+            stage(catalog, planned(directory))
     assert (directory / "PG_VERSION").exists()
 
 
@@ -104,20 +104,20 @@ OPEN = """\
 
 @pytest.mark.parametrize("opens", [True, False])
 def test_a_segment_that_cannot_be_read_is_not_the_end_of_the_archive(
-    tmp_path: Path, stock: Stock, opens: bool
+    tmp_path: Path, catalog: Catalog, opens: bool
 ) -> None:
     """PostgreSQL opens there, without all that came after it."""
-    run = stock.repository._run
+    run = catalog.repository._run
     assert isinstance(run, Restoring)
     run.log = READ + OPEN
-    stage(stock, planned(tmp_path / "data.restored"))
+    stage(catalog, planned(tmp_path / "data.restored"))
     run.log = READ + UNREAD + OPEN * opens
     run.answers |= {} if opens else {"start": Done(1, "", "could not start")}
     told = (
         r"unable to get 000000010000000000000006.*to a time before 2026-12-22 10:00:42\.351297\+00"
     )
-    with pytest.raises(KeeperError, match=told):
-        stage(stock, planned(tmp_path / "data.restored"))
+    with pytest.raises(BackupError, match=told):
+        stage(catalog, planned(tmp_path / "data.restored"))
     assert not (tmp_path / "data.restored").exists()
 
 
@@ -127,13 +127,13 @@ def test_a_segment_that_cannot_be_read_is_not_the_end_of_the_archive(
 )
 def test_a_recovery_goes_on_while_it_has_progress_and_disk_space(
     tmp_path: Path,
-    stock: Stock,
+    catalog: Catalog,
     monkeypatch: pytest.MonkeyPatch,
     advances: bool,
     free: int,
     failure: str,
 ) -> None:
-    staged, run, hours = tmp_path / "data.restored", stock.run, [0]
+    staged, run, hours = tmp_path / "data.restored", catalog.run, [0]
     assert isinstance(run, Restoring)
     run.answers["psql"] = Done(0, "", "")
 
@@ -147,8 +147,8 @@ def test_a_recovery_goes_on_while_it_has_progress_and_disk_space(
     clock = SimpleNamespace(monotonic=lambda: hours[0] * 3600, sleep=an_hour_passes)
     monkeypatch.setattr(postgres, "time", clock)
     monkeypatch.setattr(shutil, "disk_usage", lambda _: SimpleNamespace(free=free))
-    with pytest.raises(KeeperError, match=failure) if failure else nullcontext():
-        stage(stock, planned(staged))
+    with pytest.raises(BackupError, match=failure) if failure else nullcontext():
+        stage(catalog, planned(staged))
     assert staged.exists() == (not failure)
 
 
@@ -166,24 +166,24 @@ LATER = 4e9
     ],
 )
 def test_a_failover_meanwhile_is_seen_before_the_exchange(
-    tmp_path: Path, stock: Stock, births: dict[int, float], taken: int
+    tmp_path: Path, catalog: Catalog, births: dict[int, float], taken: int
 ) -> None:
     """The cluster's new timeline has the number of the restored one, and came into the archive first."""
-    stage(stock, planned(tmp_path / "data.restored"))
+    stage(catalog, planned(tmp_path / "data.restored"))
     info = [{"status": {"code": 0}, "db": [{"id": 1, "version": "17"}], "backup": []}]
     files = {f"{n:08X}.history": {"type": "file", "time": born} for n, born in births.items()}
-    assert isinstance(stock.repository._run, FakeRun)
-    stock.repository._run.answers |= {
+    assert isinstance(catalog.repository._run, FakeRun)
+    catalog.repository._run.answers |= {
         "info": Done(0, json.dumps(info), ""),
         "repo-ls": Done(0, json.dumps(files), ""),
     }
     if not taken:
-        refuse_overtaken(stock)
+        refuse_overtaken(catalog)
     else:
-        with pytest.raises(KeeperError, match=f"timeline {taken} is in the archive.*run it again"):
-            refuse_overtaken(stock)
+        with pytest.raises(BackupError, match=f"timeline {taken} is in the archive.*run it again"):
+            refuse_overtaken(catalog)
 
 
-def test_nothing_is_exchanged_where_nothing_was_staged(stock: Stock) -> None:
-    with pytest.raises(KeeperError, match="no restored database"):
-        refuse_overtaken(stock)
+def test_nothing_is_exchanged_where_nothing_was_staged(catalog: Catalog) -> None:
+    with pytest.raises(BackupError, match="no restored database"):
+        refuse_overtaken(catalog)

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 from langflow_ha.node.backup import restore
-from langflow_ha.node.backup.model import Backup, KeeperError, Kind
+from langflow_ha.node.backup.catalog import Catalog
+from langflow_ha.node.backup.model import Backup, BackupError, Kind
 from langflow_ha.node.backup.repository import Target
 from langflow_ha.node.backup.shell import Done
-from langflow_ha.node.backup.stock import Stock
 from langflow_ha.node.backup.timelines import Fork, Line, forks, live, towards
 
 from tests.support.backup import FakeRun, configured
@@ -88,7 +88,7 @@ def archive(timelines: Iterable[int], segments: Iterable[int]) -> Done:
 
 
 @pytest.fixture
-def stock(tmp_path: Path) -> Stock:
+def catalog(tmp_path: Path) -> Catalog:
     raw = [
         {
             "label": b.label,
@@ -114,7 +114,7 @@ def stock(tmp_path: Path) -> Stock:
         }
     )
     (tmp_path / "data").mkdir()
-    return Stock(configured(tmp_path), run)
+    return Catalog(configured(tmp_path), run)
 
 
 def at(seconds: int) -> Target:
@@ -137,9 +137,9 @@ def at(seconds: int) -> Target:
     ],
 )
 def test_the_plan(
-    stock: Stock, target: Target, label: str, timeline: int, chosen: tuple[str, int, str]
+    catalog: Catalog, target: Target, label: str, timeline: int, chosen: tuple[str, int, str]
 ) -> None:
-    plan = restore.plan(stock, target, label, timeline)
+    plan = restore.plan(catalog, target, label, timeline)
     assert (plan.backup.label, plan.timeline, plan.target.timeline) == chosen
     assert not plan.refusals
     asked = f"--target-timeline={chosen[2]}"
@@ -160,11 +160,11 @@ def test_the_plan(
     ],
 )
 def test_a_gap_may_lie_behind_what_is_wanted(
-    stock: Stock, target: Target, refused: bool, doubted: bool
+    catalog: Catalog, target: Target, refused: bool, doubted: bool
 ) -> None:
-    assert isinstance(stock.repository._run, FakeRun)
-    stock.repository._run.answers["--recurse"] = archive((2,), (2, 3, 7))
-    found = restore.plan(stock, target, "after-the-failover", 2 * (target.type != "immediate"))
+    assert isinstance(catalog.repository._run, FakeRun)
+    catalog.repository._run.answers["--recurse"] = archive((2,), (2, 3, 7))
+    found = restore.plan(catalog, target, "after-the-failover", 2 * (target.type != "immediate"))
     assert (bool(found.refusals), bool(found.doubts)) == (refused, doubted)
     assert all(
         "missing in the archive: 000000020000000000000004..000000020000000000000006" in line
@@ -173,27 +173,27 @@ def test_a_gap_may_lie_behind_what_is_wanted(
 
 
 @pytest.mark.parametrize("target", [Target("name", "p"), Target("immediate")])
-def test_a_backup_without_its_own_wal_serves_no_restore(stock: Stock, target: Target) -> None:
-    assert isinstance(stock.repository._run, FakeRun)
-    stock.repository._run.answers["--recurse"] = archive((4,), (3, 4))
-    (refusal,) = restore.plan(stock, target, "after-the-restore").refusals
+def test_a_backup_without_its_own_wal_serves_no_restore(catalog: Catalog, target: Target) -> None:
+    assert isinstance(catalog.repository._run, FakeRun)
+    catalog.repository._run.answers["--recurse"] = archive((4,), (3, 4))
+    (refusal,) = restore.plan(catalog, target, "after-the-restore").refusals
     assert "000000040000000000000002" in refusal
 
 
-def test_a_gap_on_a_timeline_that_was_left_before_it_is_in_nobodys_way(stock: Stock) -> None:
+def test_a_gap_on_a_timeline_that_was_left_before_it_is_in_nobodys_way(catalog: Catalog) -> None:
     """A restore to a time before the gap is what the kit advises; the next restore was refused for the same gap."""
-    assert isinstance(stock.repository._run, FakeRun)
+    assert isinstance(catalog.repository._run, FakeRun)
     listed = json.loads(archive((2,), (2, 3, 4, 6)).out) | json.loads(archive((4,), (5, 6)).out)
-    stock.repository._run.answers["--recurse"] = Done(0, json.dumps(listed), "")
-    assert not restore.plan(stock, Target(), "after-the-failover").refusals
+    catalog.repository._run.answers["--recurse"] = Done(0, json.dumps(listed), "")
+    assert not restore.plan(catalog, Target(), "after-the-failover").refusals
 
 
-def test_a_transaction_that_two_timelines_may_have_is_asked_about(stock: Stock) -> None:
+def test_a_transaction_that_two_timelines_may_have_is_asked_about(catalog: Catalog) -> None:
     target = Target("xid", "9")
-    (refusal,) = restore.plan(stock, target, "after-the-failover").refusals
+    (refusal,) = restore.plan(catalog, target, "after-the-failover").refusals
     assert "timeline 2 or 4" in refusal
     assert "restore_timeline" in refusal
-    assert not restore.plan(stock, target, "after-the-failover", 2).refusals
+    assert not restore.plan(catalog, target, "after-the-failover", 2).refusals
 
 
 @pytest.mark.parametrize(
@@ -203,6 +203,6 @@ def test_a_transaction_that_two_timelines_may_have_is_asked_about(stock: Stock) 
         ("", 9, "no such timeline, but 1, 2, 3, 4"),
     ],
 )
-def test_no_way(stock: Stock, label: str, timeline: int, message: str) -> None:
-    with pytest.raises(KeeperError, match=message):
-        restore.plan(stock, Target(), label, timeline)
+def test_no_way(catalog: Catalog, label: str, timeline: int, message: str) -> None:
+    with pytest.raises(BackupError, match=message):
+        restore.plan(catalog, Target(), label, timeline)

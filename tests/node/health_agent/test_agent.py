@@ -280,7 +280,7 @@ def test_a_share_given_by_hand_reaches_the_balancers_and_outlives_the_agent(
         clock = Clock()
         one, board = started(settings, clock)
         all_well(board, settings, clock.now)
-        server.publish(one.step(lambda: gather.look_around(settings)))
+        server.publish(one.step(lambda: gather.read_surroundings(settings)))
         return ask_agent_check(server)
 
     assert canary("on", "--weight", "22") == DONE

@@ -294,12 +294,12 @@ def test_the_canary_file_is_read_and_stops_nothing(
     paths = {**RAW["paths"], "canary_file": str(tmp_path / "canary")}
     if text is not None:
         (tmp_path / "canary").write_text(text, encoding="utf-8")
-    assert gather.look_around(config.parse(raw(paths=paths))).canary_weight == weight
+    assert gather.read_surroundings(config.parse(raw(paths=paths))).canary_weight == weight
 
 
 def test_the_maintenance_file_is_looked_for(tmp_path: Path) -> None:
     paths = {**RAW["paths"], "maintenance_file": str(tmp_path / "maintenance")}
     settings = config.parse(raw(paths=paths))
-    assert not gather.look_around(settings).maintenance
+    assert not gather.read_surroundings(settings).maintenance
     (tmp_path / "maintenance").touch()
-    assert gather.look_around(settings).maintenance
+    assert gather.read_surroundings(settings).maintenance

@@ -34,7 +34,7 @@ def test_a_balancer_is_unfit_while_the_vips_interface_is_down_or_missing(
         (tmp_path / "eth1").mkdir()
         (tmp_path / "eth1/operstate").write_text(f"{state}\n")
     node = Node(make(vip_interface="eth1"))
-    snap = snapshot(node, gather.look_around(node.config))
+    snap = snapshot(node, gather.read_surroundings(node.config))
     assert parse_peer(peer_json(snap, node.now)).fit is fit
     reasons = () if fit else ("eth1 is down, so Keepalived is in FAULT",)
     assert snap.decision.verdict.reasons == reasons
@@ -62,7 +62,7 @@ def test_only_minio_members_export_healing(
     if healing:
         (tmp_path / "healing").touch()
     node = Node(make(report={**RAW["report"], "minio_url": "https://127.0.0.1:1" * member}))
-    lines = metrics_text(snapshot(node, gather.look_around(node.config)), node.now).decode()
+    lines = metrics_text(snapshot(node, gather.read_surroundings(node.config)), node.now).decode()
     samples = dict(line.split(" ", 1) for line in lines.splitlines())
     assert samples.get("langflow_ha_store_healing") == sample
 

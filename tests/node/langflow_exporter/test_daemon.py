@@ -14,7 +14,7 @@ import pytest
 from langflow_ha.node.langflow_exporter import config
 from langflow_ha.node.langflow_exporter.daemon import Reader
 from langflow_ha.node.langflow_exporter.database import Database
-from langflow_ha.node.langflow_exporter.model import Look, Pending, Question
+from langflow_ha.node.langflow_exporter.model import Pending, Poll, Question
 from langflow_ha.node.langflow_exporter.snapshot import Snapshot, metrics_text, status_json
 from langflow_ha.node.runtime.strict import ConfigError
 
@@ -236,11 +236,11 @@ def test_waiting_for_a_database_that_is_away_costs_it_nothing(driver: Driver) ->
 
 
 def test_a_reader_that_hangs_stops_nobody() -> None:
-    def slow(_question: Question) -> Look:
+    def slow(_question: Question) -> Poll:
         time.sleep(0.2)
-        return Look(0.0, 0.2)
+        return Poll(0.0, 0.2)
 
     reader = Reader(slow)
     reader.ask(Question(None))
     assert reader.news(0.01) == []
-    assert reader.news(5.0) == [Look(0.0, 0.2)]
+    assert reader.news(5.0) == [Poll(0.0, 0.2)]

@@ -13,7 +13,7 @@ def test_a_warning_does_not_wait_for_others(priority: int, hurries: bool) -> Non
     journal = Journal(["sh", "-c", f'echo \'{{"PRIORITY":"{priority}"}}\'; exec sleep 30'])
     began = time.monotonic()
     try:
-        assert len(journal.batch(100, 10_000, gather=4.0, patience=10.0)) == 1
+        assert len(journal.batch(100, 10_000, gather=4.0, timeout=10.0)) == 1
     finally:
         journal.close()
     assert (time.monotonic() - began < 4.0) is hurries

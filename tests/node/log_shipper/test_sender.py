@@ -9,11 +9,11 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from langflow_ha.node.log_shipper import sender as courier_module
+from langflow_ha.node.log_shipper import sender as sender_module
 from langflow_ha.node.log_shipper.config import parse
 from langflow_ha.node.log_shipper.entry import entry
 from langflow_ha.node.log_shipper.mask import masker
-from langflow_ha.node.log_shipper.sender import Courier
+from langflow_ha.node.log_shipper.sender import Sender
 from langflow_ha.node.log_shipper.snapshot import lag, metrics_text, status_json
 from langflow_ha.node.log_shipper.store import RejectedError
 from langflow_ha.node.runtime.strict import ConfigError
@@ -30,12 +30,12 @@ class World:
         self.store = FakeStore()
         self.file = directory / "store.cursor"
         self.now = 0.0
-        self.couriers: list[Courier] = []
-        self.courier = self.start()
+        self.couriers: list[Sender] = []
+        self.sender = self.start()
 
-    def start(self) -> Courier:
+    def start(self) -> Sender:
         convert = partial(entry, node="n1", mask=masker(False), longest=1000)
-        made = Courier(
+        made = Sender(
             *(self.store, self.file, LIMITS, convert, lambda: self.now),
             self.journal.journalctl,
             self.pass_time,
@@ -50,7 +50,7 @@ class World:
 
     def step(self, times: int = 1) -> None:
         for _ in range(times):
-            self.courier.step()
+            self.sender.step()
             self.pass_time(1)
 
     def until_all(self) -> None:
@@ -67,11 +67,11 @@ class World:
 @pytest.fixture
 def world(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[World]:
     # The clock is the test's own; what is really waited for are entries of a program that has begun already.
-    monkeypatch.setattr(courier_module, "_PATIENCE", 0.2)
+    monkeypatch.setattr(sender_module, "_ENTRY_TIMEOUT", 0.2)
     made = World(tmp_path)
     yield made
-    for courier in made.couriers:
-        courier.close()
+    for sender in made.couriers:
+        sender.close()
 
 
 def test_everything_arrives_once_while_nothing_fails(world: World) -> None:
@@ -80,34 +80,34 @@ def test_everything_arrives_once_while_nothing_fails(world: World) -> None:
     world.journal.write(3)
     world.until_all()
     world.pass_time(60)
-    assert len(world.store.disk) == world.courier.shown.lines == 38
+    assert len(world.store.disk) == world.sender.shown.lines == 38
 
 
 def test_a_journal_that_is_slow_to_begin_hides_no_store_that_is_away(world: World) -> None:
     world.store.up = False
     world.journal.write(5)
-    while not world.courier.shown.error:
+    while not world.sender.shown.error:
         world.step()
     world.journal.slow = True
     world.step(3)
-    assert world.courier.shown.error == "away"
-    assert lag(world.courier.shown, 1_800_000_100) == pytest.approx(100, abs=0.01)
+    assert world.sender.shown.error == "away"
+    assert lag(world.sender.shown, 1_800_000_100) == pytest.approx(100, abs=0.01)
     world.store.up = True
     world.step(2)
-    assert world.courier.shown.error == ""
+    assert world.sender.shown.error == ""
     world.step(10)
-    assert lag(world.courier.shown, 1_800_000_100) == 0
+    assert lag(world.sender.shown, 1_800_000_100) == 0
 
 
 def test_a_store_that_was_away_gets_what_it_missed(world: World) -> None:
     world.store.up = False
     world.journal.write(5)
     world.step(3)
-    assert world.courier.shown.error == "away"
-    assert lag(world.courier.shown, 1_800_000_100) == pytest.approx(100, abs=0.01)
+    assert world.sender.shown.error == "away"
+    assert lag(world.sender.shown, 1_800_000_100) == pytest.approx(100, abs=0.01)
     world.store.up = True
     world.until_all()
-    assert (world.courier.shown.error, world.courier.shown.waits_since) == ("", None)
+    assert (world.sender.shown.error, world.sender.shown.waits_since) == ("", None)
 
 
 @pytest.mark.parametrize("away", [0.0, 1.0, 300.0])
@@ -147,10 +147,10 @@ def test_a_restarted_daemon_goes_on_where_the_store_is_certain(world: World) -> 
     world.journal.write(4)
     world.until_all()
     # Killed, and so is the store: 4 lines were acknowledged and are gone.
-    world.courier.close()
+    world.sender.close()
     world.store.crash()
     world.store.up = True
-    world.courier = world.start()
+    world.sender = world.start()
     world.until_all()
     world.pass_time(60)
     assert world.store.disk.count("line 30") == 1
@@ -161,17 +161,17 @@ def test_what_is_no_entry_stops_nothing(world: World) -> None:
         file.write("-- no entry --\n")
     world.journal.write(2)
     world.until_all()
-    assert world.courier.shown.unreadable == 1
+    assert world.sender.shown.unreadable == 1
 
 
 def test_a_journalctl_that_ends_is_started_again(world: World) -> None:
     world.journal.write(2)
     world.until_all()
-    assert world.courier._journal
-    world.courier._journal._process.kill()
-    world.courier._journal._process.wait()
+    assert world.sender._journal
+    world.sender._journal._process.kill()
+    world.sender._journal._process.wait()
     world.step()
-    assert "journalctl has ended" in world.courier.shown.error
+    assert "journalctl has ended" in world.sender.shown.error
     world.journal.write(2)
     world.until_all()
 
@@ -181,27 +181,27 @@ def test_a_journal_that_cannot_be_read_is_behind_since_then(world: World) -> Non
     world.journal.write(2)
     world.until_all()
     world.pass_time(1000 - world.now)
-    assert world.courier._journal
-    world.courier._journal._process.kill()
-    world.courier._journal._process.wait()
+    assert world.sender._journal
+    world.sender._journal._process.kill()
+    world.sender._journal._process.wait()
     world.journal.unreadable = True
     while world.now < 1400:
         world.step()
-    assert lag(world.courier.shown, EPOCH + 1400) == pytest.approx(400)
+    assert lag(world.sender.shown, EPOCH + 1400) == pytest.approx(400)
     world.journal.unreadable = False
     world.step(12)
-    assert (world.courier.shown.error, lag(world.courier.shown, EPOCH + 1500)) == ("", 0)
+    assert (world.sender.shown.error, lag(world.sender.shown, EPOCH + 1500)) == ("", 0)
 
 
 def test_a_store_that_catches_up_is_behind_until_it_has_all(world: World) -> None:
     world.journal.write(30)
-    while not world.courier.shown.lines:
+    while not world.sender.shown.lines:
         world.step()
     while world.missing():
-        assert lag(world.courier.shown, EPOCH + 100) == pytest.approx(100, abs=0.01)
+        assert lag(world.sender.shown, EPOCH + 100) == pytest.approx(100, abs=0.01)
         world.step()
     world.step(10)
-    assert (world.missing(), lag(world.courier.shown, EPOCH + 100)) == (set(), 0)
+    assert (world.missing(), lag(world.sender.shown, EPOCH + 100)) == (set(), 0)
 
 
 @pytest.mark.parametrize("seed", range(6))
@@ -215,8 +215,8 @@ def test_any_order_of_crashes(world: World, seed: int) -> None:
         elif what < 0.4:
             world.store.up = True
         elif what < 0.5:
-            world.courier.close()
-            world.courier = world.start()
+            world.sender.close()
+            world.sender = world.start()
         world.step()
     world.store.up = True
     world.until_all()
@@ -225,7 +225,7 @@ def test_any_order_of_crashes(world: World, seed: int) -> None:
 def test_what_is_shown(world: World) -> None:
     world.journal.write(2)
     world.until_all()
-    snap = {"mon1": world.courier.shown}
+    snap = {"mon1": world.sender.shown}
     text = metrics_text(snap, 0.0).decode()
     assert 'langflow_ha_ship_lag_seconds{store="mon1"} 0\n' in text
     assert 'langflow_ha_ship_lines_total{store="mon1"} 2\n' in text
@@ -277,9 +277,9 @@ def test_only_old_entries_are_skipped_when_a_store_rejects_them(
     world.now = hours * 3600.0
     with monkeypatch.context() as patch:
         patch.setattr(world.store, "deliver", reject)
-        while not (world.courier.shown.error or world.courier.shown.unreadable):
+        while not (world.sender.shown.error or world.sender.shown.unreadable):
             world.step()
     world.journal.write(1)
     while "line 6" in world.missing():
         world.step()
-    assert len(world.missing()) == world.courier.shown.unreadable == skipped
+    assert len(world.missing()) == world.sender.shown.unreadable == skipped

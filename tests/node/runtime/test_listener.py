@@ -20,7 +20,7 @@ Say = Callable[[bytes], socket.socket]
 @pytest.fixture
 def say(monkeypatch: pytest.MonkeyPatch) -> Iterator[Say]:
     """Connects to a listener that has more patience than its clients, and sends."""
-    monkeypatch.setattr(listener, "PATIENCE", 60.0)
+    monkeypatch.setattr(listener, "REQUEST_TIMEOUT", 60.0)
     server = listener.Listener(lambda _, path: PAGES[path])
     port = server.listen("127.0.0.1", 0)
     server.run()
@@ -66,7 +66,7 @@ def test_dawdlers_are_bounded_in_number_and_take_no_place_from_a_peer(say: Say) 
 
 
 def test_a_dawdler_is_bounded_in_time(say: Say, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(listener, "PATIENCE", 0.2)
+    monkeypatch.setattr(listener, "REQUEST_TIMEOUT", 0.2)
     began = time.monotonic()
     assert heard(say(b"GET")) == b""
     assert time.monotonic() - began >= 0.2

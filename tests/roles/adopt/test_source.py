@@ -205,7 +205,7 @@ def test_a_link_out_of_the_directory_is_not_followed(instance: Instance, archive
         ({"free_bytes": 1 << 20}, "84 MiB are needed for the copy, 1 MiB"),
     ],
 )
-def test_refusals_name_the_variable_and_the_mend(changes: dict[str, object], words: str) -> None:
+def test_refusals_name_the_variable_and_the_fix(changes: dict[str, object], words: str) -> None:
     good = {
         "database": "/old/langflow.db",
         "directory": "/old",

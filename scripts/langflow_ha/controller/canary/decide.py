@@ -27,7 +27,7 @@ SLOWER_OFTEN = 0.65
 SLOW_TIMES = 2.0
 """Factor by which the canary's share of slow requests must exceed that of the other nodes."""
 
-ILL = 0.1
+UNHEALTHY = 0.1
 """Error rate above which the other nodes are not a valid baseline."""
 
 PROMOTE, ABORT, UNDECIDED = "promote", "abort", "undecided"
@@ -83,7 +83,7 @@ def decide(canary: Traffic, rest: Traffic, troubles: tuple[str, ...], wanted: in
     ]
     if errors < SUSPICIOUS:
         doubts.append(f"more errors than the rest, which may be chance{_chance(errors)}")
-    if rest.errors > ILL * rest.requests:
+    if rest.errors > UNHEALTHY * rest.requests:
         doubts.append(f"{rest.errors / rest.requests:.0%} of the requests to the rest fail as well")
     if doubts:
         return Verdict(UNDECIDED, tuple(doubts))

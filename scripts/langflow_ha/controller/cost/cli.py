@@ -13,7 +13,7 @@ import typer
 from rich.table import Table
 
 from langflow_ha.controller import terminal
-from langflow_ha.controller.cost.decide import Cost, Look, costs, parsed, watching
+from langflow_ha.controller.cost.decide import Cost, Sample, costs, parsed, watching
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.options import (
     InventoryOption,
@@ -73,16 +73,16 @@ def cost(
 
 async def measured(site: Site, remote: Remote, seconds: float) -> dict[str, list[Cost]]:
     """Sample, wait and sample again. Raises RemoteError if a node does not answer, and ValueError for invalid output."""
-    before = await _looks(site, remote)
+    before = await _samples(site, remote)
     await asyncio.sleep(seconds)
-    after = await _looks(site, remote)
+    after = await _samples(site, remote)
     return {node: costs(node, before[node], after[node]) for node in before}
 
 
-async def _looks(site: Site, remote: Remote) -> dict[str, Look]:
+async def _samples(site: Site, remote: Remote) -> dict[str, Sample]:
     script = f"python3 - <<'END_OF_LOOK'\n{LOOK.read_text('utf-8')}\nEND_OF_LOOK\n"
 
-    async def one(node: Node) -> Look:
+    async def one(node: Node) -> Sample:
         done = await remote.run(node, script)
         if done.code:
             raise RemoteError(f"{node.name}: {done.stderr.strip()}")

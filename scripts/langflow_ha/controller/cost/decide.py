@@ -45,7 +45,7 @@ JOBS = "(jobs that ended)"
 
 
 @dataclass(frozen=True, slots=True)
-class Look:
+class Sample:
     """One sample of a node, as `look.py` prints it."""
 
     at: float
@@ -68,7 +68,7 @@ class Cost:
     """MiB, with shared memory counted once."""
 
 
-def parsed(text: str) -> Look:
+def parsed(text: str) -> Sample:
     """Parse the output of `look.py`, with the agent's failover threads as a separate unit. Raises ValueError for invalid output."""
     try:
         found = json.loads(text)
@@ -79,7 +79,7 @@ def parsed(text: str) -> Look:
             cpu, kib = units[AGENT]
             units |= {AGENT: (cpu - steering, kib), STEERING: (steering, 0.0)}
         children = {name: float(cpu) for name, cpu in found["children"].items()}
-        return Look(float(found["at"]), units, float(found["ended"]), children)
+        return Sample(float(found["at"]), units, float(found["ended"]), children)
     except (KeyError, TypeError, AttributeError) as error:
         raise ValueError(f"not a look at a node: {text[:200]}") from error
 
@@ -91,7 +91,7 @@ def group_of(unit: str) -> str:
     )
 
 
-def costs(node: str, before: Look, after: Look) -> list[Cost]:
+def costs(node: str, before: Sample, after: Sample) -> list[Cost]:
     """Return the resource use of each of the kit's units between two samples, ordered by group.
 
     For a unit that was started or restarted in between, only the use since that start counts.

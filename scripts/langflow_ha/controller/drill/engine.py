@@ -114,7 +114,7 @@ class Engine:
             reason = unfit(load.requests, drill) or await self._fill(drill, names, backlog)
             if reason:
                 return skipped(drill, self.site.name, repetition, started, reason)
-            evidence = await self._break_and_mend(
+            evidence = await self._inject_and_revert(
                 drill, repetition, started, names, load, watchers, backlog
             )
         finally:
@@ -160,7 +160,7 @@ class Engine:
             await asyncio.sleep(POLL_S)
         return ""
 
-    async def _break_and_mend(
+    async def _inject_and_revert(
         self,
         drill: Drill,
         repetition: int,
@@ -175,7 +175,7 @@ class Engine:
         undo = Undo()
         unsteady = ""
         before = await self._invocations(drill)
-        async with self._mending(undo):
+        async with self._reverting(undo):
             try:
                 fault_at = await self._inject(drill, names, undo)
                 await backlog.retry()
@@ -286,15 +286,15 @@ class Engine:
             await asyncio.sleep(0.25)
 
     @contextlib.asynccontextmanager
-    async def _mending(self, undo: Undo) -> AsyncIterator[None]:
+    async def _reverting(self, undo: Undo) -> AsyncIterator[None]:
         """Attempt the undo on leaving this block, even after an error or cancellation."""
         try:
             yield
         finally:
             if not undo.done:
-                mending = asyncio.create_task(self._undo(undo))
+                reverting = asyncio.create_task(self._undo(undo))
                 self._say_if_read("reverting the fault")
-                if trouble := await asyncio.shield(mending):
+                if trouble := await asyncio.shield(reverting):
                     self._say_if_read(f"NOT reverted; the node's timer will try again: {trouble}")
 
     def _say_if_read(self, text: str) -> None:

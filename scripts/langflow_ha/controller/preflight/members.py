@@ -128,7 +128,7 @@ def drives(site: Members) -> Iterator[Problem]:
 
 def quorum(site: Members) -> Iterator[Problem]:
     """Require a majority of members with data: empty members would bootstrap a new, empty cluster."""
-    for component, mend in (
+    for component, fix in (
         (
             "etcd",
             "the others have to come back with their disks; if all are lost, see playbooks/restore.yml",
@@ -149,7 +149,7 @@ def quorum(site: Members) -> Iterator[Problem]:
             listing(site.wanted[component]),
             f"only {listing(holders)} of {listing(members)} {'has' if len(holders) == 1 else 'have'} data, "
             f"{needed} are needed",
-            f"{mend}. If a first deployment got stuck here and nothing is on these nodes yet: empty the data directory "
+            f"{fix}. If a first deployment got stuck here and nothing is on these nodes yet: empty the data directory "
             f"of {component} on {listing(holders)}",
         )
 

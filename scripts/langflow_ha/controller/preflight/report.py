@@ -35,7 +35,7 @@ def lines(problems: Sequence[Problem], subject: str) -> Iterator[tuple[str, str]
         yield "", "normal"
         yield f"{number:>3}. {problem.variable}{value}  [{problem.check}]", "bright yellow"
         yield _paragraph("why", problem.reason), "normal"
-        yield _paragraph("mend", problem.fix), "green"
+        yield _paragraph("fix", problem.fix), "green"
     yield "", "normal"
 
 

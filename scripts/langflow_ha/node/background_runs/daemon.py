@@ -47,11 +47,13 @@ class Daemon:
 
     def step(self, clock: Clock) -> Snapshot:
         """Wait up to one tick for observations, decide, act, and return the snapshot to publish."""
-        news = self._board.collect(self._config.limits.tick)
+        observations = self._board.collect(self._config.limits.tick)
         # Read this after the observations, so that it is at least as new as any invocation that accepted one of their runs.
         own_start = running_start(Path(self._config.invocation))
         before = self._last
-        new = decide(self._config, before.state if before else State(), news, own_start, clock())
+        new = decide(
+            self._config, before.state if before else State(), observations, own_start, clock()
+        )
         self._last = new
         self._suspects.names = new.verdict.suspects
         for event in events.transitions(before, new):

@@ -13,11 +13,11 @@ from collections.abc import Sequence
 from contextlib import ExitStack
 from typing import IO
 
-from langflow_ha.node.backup.model import KeeperError
+from langflow_ha.node.backup.model import BackupError
 from langflow_ha.node.backup.postgres import OWN, Server
 from langflow_ha.node.backup.repository import USER
 
-Figures = dict[str, str]
+Checksums = dict[str, str]
 """`database.schema.table` → `rows:checksum`."""
 
 TABLES = """
@@ -58,16 +58,16 @@ ARCHIVE_S = 180.0
 POLL_S = 1.0
 
 
-def parsed(database: str, lines: list[str]) -> Figures:
+def parsed(database: str, lines: list[str]) -> Checksums:
     """Parse the output of `COUNT`."""
     return {
         f"{database}.{table}": value for table, _, value in (line.rpartition("|") for line in lines)
     }
 
 
-def now(server: Server) -> Figures:
+def now(server: Server) -> Checksums:
     """Return the row counts and checksums of a server without writers."""
-    found: Figures = {}
+    found: Checksums = {}
     for name in server.databases():
         found |= parsed(name, server.lines(COUNT, name))
     return found
@@ -91,11 +91,11 @@ class _Session:
 
     def _pipe(self, pipe: IO[str] | None) -> IO[str]:
         if pipe is None:  # pragma: no cover - both are asked for
-            raise KeeperError("no pipe to psql")
+            raise BackupError("no pipe to psql")
         return pipe
 
     def ask(self, script: str) -> list[str]:
-        """Send a script and return its output, or raise KeeperError if psql exits."""
+        """Send a script and return its output, or raise BackupError if psql exits."""
         pipe = self._pipe(self.process.stdin)
         pipe.write(f"{script}\n\\echo ~done~\n")
         pipe.flush()
@@ -105,7 +105,7 @@ class _Session:
                 return lines
             if line.strip():
                 lines.append(line.rstrip("\n"))
-        raise KeeperError("; ".join(lines[-3:]) or "psql ended")
+        raise BackupError("; ".join(lines[-3:]) or "psql ended")
 
     def close(self) -> None:
         """End the session; its transaction is rolled back."""
@@ -113,7 +113,7 @@ class _Session:
         self.process.wait()
 
 
-def _frozen(server: Server, databases: Sequence[str], point: str) -> Figures:
+def _frozen(server: Server, databases: Sequence[str], point: str) -> Checksums:
     with ExitStack() as stack:
         readers: dict[str, _Session] = {}
         lockers = []
@@ -138,7 +138,7 @@ def _frozen(server: Server, databases: Sequence[str], point: str) -> Figures:
         superuser.ask(f"SELECT pg_create_restore_point('{point}');")
         for locker in lockers:
             locker.ask("ROLLBACK;")
-        found: Figures = {}
+        found: Checksums = {}
         for name, reader in readers.items():
             found |= parsed(name, reader.ask(COUNT))
     return found
@@ -158,7 +158,7 @@ def _archived(server: Server) -> None:
         if last != seen:
             seen, until = last, time.monotonic() + ARCHIVE_S
         time.sleep(POLL_S)
-    raise KeeperError(
+    raise BackupError(
         f"WAL segment {segment} was not archived, nor any other for {ARCHIVE_S:.0f} s: `langflow-ha-backup check` says why"
     )
 
@@ -180,28 +180,28 @@ def catch_up(server: Server) -> None:
         _archived(server)
 
 
-def at_restore_point(server: Server, point: str) -> Figures:
+def at_restore_point(server: Server, point: str) -> Checksums:
     """Create the restore point `point` on the primary, and return the row counts and checksums at that point.
 
-    An attempt that blocks writers for a second without getting its lock releases them and is repeated. Raises KeeperError after ten attempts.
+    An attempt that blocks writers for a second without getting its lock releases them and is repeated. Raises BackupError after ten attempts.
     """
     databases = server.databases()
     refusal = ""
     for _ in range(TRIES):
         try:
             found = _frozen(server, databases, point)
-        except KeeperError as error:
+        except BackupError as error:
             refusal = str(error)
             time.sleep(PAUSE_S)
             continue
         if not found:
-            raise KeeperError("there is no table yet that could be compared")
+            raise BackupError("there is no table yet that could be compared")
         _archived(server)
         return found
-    raise KeeperError(f"no moment without writers in {TRIES} tries: {refusal}")
+    raise BackupError(f"no moment without writers in {TRIES} tries: {refusal}")
 
 
-def differences(claimed: Figures, restored: Figures) -> list[str]:
+def differences(claimed: Checksums, restored: Checksums) -> list[str]:
     """Return a message for every table whose row count or checksum differs."""
     found = []
     for table in sorted(claimed.keys() | restored.keys()):

@@ -20,12 +20,12 @@ from pathlib import Path
 from uuid import UUID
 
 from langflow_ha.node.backup import checksums, config, restore, restore_test
+from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.create import JOBS, bridge_gap, make
-from langflow_ha.node.backup.model import KeeperError, LockedError
+from langflow_ha.node.backup.model import BackupError, LockedError
 from langflow_ha.node.backup.postgres import is_primary, is_standby, live
 from langflow_ha.node.backup.repository import UNMADE, Target, explained
 from langflow_ha.node.backup.shell import run
-from langflow_ha.node.backup.stock import Stock
 from langflow_ha.node.runtime.strict import ConfigError
 
 OK, FAILED, USAGE, UNSOUND = 0, 1, 2, 3
@@ -33,108 +33,108 @@ NOT_HERE = "this node is not the primary: nothing to do here"
 TARGETS = ("default", "immediate", "time", "xid", "name")
 
 
-def _make(stock: Stock, arguments: argparse.Namespace) -> int:
-    if not is_primary(stock.config.database):
+def _make(catalog: Catalog, arguments: argparse.Namespace) -> int:
+    if not is_primary(catalog.config.database):
         print(NOT_HERE)
         return OK
     # Write the status and metrics even after a failure, so that the backup age stays current.
     try:
-        print(make(stock, arguments.job))
+        print(make(catalog, arguments.job))
     except LockedError as error:
         # `verify` can hold the lock for hours. The next hourly run catches up, and an alert watches the backup age.
         print(error, file=sys.stderr)
         return UNSOUND
     finally:
-        stock.tell()
+        catalog.publish()
     return OK
 
 
-def _list(stock: Stock, _: argparse.Namespace) -> int:
-    print(json.dumps(stock.tell()))
+def _list(catalog: Catalog, _: argparse.Namespace) -> int:
+    print(json.dumps(catalog.publish()))
     return OK
 
 
-def _check(stock: Stock, _: argparse.Namespace) -> int:
+def _check(catalog: Catalog, _: argparse.Namespace) -> int:
     """Archive one WAL segment to test the path from the primary to the target, and report backup problems."""
     code = OK
-    primary = is_primary(stock.config.database)
+    primary = is_primary(catalog.config.database)
     if primary:
-        done = stock.repository.call("check")
+        done = catalog.repository.call("check")
         if done.code:
             print(explained(done, "checking the archive"), file=sys.stderr)
             code = UNSOUND
-    told = stock.tell()
+    told = catalog.publish()
     problems = told["problems"] + told["complaints"]
     for problem in problems:
         print(problem, file=sys.stderr)
     if primary and code == OK and told["problems"]:
         try:
-            if bridge_gap(stock):
+            if bridge_gap(catalog):
                 print("started a differential backup, so that later changes can be restored")
-        except KeeperError as error:
+        except BackupError as error:
             print(error, file=sys.stderr)
     return UNSOUND if problems else code
 
 
-def _verify(stock: Stock, _: argparse.Namespace) -> int:
-    if not is_primary(stock.config.database):
-        if is_standby(stock.config.database):
-            stock.forget_damage()
-            stock.tell()
+def _verify(catalog: Catalog, _: argparse.Namespace) -> int:
+    if not is_primary(catalog.config.database):
+        if is_standby(catalog.config.database):
+            catalog.forget_damage()
+            catalog.publish()
         print(NOT_HERE)
         return OK
-    found = stock.read_everything()
-    stock.tell()
+    found = catalog.read_everything()
+    catalog.publish()
     for line in found:
         print(line, file=sys.stderr)
     return UNSOUND if found else OK
 
 
-def _init(stock: Stock, arguments: argparse.Namespace) -> int:
+def _init(catalog: Catalog, arguments: argparse.Namespace) -> int:
     """Create missing repositories, and print `changed` if any was created (with --check: would be)."""
     create = not arguments.check
     changed = False
-    primary = is_primary(stock.config.database)
+    primary = is_primary(catalog.config.database)
     if primary:
-        info = stock.repository.info()
+        info = catalog.repository.info()
         changed = not info or all(s["status"]["code"] in UNMADE for s in info)
         if changed and create:
-            stock.repository.create()
+            catalog.repository.create()
         elif not changed:
-            owner = live(stock.config.database, run).lines(
+            owner = live(catalog.config.database, run).lines(
                 "SELECT system_identifier FROM pg_control_system()"
             )
-            stock.repository.refuse_foreign(info, int(owner[0]))
-        changed |= stock.snapshots.ensure(create=create)
+            catalog.repository.refuse_foreign(info, int(owner[0]))
+        changed |= catalog.snapshots.ensure(create=create)
     print("changed" if changed else "nothing to do")
     return OK
 
 
 def _target(arguments: argparse.Namespace) -> Target:
     if arguments.type in ("time", "xid", "name") and not arguments.target:
-        raise KeeperError(f"--type {arguments.type} needs --target")
+        raise BackupError(f"--type {arguments.type} needs --target")
     return Target(arguments.type, arguments.target)
 
 
-def _planned(stock: Stock, arguments: argparse.Namespace) -> restore.Plan:
-    return restore.plan(stock, _target(arguments), arguments.label, arguments.timeline)
+def _planned(catalog: Catalog, arguments: argparse.Namespace) -> restore.Plan:
+    return restore.plan(catalog, _target(arguments), arguments.label, arguments.timeline)
 
 
-def _plan(stock: Stock, arguments: argparse.Namespace) -> int:
-    print(json.dumps(_planned(stock, arguments).as_data()))
+def _plan(catalog: Catalog, arguments: argparse.Namespace) -> int:
+    print(json.dumps(_planned(catalog, arguments).as_data()))
     return OK
 
 
-def _stage(stock: Stock, arguments: argparse.Namespace) -> int:
-    checksums.catch_up(live(stock.config.database, stock.run))
-    chosen = _planned(stock, arguments)
-    seconds = restore.stage(stock, chosen)
+def _stage(catalog: Catalog, arguments: argparse.Namespace) -> int:
+    checksums.catch_up(live(catalog.config.database, catalog.run))
+    chosen = _planned(catalog, arguments)
+    seconds = restore.stage(catalog, chosen)
     print(json.dumps(chosen.as_data() | {"seconds": round(seconds, 1)}))
     return OK
 
 
-def _fits(stock: Stock, _: argparse.Namespace) -> int:
-    restore.refuse_overtaken(stock)
+def _fits(catalog: Catalog, _: argparse.Namespace) -> int:
+    restore.refuse_overtaken(catalog)
     return OK
 
 
@@ -142,33 +142,33 @@ def _moment(text: str) -> float | None:
     return restore.parsed_time(text) if text else None
 
 
-def _files(stock: Stock, arguments: argparse.Namespace) -> int:
+def _files(catalog: Catalog, arguments: argparse.Namespace) -> int:
     at = _moment(arguments.at)
     if arguments.plan:
-        chosen = restore.planned_files(stock, at, arguments.label)
+        chosen = restore.planned_files(catalog, at, arguments.label)
         print(json.dumps({"backup": asdict(chosen)}))
         return OK
-    print(json.dumps(restore.files(stock, at, arguments.label)))
+    print(json.dumps(restore.files(catalog, at, arguments.label)))
     return OK
 
 
-def _flow(stock: Stock, arguments: argparse.Namespace) -> int:
+def _flow(catalog: Catalog, arguments: argparse.Namespace) -> int:
     told = restore.flow(
-        stock, str(arguments.id), _moment(arguments.at), arguments.label, write=not arguments.plan
+        catalog, str(arguments.id), _moment(arguments.at), arguments.label, write=not arguments.plan
     )
     print(json.dumps(told))
     return OK
 
 
-def _point(stock: Stock, arguments: argparse.Namespace) -> int:
+def _point(catalog: Catalog, arguments: argparse.Namespace) -> int:
     """Create a named restore point, and print the backup that a restore to it starts from."""
-    if not is_primary(stock.config.database):
+    if not is_primary(catalog.config.database):
         print(json.dumps({"point": "", "reason": NOT_HERE}))
         return OK
-    start = restore.plan(stock, Target("default", ""), "")
+    start = restore.plan(catalog, Target("default", ""), "")
     if start.refusals:
-        raise KeeperError("; ".join(start.refusals))
-    checksums.mark(live(stock.config.database, run), arguments.name)
+        raise BackupError("; ".join(start.refusals))
+    checksums.mark(live(catalog.config.database, run), arguments.name)
     print(json.dumps({"point": arguments.name, "backup": start.backup.label}))
     return OK
 
@@ -180,40 +180,40 @@ def _named(text: str) -> str:
     return text
 
 
-def _figures(stock: Stock, arguments: argparse.Namespace) -> int:
-    server = live(stock.config.database, run)
+def _checksums(catalog: Catalog, arguments: argparse.Namespace) -> int:
+    server = live(catalog.config.database, run)
     print(json.dumps(checksums.at_restore_point(server, arguments.point)))
     return OK
 
 
-def _prove(stock: Stock, arguments: argparse.Namespace) -> int:
-    return _proven(stock, arguments.point, json.load(sys.stdin))
+def _restore_test(catalog: Catalog, arguments: argparse.Namespace) -> int:
+    return _run_restore_test(catalog, arguments.point, json.load(sys.stdin))
 
 
-def _rehearse(stock: Stock, _: argparse.Namespace) -> int:
+def _rehearse(catalog: Catalog, _: argparse.Namespace) -> int:
     """Run the whole restore test on the primary, for the timer (the playbook restores on a standby)."""
-    if not is_primary(stock.config.database):
+    if not is_primary(catalog.config.database):
         print(NOT_HERE)
         return OK
     point = f"proof-{time.time():.0f}"
-    server = live(stock.config.database, run)
-    return _proven(stock, point, checksums.at_restore_point(server, point))
+    server = live(catalog.config.database, run)
+    return _run_restore_test(catalog, point, checksums.at_restore_point(server, point))
 
 
-def _proven(stock: Stock, point: str, claimed: checksums.Figures) -> int:
+def _run_restore_test(catalog: Catalog, point: str, claimed: checksums.Checksums) -> int:
     # Write the metrics even after a failure, because the alert depends on them.
     try:
-        data = restore_test.judge(stock, point, claimed)
+        data = restore_test.judge(catalog, point, claimed)
     finally:
-        stock.tell()
+        catalog.publish()
     print(json.dumps(data))
     return OK if data["passed"] else UNSOUND
 
 
-def _reach(stock: Stock, _: argparse.Namespace) -> int:
+def _reach(catalog: Catalog, _: argparse.Namespace) -> int:
     """Fail if this node sees no repository in the target."""
-    if all(stanza["status"]["code"] in UNMADE for stanza in stock.repository.info()):
-        raise KeeperError(
+    if all(stanza["status"]["code"] in UNMADE for stanza in catalog.repository.info()):
+        raise BackupError(
             "the target holds no repository as this node sees it: mount backup_directory here as on the "
             "other database nodes"
         )
@@ -231,7 +231,7 @@ def _arguments() -> argparse.ArgumentParser:
     commands = parser.add_subparsers(dest="command")
 
     def command(
-        name: str, act: Callable[[Stock, argparse.Namespace], int], text: str
+        name: str, act: Callable[[Catalog, argparse.Namespace], int], text: str
     ) -> argparse.ArgumentParser:
         made = commands.add_parser(name, help=text)
         made.set_defaults(act=act)
@@ -276,10 +276,10 @@ def _arguments() -> argparse.ArgumentParser:
         "point", _point, "on the primary: name this moment, and wait until a restore can end there"
     ).add_argument("name", type=_named)
     marked = command(
-        "figures", _figures, "write a restore point; rows and checksum of every table there"
+        "figures", _checksums, "write a restore point; rows and checksum of every table there"
     )
     proved = command(
-        "prove", _prove, "restore to that point, compare with the figures on standard input"
+        "prove", _restore_test, "restore to that point, compare with the figures on standard input"
     )
     for made in (marked, proved):
         made.add_argument("--point", required=True, type=_named)
@@ -301,8 +301,8 @@ def main(argv: Sequence[str] | None = None) -> int:
         parser.print_help()
         return USAGE
     try:
-        code: int = arguments.act(Stock(settings, run), arguments)
-    except KeeperError as error:
+        code: int = arguments.act(Catalog(settings, run), arguments)
+    except BackupError as error:
         print(f"langflow-ha-backup: {error}", file=sys.stderr)
         return FAILED
     return code

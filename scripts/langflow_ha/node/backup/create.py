@@ -7,11 +7,11 @@ import sys
 from pathlib import Path
 
 from langflow_ha.node.backup import decide
-from langflow_ha.node.backup.model import KeeperError, Kind, LockedError
+from langflow_ha.node.backup.catalog import Catalog
+from langflow_ha.node.backup.model import BackupError, Kind, LockedError
 from langflow_ha.node.backup.postgres import Server, live
 from langflow_ha.node.backup.repository import backups
 from langflow_ha.node.backup.sources import Files, export_flows
-from langflow_ha.node.backup.stock import Stock
 
 DATABASE_TYPES = ("full", "diff", "incr")
 FLOOR = 64 * 2**20
@@ -20,20 +20,20 @@ JOBS = (*DATABASE_TYPES, Kind.FILES, Kind.FLOWS, Kind.CONFIG)
 DIFF_UNIT = "langflow-ha-backup-run@diff.service"
 
 
-def make(stock: Stock, job: str) -> str:
-    """Create one backup on the primary and return a summary, or raise KeeperError."""
-    _room(stock, job)
+def make(catalog: Catalog, job: str) -> str:
+    """Create one backup on the primary and return a summary, or raise BackupError."""
+    _require_space(catalog, job)
     if job in DATABASE_TYPES:
-        return _database(stock, job)
+        return _database(catalog, job)
     kind = Kind(job)
-    config = stock.config
+    config = catalog.config
     if kind is Kind.FILES:
-        files = Files(config, stock.run)
+        files = Files(config, catalog.run)
         files.gather()
         directory, told = files.directory, "files"
     elif kind is Kind.FLOWS:
         directory = config.work / "flows"
-        server = live(config.database, stock.run)
+        server = live(config.database, catalog.run)
         number = export_flows(
             server, config.database.application, directory, config.langflow_version
         )
@@ -41,52 +41,52 @@ def make(stock: Stock, job: str) -> str:
     else:
         directory, told = config.work / "config", "the configuration"
         if not directory.is_dir():
-            raise KeeperError(f"{directory} is not there: run site.yml, which puts it there")
-    _save(stock, kind, directory)
-    stock.snapshots.thin_out(kind)
+            raise BackupError(f"{directory} is not there: run site.yml, which puts it there")
+    _save(catalog, kind, directory)
+    catalog.snapshots.thin_out(kind)
     return f"saved {told}"
 
 
-def _save(stock: Stock, kind: Kind, directory: Path) -> None:
+def _save(catalog: Catalog, kind: Kind, directory: Path) -> None:
     """Take a snapshot. A daily kind waits for a locked repository, because its next run is a day away."""
     while True:
         try:
             # Each attempt removes stale locks, then waits five minutes for the others.
-            return stock.snapshots.save(kind, directory)
+            return catalog.snapshots.save(kind, directory)
         except LockedError:
             if kind is Kind.FLOWS:
                 raise
             print("the repository is locked by another job: still waiting", file=sys.stderr)
 
 
-def bridge_gap(stock: Stock) -> bool:
+def bridge_gap(catalog: Catalog) -> bool:
     """Start a differential backup if WAL is missing after the newest backup, and return whether it did.
 
     A primary that dies takes its unarchived WAL with it. Nothing later can be restored until there is a new backup.
     """
-    info = stock.repository.info()
+    info = catalog.repository.info()
     running = any(s["status"].get("lock", {}).get("backup", {}).get("held") for s in info)
-    if running or not decide.needs_backup(backups(info), stock.repository.wal()):
+    if running or not decide.needs_backup(backups(info), catalog.repository.wal()):
         return False
-    done = stock.run(["systemctl", "start", "--no-block", DIFF_UNIT])
+    done = catalog.run(["systemctl", "start", "--no-block", DIFF_UNIT])
     if done.code:
-        raise KeeperError(f"starting {DIFF_UNIT}: {done.reason}")
+        raise BackupError(f"starting {DIFF_UNIT}: {done.reason}")
     return True
 
 
-def _database(stock: Stock, type_: str) -> str:
-    config = stock.config
-    server = live(config.database, stock.run)
+def _database(catalog: Catalog, type_: str) -> str:
+    config = catalog.config
+    server = live(config.database, catalog.run)
     notes = {"langflow-version": config.langflow_version}
     if schema := _schema(server, config.database.application):
         notes["langflow-schema"] = schema
-    stock.repository.demand(
+    catalog.repository.demand(
         f"making a {type_} backup",
         "backup",
         f"--type={type_}",
         *(f"--annotation={name}={value}" for name, value in notes.items()),
     )
-    newest = backups(stock.repository.info())[-1]
+    newest = backups(catalog.repository.info())[-1]
     return (
         f"made {newest.type} backup {newest.label} in {newest.seconds:.0f} s: "
         f"{newest.size / 2**20:.1f} MiB, {newest.stored / 2**20:.1f} MiB in the target"
@@ -101,19 +101,19 @@ def _schema(server: Server, database: str) -> str:
     )
 
 
-def _room(stock: Stock, job: str) -> None:
+def _require_space(catalog: Catalog, job: str) -> None:
     """Refuse a backup if the target directory clearly lacks the space.
 
     pgBackRest's own error ("unable to write …: No such file or directory") is misleading. An object store does not report free space.
     """
-    directory = stock.config.target_directory
+    directory = catalog.config.target_directory
     if not directory:
         return
     free = shutil.disk_usage(directory).free
-    full = [b.stored for b in backups(stock.repository.info()) if b.type == job == "full"]
+    full = [b.stored for b in backups(catalog.repository.info()) if b.type == job == "full"]
     needed = max([*full[-1:], FLOOR])
     if free < needed:
-        raise KeeperError(
+        raise BackupError(
             f"the target is full: {directory} has {free / 2**20:.0f} MiB free, this backup needs "
             f"{needed / 2**20:.0f} MiB or more. Free space there, or keep fewer backups "
             "(backup_retention_database_days, backup_retention_days); earlier backups are intact"

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from langflow_ha.node.backup import timelines
-from langflow_ha.node.backup.model import REPLACED, Backup, Inventory, KeeperError, Kind, State
+from langflow_ha.node.backup.model import REPLACED, Backup, BackupError, Inventory, Kind, State
 from langflow_ha.node.backup.repository import Target
 
 SEGMENTS_PER_LOG = 0x100
@@ -149,31 +149,31 @@ def chosen(
     """Return the backup to start from: `label`, or the newest that was complete before the target.
 
     `at` is the time of a time target, in seconds since the epoch. `line` is the timeline to follow, if any. The time of an xid or a restore point is
-    unknown, so these use the newest backup unless `label` is set. Raises KeeperError if no backup fits.
+    unknown, so these use the newest backup unless `label` is set. Raises BackupError if no backup fits.
     """
     databases = [backup for backup in backups if backup.kind is Kind.DATABASE]
     if not databases:
-        raise KeeperError("there is no backup of the database in the target")
+        raise BackupError("there is no backup of the database in the target")
     if label:
         for backup in databases:
             if backup.label == label:
                 if line and not line.holds(backup):
-                    raise KeeperError(
+                    raise BackupError(
                         f"backup {label} is of timeline {timelines.of(backup)}, from which no way leads to timeline "
                         f"{line.timeline}: choose another restore_backup, or restore_timeline {timelines.of(backup)}"
                     )
                 return backup
         known = ", ".join(backup.label for backup in databases)
-        raise KeeperError(f"there is no backup {label}; there are {known}")
+        raise BackupError(f"there is no backup {label}; there are {known}")
     fitting = [b for b in databases if at is None or b.at <= at]
     if not fitting:
-        raise KeeperError(
+        raise BackupError(
             f"restore_target {target.value}: the oldest backup is younger "
             f"({databases[0].label}); a restore can go back to its end only"
         )
     leading = [b for b in fitting if line is None or line.holds(b)]
     if line and not leading:
-        raise KeeperError(
+        raise BackupError(
             f"no backup leads to timeline {line.timeline}: choose another restore_timeline "
             f"({', '.join(map(str, sorted({timelines.of(b) for b in fitting})))})"
         )

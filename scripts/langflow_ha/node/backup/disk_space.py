@@ -5,7 +5,7 @@ from __future__ import annotations
 import shutil
 from pathlib import Path
 
-from langflow_ha.node.backup.model import NoRoomError
+from langflow_ha.node.backup.model import NoSpaceError
 
 MIB = 2**20
 LARGEST_RESERVE = 6 * 2**30
@@ -19,9 +19,9 @@ def spare(directory: Path) -> int:
 
 
 def require(directory: Path, needed: int, what: str) -> None:
-    """Raise NoRoomError unless `needed` more bytes fit into `directory` without touching the reserve."""
+    """Raise NoSpaceError unless `needed` more bytes fit into `directory` without touching the reserve."""
     if needed > (available := spare(directory)):
-        raise NoRoomError(
+        raise NoSpaceError(
             f"not enough disk space for {what}: it needs {-(-needed // MIB)} MiB more, and {directory} has "
             f"{available // MIB} MiB beyond the reserve for the database. Free space there, or enlarge that file system "
             "(docs/backup.md#disk-space)"

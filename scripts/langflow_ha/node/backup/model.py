@@ -19,15 +19,15 @@ REPLACED = "replaced"
 """Type of the snapshot that a restore takes of the files it replaces. It can be restored only by its label."""
 
 
-class KeeperError(Exception):
+class BackupError(Exception):
     """An operation failed; the message says what, why and how to fix it."""
 
 
-class NoRoomError(KeeperError):
+class NoSpaceError(BackupError):
     """A local copy would fill this node's disk."""
 
 
-class LockedError(KeeperError):
+class LockedError(BackupError):
     """Another process holds the lock on the restic repository."""
 
 

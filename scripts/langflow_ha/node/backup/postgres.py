@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from langflow_ha.node.backup.config import Database
-from langflow_ha.node.backup.model import KeeperError
+from langflow_ha.node.backup.model import BackupError
 from langflow_ha.node.backup.repository import USER, Repository, Target
 from langflow_ha.node.backup.shell import Done, Run
 
@@ -104,19 +104,19 @@ class Server:
         return self.run(self.command(name), user=USER, stdin=script)
 
     def lines(self, script: str, name: str = OWN) -> list[str]:
-        """Return the output of a script, line by line; raises KeeperError with PostgreSQL's reason."""
+        """Return the output of a script, line by line; raises BackupError with PostgreSQL's reason."""
         done = self.psql(script, name)
         if done.code:
-            raise KeeperError(f"database {name}: {done.reason}")
+            raise BackupError(f"database {name}: {done.reason}")
         # Not splitlines(): user text may contain Unicode line separators.
         return [line for line in done.out.split("\n") if line]
 
     def stream(self, query: str, name: str, each_row: Callable[[str], None]) -> None:
-        """Pass the rows of a query to `each_row` as they arrive, however long that takes; raises KeeperError like `lines`."""
+        """Pass the rows of a query to `each_row` as they arrive, however long that takes; raises BackupError like `lines`."""
         script = f"SET statement_timeout = 0;\n\\set FETCH_COUNT 1\n{query}"
         done = self.run(self.command(name), user=USER, stdin=script, each_line=each_row)
         if done.code:
-            raise KeeperError(f"database {name}: {done.reason}")
+            raise BackupError(f"database {name}: {done.reason}")
 
     def databases(self) -> list[str]:
         """Return the application's databases, including those that were set aside."""
@@ -151,9 +151,9 @@ class Scratch:
         return Server(str(self.socket), self.port, self.repository.database.login, self._run)
 
     def prepare(self) -> None:
-        """Create empty directories owned by postgres, or raise KeeperError if the data directory has files."""
+        """Create empty directories owned by postgres, or raise BackupError if the data directory has files."""
         if self.directory.exists() and any(self.directory.iterdir()):
-            raise KeeperError(
+            raise BackupError(
                 f"{self.directory} is not empty: a restore is under way there or was given up; "
                 f"look at {self.log}, then remove the directory"
             )
@@ -213,23 +213,23 @@ class Scratch:
         while done.code == 0:
             if self.server.psql("SELECT 1 WHERE NOT pg_is_in_recovery()", OWN).out.strip():
                 if reason := cut_short(self._logged()):
-                    raise KeeperError(f"the restored database lacks what came last: {reason}")
+                    raise BackupError(f"the restored database lacks what came last: {reason}")
                 return time.monotonic() - begun
             if not self.running():
                 break
             if shutil.disk_usage(self.directory).free < LAST_FREE:
-                raise KeeperError(
+                raise BackupError(
                     f"the recovery was stopped before it filled the disk of {self.directory.parent}: free space there"
                 )
             # Every segment from the archive is a new entry in this directory.
             if (changed := (self.directory / "pg_wal").stat().st_mtime_ns) != seen:
                 seen, progressed = changed, time.monotonic()
             elif time.monotonic() - progressed > STALLED_S:
-                raise KeeperError(
+                raise BackupError(
                     f"the recovery got no WAL for {STALLED_S:.0f} s: check that the backup target answers"
                 )
             time.sleep(POLL_S)
-        raise KeeperError(f"the restored database does not open: {self._why(done)}")
+        raise BackupError(f"the restored database does not open: {self._why(done)}")
 
     def _logged(self) -> str:
         return self.log.read_text("utf-8", "replace") if self.log.exists() else ""
@@ -266,7 +266,7 @@ class Scratch:
             user=USER,
         )
         if done.code:
-            raise KeeperError(f"the server on {self.directory} does not stop: {done.reason}")
+            raise BackupError(f"the server on {self.directory} does not stop: {done.reason}")
 
     def settle(self) -> None:
         """Stop the server and remove its recovery settings, so that Patroni can use the data directory.

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from langflow_ha.node.backup.config import Database
-from langflow_ha.node.backup.model import Backup, KeeperError, Kind
+from langflow_ha.node.backup.model import Backup, BackupError, Kind
 from langflow_ha.node.backup.shell import Done, Run
 
 USER = "postgres"
@@ -31,34 +31,34 @@ BEYOND = "416 (Requested Range Not Satisfiable)"
 """An object store's response to a range request beyond the end of a truncated file."""
 
 
-def explained(done: Done, doing: str) -> KeeperError:
+def explained(done: Done, doing: str) -> BackupError:
     """Return the error for a failed pgBackRest run, with the fix if the cause is known."""
     text, said = done.reason, done.error + done.out
     if UNOPENED in said and "FileMissingError" in said:
-        return KeeperError(f"{doing}: there is no repository in the target yet; run site.yml")
+        return BackupError(f"{doing}: there is no repository in the target yet; run site.yml")
     if UNOPENED in said and NOISE.search(said):
-        return KeeperError(
+        return BackupError(
             f"{doing}: the passphrase does not open the repository. Give the secret_backup_passphrase that the backups were "
             "made with. If this is the one, the repository's own list is damaged: begin another beside it "
             f"(backup_directory or bucket; pgBackRest: {text})"
         )
     if done.code in DAMAGED or BEYOND in text:
-        return KeeperError(
+        return BackupError(
             f"{doing}: the backup is damaged. Choose an earlier one (restore_backup), and make a full backup "
             f"(pgBackRest: {text})"
         )
     if done.full:
-        return KeeperError(
+        return BackupError(
             f"{doing}: the target is full. Free space there, or keep fewer backups "
             f"(backup_retention_database_days); earlier backups are intact (pgBackRest: {text})"
         )
     if "do not match the database" in text or "ArchiveMismatch" in text:
-        return KeeperError(
+        return BackupError(
             f"{doing}: the repository belongs to another database cluster. To bring that one back, run "
             "playbooks/restore.yml; to start anew beside it, choose another backup_directory or bucket "
             f"(pgBackRest: {text})"
         )
-    return KeeperError(f"{doing}: {text}")
+    return BackupError(f"{doing}: {text}")
 
 
 def backups(info: Sequence[Mapping[str, Any]]) -> list[Backup]:
@@ -122,14 +122,14 @@ class Repository:
         return self._run(["pgbackrest", stanza, command, *options], user=USER)
 
     def demand(self, doing: str, command: str, *options: str) -> str:
-        """Run one command and return its output; raises KeeperError with the reason."""
+        """Run one command and return its output; raises BackupError with the reason."""
         done = self.call(command, *options)
         if done.code:
             raise explained(done, doing)
         return done.out
 
     def info(self) -> list[dict[str, Any]]:
-        """Return the parsed output of `pgbackrest info`, or raise KeeperError if the repository is unreadable."""
+        """Return the parsed output of `pgbackrest info`, or raise BackupError if the repository is unreadable."""
         text = self.demand("reading the repository", "info", "--output=json")
         try:
             # With a wrong passphrase, the output quotes garbage verbatim, including control characters.
@@ -161,7 +161,7 @@ class Repository:
             raise explained(done, "making the repository of the database")
 
     def refuse_foreign(self, info: Sequence[Mapping[str, Any]], system: int) -> None:
-        """Raise KeeperError unless the newest database in the repository is the one with this system identifier."""
+        """Raise BackupError unless the newest database in the repository is the one with this system identifier."""
         known = [db["system-id"] for stanza in info for db in stanza.get("db", [])]
         if known and known[-1] != system:
             raise explained(

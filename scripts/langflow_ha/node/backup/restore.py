@@ -14,7 +14,8 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha.node.backup import decide, disk_space, metrics, timelines
-from langflow_ha.node.backup.model import REPLACED, Backup, KeeperError, Kind, NoRoomError
+from langflow_ha.node.backup.catalog import Catalog
+from langflow_ha.node.backup.model import REPLACED, Backup, BackupError, Kind, NoSpaceError
 from langflow_ha.node.backup.postgres import Scratch, live
 from langflow_ha.node.backup.repository import Target, backups
 from langflow_ha.node.backup.sources import (
@@ -25,7 +26,6 @@ from langflow_ha.node.backup.sources import (
     refuse_newer,
     write_flow,
 )
-from langflow_ha.node.backup.stock import Stock
 from langflow_ha.node.runtime.files import write_atomically
 
 STAGED = ".restored"
@@ -38,7 +38,7 @@ def parsed_time(text: str) -> float:
     except ValueError:
         moment = None
     if moment is None or moment.tzinfo is None:
-        raise KeeperError(
+        raise BackupError(
             f"time {text!r} is not complete: write it with its offset from UTC, as in 2026-11-24 22:10:00+00:00"
         )
     return moment.timestamp()
@@ -74,13 +74,13 @@ class Plan:
 
 
 def _line(
-    stock: Stock, info: Sequence[Mapping[str, Any]], at: float | None, timeline: int
+    catalog: Catalog, info: Sequence[Mapping[str, Any]], at: float | None, timeline: int
 ) -> timelines.Line:
     """Return the timeline to follow: `timeline` if set, else the one for time `at` (None: now)."""
-    found, births = backups(info), stock.repository.births(info)
+    found, births = backups(info), catalog.repository.births(info)
 
     def line(number: int) -> timelines.Line:
-        text = stock.repository.history(info, number) if number in births else ""
+        text = catalog.repository.history(info, number) if number in births else ""
         return timelines.Line(number, timelines.forks(text))
 
     if timeline:
@@ -93,14 +93,14 @@ def _line(
     return newest if wanted == newest.timeline else line(wanted)
 
 
-def plan(stock: Stock, target: Target, label: str, timeline: int = 0) -> Plan:
+def plan(catalog: Catalog, target: Target, label: str, timeline: int = 0) -> Plan:
     """Choose the backup and collect the reasons to refuse the restore, without changing anything."""
-    database = stock.config.database
+    database = catalog.config.database
     at = parsed_time(target.value) if target.type == "time" else None
-    info = stock.repository.info()
+    info = catalog.repository.info()
     # An `immediate` restore stays on the backup's own timeline.
     line = (
-        _line(stock, info, at, timeline) if backups(info) and target.type != "immediate" else None
+        _line(catalog, info, at, timeline) if backups(info) and target.type != "immediate" else None
     )
     backup = decide.chosen(backups(info), target, at, label, line)
     if line:
@@ -109,10 +109,10 @@ def plan(stock: Stock, target: Target, label: str, timeline: int = 0) -> Plan:
     data = Path(database.data_directory)
     free = shutil.disk_usage(data.parent).free
     refusals = decide.misfits(
-        backup, database.version, stock.config.langflow_version, backups(info)
+        backup, database.version, catalog.config.langflow_version, backups(info)
     )
     way = line or timelines.Line(timelines.of(backup))
-    wal = {name: when for name, when in stock.repository.wal().items() if way.has(name)}
+    wal = {name: when for name, when in catalog.repository.wal().items() if way.has(name)}
     needed = backup.size + decide.replay_bytes(wal, backup, target)
     refusals += [
         f"{line} (older *.replaced-* directories there are from earlier restores, *.restored is from one that was interrupted)"
@@ -129,30 +129,30 @@ def plan(stock: Stock, target: Target, label: str, timeline: int = 0) -> Plan:
 
 
 @contextmanager
-def _only_one(stock: Stock) -> Iterator[None]:
+def _only_one(catalog: Catalog) -> Iterator[None]:
     """Hold this node's restore lock, which is released when the process exits."""
-    with (stock.config.work / "stage.lock").open("w") as stream:
+    with (catalog.config.work / "stage.lock").open("w") as stream:
         try:
             fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
-            raise KeeperError(
+            raise BackupError(
                 "another restore of the database is under way on this node: wait for its end "
                 "(pgrep --full --list-full 'langflow-ha-backup stage')"
             ) from None
         yield
 
 
-def stage(stock: Stock, chosen: Plan) -> float:
+def stage(catalog: Catalog, chosen: Plan) -> float:
     """Restore and recover the database beside the running one, and return the seconds taken.
 
     A bad backup fails here, while the cluster is still serving.
     """
     if chosen.refusals:
-        raise KeeperError("; ".join(chosen.refusals))
+        raise BackupError("; ".join(chosen.refusals))
     scratch = Scratch(
-        stock.repository, Path(chosen.directory), stock.config.scratch_port, stock.run
+        catalog.repository, Path(chosen.directory), catalog.config.scratch_port, catalog.run
     )
-    with _only_one(stock):
+    with _only_one(catalog):
         # A run that ended before the swap may have left a copy that is incomplete, outdated or for another target.
         scratch.remove()
         return _staged(scratch, chosen)
@@ -171,21 +171,21 @@ def _staged(scratch: Scratch, chosen: Plan) -> float:
     return watch.seconds
 
 
-def refuse_overtaken(stock: Stock) -> None:
-    """Raise KeeperError if the staged database's timeline, or a later one, was archived after staging.
+def refuse_overtaken(catalog: Catalog) -> None:
+    """Raise BackupError if the staged database's timeline, or a later one, was archived after staging.
 
     A failover of the running cluster takes the same timeline number, and the archive would then reject the restored database's WAL permanently. A
     higher number from before staging is no conflict: PostgreSQL uses the first number missing from the archive.
     """
-    staged = Path(stock.config.database.data_directory + STAGED)
+    staged = Path(catalog.config.database.data_directory + STAGED)
     history = max(staged.glob("pg_wal/*.history"), default=None)
     if history is None:
-        raise KeeperError(f"{staged} holds no restored database: run the restore again")
+        raise BackupError(f"{staged} holds no restored database: run the restore again")
     begun, at = int(history.stem, 16), history.stat().st_mtime
-    births = stock.repository.births(stock.repository.info())
+    births = catalog.repository.births(catalog.repository.info())
     taken = [n for n, born in births.items() if n == begun or (n > begun and born > at)]
     if taken:
-        raise KeeperError(
+        raise BackupError(
             f"the cluster failed over while the database was restored beside it: timeline {max(taken)} is in the archive, "
             f"and the restored one began {begun}. No database was replaced: run it again"
         )
@@ -202,59 +202,59 @@ def snapshot_at(found: list[Backup], kind: Kind, at: float | None, label: str) -
     if not fitting:
         when = datetime.fromtimestamp(at).astimezone().isoformat(" ", "seconds") if at else ""
         which = f"called {label}" if label else f"from before {when}" if when else "at all"
-        raise KeeperError(f"there is no backup of the {kind} {which}")
+        raise BackupError(f"there is no backup of the {kind} {which}")
     return max(fitting, key=lambda backup: backup.at)
 
 
 @contextmanager
-def _drawer(stock: Stock, kind: Kind, label: str, path: Path, name: str) -> Iterator[Path]:
+def _drawer(catalog: Catalog, kind: Kind, label: str, path: Path, name: str) -> Iterator[Path]:
     """Extract the file `name` of a snapshot into a temporary directory for the duration of the block."""
-    directory = Path(tempfile.mkdtemp(dir=stock.config.work, prefix=f".{kind}."))
+    directory = Path(tempfile.mkdtemp(dir=catalog.config.work, prefix=f".{kind}."))
     try:
-        stock.snapshots.restore(label, path, directory, name)
+        catalog.snapshots.restore(label, path, directory, name)
         yield directory
     finally:
         shutil.rmtree(directory)
 
 
-def _refuse_full(stock: Stock, chosen: Backup, free: Mapping[str, int]) -> None:
-    """Raise KeeperError if a location lacks the space for the snapshot's files that the local copy does not have."""
-    copy = Files(stock.config, stock.run).directory
-    needed = stock.snapshots.missing(chosen.label, copy, copy)
+def _refuse_full(catalog: Catalog, chosen: Backup, free: Mapping[str, int]) -> None:
+    """Raise BackupError if a location lacks the space for the snapshot's files that the local copy does not have."""
+    copy = Files(catalog.config, catalog.run).directory
+    needed = catalog.snapshots.missing(chosen.label, copy, copy)
     if lines := [line for place in free for line in decide.lacking(needed, free[place], place)]:
-        raise KeeperError(f"no file of LangFlow was changed: {'; '.join(lines)}")
+        raise BackupError(f"no file of LangFlow was changed: {'; '.join(lines)}")
 
 
-def planned_files(stock: Stock, at: float | None, label: str) -> Backup:
-    """Return the snapshot that `files` would restore, or raise KeeperError if this node lacks the disk space."""
-    chosen = snapshot_at(stock.snapshots.saved(), Kind.FILES, at, label)
-    source = Files(stock.config, stock.run)
-    _refuse_full(stock, chosen, {str(source.disk): disk_space.spare(source.disk)})
+def planned_files(catalog: Catalog, at: float | None, label: str) -> Backup:
+    """Return the snapshot that `files` would restore, or raise BackupError if this node lacks the disk space."""
+    chosen = snapshot_at(catalog.snapshots.saved(), Kind.FILES, at, label)
+    source = Files(catalog.config, catalog.run)
+    _refuse_full(catalog, chosen, {str(source.disk): disk_space.spare(source.disk)})
     try:
-        source.require_room()
-    except NoRoomError:
+        source.require_space()
+    except NoSpaceError:
         raise
-    except KeeperError:
+    except BackupError:
         # Storage that is down must not block a restore of `all`, which then restores the database only.
         pass
     return chosen
 
 
-def files(stock: Stock, at: float | None, label: str) -> dict[str, Any]:
+def files(catalog: Catalog, at: float | None, label: str) -> dict[str, Any]:
     """Snapshot LangFlow's current files, then restore those that were deleted or changed.
 
     Newer files stay, because the database may refer to them.
     """
-    source = Files(stock.config, stock.run)
-    chosen = snapshot_at(stock.snapshots.saved(), Kind.FILES, at, label)
+    source = Files(catalog.config, catalog.run)
+    chosen = snapshot_at(catalog.snapshots.saved(), Kind.FILES, at, label)
     source.gather()
     # Check the space only now that the local copy matches LangFlow's files.
-    _refuse_full(stock, chosen, source.free())
+    _refuse_full(catalog, chosen, source.free())
     # Do not apply retention here: it could remove the chosen snapshot.
-    stock.snapshots.save(Kind.FILES, source.directory, REPLACED)
-    kept = [backup for backup in stock.snapshots.saved() if backup.type == REPLACED][-1]
+    catalog.snapshots.save(Kind.FILES, source.directory, REPLACED)
+    kept = [backup for backup in catalog.snapshots.saved() if backup.type == REPLACED][-1]
     with metrics.stopwatch() as watch:
-        stock.snapshots.restore(chosen.label, source.directory, source.directory)
+        catalog.snapshots.restore(chosen.label, source.directory, source.directory)
         source.put_back()
     return {
         "backup": asdict(chosen),
@@ -265,15 +265,15 @@ def files(stock: Stock, at: float | None, label: str) -> dict[str, Any]:
 
 
 def flow(
-    stock: Stock, flow_id: str, at: float | None, label: str, *, write: bool
+    catalog: Catalog, flow_id: str, at: float | None, label: str, *, write: bool
 ) -> dict[str, Any]:
     """Restore one flow, and save the replaced version as a file."""
-    config = stock.config
+    config = catalog.config
     directory = config.work / "flows"
-    chosen = snapshot_at(stock.snapshots.saved(), Kind.FLOWS, at, label)
-    with _drawer(stock, Kind.FLOWS, chosen.label, directory, f"{flow_id}.json") as drawer:
+    chosen = snapshot_at(catalog.snapshots.saved(), Kind.FLOWS, at, label)
+    with _drawer(catalog, Kind.FLOWS, chosen.label, directory, f"{flow_id}.json") as drawer:
         wanted = find_flow(drawer, flow_id)
-    server = live(config.database, stock.run)
+    server = live(config.database, catalog.run)
     columns = columns_here(server, config.database.application)
     refuse_newer(wanted, columns, config.langflow_version)
     there = server.lines(

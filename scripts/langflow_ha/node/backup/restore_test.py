@@ -9,11 +9,11 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha.node.backup import checksums, disk_space, metrics
-from langflow_ha.node.backup.model import KeeperError
+from langflow_ha.node.backup.catalog import ALL_TESTS, LAST_TEST, Catalog
+from langflow_ha.node.backup.model import BackupError
 from langflow_ha.node.backup.postgres import Scratch, cleared
 from langflow_ha.node.backup.repository import Target
 from langflow_ha.node.backup.restore import plan
-from langflow_ha.node.backup.stock import PROOF, PROOFS, Stock
 from langflow_ha.node.runtime.files import write_atomically
 
 ADMIN = "/usr/local/lib/langflow-ha/langflow-admin"
@@ -24,7 +24,7 @@ UNKNOWN = "No such command"
 
 
 @dataclass(frozen=True, slots=True)
-class Proof:
+class Result:
     """The result of one restore test; `integrity` is "" if clean, None if not run, else the findings."""
 
     point: str
@@ -67,21 +67,21 @@ class Proof:
 
 def unfinished(point: str, reason: str, at: float) -> dict[str, Any]:
     """Return the record of a restore test that failed before the comparison, without measurements."""
-    nothing = Proof(point, "", 0, 0, 0, 0.0, (reason,), None).as_data(at)
+    nothing = Result(point, "", 0, 0, 0, 0.0, (reason,), None).as_data(at)
     measured = {"verify_timestamp_seconds": at, "verify_success": 0.0}
     return nothing | {"integrity": "not run", "metrics": measured}
 
 
-def prove(stock: Stock, point: str, claimed: checksums.Figures) -> Proof:
+def run_test(catalog: Catalog, point: str, claimed: checksums.Checksums) -> Result:
     """Restore the newest backup to the restore point `point` in a scratch server and compare."""
-    config = stock.config
+    config = catalog.config
     directory = Path(config.database.data_directory).parent / SCRATCH
-    scratch = Scratch(stock.repository, directory, config.scratch_port, stock.run)
+    scratch = Scratch(catalog.repository, directory, config.scratch_port, catalog.run)
     # Remove what a killed restore test left behind, before the free space is measured.
     scratch.remove()
-    chosen = plan(stock, Target("name", point), "")
+    chosen = plan(catalog, Target("name", point), "")
     if chosen.refusals:
-        raise KeeperError("; ".join(chosen.refusals))
+        raise BackupError("; ".join(chosen.refusals))
     disk_space.require(directory.parent, chosen.needed, "the restore test")
     with cleared(scratch):
         scratch.prepare()
@@ -90,7 +90,7 @@ def prove(stock: Stock, point: str, claimed: checksums.Figures) -> Proof:
             scratch.recover()
         restored = checksums.now(scratch.server)
         (size,) = scratch.server.lines("SELECT sum(pg_database_size(oid))::bigint FROM pg_database")
-        return Proof(
+        return Result(
             point=point,
             backup=chosen.backup.label,
             tables=len(restored),
@@ -98,29 +98,29 @@ def prove(stock: Stock, point: str, claimed: checksums.Figures) -> Proof:
             size=int(size),
             seconds=watch.seconds,
             differences=tuple(checksums.differences(claimed, restored)),
-            integrity=langflows_verdict(stock),
+            integrity=langflows_verdict(catalog),
         )
 
 
-def langflows_verdict(stock: Stock) -> str | None:
+def langflows_verdict(catalog: Catalog) -> str | None:
     """Run LangFlow's integrity check with its own settings, pointed at the scratch server.
 
     Returns None if this node has no LangFlow, or a version without the command (before 1.13).
     """
     if not ENVIRONMENT.exists() or not Path(ADMIN).exists():
         return None
-    config = stock.config
+    config = catalog.config
     text = ENVIRONMENT.read_text("utf-8")
     live_address = f"@127.0.0.1:{config.database.port}/"
     if live_address not in text:
-        raise KeeperError(
+        raise BackupError(
             f"{ENVIRONMENT} does not lead to {live_address}: what to replace is unknown"
         )
     override = config.work / "integrity.env"
     scratch_address = f"@127.0.0.1:{config.scratch_port}/"
     write_atomically(override, text.replace(live_address, scratch_address), mode=0o600)
     try:
-        done = stock.run([ADMIN, "--environment", str(override), "check-integrity"])
+        done = catalog.run([ADMIN, "--environment", str(override), "check-integrity"])
     finally:
         override.unlink()
     said = (done.out + done.error).strip()
@@ -129,24 +129,24 @@ def langflows_verdict(stock: Stock) -> str | None:
     return "" if done.code == 0 else said[-400:] or f"exit {done.code}"
 
 
-def judge(stock: Stock, point: str, claimed: checksums.Figures) -> dict[str, Any]:
+def judge(catalog: Catalog, point: str, claimed: checksums.Checksums) -> dict[str, Any]:
     """Test the newest backup, then record and return the result.
 
     An exception is recorded as a failed test and re-raised.
     """
     try:
-        data = prove(stock, point, claimed).as_data(time.time())
+        data = run_test(catalog, point, claimed).as_data(time.time())
     except Exception as error:
-        _record(stock, unfinished(point, str(error) or type(error).__name__, time.time()))
+        _record(catalog, unfinished(point, str(error) or type(error).__name__, time.time()))
         raise
-    _record(stock, data)
+    _record(catalog, data)
     return data
 
 
-def _record(stock: Stock, data: dict[str, Any]) -> None:
+def _record(catalog: Catalog, data: dict[str, Any]) -> None:
     """Save a result as the latest one for the metrics, and append it to the history."""
-    write_atomically(stock.config.work / PROOF, json.dumps(data))
-    with (stock.config.work / PROOFS).open("a+b") as history:
+    write_atomically(catalog.config.work / LAST_TEST, json.dumps(data))
+    with (catalog.config.work / ALL_TESTS).open("a+b") as history:
         # A power cut can leave the last line unfinished.
         history.seek(max(history.tell() - 1, 0))
         start = b"" if history.read(1) in (b"", b"\n") else b"\n"

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Protocol
 
-from langflow_ha.node.backup.model import KeeperError
+from langflow_ha.node.backup.model import BackupError
 
 SEARCH_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 TELLING_LINES = 4
@@ -90,7 +90,7 @@ def run(
         **identity,
     }
     if not shutil.which(argv[0], path=SEARCH_PATH):
-        raise KeeperError(f"{argv[0]} is not installed on this node")
+        raise BackupError(f"{argv[0]} is not installed on this node")
     if each_line:
         return _streamed(argv, stdin, each_line, options)
     done = subprocess.run(list(argv), input=stdin, capture_output=True, check=False, **options)

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha.node.backup.config import Config
-from langflow_ha.node.backup.model import REPLACED, Backup, KeeperError, Kind, LockedError
+from langflow_ha.node.backup.model import REPLACED, Backup, BackupError, Kind, LockedError
 from langflow_ha.node.backup.shell import Done, Run
 
 NO_REPOSITORY = 10
@@ -25,15 +25,15 @@ DAMAGED = re.compile(
 DAY_S = 86400.0
 
 
-def explained(done: Done, doing: str) -> KeeperError:
+def explained(done: Done, doing: str) -> BackupError:
     """Return the error for a failed restic run, with the fix if the cause is known."""
     if done.code == WRONG_PASSWORD:
-        return KeeperError(
+        return BackupError(
             f"{doing}: the passphrase does not open the repository; give the secret_backup_passphrase "
             "that the backups were made with"
         )
     if done.code == NO_REPOSITORY:
-        return KeeperError(f"{doing}: there is no repository in the target yet; run site.yml")
+        return BackupError(f"{doing}: there is no repository in the target yet; run site.yml")
     if done.code == LOCKED:
         return LockedError(
             f"{doing}: another node is at work in the repository, or died at it less than half an hour ago; "
@@ -41,16 +41,16 @@ def explained(done: Done, doing: str) -> KeeperError:
         )
     text = done.reason
     if DAMAGED.search(done.error):
-        return KeeperError(
+        return BackupError(
             f"{doing}: the backup is damaged. Choose another one (restore_backup); the runbook LangflowBackupDamaged "
-            f"mends the rest (restic: {text})"
+            f"repairs the rest (restic: {text})"
         )
     if done.full:
-        return KeeperError(
+        return BackupError(
             f"{doing}: the target is full. Free space there, or keep fewer backups "
             f"(backup_retention_days); earlier backups are intact (restic: {text})"
         )
-    return KeeperError(f"{doing}: {text}")
+    return BackupError(f"{doing}: {text}")
 
 
 def backups(raw: Sequence[Mapping[str, Any]]) -> list[Backup]:
@@ -118,14 +118,14 @@ class Snapshots:
         return self._run(["restic", "--retry-lock=5m", *arguments], environment=self._environment)
 
     def demand(self, doing: str, *arguments: str) -> str:
-        """Run one command and return its output; raises KeeperError with the reason."""
+        """Run one command and return its output; raises BackupError with the reason."""
         done = self.call(*arguments)
         if done.code:
             raise explained(done, doing)
         return done.out
 
     def ensure(self, *, create: bool) -> bool:
-        """Return whether the repository was missing, and create it if `create`; raises KeeperError if it cannot be opened."""
+        """Return whether the repository was missing, and create it if `create`; raises BackupError if it cannot be opened."""
         done = self.call("cat", "config", "--no-lock")
         if done.code == 0:
             return False

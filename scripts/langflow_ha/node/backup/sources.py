@@ -12,7 +12,7 @@ from typing import Any
 from langflow_ha.node.backup import disk_space
 from langflow_ha.node.backup.config import Config, ObjectStore
 from langflow_ha.node.backup.decide import release
-from langflow_ha.node.backup.model import KeeperError
+from langflow_ha.node.backup.model import BackupError
 from langflow_ha.node.backup.postgres import Server
 from langflow_ha.node.backup.shell import Run
 from langflow_ha.node.runtime.files import write_atomically
@@ -87,7 +87,7 @@ class Files:
         done = self._run(command, environment=environment)
         if done.code:
             doing = {"size": "listing", "sync": "copying", "copy": "writing"}[verb]
-            raise KeeperError(f"{doing} {self._place}: {done.reason}")
+            raise BackupError(f"{doing} {self._place}: {done.reason}")
         return done.out
 
     @property
@@ -95,17 +95,17 @@ class Files:
         """An existing directory on the file system of the local copy."""
         return self.directory if self.directory.exists() else self.config.work
 
-    def require_room(self) -> None:
-        """Raise NoRoomError if this node lacks the space to update the local copy."""
+    def require_space(self) -> None:
+        """Raise NoSpaceError if this node lacks the space to update the local copy."""
         there = json.loads(self._rclone("size", ("dac_read_search",), "--json", self._place))
         here = sum(os.lstat(file).st_size + BLOCK for file in _files(self.directory))
         needed = there["bytes"] + there["count"] * BLOCK - here
         disk_space.require(self.disk, needed, "the local copy of LangFlow's files")
 
     def gather(self) -> None:
-        """Update the local copy, fetching only what changed, or raise NoRoomError before fetching anything."""
+        """Update the local copy, fetching only what changed, or raise NoSpaceError before fetching anything."""
         self.directory.mkdir(mode=0o700, parents=True, exist_ok=True)
-        self.require_room()
+        self.require_space()
         if not self.config.files_store:
             os.chown(self.directory, self.config.files_owner_id, self.config.files_owner_id)
         # Parts of the copy may be owned by root if the files used to be in a bucket.
@@ -121,7 +121,7 @@ class Files:
             ask = ["df", "--output=avail", "--block-size=1", self.config.files_directory]
             done = self._run([*as_owner(self.config.files_owner_id, "dac_read_search"), *ask])
             if done.code:
-                raise KeeperError(f"asking {self._place} for its room: {done.reason}")
+                raise BackupError(f"asking {self._place} for its room: {done.reason}")
             found[self._place] = int(done.out.split()[-1])
         return found
 
@@ -185,11 +185,11 @@ def _files(directory: Path) -> Iterator[str]:
 
 
 def find_flow(directory: Path, flow_id: str) -> dict[str, Any]:
-    """Return the flow of that id in an export; raises KeeperError when it is not there."""
+    """Return the flow of that id in an export; raises BackupError when it is not there."""
     for path in directory.rglob(f"{flow_id}.json"):
         flow: dict[str, Any] = json.loads(path.read_text("utf-8"))
         return flow
-    raise KeeperError(f"flow {flow_id} is not in this backup")
+    raise BackupError(f"flow {flow_id} is not in this backup")
 
 
 def home(server: Server, database: str, flow: Mapping[str, Any]) -> dict[str, Any]:
@@ -210,7 +210,7 @@ def _quoted(flow: Mapping[str, Any], *columns: str) -> str:
     fence = "$lfha$"
     text = json.dumps({column: flow[column] for column in columns})
     if fence in text:
-        raise KeeperError(f"flow {flow['id']} holds the text {fence}, which cannot be written back")
+        raise BackupError(f"flow {flow['id']} holds the text {fence}, which cannot be written back")
     return f"{fence}{text}{fence}"
 
 
@@ -224,14 +224,14 @@ def columns_here(server: Server, database: str) -> list[str]:
 
 
 def refuse_newer(flow: Mapping[str, Any], columns: Sequence[str], version: str) -> None:
-    """Raise KeeperError if a flow from a LangFlow newer than `version` would lose data here.
+    """Raise BackupError if a flow from a LangFlow newer than `version` would lose data here.
 
     An older flow is accepted, because an upgrade would have dropped its obsolete columns too.
     """
     made_by = str(flow.get(VERSION, ""))
     lost = sorted(name for name in flow.keys() - ADDED - {*columns} if flow[name] is not None)
     if lost and release(made_by) > release(version):
-        raise KeeperError(
+        raise BackupError(
             f"flow {flow['id']} was saved under LangFlow {made_by}, and {version} here cannot keep its {', '.join(lost)}: "
             f"set langflow_version to {made_by} or later and run upgrade.yml, or choose a backup from before the upgrade"
         )

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from langflow_ha.node.backup.model import Backup, KeeperError
+from langflow_ha.node.backup.model import Backup, BackupError
 
 WHOLE = "no recovery target specified"
 """The reason that PostgreSQL records when a timeline was left at its end instead of at a recovery target."""
@@ -101,10 +101,10 @@ def doubts(transaction: str, line: Line, backup: Backup) -> list[str]:
 
 
 def refuse_unknown(wanted: int, found: Sequence[Backup], births: Mapping[int, float]) -> None:
-    """Raise KeeperError for a timeline that the archive does not have."""
+    """Raise BackupError for a timeline that the archive does not have."""
     known = sorted({*births, *map(of, found)})
     if wanted not in known:
         told = ", ".join(map(str, known))
-        raise KeeperError(
+        raise BackupError(
             f"restore_timeline {wanted}: the archive has no such timeline, but {told}"
         )

@@ -43,10 +43,10 @@ class Daemon:
 
     def step(self, clock: Clock) -> Snapshot:
         """Wait up to one tick for observations, decide, act, and return the snapshot to publish."""
-        news = [*self._results, *self._board.collect(self._config.limits.tick)]
+        observations = [*self._results, *self._board.collect(self._config.limits.tick)]
         self._results = []
         before = self._last
-        new = decide(self._config, before.state if before else State(), news, clock())
+        new = decide(self._config, before.state if before else State(), observations, clock())
         self._last = new
         self._suspects.names = new.verdict.suspects
         for event in events.transitions(before, new):

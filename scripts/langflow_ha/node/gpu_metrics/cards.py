@@ -12,7 +12,7 @@ PREFIX = "langflow_ha_gpu"
 
 
 @dataclass(frozen=True, slots=True)
-class Figure:
+class Metric:
     """A GPU metric; `factor` converts from the unit of `nvidia-smi`."""
 
     name: str
@@ -22,26 +22,26 @@ class Figure:
 
 
 _WHO = ("index", "uuid", "name")
-_FIGURES = {
-    "utilization.gpu [%]": Figure(
+_METRICS = {
+    "utilization.gpu [%]": Metric(
         "utilization_ratio", "gauge", 0.01, "Share of the last moments in which the card worked."
     ),
-    "memory.used [MiB]": Figure("memory_used_bytes", "gauge", 2**20, "Memory in use."),
-    "memory.total [MiB]": Figure("memory_total_bytes", "gauge", 2**20, "Memory of the card."),
-    "temperature.gpu": Figure("temperature_celsius", "gauge", 1, "Temperature of the core."),
-    "power.draw [W]": Figure("power_watts", "gauge", 1, "Power drawn."),
-    "enforced.power.limit [W]": Figure(
+    "memory.used [MiB]": Metric("memory_used_bytes", "gauge", 2**20, "Memory in use."),
+    "memory.total [MiB]": Metric("memory_total_bytes", "gauge", 2**20, "Memory of the card."),
+    "temperature.gpu": Metric("temperature_celsius", "gauge", 1, "Temperature of the core."),
+    "power.draw [W]": Metric("power_watts", "gauge", 1, "Power drawn."),
+    "enforced.power.limit [W]": Metric(
         "power_limit_watts", "gauge", 1, "Power that it may draw at most."
     ),
-    "ecc.errors.corrected.volatile.total": Figure(
+    "ecc.errors.corrected.volatile.total": Metric(
         "corrected_errors_total", "counter", 1, "Errors of memory that were mended."
     ),
-    "ecc.errors.uncorrected.volatile.total": Figure(
+    "ecc.errors.uncorrected.volatile.total": Metric(
         "uncorrected_errors_total", "counter", 1, "Errors of memory that were not: a job got them."
     ),
 }
 """Keyed by column title including the unit, because NVIDIA does not guarantee a stable output format."""
-_TITLES = (*_WHO, *_FIGURES)
+_TITLES = (*_WHO, *_METRICS)
 QUERY = ",".join(title.split()[0] for title in _TITLES)
 
 
@@ -70,14 +70,14 @@ def parse(text: str) -> Answer:
     for row in rows[1:]:
         values = dict(zip(_TITLES, row, strict=False))
         if len(row) == len(_TITLES) and values["uuid"].startswith("GPU-"):
-            found[Card(*row[: len(_WHO)])] = dict(_figures(values))
+            found[Card(*row[: len(_WHO)])] = dict(_metrics(values))
     return found
 
 
-def _figures(values: Mapping[str, str]) -> Iterator[tuple[str, float]]:
-    for title, figure in _FIGURES.items():
+def _metrics(values: Mapping[str, str]) -> Iterator[tuple[str, float]]:
+    for title, spec in _METRICS.items():
         try:
-            yield figure.name, float(values[title]) * figure.factor
+            yield spec.name, float(values[title]) * spec.factor
         except ValueError:
             # "[N/A]", "[Not Supported]", "[GPU is lost]", "[GPU requires reset]", "[Unknown Error]"
             continue
@@ -96,11 +96,11 @@ def lines(known: Iterable[Card], answer: Answer | None) -> Iterator[str]:
     yield from gauge("gpu_readable", "1: nvidia-smi answers.", int(answer is not None))
     up = [("", who, int(bool(told.get(card)))) for card, who in labels.items()]
     yield from metric(f"{PREFIX}_up", "gauge", "1: a card that was ever seen here answers.", up)
-    for figure in _FIGURES.values():
+    for spec in _METRICS.values():
         samples = [
-            ("", labels[card], figures[figure.name])
+            ("", labels[card], figures[spec.name])
             for card, figures in told.items()
-            if figure.name in figures
+            if spec.name in figures
         ]
         if samples:
-            yield from metric(f"{PREFIX}_{figure.name}", figure.kind, figure.text, samples)
+            yield from metric(f"{PREFIX}_{spec.name}", spec.kind, spec.text, samples)

@@ -54,13 +54,13 @@ class Agent:
         self._inherited = self._handover.take(self._began, config.limits.restart_grace)
         self._weight_file.write(WEIGHT_UNFIT if self._inherited is None else self._inherited)
 
-    def step(self, look_around: Callable[[], Surroundings]) -> Snapshot:
+    def step(self, read_surroundings: Callable[[], Surroundings]) -> Snapshot:
         """Wait up to one tick for observations, decide, act, and return the snapshot to publish."""
-        news = self._board.collect(self._config.limits.tick)
+        observations = self._board.collect(self._config.limits.tick)
         before, now = self._last, self._clock()
         state = before.state if before else State()
-        around = look_around()
-        new = decide(self._config, state, news, around, now)
+        around = read_surroundings()
+        new = decide(self._config, state, observations, around, now)
         self._last = new
         self._seq += 1
         self._weight = self._effective_weight(new, now)
@@ -153,7 +153,7 @@ def run(config: Config, boot_id: str) -> None:
     threading.Thread(target=guard.watch, name="guard", daemon=True).start()
 
     def step() -> str:
-        snapshot = agent.step(lambda: gather.look_around(config))
+        snapshot = agent.step(lambda: gather.read_surroundings(config))
         guard.beat()
         server.publish(snapshot)
         return f"{snapshot.decision.verdict.standing}, weight {snapshot.weight}"

@@ -31,7 +31,7 @@ class Result:
 
 def run(config: Config, name: str, net: gather.Transport) -> list[Result]:
     """Run one check, or with `all` every check that applies to this node."""
-    around = gather.look_around(config)
+    around = gather.read_surroundings(config)
     names = NAMES if name == "all" else (name,)
     results = [_run_one(config, each, net, around) for each in names]
     return [r for r in results if r.code != ABSENT] if name == "all" else results

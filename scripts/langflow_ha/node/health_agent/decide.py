@@ -34,8 +34,8 @@ from langflow_ha.node.health_agent.restart_blockers import hindrances
 from langflow_ha.node.health_agent.state_queries import (
     fresh_views,
     own_backends_work,
-    owners_by_hearsay,
     owners_in_reach,
+    owners_reported_by_peers,
     pace_of,
     up,
 )
@@ -77,21 +77,21 @@ def decide(
         observations = [o for o in observations if now - o.at <= config.limits.stall]
     state = _note(config, state, observations)
     state = replace(state, decided_at=now, held_since=_held_since(before, around, now))
-    state = _settle_owners(config, state, now)
-    state = _settle_blindness(config, state, now)
+    state = _settle_split_brain(config, state, now)
+    state = _settle_no_backend(config, state, now)
     standing, reasons = _standing(config, state, around, now)
     state = _settle_handover(config, state, standing, now)
     if state.handing_over and standing is not Standing.ISOLATED:
         standing, reasons = Standing.YIELDING, (*reasons, "releasing the VIP to a healthy peer")
     isolated = standing is Standing.ISOLATED
-    state, kill_keepalived = _settle_defiance(config, state, standing, now)
+    state, kill_keepalived = _settle_unreleased_vip(config, state, standing, now)
     healing, restart = heal(
         config.healing,
         state.healing,
         observations,
         ready=up(state, LANGFLOW) is True,
         only_here=not isolated and not around.maintenance and _trouble_is_ours(config, state),
-        alone=not _carriers(config, state),
+        alone=not _serving_peers(config, state),
         starved=around.starved,
         now=now,
     )
@@ -136,8 +136,8 @@ def _forget(state: State) -> State:
         healing=healing,
         recycling=forget(state.recycling),
         dual_since=None,
-        defied_since=None,
-        blind_since=None,
+        unreleased_since=None,
+        no_backend_since=None,
     )
 
 
@@ -215,7 +215,10 @@ def _standing(
         return Standing.UNFIT, (f"{config.vip_interface} is down, so Keepalived is in FAULT",)
     if config.haproxy and not up(state, HAPROXY):
         return Standing.UNFIT, (f"haproxy: {state.checks[HAPROXY].detail}",)
-    if state.blind_since is not None and now - state.blind_since >= config.limits.blind_grace:
+    if (
+        state.no_backend_since is not None
+        and now - state.no_backend_since >= config.limits.blind_grace
+    ):
         return Standing.UNFIT, ("HAProxy reaches no LangFlow, but a peer's HAProxy does",)
     return Standing.FIT, ()
 
@@ -265,12 +268,12 @@ def _settle_handover(config: Config, state: State, standing: Standing, now: floa
     if state.handing_over:
         return state
     recently = now - state.handed_over_at < _NEXT_HANDOVER
-    if standing is not Standing.UNFIT or recently or not _heir(config, state, now):
+    if standing is not Standing.UNFIT or recently or not _has_successor(config, state, now):
         return state
     return replace(state, handing_over=True, handed_over_at=now)
 
 
-def _heir(config: Config, state: State, now: float) -> bool:
+def _has_successor(config: Config, state: State, now: float) -> bool:
     """Return whether a fit peer with HAProxy and Keepalived can take over. Its latest probe must be recent and successful."""
     for name, view in fresh_views(config, state).items():
         check = state.checks[PEER + name]
@@ -280,18 +283,18 @@ def _heir(config: Config, state: State, now: float) -> bool:
     return False
 
 
-def _settle_blindness(config: Config, state: State, now: float) -> State:
+def _settle_no_backend(config: Config, state: State, now: float) -> State:
     """Track since when this balancer has reached no LangFlow while a peer's balancer does.
 
     When all LangFlows fail or recover, the balancers notice it a second or two apart. Only a lasting difference indicates a faulty
     balancer.
     """
     if not _broken_only_here(state, USABLE, fresh_views(config, state).values()):
-        return replace(state, blind_since=None)
-    return state if state.blind_since is not None else replace(state, blind_since=now)
+        return replace(state, no_backend_since=None)
+    return state if state.no_backend_since is not None else replace(state, no_backend_since=now)
 
 
-def _settle_defiance(
+def _settle_unreleased_vip(
     config: Config, state: State, standing: Standing, now: float
 ) -> tuple[State, bool]:
     """Decide whether to kill a Keepalived that keeps the VIP despite a fault.
@@ -299,13 +302,17 @@ def _settle_defiance(
     A frozen Keepalived neither reads the weight file nor advertises, so a peer takes the VIP as well.
     """
     if state.held_since is None or _weight(standing, vip_held=True) != WEIGHT_FAULT:
-        return replace(state, defied_since=None), False
-    since = now if state.defied_since is None else state.defied_since
-    kill = now - since >= config.limits.release_grace and now - state.defied_at >= _NEXT_KILL
-    return replace(state, defied_since=since, defied_at=now if kill else state.defied_at), kill
+        return replace(state, unreleased_since=None), False
+    since = now if state.unreleased_since is None else state.unreleased_since
+    kill = (
+        now - since >= config.limits.release_grace and now - state.kill_requested_at >= _NEXT_KILL
+    )
+    return replace(
+        state, unreleased_since=since, kill_requested_at=now if kill else state.kill_requested_at
+    ), kill
 
 
-def _settle_owners(config: Config, state: State, now: float) -> State:
+def _settle_split_brain(config: Config, state: State, now: float) -> State:
     """Resolve a split brain that Keepalived cannot detect (a partition, blocked VRRP or a killed Keepalived).
 
     An unhealthy owner yields to a healthy one. Between equals the older owner yields, because the newer one answered ARP last and the older
@@ -313,7 +320,7 @@ def _settle_owners(config: Config, state: State, now: float) -> State:
     if no node owns it.
     """
     # If only the link between two balancers is down, each learns of the other through a third node.
-    others = [*owners_in_reach(config, state, now), *owners_by_hearsay(config, state)]
+    others = [*owners_in_reach(config, state, now), *owners_reported_by_peers(config, state)]
     held_for = None if state.held_since is None else now - state.held_since
     dual_since = state.dual_since
     if held_for is None or not others:
@@ -374,18 +381,18 @@ def _agent_word(config: Config, state: State, around: Surroundings) -> str:
         return "down #graceful restart because of high memory use"
     if up(state, LANGFLOW) is None:
         return state.agent_word
-    carriers = _carriers(config, state)
+    serving_peers = _serving_peers(config, state)
     checks = (*(backend.name for backend in config.backends), SHARE)
-    worse = [check for check in checks if _broken_only_here(state, check, carriers)]
+    worse = [check for check in checks if _broken_only_here(state, check, serving_peers)]
     if worse:
         return f"down #{' and '.join(worse)} failing only here"
     # Do not defer to a peer that is also in a crash loop: both nodes would go down and then flap.
-    if in_crash_loop(config.healing, state.healing) and any(view.steady for view in carriers):
+    if in_crash_loop(config.healing, state.healing) and any(view.steady for view in serving_peers):
         return "down #crash loop"
     return f"up {100 if around.canary_weight is None else around.canary_weight}%"
 
 
-def _carriers(config: Config, state: State) -> list[PeerView]:
+def _serving_peers(config: Config, state: State) -> list[PeerView]:
     """Return the peers whose LangFlow is ready and receives traffic."""
     views = fresh_views(config, state).values()
     return [view for view in views if view.carries and view.checks.get(LANGFLOW)]

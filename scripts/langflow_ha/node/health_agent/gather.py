@@ -101,7 +101,7 @@ def probes_for(config: Config, transport: Transport) -> tuple[Probe, ...]:
     )
 
 
-def look_around(config: Config, proc: Path = Path("/proc/self/net")) -> Surroundings:
+def read_surroundings(config: Config, proc: Path = Path("/proc/self/net")) -> Surroundings:
     """Read the local facts that are cheap enough to read on every iteration."""
     return Surroundings(
         vip_held=probes.address_present(config.vip_addresses, proc),

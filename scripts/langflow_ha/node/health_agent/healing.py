@@ -27,7 +27,7 @@ _ACTIVE_CPU_SHARE = 0.05
 def heal(
     rules: HealingRules,
     before: Healing,
-    news: Iterable[Observation],
+    observations: Iterable[Observation],
     ready: bool,
     only_here: bool,
     alone: bool,
@@ -36,7 +36,7 @@ def heal(
 ) -> tuple[Healing, bool]:
     """Return the new healing state and whether to request a restart now.
 
-    `news` holds new observations of any check, oldest first. `ready` is the state of LangFlow's readiness check. `alone` means that no
+    `observations` holds new observations of any check, oldest first. `ready` is the state of LangFlow's readiness check. `alone` means that no
     other LangFlow is ready and receives traffic. `starved` means that the machine is short of CPU, which a start needs more than anything
     else.
 
@@ -44,7 +44,7 @@ def heal(
     cannot start without its database. Hangs and crashes count only while `only_here` stays True.
     """
     now_at = before
-    for observation in news:
+    for observation in observations:
         if observation.check == LANGFLOW:
             now_at = _note(now_at, observation)
         elif observation.check == RESTARTS and isinstance(observation.found, int):

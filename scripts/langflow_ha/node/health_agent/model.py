@@ -148,7 +148,7 @@ class State:
     held_since: float | None = None
     dual_since: float | None = None
     """Since when this node and a peer both hold the VIP."""
-    blind_since: float | None = None
+    no_backend_since: float | None = None
     """Since when this node's balancer has reached no LangFlow although a peer's has."""
     yielding: bool = False
     yielded_at: float = float("-inf")
@@ -156,9 +156,9 @@ class State:
     handing_over: bool = False
     """True while an unfit owner releases the VIP to a fit peer."""
     handed_over_at: float = float("-inf")
-    defied_since: float | None = None
+    unreleased_since: float | None = None
     """Since when Keepalived has kept the VIP despite a fault."""
-    defied_at: float = float("-inf")
+    kill_requested_at: float = float("-inf")
     """When a kill of Keepalived was last requested."""
     agent_word: str = ""
 

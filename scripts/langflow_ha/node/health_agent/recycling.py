@@ -24,7 +24,7 @@ _HEARD = 5.0
 def recycle(
     rules: RecyclingRules,
     before: Recycling,
-    news: Iterable[Observation],
+    observations: Iterable[Observation],
     *,
     ready: bool,
     hindrances: Sequence[str],
@@ -32,11 +32,11 @@ def recycle(
 ) -> tuple[Recycling, bool]:
     """Return the new recycling state and whether to request the restart now.
 
-    `news` holds new observations of any check, oldest first. `ready` is the local LangFlow's readiness. `hindrances` are the blockers that
+    `observations` holds new observations of any check, oldest first. `ready` is the local LangFlow's readiness. `hindrances` are the blockers that
     prevent or abort a drain.
     """
     current = before
-    for observation in news:
+    for observation in observations:
         current = _note(rules, current, observation)
     current = replace(
         current,

@@ -38,7 +38,7 @@ def owners_in_reach(config: Config, state: State, now: float) -> tuple[Owner, ..
     )
 
 
-def owners_by_hearsay(config: Config, state: State) -> tuple[Owner, ...]:
+def owners_reported_by_peers(config: Config, state: State) -> tuple[Owner, ...]:
     """Return the members without a fresh view that own the VIP according to another peer."""
     views = fresh_views(config, state)
     unheard = {peer.name for peer in config.peers} - views.keys()

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from langflow_ha.node.langflow_exporter.config import Config, Secrets
 from langflow_ha.node.langflow_exporter.database import Database
 from langflow_ha.node.langflow_exporter.decide import decide
-from langflow_ha.node.langflow_exporter.model import Look, Question, State
+from langflow_ha.node.langflow_exporter.model import Poll, Question, State
 from langflow_ha.node.langflow_exporter.snapshot import Snapshot, metrics_text, status_json
 from langflow_ha.node.runtime.clock import boottime
 from langflow_ha.node.runtime.loop import Loop
@@ -24,17 +24,17 @@ _TICK = 1.0
 class Reader:
     """A thread that runs polls one at a time."""
 
-    def __init__(self, look: Callable[[Question], Look]) -> None:
+    def __init__(self, look: Callable[[Question], Poll]) -> None:
         self._look = look
         self._questions: queue.SimpleQueue[Question] = queue.SimpleQueue()
-        self._looks: queue.SimpleQueue[Look] = queue.SimpleQueue()
+        self._looks: queue.SimpleQueue[Poll] = queue.SimpleQueue()
         threading.Thread(target=self._work, name="reader", daemon=True).start()
 
     def ask(self, question: Question) -> None:
         """Queue a poll, whose result `news` returns later."""
         self._questions.put(question)
 
-    def news(self, timeout: float) -> list[Look]:
+    def news(self, timeout: float) -> list[Poll]:
         """Return the next result as a list, which is empty if none arrives within `timeout` seconds."""
         try:
             return [self._looks.get(timeout=timeout)]

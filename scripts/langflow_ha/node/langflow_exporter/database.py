@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
-from langflow_ha.node.langflow_exporter.model import Look, Pending, Question, Run
+from langflow_ha.node.langflow_exporter.model import Pending, Poll, Question, Run
 from langflow_ha.node.runtime.clock import Clock
 from langflow_ha.node.runtime.database import Connection
 
@@ -63,7 +63,7 @@ class Database:
         self._most_runs = most_runs
         self._clock = clock
 
-    def look(self, question: Question) -> Look:
+    def look(self, question: Question) -> Poll:
         """Poll the database, and return an error in the result instead of raising it."""
         began = self._clock()
         try:
@@ -84,8 +84,8 @@ class Database:
                     pending = tuple(Pending(*row) for row in cursor.fetchall())
         except ConnectionError as error:
             # Waiting for a connection puts no load on the database, so it does not delay the next poll.
-            return Look(self._clock(), 0.0, error=str(error))
+            return Poll(self._clock(), 0.0, error=str(error))
         except OSError as error:
-            return Look(began, self._clock() - began, error=str(error))
+            return Poll(began, self._clock() - began, error=str(error))
         full = len(runs) >= self._most_runs
-        return Look(began, self._clock() - began, "", now, runs, full, pending)
+        return Poll(began, self._clock() - began, "", now, runs, full, pending)

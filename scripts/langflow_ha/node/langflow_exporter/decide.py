@@ -20,8 +20,8 @@ from langflow_ha.node.langflow_exporter.model import (
     BUCKETS,
     Decision,
     Flow,
-    Look,
     Pending,
+    Poll,
     Question,
     Recent,
     Run,
@@ -35,7 +35,7 @@ LONGEST_PAUSE = 240.0
 """Seconds. The alerts use five-minute rates, so the counters must move more often than that."""
 
 
-def decide(config: Config, state: State, looks: Sequence[Look], now: float) -> Decision:
+def decide(config: Config, state: State, looks: Sequence[Poll], now: float) -> Decision:
     """Return the state after these polls, and the next query if one is due."""
     for look in looks:
         state = _taken(config.limits, replace(state, asked_at=None), look)
@@ -51,7 +51,7 @@ def _question(limits: Limits, state: State) -> Question:
     return Question(max(since, state.began))
 
 
-def _taken(limits: Limits, state: State, look: Look) -> State:
+def _taken(limits: Limits, state: State, look: Poll) -> State:
     pause = min(look.took / limits.share, LONGEST_PAUSE)
     rest = max(limits.interval, pause)
     state = replace(state, next_at=look.at + look.took + rest, took=look.took, error=look.error)
@@ -85,13 +85,13 @@ def _taken(limits: Limits, state: State, look: Look) -> State:
 def _counted(limits: Limits, before: dict[str, Flow], runs: Iterable[Run]) -> dict[str, Flow]:
     flows = dict(before)
     for run in runs:
-        _make_room(flows, limits.flows, run)
+        _ensure_entry(flows, limits.flows, run)
         key = _place(flows, run.flow)
         flows[key] = _with(flows[key], run, run.name if key == run.flow else flows[key].name)
     return flows
 
 
-def _make_room(flows: dict[str, Flow], most: int, run: Run) -> None:
+def _ensure_entry(flows: dict[str, Flow], most: int, run: Run) -> None:
     """Ensure that a run has an entry to be counted in: its flow's, which may replace an idle flow, or OTHER."""
     if run.flow in flows:
         return

@@ -49,7 +49,7 @@ class Question:
 
 
 @dataclass(frozen=True, slots=True)
-class Look:
+class Poll:
     """The result of a poll; a failed poll has an `error` and no data."""
 
     at: float

@@ -11,7 +11,7 @@ from pathlib import Path
 from langflow_ha.node.log_shipper.config import Config, Store
 from langflow_ha.node.log_shipper.entry import entry
 from langflow_ha.node.log_shipper.mask import masker
-from langflow_ha.node.log_shipper.sender import Courier
+from langflow_ha.node.log_shipper.sender import Sender
 from langflow_ha.node.log_shipper.snapshot import Snapshot, metrics_text, status_json
 from langflow_ha.node.log_shipper.store import Store as Connection
 from langflow_ha.node.runtime.clock import boottime
@@ -26,13 +26,13 @@ _TICK = 2.0
 def run(config: Config) -> None:
     """Run until SIGTERM or SIGINT. Raises `OSError` when the port is taken."""
     loop = Loop()
-    couriers = {store.name: _courier(config, store) for store in config.stores}
+    couriers = {store.name: _sender(config, store) for store in config.stores}
     pages = {b"/status": (JSON, status_json), b"/metrics": (TEXT, metrics_text)}
     server: PageServer[Snapshot] = PageServer(pages, time.time)
     server.serve(config.listen_addresses, config.http_port)
     threads = [
-        threading.Thread(target=_repeat, args=(courier.step,), name=name, daemon=True)
-        for name, courier in couriers.items()
+        threading.Thread(target=_repeat, args=(sender.step,), name=name, daemon=True)
+        for name, sender in couriers.items()
     ]
     for thread in threads:
         thread.start()
@@ -41,7 +41,7 @@ def run(config: Config) -> None:
         time.sleep(_TICK)
         if not all(thread.is_alive() for thread in threads):
             raise RuntimeError("a sender thread has died; see the error above")
-        snap = {name: courier.shown for name, courier in couriers.items()}
+        snap = {name: sender.shown for name, sender in couriers.items()}
         server.publish(snap)
         away = [f"{name}: {shown.error}" for name, shown in snap.items() if shown.error]
         return "; ".join(away) or f"shipping to {', '.join(snap)}"
@@ -50,7 +50,7 @@ def run(config: Config) -> None:
     # The sender threads end with the process, and journalctl with the cgroup. Batches not yet durable are resent after a restart.
 
 
-def _courier(config: Config, store: Store) -> Courier:
+def _sender(config: Config, store: Store) -> Sender:
     limits = config.limits
     convert = partial(
         entry,
@@ -60,7 +60,7 @@ def _courier(config: Config, store: Store) -> Courier:
     )
     connection = Connection(store.url, config.tls, limits.timeout, boottime)
     file = Path(config.state_directory) / f"{store.name}.cursor"
-    return Courier(connection, file, limits, convert, boottime)
+    return Sender(connection, file, limits, convert, boottime)
 
 
 def _repeat(step: Callable[[], None]) -> None:

@@ -46,12 +46,12 @@ class Journal:
         self._rest = b""
         self._lines: list[bytes] = []
 
-    def batch(self, most: int, most_bytes: int, gather: float, patience: float) -> list[bytes]:
+    def batch(self, most: int, most_bytes: int, gather: float, timeout: float) -> list[bytes]:
         """Return the entries that arrive within `gather` seconds of the first, or sooner after a warning.
 
-        Returns [] if none arrives within `patience` seconds. Raises `OSError` if journalctl has exited.
+        Returns [] if none arrives within `timeout` seconds. Raises `OSError` if journalctl has exited.
         """
-        end = time.monotonic() + patience
+        end = time.monotonic() + timeout
         taken: list[bytes] = []
         size = 0
         while True:

@@ -17,7 +17,7 @@ from langflow_ha.node.log_shipper.store import RejectedError
 from langflow_ha.node.runtime.clock import Clock
 from langflow_ha.node.runtime.files import read_state, write_atomically
 
-_PATIENCE = 1.0
+_ENTRY_TIMEOUT = 1.0
 """Seconds that a step waits for an entry."""
 _BEGINS = 10.0
 """Seconds that journalctl may need to print its first entry or fail. Only after that does silence mean an empty backlog."""
@@ -49,7 +49,7 @@ class Shown:
     """Epoch time of the oldest undelivered entry. While the journal is unreadable, the backlog is unknown and the first failure's time is used."""
 
 
-class Courier:
+class Sender:
     """The sender for one store; it blocks only in `step`, which a dedicated thread repeats."""
 
     def __init__(
@@ -78,7 +78,7 @@ class Courier:
         """Deliver one batch, or after a failure pause and rewind to the last durable cursor."""
         try:
             self._carry()
-            self._look()
+            self._advance_cursor()
         except OSError as error:
             self._fail(str(error))
 
@@ -134,7 +134,7 @@ class Courier:
                 self._journal = Journal(words)
                 self._began_at = self._clock()
             return self._journal.batch(
-                limits.batch_lines, limits.batch_bytes, limits.gather, _PATIENCE
+                limits.batch_lines, limits.batch_bytes, limits.gather, _ENTRY_TIMEOUT
             )
         except OSError:
             if self.shown.waits_since is None:
@@ -145,7 +145,7 @@ class Courier:
         limits = self._limits
         return len(lines) >= limits.batch_lines or sum(map(len, lines)) >= limits.batch_bytes
 
-    def _look(self) -> None:
+    def _advance_cursor(self) -> None:
         """Advance the saved cursor past the batches that must be on disk by now, unless the store has restarted."""
         now, settle = self._clock(), self._limits.settle
         # Not after every batch: this check makes the store render all its metrics.

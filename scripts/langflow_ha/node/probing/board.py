@@ -61,35 +61,35 @@ class Board:
 
     def __init__(self, all_probes: tuple[Probe, ...], clock: Clock) -> None:
         self._clock = clock
-        self._news = threading.Condition()
+        self._posted = threading.Condition()
         self._waiting: list[Observation] = []
-        self._patience = {p.check: _patience(p.pace) for p in all_probes}
+        self._overdue_after = {p.check: _overdue_after(p.pace) for p in all_probes}
         self._looked = clock()
-        self._last = dict.fromkeys(self._patience, self._looked)
+        self._last = dict.fromkeys(self._overdue_after, self._looked)
 
     def post(self, observation: Observation) -> None:
         """Post an observation. Only a failure wakes the loop, because successes are frequent."""
-        with self._news:
+        with self._posted:
             self._last[observation.check] = observation.at
             self._waiting.append(observation)
             if not observation.ok:
-                self._news.notify()
+                self._posted.notify()
 
     def collect(self, wait: float) -> list[Observation]:
         """Wait `wait` seconds or until a failure, then return new observations and overdue timeouts, oldest first."""
-        with self._news:
+        with self._posted:
             if all(observation.ok for observation in self._waiting):
-                self._news.wait(wait)
-            news, self._waiting = self._waiting, []
+                self._posted.wait(wait)
+            observations, self._waiting = self._waiting, []
             now = self._clock()
             if now - self._looked > _NAP:
-                self._last = dict.fromkeys(self._patience, now)
+                self._last = dict.fromkeys(self._overdue_after, now)
             self._looked = now
             for check, last in self._last.items():
-                if now - last > self._patience[check]:
+                if now - last > self._overdue_after[check]:
                     self._last[check] = now
-                    news.append(Observation(check, now, Outcome.TIMED_OUT, "probe hangs"))
-        return sorted(news, key=lambda observation: observation.at)
+                    observations.append(Observation(check, now, Outcome.TIMED_OUT, "probe hangs"))
+        return sorted(observations, key=lambda observation: observation.at)
 
 
 def start(all_probes: tuple[Probe, ...], board: Board, clock: Clock) -> None:
@@ -114,5 +114,5 @@ def next_after(pace: Pace, failures: int) -> float:
     return min(pace.retry, pace.interval) if in_doubt else pace.interval
 
 
-def _patience(pace: Pace) -> float:
+def _overdue_after(pace: Pace) -> float:
     return max(pace.interval, pace.timeout) + pace.timeout + _OVERDUE_SLACK

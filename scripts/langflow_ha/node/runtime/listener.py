@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from langflow_ha.node.runtime import threads
 from langflow_ha.node.runtime.http import END_OF_HEAD, LONGEST_REQUEST, MOST_CONNECTIONS, asked
 
-PATIENCE = 1.0
+REQUEST_TIMEOUT = 1.0
 """Timeout in seconds for one request and its response."""
 
 
@@ -78,7 +78,7 @@ class Listener:
             time.sleep(0.01)
             return
         link.setblocking(False)
-        self._go_on(_Conversation(link, self._converse(link), time.monotonic() + PATIENCE))
+        self._go_on(_Conversation(link, self._converse(link), time.monotonic() + REQUEST_TIMEOUT))
 
     def _take(self, conversation: _Conversation) -> _Conversation:
         self._waiting.remove(conversation)

@@ -17,7 +17,7 @@ from langflow_ha.controller.drill.alerts.catalogue import SWITCH
 from langflow_ha.controller.drill.alerts.faults import FAULTS
 from langflow_ha.controller.drill.alerts.few import Few
 from langflow_ha.controller.drill.alerts.model import Cause, Expected, Heard, Pace, Result, Rule
-from langflow_ha.controller.drill.alerts.receivers import Ears, configuration, told
+from langflow_ha.controller.drill.alerts.receivers import Receivers, configuration, told
 from langflow_ha.controller.drill.alerts.traffic import TRAFFIC
 from langflow_ha.controller.drill.catalogue import chosen
 from langflow_ha.controller.drill.clients.http import ApiError
@@ -83,7 +83,7 @@ class Alarms(Engine):
         self.rules = judge.rules()
         self.paces: dict[str, Pace] = {}
         nodes = [node for node in self.site.nodes if "monitoring" in node.groups]
-        self.ears = Ears(nodes, self.remote)
+        self.receivers = Receivers(nodes, self.remote)
         self._watchers = nodes
         self._over: dict[str, asyncio.Event] = {}
         self._looking = asyncio.Lock()
@@ -113,9 +113,9 @@ class Alarms(Engine):
         """Make every Alertmanager also notify this drill for the duration of the block."""
         undo = Undo()
         try:
-            if deaf := await self.ears.start():
+            if deaf := await self.receivers.start():
                 raise SessionError(f"nobody can listen on {', '.join(deaf)}: is python3 there?")
-            async with self._mending(undo):
+            async with self._reverting(undo):
                 for node in self._watchers:
                     config = await configuration(self.remote, node)
                     self.paces = paces(config)
@@ -128,7 +128,7 @@ class Alarms(Engine):
         except RemoteError as error:
             raise SessionError(f"Alertmanager cannot be listened to: {error}") from error
         finally:
-            await self.ears.stop()
+            await self.receivers.stop()
 
     async def _switch_is_heard(self) -> bool:
         """Wait for the always-firing dead man's switch, which proves that notifications arrive."""
@@ -154,7 +154,7 @@ class Alarms(Engine):
             names = self._targets(cause, view)
         except NoTarget as none:
             return self._left_out(cause, cause.alerts, str(none))
-        heard, about = self.ears.heard, cause.about(names)
+        heard, about = self.receivers.heard, cause.about(names)
         old = [e for e in cause.alerts if judge.fires(heard, e.name, about)]
         new = tuple(expected for expected in cause.alerts if expected not in old)
         undo, results = Undo(), self._left_out(cause, old, "fires already")
@@ -162,7 +162,7 @@ class Alarms(Engine):
             return results
         limits = [judge.limit_s(e, self._rule(e), self._pace(e)) for e in new]
         try:
-            async with self._mending(undo), self._traffic(cause):
+            async with self._reverting(undo), self._traffic(cause):
                 self.say(f"{cause.title}{': ' + ', '.join(names) if names else ''}")
                 began = time.time()
                 fault = FAULTS[cause.fault]
@@ -203,7 +203,7 @@ class Alarms(Engine):
             await asyncio.sleep(POLL_S)
             for one in open_:
                 one.message = judge.told(
-                    self.ears.heard, one.result.alert, cause.about(names), began
+                    self.receivers.heard, one.result.alert, cause.about(names), began
                 )
                 if one.message:
                     one.result = replace(one.result, told_s=one.message.at - began)
@@ -218,7 +218,7 @@ class Alarms(Engine):
                 self._over[cause.id].set()
             for one in open_:
                 about, since = cause.about(one.result.targets), one.ends_from(undone)
-                if at := judge.over(self.ears.heard, one.result.alert, about, since):
+                if at := judge.over(self.receivers.heard, one.result.alert, about, since):
                     one.result = replace(one.result, ended_s=at - since)
         return [judge.judged(one.result) for one in found]
 

@@ -23,7 +23,7 @@ FILE = "/etc/prometheus/alertmanager.yml"
 BEFORE = f"{FILE}.before-drill"
 
 
-class Ears:
+class Receivers:
     """Collects the notifications from all Alertmanagers."""
 
     def __init__(self, nodes: Sequence[Node], remote: Remote) -> None:

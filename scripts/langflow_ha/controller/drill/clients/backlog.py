@@ -35,7 +35,7 @@ SLOW_S = 40
 BEGIN_S = 60.0
 """Timeout for the first runs to start."""
 POLL_S = 1.0
-PATIENCE_S = 30.0
+TIMEOUT_S = 30.0
 """How long the client retries a submission; a database failover takes several seconds."""
 READ_S = 100.0
 """Read timeout of an event stream. LangFlow sends a keep-alive every 15 s."""
@@ -169,7 +169,7 @@ class LangflowBacklog(Backlog):
 
     async def _again(self, run: BackgroundRun) -> str:
         """Resubmit a run until it is accepted; return the job id, or "" on timeout."""
-        limit = time.monotonic() + PATIENCE_S
+        limit = time.monotonic() + TIMEOUT_S
         while time.monotonic() < limit:
             with contextlib.suppress(httpx.HTTPError, OSError, ValueError, KeyError):
                 answer = await self.api.submit_background(run.token, self._flow)

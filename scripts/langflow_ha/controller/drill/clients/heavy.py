@@ -27,7 +27,7 @@ from langflow_ha.controller.drill.model import (
 )
 
 STREAM_S = 15.0
-PATIENCE_S = 8.0
+TIMEOUT_S = 8.0
 """How long a client waits for its background run before it counts a failure."""
 POLL_S = 0.5
 LARGE_PREFIX = f"{FLOW_PREFIX}large-"
@@ -152,7 +152,7 @@ class HeavyClients:
         follower = asyncio.create_task(follow(self.api, run))
         self._followers.add(follower)
         follower.add_done_callback(self._followers.discard)
-        await asyncio.wait([follower], timeout=PATIENCE_S)
+        await asyncio.wait([follower], timeout=TIMEOUT_S)
         if run.state not in DEFINITE:
             return Answer(False, 200, "background run did not end", retries)
         if run.state != "completed":

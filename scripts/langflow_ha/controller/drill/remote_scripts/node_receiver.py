@@ -26,7 +26,7 @@ def say(value: object) -> None:
         os._exit(1)
 
 
-class Ear(BaseHTTPRequestHandler):
+class Receiver(BaseHTTPRequestHandler):
     """Handles Alertmanager's notifications."""
 
     deaf: Path
@@ -48,8 +48,8 @@ class Ear(BaseHTTPRequestHandler):
 
 def main(port: int, deaf: str) -> None:
     """Listen until the controller is gone. Raises OSError when the port is taken."""
-    Ear.deaf = Path(deaf)
-    server = ThreadingHTTPServer(("127.0.0.1", port), Ear)
+    Receiver.deaf = Path(deaf)
+    server = ThreadingHTTPServer(("127.0.0.1", port), Receiver)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     while True:
         say([])

@@ -56,8 +56,8 @@ def hook(site: Site) -> Iterator[Problem]:
         )
 
 
-def _problem(name: str, value: str, why: str, mend: str) -> Problem:
-    return Problem("overload", name, value, why, mend)
+def _problem(name: str, value: str, why: str, fix: str) -> Problem:
+    return Problem("overload", name, value, why, fix)
 
 
 CHECKS = (hook,)

@@ -12,7 +12,7 @@ from typing import Any
 
 from langflow_ha.node.backup import decide, metrics
 from langflow_ha.node.backup.config import Config
-from langflow_ha.node.backup.model import Backup, Inventory, KeeperError, Kind
+from langflow_ha.node.backup.model import Backup, BackupError, Inventory, Kind
 from langflow_ha.node.backup.postgres import is_primary, live
 from langflow_ha.node.backup.repository import Repository, backups
 from langflow_ha.node.backup.shell import Run
@@ -20,8 +20,8 @@ from langflow_ha.node.backup.snapshots import Snapshots
 from langflow_ha.node.runtime.files import write_atomically
 
 STATUS = "status.json"
-PROOF = "proof.json"
-PROOFS = "proofs.jsonl"
+LAST_TEST = "proof.json"
+ALL_TESTS = "proofs.jsonl"
 DAMAGE = "damage.json"
 
 
@@ -34,7 +34,7 @@ def _intact(file: Path) -> list[Any]:
     return found
 
 
-class Stock:
+class Catalog:
     """The target's pgBackRest and restic repositories, behind one interface."""
 
     def __init__(self, config: Config, run: Run) -> None:
@@ -57,12 +57,12 @@ class Stock:
                 continue
             try:
                 found += ask()
-            except KeeperError as error:
+            except BackupError as error:
                 problems.append(str(error))
                 unread |= kinds
         try:
             problems += [] if problems else self._missing_wal(found)
-        except KeeperError as error:
+        except BackupError as error:
             problems.append(str(error))
         problems += self.known_damage()
         return Inventory(time.time(), tuple(found), tuple(problems), frozenset(unread))
@@ -112,11 +112,11 @@ class Stock:
         ready = Path(self.config.database.data_directory, "pg_wal", "archive_status")
         return metrics.Archive(failing == "1", sum(1 for _ in ready.glob("*.ready")))
 
-    def tell(self) -> dict[str, Any]:
+    def publish(self) -> dict[str, Any]:
         """Write the metrics and the status file, and return the status."""
         inventory = self.inventory()
         states = decide.states(inventory, self.config.limits)
-        proofs = _intact(self.config.work / PROOF) or _intact(self.config.work / PROOFS)
+        proofs = _intact(self.config.work / LAST_TEST) or _intact(self.config.work / ALL_TESTS)
         figures: dict[str, Any] = proofs[-1] if proofs else {}
         told = {
             "at": inventory.at,
