@@ -22,7 +22,7 @@ def told(monkeypatch: pytest.MonkeyPatch, of: str, answers: Mapping[str, Answer]
         def __init__(self, _address: str, **_options: object) -> None:
             pass
 
-        def request(self, _method: str, path: str) -> None:
+        def request(self, _method: str, path: str, *_: object) -> None:
             self.answer = answers[path]
 
         def getresponse(self) -> Any:

@@ -6,7 +6,6 @@ signs a one-minute access token for that user with LangFlow's secret key. Root o
 
 from __future__ import annotations
 
-import http.client
 import json
 import queue
 import threading
@@ -18,6 +17,8 @@ from langflow_ha.node.background_runs.decide import CLOSE
 from langflow_ha.node.background_runs.model import Closing
 from langflow_ha.node.probing.model import Observation, Outcome
 from langflow_ha.node.runtime.clock import Clock
+from langflow_ha.node.runtime.http_client import request
+from langflow_ha.node.runtime.members import url_host
 
 TOKEN_S = 60
 Sign = Callable[[str], str]
@@ -37,23 +38,19 @@ def signer(secret_key: str) -> Sign:
 
 def stop(address: str, port: int, token: str, job: str, timeout: float) -> str:
     """Ask one LangFlow to stop a run, and return its message. Raises OSError on failure."""
-    connection = http.client.HTTPConnection(address, port, timeout=timeout)
+    status, body = request(
+        "POST",
+        f"http://{url_host(address)}:{port}/api/v2/workflows/stop",
+        timeout,
+        body=json.dumps({"job_id": job}),
+        headers={"Authorization": f"Bearer {token}", "Content-Type": "application/json"},
+    )
+    if status != 200:
+        raise OSError(f"HTTP {status}: {body[:200].decode(errors='replace')}")
     try:
-        connection.request(
-            "POST",
-            "/api/v2/workflows/stop",
-            json.dumps({"job_id": job}),
-            {"Authorization": f"Bearer {token}", "Content-Type": "application/json"},
-        )
-        answer = connection.getresponse()
-        body = answer.read(65536)
-        if answer.status != 200:
-            raise OSError(f"HTTP {answer.status}: {body[:200].decode(errors='replace')}")
         return str(json.loads(body).get("message", ""))
-    except (http.client.HTTPException, ValueError) as error:
-        raise OSError(str(error) or type(error).__name__) from error
-    finally:
-        connection.close()
+    except ValueError as error:
+        raise OSError(str(error)) from error
 
 
 class Closer:

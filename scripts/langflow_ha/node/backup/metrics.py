@@ -8,6 +8,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 
 from langflow_ha.node.backup.model import State
+from langflow_ha.node.runtime.prometheus import Sample, metric, page
 
 PREFIX = "langflow_backup"
 HELP = {
@@ -38,10 +39,6 @@ class Archive:
     waiting: int
 
 
-Sample = tuple[str, str, float]
-"""Metric without prefix, labels in Prometheus's notation, value."""
-
-
 def samples(
     states: Sequence[State],
     readable: bool,
@@ -49,9 +46,9 @@ def samples(
     archive: Archive | None,
     proof: Mapping[str, float],
 ) -> Iterator[Sample]:
-    """Yield every sample; `proof` holds the `verify_*` values and is empty before the first restore test."""
+    """Yield every sample with its name without the prefix; `proof` holds the `verify_*` values and is empty before the first restore test."""
     for state in states:
-        label = f'kind="{state.kind}"'
+        label = {"kind": state.kind}
         newest = state.newest
         yield "last_success_timestamp_seconds", label, newest.at if newest else 0
         yield "oldest_timestamp_seconds", label, state.oldest_at
@@ -60,25 +57,25 @@ def samples(
         yield "last_duration_seconds", label, newest.seconds if newest else 0
         yield "kept", label, state.count
         yield "maximum_age_seconds", label, state.limit_hours * 3600
-    yield "target_readable", "", float(readable)
-    yield "problems", "", problems
+    yield "target_readable", {}, float(readable)
+    yield "problems", {}, problems
     if archive:
-        yield "archive_failing", "", float(archive.failing)
-        yield "archive_waiting_segments", "", archive.waiting
+        yield "archive_failing", {}, float(archive.failing)
+        yield "archive_waiting_segments", {}, archive.waiting
     for name, value in {"verify_timestamp_seconds": 0.0, **proof}.items():
-        yield name, "", value
+        yield name, {}, value
 
 
 def rendered(found: Iterator[Sample]) -> str:
     """Return the samples in Prometheus's text format, grouped by metric."""
-    by_name: dict[str, list[str]] = {}
-    for name, label, value in found:
-        labels = f"{{{label}}}" if label else ""
-        by_name.setdefault(name, []).append(f"{PREFIX}_{name}{labels} {value:.15g}")
-    lines = []
-    for name, values in by_name.items():
-        lines += [f"# HELP {PREFIX}_{name} {HELP[name]}", f"# TYPE {PREFIX}_{name} gauge", *values]
-    return "\n".join(lines) + "\n"
+    by_name: dict[str, list[Sample]] = {}
+    for name, labels, value in found:
+        by_name.setdefault(name, []).append(("", labels, value))
+    return page(
+        line
+        for name, values in by_name.items()
+        for line in metric(f"{PREFIX}_{name}", "gauge", HELP[name], values)
+    ).decode()
 
 
 class Watch:

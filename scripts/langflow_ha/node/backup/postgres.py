@@ -4,10 +4,7 @@ from __future__ import annotations
 
 import re
 import shutil
-import ssl
 import time
-import urllib.error
-import urllib.request
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -17,6 +14,7 @@ from langflow_ha.node.backup.config import Database
 from langflow_ha.node.backup.model import BackupError
 from langflow_ha.node.backup.repository import USER, Repository, Target
 from langflow_ha.node.backup.shell import Done, Run
+from langflow_ha.node.runtime.http_client import mutual_tls, request
 
 PATRONI_S = 5
 STALLED_S = 3600.0
@@ -67,13 +65,10 @@ def is_standby(database: Database) -> bool:
 
 
 def _is(database: Database, role: str) -> bool:
-    context = ssl.create_default_context(cafile=database.ca_file)
-    context.load_cert_chain(database.certificate, database.key)
+    tls = mutual_tls(database.ca_file, database.certificate, database.key)
     try:
-        url = f"{database.patroni_url}/{role}"
-        with urllib.request.urlopen(url, timeout=PATRONI_S, context=context) as answer:  # noqa: S310 - https, by the role
-            return bool(answer.status == 200)
-    except (urllib.error.URLError, OSError):
+        return request("GET", f"{database.patroni_url}/{role}", PATRONI_S, tls=tls)[0] == 200
+    except OSError:
         return False
 
 

@@ -9,12 +9,12 @@ from __future__ import annotations
 import base64
 import http.client
 import json
-import ssl
 from collections.abc import Callable, Mapping
 from typing import Any
 
 from langflow_ha.node.fast_failover.config import Etcd
 from langflow_ha.node.fast_failover.model import ClusterState, Lease
+from langflow_ha.node.runtime.http_client import mutual_tls
 
 _LONGEST_ANSWER = 1024 * 1024
 _NOT_FOUND = 5
@@ -70,8 +70,7 @@ class Gateway:
             self._connection = None
 
     def _connect(self) -> http.client.HTTPConnection:
-        context = ssl.create_default_context(cafile=self._etcd.ca_file)
-        context.load_cert_chain(self._etcd.certificate, self._etcd.key)
+        context = mutual_tls(self._etcd.ca_file, self._etcd.certificate, self._etcd.key)
         return http.client.HTTPSConnection(
             self._etcd.address, self._etcd.port, timeout=self._timeout, context=context
         )

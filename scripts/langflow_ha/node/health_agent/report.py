@@ -5,25 +5,24 @@ Each section is a value or `{"error": …}`. A component that is not on this nod
 
 from __future__ import annotations
 
-import http.client
 import json
 import os
 import re
 import socket
-import ssl
 import subprocess
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
-from urllib.parse import urlsplit
 
 from langflow_ha.node.health_agent import gather
 from langflow_ha.node.health_agent.config import Config, Report
 from langflow_ha.node.probing import probes
 from langflow_ha.node.runtime import drills
 from langflow_ha.node.runtime.files import read_state
+from langflow_ha.node.runtime.http_client import mutual_tls, request
+from langflow_ha.node.runtime.members import url_host
 
 _TIMEOUT = 3.0
 _SPARE_TIMEOUT = 2.0
@@ -69,7 +68,7 @@ def _rejected(units: tuple[str, ...]) -> bool:
 def _guarded(ask: Section) -> Any:
     try:
         return ask()
-    except (OSError, ValueError, KeyError, http.client.HTTPException) as error:
+    except (OSError, ValueError, KeyError) as error:
         return {"error": str(error) or type(error).__name__}
     except subprocess.SubprocessError as error:
         return {"error": f"{type(error).__name__}: {error}"}
@@ -155,8 +154,7 @@ def _agent(config: Config) -> Any:
 
 
 def _local_json(config: Config, port: int, path: str) -> Any:
-    address = config.listen_address
-    host = f"[{address}]" if ":" in address else address
+    host = url_host(config.listen_address)
     reply = probes.http_get(f"http://{host}:{port}{path}", _TIMEOUT, want_body=True)
     return json.loads(reply.body)
 
@@ -165,26 +163,14 @@ def _langflow(ready_url: str, version_url: str) -> dict[str, Any]:
     ready = probes.http_get(ready_url, _TIMEOUT).status == 200
     facts: dict[str, Any] = {"ready": ready}
     if version_url:
-        parts = urlsplit(version_url)
-        connection = http.client.HTTPConnection(parts.netloc, timeout=_TIMEOUT)
-        connection.request("GET", parts.path)
-        facts["version"] = json.loads(connection.getresponse().read()).get("version")
-        connection.close()
+        facts["version"] = json.loads(request("GET", version_url, _TIMEOUT)[1]).get("version")
     return facts
 
 
 def _https(report: Report, url: str, timeout: float = _TIMEOUT) -> tuple[int, bytes]:
     """GET over TLS, trusting the site's CA and presenting this node's certificate."""
-    parts = urlsplit(url)
-    context = ssl.create_default_context(cafile=report.ca_file)
-    context.load_cert_chain(report.client_certificate, report.client_key)
-    connection = http.client.HTTPSConnection(parts.netloc, timeout=timeout, context=context)
-    try:
-        connection.request("GET", parts._replace(scheme="", netloc="").geturl())
-        answer = connection.getresponse()
-        return answer.status, answer.read()
-    finally:
-        connection.close()
+    tls = mutual_tls(report.ca_file, report.client_certificate, report.client_key)
+    return request("GET", url, timeout, tls=tls)
 
 
 def _https_json(report: Report, url: str) -> Any:

@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 
 from langflow_ha.node.log_shipper.config import Tls
 from langflow_ha.node.runtime.clock import Clock
+from langflow_ha.node.runtime.http_client import mutual_tls
 
 _METRICS = "/metrics"
 _BEGAN = b"\nprocess_start_time_seconds "
@@ -68,9 +69,8 @@ class Store:
         self._connection = None
 
     def _connect(self) -> http.client.HTTPSConnection:
-        context = ssl.create_default_context(cafile=self._tls.authority)
+        context = mutual_tls(self._tls.authority, self._tls.certificate, self._tls.key)
         context.minimum_version = ssl.TLSVersion.TLSv1_2
-        context.load_cert_chain(self._tls.certificate, self._tls.key)
         return http.client.HTTPSConnection(
             self._host, self._port, timeout=self._timeout, context=context
         )

@@ -8,7 +8,7 @@ from typing import Protocol
 
 from langflow_ha.node.probing import probes
 from langflow_ha.node.probing.model import Owner, PeerView
-from langflow_ha.node.runtime.members import Member
+from langflow_ha.node.runtime.members import Member, url_host
 
 
 class Http(Protocol):
@@ -19,7 +19,7 @@ class Http(Protocol):
 
 def ask_peer(net: Http, peer: Member, port: int, timeout: float) -> Callable[[], PeerView]:
     """Build the probe that fetches the view of `peer`'s health agent. `timeout` is in seconds."""
-    url = f"http://{_bracketed(peer.address)}:{port}/peer"
+    url = f"http://{url_host(peer.address)}:{port}/peer"
 
     def ask() -> PeerView:
         reply = net.http_get(url, timeout, want_body=True)
@@ -59,7 +59,3 @@ def parse_peer(body: bytes) -> PeerView:
         )
     except (KeyError, TypeError, AttributeError) as error:
         raise ValueError(f"invalid response from the peer: {error!r}") from None
-
-
-def _bracketed(address: str) -> str:
-    return f"[{address}]" if ":" in address else address

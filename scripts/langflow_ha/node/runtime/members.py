@@ -31,3 +31,8 @@ def unique(members: Sequence[Member], what: str = "name") -> None:
 def addresses(members: Sequence[Member]) -> list[tuple[str, str]]:
     """Return key and value of each address, for `literal_addresses`."""
     return [(f"members.{member.name}.address", member.address) for member in members]
+
+
+def url_host(address: str) -> str:
+    """Return the address as a URL has it, with brackets around IPv6."""
+    return f"[{address}]" if ":" in address else address

@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any, Generic, TypeVar
 from urllib.parse import urlsplit
 
+from langflow_ha.node.runtime.members import url_host
 from langflow_ha.node.status_page.config import Config, Member
 from langflow_ha.node.status_page.decide import firing, page
 from langflow_ha.node.status_page.model import Alerting, Answer, Page
@@ -133,7 +134,7 @@ def credentials(config: Config) -> str:
 
 async def ask_node(config: Config, member: Member, path: str) -> Answer:
     """Return another node's report, or an error text."""
-    address = f"[{member.address}]" if ":" in member.address else member.address
+    address = url_host(member.address)
     try:
         body = await http_get(config, f"http://{address}:{config.port}{path}")
     except ConnectionRefusedError:

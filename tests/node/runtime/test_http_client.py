@@ -10,12 +10,15 @@ from datetime import UTC, datetime, timedelta
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from ipaddress import ip_address
 from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
 
 import pytest
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
+from langflow_ha.node.backup.postgres import is_primary, is_standby
 from langflow_ha.node.fast_failover.config import Etcd
 from langflow_ha.node.fast_failover.etcd import Gateway
 
@@ -48,6 +51,12 @@ class Handler(BaseHTTPRequestHandler):
         self.send_header("Content-Length", str(len(data)))
         self.end_headers()
         self.wfile.write(data)
+
+    def do_GET(self) -> None:
+        """Respond like a primary's Patroni: HTTP/1.0, with a body that ends with the connection."""
+        self.send_response(200 if self.path == "/primary" else 503)
+        self.end_headers()
+        self.wfile.write(b"{}")
 
     def log_message(self, *_: object) -> None:
         pass
@@ -86,3 +95,16 @@ def test_both_sides_show_their_certificate(member: Etcd) -> None:
 def test_another_members_certificate_is_refused(member: Etcd) -> None:
     with pytest.raises(ssl.SSLCertVerificationError):
         Gateway(member, 2.0).post("/v3/kv/txn", {})
+
+
+@pytest.mark.parametrize(
+    ("member", "trusted"), [("127.0.0.1", True), ("192.0.2.9", False)], indirect=["member"]
+)
+def test_the_backup_tool_takes_its_role_from_a_trusted_patroni(member: Etcd, trusted: bool) -> None:
+    database: Any = SimpleNamespace(
+        patroni_url=f"https://127.0.0.1:{member.port}",
+        ca_file=member.ca_file,
+        certificate=member.certificate,
+        key=member.key,
+    )
+    assert (is_primary(database), is_standby(database)) == (trusted, False)
