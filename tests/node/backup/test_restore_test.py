@@ -73,7 +73,7 @@ def test_a_proof_that_could_not_be_made_is_a_failed_one(
     def broken(*_: object) -> None:
         raise BackupError("restoring: the backup is damaged")
 
-    monkeypatch.setattr(restore_test, "prove", broken)
+    monkeypatch.setattr(restore_test, "run_test", broken)
     monkeypatch.setattr(catalog, "is_primary", lambda _: False)
     monkeypatch.setattr(sys, "stdin", io.StringIO("{}"))
     assert cli.main(["--config", str(file), "prove", "--point=p"]) == cli.FAILED

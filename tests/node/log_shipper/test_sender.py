@@ -30,7 +30,7 @@ class World:
         self.store = FakeStore()
         self.file = directory / "store.cursor"
         self.now = 0.0
-        self.couriers: list[Sender] = []
+        self.senders: list[Sender] = []
         self.sender = self.start()
 
     def start(self) -> Sender:
@@ -41,7 +41,7 @@ class World:
             self.pass_time,
             lambda: EPOCH + self.now,
         )
-        self.couriers.append(made)
+        self.senders.append(made)
         return made
 
     def pass_time(self, seconds: float) -> None:
@@ -70,7 +70,7 @@ def world(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[World]:
     monkeypatch.setattr(sender_module, "_ENTRY_TIMEOUT", 0.2)
     made = World(tmp_path)
     yield made
-    for sender in made.couriers:
+    for sender in made.senders:
         sender.close()
 
 

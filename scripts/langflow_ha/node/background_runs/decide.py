@@ -5,7 +5,7 @@ A queued run exists only in the memory of the process that accepted it. Its row 
 
 - **The run belongs to this node**, and systemd runs a different invocation of LangFlow, or none. systemd ends all processes of an
   invocation before it starts the next, and never reuses an ID. This needs no clock and no other node.
-- **The run belongs to another node** whose host is dead, by the same evidence as in fast failover (`failover/witnesses.py`). For
+- **The run belongs to another node** whose host is dead, by the same evidence as in fast failover (`probing/witnesses.py`). For
   `silent_for` seconds, the host neither accepts nor refuses a connection at any address and port, and a majority of all members cannot
   see it. A partitioned host loses its executing runs to LangFlow's leases in the same time, so its queued runs are treated alike.
 

@@ -26,13 +26,13 @@ _TICK = 2.0
 def run(config: Config) -> None:
     """Run until SIGTERM or SIGINT. Raises `OSError` when the port is taken."""
     loop = Loop()
-    couriers = {store.name: _sender(config, store) for store in config.stores}
+    senders = {store.name: _sender(config, store) for store in config.stores}
     pages = {b"/status": (JSON, status_json), b"/metrics": (TEXT, metrics_text)}
     server: PageServer[Snapshot] = PageServer(pages, time.time)
     server.serve(config.listen_addresses, config.http_port)
     threads = [
         threading.Thread(target=_repeat, args=(sender.step,), name=name, daemon=True)
-        for name, sender in couriers.items()
+        for name, sender in senders.items()
     ]
     for thread in threads:
         thread.start()
@@ -41,7 +41,7 @@ def run(config: Config) -> None:
         time.sleep(_TICK)
         if not all(thread.is_alive() for thread in threads):
             raise RuntimeError("a sender thread has died; see the error above")
-        snap = {name: sender.shown for name, sender in couriers.items()}
+        snap = {name: sender.shown for name, sender in senders.items()}
         server.publish(snap)
         away = [f"{name}: {shown.error}" for name, shown in snap.items() if shown.error]
         return "; ".join(away) or f"shipping to {', '.join(snap)}"

@@ -17,7 +17,7 @@ from langflow_ha.controller.drill.faults.script import (
 from langflow_ha.node.runtime.drills import COLLECTED
 
 DEAF = f"{DIRECTORY}/deaf"
-"""While this file exists, the second receiver rejects notifications (`node_ear.py`)."""
+"""While this file exists, the second receiver rejects notifications (`node_receiver.py`)."""
 
 _PSQL = "runuser -u postgres -- psql -XAtq"
 _PRIMARY = f"""test "$({_PSQL} -c 'select not pg_is_in_recovery()' </dev/null)" = t"""
