@@ -14,11 +14,11 @@ import httpx
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.drill.session import logged_in
-from langflow_ha.exporter.database import PENDING
-from langflow_ha.lab.engine import Engine
-from langflow_ha.lab.model import Lab, NodeSpec
-from langflow_ha.status.site import load_site
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.drill.session import logged_in
+from langflow_ha.controller.site.inventory import load_site
+from langflow_ha.dev.lab.model import Lab, NodeSpec
+from langflow_ha.node.langflow_exporter.database import PENDING
 
 JOBS = {
     "cluster": ("node", "units", "agent", "probe_certificates"),
@@ -210,7 +210,7 @@ DASHBOARDS = sorted((ROOT / "roles/grafana/files/dashboards").glob("*.yml"))
 def test_every_panel_of_a_dashboard_has_something_to_show(
     operator: httpx.Client, lab: Lab, watching: list[NodeSpec], dashboard: Any, a_run: None
 ) -> None:
-    """Unless what it says when it is empty is true. The others are tried with made-up series: tests/grafana/test_marked_panels.py."""
+    """Unless what it says when it is empty is true. The others are tried with made-up series: tests/roles/grafana/test_marked_panels.py."""
     described = yaml.safe_load(dashboard.read_text("utf-8"))
     excuses = _excuses(lab)
 

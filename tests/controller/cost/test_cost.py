@@ -1,0 +1,163 @@
+"""What daemons cost a node: two looks, made up, and one look at this machine."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import subprocess
+import sys
+import time
+from pathlib import Path
+from queue import Queue
+from typing import Any
+
+import pytest
+from langflow_ha.controller.cost import cli
+from langflow_ha.controller.cost.decide import JOBS, Cost, Sample, costs, group_of, parsed, watching
+from langflow_ha.controller.cost.look import AGENT
+from langflow_ha.controller.site.remote import Completed, RemoteError
+from langflow_ha.node.runtime.threads import start
+
+BEFORE = Sample(
+    100.0,
+    {"prometheus-node-exporter.service": (5.0, 1024), "prometheus.service": (50.0, 99)},
+    10.0,
+)
+
+
+def test_the_share_is_that_of_the_time_between() -> None:
+    after = Sample(
+        200.0,
+        {
+            "prometheus-node-exporter.service": (7.0, 2048.0),
+            "prometheus.service": (80.0, 102400.0),
+            "postgresql.service": (1000.0, 102400.0),
+        },
+        10.5,
+    )
+    found = {cost.unit: cost for cost in costs("n1", BEFORE, after)}
+    assert found["prometheus-node-exporter.service"].core == pytest.approx(0.02)
+    assert found["prometheus-node-exporter.service"].megabytes == 2
+    assert found["prometheus.service"].group == "Prometheus"
+    assert found[JOBS].core == pytest.approx(0.005)
+    assert "postgresql.service" not in found
+    # Prometheus is besides.
+    assert watching(list(found.values())) == {
+        "metrics": pytest.approx((0.02, 2)),
+        "rest": pytest.approx((0.005, 0)),
+    }
+
+
+def test_what_ends_counts_from_the_first_look_on() -> None:
+    before = Sample(100.0, {}, 10.0, {"7:100": 30.0, "8:100": 500.0})
+    # 7 has taken two seconds more, and its number is another's by now.
+    after = Sample(200.0, {}, 42.0, {"7:900": 0.0, "8:100": 510.0})
+    assert costs("n1", before, after) == [Cost("n1", "rest", JOBS, 0.02, 0.0)]
+
+
+def test_a_unit_that_was_restarted_counts_what_the_new_one_took() -> None:
+    after = Sample(110.0, {"prometheus-node-exporter.service": (1.0, 1024)}, 10.0)
+    (exporter, _) = costs("n1", BEFORE, after)
+    assert exporter.core == pytest.approx(0.1)
+
+
+@pytest.mark.parametrize(
+    ("unit", "group"),
+    [
+        ("prometheus-postgres-exporter.service", "metrics"),
+        ("langflow-ha-exporter.service", "metrics"),
+        ("langflow-ha-gpu.service", "metrics"),
+        ("prometheus-alertmanager.service", "alerts"),
+        ("langflow-ha-page.service", "status page"),
+        ("langflow-ha-agent.service", "health agent"),
+        ("langflow-ha-ship.service", "logs"),
+        ("langflow-ha-log-store.service", "logs"),
+        ("langflow-ha-log-gate.service", "logs"),
+        ("langflow-ha-traces.service", "traces"),
+        ("grafana-server.service", "dashboards"),
+        ("langflow-ha-overload.service", "rest"),
+    ],
+)
+def test_all_that_watches_is_bounded(unit: str, group: str) -> None:
+    assert group_of(unit) == group
+    assert list(watching([Cost("n1", group, unit, 0.01, 1)])) == [group]
+
+
+@pytest.mark.parametrize(
+    ("unit", "group"),
+    [
+        ("prometheus.service", "Prometheus"),
+        ("langflow-ha-prometheus-long.service", "Prometheus"),
+        ("langflow-ha-failover.service", "failover"),
+        ("backend-proxy.service", "failover"),
+        ("langflow.service", ""),
+        ("etcd.service", ""),
+    ],
+)
+def test_what_does_not_watch_is_not(unit: str, group: str) -> None:
+    assert group_of(unit) == group
+    assert not group or not watching([Cost("n1", group, unit, 0.01, 1)])
+
+
+def test_of_the_health_agent_all_is_bounded_but_what_only_steers() -> None:
+    threads = {"python3": 1, "langflow": 2, "unheard-of": 4, "peer:n2": 8, "haproxy": 16}
+    look = {"at": 100, "units": {AGENT: [31, 1024]}, "ended": 0, "children": {}, "threads": threads}
+    found = costs("n1", Sample(0, {}, 0), parsed(json.dumps(look)))
+    assert watching(found)["health agent"] == pytest.approx((0.07, 1))
+    assert [cost.core for cost in found if cost.group == "failover"] == pytest.approx([0.24])
+
+
+def test_the_kernel_knows_the_names_of_threads() -> None:
+    told: Queue[str] = Queue()
+    start(
+        "peer:a-long-name-of-a-node", lambda: told.put(Path("/proc/thread-self/comm").read_text())
+    )
+    assert told.get(timeout=10) == "peer:a-long-nam\n"
+
+
+def test_a_look_can_be_parsed() -> None:
+    before = time.monotonic()
+    done = subprocess.run([sys.executable, cli.LOOK], capture_output=True, text=True, check=True)
+    assert before <= parsed(done.stdout).at <= time.monotonic()
+
+
+@pytest.mark.parametrize("text", ["", "[]", "{}", '{"at": 1, "units": 3, "ended": 0}', "bash: no"])
+def test_something_else_is_refused(text: str) -> None:
+    with pytest.raises(ValueError, match=r"not a look|Expecting"):
+        parsed(text)
+
+
+class Nodes:
+    """Answers looks in turn."""
+
+    def __init__(self, *answers: Completed) -> None:
+        self.answers = list(answers)
+
+    async def run(self, node: Any, script: str, *, timeout: float = 20.0) -> Completed:
+        assert "END_OF_LOOK" in script
+        return self.answers.pop(0)
+
+
+def site() -> Any:
+    class One:
+        nodes = (type("Node", (), {"name": "n1"})(),)
+
+    return One()
+
+
+def test_a_node_that_does_not_answer_is_named() -> None:
+    silent: Any = Nodes(Completed(127, "", "python3: not found"))
+    with pytest.raises(RemoteError, match="n1: python3: not found"):
+        asyncio.run(cli.measured(site(), silent, 0))
+
+
+def test_two_looks_become_a_table() -> None:
+    page = "langflow-ha-page.service"
+    looks = [
+        json.dumps({"at": at, "units": {page: [at / 100, 10240]}, "ended": 0, "children": {}})
+        for at in (10, 20)
+    ]
+    nodes: Any = Nodes(*(Completed(0, look, "") for look in looks))
+    found = asyncio.run(cli.measured(site(), nodes, 0))
+    assert watching(found["n1"])["status page"] == pytest.approx((0.01, 10))
+    assert cli.table(found, 10).row_count == 2
