@@ -51,6 +51,9 @@ class FakeLangflow:
         self.stale = False
         self.first_job_state = "completed"
         self.runs_each = 1
+        self.serves_one_run_in = 1
+        self.runs = itertools.count()
+        self.last_page = 0.0
         self.hooks: list[str] = []
         self.hooks_each = 1
         self.numbers = itertools.count(1)
@@ -82,11 +85,18 @@ class FakeLangflow:
         finally:
             writer.close()
 
+    def _sheds(self) -> bool:
+        return bool(next(self.runs) % self.serves_one_run_in)
+
     def _answer(self, method: str, target: str, body: bytes) -> tuple[int, Any]:
         number = str(next(self.numbers))
         path, _, query = target.partition("?")
         asked = dict(parse_qsl(query))
         match method, path:
+            case "GET", "/health":
+                self.last_page = time.time()
+            case "POST", _ if asked.get("stream") == "false" and self._sheds():
+                return 503, {}
             case "POST", "/api/v1/login":
                 return 200, {"access_token": "t"}
             case "POST", "/api/v1/api_key/":
@@ -245,6 +255,8 @@ class World:
         self.lines: list[str] = []
         self.sync = True
         self.views_during_start = 0
+        self.saturated = False
+        """Whether LangFlow misses its health checks for as long as the load runs."""
         self.tmp_path = tmp_path
 
     async def view(self) -> ClusterView:
@@ -257,7 +269,7 @@ class World:
                 GROUPS,
                 holds_vip=self.remote.owner == name,
                 standing="fit",
-                langflow=True,
+                langflow=not (self.saturated and time.time() - self.langflow.last_page < 1),
                 postgresql="primary" if name == "n3" else "replica",
                 synchronous=self.sync,
             )
@@ -336,6 +348,27 @@ def test_the_cluster_is_not_polled_while_langflow_starts(world: World) -> None:
     record = asyncio.run(world.drill(quick("vip-power")))
     assert record.steady_s is not None
     assert (world.remote.starting_for, world.views_during_start) == (0, 0)
+
+
+def test_safety_only_passes_on_a_machine_that_the_load_saturates(world: World) -> None:
+    world.saturated = True
+    world.langflow.serves_one_run_in = 2
+    record = asyncio.run(world.drill(quick("haproxy-kill", safety_only=True)))
+    assert record.outcome is Outcome.PASSED, record.reason
+    assert record.classes["run"].failed >= 3
+
+
+def test_safety_only_fails_if_a_class_is_never_served_again(world: World) -> None:
+    world.langflow.serves_one_run_in = 1_000_000
+    record = asyncio.run(world.drill(quick("haproxy-kill", safety_only=True, steady_s=3.0)))
+    assert record.outcome is Outcome.FAILED
+    assert "the client has not recovered" in record.reason
+
+
+def test_shed_runs_are_no_recovery_by_default(world: World) -> None:
+    world.langflow.serves_one_run_in = 2
+    record = asyncio.run(world.drill(quick("haproxy-kill", steady_s=3.0)))
+    assert "the client has not recovered" in record.reason
 
 
 def test_over_budget_fails(world: World) -> None:

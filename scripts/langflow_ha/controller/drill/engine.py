@@ -12,7 +12,7 @@ import contextlib
 import os
 import signal
 import time
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from dataclasses import replace
 
 import httpx
@@ -67,6 +67,20 @@ def for_safety_only(drill: Drill) -> Drill:
 
 def _wait_s(drill: Drill, usual_s: float) -> float:
     return SLOW_MACHINE * usual_s if drill.safety_only else usual_s
+
+
+def _recovered(drill: Drill, load: Clients, classes: Sequence[str], since: float) -> bool:
+    return measure.recovered(load.requests, classes, since, in_a_row=not drill.safety_only)
+
+
+async def _poll(condition: Callable[[], Awaitable[bool]], until: float) -> bool:
+    """Tell whether a condition came true before the time `until`."""
+    while (asked := time.time()) < until:
+        if await condition():
+            return True
+        # Polling costs CPU on the nodes. Back off so that services can start on a small machine.
+        await asyncio.sleep(max(POLL_S, 3 * (time.time() - asked)))
+    return False
 
 
 class Engine:
@@ -187,9 +201,14 @@ class Engine:
             undo_at = time.time()
             trouble = await self._undo(undo) or trouble
         await asyncio.sleep(drill.watch_s)
+        load_end = None
+        if drill.safety_only:
+            # Where the load saturates the machine, health checks time out in turns for as long as it runs.
+            await _poll(lambda: self._serves(drill, names, load, undo_at), undo_at + drill.steady_s)
+            load_end = await load.stop()
         steady, unsteady = await self._steady(drill, names, load, undo_at)
         after = await self._invocations(drill)
-        load_end = await load.stop()
+        load_end = load_end or await load.stop()
         return Evidence(
             drill=drill,
             site=self.site.name,
@@ -281,7 +300,7 @@ class Engine:
         classes = drill.budget.classes or drill.classes
         held = fault_at + drill.hold_s
         while time.time() - fault_at < drill.hold_max_s:
-            if backlog.settled and measure.recovered(load.requests, classes, held):
+            if backlog.settled and _recovered(drill, load, classes, held):
                 return
             await asyncio.sleep(0.25)
 
@@ -329,16 +348,22 @@ class Engine:
         self, drill: Drill, names: tuple[str, ...], load: Clients, since: float
     ) -> tuple[float | None, str]:
         """Wait until the cluster is as healthy as before; return the time it took, or why not."""
-        while time.time() - since < drill.steady_s:
-            asked = time.time()
-            recovered = measure.recovered(load.requests, drill.classes, since)
-            settled = recovered and not await self._langflow_is_starting(names)
-            if settled and not refusal(drill, await self.view(), []):
-                return time.time() - since, ""
-            # Polling costs CPU on the nodes. Back off so that services can start on a small machine.
-            await asyncio.sleep(max(POLL_S, 3 * (time.time() - asked)))
+
+        async def healthy() -> bool:
+            serves = await self._serves(drill, names, load, since)
+            return serves and not refusal(drill, await self.view(), [])
+
+        if await _poll(healthy, since + drill.steady_s):
+            return time.time() - since, ""
         reason = refusal(drill, await self.view(), []) or "the client has not recovered"
         return None, f"not within {drill.steady_s:g} s: {reason}"
+
+    async def _serves(
+        self, drill: Drill, names: tuple[str, ...], load: Clients, since: float
+    ) -> bool:
+        """Tell whether all clients have recovered and the targets have started LangFlow."""
+        recovered = _recovered(drill, load, drill.classes, since)
+        return recovered and not await self._langflow_is_starting(names)
 
     async def _langflow_is_starting(self, names: tuple[str, ...]) -> bool:
         """Query only the targets, because a full cluster view costs every node 0.5 s of CPU."""

@@ -119,18 +119,21 @@ def exposure(
 
 
 def recovered(
-    requests: Sequence[Request], classes: Sequence[str], since: float, streak: int = 3
+    requests: Sequence[Request], classes: Sequence[str], since: float, *, in_a_row: bool = True
 ) -> bool:
-    """Tell whether each class had `streak` successes in a row, all *started* after `since`.
+    """Tell whether each class had three successes, all *started* after `since`.
 
-    A class in `RARE` needs only one success.
+    A class in `RARE` needs only one. Successes `in_a_row` also imply a low failure rate.
     """
     classes = sent(requests, classes)
     seen = dict.fromkeys(classes, 0)
-    needed = {cls: 1 if cls in RARE else streak for cls in classes}
+    needed = {cls: 1 if cls in RARE else 3 for cls in classes}
     for r in sorted(requests, key=lambda r: r.start):
         if r.cls in seen and r.start > since and seen[r.cls] < needed[r.cls]:
-            seen[r.cls] = seen[r.cls] + 1 if r.ok else 0
+            if r.ok:
+                seen[r.cls] += 1
+            elif in_a_row:
+                seen[r.cls] = 0
     return all(seen[cls] >= needed[cls] for cls in classes)
 
 
