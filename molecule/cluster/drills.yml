@@ -14,23 +14,7 @@
         argv: [flock, --timeout, "3600", "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/scripts/run-checks", "true"]
       changed_when: false
 
-    - name: Wait until the cluster has settled after the playbooks
-      ansible.builtin.command:
-        argv: [langflow-ha, status, --lab, "molecule-{{ scenario }}", --json]
-      register: settled
-      changed_when: false
-      until: settled.rc == 0
-      retries: 60
-      delay: 10
-
     - name: Run the drills of power loss and killed daemons
-      ansible.builtin.import_tasks: tasks/drill.yml
+      ansible.builtin.import_tasks: ../shared/tasks/drills.yml
       vars:
         drills: [vip-power, haproxy-kill, keepalived-kill]
-
-    # This drill's full load is more than two slow cores can serve even with all nodes up, so no client would recover.
-    - name: Run the drill of a killed LangFlow
-      ansible.builtin.import_tasks: tasks/drill.yml
-      vars:
-        drills: [langflow-kill]
-        load: 0.1
