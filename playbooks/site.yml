@@ -26,6 +26,12 @@
         __members: "{{ __members_of_inventory }}"
       run_once: true # noqa: run-once[task]
 
+    # Without them each role calls apt, which takes seconds. A run without tags gets them from the role base.
+    - name: Read which packages are installed
+      ansible.builtin.package_facts:
+        manager: apt
+      when: not __all_tags
+
     - name: Check that the shared settings are unchanged
       ansible.builtin.include_role:
         name: shared_settings
