@@ -2,7 +2,7 @@
 # Migrates a single-node LangFlow with SQLite into the running cluster: docs/adopt.md. --check validates and shows the plan.
 # Until step 3, the cluster and the old instance keep serving, and a failure changes nothing.
 - name: Refuse --limit
-  ansible.builtin.import_playbook: whole_site.yml
+  ansible.builtin.import_playbook: _refuse_limit.yml
 
 # Check now, because LangFlow first starts with these secrets after the old instance has stopped.
 - name: "1a. Check that every node could start LangFlow afterwards"

@@ -1,7 +1,7 @@
 ---
 # Returns the cluster to its state before an adoption. Put the previous secret key back into the vault first: docs/adopt.md.
 - name: Refuse --limit
-  ansible.builtin.import_playbook: whole_site.yml
+  ansible.builtin.import_playbook: _refuse_limit.yml
 
 - name: "1. Confirm the rollback of the adoption"
   hosts: langflow[0]

@@ -2,7 +2,7 @@
 # Builds the archive that deploys this inventory's site without network access: docs/airgap.md. Connects to no node.
 # --check only lists the contents.
 - name: Refuse --limit
-  ansible.builtin.import_playbook: whole_site.yml
+  ansible.builtin.import_playbook: _refuse_limit.yml
 
 - name: Check the inventory
   ansible.builtin.import_playbook: preflight_inventory.yml

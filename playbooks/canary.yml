@@ -8,7 +8,7 @@
   any_errors_fatal: true
   pre_tasks:
     - name: Refuse to run during a secret rotation
-      ansible.builtin.include_tasks: tasks/rotated.yml
+      ansible.builtin.include_tasks: tasks/refuse_pending_rotation.yml
 
     - name: Read the cluster status
       ansible.builtin.include_tasks: tasks/status.yml
@@ -76,7 +76,7 @@
       rescue: *remember
 
 - name: "5. Upgrade the canary node"
-  ansible.builtin.import_playbook: upgrade_roll.yml
+  ansible.builtin.import_playbook: _upgrade_rolling.yml
 
 # Any failure from here on must alert the operator.
 - name: "6. Re-enable alerts"
@@ -123,7 +123,7 @@
       rescue: *remember
 
 - name: "9a. Roll back the aborted canary"
-  ansible.builtin.import_playbook: upgrade_roll_back.yml
+  ansible.builtin.import_playbook: _rollback_rolling.yml
 
 - name: "10. Report the result"
   hosts: canary_here

@@ -2,7 +2,7 @@
 # Installs or stops a weekly timer on the controller that runs renew_certificates.yml (certificate_schedule_enabled): docs/secrets.md.
 #   ansible-playbook -i inventories/mysite playbooks/certificate_schedule.yml
 - name: Refuse --limit
-  ansible.builtin.import_playbook: whole_site.yml
+  ansible.builtin.import_playbook: _refuse_limit.yml
 
 - name: "Schedule: configure the timer that renews certificates"
   hosts: localhost

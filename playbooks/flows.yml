@@ -3,7 +3,7 @@
 #   ansible-playbook -i inventories/mysite playbooks/flows.yml -e flows_repository=/srv/flows -e flows_verb=push
 # It runs on the first LangFlow node. If that node is down, name another with -e flows_node=n2.
 - name: Refuse --limit
-  ansible.builtin.import_playbook: whole_site.yml
+  ansible.builtin.import_playbook: _refuse_limit.yml
 
 - name: "Flows: validate the target node"
   hosts: localhost

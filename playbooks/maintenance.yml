@@ -2,7 +2,7 @@
 # Puts a node into maintenance or returns it to service: docs/operations.md. Refuses if the cluster cannot tolerate the loss of the node.
 #   ansible-playbook -i inventories/mysite playbooks/maintenance.yml -e maintenance_node=n2 -e maintenance_state=on
 - name: Refuse --limit
-  ansible.builtin.import_playbook: whole_site.yml
+  ansible.builtin.import_playbook: _refuse_limit.yml
 
 - name: "1. Run the maintenance pre-checks"
   hosts: localhost
@@ -24,7 +24,7 @@
   any_errors_fatal: true
   tasks:
     - name: Put the node into maintenance
-      ansible.builtin.include_tasks: tasks/out.yml
+      ansible.builtin.include_tasks: tasks/enter_maintenance.yml
 
     - name: Report the next steps for the maintenance
       ansible.builtin.debug:
@@ -39,7 +39,7 @@
   any_errors_fatal: true
   tasks:
     - name: Return the node to service
-      ansible.builtin.include_tasks: tasks/back.yml
+      ansible.builtin.include_tasks: tasks/exit_maintenance.yml
 
     # Objects written during the maintenance have too few shards to survive the loss of another node.
     - name: Heal the MinIO objects written during the maintenance

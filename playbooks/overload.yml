@@ -3,7 +3,7 @@
 # the inventory, the vault password and the keys. This way no node needs privileged access to its peers.
 #   ansible-playbook -i inventories/mysite playbooks/overload.yml
 - name: Refuse --limit
-  ansible.builtin.import_playbook: whole_site.yml
+  ansible.builtin.import_playbook: _refuse_limit.yml
 
 - name: "Overload: configure the alert receiver that adds a spare node"
   hosts: localhost

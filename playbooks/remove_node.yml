@@ -2,7 +2,7 @@
 # Permanently removes the hosts of the group `removed`, alive or dead: docs/nodes.md. If interrupted, run it again.
 #   ansible-playbook -i inventories/mysite playbooks/remove_node.yml
 - name: Refuse --limit
-  ansible.builtin.import_playbook: whole_site.yml
+  ansible.builtin.import_playbook: _refuse_limit.yml
 
 - name: "1. Run the pre-checks and confirm the removal"
   hosts: localhost

@@ -13,7 +13,7 @@
     - role: tls
 
 - name: "3. Reload services with renewed certificates"
-  ansible.builtin.import_playbook: reload_certificates.yml
+  ansible.builtin.import_playbook: _reload_certificates.yml
 
 - name: "4. Verify the site"
   ansible.builtin.import_playbook: verify.yml

@@ -3,7 +3,7 @@
 # This also works for the first node of a group. If interrupted, run it again.
 #   ansible-playbook -i inventories/mysite playbooks/replace_node.yml -e replacement_node=n1
 - name: Refuse --limit
-  ansible.builtin.import_playbook: whole_site.yml
+  ansible.builtin.import_playbook: _refuse_limit.yml
 
 - name: "1. Run the pre-checks and confirm the replacement"
   hosts: localhost

@@ -2,7 +2,7 @@
 # Restores from a backup: docs/backup.md. --check only shows the plan. Asks for confirmation before it replaces anything.
 #   ansible-playbook -i inventories/mysite playbooks/restore.yml -e restore_what=database -e restore_type=time -e "restore_target='…'"
 - name: "1. Check that the nodes are reachable"
-  ansible.builtin.import_playbook: restore_reach.yml
+  ansible.builtin.import_playbook: _restore_check_hosts.yml
 
 - name: "2. Plan the restore"
   hosts: postgresql
@@ -23,7 +23,7 @@
       when: restore_what in ['database', 'all'] and not ansible_check_mode
 
 - name: "4. Database: swap in the restored database"
-  ansible.builtin.import_playbook: restore_swap.yml
+  ansible.builtin.import_playbook: _restore_swap.yml
   when: restore_what in ['database', 'all'] and not ansible_check_mode
 
 - name: "5. Restore files or a flow"

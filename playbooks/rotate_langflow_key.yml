@@ -3,7 +3,7 @@
 #   langflow-ha secrets rotate langflow-secret-key --inventory inventories/mysite
 #   ansible-playbook -i inventories/mysite playbooks/rotate_langflow_key.yml -e langflow_key_script=/path/to/migrate_secret_key.py
 - name: Refuse --limit
-  ansible.builtin.import_playbook: whole_site.yml
+  ansible.builtin.import_playbook: _refuse_limit.yml
 
 - name: "1. Run the rotation pre-checks"
   hosts: localhost

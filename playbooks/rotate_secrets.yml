@@ -3,7 +3,7 @@
 #   langflow-ha secrets rotate database valkey store --inventory inventories/mysite
 #   ansible-playbook -i inventories/mysite playbooks/rotate_secrets.yml
 - name: Refuse --limit
-  ansible.builtin.import_playbook: whole_site.yml
+  ansible.builtin.import_playbook: _refuse_limit.yml
 
 - name: "1. Run the rotation pre-checks"
   hosts: localhost

@@ -261,7 +261,7 @@
         removal_moved_units: [prometheus-alertmanager.service, prometheus.service, langflow-ha-prometheus-long.service, grafana-server.service]
 
 - name: "Rollout: reload services with renewed certificates"
-  ansible.builtin.import_playbook: reload_certificates.yml
+  ansible.builtin.import_playbook: _reload_certificates.yml
   tags: [always]
 
 - name: "Rollout: restart marked services one node at a time"

@@ -2,7 +2,7 @@
 # Moves the VIP (0.1 s), the PostgreSQL primary or the Valkey master to another node: docs/operations.md.
 #   ansible-playbook -i inventories/mysite playbooks/switchover.yml -e switchover_what=primary
 - name: Refuse --limit
-  ansible.builtin.import_playbook: whole_site.yml
+  ansible.builtin.import_playbook: _refuse_limit.yml
 
 - name: "1. Run the switchover pre-checks"
   hosts: localhost

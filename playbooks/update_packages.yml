@@ -8,7 +8,7 @@
   any_errors_fatal: true
   pre_tasks:
     - name: Refuse to run during a secret rotation
-      ansible.builtin.include_tasks: tasks/rotated.yml
+      ansible.builtin.include_tasks: tasks/refuse_pending_rotation.yml
 
     - name: Read the cluster status before the node's update
       ansible.builtin.include_tasks: tasks/status.yml
@@ -57,7 +57,7 @@
           vars: {silence: silence, silenced: maintenance}
 
         - name: Put the node into maintenance
-          ansible.builtin.include_tasks: tasks/out.yml
+          ansible.builtin.include_tasks: tasks/enter_maintenance.yml
 
         - name: Update the node's packages
           ansible.builtin.include_role:
@@ -65,10 +65,10 @@
             tasks_from: change
 
         - name: Restart services that use outdated files, or reboot
-          ansible.builtin.include_tasks: tasks/renew.yml
+          ansible.builtin.include_tasks: tasks/restart_updated.yml
 
         - name: Return the node to service
-          ansible.builtin.include_tasks: tasks/back.yml
+          ansible.builtin.include_tasks: tasks/exit_maintenance.yml
           vars:
             proved: true
 

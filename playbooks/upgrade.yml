@@ -2,7 +2,7 @@
 # Upgrades LangFlow to the inventory's langflow_version: docs/upgrade.md. --check shows the method and the reason.
 # The upgrade is rolling, or offline if the migrations do not allow two versions to run together.
 - name: "0. Check that the LangFlow nodes are reachable"
-  ansible.builtin.import_playbook: upgrade_reach.yml
+  ansible.builtin.import_playbook: _upgrade_check_hosts.yml
 
 - name: "1. Run the pre-checks and confirm the upgrade"
   hosts: langflow
@@ -10,7 +10,7 @@
   any_errors_fatal: true
   pre_tasks:
     - name: Refuse to run during a secret rotation
-      ansible.builtin.include_tasks: tasks/rotated.yml
+      ansible.builtin.include_tasks: tasks/refuse_pending_rotation.yml
 
     - name: Read the cluster status
       ansible.builtin.include_tasks: tasks/status.yml
@@ -19,7 +19,7 @@
 
 # A restore refuses to run while a node is dead. Check now, because LangFlow is already stopped during a rollback.
 - name: "1a. Check that the nodes are reachable if a rollback needs a restore"
-  ansible.builtin.import_playbook: restore_reach.yml
+  ansible.builtin.import_playbook: _restore_check_hosts.yml
   when: >-
     upgrade_backup_enabled
     and groups['upgrade_stop'] | default([]) | map('extract', hostvars, '__upgrade_migrates') | select | length > 0
@@ -144,7 +144,7 @@
   tasks: *migrate
 
 - name: "6a. Rolling: upgrade one node at a time"
-  ansible.builtin.import_playbook: upgrade_roll.yml
+  ansible.builtin.import_playbook: _upgrade_rolling.yml
 
 - name: "6b. Offline: start and test the new version on all nodes"
   hosts: upgrade_stop
@@ -206,7 +206,7 @@
       when: not ansible_check_mode and (__upgrade_failed or groups['upgrade_started'] is not defined)
 
 - name: "7a. Offline: roll back after a failure"
-  ansible.builtin.import_playbook: upgrade_back.yml
+  ansible.builtin.import_playbook: _rollback_offline.yml
 
 # Any failure from here on must alert the operator.
 - name: "8. Re-enable alerts"
@@ -227,7 +227,7 @@
   become: true
   tasks:
     - name: Give a former canary a full share of traffic
-      ansible.builtin.include_tasks: tasks/full_share.yml
+      ansible.builtin.include_tasks: tasks/end_canary.yml
 
     - name: Report the result of the upgrade
       ansible.builtin.include_role:

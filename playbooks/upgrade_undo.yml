@@ -2,7 +2,7 @@
 # Rolls LangFlow back to the version before the last upgrade: docs/upgrade.md. Set langflow_version to that version first.
 # The rollback is rolling if the schema is unchanged. Otherwise it restores the pre-upgrade database, and all later changes are lost.
 - name: "0. Check that the LangFlow nodes are reachable"
-  ansible.builtin.import_playbook: upgrade_reach.yml
+  ansible.builtin.import_playbook: _upgrade_check_hosts.yml
 
 - name: "1. Run the pre-checks and confirm the rollback"
   hosts: langflow
@@ -10,7 +10,7 @@
   any_errors_fatal: true
   tasks:
     - name: Refuse to run during a secret rotation
-      ansible.builtin.include_tasks: tasks/rotated.yml
+      ansible.builtin.include_tasks: tasks/refuse_pending_rotation.yml
 
     - name: Read the cluster status
       ansible.builtin.include_tasks: tasks/status.yml
@@ -22,7 +22,7 @@
 
 # The restore would refuse later anyway, but with LangFlow already stopped.
 - name: "1a. Check that the nodes are reachable if the rollback needs a restore"
-  ansible.builtin.import_playbook: restore_reach.yml
+  ansible.builtin.import_playbook: _restore_check_hosts.yml
   when: groups['upgrade_restore'] is defined
 
 # A restore refuses to run if disk space is short, the backup has expired or Patroni is paused.
@@ -65,10 +65,10 @@
         tasks_from: install
 
 - name: "3a. Rolling: roll back one node at a time"
-  ansible.builtin.import_playbook: upgrade_roll.yml
+  ansible.builtin.import_playbook: _upgrade_rolling.yml
 
 - name: "3b. Offline: restore the previous version and database"
-  ansible.builtin.import_playbook: upgrade_back.yml
+  ansible.builtin.import_playbook: _rollback_offline.yml
 
 # Any failure from here on must alert the operator.
 - name: "4. Re-enable alerts"
@@ -89,7 +89,7 @@
   become: true
   tasks:
     - name: Give a former canary a full share of traffic
-      ansible.builtin.include_tasks: tasks/full_share.yml
+      ansible.builtin.include_tasks: tasks/end_canary.yml
 
     - name: Report the result of the rollback
       ansible.builtin.include_role:

@@ -12,7 +12,7 @@ from langflow_ha import ROOT
 
 from tests.support.playbooks import run_playbook, said
 
-GUARD = "whole_site.yml"
+GUARD = "_refuse_limit.yml"
 ON_ONE_MACHINE = {"localhost", "langflow[0]"}
 APART = {"flows_schedule"}
 """Its play on the nodes needs nothing of the one on the controller."""

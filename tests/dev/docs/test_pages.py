@@ -9,23 +9,12 @@ import yaml
 from langflow_ha import ROOT
 from langflow_ha.dev.reference.ports import ports
 
-PARTS = {
-    "preflight_inventory",
-    "reload_certificates",
-    "restart_marked",
-    "restore_reach",
-    "restore_swap",
-    "upgrade_back",
-    "upgrade_roll",
-    "upgrade_reach",
-    "upgrade_roll_back",
-    "whole_site",
-}
-"""Playbooks that others import; an operator runs none of them."""
+PARTS = {"preflight_inventory", "restart_marked"}
+"""Public playbooks without a page of their own."""
 
 
 def test_every_playbook_has_a_runbook_and_no_other() -> None:
-    playbooks = {file.stem for file in ROOT.glob("playbooks/*.yml")} - PARTS
+    playbooks = {file.stem for file in ROOT.glob("playbooks/[!_]*.yml")} - PARTS
     pages = {file.stem for file in ROOT.glob("docs/playbooks/*.md")} - {"index"}
     assert pages == playbooks
     index = (ROOT / "docs/playbooks/index.md").read_text("utf-8")

@@ -177,7 +177,7 @@ def test_a_renewed_certificate_restarts_grafana() -> None:
     (look,) = [t["vars"] for t in tasks if t.get("ansible.builtin.import_role")]
     assert look["unread_files"] == ["{{ grafana_tls_directory }}/node.crt"]
     assert look["unread_notify"] == "Restart Grafana"
-    plays = yaml.safe_load((ROOT / "playbooks/reload_certificates.yml").read_text("utf-8"))
+    plays = yaml.safe_load((ROOT / "playbooks/_reload_certificates.yml").read_text("utf-8"))
     assert {"role": "grafana"} in [role for play in plays for role in play.get("roles", [])]
 
 

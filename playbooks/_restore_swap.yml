@@ -1,7 +1,7 @@
 ---
 # The downtime part of restore.yml: from stopping the old database to starting the restored one.
 - name: Check again that the nodes are reachable
-  ansible.builtin.import_playbook: restore_reach.yml
+  ansible.builtin.import_playbook: _restore_check_hosts.yml
 
 - name: Check for a failover during the restore
   hosts: restorer_true

@@ -77,7 +77,7 @@
           when: not __upgrade_touched | default(false)
 
         - name: Roll back the failed node
-          ansible.builtin.include_tasks: tasks/return.yml
+          ansible.builtin.include_tasks: tasks/rollback_node.yml
           when: __upgrade_touched | default(false) and __upgrade_known.rc == 0
 
         - name: Keep the node drained if the schema prevents a rollback
@@ -96,4 +96,4 @@
               changed_when: false
 
 - name: Roll back the upgraded nodes after a failure
-  ansible.builtin.import_playbook: upgrade_roll_back.yml
+  ansible.builtin.import_playbook: _rollback_rolling.yml

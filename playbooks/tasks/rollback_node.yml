@@ -1,5 +1,5 @@
 ---
-# Starts the previous release on a drained node and returns it to traffic. Included by upgrade_roll.yml and upgrade_roll_back.yml.
+# Starts the previous release on a drained node and returns it to traffic. Included by _upgrade_rolling.yml and _rollback_rolling.yml.
 - name: Stop LangFlow
   ansible.builtin.include_role:
     name: langflow

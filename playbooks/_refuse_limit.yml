@@ -9,7 +9,7 @@
     - name: Refuse --limit
       ansible.builtin.fail:
         msg: >-
-          Nothing was changed. --limit {{ ansible_limit }} would leave out what this playbook has to see or to change: run it again without
-          --limit. Where it works on one node, a variable names that (-e maintenance_node=n2); its first lines say which.
+          Nothing was changed. --limit {{ ansible_limit }} would leave out nodes that this playbook needs: run it again without
+          --limit. A playbook that works on one node takes its name in a variable, such as -e maintenance_node=n2; see the playbook's header.
       when: ansible_limit is defined
       run_once: true # noqa: run-once[task]

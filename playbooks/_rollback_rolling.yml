@@ -1,5 +1,5 @@
 ---
-# Returns upgraded nodes to the previous release, one at a time. Imported by upgrade_roll.yml and canary.yml.
+# Returns upgraded nodes to the previous release, one at a time. Imported by _upgrade_rolling.yml and canary.yml.
 - name: "Rollback: revert the upgraded nodes if the schema allows"
   hosts: upgrade_through
   become: true
@@ -22,4 +22,4 @@
           ansible.builtin.include_tasks: tasks/drain.yml
 
         - name: Return the node to the previous LangFlow release
-          ansible.builtin.include_tasks: tasks/return.yml
+          ansible.builtin.include_tasks: tasks/rollback_node.yml
