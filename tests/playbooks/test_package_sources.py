@@ -86,7 +86,7 @@ def test_time_servers_go_when_the_inventory_names_none(tmp_path: Path) -> None:
     text = (ROOT / "roles/base/tasks/configure.yml").read_text("utf-8")
     written = yaml.safe_load(text.replace("/etc/chrony/sources.d", f"{tmp_path}/chrony"))
     tasks = [task for task in written if "/site.sources" in yaml.safe_dump(task)]
-    assert {task.pop("notify") for task in tasks} == {"Reread the time servers"}
+    assert {task.pop("notify") for task in tasks} == {"Reload chrony's time servers"}
     (tmp_path / "chrony").mkdir()
     for servers in (["ntp.example.org"], []):
         plays(tmp_path, tasks, "chrony", base_time_sync_enabled=True, base_ntp_servers=servers)

@@ -6,7 +6,7 @@
     state: reloaded
   when: __backend_proxy_started is not changed and not ansible_check_mode
 
-- name: Mark this node
+- name: Mark the backend proxy for a restart
   ansible.builtin.group_by:
     key: restart_backend_proxy
   changed_when: false

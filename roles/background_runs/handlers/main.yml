@@ -1,6 +1,6 @@
 ---
 # Restarts immediately, because no traffic depends on the daemon. A run orphaned during the restart is closed a second later.
-- name: Restart the closing of background runs
+- name: Restart langflow-ha-runs
   systemd_service:
     name: langflow-ha-runs.service
     state: restarted

@@ -9,7 +9,7 @@
     validate: >-
       /usr/bin/env PYTHONPATH={{ background_runs_code }} /usr/bin/python3 -m langflow_ha.runs --check-config --config %s
   when: not ansible_check_mode or __background_runs_code.stat.exists
-  notify: Restart the closing of background runs
+  notify: Restart langflow-ha-runs
 
 - name: Write the langflow-ha-runs secrets
   ansible.builtin.template:
@@ -20,7 +20,7 @@
     mode: "0640"
   no_log: "{{ background_runs_no_log }}"
   when: not ansible_check_mode or __background_runs_code.stat.exists
-  notify: Restart the closing of background runs
+  notify: Restart langflow-ha-runs
 
 - name: Write the langflow-ha-runs unit
   ansible.builtin.template:
@@ -29,4 +29,4 @@
     owner: root
     group: root
     mode: "0644"
-  notify: Restart the closing of background runs
+  notify: Restart langflow-ha-runs

@@ -14,4 +14,4 @@
   vars:
     unread_files: [/etc/langflow-ha/runs.json, /etc/langflow-ha/runs.secrets, /etc/systemd/system/langflow-ha-runs.service]
     unread_since: /run/systemd/units/invocation:langflow-ha-runs.service
-    unread_notify: Restart the closing of background runs
+    unread_notify: Restart langflow-ha-runs

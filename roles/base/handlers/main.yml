@@ -3,10 +3,10 @@
   ansible.builtin.command: update-ca-certificates
   changed_when: true
 
-- name: Reread the time servers
+- name: Reload chrony's time servers
   ansible.builtin.command: chronyc reload sources
   changed_when: true
 
-- name: Reread the share of logins
+- name: Apply the CPU weight of login sessions
   systemd_service:
     daemon_reload: true

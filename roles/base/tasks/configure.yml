@@ -50,7 +50,7 @@
   when:
     - base_time_sync_enabled
     - base_ntp_servers | length > 0
-  notify: Reread the time servers
+  notify: Reload chrony's time servers
 
 - name: Remove time servers that are no longer in the inventory
   ansible.builtin.file:
@@ -59,4 +59,4 @@
   when:
     - base_time_sync_enabled
     - base_ntp_servers | length == 0
-  notify: Reread the time servers
+  notify: Reload chrony's time servers

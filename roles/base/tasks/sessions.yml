@@ -17,4 +17,4 @@
     group: root
     mode: "0644"
   loop: [ssh.service, user.slice]
-  notify: Reread the share of logins
+  notify: Apply the CPU weight of login sessions

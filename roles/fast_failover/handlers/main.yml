@@ -8,13 +8,13 @@
     daemon_reload: true
   when: not ansible_check_mode
 
-- name: Restart the wait for a fence
+- name: Restart the fence path unit
   systemd_service:
     name: langflow-ha-fence.path
     state: restarted
     daemon_reload: true
   when: not ansible_check_mode
 
-- name: Have systemd forget removed units
+- name: Reload systemd after removing the failover units
   ansible.builtin.systemd_service:
     daemon_reload: true

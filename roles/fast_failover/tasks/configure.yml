@@ -29,4 +29,4 @@
     mode: "0644"
   loop: [langflow-ha-fence.path, langflow-ha-fence.service]
   when: fast_failover_fence
-  notify: Restart the wait for a fence
+  notify: Restart the fence path unit

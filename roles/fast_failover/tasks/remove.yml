@@ -21,4 +21,4 @@
   loop: "{{ __fast_failover_leftover.files }}"
   loop_control:
     label: "{{ item.path | basename }}"
-  notify: Have systemd forget removed units
+  notify: Reload systemd after removing the failover units

@@ -1,6 +1,6 @@
 ---
 # Restarts immediately, because nothing depends on the daemon and it persists its list of GPUs.
-- name: Restart the metrics of GPUs
+- name: Restart the GPU metrics service
   systemd_service:
     name: langflow-ha-gpu.service
     state: restarted

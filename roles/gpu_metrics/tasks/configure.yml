@@ -6,7 +6,7 @@
     owner: root
     group: root
     mode: "0644"
-  notify: Restart the metrics of GPUs
+  notify: Restart the GPU metrics service
 
 # The textfile directory belongs to root, and the daemon is unprivileged.
 - name: Link the GPU metrics into the node exporter's textfile directory

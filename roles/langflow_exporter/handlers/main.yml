@@ -1,6 +1,6 @@
 ---
 # Nothing depends on the exporter, so it restarts immediately. Prometheus handles the counter reset.
-- name: Restart the metrics of flows
+- name: Restart the flow exporter
   systemd_service:
     name: langflow-ha-exporter.service
     state: restarted

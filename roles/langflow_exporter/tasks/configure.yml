@@ -9,7 +9,7 @@
     validate: >-
       /usr/bin/env PYTHONPATH={{ langflow_exporter_code }} /usr/bin/python3 -m langflow_ha.exporter --check-config --config %s
   when: not ansible_check_mode or __langflow_exporter_code.stat.exists
-  notify: Restart the metrics of flows
+  notify: Restart the flow exporter
 
 - name: Write the flow exporter secrets
   ansible.builtin.template:
@@ -20,7 +20,7 @@
     mode: "0640"
   no_log: "{{ langflow_exporter_no_log }}"
   when: not ansible_check_mode or __langflow_exporter_code.stat.exists
-  notify: Restart the metrics of flows
+  notify: Restart the flow exporter
 
 - name: Write the flow exporter unit
   ansible.builtin.template:
@@ -29,4 +29,4 @@
     owner: root
     group: root
     mode: "0644"
-  notify: Restart the metrics of flows
+  notify: Restart the flow exporter

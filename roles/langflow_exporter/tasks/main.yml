@@ -21,4 +21,4 @@
       - /etc/langflow-ha/exporter.secrets
       - /etc/systemd/system/langflow-ha-exporter.service
     unread_since: /run/systemd/units/invocation:langflow-ha-exporter.service
-    unread_notify: Restart the metrics of flows
+    unread_notify: Restart the flow exporter

@@ -7,14 +7,14 @@
   listen: Apply the settings of the journal
   when: not ansible_check_mode
 
-- name: Move what is in memory to the disk
+- name: Flush the journal to disk
   ansible.builtin.command:
     cmd: journalctl --flush
   changed_when: true
   listen: Apply the settings of the journal
   when: not ansible_check_mode
 
-- name: Restart the shipper
+- name: Restart the log shipper
   systemd_service:
     name: langflow-ha-ship.service
     state: restarted

@@ -26,7 +26,7 @@
     validate: >-
       /usr/bin/env PYTHONPATH={{ log_shipper_code }} /usr/bin/python3 -m langflow_ha.ship --check-config --config %s
   when: not ansible_check_mode or __log_shipper_code.stat.exists
-  notify: Restart the shipper
+  notify: Restart the log shipper
 
 - name: Write the log shipper unit
   ansible.builtin.template:
@@ -35,4 +35,4 @@
     owner: root
     group: root
     mode: "0644"
-  notify: Restart the shipper
+  notify: Restart the log shipper

@@ -7,7 +7,7 @@
     daemon_reload: true
   when: not ansible_check_mode
 
-- name: Restart the log gate
+- name: Restart the log store's proxy
   systemd_service:
     name: langflow-ha-log-gate.service
     state: restarted

@@ -27,7 +27,7 @@
     validate: /usr/sbin/haproxy -c -f %s
   no_log: "{{ log_store_no_log }}"
   when: __log_store_haproxy.stat.exists or not ansible_check_mode
-  notify: Restart the log gate
+  notify: Restart the log store's proxy
 
 # VictoriaLogs parses its flags before it prints the version, so an invalid size or duration fails here, with the old unit in place.
 - name: Validate the VictoriaLogs flags
@@ -53,4 +53,4 @@
     owner: root
     group: root
     mode: "0644"
-  notify: Restart the log gate
+  notify: Restart the log store's proxy

@@ -1,6 +1,6 @@
 ---
 # Members restart one at a time in a separate play, to keep the quorum. Skipped if this member was just started, or restarted with all others.
-- name: Mark this member
+- name: Mark MinIO for a restart
   ansible.builtin.group_by:
     key: restart_minio
   changed_when: false

@@ -1,6 +1,6 @@
 ---
 # A reload does not disturb clients that keep their access.
-- name: Export again
+- name: Reload the NFS exports
   ansible.builtin.systemd_service:
     name: nfs-server.service
     state: reloaded
@@ -8,7 +8,7 @@
     - __nfs_server_active.rc == 0
     - not ansible_check_mode
 
-- name: Mark the server for a restart
+- name: Mark the NFS server for a restart
   ansible.builtin.group_by:
     key: restart_nfs_server
   changed_when: false

@@ -31,7 +31,7 @@
     mode: "0644"
     # nfsconf prints errors but still exits with 0.
     validate: sh -c '! nfsconf --file "$0" --dump 2>&1 >/dev/null | grep .' %s
-  notify: Mark the server for a restart
+  notify: Mark the NFS server for a restart
 
 - name: Make the NFS server wait for the listen address
   ansible.builtin.template:
@@ -65,4 +65,4 @@
     validate: >-
       unshare --mount --net sh -ec 'mount -t tmpfs none /var/lib/nfs; mount -t tmpfs none /etc/exports.d;
       mount --bind "$0" /etc/exports; exportfs -r; exportfs -s | grep -qF "$1"' %s {{ nfs_server_directory }}
-  notify: Export again
+  notify: Reload the NFS exports

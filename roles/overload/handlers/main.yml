@@ -1,6 +1,6 @@
 ---
 # A restart ends any playbook run that the receiver started. That run counts as failed, and the next alert after the cooldown retries it.
-- name: Restart the receiver
+- name: Restart the overload receiver
   systemd_service:
     name: langflow-ha-overload.service
     state: restarted

@@ -10,7 +10,7 @@
   diff: false
   no_log: "{{ overload_no_log }}"
   when: not ansible_check_mode
-  notify: Restart the receiver
+  notify: Restart the overload receiver
 
 - name: Write the overload receiver unit
   ansible.builtin.template:
@@ -19,4 +19,4 @@
     owner: root
     group: root
     mode: "0644"
-  notify: Restart the receiver
+  notify: Restart the overload receiver

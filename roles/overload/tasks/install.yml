@@ -23,7 +23,7 @@
     owner: "{{ overload_user }}"
     mode: "0400"
   when: not ansible_check_mode
-  notify: Restart the receiver
+  notify: Restart the overload receiver
 
 - name: Generate the overload receiver's certificate request
   community.crypto.openssl_csr_pipe:
@@ -62,4 +62,4 @@
     mode: "0644"
   no_log: "{{ overload_no_log }}"
   when: not ansible_check_mode
-  notify: Restart the receiver
+  notify: Restart the overload receiver

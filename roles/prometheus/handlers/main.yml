@@ -14,7 +14,7 @@
     daemon_reload: true
   when: not ansible_check_mode
 
-- name: Restart the long memory
+- name: Restart the long-term Prometheus
   systemd_service:
     name: "{{ __prometheus_long_unit }}"
     state: restarted

@@ -8,7 +8,7 @@
     mode: "0644"
     validate: promtool check config %s
   when: prometheus_long_enabled
-  notify: Restart the long memory
+  notify: Restart the long-term Prometheus
 
 - name: Write the long-term Prometheus unit
   ansible.builtin.template:
@@ -18,7 +18,7 @@
     group: root
     mode: "0644"
   when: prometheus_long_enabled
-  notify: Restart the long memory
+  notify: Restart the long-term Prometheus
 
 - name: Check whether the long-term Prometheus unit exists
   ansible.builtin.stat:

@@ -1,6 +1,6 @@
 ---
 # Restarts immediately, because queued spans are on disk and LangFlow retries.
-- name: Restart the collector
+- name: Restart the trace collector
   systemd_service:
     name: langflow-ha-traces.service
     state: restarted

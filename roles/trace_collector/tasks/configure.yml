@@ -17,7 +17,7 @@
     validate: "{{ __trace_collector_program }} validate --config %s"
   no_log: "{{ trace_collector_no_log }}"
   when: not ansible_check_mode or __trace_collector_installed is not changed
-  notify: Restart the collector
+  notify: Restart the trace collector
 
 - name: Write the trace collector unit
   ansible.builtin.template:
@@ -26,4 +26,4 @@
     owner: root
     group: root
     mode: "0644"
-  notify: Restart the collector
+  notify: Restart the trace collector

@@ -44,7 +44,7 @@
     mode: "0755"
     validate: "%s --version"
   register: __trace_collector_installed
-  notify: Restart the collector
+  notify: Restart the trace collector
 
 - name: Install the langflow-ha-trace command
   ansible.builtin.copy:

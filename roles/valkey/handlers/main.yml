@@ -1,6 +1,6 @@
 ---
 # Quorum members restart one at a time, in a separate play. A member that has just started needs no restart.
-- name: Mark this member
+- name: Mark Valkey for a restart
   ansible.builtin.group_by:
     key: restart_valkey
   changed_when: false
