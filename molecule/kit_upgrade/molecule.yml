@@ -1,5 +1,6 @@
 ---
-# A cluster deployed by an earlier kit moves to this one under load, then gets a Python package of its own. Not part of `make test`.
+# A cluster deployed by an earlier kit moves to this one under load, restores its old backup, and gets a Python package of its own.
+# Not part of `make test`.
 # Each step also runs by hand against an existing lab: LAB=demo ansible-playbook molecule/kit_upgrade/steps/STEP.yml
 ansible:
   env:
@@ -14,6 +15,7 @@ scenario:
     - side_effect steps/store_data.yml
     - side_effect steps/upgrade_kit.yml
     - side_effect steps/verify_data.yml
+    - side_effect steps/restore_old_backup.yml
     - side_effect steps/add_package.yml
     - verify
     - destroy
