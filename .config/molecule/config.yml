@@ -1,6 +1,6 @@
 ---
-# Shared by every scenario: machines come from `langflow-ha lab`, the inventory is the lab's, and nothing
-# of what an operator would use (ansible.cfg, playbooks, roles) is replaced by something of molecule's.
+# Shared by every scenario. `langflow-ha lab` supplies the machines and the inventory. The scenarios use the same ansible.cfg,
+# playbooks and roles as an operator.
 dependency:
   name: galaxy
   enabled: false
@@ -23,7 +23,7 @@ ansible:
   playbooks:
     create: ${MOLECULE_PROJECT_DIRECTORY}/molecule/shared/create.yml
     destroy: ${MOLECULE_PROJECT_DIRECTORY}/molecule/shared/destroy.yml
-    # Which one is run stands in the scenario's sequence; molecule only wants to see that there is one.
+    # Each scenario's sequence names its own side effects. Molecule only requires that a default exists.
     side_effect: ${MOLECULE_PROJECT_DIRECTORY}/molecule/shared/check_running.yml
     converge: ${MOLECULE_PROJECT_DIRECTORY}/playbooks/site.yml
 # The controller has what it needs; molecule must not install collections or roles.

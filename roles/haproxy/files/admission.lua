@@ -19,11 +19,11 @@ local RUNS = { backends = { "langflow_runs", "langflow_runs_alive" }, target = T
 local API = { backends = { "langflow", "langflow_alive" }, target = 2 * TARGET, least = 4, burst = 32, probed = 6 }
 local CLASSES = { RUNS, API }
 
--- By name: the last lag, until when the node is busy, and the moving average of its runs in flight.
+-- By node name: the last lag, the end of the busy period, and the moving average of the runs in flight.
 local nodes = {}
 local cluster_busy_until, api_queue_empty_at = 0, 0
 
--- Pure. The limit stays close to the requests in flight, so it takes effect as soon as the lag rises.
+-- The limit stays close to the requests in flight, so it takes effect as soon as the lag rises.
 local function next_limit(class, limit, in_flight, lag, busy)
     if lag > class.target then
         limit = math.min(limit, in_flight + 1) - 1
@@ -35,8 +35,8 @@ local function next_limit(class, limit, in_flight, lag, busy)
     return math.max(class.least, math.min(limit, in_flight + class.burst, MOST))
 end
 
--- Pure. A queue as long as the runs in flight makes a run wait about as long as a run takes (Little's law). Quick flows
--- are therefore shed early, and flows that wait for a model anyway may queue longer.
+-- A queue as long as the runs in flight makes a run wait about as long as a run takes (Little's law). Quick flows are therefore
+-- shed early, and flows that wait for a model anyway may queue longer.
 local function longest_queue(average_runs)
     return math.max(SHORTEST_QUEUE, math.min(average_runs, LONGEST_QUEUE))
 end
@@ -71,7 +71,7 @@ local function count(name)
     return counts
 end
 
--- Pure. A balancer without traffic sends no probes.
+-- A balancer without traffic sends no probes.
 local function worth_a_probe(before, counts, busy)
     for class, own in pairs(counts) do
         local requests = math.max(own.in_flight, own.started - before[class].started)
@@ -143,7 +143,7 @@ local function api_queue_stands(txn)
     return now() - api_queue_empty_at > STANDING_SECONDS
 end
 
--- Readiness checks then time out in turns, and say nothing about a node's health.
+-- While most nodes are busy, their readiness checks time out in turn and say nothing about their health.
 core.register_fetches("most_nodes_busy", function(txn)
     if share_of_nodes(txn, function(node) return now() < node.busy_until end) > 0.5 then
         cluster_busy_until = now() + CLUSTER_BUSY_SECONDS

@@ -31,8 +31,8 @@ local function sum(entries, weight)
     return total
 end
 
--- A filter can only fail a request as "400 Bad request" (its own reply would be cut off). haproxy.cfg turns that answer
--- into this one.
+-- A filter can only fail a request with "400 Bad request" (its own reply would be cut off). haproxy.cfg rewrites that response
+-- from these variables.
 local function refuse(txn, status, detail)
     txn:set_var("txn.refusal", status)
     txn:set_var("txn.refusal_detail", detail)
@@ -54,7 +54,7 @@ local function some_langflow(txn)
     end
 end
 
--- LangFlow's status for the request's credentials, or nil when it gives none.
+-- LangFlow's HTTP status for the request's credentials, or nil if it does not answer.
 local function whoami(txn)
     local lines = { "GET /api/v1/users/whoami?" .. (txn.f:query() or "") .. " HTTP/1.1", "connection: close" }
     for name, values in pairs(txn.http:req_get_headers()) do
@@ -104,7 +104,7 @@ function Body:resize(bytes)
     elseif not self.logged_in then
         return 413, "A request body larger than " .. SMALL_BYTES .. " bytes needs a login or an API key."
     elseif not self.large or bytes > self.large then
-        -- Reserved in steps, so that a body of unknown length does not add up all others at every buffer.
+        -- Reserve in steps, so that a body of unknown length does not recompute the total for every buffer.
         self.large = math.min(bytes + (self.announced and 0 or SMALL_BYTES), MAX_BYTES)
         if sum(bodies, function(body) return body.large or 0 end) > LARGE_TOTAL_BYTES then
             return 429, "Too many large uploads at once. Try again in a few seconds."
@@ -156,8 +156,8 @@ function Body:http_headers(txn, message)
     filter.register_data_filter(self, message.channel)
 end
 
--- A client that falls silent is left to "timeout client". Do not use filter.wake_time for that: HAProxy never clears
--- the timer, and spins until its watchdog kills it when the timer expires after the body's end.
+-- "timeout client" handles a client that stalls. Do not use filter.wake_time for that: HAProxy never clears the timer, and if it
+-- expires after the body's end, HAProxy spins until its watchdog kills it.
 function Body:http_payload(txn, message)
     local arrived = message:input()
     self.received = self.received + arrived
@@ -166,7 +166,7 @@ function Body:http_payload(txn, message)
     if status then
         return self:interrupt(txn, message, status, detail)
     end
-    -- Each byte buys time at the minimum rate, up to the longest silence.
+    -- Each byte extends the deadline at the minimum rate, by at most MAX_SILENCE from now.
     self.deadline = math.min(self.deadline + arrived / MIN_RATE, now() + MAX_SILENCE)
     if message:eom() then
         self.sender = nil

@@ -5,9 +5,9 @@ local MOST_SECONDS = 30
 local OUTAGE_SECONDS = tonumber(os.getenv("LANGFLOW_HA_DATABASE_WAIT_SECONDS"))
 local MOST_WAITING = tonumber(os.getenv("LANGFLOW_HA_MAX_WAITING"))
 local held_until = 0
--- No LangFlow was ready since the hold began, so the switchover is visible. It is over when one is ready again.
+-- True once no LangFlow was ready during this hold. The switchover is then over as soon as one is ready again.
 local dipped = false
--- Weak keys: a request that HAProxy ends while it waits is not counted for ever.
+-- Weak keys: a request that HAProxy aborts while it waits drops out of the count.
 local waiting = setmetatable({}, { __mode = "k" })
 
 local function now()
@@ -27,7 +27,8 @@ local function in_switchover(txn)
     return held_until > 0
 end
 
--- A proxy has to say so itself (L7STS, a wrong status): a balancer that merely reaches none of them must go on serving.
+-- A backend proxy must report the outage itself (L7STS, a wrong status). A balancer that only cannot reach the proxies must keep
+-- serving.
 local function no_primary(txn)
     if OUTAGE_SECONDS == 0 or txn.f:nbsrv("database") > 0 then
         return false
@@ -69,7 +70,7 @@ core.register_action("wait_while_held", { "http-req" }, function(txn)
     waiting[request] = nil
 end)
 
--- A command of the admin socket that holds for some seconds. What its caller forgot is over by itself.
+-- Registers an admin socket command whose effect expires, in case its caller never undoes it.
 local function for_some_seconds(words, usage, act)
     core.register_cli(words, table.concat(words, " ") .. " SECONDS : " .. usage .. "; 0 ends it", function(applet, _, _, argument)
         local seconds = tonumber(argument)
@@ -86,8 +87,8 @@ for_some_seconds({ "hold", "requests" }, "let requests to the API wait, for so l
     dipped = false
 end)
 
--- The virtual IP is about to leave this balancer: every answer closes its connection, so that the next request of that
--- client finds the one that has it by then. HAProxy does so only when its process ends.
+-- Before the VIP leaves this balancer, every response closes its connection, so that the client's next request goes to the new
+-- owner. HAProxy by itself does this only when it stops.
 for_some_seconds({ "leave", "clients" }, "let every answer close its connection, for so long", function(seconds, applet)
     applet:set_var("proc.leaving_until", os.time() + math.ceil(seconds))
 end)
