@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Stands for LangFlow on a virtual machine: says that it is ready, keeps and returns files.
+"""A LangFlow stub for a virtual machine. It reports that it is ready, and stores and returns files.
 
     stand_in.py ADDRESS DIRECTORY
 
@@ -21,7 +21,7 @@ PORT = 7860
 
 
 class Handler(BaseHTTPRequestHandler):
-    """One request, in a thread of its own: a hung file hangs nobody else."""
+    """Handles each request in its own thread, so a hung file blocks no other request."""
 
     directory: Path
 
@@ -50,7 +50,7 @@ class Handler(BaseHTTPRequestHandler):
         return self.directory / Path(self.path).name
 
     def tried(self, work) -> None:  # type: ignore[no-untyped-def]
-        """Answer with what the work returns, or with its error."""
+        """Respond with the result of the work, or with its error."""
         try:
             self.answer(HTTPStatus.OK, work())
         except FileNotFoundError as error:
@@ -67,11 +67,11 @@ class Handler(BaseHTTPRequestHandler):
         self.wfile.write(data)
 
     def log_message(self, *_arguments: object) -> None:
-        """Say nothing: the journal of the machine is on a slow disk."""
+        """Log nothing, because the machine's journal is on a slow disk."""
 
 
 def main() -> None:
-    """Serve until the end."""
+    """Serve forever."""
     address, directory = sys.argv[1:]
     Handler.directory = Path(directory)
     ThreadingHTTPServer((address, PORT), Handler).serve_forever()

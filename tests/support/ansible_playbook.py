@@ -1,8 +1,8 @@
-"""`ansible-playbook` for tests: started once, and a copy of it runs each playbook; modules for this machine run in the worker that asks.
+"""A fast `ansible-playbook` for tests, which starts once and forks for each playbook.
 
-With stand-ins for what works, most of the time went into Ansible's start, and into an interpreter for each module, which compiles its
-library anew. What runs is the same: the command with its arguments, the module with its own. Other connections are left alone, and so are
-modules that may want another interpreter.
+With stub roles, most of the time would go into starting Ansible and an interpreter for each module.
+So local modules run inside the worker, with unchanged arguments. Other connections, and modules
+that may need another interpreter, run as usual.
 """
 
 from __future__ import annotations
@@ -33,13 +33,13 @@ _build, _execute = ActionBase._configure_module, ActionBase._low_level_execute_c
 def configure_module(
     self: Any, module_name: str, module_args: dict[str, Any], task_vars: dict[str, Any]
 ) -> tuple[Any, str]:
-    """Build nothing for a module that runs here: its arguments are enough."""
+    """Skip building the payload of a local module, which needs only its arguments."""
     collection, _, name = module_name.rpartition(".")
     known = collection in ("", "ansible.builtin", "ansible.legacy") and name in HERE
     if not known or self._connection.transport != "local" or self._task.async_val:
         return _build(self, module_name, module_args, task_vars)  # type: ignore[no-any-return]
     if name == "setup":
-        # No role asks for more; Ansible copies all that it has for every task.
+        # No role needs more facts, and Ansible copies all of them for every task.
         module_args["gather_subset"] = ["!all"]
     encoder = get_module_encoder(PROFILE, Direction.CONTROLLER_TO_MODULE)
     told = json.dumps({"ANSIBLE_MODULE_ARGS": module_args}, cls=encoder).encode()
@@ -82,11 +82,11 @@ def _be_module(
     out: IO[bytes],
     error: IO[bytes],
 ) -> None:
-    """Be the module, and nothing after it."""
+    """Run the module in this process, and exit."""
     code = 1
     try:
         _speak_to(out, error)
-        # A worker has others than the process that it is.
+        # A worker has replaced the standard streams of its process.
         sys.stdin, sys.stdout, sys.stderr = os.fdopen(0), os.fdopen(1, "w"), os.fdopen(2, "w")
         os.chdir(directory)
         os.environ.update(environment)
@@ -109,7 +109,7 @@ def _speak_to(out: IO[bytes], error: IO[bytes]) -> None:
 
 
 def prepare() -> None:
-    """Load what every run would load for itself."""
+    """Preload what every run needs."""
     init_plugin_loader()
     ansible.cli.init_plugin_loader = lambda *_: None
     for collection in ("builtin", "posix"):
@@ -119,7 +119,7 @@ def prepare() -> None:
 
 
 def serve() -> None:
-    """Run the playbooks that are asked for, a line each, and answer with exit codes."""
+    """Read one playbook request per line, run it, and answer with its exit code."""
     for line in sys.stdin:
         child = os.fork()
         if not child:
@@ -128,12 +128,12 @@ def serve() -> None:
 
 
 def run(arguments: list[str], environment: dict[str, str], out: str, error: str) -> None:
-    """Be `ansible-playbook` with these arguments, and end as it does."""
+    """Run `ansible-playbook` in this process, and exit with its code."""
     with Path(out).open("wb") as for_out, Path(error).open("wb") as for_error:
         _speak_to(for_out, for_error)
     os.environ.clear()
     os.environ.update(environment)
-    # They were read from the environment at the start.
+    # These settings were read from the environment when the server started.
     for name in constants.config.get_configuration_definitions():
         value = constants.config.get_config_value(name, variables=vars(constants))
         constants.set_constant(name, value)

@@ -1,4 +1,4 @@
-"""A configuration of three LangFlow nodes, seen from n2, and short ways to say what was seen."""
+"""The configuration of n2 in a site of three LangFlow nodes, and builders for observations."""
 
 from __future__ import annotations
 
@@ -82,9 +82,10 @@ class Node:
         reach: Mapping[str, Reach] | None = None,
         step: float = 0.7,
     ) -> Decision:
-        """One answer of every kind; everybody is well unless the round says otherwise.
+        """Feed one answer of every kind. All nodes are healthy unless the arguments say otherwise.
 
-        A view that is None is a question without an answer; `runs` None: the queue is not readable.
+        A view of None means that the node did not answer. `runs` of None means that the queue is
+        unreadable.
         """
         self.now += step
         seen = []
@@ -103,7 +104,7 @@ class Node:
         return decision
 
     def without(self, gone: str, runs: Iterable[Queued] | None, **more: Any) -> Decision:
-        """A round in which `gone` has no sign of life, and the others say so."""
+        """Feed a round in which `gone` does not answer, and the other nodes confirm that."""
         left = {member.name for member in self.config.members} - {gone}
         views = {name: view(name, left - {name}) for name in left}
         return self.round(

@@ -59,7 +59,7 @@ def configured(work: Path, **changes: Any) -> Config:
 
 @dataclass
 class FakeRun:
-    """Answers by the first scripted word that a command has; keeps what was asked."""
+    """A fake runner that answers by the first scripted word in a command, and records the commands."""
 
     answers: dict[str, Done] = field(default_factory=dict)
     asked: list[list[str]] = field(default_factory=list)

@@ -1,4 +1,4 @@
-"""A stand-in for `nvidia-smi`. What it prints has the form that NVIDIA documents for --query-gpu; no real card was asked."""
+"""A stub of `nvidia-smi`. Its output follows NVIDIA's documentation of --query-gpu and was not compared with a real GPU."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ NAMELESS = f"1, {', '.join(['[GPU is lost]'] * 10)}"
 
 
 def said(*cards: str) -> str:
-    """What it prints for these cards."""
+    """Return the output for these GPUs."""
     return "".join(f"{line}\n" for line in (TITLES, *cards))
 
 

@@ -1,4 +1,4 @@
-"""A configuration, short ways to say what a look brought, and a database that is a list of runs."""
+"""A configuration, builders for poll results, and a fake database of runs."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def run(number: int, ended: float, flow: str = "f1", **changes: Any) -> Run:
 
 
 class Server:
-    """Answers as the database would; a run is there `late` seconds after it ended."""
+    """A fake database in which a run appears `late` seconds after it ended."""
 
     def __init__(self, settings: Config) -> None:
         self.config = settings
@@ -72,7 +72,7 @@ class Server:
         return Poll(at, self.took, "", now, tuple(found), full, self.pending)
 
     def live(self, start: int, end: int) -> State:
-        """Let the daemon run from one second to another."""
+        """Run the daemon between two simulated times."""
         for second in range(start, end):
             decision = decide(self.config, self.state, self._answered, float(second))
             self.state, self._answered = decision.state, []

@@ -1,4 +1,4 @@
-"""Files as the roles of the monitoring write them."""
+"""Renders the files of the monitoring roles."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from ansible.template import Templar, trust_as_template
 from langflow_ha import ROOT
 
 ADDRESS = "198.18.79.11"
-# Of the password "secret".
+# The hash of the password "secret".
 HASH = {"stdout": "$2b$10$73cb3858a687a8494ca33uX66JNFn6YJO3Zm2uS9rvNTnYCZbVMnW"}
 _LOADER = DataLoader()
 

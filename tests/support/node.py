@@ -1,4 +1,4 @@
-"""What the tests of every daemon need to say."""
+"""Helpers for the tests of all node daemons."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def with_value(configuration: Mapping[str, Any], path: str, value: Any) -> dict[
 
 
 def view(name: str, sees: Iterable[str], **changes: Any) -> PeerView:
-    """What a healthy node's agent says of itself."""
+    """Return a healthy agent's report of its node."""
     fields: dict[str, Any] = {
         "name": name,
         "fit": True,

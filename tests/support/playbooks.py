@@ -28,10 +28,10 @@ SETTINGS = {
 def run_playbook(
     *arguments: str | Path, timeout: float = 600, path: Path | None = None, **environment: str
 ) -> subprocess.CompletedProcess[str]:
-    """Run it with these arguments, whatever its exit code.
+    """Run `ansible-playbook` with these arguments, and do not check its exit code.
 
-    `timeout` is in seconds, and only there to end what hangs: the machine may be busy. `path` is a directory whose programs
-    come first. `environment` is added, or replaces what is set here.
+    `timeout` is in seconds and only guards against a hang, because the machine may be busy. `path`
+    is put first on PATH. `environment` adds to or overrides the variables set here.
     """
     search = os.environ["PATH"]
     command = [str(argument) for argument in arguments]
@@ -62,7 +62,7 @@ def run_playbook(
 
 @functools.cache
 def _server() -> subprocess.Popen[str]:
-    """Start what runs the playbooks; it ends with the tests, when nobody can ask any more."""
+    """Start the process that runs the playbooks. It exits when the tests close its input."""
     return subprocess.Popen(
         [sys.executable, PROGRAM],
         cwd=ROOT,
@@ -75,5 +75,5 @@ def _server() -> subprocess.Popen[str]:
 
 
 def said(done: subprocess.CompletedProcess[str]) -> str:
-    """Everything it printed, on one line: Ansible folds long messages."""
+    """Return all output on one line, because Ansible wraps long messages."""
     return " ".join((done.stdout + done.stderr).split())

@@ -1,4 +1,4 @@
-"""The role's configuration in a real HAProxy, before a LangFlow that tells what it was asked."""
+"""The role's configuration in a real HAProxy, in front of a fake LangFlow that echoes its requests."""
 
 from __future__ import annotations
 
@@ -25,7 +25,8 @@ from tests.support.fake_langflow import LangFlow
 
 ROLE = ROOT / "roles/haproxy"
 _UNPACKED = ROOT / ".cache/haproxy"
-# Missing, it fails and says the path that `make setup-haproxy` makes: what was not run has not passed.
+# If HAProxy is missing, the tests fail instead of skipping, and name the path that `make
+# setup-haproxy` creates.
 HAPROXY = shutil.which("haproxy") or str(_UNPACKED / "usr/sbin/haproxy")
 LIBRARIES = os.pathsep.join(
     str(_UNPACKED / directory) for directory in ("usr/lib/x86_64-linux-gnu", "lib/x86_64-linux-gnu")
@@ -42,7 +43,7 @@ def rendered(**changes: Any) -> str:
         keep_trailing_newline=True,
         undefined=StrictUndefined,
     )
-    # Ansible's own test of the name, as far as the template needs it.
+    # Imitates Ansible's `match` test as far as the template needs it.
     environment.tests["match"] = lambda text, start: str(text).startswith(start)
     values = {
         **yaml.safe_load((ROLE / "defaults/main.yml").read_text("utf-8")),
@@ -150,7 +151,7 @@ def configuration(directory: Path, **changes: Any) -> str:
 
 
 def checked(directory: Path, text: str) -> subprocess.CompletedProcess[str]:
-    """Have HAProxy read it."""
+    """Validate a configuration with HAProxy."""
     file = directory / "haproxy.cfg"
     file.write_text(text)
     return subprocess.run(

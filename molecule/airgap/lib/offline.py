@@ -1,6 +1,7 @@
-"""A site without a way out, in containers: a controller that has nothing but the archive, and nodes that have cached nothing.
+"""An air-gapped site in containers: a controller with only the archive, and nodes with empty caches.
 
-Run as a program, with one of STEPS. It goes the way of docs/airgap.md. The archive holds the last commit, as archives do.
+Run it as a program with one of STEPS. It follows docs/airgap.md. The archive holds the last commit,
+not the working tree.
 """
 
 from __future__ import annotations
@@ -44,7 +45,7 @@ def controller(site: Lab) -> str:
 
 
 def carried(site: Lab) -> Path:
-    """Return the directory that is carried over."""
+    """Return the directory that is transferred to the site."""
     return site.directory.resolve() / "carried"
 
 
@@ -58,11 +59,11 @@ def _bridge(site: Lab) -> str:
 
 
 def _rules(site: Lab) -> list[list[str]]:
-    """Return the rules that cut the lab off: out of its bridge, and to this machine except answers. Without the verb."""
+    """Return the rules that block traffic out of the lab's bridge and new connections to this machine."""
     bridge = _bridge(site)
     out = ["-i", bridge, "!", "-o", bridge, "-j", "DROP"]
     here = ["-i", bridge, "-m", "conntrack", "--ctstate", "NEW", "-j", "DROP"]
-    # Neighbour discovery of IPv6 would count as new.
+    # IPv6 neighbour discovery would count as a new connection.
     here6 = ["-i", bridge, "-p", "tcp", *here[2:]]
     return [
         ["iptables", "DOCKER-USER", *out],
@@ -78,7 +79,7 @@ def _as_root(*command: str) -> subprocess.CompletedProcess[str]:
 
 
 def cut(site: Lab) -> None:
-    """Cut the way out. Twice is as good as once."""
+    """Block the site's outbound traffic. This is idempotent."""
     for program, chain, *rule in _rules(site):
         if _as_root(program, "-C", chain, *rule).returncode:
             done = _as_root(program, "-I", chain, *rule)
@@ -86,14 +87,14 @@ def cut(site: Lab) -> None:
 
 
 def mend(site: Lab) -> None:
-    """Take the rules away again: only these."""
+    """Remove these rules and no others."""
     for program, chain, *rule in _rules(site):
         while _as_root(program, "-D", chain, *rule).returncode == 0:
             pass
 
 
 def dropped(site: Lab, chain: str) -> int:
-    """Return how many packets of the site the IPv4 rule in this chain has kept from leaving."""
+    """Return how many of the site's packets the IPv4 rule in this chain has blocked."""
     told = _as_root("iptables", "-v", "-S", chain).stdout
     (rule,) = [line for line in told.splitlines() if f"-i {_bridge(site)} " in line]
     (packets,) = re.findall(r" -c (\d+) ", rule)
@@ -101,7 +102,7 @@ def dropped(site: Lab, chain: str) -> int:
 
 
 def make_archive(site: Lab) -> None:
-    """Make key and archive as on a connected machine, and a second archive in which a bit is another one."""
+    """Build the key and the archive as on a connected machine, and a copy with one flipped bit."""
     directory = carried(site)
     directory.mkdir(exist_ok=True)
     key = site.directory.resolve() / "archive-key"
@@ -121,7 +122,7 @@ def make_archive(site: Lab) -> None:
 
 
 def start_controller(site: Lab) -> None:
-    """Start a bare Debian beside the nodes. It sees what was carried over, and the site's inventory where that lies."""
+    """Start a bare Debian beside the nodes, with the transferred files and the site's inventory."""
     engine = Engine()
     name = controller(site)
     if name in engine.states(site.name):
@@ -134,7 +135,7 @@ def start_controller(site: Lab) -> None:
 
 
 def prepare() -> None:
-    """Make the archive, start the controller, and take from all what would need no archive."""
+    """Build the archive, start the controller, and remove everything that could replace the archive."""
     site = lab()
     settings = site.inventory / "group_vars" / "all" / "scenario.yml"
     chosen = ("packages_from_archive", "central_logs", "traces_enabled")
@@ -148,14 +149,14 @@ def prepare() -> None:
 
 
 def on_controller(site: Lab, *command: str) -> str:
-    """Run a command on the controller; AssertionError with what it said when it fails."""
+    """Run a command on the controller, and raise AssertionError with its output if it fails."""
     code, said = Engine().execute(controller(site), *command)
     assert code == 0, said[-8000:]
     return said
 
 
 def play(site: Lab, playbook: str, *options: str) -> str:
-    """Run a playbook of the opened kit on the controller. What it says is in /srv/ansible.log there meanwhile."""
+    """Run a playbook of the unpacked kit on the controller, which logs to /srv/ansible.log."""
     variables = {
         "PATH": f"{KIT}/.venv/bin:/usr/bin:/usr/sbin",
         "ANSIBLE_CONFIG": f"{KIT}/ansible.cfg",
@@ -170,7 +171,10 @@ def play(site: Lab, playbook: str, *options: str) -> str:
 
 
 def deploy() -> None:
-    """Open, set up, deploy; a second run changes nothing. The seconds are kept in .lab/airgap-figures.json, which outlives the lab."""
+    """Unpack, set up and deploy, and check that a second run changes nothing.
+
+    The durations are saved in .lab/airgap-figures.json, which outlives the lab.
+    """
     site = lab()
     steps: dict[str, Callable[[], str]] = {
         "prove the opener": lambda: on_controller(site, "sh", "-c", PROVE),
@@ -195,7 +199,7 @@ def deploy() -> None:
 
 
 def restore() -> None:
-    """Give the lab its way out back, before it goes."""
+    """Unblock the lab's outbound traffic before it is removed."""
     name = f"molecule-{os.environ['MOLECULE_SCENARIO_NAME']}"
     if name in service.names():
         mend(service.load(name))

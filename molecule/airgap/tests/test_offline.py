@@ -1,4 +1,4 @@
-"""What was deployed came out of the archive, and nothing else could have come from anywhere."""
+"""Everything that was deployed came from the offline archive, and no other source was reachable."""
 
 from __future__ import annotations
 
@@ -27,8 +27,8 @@ def _node(site: Lab, *command: str) -> tuple[int, str]:
 
 @pytest.mark.parametrize("chain", ["DOCKER-USER", "INPUT"])
 def test_nobody_has_a_way_out(site: Lab, outsider: str, chain: str) -> None:
-    """A connection that comes about nowhere proves little: the rule must have seen it."""
-    # Through this machine, and to it.
+    """A failed connection proves little, so the firewall rule must have counted it."""
+    # Try both a target beyond this machine and this machine itself.
     target = {"DOCKER-USER": outsider, "INPUT": site.subnet.replace("0/24", "1")}[chain]
     for name in offline.machines(site):
         before = offline.dropped(site, chain)

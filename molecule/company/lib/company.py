@@ -41,13 +41,13 @@ def prepare_machines(lab: Lab) -> None:
 
 
 def rewrite_inventory(lab: Lab) -> None:
-    """Name the hosts by FQDN without an address, and add what is not the kit's."""
+    """Name the hosts by FQDN without an address, and add entries that do not belong to the kit."""
     file = lab.inventory / "hosts.yml"
     top = yaml.safe_load(file.read_text("utf-8"))["all"]
     for group in top["children"].values():
         group["hosts"] = {full(name): own for name, own in group.get("hosts", {}).items()}
     for own in top["children"]["cluster"]["hosts"].values():
-        # Stands in for DNS, which the lab does not have.
+        # This replaces DNS, which the lab does not have.
         own["ansible_ssh_extra_args"] = f"-o HostName={own.pop('ansible_host')}"
     top["children"]["wiki"] = {"hosts": {full("wiki"): {"ansible_connection": "winrm"}}}
     top["vars"] |= {"ansible_user": "ops", "ansible_become_password": SUDO_PASSWORD}

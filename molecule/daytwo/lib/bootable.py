@@ -1,6 +1,6 @@
-"""Let the containers of a lab pass for machines until they have booted once: bootable.py LAB.
+"""Disguise a lab's containers as machines until their next boot: bootable.py LAB.
 
-All but the kernel then stops and starts as on a machine, in systemd's order.
+Everything but the kernel then stops and starts in systemd's order, as on a real machine.
 """
 
 from __future__ import annotations
@@ -11,7 +11,8 @@ from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.dev.lab import service
 from langflow_ha.dev.lab.model import Lab
 
-# Mounts end with the boot. That the kernel's own boot id is back then tells Ansible that it is over.
+# The mounts vanish at the reboot. The kernel's real boot id then shows Ansible that the reboot is
+# over.
 DISGUISE = """set -e
 mount --bind /bin/false /usr/bin/systemd-detect-virt
 cat /proc/sys/kernel/random/uuid >/run/boot_id
@@ -20,7 +21,7 @@ mount --bind /run/boot_id /proc/sys/kernel/random/boot_id
 
 
 def make_bootable(lab: Lab) -> None:
-    """Disguise every node, and have the engine start it again: to that, a boot is a failure of the container."""
+    """Disguise every node, and make the engine restart it, because the engine sees a reboot as a failed container."""
     engine = Engine()
     for node in lab.nodes:
         engine.run("update", "--restart=on-failure:1", node.container)

@@ -21,7 +21,7 @@ from langflow_ha.dev.lab.model import SPARE, Lab, NodeSpec
 HOST, PORT = 50, 8790
 RECEIVER = "langflow-ha-overload.service"
 STATE = "/var/lib/langflow-ha-overload"
-# The checkout may lie where the unit's sandbox hides it; and the playbook shall not take the processor from the nodes.
+# The unit's sandbox may hide the checkout, and the playbook must not take CPU time from the nodes.
 DROP_IN = f"[Service]\nBindPaths={ROOT}\nNice=10\n"
 PREPARE = f"""set -e
 ssh-keygen -A
@@ -37,10 +37,10 @@ def lab() -> Lab:
 
 
 def machine(site: Lab) -> NodeSpec:
-    """Return what the controller is: no node of the site."""
+    """Return the controller's machine, which is not a node of the site."""
     return NodeSpec(
         name="controller",
-        # The Python of this machine's .venv is that of its system.
+        # The .venv uses this machine's system Python, so the Debian release must match.
         os=f"debian{platform.freedesktop_os_release()['VERSION_ID']}",
         groups=(),
         container=f"lfha-{site.name}-controller",
@@ -50,7 +50,7 @@ def machine(site: Lab) -> NodeSpec:
 
 
 def run(site: Lab, *command: str) -> str:
-    """Run a command on the controller; AssertionError with what it said when it fails."""
+    """Run a command on the controller, and raise AssertionError with its output if it fails."""
     code, said = Engine().execute(machine(site).container, *command)
     assert code == 0, said[-4000:]
     return said
@@ -64,7 +64,8 @@ def write_settings(site: Lab) -> None:
         "overload_url": f"https://{here.address}:{PORT}/overload",
         "overload_token": "known-to-the-scenario-alone",
         "overload_vault_password_file": str(site.vault_password_file),
-        # With the spare there are two nodes, which need somebody outside to tell a dead peer from a cut cable.
+        # With the spare there are two nodes, which need a tie-breaker to distinguish a dead peer
+        # from a partition.
         "health_agent_tie_breakers": [{"address": here.address, "port": 22}],
     }
     file = site.inventory / "group_vars" / "all" / "scenario.yml"
@@ -101,7 +102,7 @@ def play(site: Lab, playbook: str, *options: str) -> str:
 
 
 def main() -> None:
-    """Do all of it."""
+    """Add the spare and start the controller."""
     site = lab()
     if not any(SPARE in node.groups for node in site.nodes):
         service.add(site, print, spare=True)

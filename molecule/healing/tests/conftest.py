@@ -1,4 +1,4 @@
-"""The site, its nodes, and where the figures go."""
+"""Fixtures for the site, its nodes and the measurements."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def lab() -> Lab:
 
 @pytest.fixture
 def site(lab: Lab) -> Site:
-    """The members of now: they change."""
+    """The site with its current members, which change during the scenario."""
     return load_site(lab=lab.name)
 
 
@@ -39,7 +39,7 @@ def on(lab: Lab) -> Callable[..., str]:
 
 @pytest.fixture(scope="session")
 def until() -> Callable[..., float]:
-    """Wait until something is there, and return when that was."""
+    """Wait for a condition, and return the time at which it held."""
 
     def wait(seconds: float, what: str, look: Callable[[], Any]) -> float:
         end = time.time() + seconds
@@ -53,7 +53,7 @@ def until() -> Callable[..., float]:
 
 @pytest.fixture(scope="session")
 def figure(lab: Lab) -> Iterator[Callable[[str, float], None]]:
-    """Keep a figure: printed at the end, and in .lab/healing-figures.json, which outlives the lab."""
+    """Record a measurement. It is printed at the end and saved in .lab/healing-figures.json, which outlives the lab."""
     figures: dict[str, float] = {}
     yield lambda name, value: figures.update({name: round(value, 1)})
     text = json.dumps(figures, indent=2)

@@ -1,4 +1,4 @@
-"""Overload: from the rule over Alertmanager and the receiver to a node more that serves."""
+"""An overload alert goes through Alertmanager and the receiver, and adds a node that serves traffic."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def _seconds(stamp: str) -> float:
 
 @pytest.fixture
 def receiver(lab: Lab) -> None:
-    """Set up here and not before: on a busy machine the alert may fire before a test looks."""
+    """Set the receiver up only now, because on a busy machine the alert may fire before the test starts."""
     controller.play(lab, "playbooks/overload.yml")
     assert "changed=0 " in controller.play(lab, "playbooks/overload.yml")
 
@@ -72,7 +72,7 @@ def test_an_overload_adds_the_spare(
         journal()["overload_message"],
         journal()["overload_run_done"],
     )
-    # Clients are not told who answers them; the balancer's log says it.
+    # Responses do not name their node, but the balancer's log does.
     log = on("n1", "journalctl", "--unit=haproxy", "--output=cat", '--grep="status":200,')
     served = [line["time"] for line in map(json.loads, log.splitlines()) if line["server"] == "n2"]
     assert served, "the new node answered nobody"

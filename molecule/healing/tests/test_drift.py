@@ -1,4 +1,4 @@
-"""A flow that somebody removes in LangFlow: the controller's timer finds it, and leaves the figure that the alert reads."""
+"""When a flow is deleted in LangFlow, the controller's timer detects the drift and writes the metric for the alert."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def watched(lab: Lab) -> Iterator[None]:
     repository = lab.directory.resolve() / "watched-flows"
     commit_flow.commit(repository)
     controller.run(lab, "sh", "-c", "apt-get update && apt-get install --yes git")
-    # The checkout may be another account's than root's.
+    # The checkout may belong to another account than root.
     controller.run(lab, "git", "config", "--system", "safe.directory", "*")
     settings = {
         "flows_repository": str(repository),

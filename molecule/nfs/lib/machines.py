@@ -1,4 +1,4 @@
-"""The machines of the scenario, and a client that keeps writing while a test hurts them."""
+"""The scenario's machines, and a client that keeps writing while a test injects faults."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ PATIENCE_S = 180.0
 
 @dataclass(frozen=True)
 class View:
-    """What a node's health agent says: of the share, to HAProxy, to Keepalived."""
+    """A health agent's state of the share, its agent-check response and its VIP weight."""
 
     share: bool | None
     detail: str
@@ -39,7 +39,7 @@ class View:
 
 @dataclass(frozen=True)
 class Write:
-    """One file that was offered: when, and whether the node acknowledged it."""
+    """One attempted write, with its time and whether the node acknowledged it."""
 
     name: str
     digest: str
@@ -55,7 +55,7 @@ class Machines:
         self._lab = lab
 
     def shell(self, name: str, command: str, timeout: float = 60.0) -> str:
-        """Run a command as root on a machine; fails when it fails."""
+        """Run a command as root on a machine, and raise if it fails."""
         lab = self._lab
         ssh = ["ssh", "-F", "none", "-T", "-i", str(lab.ssh_key), "-o", "BatchMode=yes"]
         ssh += ["-o", f"UserKnownHostsFile={lab.known_hosts}", "-o", "StrictHostKeyChecking=yes"]
@@ -69,11 +69,11 @@ class Machines:
         service.power_off([self._lab.node(name)])
 
     def power_on(self, name: str) -> None:
-        """Let it boot."""
+        """Boot a machine."""
         service.power_on([self._lab.node(name)])
 
     def listens(self, name: str, port: int) -> bool:
-        """Whether a machine takes connections on a port; raises OSError when it does not."""
+        """Check that a machine accepts connections on a port, and raise OSError if it does not."""
         with socket.create_connection((str(self._lab.node(name).address), port), timeout=2):
             return True
 
@@ -84,7 +84,7 @@ class Machines:
             return str(answer.read().decode()).strip()
 
     def put(self, name: str, file: str, data: bytes, timeout: float = PATIENCE_S) -> str:
-        """Store a file by the program that stands for LangFlow; returns the digest that it acknowledged."""
+        """Store a file through the LangFlow stub, and return the digest that it acknowledged."""
         url = f"http://{self._lab.node(name).address}:7860/{file}"
         request = urllib.request.Request(url, data=data, method="PUT")
         with urllib.request.urlopen(request, timeout=timeout) as answer:
@@ -111,7 +111,7 @@ class Machines:
             time.sleep(0.05)
 
     def all_well(self) -> None:
-        """Wait for the steady state: every agent in traffic with a share that works."""
+        """Wait until every agent reports a working share and accepts traffic."""
         for name in CLIENTS:
             self.until(lambda name=name: self.view(name).share is True)  # type: ignore[misc]
             self.until(lambda name=name: self.view(name).word == "up 100%")  # type: ignore[misc]
@@ -120,9 +120,9 @@ class Machines:
     def writing(
         self, name: str, prefix: str, patience: float = PATIENCE_S
     ) -> Iterator[list[Write]]:
-        """Write files through a node, one after the other, for as long as the block lasts.
+        """Write files through a node, one at a time, until the block ends.
 
-        `patience`: seconds that one write may take before it counts as failed.
+        `patience` is the timeout of one write in seconds.
         """
         writes: list[Write] = []
         over = threading.Event()
@@ -148,7 +148,7 @@ class Machines:
             thread.join(patience)
 
     def lost(self, writes: list[Write], reader: str) -> list[str]:
-        """Names of acknowledged files that another node does not have, byte for byte."""
+        """Return the names of acknowledged files that are missing or different on another node."""
         lost = []
         for write in writes:
             if write.acknowledged:

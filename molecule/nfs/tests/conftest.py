@@ -1,4 +1,4 @@
-"""The machines of the scenario, and where its figures go."""
+"""Fixtures for the scenario's machines and measurements."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def machines(lab: Lab) -> Machines:
 
 @pytest.fixture(scope="session")
 def figure(lab: Lab) -> Iterator[Callable[[str, float], None]]:
-    """Keep a figure: printed at the end, and in .lab/nfs-figures.json, which outlives the lab."""
+    """Record a measurement. It is printed at the end and saved in .lab/nfs-figures.json, which outlives the lab."""
     figures: dict[str, float] = {}
     yield lambda name, seconds: figures.update({name: round(seconds, 2)})
     file = Path(lab.directory).parent / "nfs-figures.json"

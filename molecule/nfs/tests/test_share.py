@@ -1,4 +1,4 @@
-"""The share as it is set up, and under faults. After every one all acknowledged files are there, byte for byte."""
+"""The NFS share, in normal operation and under faults. After each fault, every acknowledged file must be intact."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ Figure = Callable[[str, float], None]
 
 @pytest.fixture(autouse=True)
 def well_before_and_after(machines: Machines) -> object:
-    """No test starts in the trouble of another."""
+    """Keep one test's fault from affecting the next test."""
     machines.all_well()
     return None
 
@@ -64,7 +64,7 @@ def test_the_share_comes_before_langflow(machines: Machines) -> None:
 
 
 def test_a_file_is_on_the_other_node_at_once(machines: Machines) -> None:
-    """Also when that node has just looked for it in vain."""
+    """This holds even if that node has just looked the file up and not found it."""
     for number in range(5):
         file = f"at-once-{number}"
         with pytest.raises(OSError, match="404"):
@@ -74,14 +74,14 @@ def test_a_file_is_on_the_other_node_at_once(machines: Machines) -> None:
 
 
 def report_time(machines: Machines, name: str, word: str) -> float:
-    """Seconds until a node's agent says that word because of its share; its VIP weight stays the same."""
+    """Return the seconds until a node's agent gives that agent-check response for its share. The VIP weight must not change."""
     took = machines.until(lambda: machines.view(name).word == word, timeout=60)
     assert machines.view(name).weight == 0
     return took
 
 
 def under_way(writes: list[Write], since: float = 0.0) -> bool:
-    """Whether several writes that began after that moment are acknowledged."""
+    """Return whether several writes that started after that moment were acknowledged."""
     return sum(write.acknowledged and write.begun > since for write in list(writes)) >= 3
 
 
@@ -95,7 +95,7 @@ def longest_gap(writes: list[Write], since: float) -> float:
 
 
 def test_one_node_cut_off_from_the_server(lab: Lab, machines: Machines, figure: Figure) -> None:
-    """Silence: the server's packets do not arrive. The mount hangs on one node only."""
+    """The server's packets are dropped, so the mount hangs on one node only."""
     route = f"blackhole {lab.node('app1').address}/32"
     with machines.writing("app1", "cut") as here, machines.writing("app2", "cut-other") as there:
         machines.until(lambda: under_way(here) and under_way(there))
@@ -116,7 +116,7 @@ def test_one_node_cut_off_from_the_server(lab: Lab, machines: Machines, figure: 
 
 def test_read_only_for_one_node(lab: Lab, machines: Machines, figure: Figure) -> None:
     client = str(lab.node("app1").address)
-    # With its other options as they are: another fsid would be another directory to the clients.
+    # Keep the other options, because clients would see another fsid as another directory.
     options = machines.shell(
         SERVER, f"exportfs -s | grep -F ' {client}(' | sed 's/.*(\\(.*\\))/\\1/'"
     )
@@ -136,7 +136,7 @@ def test_read_only_for_one_node(lab: Lab, machines: Machines, figure: Figure) ->
 
 
 def test_export_gone(machines: Machines, figure: Figure) -> None:
-    """On every node at once: each sees it, and nothing moves."""
+    """Every node loses the export at once. Each detects that, and nothing fails over."""
     digest = machines.put("app1", "before-the-export-went", b"y" * FILE_BYTES)
     machines.shell(SERVER, "exportfs -ua")
     try:
@@ -147,7 +147,7 @@ def test_export_gone(machines: Machines, figure: Figure) -> None:
         figure("export gone until every agent sees it", took)
         with pytest.raises(OSError, match="500"):
             machines.put("app1", "while-it-was-gone", b"z" * FILE_BYTES, timeout=30)
-        time.sleep(2)  # time in which something could move
+        time.sleep(2)  # allow time for a failover
         views = [machines.view(name) for name in CLIENTS]
         assert [(view.word, view.weight) for view in views] == [("up 100%", 0)] * 2
     finally:
@@ -158,10 +158,10 @@ def test_export_gone(machines: Machines, figure: Figure) -> None:
 
 
 def writes_over(machines: Machines, name: str, away: Callable[[], float]) -> tuple[float, float]:
-    """Write on both nodes while the server is taken away and comes back; nothing may fail or be lost.
+    """Write on both nodes during an outage of the server. No write may fail or be lost.
 
-    `away` returns when the server was back. Returns the longest gap between two writes, and how much of
-    it was after that moment; both in seconds.
+    `away` returns the time at which the server was back. The result is the longest gap between two
+    writes and the part of it after that time, both in seconds.
     """
     with machines.writing("app1", name) as one, machines.writing("app2", f"{name}-other") as two:
         machines.until(lambda: under_way(one) and under_way(two))
@@ -176,7 +176,7 @@ def writes_over(machines: Machines, name: str, away: Callable[[], float]) -> tup
 
 
 def test_the_server_is_restarted(machines: Machines, figure: Figure) -> None:
-    """As an update of its package does."""
+    """A package update restarts the server in the same way."""
 
     def restart() -> float:
         machines.shell(SERVER, "systemctl restart nfs-server.service")
@@ -201,8 +201,8 @@ def test_the_server_loses_power(machines: Machines, figure: Figure) -> None:
 
 
 def test_a_client_loses_power(machines: Machines) -> None:
-    """Acknowledged means on the server's disk, though nobody called fsync."""
-    # The write that is under way gets no answer any more.
+    """An acknowledged write is on the server's disk, even without fsync."""
+    # The write in flight never gets an answer.
     with machines.writing("app1", "client-power", patience=20) as writes:
         machines.until(lambda: under_way(writes))
         machines.power_off("app1")

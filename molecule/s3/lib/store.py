@@ -40,7 +40,7 @@ NAMESPACE = "{http://s3.amazonaws.com/doc/2006-03-01/}"
 
 @dataclass(frozen=True)
 class Account:
-    """Who owns a bucket."""
+    """The owner of a bucket."""
 
     bucket: str
     access_key: str
@@ -63,7 +63,7 @@ def container_name(lab: Lab) -> str:
 
 
 def certificates(directory: Path, address: str) -> None:
-    """Write an authority's certificate, and one for the store with its key."""
+    """Write a CA certificate, and the object store's certificate and key."""
     key_pem = new_authority_key()
     authority, authority_key = authority_certificate(key_pem, "store"), load_authority_key(key_pem)
     signer = x509.load_pem_x509_certificate(authority.encode())
@@ -149,7 +149,7 @@ def run(lab: Lab, *command: str) -> str:
 
 
 def ask(lab: Lab, account: Account, query: str, *options: str) -> str:
-    """Ask the store about a bucket as its owner, with a client that is not of the kit."""
+    """Query a bucket as its owner, with a client that is independent of the kit."""
     url = f"https://{lab.store_address}:{STORE_PORT}/{account.bucket}{query}"
     signed = [
         "--aws-sigv4",

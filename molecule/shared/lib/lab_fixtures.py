@@ -86,5 +86,5 @@ def nodes(site: Site, user: Client) -> list[Client]:
 
 @pytest.fixture
 def code() -> str:
-    """A word that no earlier run can have left anywhere."""
+    """A unique string that no earlier run can have left behind."""
     return f"x{secrets.token_hex(6)}"

@@ -1,9 +1,10 @@
-"""Run a command, and keep what it let others see: all that Ansible can tell, and the command line of every process.
+"""Run a command, and record what it exposes: Ansible's most verbose output, and the command line of every process.
 
     shown.py DIRECTORY COMMAND…
 
-The nodes of a lab are containers, so their processes are seen from here as well. molecule/shared/tests/test_shown.py looks for the
-lab's secrets in it: they are made for each lab, so whatever looks like one is one.
+A lab's nodes are containers, so their processes are visible here too.
+molecule/shared/tests/test_shown.py searches the record for the lab's secrets. They are generated
+for each lab, so every match is a leak.
 """
 
 from __future__ import annotations
@@ -30,7 +31,7 @@ LOOKS = 3
 
 
 def environment(directory: Path) -> dict[str, str]:
-    """Return what has Ansible write down its output with all differences, and each result as the highest verbosity shows it."""
+    """Return the environment that makes Ansible log its output with diffs, and each result at the highest verbosity."""
     settings = configparser.ConfigParser(interpolation=None)
     settings.read(ROOT / "ansible.cfg")
     callbacks = settings["defaults"]["callbacks_enabled"]
@@ -44,7 +45,7 @@ def environment(directory: Path) -> dict[str, str]:
 
 
 def command_lines(looks: dict[str, int]) -> set[bytes]:
-    """Return the command lines of processes that are new; `looks`: how often each was looked at, for the next call."""
+    """Return the command lines of new processes. `looks` counts the reads of each process between calls."""
     running = {entry.name for entry in os.scandir("/proc") if entry.name.isdigit()}
     for gone in looks.keys() - running:
         del looks[gone]
@@ -52,7 +53,7 @@ def command_lines(looks: dict[str, int]) -> set[bytes]:
     for process in running:
         if looks.get(process, 0) < LOOKS:
             looks[process] = looks.get(process, 0) + 1
-            # It may have ended meanwhile.
+            # The process may have exited meanwhile.
             with suppress(OSError):
                 line = Path("/proc", process, "cmdline").read_bytes()
                 found.add(line.replace(b"\0", b" ").replace(b"\n", b" ") + b"\n")
@@ -66,7 +67,7 @@ def watch(directory: Path, command: list[str]) -> int:
     looks: dict[str, int] = {}
     seen: set[bytes] = set()
     running = subprocess.Popen(command, env={**os.environ, **environment(directory)})
-    # What Ctrl-C means is for the command to say.
+    # Leave the handling of Ctrl-C to the command.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     with (directory / COMMAND_LINES).open("wb", buffering=0) as file:
         while running.poll() is None:

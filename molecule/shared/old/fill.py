@@ -50,7 +50,7 @@ def multipart(name: str, content: bytes) -> bytes:
 
 
 def fill(base: str, flow: dict[str, Any], superuser: str, password: str) -> dict[str, Any]:
-    """Make everything; returns what a test needs to look for it."""
+    """Create the data, and return what a test needs to find it again."""
     root = log_in(base, superuser, password)
     name, own = "bob", secrets.token_urlsafe(12)
     user = call(

@@ -1,4 +1,4 @@
-"""What the tests of every scenario share: the lab they look at, and journals when something fails."""
+"""Fixtures for every scenario: the lab under test, and the nodes' journals when a test fails."""
 
 from __future__ import annotations
 
@@ -24,12 +24,13 @@ JOURNAL = (
     "--output=short",
 )
 
-# Testinfra asks Ansible for the whole inventory, secrets included, and Ansible would write that into the record of what was shown.
+# Testinfra asks Ansible for the whole inventory with its secrets, and Ansible would log that into
+# the record of shown.py.
 os.environ.pop("ANSIBLE_LOG_PATH", None)
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Put last what would only wait."""
+    """Run last the tests that would otherwise only wait."""
     items.sort(key=lambda item: item.get_closest_marker("last") is not None)
 
 
@@ -40,11 +41,11 @@ def lab() -> Lab:
 
 @pytest.fixture(scope="session")
 def secrets(lab: Lab) -> dict[str, str]:
-    """Values of the vault that can be looked for in files, by name."""
+    """Return the vault's values that can be searched for in files, by name."""
     found = {}
     for name, value in Vault(paths(lab.inventory)[0], lab.vault_password_file).read().items():
         if name.startswith("secret_"):
-            # Of a key in PEM form its second line: the first is the same in every key.
+            # Use the second line of a PEM key, because the first is the same in every key.
             lines = str(value).splitlines()
             found[name] = lines[1] if len(lines) > 1 else str(value)
     return found
@@ -69,7 +70,7 @@ def pytest_runtest_makereport(item: pytest.Item) -> Iterator[None]:
 
 @pytest.fixture(scope="session")
 def operator(lab: Lab, secrets: dict[str, str]) -> Iterator[httpx.Client]:
-    """A client of what the monitoring nodes serve to operators."""
+    """An HTTP client for the monitoring nodes' operator endpoints."""
     trust = ssl.create_default_context(cafile=str(lab.ca_file))
     login = ("operator", secrets["secret_monitoring_password"])
     with httpx.Client(verify=trust, auth=login, timeout=10, trust_env=False) as made:

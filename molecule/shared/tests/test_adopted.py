@@ -1,4 +1,4 @@
-"""What an old instance had is in the cluster, for the people who had it: passwords, keys, files, credentials."""
+"""The users of an adopted instance keep their passwords, keys, files and credentials in the cluster."""
 
 from __future__ import annotations
 

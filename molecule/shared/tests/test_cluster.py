@@ -66,7 +66,7 @@ def test_exactly_one_database_is_writable(lab: Lab) -> None:
     ],
 )
 def test_a_record_that_comes_twice_is_left_out(lab: Lab, table: str, row: str) -> None:
-    """As LangFlow sends it, when the answer to its COMMIT was lost."""
+    """LangFlow sends a record again when the answer to its COMMIT was lost."""
     (primary,) = _primaries(lab)
     values = "gen_random_uuid(), gen_random_uuid(), now(), 'a', 't'"
     made = f"INSERT INTO {table} {row} VALUES ({values})"
@@ -106,7 +106,7 @@ def test_superuser_can_log_in(client: httpx.Client, user: dict[str, str]) -> Non
 
 
 def _export_flows(primary: NodeSpec) -> None:
-    # Twice: the first may join an export that began before the flow was there.
+    # The first call may join an export that started before the flow existed.
     for _ in range(2):
         _on(primary, "systemctl", "start", "langflow-ha-backup-run@flows.service")
 

@@ -1,4 +1,4 @@
-"""Who watches: everything is scraped by both, what fires reaches both, and nobody reads a password."""
+"""Monitoring: both servers scrape every target, alerts reach both Alertmanagers, and no password is exposed."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def _on(node: NodeSpec, command: str) -> str:
 
 
 def _eventually(seconds: float, look: Callable[..., bool], *arguments: object) -> bool:
-    """Tell whether it comes true in time."""
+    """Return whether the condition becomes true in time."""
     end = time.monotonic() + seconds
     while not (found := look(*arguments)) and time.monotonic() < end:
         time.sleep(1)
@@ -96,10 +96,10 @@ def test_both_scrape_everything_and_everything_answers(
         return [row["metric"]["instance"] for row in probes if row["value"][1] != "1"]
 
     for node in watching:
-        # The rarest is asked every five minutes.
+        # The longest scrape interval is five minutes.
         _eventually(330, lambda one: not missing(one), node)
         assert missing(node) == set(), node.name
-        # A single probe may come too late on a machine that carries three nodes.
+        # A single probe can time out on a machine that runs three nodes.
         _eventually(60, lambda one: not failing(one), node)
         assert failing(node) == [], node.name
 
@@ -130,7 +130,7 @@ def test_what_fires_reaches_every_alertmanager_and_the_status_page(
     try:
         for node in watching:
             assert _eventually(90, lambda one: fires in _alerts(operator, one), node), node.name
-            # Fires always, to show that the way is open.
+            # This alert always fires, to prove that alerting works.
             assert ("LangflowDeadMansSwitch", "") in _alerts(operator, node)
         login = ("operator", secrets["secret_status_page_password"])
 
@@ -139,7 +139,7 @@ def test_what_fires_reaches_every_alertmanager_and_the_status_page(
             assert (told["configured"], told["error"]) == (True, "")
             return [alert["name"] for alert in told["firing"]]
 
-        # A page may be two seconds old, so older than the alert.
+        # The page is cached for two seconds, so it can predate the alert.
         assert _eventually(90, lambda: " ".join(fires) in on_the_page()), on_the_page()
         assert not [name for name in on_the_page() if name.startswith("LangflowDeadMans")]
     finally:
@@ -156,7 +156,7 @@ def test_the_alertmanagers_are_one_cluster(
 
 @pytest.fixture(scope="module")
 def a_run(lab: Lab) -> None:
-    """Verification ran a flow too, but deletes it with its runs, mostly before an exporter looks."""
+    """The verify role ran a flow too, but usually deletes it and its runs before an exporter polls."""
 
     async def run() -> None:
         api = await logged_in(load_site(lab=lab.name))
@@ -180,7 +180,7 @@ def test_runs_are_counted_by_flow(
 
 @pytest.mark.parametrize(("metadata", "waits"), [("{}", False), ('{"request": {}}', True)])
 def test_only_a_background_run_waits(lab: Lab, metadata: str, waits: bool) -> None:
-    """Another, left `queued` by a failover, had LangflowQueueStuck fire for ever."""
+    """Any other run that a failover leaves `queued` must not keep LangflowQueueStuck firing."""
     job = f"""WITH job (flow_id, status, type, created_timestamp, job_metadata) AS
     (VALUES (gen_random_uuid(), 'queued', 'workflow', now(), '{metadata}'))"""
     node = next(node for node in lab.nodes if "postgresql" in node.groups)
@@ -192,7 +192,7 @@ BACKUPS = "/var/lib/langflow-ha-backup/status.json"
 
 
 def _excuses(lab: Lab) -> dict[str, bool]:
-    """What panels say when they are empty, and whether it is so here; what is not in it, nobody can tell."""
+    """Map the texts of empty panels to whether they are true on this site. Texts that cannot be checked are left out."""
     groups = {group for node in lab.nodes for group in node.groups}
     looks = [Engine().execute(node.container, "test", "-e", BACKUPS) for node in lab.nodes]
     return {
@@ -210,7 +210,7 @@ DASHBOARDS = sorted((ROOT / "roles/grafana/files/dashboards").glob("*.yml"))
 def test_every_panel_of_a_dashboard_has_something_to_show(
     operator: httpx.Client, lab: Lab, watching: list[NodeSpec], dashboard: Any, a_run: None
 ) -> None:
-    """Unless what it says when it is empty is true. The others are tried with made-up series: tests/roles/grafana/test_marked_panels.py."""
+    """A panel may be empty if its text for that case is true. test_marked_panels.py tests those panels with synthetic series."""
     described = yaml.safe_load(dashboard.read_text("utf-8"))
     excuses = _excuses(lab)
 
@@ -220,18 +220,18 @@ def test_every_panel_of_a_dashboard_has_something_to_show(
             for row in described["rows"]
             for panel in row["panels"]
             for expression in panel["queries"].values()
-            # A choice of "all", as Grafana would write it.
+            # Set each variable to "all", as Grafana would.
             if not _ask(operator, watching[0], re.sub(r"\$\w+", ".*", expression))
             and not ("empty" in panel and excuses.get(panel["empty"], True))
         ]
 
-    # Rates need two samples, recorded series a minute.
+    # Rates need two samples, and recorded series need a minute.
     _eventually(90, lambda: not empty())
     assert empty() == []
 
 
 def test_every_excuse_is_one_that_a_panel_gives(lab: Lab, watching: list[NodeSpec]) -> None:
-    """One that was worded anew would excuse its panels for ever."""
+    """A reworded text would otherwise exempt its panels from the test above."""
     given = set(re.findall(r"empty: ([^,\n]+)", "".join(d.read_text("utf-8") for d in DASHBOARDS)))
     assert watching and _excuses(lab).keys() <= given
 
@@ -252,7 +252,7 @@ def test_nobody_asks_without_a_password(lab: Lab, watching: list[NodeSpec], port
 
 
 def test_exporters_ask_for_a_certificate(lab: Lab, watching: list[NodeSpec]) -> None:
-    """From a node, which the packet filter lets through: without one no metrics, with its own all."""
+    """The firewall lets a node through, and the exporters serve it metrics only if it presents its certificate."""
     tls = "/etc/langflow-ha/tls"
     asked = f"""
 import ssl, sys, urllib.request

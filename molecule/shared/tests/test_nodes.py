@@ -1,4 +1,4 @@
-"""Each node for itself: units, sockets, files."""
+"""Checks of each single node: units, sockets and files."""
 
 from __future__ import annotations
 
@@ -119,7 +119,7 @@ def test_secrets_are_not_readable_by_everybody(
 ) -> None:
     patterns = tmp_path / "patterns"
     patterns.write_text("\n".join(secrets.values()), "ascii")
-    # Not on the command line: test_shown.py would find them there.
+    # On the command line, test_shown.py would report the patterns as leaked secrets.
     Engine().run("cp", str(patterns), f"{node.container}:/root/patterns")
     search = f"grep -rslFf /root/patterns {SECRET_PLACES}; rm /root/patterns"
     found = host.run(search).stdout.split()

@@ -1,4 +1,4 @@
-"""Nothing that the playbooks and drills did until now let others see a secret."""
+"""No playbook or drill so far has exposed a secret."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ def record() -> Path:
 def test_every_node_was_watched(record: Path, lab: Lab) -> None:
     assert {node.name for node in lab.nodes} <= {p.name for p in (record / shown.RESULTS).iterdir()}
     assert "TASK [" in (record / shown.OUTPUT).read_text("utf-8")
-    # Runs on nodes only.
+    # Patroni runs only on nodes, so this proves that their processes are recorded.
     assert b"/usr/bin/patroni" in (record / shown.COMMAND_LINES).read_bytes()
 
 
 def test_no_secret_was_shown(record: Path, secrets: dict[str, str]) -> None:
-    # An access key is the name of a user: MinIO's client is told whom to make.
+    # An access key is a user name, which MinIO's client takes as an argument.
     hidden = {name: value for name, value in secrets.items() if not name.endswith("_access_key")}
     assert shown.findings(record, hidden) == []

@@ -66,7 +66,7 @@ def test_a_recorded_run_is_in_every_store_under_the_callers_span(
             return any(span.get("parentSpanId") == PARENT for span in runs)
 
         _until(run_is_there, store.name)
-        # What the flow did, not its request alone.
+        # The trace must have the flow's spans, not only the request's.
         assert any(span["name"] == "flow.execute" for span in _spans(store, trace)), store.name
 
 
@@ -75,7 +75,7 @@ def test_what_nobody_asked_to_record_is_not_kept(lab: Lab, stores: list[NodeSpec
     assert answer.headers["x-trace-id"] == trace
     recorded, _ = asyncio.run(_run_echo(lab, "01"))
     for store in stores:
-        # The later one has come, so the earlier would have.
+        # The later trace has arrived, so the earlier one would have too.
         _until(partial(_spans, store, recorded), store.name)
         assert _spans(store, trace) == []
 

@@ -1,4 +1,4 @@
-"""What an archive is made of follows from the parts of a site, and the roles install nothing else."""
+"""The offline archive's content follows from a site's components, and the roles install nothing else."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from langflow_ha.controller.bundle import archive, components, langflow, minio, 
 from langflow_ha.controller.bundle.cli import app
 from typer.testing import CliRunner
 
-# What a task's expression comes to, where it is more than a list.
+# The value of each package expression that is more than a plain list.
 EXPRESSIONS = {
     "{{ base_packages + (['chrony'] if base_time_sync_enabled else []) }}": [
         *("ca-certificates", "iproute2", "sudo", "chrony")
@@ -23,7 +23,7 @@ EXPRESSIONS = {
     "{{ __exporters_wanted | map('regex_replace', '^(.*)$', 'prometheus-\\1-exporter') | list }}": [
         f"prometheus-{name}-exporter" for name in ("postgres", "redis", "blackbox")
     ],
-    # Only such as are there already.
+    # This updates only installed packages.
     "{{ __update_packages_known if __update_packages_by_name else omit }}": [],
     "{{ __valkey_flavour.packages }}": ["valkey-server", "valkey-sentinel", "valkey-tools"],
 }

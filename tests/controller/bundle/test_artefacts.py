@@ -101,7 +101,7 @@ def test_a_lock_says_how_it_was_made(tmp_path: Path, monkeypatch: pytest.MonkeyP
     head, command, pin, ran = path.read_text().splitlines()
     assert "langflow[postgresql,pgvector]==1.2.3 for CPython 3.11" in head
     assert pin == f"langflow-base==1.2.3 --hash=sha256:{'a' * 64}"
-    # What the file says is what was run.
+    # The file's header must name the command that was run.
     assert ran == f"{command.replace('# uv', '#')} --quiet --no-header -"
     assert "--exclude-newer 2026-11-01T00:00:00Z" in command
     assert langflow.locked_versions() == ["1.2.3"]

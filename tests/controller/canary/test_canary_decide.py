@@ -1,4 +1,4 @@
-"""The verdict on a canary, by tables; and the statistics against values that are known from elsewhere."""
+"""The verdict on a canary, and its statistics against published values."""
 
 from __future__ import annotations
 
@@ -108,7 +108,7 @@ def test_one_in_ten_that_hangs_does_not_show_in_the_middle_and_is_found() -> Non
 
 
 def test_a_few_long_flows_do_not_make_a_canary_slow() -> None:
-    """Their mean would: 4 s against 0.1 s."""
+    """The mean would: it is 4 s against 0.1 s."""
     rest = traffic(3000, 0, (100, 2980), (120000, 20))
     assert verdict(traffic(300, 0, (100, 298), (120000, 2)), rest).do == PROMOTE
 
@@ -131,7 +131,7 @@ def test_what_all_nodes_suffer_from_is_no_trouble_of_the_canary() -> None:
 
 
 def test_fisher_s_test_as_in_the_book() -> None:
-    """Fisher's tea: 3 of 4 cups told right, and 1 of the other 4: 17 of 70."""
+    """Fisher's tea tasting: 3 of 4 cups identified, and 1 of the other 4, has a probability of 17/70."""
     assert at_least_as_many(3, 4, 1, 4) == pytest.approx(17 / 70)
     assert at_least_as_many(4, 4, 0, 4) == pytest.approx(1 / 70)
     assert at_least_as_many(0, 4, 3, 4) == pytest.approx(1.0)
@@ -145,7 +145,8 @@ def test_mann_and_whitney_s_test() -> None:
     assert slower_in_pairs({3: 9}, {3: 9}) == (0.5, 1.0), "all alike: there is nothing to tell"
     often, chance = slower_in_pairs({9: 50}, {1: 50})
     assert often == 1.0 and chance < 1e-10
-    # Without ties, against the formula of the books: U = 26 of 30 pairs, z = 11 / sqrt(30), no correction for continuity.
+    # The textbook formula without ties or continuity correction gives U = 26 of 30 pairs and z = 11
+    # / sqrt(30).
     often, chance = slower_in_pairs(
         {4: 1, 7: 1, 8: 1, 9: 1, 11: 1, 10: 1}, {1: 1, 2: 1, 3: 1, 5: 1, 6: 1}
     )
@@ -154,7 +155,7 @@ def test_mann_and_whitney_s_test() -> None:
 
 
 def test_equal_nodes_are_rarely_told_apart() -> None:
-    """What "certain" promises, with times as flows have them: three tests, each wrong once in a hundred."""
+    """With realistic run times, "certain" means three tests that each have a 1% false positive rate."""
     chance = random.Random(7)
 
     def drawn(requests: int) -> Traffic:

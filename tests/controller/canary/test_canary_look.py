@@ -1,4 +1,4 @@
-"""What is read on the nodes, and what the command makes of it."""
+"""The canary data that is read on the nodes, and the command's evaluation of it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What daemons cost a node: two looks, made up, and one look at this machine."""
+"""The resource cost of the daemons, from two synthetic samples and one sample of this machine."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def test_the_share_is_that_of_the_time_between() -> None:
     assert found["prometheus.service"].group == "Prometheus"
     assert found[JOBS].core == pytest.approx(0.005)
     assert "postgresql.service" not in found
-    # Prometheus is besides.
+    # Prometheus is not included.
     assert watching(list(found.values())) == {
         "metrics": pytest.approx((0.02, 2)),
         "rest": pytest.approx((0.005, 0)),
@@ -50,7 +50,7 @@ def test_the_share_is_that_of_the_time_between() -> None:
 
 def test_what_ends_counts_from_the_first_look_on() -> None:
     before = Sample(100.0, {}, 10.0, {"7:100": 30.0, "8:100": 500.0})
-    # 7 has taken two seconds more, and its number is another's by now.
+    # Process 7 used two more seconds, and its pid has been reused since.
     after = Sample(200.0, {}, 42.0, {"7:900": 0.0, "8:100": 510.0})
     assert costs("n1", before, after) == [Cost("n1", "rest", JOBS, 0.02, 0.0)]
 
@@ -128,7 +128,7 @@ def test_something_else_is_refused(text: str) -> None:
 
 
 class Nodes:
-    """Answers looks in turn."""
+    """Returns the samples in order."""
 
     def __init__(self, *answers: Completed) -> None:
         self.answers = list(answers)

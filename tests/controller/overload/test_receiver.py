@@ -1,4 +1,4 @@
-"""The receiver as Alertmanager meets it: TLS, a token, one run, and what is told of it."""
+"""The webhook receiver as Alertmanager sees it: TLS, the token, a single run, and its reported result."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ class Clock:
 
 
 class Site:
-    """A receiver whose playbook writes down that it ran, and waits until it may end."""
+    """A receiver whose playbook records its run and then waits to be released."""
 
     def __init__(self, path: Path, certificate: Path, key: Path) -> None:
         self.path, self.clock = path, Clock()
@@ -200,7 +200,7 @@ def test_a_playbook_that_fails_is_told_until_it_is_tried_again(site: Site) -> No
 
 
 def test_while_the_site_cannot_take_it_the_spare_is_no_member(site: Site) -> None:
-    """A dead node is a likely cause of an overload, and a blank member that does not answer would be a second."""
+    """An overload often means that a node is dead, and an empty member that does not answer would be a second failure."""
     site.touch("fail-preflight.yml")
     assert site.post(FIRING) == 202
     site.settle()

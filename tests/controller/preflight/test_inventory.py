@@ -106,12 +106,12 @@ class Inventory:
             variables[name] = value
 
     def unset(self, name: str) -> None:
-        """Take a variable from all hosts."""
+        """Remove a variable from all hosts."""
         for variables in self.hosts.values():
             variables.pop(name, None)
 
     def known(self) -> frozenset[str]:
-        """Not all roles' variables: suggestions would change with every new role."""
+        """Only some roles' variables are known, or the suggestions would change with every new role."""
         return frozenset({*specs().site, *specs().host, *specs().secrets, "retention_trace_days"})
 
     def problems(self, skip: tuple[str, ...] = ()) -> list[Problem]:
@@ -121,7 +121,7 @@ class Inventory:
         return problems(self.hosts, groups, specs(), self.known(), world, skip)
 
     def notes(self) -> list[Note]:
-        """Run everything that explains a good inventory."""
+        """Return the informational notes on a valid inventory."""
         return notes(self.hosts, self.groups, specs(), self.known(), World())
 
 
@@ -188,7 +188,7 @@ def test_there_are_enough_bad_inventories() -> None:
             "external_s3_bucket": "langflow",
             "groups": {"minio": []},
         },
-        # As LangFlow generates it, and what it took the place of.
+        # The key has the form that LangFlow generates, and a previous key is set.
         {"secret_langflow_secret_key": "k" * 43, "previous_secret_langflow_secret_key": "x"},
         {
             "storage_backend": "nfs",

@@ -1,4 +1,4 @@
-"""Members of the running cluster against those of the inventory: what would break a quorum is refused."""
+"""The running cluster's members are compared with the inventory. A change that would break a quorum is refused."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def members(*names: str) -> list[dict[str, str]]:
 
 
 def wanted(*names: str, **others: tuple[str, ...]) -> dict[str, list[dict[str, str]]]:
-    """Return the inventory's lists: `names` everywhere, but for the components in `others`."""
+    """Return the inventory's member lists, which are `names` except for the components in `others`."""
     groups = dict.fromkeys(("cluster", *COMPONENTS), names) | others
     return {group: members(*chosen) for group, chosen in groups.items()}
 
@@ -39,7 +39,7 @@ EMPTY: dict[str, Any] = {
 
 @pytest.fixture
 def told() -> Told:
-    """What three converged nodes tell: each is in everything, and knows everybody."""
+    """Return the reports of three converged nodes, each a member of every component."""
     names = ["n1", "n2", "n3"]
     addresses = [NODES[name] for name in names]
     whole = {
@@ -75,7 +75,7 @@ def test_a_first_deployment_and_a_whole_cluster_pass(told: Told) -> None:
 
 
 def test_a_site_keeps_the_name_of_its_database(told: Told) -> None:
-    """Each member would look for the database below another key of etcd, and found one when it finds none."""
+    """Each member would look for the cluster under another etcd key, and bootstrap a new database there."""
     (found,) = judge(told, wanted("n1", "n2", "n3"), site_name="green")
     assert (found.variable, found.value) == ("site_name", "green")
     assert found.fix.startswith("set it back to blue")
@@ -98,7 +98,7 @@ def test_two_empty_machines_of_three_are_refused(told: Told) -> None:
 
 
 def test_members_count_that_cannot_be_asked_for_the_list(told: Told) -> None:
-    """Without a quorum nobody tells the members: then the inventory's count."""
+    """Without a quorum the member list is unavailable, so the inventory's members are counted."""
     told["n1"] = told["n2"] = {"members": EMPTY}
     told["n3"]["members"]["etcd"]["members"] = None
     assert ("quorum", "group etcd", "n1, n2, n3") in checks(judge(told, wanted("n1", "n2", "n3")))
@@ -168,7 +168,7 @@ def test_an_inventory_that_lost_a_node_is_refused(told: Told) -> None:
         ("lost_member", "group cluster", "n3"),
         ("lost_member", "group etcd", "n3"),
         ("lost_member", "group postgresql", "n3"),
-        # By its address: nothing else is known of it.
+        # Only its address is known.
         ("lost_member", "group valkey", NODES["n3"]),
     ]
     assert "put n3 back into the group cluster" in found[0].fix
@@ -178,7 +178,7 @@ def test_an_inventory_that_lost_a_node_is_refused(told: Told) -> None:
 def test_a_lost_node_without_a_quorum_member_is_known_to_the_health_agents(
     told: Told, tmp_path: Path
 ) -> None:
-    """It only balances, or runs LangFlow."""
+    """The node is only a balancer or a LangFlow node."""
     tell = runpy.run_path(str(ROOT / "roles/preflight/library/preflight_members.py"))["cluster"]
     agent = tmp_path / "agent.json"
     assert tell(agent) == {"members": None}

@@ -1,4 +1,4 @@
-"""Live checks: what was recorded on fit nodes passes, and each single deviation is named."""
+"""Live checks: records of suitable nodes pass, and each single deviation is reported."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ EVERYTHING = [component for component in PORTS if component not in {"nfs_server"
 
 
 def record(number: int) -> dict[str, Any]:
-    """What preflight_node returns for a fit, freshly installed node."""
+    """Return the result of preflight_node for a suitable, freshly installed node."""
     return {
         "node": {
             **{name.removeprefix("preflight_"): value for name, value in DEFAULTS.items()},
@@ -98,7 +98,7 @@ def test_fresh_fit_nodes_pass(records: Records) -> None:
 
 
 def test_running_cluster_passes(records: Records) -> None:
-    """A second run: our own units have the ports, and one node holds the virtual addresses."""
+    """On a second run, the kit's units hold the ports and one node owns the VIPs."""
     for host, result in records.items():
         seen, own = result["observation"], result["node"]["address"]
         seen["listeners"] += [
@@ -292,7 +292,7 @@ def test_virtual_address_that_another_machine_has(records: Records) -> None:
     assert messages(judge(records)) == [
         "vip_ipv4 = 198.18.10.100/24: another machine already answers at it (seen from n1, n3)"
     ]
-    # With --limit the holder may be a balancer that was not looked at.
+    # With --limit, the VIP owner may be a balancer that was not checked.
     assert judge(records, complete=False) == []
 
 
@@ -364,7 +364,7 @@ def test_drives_of_their_own_need_no_room_beside_the_system(records: Records) ->
 
 
 def load(plugin: str) -> ModuleType:
-    """Import a plugin of the role, which is in no package."""
+    """Import a plugin of the role by its path."""
     path = ROOT / "roles/preflight" / plugin
     spec = importlib.util.spec_from_file_location(path.stem, path)
     assert spec is not None and spec.loader is not None
@@ -375,7 +375,7 @@ def load(plugin: str) -> ModuleType:
 
 @pytest.fixture
 def module() -> ModuleType:
-    """What runs on the nodes."""
+    """The module that runs on the nodes."""
     return load("library/preflight_node.py")
 
 
@@ -393,7 +393,7 @@ def test_a_disk_of_its_own_is_none_that_the_node_needs(
     module: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert module.SYSTEM == ("/", "/var/lib")
-    # As where /var is a partition of its own.
+    # Simulate a separate partition for /var.
     monkeypatch.setattr(module, "SYSTEM", ("/proc", str(tmp_path)))
     drive = str(tmp_path / "minio/drive1")
     assert module.on_system([drive, "/proc/self", "/sys/drive1"]) == [drive, "/proc/self"]

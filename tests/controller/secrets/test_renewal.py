@@ -1,4 +1,4 @@
-"""The role `tls` on a directory of this machine: what a renewal leaves to be done is known until it is done."""
+"""The role `tls` on a local directory: the pending steps of a renewal are remembered until they are done."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def _authority(directory: Path) -> dict[str, str]:
 
 
 def _play(directory: Path, *options: str, prove: bool = False, renew_before_days: int = 30) -> str:
-    """Run the role, without what it does to the whole machine, and return what it said."""
+    """Run the role without its machine-wide tasks, and return its output."""
     tell = "{{ 'marked' if groups['renewed'] is defined else 'left alone' }}"
     proof = {"ansible.builtin.include_role": {"name": "tls", "tasks_from": "prove"}}
     play = {
@@ -55,7 +55,7 @@ def _play(directory: Path, *options: str, prove: bool = False, renew_before_days
         "tls_edge_enabled": True,
         "tls_edge_certificate_file": str(directory / "crt"),
         "tls_edge_private_key_file": str(directory / "key"),
-        # A dry run looks for it before the task that is the first here.
+        # Check mode sets this in a task before the first one that runs here.
         "__tls_library": {"stat": {"exists": True}},
     }
     (directory / "extra.json").write_text(json.dumps(extra))
@@ -79,7 +79,7 @@ def test_a_renewal_is_followed_by_a_later_run_where_its_own_was_cut_off(tmp_path
     assert "msg: marked" in _play(tmp_path, prove=True)
     assert (tmp_path / "node.crt").read_text() == renewed
     assert "msg: left alone" in _play(tmp_path)
-    # The edge shows one from elsewhere.
+    # The balancer serves a certificate from another issuer.
     (tmp_path / "crt").write_text(renewed)
     assert "msg: marked" in _play(tmp_path)
 
@@ -94,7 +94,7 @@ def test_a_dry_run_tells_which_node_gets_another_certificate(tmp_path: Path) -> 
 
 
 def _given(certificate: str) -> str:
-    """As some authorities send it: with a heading, and lines as Windows ends them."""
+    """Add a heading and Windows line endings, as some CAs do."""
     return f"subject=CN = authority\n{certificate}".replace("\n", "\r\n")
 
 

@@ -66,7 +66,7 @@ def test_a_key_changes_with_its_name(kind: str) -> None:
 
 
 def test_a_new_key_of_langflows_store_is_under_way_until_it_has_ended() -> None:
-    """Or an upgrade would begin, and start LangFlow with a key that the store does not know."""
+    """Otherwise an upgrade could start LangFlow with a key that the object store does not know."""
     half = {**PRESENT, **decide(PRESENT, [STORE_USER], {}, MAKE).values}
     assert pending(half) == (STORE_USER,)
 

@@ -1,4 +1,4 @@
-"""What rotate_secrets.yml says before it changes anything, and what it refuses."""
+"""The messages and refusals of rotate_secrets.yml before it changes anything."""
 
 from __future__ import annotations
 

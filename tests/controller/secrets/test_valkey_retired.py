@@ -1,4 +1,4 @@
-"""The end of a rotation at Valkey, with a stand-in for its command line tool that knows passwords as the server does."""
+"""The end of a Valkey password rotation, with a stub of its CLI that handles passwords as the server does."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A process that ends by itself just when it is ended must keep its exit status."""
+"""A process that exits just as it is killed must keep its exit status."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ def test_a_process_that_has_just_ended_is_not_reaped_behind_asyncios_back(
             "/bin/sh", "-c", "exit 7", stdout=asyncio.subprocess.PIPE
         )
         assert process.stdout is not None
-        # Its pipe is closed: it has ended, and perhaps nobody has asked for its status yet.
+        # The pipe is closed, so the process has exited, but it may not have been reaped yet.
         await process.stdout.read()
         await remote._end(process)
         return process.returncode
@@ -28,5 +28,5 @@ def test_a_process_that_has_just_ended_is_not_reaped_behind_asyncios_back(
     with caplog.at_level(logging.WARNING, "asyncio"):
         codes = asyncio.run(many())
     assert not caplog.records
-    # A process whose pipe is closed may still be on its way out: then the signal was first.
+    # A process with a closed pipe may still be exiting, and then the signal wins.
     assert set(codes) <= {7, -9}

@@ -1,4 +1,4 @@
-"""Admission figures, from HAProxy's statistics to the terminal, JSON and the status page."""
+"""Admission control statistics, from HAProxy to the terminal, JSON and the status page."""
 
 import csv
 

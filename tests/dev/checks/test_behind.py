@@ -1,4 +1,4 @@
-"""`scripts/behind`, with two loops that want the same processor."""
+"""`scripts/behind`, with two loops that compete for one CPU."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The two lanes of `run-checks all`, with stand-ins for the checks."""
+"""The two parallel lanes of `run-checks all`, with stubs for the checks."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ PATIENCE_S = 60
 
 
 class Checks:
-    """A copy of the script in a project of stand-ins; each writes down its call and does as told."""
+    """A copy of the script in a project of stubs. Each stub records its call and runs what the test gives it."""
 
     def __init__(self, root: Path) -> None:
         self.calls = root / "calls"
@@ -38,7 +38,8 @@ class Checks:
 
     def start(self) -> subprocess.Popen[str]:
         return subprocess.Popen(
-            # Whoever runs the tests in the background may be deaf to it, and so would all its children be.
+            # Tests that run in the background may ignore SIGINT, and their children would inherit
+            # that.
             ["env", "--default-signal=INT", self.script, "all"],
             env={**os.environ, "PATH": f"{self.bin}:{os.environ['PATH']}"},
             stdout=subprocess.PIPE,
@@ -69,12 +70,12 @@ def wait_until(path: Path) -> str:
 
 
 def after_the_lanes(out: str) -> str:
-    """The second lane has a sum of its own."""
+    """The second lane prints its own summary."""
     return re.split(r"\d+ passed, \d+ failed\n", out)[-2]
 
 
 def test_the_lab_is_worked_with_beside_all_that_needs_none(checks: Checks, tmp_path: Path) -> None:
-    # The last check of the lane waits for the scenario beside it, and so would time out if that came after.
+    # The lane's last check waits for the scenario, so it times out unless both run in parallel.
     checks.does("molecule", f"touch {tmp_path}/scenario")
     checks.does("pytest", f"case $* in *browser) {wait_until(tmp_path / 'scenario')} ;; esac")
     code, out = checks.run()
@@ -83,7 +84,7 @@ def test_the_lab_is_worked_with_beside_all_that_needs_none(checks: Checks, tmp_p
 
 
 def test_both_bundles_are_built_at_once_and_before_the_lab(checks: Checks, tmp_path: Path) -> None:
-    # Each waits for the other, and so would time out if that came after.
+    # Each build waits for the other, so it times out unless both run in parallel.
     both = "; ".join(wait_until(tmp_path / part) for part in ("minio", "langflow"))
     checks.does(
         "langflow-ha", f"touch {tmp_path}/$4; {both}; sleep 0.2; echo built >>{checks.calls}"
@@ -113,7 +114,7 @@ def test_a_failure_in_either_lane_is_shown_and_counted_once(checks: Checks) -> N
 
 
 def test_the_message_of_a_failed_task_is_the_last_that_is_said_of_it(checks: Checks) -> None:
-    """Of a long output people are shown the end: molecule's own words after it say only that something failed."""
+    """CI shows only the end of a long output, and molecule's own last lines do not say what failed."""
     task = (
         "TASK [a]\\nfatal: [n1]: FAILED! =>\\n    msg: |-\\n        a table\\n\\n        the reason"
     )
@@ -132,7 +133,7 @@ def test_the_failure_that_took_longest_is_told_last_and_none_at_any_length(check
 
 
 def test_a_lane_that_does_not_get_to_its_end_is_a_failure(checks: Checks) -> None:
-    """Killed for want of memory, say: what it had not begun must not be missed."""
+    """If the lane is killed, for example by the OOM killer, its remaining checks must not be dropped silently."""
     checks.does("mypy", "kill -9 $(cut -d' ' -f4 /proc/$PPID/stat)")
     code, out = checks.run()
     assert code == 1 and "ended early, with 137" in out, out
@@ -145,6 +146,6 @@ def test_an_interrupt_from_the_keyboard_ends_both_lanes(checks: Checks) -> None:
     for call in ("mypy", "--only minio", "--only langflow"):
         checks.wait_for(call)
     os.killpg(running.pid, signal.SIGINT)
-    # All of them have the pipe: it ends with the last.
+    # Every child holds the pipe, so it closes when the last one exits.
     running.communicate(timeout=PATIENCE_S)
     assert running.returncode != 0

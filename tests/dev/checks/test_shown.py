@@ -1,4 +1,4 @@
-"""What a run of molecule lets others see is written down: a secret that a playbook shows is found, in each of the ways."""
+"""The record of a molecule run reveals a secret in each way that a playbook can leak one."""
 
 from __future__ import annotations
 

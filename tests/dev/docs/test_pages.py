@@ -1,4 +1,4 @@
-"""What the handbook says of other files is what they say."""
+"""The handbook agrees with the files that it describes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Nodes that come, go, and lose their disks, with an engine that takes notes."""
+"""Adding and removing lab nodes and their disks, with a fake container engine."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from langflow_ha.dev.lab.model import Lab, plan, with_added_node, without_node
 
 
 class Notes(Engine):
-    """Writes down what it is asked; its containers are those it was told to make and not to remove."""
+    """Records its calls, and tracks the containers that were created and not removed."""
 
     def __init__(self, containers: list[str]) -> None:
         self.asked: list[str] = []

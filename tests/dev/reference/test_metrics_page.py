@@ -1,4 +1,4 @@
-"""docs/metrics.md, of what a Prometheus 2.42 said that asked itself and a node exporter (tests/data/known_metrics.json)."""
+"""docs/metrics.md, from a Prometheus 2.42 that scraped itself and a node exporter (tests/data/known_metrics.json)."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def test_every_job_has_a_source() -> None:
 
 
 def test_the_page_is_of_this_release() -> None:
-    """What is below its head only a running site can tell."""
+    """Only the header is checked, because the rest needs a running site."""
     page = METRICS_FILE.read_text("utf-8")
     assert page.startswith(HEAD)
     written = dict(re.findall(r"^## (\w+)\n\nFrom (.+)\.$", page, re.M))

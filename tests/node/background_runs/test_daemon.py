@@ -1,4 +1,4 @@
-"""The loop with everything real but the network and LangFlow, the API's side, and the configuration."""
+"""The main loop with a fake network and LangFlow, the API client, and the configuration."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ CLOSING = Closing("job-1", "user-1", "n2", "LangFlow was restarted")
 
 
 class FakeCloser:
-    """Closes whatever it is told to, at the next look."""
+    """Closes every requested run at the next poll."""
 
     def __init__(self) -> None:
         self.orders: list[str] = []
@@ -105,7 +105,7 @@ class Langflow(BaseHTTPRequestHandler):
         self.wfile.write(b'{"message": "Job cancelled"}')
 
     def log_message(self, *_: Any) -> None:
-        """Tests are quiet."""
+        """Log nothing."""
 
 
 @pytest.fixture
@@ -146,7 +146,7 @@ def test_only_the_latest_orders_are_carried_out_each_once_in_a_while(port: int) 
     closer = Closer(["127.0.0.1"], port, sign, LIMITS, lambda: now[0])
 
     def closed(*jobs: str) -> list[str]:
-        """Order these, and return what was closed until the last of them was."""
+        """Request closing these runs, and return all that were closed up to the last of them."""
         closer.order([replace(CLOSING, job=job) for job in jobs])
         done: list[str] = []
         for _ in range(3000):
@@ -157,7 +157,7 @@ def test_only_the_latest_orders_are_carried_out_each_once_in_a_while(port: int) 
             time.sleep(0.01)
         return done
 
-    # While LangFlow hangs with the first, the reason for the second goes away.
+    # While LangFlow hangs on the first run, the reason to close the second goes away.
     for _ in range(3):
         closer.order([CLOSING, replace(CLOSING, job="job-2")])
     assert called.wait(60)

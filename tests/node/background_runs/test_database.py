@@ -14,7 +14,7 @@ ROWS = [("job-1", "user-1", "langflow/0/n1", False)]
 
 
 class Server:
-    """What a PostgreSQL would answer, and what it was asked."""
+    """A fake PostgreSQL that records its queries."""
 
     def __init__(self) -> None:
         self.state: tuple[bool, bool, str | None] = (False, True, VERSION)

@@ -94,7 +94,7 @@ def test_who_is_not_the_primary_makes_no_restore_point(
 def test_a_restore_point_names_the_backup_that_a_restore_starts_from(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """A later one would be younger than the point, and could not be recovered back to it."""
+    """A later backup would be newer than the restore point, so it could not be recovered to it."""
     file = tmp_path / "backup.json"
     file.write_text(json.dumps(raw(tmp_path)), "utf-8")
     marked: list[str] = []

@@ -124,7 +124,7 @@ def test_a_newer_version_is_refused(database: str, made_by: str, words: list[str
 
 @pytest.mark.parametrize(("schema", "fits"), [("old", True), ("new", False), ("", False)], ids=str)
 def test_an_older_schema_fits_whichever_version_its_backup_names(schema: str, fits: bool) -> None:
-    """The full backup that ends the way back from an upgrade is made under the version that was left."""
+    """The full backup at the end of an upgrade's rollback is labelled with the abandoned version."""
 
     def made(label: str, version: str, schema: str) -> Backup:
         notes = {"langflow-version": version} | ({"langflow-schema": schema} if schema else {})

@@ -1,4 +1,4 @@
-"""Who the keeper is in which database, and what becomes of names that the application's owner chose."""
+"""The backup tool's login in each database, and its handling of names that the application's owner controls."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ FLOW = "11111111-1111-1111-1111-111111111111"
 
 
 class Databases:
-    """Two databases of the application, whose owner answers every question with a command for psql."""
+    """Two application databases whose owner answers every query with a psql command."""
 
     def __init__(self) -> None:
         self.logins: set[tuple[str, str]] = set()
@@ -58,7 +58,7 @@ def _flows(catalog: Catalog) -> None:
 def test_the_superuser_works_in_no_database_of_the_application(
     tmp_path: Path, work: Callable[[Catalog], Any]
 ) -> None:
-    """What the owner left there would run with the superuser's rights."""
+    """Code that the owner planted there would run with the superuser's privileges."""
     run = Databases()
     work(Catalog(configured(tmp_path), run))
     assert {login for name, login in run.logins if name == "postgres"} <= {"postgres"}

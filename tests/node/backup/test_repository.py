@@ -73,13 +73,13 @@ UNLISTED = "HINT: backup.info cannot be opened and is required to perform a back
 @pytest.mark.parametrize(
     ("code", "said", "told"),
     [
-        # A wrong passphrase, which by chance made something that can be decrypted.
+        # A wrong passphrase that happened to decrypt without an error.
         (
             29,
             f"{UNOPENED}FormatError: key/value found outside of section at line 1: j\\Hi\\p^Zd\n{UNLISTED}",
             "secret_backup_passphrase",
         ),
-        # The store was asked for a bucket that cannot be.
+        # The object store was asked for an invalid bucket.
         (
             39,
             f"{UNOPENED}ProtocolError: HTTP request failed with 400 (Bad Request):\n{UNLISTED}",
@@ -95,7 +95,7 @@ UNLISTED = "HINT: backup.info cannot be opened and is required to perform a back
             "raised from local-2 protocol: HTTP request failed with 416 (Requested Range Not Satisfiable):",
             "backup is damaged",
         ),
-        # Truncated: of a table, of the backup's own list.
+        # A truncated table file, and a truncated backup manifest.
         (95, "raised from local-1 protocol: cipher header missing", "backup is damaged"),
         (
             95,
@@ -121,7 +121,7 @@ UNLISTED = "HINT: backup.info cannot be opened and is required to perform a back
 def test_damage_is_told_from_a_wrong_passphrase(
     tmp_path: Path, code: int, said: str, told: str
 ) -> None:
-    """What pgBackRest 2.55.1 says (its checksums shortened)."""
+    """The messages are from pgBackRest 2.55.1, with shortened checksums."""
     text = f"2026-12-22 09:59:14.060 P00  ERROR: [{code:03}]: {said}\n"
     repo, _ = made(tmp_path, restore=Done(code, text, ""))
     with pytest.raises(BackupError, match=told):
@@ -187,7 +187,7 @@ SEGMENT = (
             "2026-12-22 10:03:40.705 P01   INFO: file missing '20261222-095716F/pg_data/backup_label.zst'\n",
             ["20261222-095716F/pg_data/backup_label.zst: file missing"],
         ),
-        # Both copies truncated. It ends with exit code 0 all the same.
+        # Both copies are truncated, but the exit code is still 0.
         (
             "stanza: blue\nstatus: error\n  No usable backup.info file\n",
             ["No usable backup.info file"],
@@ -195,7 +195,7 @@ SEGMENT = (
     ],
 )
 def test_what_is_damaged_is_named(tmp_path: Path, report: str, found: list[str]) -> None:
-    """What pgBackRest 2.55.1 says of a repository in which one file was altered, truncated or removed."""
+    """The messages are from pgBackRest 2.55.1, for a repository with one altered, truncated or removed file."""
     repo, run = made(tmp_path, verify=Done(0, report, ""))
     assert repo.verify() == found
     assert "--log-level-console=info" in run.asked[0]

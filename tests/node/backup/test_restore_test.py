@@ -1,4 +1,4 @@
-"""What LangFlow's own check says of a restored database, as part of the proof of a backup."""
+"""LangFlow's own integrity check of a restored database, as part of the restore test."""
 
 from __future__ import annotations
 

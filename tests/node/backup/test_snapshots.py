@@ -60,7 +60,7 @@ def test_exit_codes_of_restic(tmp_path: Path, code: int, told: str) -> None:
 @pytest.mark.parametrize(
     "said",
     [
-        # One byte altered, truncated, removed.
+        # The cases are an altered byte, a truncated file and a removed file.
         "ignoring error for /a/one: decrypting blob <data/c081753d> from 1e0d30ef failed: ciphertext verification failed\n"
         "Fatal: There were 1 errors",
         "ignoring error for /a/one: ReadFull(<data/1e0d30efaf>): file is too short\nFatal: There were 1 errors",
@@ -71,7 +71,7 @@ def test_exit_codes_of_restic(tmp_path: Path, code: int, told: str) -> None:
     ],
 )
 def test_a_damaged_snapshot_changes_no_file_of_langflow(tmp_path: Path, said: str) -> None:
-    """What restic 0.18.0 says."""
+    """The messages are from restic 0.18.0."""
     listed = Done(0, json.dumps([SNAPSHOT, REPLACED]), "")
     run = FakeRun({"snapshots": listed, "--dry-run": SAME, "restore": Done(1, "", said)})
     with pytest.raises(BackupError, match="snapshot abcd1234: the backup is damaged"):
@@ -83,7 +83,7 @@ def test_a_damaged_snapshot_changes_no_file_of_langflow(tmp_path: Path, said: st
 
 
 def test_what_is_damaged_is_named(tmp_path: Path) -> None:
-    """What restic 0.18.0 says, shortened; its last lines ask for reports of bugs."""
+    """The messages are from restic 0.18.0, shortened. Its last lines only ask for bug reports."""
     said = (
         "pack 1e0d30ef: unexpected file size: got 1600223, expected 3200447\n\n"
         "The repository contains damaged pack files.\n\nrestic repair packs 1e0d30ef\n\n"
@@ -104,7 +104,7 @@ def test_what_is_damaged_is_named(tmp_path: Path) -> None:
     ],
 )
 def test_a_full_target_is_called_so(tmp_path: Path, said: str) -> None:
-    """What restic 0.18.0 says."""
+    """The messages are from restic 0.18.0."""
     run = FakeRun({"backup": Done(1, "", f"Fatal: unable to save snapshot: {said}\n")})
     with pytest.raises(BackupError, match=r"the target is full.*earlier backups are intact"):
         Snapshots(configured(tmp_path), run).save(Kind.FILES, tmp_path)
@@ -192,7 +192,7 @@ def test_a_second_try_does_not_bring_back_what_the_first_one_replaced(tmp_path: 
     assert (told["backup"]["label"], told["kept_aside"]) == ("abcd1234", "ef567890")
     assert any("--tag=files,replaced" in argv for argv in run.asked)
     assert restore.files(catalog, None, "ef567890")["backup"]["label"] == "ef567890"
-    # Nor does it count as a young backup.
+    # It does not count as a recent backup either.
     (state,) = states(catalog.inventory(), {Kind.FILES: 30.0})
     assert state.newest and state.newest.label == "abcd1234"
 

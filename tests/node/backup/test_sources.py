@@ -37,7 +37,7 @@ FILE = f"my-project-22222222/{ID}.json"
 
 @dataclass
 class Script:
-    """Stands for a server: answers each script with fixed lines and keeps the scripts."""
+    """A fake server that answers each script with fixed lines and records the scripts."""
 
     answers: list[list[str]]
     scripts: list[str] = field(default_factory=list)
@@ -64,7 +64,7 @@ def test_a_flow_keeps_its_file_when_it_is_renamed() -> None:
 
 @pytest.mark.parametrize("key", ["id", "folder_id", "project"])
 def test_no_flow_is_written_outside_the_export(key: str) -> None:
-    """Whoever owns the tables can make any text of an id."""
+    """The owner of the tables can set an id to any text."""
     path = Path(sources.flow_path(FLOW | {key: "../../../etc/x"}))
     assert len(path.parts) == 2
     assert ".." not in path.parts
@@ -99,7 +99,7 @@ def test_a_flow_goes_back_under_its_id_and_not_with_its_old_times(tmp_path: Path
 def test_a_flow_whose_project_is_gone_goes_into_another_of_its_user(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, gone: bool
 ) -> None:
-    """The database refused it."""
+    """The database would refuse a flow without its project."""
     project = {"id": ID if gone else FLOW["folder_id"], "name": "Other"}
     asked, script = server(["id", "folder_id"], [], [json.dumps(project)], [])
     monkeypatch.setattr(restore, "live", lambda *_: asked)
@@ -134,7 +134,7 @@ def test_a_flow_that_could_end_its_own_quotes_is_refused() -> None:
     [
         ("1.14.0", "dear", True),
         ("1.14.0", None, False),
-        # An upgrade took the column away, and the flow comes back as it would be now.
+        # An upgrade removed the column, so the flow is restored in the current schema.
         ("1.12.8", "dear", False),
     ],
 )
@@ -176,7 +176,7 @@ def test_rclone_has_its_keys_in_the_environment_only(tmp_path: Path) -> None:
 
 
 def test_files_that_are_newer_than_the_snapshot_stay(tmp_path: Path) -> None:
-    """`rclone sync` would delete them, and the database goes on knowing them."""
+    """`rclone sync` would delete them, although the database still refers to them."""
     run = FakeRun()
     Files(configured(tmp_path), run).put_back()
     assert run.asked[0][:3] == ["rclone", "--quiet", "copy"]
@@ -192,7 +192,8 @@ def test_a_share_is_read_and_written_as_its_owner(tmp_path: Path) -> None:
     assert run.asked[1][-2:] == ["/srv/langflow/files", str(tmp_path / "files")]
     assert run.asked[2][-2:] == [str(tmp_path / "files"), "/srv/langflow/files"]
     assert all(asked[:2] == ["setpriv", f"--reuid={owner}"] for asked in run.asked)
-    # Code in flows may put links there: what is written through one is written by their user, without root's rights.
+    # Flow code can plant links there, so files are written as LangFlow's user without root's
+    # privileges.
     overrides = [any("dac_override" in word for word in asked) for asked in run.asked]
     assert overrides == [False, True, False]
 

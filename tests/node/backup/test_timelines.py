@@ -1,4 +1,4 @@
-"""Which history a restore goes along, when the site has had several."""
+"""The timeline that a restore follows when the site has had several."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def test_a_history_tells_a_failover_from_a_restore() -> None:
 @pytest.mark.parametrize(
     ("at", "wanted"),
     [
-        # Also in the seconds before the archive had heard of the failover.
+        # This includes the seconds before the failover reached the archive.
         (199, 2),
         (350, 2),
         # Undone by the restore at 500, and asked for again.
@@ -127,7 +127,7 @@ def at(seconds: int) -> Target:
         (at(450), "", 0, ("abandoned", 2, "current")),
         (at(350), "", 0, ("after-the-failover", 2, "current")),
         (at(150), "", 0, ("first", 2, "2")),
-        # The newest backup from before is none of this timeline.
+        # The newest earlier backup belongs to another timeline.
         (at(550), "", 0, ("after-the-failover", 4, "4")),
         (at(550), "", 2, ("abandoned", 2, "current")),
         (Target(), "", 0, ("after-the-restore", 4, "current")),
@@ -153,7 +153,8 @@ def test_the_plan(
         # Segment 3 was archived at 300: what happened later is not in it.
         (at(320), True, False),
         (at(290), False, False),
-        # Nobody knows where in the WAL these are. A gap from after an upgrade stood in its way back.
+        # The WAL position of these targets is unknown. A gap from after an upgrade must not block
+        # its rollback.
         (Target("name", "p"), False, True),
         (Target("xid", "9"), False, True),
         (Target("immediate"), False, False),
@@ -181,7 +182,7 @@ def test_a_backup_without_its_own_wal_serves_no_restore(catalog: Catalog, target
 
 
 def test_a_gap_on_a_timeline_that_was_left_before_it_is_in_nobodys_way(catalog: Catalog) -> None:
-    """A restore to a time before the gap is what the kit advises; the next restore was refused for the same gap."""
+    """The kit advises a restore to a time before the gap, so that gap must not block later restores."""
     assert isinstance(catalog.repository._run, FakeRun)
     listed = json.loads(archive((2,), (2, 3, 4, 6)).out) | json.loads(archive((4,), (5, 6)).out)
     catalog.repository._run.answers["--recurse"] = Done(0, json.dumps(listed), "")

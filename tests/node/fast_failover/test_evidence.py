@@ -1,4 +1,4 @@
-"""A lease is ended on unbroken evidence, and on nothing less."""
+"""A lease is revoked only on uninterrupted evidence that its holder is dead."""
 
 from __future__ import annotations
 
@@ -65,9 +65,9 @@ def test_not_ended(seen: dict[str, Any], reason: str) -> None:
 
 @pytest.mark.parametrize("case", NOT_ENDED, ids=[case[0] for case in NOT_ENDED])
 def test_one_doubt_starts_the_silence_anew(case: tuple[str, dict[str, Any], str]) -> None:
-    """What was known before stands until it is stale, so a doubt here lasts for four rounds.
+    """Earlier observations count until they are stale, so a doubt here lasts four rounds.
 
-    A lease that was renewed need not be silent anew: it has its own time to wait.
+    A renewed lease does not restart the silence, because it has its own waiting time.
     """
     node = Node()
     node.rounds(2)

@@ -1,4 +1,4 @@
-"""What must hold on a whole site, whatever fails: see site_model for what the model knows."""
+"""Invariants of a whole site under any faults. site_model describes the model."""
 
 from __future__ import annotations
 
@@ -30,8 +30,11 @@ def apply(site: Site, name: str, condition: str) -> None:
 )
 @settings(max_examples=150, deadline=None)
 def test_a_lasting_fault(faults: dict[str, str], blocked: set[tuple[str, str]], at: float) -> None:
-    """A leader keeps its lease from a daemon that reaches its host by any way, while the health
-    agent of any member of the majority sees its own, and while it renews its lease."""
+    """A leader keeps its lease while there is any sign of life.
+
+    Signs of life are that the daemon reaches its host, that the health agent of a member of the
+    majority sees its agent, and that it renews its lease.
+    """
     site = Site()
     site.run(8 + at)
     for name, condition in faults.items():
@@ -64,7 +67,7 @@ events = st.lists(
 def test_whatever_happens(
     history: list[tuple[str, str, str, tuple[str, str], float]], standby: str
 ) -> None:
-    """Faults come and go, quicker and slower than the daemon looks."""
+    """Faults start and end both faster and slower than the daemon polls."""
     site = Site(standby=standby)
     site.run(5)
     for kind, name, condition, link, pause in history:
@@ -104,7 +107,8 @@ def test_nobody_ends_a_lease_within_the_silence_of_its_last_sign_of_life(
                 end = site.revoked[0]
                 lost = site.machines[end.by].lag
                 silence = end.at - known[end.by]
-                # By the daemon's own clock; what a pause of itself hides, the second look finds.
+                # This is by the daemon's own clock. The second check finds what a pause of the
+                # daemon hides.
                 assert silence <= NOTICED or silence >= 2.0 - STEP or lost > 0
                 return
 
@@ -148,8 +152,11 @@ def test_without_a_synchronous_standby_nothing_is_done(
 
 @pytest.mark.parametrize("clock_stands", [True, False])
 def test_a_daemon_that_stood_still_does_not_act_on_old_knowledge(clock_stands: bool) -> None:
-    """The leader comes back, and renews its lease, while the only daemon stands still, with or
-    without a trace in its clock; at every moment of the daemon's suspicion."""
+    """The leader returns and renews its lease while the only daemon is paused.
+
+    The pause is tried at every point of the daemon's suspicion, with and without a jump of its
+    clock.
+    """
     for outage in range(10, 60):
         site = Site()
         site.machines["n3"].daemon = False

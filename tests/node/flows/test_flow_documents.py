@@ -1,4 +1,4 @@
-"""What counts in a flow, and what of it may be shown."""
+"""The parts of a flow that are compared, and those that may be shown."""
 
 from __future__ import annotations
 

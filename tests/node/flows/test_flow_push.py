@@ -1,4 +1,4 @@
-"""What a push would do, and what it leaves behind when a flow does not run."""
+"""The plan of a push, and the state that it leaves when a flow fails to run."""
 
 from __future__ import annotations
 

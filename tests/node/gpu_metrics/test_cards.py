@@ -1,4 +1,4 @@
-"""What nvidia-smi prints becomes metrics, and a card that is gone is missed."""
+"""The output of nvidia-smi becomes metrics, and a missing GPU is detected."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def test_without_an_answer_every_known_card_is_down() -> None:
 
 
 def test_a_card_is_known_by_its_uuid() -> None:
-    """With the first one gone, the second is counted from 0."""
+    """When the first GPU disappears, the second gets index 0."""
     answer = parse(said(CONSUMER.replace("1, ", "0, ", 1)))
     known = learn(learn([], BOTH), answer)
     assert [(card.index, card.uuid) for card in known] == [("0", "GPU-aaaa"), ("0", "GPU-bbbb")]

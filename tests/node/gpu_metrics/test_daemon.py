@@ -46,7 +46,7 @@ def test_no_program_is_no_answer(tmp_path: Path) -> None:
 def test_one_that_cannot_be_ended_is_not_started_again(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """As with a process in the kernel's hands: here the signal is withheld."""
+    """Withholding the signal simulates a process that is stuck in the kernel."""
     smi = Smi(str(stand_in(tmp_path, f"echo x >>{tmp_path}/count", "exec sleep 20")), 0.3)
     kill = subprocess.Popen.kill
     monkeypatch.setattr(subprocess.Popen, "kill", lambda process: None)

@@ -1,4 +1,4 @@
-"""Acting: the tracked file, hand-over, journal, watchdog; and the two ports."""
+"""The agent's actions (tracked file, VIP switchover, journal, watchdog) and its two ports."""
 
 from __future__ import annotations
 
@@ -224,7 +224,7 @@ def test_a_peer_reads_what_a_peer_shows(server: Server) -> None:
 
 
 def test_a_peer_learns_who_holds_the_vip(server: Server) -> None:
-    """Also from one that it cannot ask itself."""
+    """This includes an owner that the peer cannot reach itself."""
     server.publish(shown(held=False, n2=view("n2", vip_held_for=5.0)))
     (owner,) = parse_peer(get(server, "/peer").body).owners
     assert (owner.name, owner.fit) == ("n2", True)
@@ -328,7 +328,7 @@ def test_bad_requests_do_no_harm(server: Server, request_: bytes) -> None:
 
 
 def test_a_report_does_not_load_the_server() -> None:
-    """Every node makes one about once a minute, and most of its cost is its start."""
+    """Every node runs a report about once a minute, and most of its cost is startup."""
     code = "import sys, langflow_ha.node.health_agent.cli; sys.exit('langflow_ha.node.health_agent.server' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
 

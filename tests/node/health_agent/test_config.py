@@ -1,4 +1,4 @@
-"""The configuration is refused with the key, the value and the mend."""
+"""An invalid configuration is refused with the key, the value and the fix."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The rules, one by one."""
+"""The health agent's decision rules, one by one."""
 
 from __future__ import annotations
 
@@ -112,7 +112,7 @@ def test_two_members_ask_the_tie_breaker(tie: Outcome, weight: int) -> None:
     ("outcomes", "peers", "word"),
     [
         ({}, {}, "up 100%"),
-        # HAProxy asks LangFlow itself.
+        # HAProxy checks LangFlow itself.
         ({"langflow": TIMED_OUT}, {}, "up 100%"),
         ({"langflow": FAILED}, {}, "up 100%"),
         ({"postgresql": FAILED}, {}, "down #postgresql failing only here"),
@@ -120,7 +120,8 @@ def test_two_members_ask_the_tie_breaker(tie: Outcome, weight: int) -> None:
         ({"postgresql": FAILED}, {"checks": {"postgresql": False, "langflow": True}}, "up 100%"),
         ({"share": TIMED_OUT}, {}, "down #share failing only here"),
         ({"share": FAILED}, {}, "down #share failing only here"),
-        # The server is down: nowhere is better, and what waits for a file goes on with the server.
+        # The NFS server is down. No node is better off, and blocked requests resume when it
+        # returns.
         ({"share": TIMED_OUT}, {"checks": {"share": False, "langflow": True}}, "up 100%"),
     ],
 )
@@ -130,7 +131,7 @@ def test_agent_word(outcomes: dict[str, Outcome], peers: dict[str, Any], word: s
 
 
 def test_who_is_out_of_traffic_is_no_reason_to_leave_it_too() -> None:
-    """n2's LangFlow is ill, n3 is in maintenance: this one stays."""
+    """The LangFlow of n2 is unhealthy and n3 is in maintenance, so this node keeps its traffic."""
     views = {
         "n2": view("n2", checks={"valkey": True, "langflow": False}),
         "n3": view("n3", carries=False),
@@ -314,7 +315,7 @@ def test_one_that_yielded_returns_when_nobody_holds_it() -> None:
 
 @pytest.mark.parametrize("cut", [False, True], ids=["only VRRP", "the whole way"])
 def test_where_vrrp_never_gets_through_the_vip_moves_ever_less_often(cut: bool) -> None:
-    """The two yield in turns, so that each one's own times lie far apart. What they cannot ask each other, n3 tells."""
+    """The two nodes yield in turn, so each one yields rarely. n3 relays the state that they cannot get from each other."""
     one, other = pair = [settled(node=name) for name in ("n1", "n2")]
     for _ in range(450):
         for node, peer in ((one, other), (other, one)):
@@ -324,7 +325,7 @@ def test_where_vrrp_never_gets_through_the_vip_moves_ever_less_often(cut: bool) 
             views = {"n3": view("n3", owners=told)} if cut else owner(name, held_for)
             unheard = {name: TIMED_OUT} if cut else {}
             verdict = node.round(0.5, views, (), **unheard).verdict
-            # Keepalived hears nobody, and takes the VIP whenever it may.
+            # Keepalived receives no adverts, so it takes the VIP whenever it may.
             node.held = verdict.weight != WEIGHT_FAULT
     assert sorted(node.state.yield_for for node in pair) == [60.0, 120.0]
 

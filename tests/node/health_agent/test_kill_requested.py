@@ -1,4 +1,4 @@
-"""What becomes of a request to kill: by the state of the unit, as systemd tells it."""
+"""The handling of a kill request for each state of the unit."""
 
 from __future__ import annotations
 

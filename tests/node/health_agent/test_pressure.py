@@ -1,4 +1,4 @@
-"""What the kernel says of waiting for processors."""
+"""The kernel's CPU pressure statistics."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What must hold for every sequence of observations."""
+"""Invariants for every sequence of observations."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def test_the_bonus_is_for_a_fit_holder_only(
 def test_every_change_of_weight_has_a_cause(
     history: History,
 ) -> None:
-    """A check turned over, the VIP came or went, or a peer says something new."""
+    """The cause is a changed check result, a move of the VIP, or a changed peer report."""
 
     def causes(decision: Decision) -> object:
         checks = {n: c.up for n, c in decision.state.checks.items()}
@@ -68,7 +68,7 @@ def test_every_change_of_weight_has_a_cause(
 
 @given(rounds, st.integers(5, 30))
 def test_weight_is_constant_while_all_is_equal(history: History, count: int) -> None:
-    """Whatever came before: once all views are equal, the weight settles and stays."""
+    """After any history, the weight settles once all views stay the same."""
     node = Node(make())
     play(node, history)
     held, node.held = node.held, False  # Keepalived obeys a fault, if there was one
@@ -168,13 +168,13 @@ def test_shared_outages_never_say_down(
 
 
 def with_share(history: History, outcome: Outcome) -> History:
-    """The same history, but for the share."""
+    """Return the same history with other results for the share."""
     return [({**seen, "share": outcome}, held, step, ill) for seen, held, step, ill in history]
 
 
 @given(rounds)
 def test_a_share_never_moves_the_vip(history: History) -> None:
-    """With its trouble and without it: the same standing and weight at every step."""
+    """The state and the weight are the same at every step, with and without faults of the share."""
 
     def verdicts(history: History) -> list[tuple[Standing, int]]:
         return [(d.verdict.standing, d.verdict.weight) for d in play(Node(make()), history)]

@@ -43,7 +43,7 @@ def told(monkeypatch: pytest.MonkeyPatch, of: str, answers: Mapping[str, Answer]
 
 
 def minio(spare: Answer) -> dict[str, Answer]:
-    """A MinIO that lives and gives `spare` for its word on maintenance."""
+    """A live MinIO that answers the maintenance check with `spare`."""
     return {"/minio/health/live": 200, "/minio/health/cluster?maintenance=true": spare}
 
 

@@ -1,4 +1,4 @@
-"""What LangFlow holds and has in hand, read from files as the kernel writes them."""
+"""LangFlow's memory use and requests in flight, read from files in the kernel's format."""
 
 from __future__ import annotations
 
@@ -93,12 +93,12 @@ def test_without_counted_memory(tmp_path: Path) -> None:
 
 HEADER = "  sl  local_address rem_address   st tx_queue rx_queue\n"
 ROWS = [
-    ("0B00000A:1EB4", "01"),  # 7860, answered now
+    ("0B00000A:1EB4", "01"),  # 7860, in flight
     ("0B00000A:1EB4", "08"),  # the client has gone
-    ("0B00000A:1EB4", "06"),  # over
+    ("0B00000A:1EB4", "06"),  # closed
     ("00000000:1EB4", "0A"),  # listens
     ("0B00000A:1F0F", "01"),  # another port
-    ("0B00000A:C001", "01"),  # this node's own question to 7860 elsewhere
+    ("0B00000A:C001", "01"),  # this node's own connection to port 7860 elsewhere
 ]
 
 

@@ -1,4 +1,4 @@
-"""The share is asked by a process that may hang: the agent never does, and there are never many."""
+"""A worker process probes the share, so the agent never hangs. The number of hung workers is limited."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.support.health_agent import make
 
 @pytest.fixture
 def directory(tmp_path: Path) -> Path:
-    """Where the agents write."""
+    """The directory that the agents write to."""
     health = tmp_path / "health"
     health.mkdir()
     return health
@@ -31,7 +31,7 @@ def directory(tmp_path: Path) -> Path:
 
 @pytest.fixture(autouse=True)
 def no_worker_is_left(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    """End every worker: one that hangs does not see that its test is over."""
+    """Kill every worker, because a hung one does not notice that its test has ended."""
     started: list[share.Worker] = []
     begin = share.Worker.__init__
 
@@ -71,9 +71,9 @@ def test_one_worker_serves_many_questions(directory: Path) -> None:
 
 
 def test_an_answer_comes_in_one_piece(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Half an answer was taken for the next one, and the share for dead."""
-    monkeypatch.setenv("PYTHONUNBUFFERED", "1")  # as the agent's unit has it
-    monkeypatch.setattr(share, "_LONGEST_ANSWER", 1)  # as if it was read before the rest came
+    """A partial answer must not be mistaken for the next one, which would mark the share as dead."""
+    monkeypatch.setenv("PYTHONUNBUFFERED", "1")  # as in the agent's unit
+    monkeypatch.setattr(share, "_LONGEST_ANSWER", 1)  # simulates a read before the rest has arrived
     worker = share.Worker((sys.executable, "-m", share.__name__, str(directory / "n1")))
     for _ in range(5):
         worker.ask(0)
@@ -106,7 +106,7 @@ def test_an_error_says_what_it_means(code: int, words: str) -> None:
 
 
 def test_a_time_out_of_the_server_is_an_answer() -> None:
-    """ETIMEDOUT becomes Python's TimeoutError, which would pass for silence."""
+    """Python maps ETIMEDOUT to TimeoutError, which could be mistaken for a worker that does not answer."""
     script = ("/bin/sh", "-c", "read x; echo 110 timed out; read x")
     writer = share.Writer("/nowhere", lambda _command: share.Worker(script))
     with pytest.raises(ConnectionError, match="timed out"):
@@ -123,7 +123,7 @@ def test_a_worker_that_dies_is_replaced(directory: Path) -> None:
 
 
 def hung(directory: Path) -> Path:
-    """A named pipe that nobody reads: whoever opens it for writing waits for ever."""
+    """A named pipe without a reader, so opening it for writing blocks forever."""
     pipe = directory / "n1"
     os.mkfifo(pipe)
     return pipe
@@ -154,7 +154,7 @@ def test_the_probe_of_a_hung_share_is_a_failed_probe(directory: Path) -> None:
 
 
 class Fake:
-    """A worker that does with a question what the test says, and dies by a kill only if it can."""
+    """A worker whose reaction to a probe is scripted, and which may be unkillable."""
 
     def __init__(self, does: str, mortal: bool) -> None:
         self.does, self.mortal, self.ended = does, mortal, False
@@ -189,7 +189,7 @@ class Fake:
 )
 @settings(deadline=None)
 def test_never_many_workers_and_never_a_wrong_ok(history: list[tuple[str, bool, float]]) -> None:
-    """Whatever workers do, killable or not: no more than three, and OK only for a fresh answer."""
+    """There are at most three workers, killable or not, and only a fresh answer gives OK."""
     now, workers = 0.0, list[Fake]()
 
     def start(_command: Sequence[str]) -> share.Worker:

@@ -1,4 +1,4 @@
-"""The daemon's edges: configuration, database, and what Prometheus reads."""
+"""The exporter's interfaces: configuration, database and metrics."""
 
 from __future__ import annotations
 
@@ -111,7 +111,7 @@ def test_trouble_shows() -> None:
 
 
 def test_what_a_failed_look_could_not_see_is_not_shown(busy: Server) -> None:
-    """Another exporter may know better, and queries take the maximum."""
+    """Another exporter may have current values, and queries take the maximum."""
     present = ("runs_pending{", "oldest_queued_run_seconds ", "throughput{", "error_rate{")
     assert all(f"\nlangflow_{name}" in shown(busy) for name in present)
     busy.error = "no route"
@@ -130,7 +130,7 @@ def test_before_the_first_look_nothing_is_known() -> None:
 
 
 class Driver:
-    """What a PostgreSQL would answer, and what it was asked."""
+    """A fake PostgreSQL driver that records its queries."""
 
     def __init__(self) -> None:
         self.there = True
@@ -225,7 +225,7 @@ def test_a_broken_connection_is_made_anew(driver: Driver) -> None:
 
 
 def test_waiting_for_a_database_that_is_away_costs_it_nothing(driver: Driver) -> None:
-    """Two seconds put the next look off by minutes, and nobody knew of the queue after a failover."""
+    """Otherwise a two-second wait would delay the next poll by minutes, and hide the queue after a failover."""
     seconds = count()
     reads = Database("postgresql://u:p@h/d", 2.0, 1, lambda: float(next(seconds)))
     driver.broken = True

@@ -53,7 +53,7 @@ def test_a_run_on_a_bound_is_below_it() -> None:
 def test_each_run_is_counted_once(
     runs: list[tuple[float, float, str]], most: int, outages: list[int]
 ) -> None:
-    """However late it is written, however few one look reads, and through outages of the database."""
+    """This holds for late writes, small batches and database outages."""
     server = Server(make(runs=most, share=1.0))
     for number, (ended, late, flow) in enumerate(runs):
         server.add(run(number, ended, flow), late=late if len(runs) < most else 0.0)
@@ -62,7 +62,7 @@ def test_each_run_is_counted_once(
         server.live(start, start + 10)
     server.error = ""
     server.live(600, 1200)
-    # The first look only tells the time; it may have been late.
+    # The first poll only reads the time, and may have been late.
     began = server.state.began or 0.0
     assert total(server) == sum(EPOCH + ended >= began for ended, _, _ in runs)
 
@@ -72,7 +72,8 @@ def test_a_full_look_is_followed_by_the_next_at_once() -> None:
     server.add(*(run(i, 20 + i / 100) for i in range(35)))
     server.live(0, 46)
     assert total(server) == 35
-    # Every 15 s; then one a second, as often as the share of time allows, until nothing is left.
+    # Polls come every 15 s, and then once a second within the time budget until the backlog is
+    # gone.
     assert [at for at, _ in server.questions] == [0.0, 16.0, 32.0, 33.0, 34.0, 35.0]
 
 

@@ -1,4 +1,4 @@
-"""Nothing is lost, whichever side dies when."""
+"""No log line is lost, whenever the shipper or the log store dies."""
 
 from __future__ import annotations
 
@@ -66,7 +66,8 @@ class World:
 
 @pytest.fixture
 def world(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[World]:
-    # The clock is the test's own; what is really waited for are entries of a program that has begun already.
+    # The clock is simulated. The only real wait is for entries from a program that is already
+    # running.
     monkeypatch.setattr(sender_module, "_ENTRY_TIMEOUT", 0.2)
     made = World(tmp_path)
     yield made
@@ -115,7 +116,7 @@ def test_a_store_that_was_away_gets_what_it_missed(world: World) -> None:
 def test_a_store_that_crashed_gets_again_what_it_had_in_memory(
     world: World, away: float, noticed_after: float
 ) -> None:
-    """Also when it is back before anybody asks, and when this process did not run for long."""
+    """This holds even if the log store is back before the next request, or this process has only just started."""
     world.journal.write(5)
     world.until_all()
     world.pass_time(2)
@@ -146,7 +147,7 @@ def test_a_restarted_daemon_goes_on_where_the_store_is_certain(world: World) -> 
     assert world.file.read_text() == "c30"
     world.journal.write(4)
     world.until_all()
-    # Killed, and so is the store: 4 lines were acknowledged and are gone.
+    # Both the shipper and the log store are killed, which loses 4 acknowledged lines.
     world.sender.close()
     world.store.crash()
     world.store.up = True
@@ -177,7 +178,7 @@ def test_a_journalctl_that_ends_is_started_again(world: World) -> None:
 
 
 def test_a_journal_that_cannot_be_read_is_behind_since_then(world: World) -> None:
-    """What is in it nobody knows, so that silence is no sign that the store has all."""
+    """Its content is unknown, so the lack of new lines does not show that the log store is up to date."""
     world.journal.write(2)
     world.until_all()
     world.pass_time(1000 - world.now)

@@ -1,4 +1,4 @@
-"""The daemons' HTTP: no client holds up another."""
+"""The daemons' HTTP listener: no client blocks another."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ Say = Callable[[bytes], socket.socket]
 
 @pytest.fixture
 def say(monkeypatch: pytest.MonkeyPatch) -> Iterator[Say]:
-    """Connects to a listener that has more patience than its clients, and sends."""
+    """Send data to a listener whose timeout is longer than its clients'."""
     monkeypatch.setattr(listener, "REQUEST_TIMEOUT", 60.0)
     server = listener.Listener(lambda _, path: PAGES[path])
     port = server.listen("127.0.0.1", 0)

@@ -1,4 +1,4 @@
-"""What every program on a node shares: files, journal, the loop under systemd, a daemon's command."""
+"""The runtime that all node programs share: files, journal, the main loop under systemd, and the command line."""
 
 from __future__ import annotations
 
@@ -67,7 +67,7 @@ def test_notify(tmp_path: Path, systemd: socket.socket) -> None:
 
 @pytest.fixture
 def handlers() -> Iterator[None]:
-    """Put back what the loop takes for itself."""
+    """Restore the signal handlers that the loop replaces."""
     before = {number: signal.getsignal(number) for number in (signal.SIGTERM, signal.SIGINT)}
     yield
     for number, handler in before.items():

@@ -1,4 +1,4 @@
-"""The page in Chromium, at the width of a phone and of a desk. `make test-browser`; an error without Chromium."""
+"""The page in Chromium, at phone and desktop widths. Run with `make test-browser`; it fails without Chromium."""
 
 from __future__ import annotations
 
@@ -28,7 +28,8 @@ PAGES = {
 PHONE, DESK = {"width": 360, "height": 740}, {"width": 1280, "height": 800}
 PATIENCE_MS = 120_000
 
-# Of every element with a text of its own: the contrast of its colours (WCAG 2, 1.4.3), with the nearest background.
+# The contrast (WCAG 2, 1.4.3) of every element that has its own text, against the nearest
+# background.
 CONTRAST = """() => {
  const lum = c => { const [r,g,b] = c.map(v => { v/=255; return v<=.03928 ? v/12.92 : ((v+.055)/1.055)**2.4 });
   return .2126*r+.7152*g+.0722*b };
@@ -47,7 +48,7 @@ CONTRAST = """() => {
 
 
 class Site(http.server.ThreadingHTTPServer):
-    """Serves the page with its policy, as the daemon does; None = it cannot be reached."""
+    """Serves the page with the daemon's security policy. None simulates an unreachable daemon."""
 
     daemon_threads = True
     shown: Page | None = PAGES["healthy"]
@@ -70,7 +71,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.wfile.write(body)
 
     def log_message(self, format: str, *args: Any) -> None:  # noqa: A002
-        """Say nothing."""
+        """Log nothing."""
 
 
 @pytest.fixture(scope="module")
@@ -107,7 +108,7 @@ def test_it_fits_is_legible_and_asks_for_nothing_else(
     page.on("request", lambda request: requests.append(request.url))
     page.on("console", lambda message: complaints.append(message.text))
     page.on("pageerror", lambda error: complaints.append(str(error)))
-    page.clock.install()  # it must not renew itself under the measuring
+    page.clock.install()  # the page must not refresh during the measurement
     page.goto(url)
     for viewport in (PHONE, DESK):
         page.set_viewport_size(viewport)  # type: ignore[arg-type]
@@ -139,7 +140,7 @@ def test_it_follows_the_cluster_says_when_it_is_old_and_can_be_paused(
     assert page.title() == "✗ BROKEN – blue"
     assert "Broken now" in (page.locator("#live").text_content() or "")
 
-    # By keyboard: what is opened stays open when the page renews itself, and the focus stays.
+    # A section opened by keyboard stays open and keeps the focus when the page refreshes.
     page.locator("#more-events").focus()
     page.keyboard.press("Enter")
     page.evaluate("document.getElementById('plots-day').open = true")

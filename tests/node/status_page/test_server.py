@@ -1,4 +1,4 @@
-"""The daemon on loopback: what it answers, and that nobody who hangs holds it up."""
+"""The status page daemon on loopback: its responses, and that no hung peer blocks it."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ SHORT = {"fresh": 0.3, "connect": 0.3, "report": 0.6, "answer": 0.9}
 
 
 class Unit(socketserver.ThreadingUnixStreamServer):
-    """Stands for root's unit: answers with `text` after `delay` seconds, and counts the questions."""
+    """A stub of the report unit. It answers with `text` after `delay` seconds and counts the requests."""
 
     daemon_threads = True
 
@@ -160,7 +160,8 @@ def test_a_page_that_cannot_be_made_says_where_to_look(
 
 
 def test_nobody_who_hangs_holds_up_the_page(unit: Unit) -> None:
-    # Accepts by the kernel's backlog and never answers; one that accepts nothing cannot be had on loopback.
+    # The kernel's backlog accepts the connection, and nothing answers. Loopback cannot simulate a
+    # host that drops packets.
     with socket.create_server(("127.0.0.2", 0)) as frozen:
         port = frozen.getsockname()[1]
         nodes = [
@@ -192,7 +193,7 @@ def test_a_neighbours_report_and_its_reason(unit: Unit) -> None:
     ]
     path = str(unit.server_address)
     for socket_of_other, reason in ((path, ""), ("/nonexistent", "cannot get the report")):
-        # Free on every address: one that is free on the neighbour's may be a client's on 127.0.0.1.
+        # The port must be free on every address, because a client on 127.0.0.1 may be using it.
         with socket.socket() as free:
             free.bind(("", 0))
             both = {"nodes": nodes, "port": free.getsockname()[1]}

@@ -1,4 +1,4 @@
-"""What speaks against taking an instance over, as a table; and the reading of copies."""
+"""The reasons to refuse adopting an instance, and the reading of its copy."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ ROLE = ROOT / "roles" / "adopt"
 
 
 def load(path: Path) -> ModuleType:
-    """Import a file of the role, which is no package."""
+    """Import a file of the role by its path."""
     spec = importlib.util.spec_from_file_location(path.stem, path)
     assert spec is not None and spec.loader is not None
     module = importlib.util.module_from_spec(spec)
@@ -144,7 +144,7 @@ def test_a_copy_is_read(database: Path) -> None:
 def run_judge(
     database: Path, monkeypatch: pytest.MonkeyPatch, cluster: Any, wanted: Any = WANTED
 ) -> dict[str, Any]:
-    """Judge a copy, with stand-ins for LangFlow and the cluster."""
+    """Validate a copy, with stubs for LangFlow and the cluster."""
     monkeypatch.setattr(adopt, "known_revisions", lambda: (cluster.known, "r2"))
     monkeypatch.setattr(adopt, "read_cluster", lambda *_: cluster)
     monkeypatch.setattr(adopt, "password_check", lambda _: lambda _: False)

@@ -1,4 +1,4 @@
-"""The entries for planned work: the real amtool against a stand-in for Alertmanager's API."""
+"""Silences for planned work: the real amtool against a stub of Alertmanager's API."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ def alertmanager() -> Iterator[Alertmanager]:
 
 
 def play(tmp_path: Path, port: int, entry: str) -> str:
-    """Run an entry; without TLS and password, which are the concern of the configuration's tests."""
+    """Run an entry point of the role. The configuration's tests cover TLS and the password."""
     role = {
         "ansible.builtin.include_role": {"name": "alertmanager", "tasks_from": entry},
         "vars": {

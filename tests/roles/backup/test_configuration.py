@@ -1,4 +1,4 @@
-"""What of an inventory gets into the backups, and what never does."""
+"""The parts of an inventory that are backed up, and those that never are."""
 
 from __future__ import annotations
 
@@ -87,7 +87,7 @@ def test_what_was_copied_to_a_node_once_is_removed_there(tmp_path: Path) -> None
     }
     play = {"hosts": "localhost", "connection": "local", "gather_facts": False, "tasks": [include]}
     (tmp_path / "play.yml").write_text(yaml.safe_dump([play]), "utf-8")
-    # In check mode, as not everyone who tests may give files to root.
+    # Use check mode, because only root can give files to root.
     told = said(run_playbook("--check", tmp_path / "play.yml"))
     assert f"changed: [localhost] => (item={there}/vault-password)" in told
     assert "(item=hosts.yml)" in told

@@ -30,7 +30,7 @@ def test_they_begin_after_the_restarts_that_turn_archiving_on() -> None:
 
 @pytest.mark.playbooks
 def test_only_kinds_without_one_begin(tmp_path: Path) -> None:
-    # `flows` could not be read, so nobody knows.
+    # `flows` could not be read, so its state is unknown.
     states = [{"kind": kind, "newest": None} for kind in ("database", "config")]
     told = json.dumps({"states": [*states, {"kind": "files", "newest": {"label": "F1"}}]})
     tools = {

@@ -1,4 +1,4 @@
-"""Every timer of the role `backup` starts an instance of a unit that the role writes, and the keeper knows its command."""
+"""Every timer of the role `backup` starts a unit that the role writes, with a command that the backup tool knows."""
 
 from __future__ import annotations
 

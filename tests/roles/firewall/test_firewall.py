@@ -1,4 +1,4 @@
-"""The packet filter: when its rules are loaded, and the way back from rules that lock the operator out."""
+"""The firewall: when its rules are loaded, and the rollback of rules that lock the operator out."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def task(file: str, start: str) -> dict[str, Any]:
 
 
 def test_the_way_back_also_holds_after_a_restart_of_the_node() -> None:
-    """An enabled unit would load the same rules at the next start, when no timer runs."""
+    """An enabled unit would load the same rules at the next boot, when no rollback timer runs."""
     command = task("apply.yml", "Arm the way back")["ansible.builtin.command"]
     assert command.split()[-4:] == ["systemctl", "disable", "--now", "langflow-ha-firewall.service"]
 
@@ -47,7 +47,7 @@ def test_rules_that_went_away_are_loaded_by_the_next_run(
 
 
 def test_a_flush_by_the_distributions_unit_is_made_good() -> None:
-    """What it does last is to have ours loaded again, which waits for it and does nothing when ours is off."""
+    """Its last step reloads our unit, which waits for it and does nothing if our firewall is off."""
     templates = TASKS.parent / "templates"
     drop_in = (templates / "nftables.service.conf.j2").read_text().splitlines()
     again = "=-/usr/bin/systemctl --no-block reload langflow-ha-firewall.service"
@@ -62,7 +62,7 @@ def test_a_flush_by_the_distributions_unit_is_made_good() -> None:
 
 
 def test_a_node_keeps_the_ipv6_addresses_that_others_give_it() -> None:
-    """What comes unasked, as far as the filter can tell: a server's answer, and a router's question who listens."""
+    """Connection tracking sees DHCPv6 replies and a router's multicast listener queries as unsolicited."""
     known = {"firewall_rules": [], "ansible_managed": ""}
     rules = trust_as_template((TASKS.parent / "templates/firewall.nft.j2").read_text())
     accepted = [

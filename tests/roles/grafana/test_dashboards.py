@@ -1,4 +1,4 @@
-"""What the dashboards ask can be asked, is told by somebody, and has its place on the screen."""
+"""The dashboards' queries are valid, their metrics exist, and their panels fit the layout."""
 
 from __future__ import annotations
 
@@ -84,7 +84,7 @@ def test_prometheus_can_parse_every_query(path: Path, tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("path", SOURCES, ids=lambda path: path.stem)
 def test_what_the_kit_is_asked_for_it_tells(path: Path) -> None:
-    """Metrics of others are known to a lab's Prometheus only: molecule/shared/tests/test_monitoring.py."""
+    """Other exporters' metrics need a lab's Prometheus; see molecule/shared/tests/test_monitoring.py."""
     code = "\n".join(
         file.read_text("utf-8") for file in (ROOT / "scripts/langflow_ha").rglob("*.py")
     )
@@ -94,7 +94,7 @@ def test_what_the_kit_is_asked_for_it_tells(path: Path) -> None:
         bare = re.sub(r'"[^"]*"', "", expression)
         asked = set(re.findall(r"\b(?:langflow|node):[\w:]+", bare))
         assert asked <= recorded(), expression
-        # LangFlow's own begin with langflow_bg_, and no dashboard asks for them.
+        # LangFlow's own metrics start with langflow_bg_, and no dashboard uses them.
         assert set(re.findall(r"(?<!:)\b(langflow_\w+)", bare)) <= told, expression
 
 
@@ -123,7 +123,7 @@ def test_variables_are_chosen_somewhere(path: Path) -> None:
 
 
 def test_a_point_of_a_curve_leads_to_the_logs_of_its_node_and_time() -> None:
-    """The store takes the question: molecule/shared/tests/test_logs.py."""
+    """molecule/shared/tests/test_logs.py checks that the log store accepts the query."""
     linked = PLUGIN.grafana_dashboard(
         described(ROLE / "files/dashboards/cluster.yml"), "https://198.18.79.11:9428"
     )
@@ -148,7 +148,7 @@ def test_every_dashboard_is_installed_and_is_one_of_its_own() -> None:
 
 
 def test_panels_know_no_words_that_mean_nothing() -> None:
-    """A misspelt `empty` would be a panel that fails in a lab, or never does."""
+    """A misspelt `empty` would go unnoticed until the panel fails in a lab, if it ever does."""
     for path in SOURCES:
         for row in described(path)["rows"]:
             assert set(row) == {"title", "panels"}

@@ -1,7 +1,8 @@
-"""Panels that may be empty (`empty:`) show something once there is something, and nothing before.
+"""Panels that may be empty (`empty:`) show data once there is some, and nothing before.
 
-A lab has no GPU, no failed unit and no week to look back on. So the queries are put to Prometheus' own engine, over series
-made up here; that the kit tells its own metrics by these names is tested beside this, what others tell in a lab.
+A lab has no GPU, no failed unit and no week of history, so Prometheus' engine evaluates the queries
+over synthetic series. test_dashboards.py checks the names of the kit's metrics, and a lab checks
+those of other exporters.
 """
 
 from __future__ import annotations
@@ -61,7 +62,7 @@ STILL = {
 
 
 def marked() -> list[str]:
-    """Every query of a panel that may be empty, with a choice of "all"."""
+    """Return every query of a panel that may be empty, with its variables set to "all"."""
     return [
         re.sub(r"\$\w+", ".*", expression)
         for file in sorted((ROOT / "roles/grafana/files/dashboards").glob("*.yml"))

@@ -26,14 +26,14 @@ def only(lines: list[str], *words: str) -> list[str]:
 
 
 def test_a_kernel_without_ipv6_is_not_asked_for_it() -> None:
-    """`ipv6.disable=1`: HAProxy does not start with an address that it cannot have."""
+    """With `ipv6.disable=1`, HAProxy would fail to start on an IPv6 bind."""
     for there in (True, False):
         edge = sections(__haproxy_ipv6={"stat": {"exists": there}})["edge"]
         assert bool(only(edge, "bind [::]")) == there
 
 
 def test_a_percentage_is_of_a_weight_that_has_percents() -> None:
-    """Of HAProxy's default weight, 1, every percentage below 100 is 0: no traffic at all."""
+    """With HAProxy's default weight of 1, every percentage below 100 rounds to 0 and stops all traffic."""
     for backend in BACKENDS:
         (defaults,) = only(sections()[backend], "default-server weight")
         assert defaults == "default-server weight 100" + (
@@ -45,7 +45,7 @@ def test_every_backend_asks_the_agents() -> None:
     found = sections()
     agent = "agent-check agent-port 7951 agent-inter 1000ms id 3"
     assert only(found["langflow"], "server n3") == [f"server n3 192.0.2.13:7860 check {agent}"]
-    for backend in ("langflow_sticky", "langflow_weighted"):  # `track` takes over no weight.
+    for backend in ("langflow_sticky", "langflow_weighted"):  # `track` does not inherit the weight.
         assert only(found[backend], "server n3") == [
             f"server n3 192.0.2.13:7860 track langflow/n3 cookie n3 {agent}"
         ]
@@ -58,7 +58,7 @@ def test_while_a_node_has_a_part_of_its_share_requests_are_dealt_out_by_weight()
     assert only(found["edge"], "acl shared_by_weight") == [
         f"acl shared_by_weight srv_uweight(langflow/{n}) 1:99" for n in ("n1", "n2", "n3")
     ]
-    # After the outage's backend, before all others.
+    # The rule comes after the one for outages and before all others.
     assert [line.split()[1] for line in only(found["edge"], "use_backend", "default_backend")] == [
         "langflow_shed",
         "langflow_runs_alive",
@@ -93,7 +93,7 @@ def test_a_request_that_names_its_node_gets_it_unless_that_is_drained() -> None:
 
 
 def test_a_drain_takes_a_server_out_of_every_backend() -> None:
-    """Those with a cookie need maint, by which the header knows a drained server, too."""
+    """Backends with a cookie need the state maint, which also keeps the node header away from a drained server."""
     servers = servers_command()
     assert set(servers.DRAINED) == set(BACKENDS)
     found = sections()

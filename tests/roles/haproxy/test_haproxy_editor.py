@@ -1,4 +1,4 @@
-"""What the editor needs of the edge: its files, and one node for state that lives in a process."""
+"""The editor's needs at the balancer: static files, and stickiness for state that lives in one process."""
 
 from __future__ import annotations
 

@@ -21,7 +21,7 @@ class _Word(BaseRequestHandler):
 
 
 class Agent(ThreadingTCPServer):
-    """What HAProxy asks for the server's share."""
+    """A fake responder for HAProxy's agent check."""
 
     word = b"up 100%\n"
 

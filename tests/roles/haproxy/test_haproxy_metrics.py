@@ -1,4 +1,4 @@
-"""What a real HAProxy tells Prometheus."""
+"""The Prometheus metrics of a real HAProxy."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.support.real_haproxy import ENDLESS, edge
 
 def test_open_streams_are_told_apart(tmp_path: Path) -> None:
     with edge(tmp_path) as found, found.client.stream("GET", ENDLESS) as stream:
-        # Kept: when nobody holds it, it is closed, and the connection with it.
+        # Keep a reference, or garbage collection closes the stream and its connection.
         pieces = stream.iter_raw()
         assert any(b"heartbeat" in piece for piece in pieces)
         told = httpx.get(f"{found.inner}/metrics", trust_env=False).text.splitlines()

@@ -1,4 +1,4 @@
-"""A LangFlow that is slow for want of processors, behind a real HAProxy."""
+"""A LangFlow that is starved of CPU, behind a real HAProxy."""
 
 from __future__ import annotations
 
@@ -19,6 +19,6 @@ def test_users_are_served_late_when_no_langflow_answers_in_time(tmp_path: Path) 
         while not _out(found):
             assert time.monotonic() < end, "the readiness check has more patience than it should"
             time.sleep(0.05)
-        # Long enough for the other check to lose a patience of 200 ms as well.
+        # This is long enough for the other check to exceed a 200 ms timeout too.
         time.sleep(2)
         assert found.client.get("/a/page").status_code == 200

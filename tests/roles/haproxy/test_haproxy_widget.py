@@ -14,7 +14,7 @@ from tests.support.real_haproxy import edge
 SHOP = "https://shop.example.org"
 RUN = "/api/v1/run/some-flow"
 PREFLIGHT = {"access-control-request-method": "POST", "access-control-request-headers": "a,b"}
-# What LangFlow's chat widget sends.
+# The request of LangFlow's chat widget.
 ASK = """async ([url, size, credentials]) => {
  try {
   const headers = {'content-type': 'application/json', 'x-api-key': 'key'};

@@ -1,4 +1,4 @@
-"""The guard of the VIP: what a keepalived may start with, and its last word to the peers. And what an agent leaves behind."""
+"""The VIP guard: Keepalived's weight at start, its final advert, and the weight that a stopped agent leaves."""
 
 from __future__ import annotations
 
@@ -32,11 +32,11 @@ guard = load()
 @pytest.mark.parametrize(
     ("written", "alive", "has_agent", "weight"),
     [
-        ("40", True, True, 0),  # a bonus of the life before
+        ("40", True, True, 0),  # an owner's bonus from the previous run
         ("0", True, True, 0),
         ("-254", True, True, -254),
         ("-100", True, True, -100),
-        ("0", False, True, -100),  # nobody vouches for the value
+        ("0", False, True, -100),  # no running agent backs the value
         (None, True, True, -100),
         ("", True, True, -100),
         ("fit", True, True, -100),

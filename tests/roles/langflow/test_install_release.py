@@ -1,4 +1,4 @@
-"""What the installer refuses before it touches a node."""
+"""The installer's checks before it changes a node."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a node does about records that LangFlow sends twice, where the database does not let it. With one: molecule/shared/tests."""
+"""The guard against duplicate records when the database refuses it. molecule/shared/tests covers a real database."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ SCRIPT = ROOT / "roles/langflow/files/langflow_known_rows.py"
 
 
 class DatabaseError(Exception):
-    """The driver's."""
+    """The driver's exception."""
 
 
 class Server:
-    """A connection, its transaction and its cursor in one; answers the question for what is missing."""
+    """A fake connection, transaction and cursor in one, which answers the query for missing objects."""
 
     def __init__(self, missing: list[tuple[str, str]], refuses: str = "") -> None:
         self.missing = missing

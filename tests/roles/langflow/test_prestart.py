@@ -77,7 +77,8 @@ GOOD = {
         ),
         ({"away": {"the queue": "closed"}}, 75, "the queue does not answer: closed"),
         ({"revisions": None}, 75, "could not be read"),
-        # A refusal is told even while something is away: the operator has to act anyhow.
+        # A refusal is reported even while a backend is down, because the operator has to act
+        # anyway.
         ({"revisions": ["zz"], "away": {"the queue": "closed"}}, 1, "revision zz"),
     ],
 )
@@ -200,7 +201,7 @@ def test_ping_queue(queue: Callable[[bytes], str]) -> None:
 def test_whether_a_release_knows_the_schema_is_one_question(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, revisions: list[str] | OSError, code: int
 ) -> None:
-    """What else would speak against a start (a busy port, say) is no matter here."""
+    """Other obstacles to a start, such as a busy port, do not affect the answer."""
     versions = tmp_path / "alembic" / "versions"
     versions.mkdir(parents=True)
     (versions / "a.py").write_text('revision = "aa"\n')

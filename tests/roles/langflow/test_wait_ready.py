@@ -1,4 +1,4 @@
-"""How a start of LangFlow is waited for, and when that is given up."""
+"""The wait for LangFlow to become ready, and when it gives up."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def script() -> ModuleType:
 
 
 class Clock:
-    """A second that passes only while somebody sleeps."""
+    """A clock that advances only during sleeps."""
 
     def __init__(self) -> None:
         self.now = 0.0
@@ -49,7 +49,7 @@ def test_it_gives_up_in_time_and_says_what_it_saw_last(script: ModuleType) -> No
 
 
 def test_it_does_not_wait_for_a_langflow_that_has_ended(script: ModuleType) -> None:
-    """systemd waits for this script before it starts LangFlow again, or tells of the failure."""
+    """systemd waits for this script before it restarts LangFlow or reports the failure."""
     clock = Clock()
     found = script.wait(
         lambda: (False, "refused"), 300, alive=lambda: clock.now < 2, clock=clock, sleep=clock.sleep

@@ -1,4 +1,4 @@
-"""The proof of a shared directory: each way in which one is unfit is refused with its mend."""
+"""The check of a shared directory: each defect is refused with a message that names the fix."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ ME = os.getuid()
 
 @pytest.fixture
 def share(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A directory that passes for mounted, and belongs to whoever runs the tests."""
+    """A directory that appears mounted and belongs to the user who runs the tests."""
     directory = tmp_path / "share"
     directory.mkdir(mode=0o700)
     os.chown(directory, ME, ME)

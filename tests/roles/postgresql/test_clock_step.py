@@ -1,4 +1,4 @@
-"""What happens to Patroni when the clock is set."""
+"""The handling of Patroni after a step of the system clock."""
 
 from __future__ import annotations
 

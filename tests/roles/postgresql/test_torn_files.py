@@ -1,4 +1,4 @@
-"""What is repaired before Patroni, the Valkey server and Sentinel start."""
+"""The repair of damaged files before Patroni, the Valkey server and Sentinel start."""
 
 from __future__ import annotations
 

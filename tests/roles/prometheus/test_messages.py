@@ -1,4 +1,4 @@
-"""Messages arrive: the role's configuration in a real Alertmanager, before a mail server and a web server."""
+"""Notifications arrive: the role's configuration in a real Alertmanager, with a test mail server and web server."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ SOON = {"wait": "1s", "again": "1s", "repeat": "1h"}
 
 
 class MailServer(ThreadingTCPServer):
-    """Takes every mail."""
+    """Accepts every mail."""
 
     daemon_threads = True
 
@@ -58,7 +58,7 @@ class _Mail(StreamRequestHandler):
 
 
 class WebServer(ThreadingHTTPServer):
-    """Takes every POST."""
+    """Accepts every POST."""
 
     def __init__(self, heard: Queue[tuple[str, Any]]) -> None:
         super().__init__(("127.0.0.1", 0), _Post)
@@ -79,14 +79,14 @@ class _Post(BaseHTTPRequestHandler):
 
 
 class Alertmanager:
-    """A running one, and what its receivers heard."""
+    """A running Alertmanager, and the notifications that its receivers got."""
 
     def __init__(self, url: str, heard: Queue[tuple[str, Any]]) -> None:
         self.url = url
         self._heard = heard
 
     def tell(self, *alerts: dict[str, str]) -> None:
-        """Say that these fire, as Prometheus does."""
+        """Post these alerts as firing, as Prometheus does."""
         told = [{"labels": labels, "annotations": {"summary": "It burns"}} for labels in alerts]
         httpx.post(f"{self.url}/api/v2/alerts", json=told, trust_env=False).raise_for_status()
 
@@ -168,6 +168,6 @@ def test_a_node_that_is_down_speaks_for_all_that_is_on_it(alertmanager: Alertman
     alertmanager.tell(down | {"node": "n1"})
     alertmanager.heard_at("/hook")
     alertmanager.tell(target | {"node": "n1"}, target | {"node": "n2"})
-    # Of one name, so they would come together.
+    # The alerts have the same name, so they would be grouped into one notification.
     told = alertmanager.heard_at("/hook")["/hook"]["alerts"]
     assert [alert["labels"]["node"] for alert in told] == ["n2"]

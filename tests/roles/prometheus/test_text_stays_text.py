@@ -1,4 +1,4 @@
-"""What an operator types arrives unchanged in the monitoring daemons, or preflight refuses it."""
+"""An operator's values reach the monitoring daemons unchanged, or preflight refuses them."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the roles write is taken by the programs that read it."""
+"""The real programs accept the configuration that the monitoring roles write."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ SCRAPES = [
 
 
 def check(tmp_path: Path, text: str, *command: str) -> str:
-    """Write a text to where the files that it names are, and have it checked."""
+    """Write a configuration beside the files that it names, and validate it."""
     for name in ("ca.crt", "node.crt", "node.key", "password"):
         (tmp_path / name).write_text("secret")
     text = text.replace(TLS, str(tmp_path)).replace(
@@ -60,7 +60,7 @@ def test_prometheus_takes_its_configuration(tmp_path: Path) -> None:
         "instance",
         "__address__",
     ]
-    # To Alertmanager both Prometheus have to tell the same alert.
+    # Both Prometheus servers must send identical alerts to Alertmanager.
     assert config["alerting"]["alert_relabel_configs"] == [
         {"action": "labeldrop", "regex": "replica"}
     ]
@@ -165,7 +165,7 @@ def test_probes_expect_the_name_that_users_type() -> None:
 
 
 def test_a_certificate_that_has_ended_is_still_told_of() -> None:
-    """The exporter names no date where the handshake fails."""
+    """The exporter reports no expiry date when the handshake fails."""
     modules = yaml.safe_load(rendered("exporters", "blackbox.yml"))["modules"]
     assert modules["certificate"]["tcp"]["tls_config"]["insecure_skip_verify"] is True
     assert "insecure_skip_verify" not in str(modules["https"])

@@ -1,4 +1,4 @@
-"""The proof that a flow runs, by the real role, against a LangFlow that has just started."""
+"""The verify role's test flow, against a LangFlow that has just started."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ class Answer(BaseHTTPRequestHandler):
     do_POST = do_PUT = do_DELETE = answer  # noqa: N815
 
     def log_request(self, *_: object) -> None:
-        """Say nothing."""
+        """Log nothing."""
 
 
 @pytest.fixture
@@ -66,7 +66,7 @@ def langflow() -> Iterator[Starting]:
 
 
 def test_the_first_flow_after_a_start_may_be_slow(langflow: Starting, tmp_path: Path) -> None:
-    """Upgrades went back because of it, over a restore of the database."""
+    """Otherwise a slow first flow would roll an upgrade back, which includes a restore of the database."""
     variables = {
         "ansible_python_interpreter": sys.executable,
         "verify_url": f"http://127.0.0.1:{langflow.server_port}",
