@@ -1,4 +1,4 @@
-"""Daemons that can log JSON do: the store of the logs makes fields of it."""
+"""Every daemon that can log JSON does, because the log store turns it into fields."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ REQUIRED = {
 def test_the_real_ones_take_their_flags_and_say_json(
     program: str, role: str, template: str, tmp_path: Path
 ) -> None:
-    """They end at once, for there is no configuration, and say so."""
+    """Without a configuration, each logs an error and exits at once."""
     text = rendered(role, template, **REQUIRED).replace("/etc/prometheus", str(tmp_path))
     flags = text.partition('ARGS="')[2].rstrip().removesuffix('"').split()
     done = subprocess.run(

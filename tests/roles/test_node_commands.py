@@ -1,4 +1,4 @@
-"""The commands for root on a node: where root stands must not decide what code they run."""
+"""Root's commands on a node must not import code from the current directory."""
 
 from __future__ import annotations
 

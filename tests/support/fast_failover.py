@@ -1,4 +1,4 @@
-"""A three-member configuration, and short ways to say what was seen."""
+"""A three-member configuration, and builders for observations."""
 
 from __future__ import annotations
 
@@ -79,7 +79,7 @@ def cluster(remaining: int = 10, **changes: Any) -> ClusterState:
 
 
 class Node:
-    """n2 on a clock of its own; in every round n1 is dead unless the round says otherwise."""
+    """n2 with a simulated clock. n1 is dead in every round unless the round says otherwise."""
 
     def __init__(self, settings: Config | None = None) -> None:
         self.config = settings or make()
@@ -96,7 +96,7 @@ class Node:
         etcd: bool = True,
         more: tuple[Observation, ...] = (),
     ) -> Decision:
-        """One answer of every kind. A view that is None is a question without an answer."""
+        """Feed one answer of every kind. A view of None means that the node did not answer."""
         self.now += step
         seen: list[Observation] = [*more]
         if etcd:

@@ -88,7 +88,7 @@ class FakeLangflow(Langflow):
         return list(self.kept.values())
 
     def _put_flows(self, identity: str, sent: dict[str, Any]) -> None:
-        """Take what is neither missing nor null; only an endpoint can be cleared by null."""
+        """Update the fields that are neither missing nor null. Null clears only the endpoint."""
         assert sent["folder_id"] in self.names
         if sent.get("endpoint_name") == "":
             raise RefusedError("PUT", 422, "Endpoint name must contain only letters")

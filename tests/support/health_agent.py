@@ -1,4 +1,4 @@
-"""A three-member configuration and short ways to say what was seen."""
+"""A three-member configuration, and builders for observations."""
 
 from __future__ import annotations
 
@@ -158,7 +158,7 @@ def view(name: str, **changes: Any) -> PeerView:
 
 
 class Node:
-    """A node on a clock of its own: feed it rounds of observations, read its decisions."""
+    """A node with a simulated clock, which takes rounds of observations and returns decisions."""
 
     def __init__(self, settings: Config, start: float = 1000.0) -> None:
         self.config = settings
@@ -179,9 +179,9 @@ class Node:
         refusing: tuple[str, ...] = (),
         **outcomes: Outcome,
     ) -> Decision:
-        """One observation of every check; all well unless `outcomes` says otherwise.
+        """Feed one observation of every check. All pass unless `outcomes` says otherwise.
 
-        `refusing` are peers whose host is there and whose agent is not.
+        `refusing` lists the peers whose host is up and whose agent is down.
         """
         self.now += step
         views = views or {}

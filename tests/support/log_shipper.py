@@ -1,4 +1,4 @@
-"""A journal, a journalctl and stores to carry between, without systemd and without a network."""
+"""A fake journal, journalctl and log stores, which need no systemd and no network."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ class FakeJournal:
 
 
 class FakeStore:
-    """Has what it took in memory, and on disk what was there `flush` seconds ago by the test's clock."""
+    """Buffers lines in memory, and has them on disk after `flush` simulated seconds."""
 
     def __init__(self, flush: float = 5.0) -> None:
         self.now = 0.0

@@ -1,4 +1,4 @@
-"""Where Prometheus' own checkers are, and Alertmanager. A test without them fails: what was not checked has not passed."""
+"""Finds promtool, amtool and Alertmanager. Tests fail instead of skipping when they are missing."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ _UNPACKED = ROOT / ".cache/prometheus/usr/bin"
 def _found(program: str) -> str:
     if here := shutil.which(program):
         return here
-    # The path that `make setup` makes; run where it is missing, it says so.
+    # `make setup` creates this path. If it is missing, the error names it.
     return str(_UNPACKED / program)
 
 

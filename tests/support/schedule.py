@@ -54,13 +54,13 @@ def settings(text: str) -> dict[str, str]:
 
 
 def words(command: str) -> list[str]:
-    """Split a command line as systemd does after its own expansions; none may be left to it."""
+    """Split a command line as systemd does, and check that nothing is left for systemd to expand."""
     assert not re.search(r"[%$]", command.replace("%%", "").replace("$$", "")), command
     return [word.replace("%%", "%").replace("$$", "$") for word in shlex.split(command)]
 
 
 def complaints(directory: Path, name: str, units: dict[str, str]) -> list[str]:
-    """Return what systemd has to say of the units, kind → text."""
+    """Return systemd's warnings about the units, which are given as kind → text."""
     for kind, text in units.items():
         (directory / f"{name}.{kind}").write_text(text)
     done = subprocess.run(

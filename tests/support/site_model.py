@@ -1,7 +1,8 @@
-"""A small model of a site for property tests: members, links of either direction, freezes, Patroni's
-lease, etcd's quorum and leader, health agents; and the real `decide` and `act` on every node.
+"""A small model of a site for property tests.
 
-Time goes in steps of 0.1 s. What a node's daemon gets to see is what its probes would bring.
+It has members, one-way links, freezes, Patroni's lease, etcd's quorum and leader, and health
+agents. Every node runs the real `decide` and `act`. Time advances in steps of 0.1 s, and each
+daemon sees only what its probes would return.
 """
 
 from __future__ import annotations
@@ -33,8 +34,11 @@ AGENT_FALL = 0.9
 
 @dataclass
 class Machine:
-    """A node: `on` is its power; `paused` a virtual machine that stands still, clock and all;
-    `stopped` all its processes frozen, while its kernel still answers."""
+    """A node of the model.
+
+    `on` is its power. `paused` is a suspended virtual machine, whose clock stops too. `stopped`
+    means that all its processes are frozen while its kernel still answers.
+    """
 
     name: str
     config: Config
@@ -59,7 +63,7 @@ class Machine:
 
 @dataclass
 class Revocation:
-    """A lease that was ended: when, by whom, and what was true then."""
+    """A revoked lease: when, by whom, and the true state at that time."""
 
     at: float
     by: str
@@ -96,7 +100,7 @@ class Site:
     # --- the truth ---
 
     def link(self, a: str, b: str) -> bool:
-        """Packets go both ways between two nodes, without which there is no conversation."""
+        """Return whether packets pass in both directions between two nodes."""
         if a == b:
             return True
         return (a, b) not in self.blocked and (b, a) not in self.blocked

@@ -50,7 +50,7 @@ def event(ago: float, level: str, name: str, detail: str) -> dict[str, str]:
 
 
 def drill(name: str, ago: float, measured: float | None, **changes: Any) -> dict[str, Any]:
-    """A drill's row in a report: of one that passed, when `changes` say nothing else."""
+    """Return a drill's row in a report. The drill passed unless `changes` says otherwise."""
     told = {"drill": name, "kind": "gap", "budget": 1.5, "success": 1.0, "failed": 0.0}
     told |= {"skipped": 0.0, "lost_writes": 0.0, "last_run_timestamp": AT - ago}
     return told | ({} if measured is None else {"measured": measured}) | changes
@@ -166,7 +166,7 @@ def one_down() -> dict[str, Answer]:
 
 
 def half_down() -> dict[str, Answer]:
-    """n1 and n2 are gone: n3 alone has no majority of anything."""
+    """n1 and n2 are down, so n3 has no quorum."""
     told = report(
         "n3",
         agent={
@@ -257,7 +257,7 @@ def made(answers: dict[str, Answer], alerts: Alerting | None = None) -> Page:
     return page(config(), answers, alerts or Alerting(configured=False), AT)
 
 
-# On a busy machine everything takes long; what is about waiting waits for less.
+# The timeouts are generous for a busy machine. Tests of a timeout use shorter ones.
 LIMITS = {"fresh": 0.3, "connect": 20.0, "report": 20.0, "answer": 25.0}
 
 

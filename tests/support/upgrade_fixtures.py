@@ -1,4 +1,4 @@
-"""The world that the playbooks of planned work run in, as fixtures: a conftest of its own would be the second module of that name."""
+"""Fixtures for the playbooks of planned work. A conftest.py here would clash with another module of that name."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The cut-off site."""
+"""Fixtures for the air-gapped site."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def site() -> Lab:
 
 @pytest.fixture(scope="session")
 def outsider(site: Lab) -> Iterator[str]:
-    """Address of a machine in another network. One of the test's own: where a rule is missing, no packet goes to a stranger."""
+    """The address of a test machine in another network. If a rule is missing, no packet reaches a third party."""
     engine, name, address = Engine(), f"{site.network}-outside", "198.18.63.2"
     tag = image.ensure(engine, "debian13", print)
     engine.run("network", "create", "--subnet=198.18.63.0/24", name)

@@ -1,4 +1,4 @@
-"""Clients at the virtual IP while something happens. The drills' own refuse a site that cannot fail over, as this one."""
+"""Clients that load the VIP during an event. The drills' clients refuse this site, because it cannot fail over."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Two LangFlows that hold on to memory: each is restarted gently, never both at once, and no request fails."""
+"""Two LangFlows leak memory. Each is restarted gracefully, never both at once, and no request fails."""
 
 from __future__ import annotations
 

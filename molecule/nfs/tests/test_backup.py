@@ -1,4 +1,4 @@
-"""The backup of LangFlow's files, and their restore, where the server gives a node's root no rights."""
+"""Backup and restore of LangFlow's files on a share with root_squash."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ TIMEOUT_S = 180.0
 
 
 def keeper(machines: Machines, name: str, what: str) -> None:
-    """Let the backups' own code do one thing as root, as its timer does."""
+    """Run one step of the backup tool as root, as its timer does."""
     command = f"PYTHONPATH={CODE} python3 -c {shlex.quote(f'{FILES}{what}()')}"
     machines.shell(name, command, TIMEOUT_S)
 

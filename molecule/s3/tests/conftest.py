@@ -1,4 +1,4 @@
-"""The site with its store, and a client that is logged in."""
+"""Fixtures for the site, its object store and a logged-in client."""
 
 from __future__ import annotations
 

@@ -43,7 +43,7 @@ def objects(lab: Lab, account: Account, name: str) -> list[str]:
 
 @pytest.fixture
 def upload(lab: Lab, files: Account, user: httpx.Client) -> Iterator[Any]:
-    """Upload a file; what a test leaves is deleted."""
+    """Upload a file, and delete it after the test."""
     ids: list[str] = []
 
     def upload(name: str, content: bytes) -> str:
@@ -74,7 +74,7 @@ def test_a_file_goes_in_comes_back_and_goes(
     assert user.get(f"/api/v2/files/{file}").content == content
     assert user.delete(f"/api/v2/files/{file}").status_code == 200
     assert objects(lab, files, "round.bin") == []
-    # The bucket keeps versions: what was deleted can be had again.
+    # The bucket is versioned, so a deleted file can be recovered.
     assert key in listed(lab, files, "Version", "?versions")
 
 
@@ -106,19 +106,19 @@ def test_the_newest_backup_of_the_database_restores_row_for_row(lab: Lab) -> Non
 
 @contextmanager
 def damaged(lab: Lab, files: str, how: str) -> Iterator[str]:
-    """The last of these files in the store is not what was written, as long as the block lasts."""
+    """Corrupt the last of these files in the object store until the block ends."""
     find = f"find /store/files/langflow-backup/pgbackrest -path '{files}' | sort | tail -n 1"
     path = run(lab, "sh", "-c", find).strip()
     run(lab, "sh", "-ec", f'cp "$0" /store/kept; {how}', path)
     try:
         yield path.partition("/backup/")[2].partition("/")[2] or path
     finally:
-        # Into the same file: the store keeps what it knows of an object with it.
+        # Write into the same file, because the object store keeps the object's metadata on it.
         run(lab, "sh", "-ec", 'cat /store/kept > "$0"', path)
 
 
 def refused(lab: Lab, code: int, *command: str) -> str:
-    """Run what the backups' command must refuse; return what it says."""
+    """Run a backup command that must be refused, and return its output."""
     got, output = Engine().execute(lab.node(NODE).container, "langflow-ha-backup", *command)
     assert got == code, output
     return output
@@ -130,7 +130,8 @@ def test_a_damaged_backup_is_refused_and_named(lab: Lab, user: httpx.Client, how
         said = refused(lab, 1, "stage", "--type", "immediate")
         assert "the backup is damaged. Choose an earlier one" in said
         assert "passphrase" not in said
-        # pgBackRest asks a store three times, with pauses, for each part of a truncated object that is gone: hours.
+        # For a truncated object, pgBackRest would retry each missing part three times with pauses,
+        # which takes hours.
         if how == ALTERED:
             assert file in refused(lab, 3, "verify")
     on_node(lab, "langflow-ha-backup", "verify")
@@ -139,7 +140,7 @@ def test_a_damaged_backup_is_refused_and_named(lab: Lab, user: httpx.Client, how
 
 @pytest.mark.parametrize("how", [TRUNCATED, ALTERED])
 def test_damaged_wal_is_not_taken_for_the_end_of_the_archive(lab: Lab, how: str) -> None:
-    """PostgreSQL would open there, without all that came later."""
+    """PostgreSQL would end its recovery there, and lose all later changes."""
     on_node(lab, "langflow-ha-backup", "check")
     with damaged(lab, "*/archive/*/0*/0*.zst", how):
         on_node(lab, "langflow-ha-backup", "check")
@@ -162,7 +163,7 @@ def test_a_lost_file_comes_back_from_the_backup(
 
 @contextmanager
 def away(lab: Lab) -> Iterator[None]:
-    """The store's power is cut for as long as the block lasts."""
+    """Cut the object store's power until the block ends."""
     engine = Engine()
     engine.run("kill", container_name(lab))
     try:
@@ -175,7 +176,7 @@ def test_a_store_that_is_away_costs_files_alone(lab: Lab, user: httpx.Client, up
     content = os.urandom(10_000)
     file = upload("before.bin", content)
     with away(lab):
-        # LangFlow's client of the store tries for minutes; nothing else may wait for that.
+        # LangFlow's S3 client retries for minutes, which must not block other requests.
         with suppress(httpx.ReadTimeout):
             refused = user.post("/api/v2/files", files={"file": ("while.bin", b"x")}, timeout=20)
             assert refused.status_code >= 500

@@ -1,4 +1,4 @@
-"""After the other tests, which need the site: it is lost with all its disks, and comes back from the store."""
+"""The site loses all its disks and is restored from the object store. This runs last, because other tests need the site."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from langflow_ha.dev.lab.model import Lab
 
 
 def play(lab: Lab, name: str, *options: str) -> tuple[int, str]:
-    """Run a playbook as an operator does; say how long it took."""
+    """Run a playbook as an operator does, and print its duration."""
     begun = time.monotonic()
     done = subprocess.run(
         ["ansible-playbook", f"--inventory={lab.inventory}", f"playbooks/{name}", *options],
@@ -30,7 +30,7 @@ def play(lab: Lab, name: str, *options: str) -> tuple[int, str]:
 
 
 def test_everything_comes_back_onto_an_empty_site(lab: Lab, user: httpx.Client) -> None:
-    """Also the login: the token of before is one of the same user, and signed with the same key."""
+    """The old login token still works, because the user and the signing key are restored."""
     content = os.urandom(20_000_000)
     file = user.post("/api/v2/files", files={"file": ("dear.bin", content)}).json()["id"]
     flow = user.post("/api/v1/flows/", json={"name": "dear", "data": {"nodes": [], "edges": []}})
@@ -42,7 +42,7 @@ def test_everything_comes_back_onto_an_empty_site(lab: Lab, user: httpx.Client) 
     names = [node.name for node in lab.nodes]
     subprocess.run(["langflow-ha", "lab", "replace", "--name", lab.name, *names], check=True)
     code, said = play(lab, "site.yml")
-    # The backups of the lost site are not taken for this one's, nor written over.
+    # The new site must neither adopt nor overwrite the lost site's backups.
     refusal = "another database cluster. To bring that one back, run playbooks/restore.yml"
     assert code != 0 and refusal in said, said[-4000:]
     everything = ("--extra-vars=restore_what=all", f"--extra-vars=restore_confirm={lab.name}")

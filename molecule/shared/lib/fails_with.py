@@ -1,4 +1,4 @@
-"""Succeed when a command fails, and for the reason that is meant: fails_with.py WORDS COMMAND…."""
+"""Succeed if a command fails with the expected message: fails_with.py WORDS COMMAND…."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import sys
 
 
 def main(words: str, *command: str) -> None:
-    """Run it and show what it said; exit with 1 after any other ending."""
+    """Run the command and print its output. Exit with 1 unless it failed as expected."""
     done = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
     print(done.stdout)
     # Ansible folds long messages.

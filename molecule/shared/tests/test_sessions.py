@@ -22,7 +22,7 @@ FOR_USERS = "/api/v1/projects/"
 
 
 def stranger(lab: Lab) -> httpx.Client:
-    """Somebody at the virtual IP who did not log in."""
+    """An anonymous client of the VIP."""
     trust = ssl.create_default_context(cafile=str(lab.ca_file))
     return httpx.Client(base_url=lab.url, verify=trust, timeout=60, trust_env=False)
 
@@ -128,7 +128,7 @@ def test_a_build_is_followed_on_another_node(
 
 @pytest.fixture
 def database_away(lab: Lab) -> Iterator[None]:
-    """No LangFlow reaches the database, as in a failover; nothing else is touched."""
+    """Cut every LangFlow off from the database, as in a failover."""
     engine = Engine()
     proxies = [node.container for node in lab.nodes if "langflow" in node.groups]
 

@@ -16,7 +16,7 @@ command = sys.argv[2:]
 kept = command.pop(0).split("=")[1].split(",") if "=" in command[0] else []
 os.execvpe(command[0], command, {{name: os.environ[name] for name in ["PATH", *kept] if name in os.environ}})
 """
-# Runs here what the container would; there is no script of a build, so the build fails.
+# Runs the container's command locally. The build fails, because its script is missing.
 DOCKER = """\
 #!/bin/sh
 [ "$1" = run ] || { echo answers; exit; }

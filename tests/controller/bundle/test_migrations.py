@@ -1,4 +1,4 @@
-"""Which migrations let the version before go on, as a table of scripts; and in which order they wait."""
+"""Which migrations the previous version can keep running on, and the order of pending migrations."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def script(
 
 
 def judged(*texts: str) -> list[str]:
-    """Return the reasons against two versions beside each other."""
+    """Return the reasons why the two versions cannot run side by side."""
     found = [migration for text in texts if (migration := parse(text, "x.py"))]
     return [reason for reasons in harms(found).values() for reason in reasons]
 
@@ -276,7 +276,7 @@ def test_the_graph_has_every_script() -> None:
 def test_an_upgrade_to_what_cannot_be_is_refused_before_any_change(
     world: World, version: str, words: str
 ) -> None:
-    """A version that the kit has no lock of, and one from before the database's last migration."""
+    """The cases are a version without a lock file, and one that predates the database's last migration."""
     judge = ["-e", f"upgrade_command={Path(sys.executable).with_name('langflow-ha')}"]
     if version != "9.9.9":
         judge += ["-e", f"langflow_bundle={bundle(world.path / 'langflow.tar', HARMLESS)}"]

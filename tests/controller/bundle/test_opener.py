@@ -50,7 +50,7 @@ class World:
         return opener.unpack(self.file, key or self.public, self.into, machine, lambda _: None)
 
     def refused(self, machine: Machine = HERE, key: Path | None = None) -> str:
-        """Open it, see that nothing was written, and return what was said."""
+        """Try to unpack the archive, check that nothing was written, and return the output."""
         with pytest.raises(OpenError) as refused:
             self.open(machine, key)
         site = self.into.parent
@@ -234,12 +234,13 @@ def test_a_key_that_cannot_sign_is_refused_before_anything_is_built(tmp_path: Pa
 
 
 def test_the_opener_runs_alone(world: World) -> None:
-    """It is carried beside the archive: no package of the kit may be needed."""
+    """The script is shipped beside the archive, so it must not import the kit."""
     script = world.directory / "open-langflow-ha"
     script.write_bytes(Path(opener.__file__).read_bytes())
     command = [sys.executable, "-I", str(script), str(world.file), f"--key={world.public}"]
     done = subprocess.run(command, capture_output=True, text=True, check=False, cwd="/")
-    # Whichever Python runs the tests: the archive is refused for it or accepted, both by a signature that was seen.
+    # Depending on the Python version, the archive is accepted or refused. Either way, its signature
+    # is verified first.
     assert "signed by SHA256:" in done.stdout, done.stderr
     done = subprocess.run(
         [*command[:-1], "--key=/nonexistent"], capture_output=True, text=True, check=False, cwd="/"

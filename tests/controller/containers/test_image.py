@@ -1,4 +1,4 @@
-"""Images of nodes, which several may want at once."""
+"""Node images, which several processes may request at once."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which message of Alertmanager leads to a run."""
+"""Which Alertmanager notifications start a run."""
 
 from __future__ import annotations
 

@@ -20,7 +20,7 @@ EXAMPLE = re.compile(r"CHANGE_ME +# e\.g\. (\S+)")
 
 
 def preflight(inventory: Path, *options: str | Path) -> subprocess.CompletedProcess[str]:
-    """Run the half of preflight that reaches no node."""
+    """Run the part of preflight that connects to no node."""
     return run_playbook("-i", inventory, *options, ROOT / "playbooks/preflight_inventory.yml")
 
 

@@ -19,7 +19,7 @@ FLOW = "0f8fad5b-d9cb-469f-a165-70867728950e"
 
 
 class LocalStorageService:
-    """LangFlow's, as far as the copy needs it."""
+    """A minimal fake of LangFlow's class."""
 
     def __init__(self, _session: object, settings: Any) -> None:
         self.data_dir = anyio.Path(settings.settings.config_dir)

@@ -1,4 +1,4 @@
-"""LangFlow's reports become findings; a command that says nothing is one too."""
+"""LangFlow's reports become findings, and so does a command without output."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ ROLE = ROOT / "roles" / "adopt"
 
 
 def load(path: Path) -> ModuleType:
-    """Import a file of the role, which is no package."""
+    """Import a file of the role by its path."""
     spec = importlib.util.spec_from_file_location(path.stem, path)
     assert spec is not None and spec.loader is not None
     module = importlib.util.module_from_spec(spec)

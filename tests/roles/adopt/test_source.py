@@ -1,4 +1,4 @@
-"""Looking at and packing an old instance: real databases, and nothing of them is touched."""
+"""Inspecting and packing an old instance leaves its real databases unchanged."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ USER = "0f8fad5b-d9cb-469f-a165-70867728950e"
 
 
 def load(path: Path) -> ModuleType:
-    """Import a file of the role, which is no package."""
+    """Import a file of the role by its path."""
     spec = importlib.util.spec_from_file_location(path.stem, path)
     assert spec is not None and spec.loader is not None
     module = importlib.util.module_from_spec(spec)
@@ -53,7 +53,7 @@ class Instance:
         return source._connect(self.database.as_uri())
 
     def state(self) -> dict[str, tuple[int, int]]:
-        """Size and time of change of everything."""
+        """Return the size and modification time of every file."""
         return {
             str(path): (path.stat().st_size, path.stat().st_mtime_ns)
             for path in sorted(self.directory.rglob("*"))

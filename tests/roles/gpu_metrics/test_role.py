@@ -1,4 +1,4 @@
-"""The role sets up nothing where nothing answers, and says beforehand what it would set up."""
+"""The role installs nothing where no GPU answers, and check mode reports what it would install."""
 
 from __future__ import annotations
 

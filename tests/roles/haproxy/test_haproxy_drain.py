@@ -1,4 +1,4 @@
-"""A server that is drained, in a real HAProxy: what is in flight, and what has no end of its own."""
+"""Draining a server in a real HAProxy, with requests in flight and endless streams."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ def test_a_stream_without_end_does_not_hold_a_drain_for_ever(
         said = capsys.readouterr()
         assert json.loads(said.out) == {"changed": True}
         assert said.err == "n1: 1 sessions still open after 0.5 s, ended\n"
-        list(heartbeats)  # It has an end now.
-        # Nothing is left of it, so a second run says and changes nothing.
+        list(heartbeats)  # The stream has been closed.
+        # No connection is left, so a second run prints and changes nothing.
         assert found.command.main(["drain", "n1", "5"]) == 0
         assert capsys.readouterr() == ('{"changed": false}\n', "")
 

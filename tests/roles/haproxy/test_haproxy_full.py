@@ -1,4 +1,4 @@
-"""More clients than a balancer takes, in a real HAProxy."""
+"""More clients than a balancer accepts, in a real HAProxy."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A balancer that says goodbye to its clients before the virtual IP leaves it, in a real HAProxy."""
+"""A real HAProxy closes its client connections before the VIP moves away."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Traces at the edge, by a real HAProxy: ids in header, answer and log; who is recorded."""
+"""Tracing in a real HAProxy: the ids in request, response and log, and the sampling decision."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def traced(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Edge]:
 
 
 def sent(running: Edge, path: str = "/x", **headers: str) -> tuple[str, str, str]:
-    """Ask once; return what LangFlow got as trace, span and flags, the same in the answer."""
+    """Send one request, and return the trace id, span id and flags that LangFlow got. The response must match."""
     answer = running.client.get(path, headers=headers)
     got = FORM.fullmatch(answer.json()["traceparent"])
     assert got is not None, answer.json()
@@ -97,7 +97,7 @@ def test_what_is_none_is_replaced(traced: Edge, header: str) -> None:
 )
 def test_named_flows_and_paths_are_always_recorded(traced: Edge, path: str) -> None:
     assert {sent(traced, path)[2] for _ in range(12)} == {"01"}
-    # The parent did not record, so the balancer is the parent now.
+    # The client did not sample, so the balancer becomes the parent.
     trace, span, flags = sent(traced, path, traceparent=f"00-{LOW}-{SPAN}-00")
     assert (trace, flags) == (LOW, "01")
     assert span != SPAN

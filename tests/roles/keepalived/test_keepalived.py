@@ -1,4 +1,4 @@
-"""Where keepalived talks to its peers, where the virtual addresses go, and how they leave."""
+"""Keepalived's interfaces for adverts and VIPs, and the release of the VIPs."""
 
 from __future__ import annotations
 

@@ -17,7 +17,7 @@ ROLE = ROOT / "roles" / "postgresql"
 
 
 def load(path: Path) -> ModuleType:
-    """Import the role's module, which is no package."""
+    """Import the role's module by its path."""
     spec = importlib.util.spec_from_file_location(path.stem, path)
     assert spec is not None and spec.loader is not None
     module = importlib.util.module_from_spec(spec)
@@ -86,7 +86,7 @@ def test_read_tries_the_next_member(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_no_restart_in_turns_for_what_only_a_leader_can_lower(
     waiting: dict[str, tuple[str, str]], marked: bool, told: bool
 ) -> None:
-    """Each run restarted all databases for it, in vain."""
+    """Otherwise every run would restart all databases without effect."""
     texts = yaml.safe_load((ROLE / "vars/main.yml").read_text())
     known = {n: trust_as_template(v) if isinstance(v, str) else v for n, v in texts.items()}
     reason = {n: {"old_value": old, "new_value": new} for n, (old, new) in waiting.items()}

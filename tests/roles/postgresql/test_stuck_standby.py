@@ -23,7 +23,7 @@ script = load("patroni-stuck-standby")
 
 
 def journal(said: str, ago: range) -> str:
-    """Return a journal in which a line was said that many seconds ago each."""
+    """Return a journal that has the line once at each of these ages in seconds."""
     return "\n".join(f"{NOW - seconds:.6f} n1 patroni[7]: {said}" for seconds in reversed(ago))
 
 

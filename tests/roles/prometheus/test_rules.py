@@ -80,7 +80,7 @@ def test_every_page_belongs_to_an_alert_and_is_whole() -> None:
 
 
 def test_a_resource_is_scarce_above_one_limit() -> None:
-    """Said once per resource, and as `langflow-ha status` says it."""
+    """Each resource has one threshold, which `langflow-ha status` shares."""
     limits = {
         match[1]: float(match[2])
         for rule in alerts()

@@ -1,4 +1,4 @@
-"""The role's configuration is one that the daemon takes, and its code runs on a node without a library."""
+"""The daemon accepts the role's configuration, and its code needs only the standard library."""
 
 from __future__ import annotations
 
@@ -90,7 +90,7 @@ def test_nobody_passes_both_locks_before_the_status_page() -> None:
         "http-request auth realm status if status_page !{ http_auth(operators) }"
     )
     assert network < password < lines.index("use_backend status_page if status_page")
-    # One list of paths for the locks and for the way in: what is let in is what is locked.
+    # Access control and routing share one ACL, so every routed path is protected.
     assert [line for line in lines if line.startswith("acl status_page")] == [
         "acl status_page path /ha",
         "acl status_page path_beg /ha/",
