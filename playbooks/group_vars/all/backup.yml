@@ -5,7 +5,7 @@ __store_for_databases: >-
   {{ 'https://localhost:9010' if __is.langflow
      else 'https://' ~ (inventory_hostname if __is.minio else (__members.minio | map(attribute='name') | first | default(''))) | dns_name ~ ':9000' }}
 backup_enabled: "{{ __backup_target != 'none' }}"
-backup_site_name: "{{ site_name | default('langflow') }}"
+backup_site_name: "{{ __site_name }}"
 backup_passphrase: "{{ secret_backup_passphrase }}"
 backup_target_directory: "{{ backup_directory if __backup_target == 'directory' else '' }}"
 backup_target_s3: >-
@@ -25,7 +25,7 @@ backup_patroni_url: "https://{{ '[%s]' | format(__address) if ':' in __address e
 backup_work_directory: /var/lib/langflow-ha-backup
 backup_database_version: "{{ postgresql_version | default('17') }}"
 backup_database_login: "{{ __database_login }}"
-backup_langflow_version: "{{ langflow_version | default('1.13.0') }}"
+backup_langflow_version: "{{ __langflow_version }}"
 backup_database_directory: >-
   {{ postgresql_data_dir | default('/var/lib/postgresql/' ~ backup_database_version ~ '/' ~ backup_site_name) }}
 restore_site_name: "{{ backup_site_name }}"

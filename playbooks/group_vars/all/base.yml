@@ -4,7 +4,7 @@ base_apt_mirror: "{{ apt_mirror | default('') }}"
 base_apt_security_mirror: "{{ apt_security_mirror | default('') }}"
 base_package_archive: >-
   {{ __artefacts ~ '/packages-debian' ~ ansible_facts['distribution_major_version'] ~ '-amd64.tar'
-     if packages_from_archive | default(false) | bool else '' }}
+     if __packages_from_archive | bool else '' }}
 base_http_proxy: "{{ http_proxy_url | default('') }}"
 base_no_proxy: "{{ no_proxy_hosts | default([]) | as_list }}"
 base_extra_ca_certificates: "{{ extra_ca_certificates | default([]) | as_list }}"

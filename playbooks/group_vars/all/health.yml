@@ -60,6 +60,6 @@ fast_failover_hosts: >-
   {{- hosts.append({'name': member.name, 'addresses': [member.address] + further}) -}}
   {%- endfor -%}
   {{- hosts -}}
-fast_failover_scope: "{{ site_name | default('langflow') }}"
+fast_failover_scope: "{{ __site_name }}"
 __metrics_addresses: "{{ ['127.0.0.1'] + ([__address] if __monitored else []) }}"
 fast_failover_listen_addresses: "{{ __metrics_addresses }}"

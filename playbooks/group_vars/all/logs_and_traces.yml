@@ -43,9 +43,9 @@ trace_collector_stores: >-
 trace_collector_forward_url: "{{ trace_forward_url | default('') }}"
 trace_collector_forward_headers: "{{ trace_forward_headers | default({}) }}"
 trace_collector_listen_addresses: "{{ __metrics_addresses }}"
-haproxy_trace_sample_percent: "{{ (trace_sample_percent | default(1.0) | float) if __traces else 0 }}"
+haproxy_trace_sample_percent: "{{ __trace_sample_percent | float if __traces else 0 }}"
 haproxy_trace_flows: "{{ trace_flows | default([]) | as_list if __traces else [] }}"
 langflow_trace_endpoint: "{{ 'http://127.0.0.1:4318/v1/traces' if __traces else '' }}"
-langflow_trace_sample_ratio: "{{ (trace_sample_percent | default(1.0) | float) / 100 }}"
+langflow_trace_sample_ratio: "{{ __trace_sample_percent | float / 100 }}"
 # The log store uses the trace ID to find a request's log lines on all nodes.
 langflow_trace_ids: "{{ __central_logs }}"

@@ -71,7 +71,7 @@ prometheus_scrapes: >-
   {{- jobs + (__probe_map if __members.balancer else []) -}}
 prometheus_address: "{{ __address }}"
 prometheus_node_name: "{{ inventory_hostname }}"
-prometheus_site: "{{ site_name | default('langflow') }}"
+prometheus_site: "{{ __site_name }}"
 prometheus_password: "{{ secret_monitoring_password }}"
 prometheus_alertmanagers: "{{ __alertmanagers }}"
 __alertmanagers: >-
@@ -81,7 +81,7 @@ prometheus_rules: "{{ ['recording', 'cluster', 'nodes', 'state', 'langflow', 'mo
 prometheus_runbook_url: "{{ alert_runbook_url | default('docs/runbooks/') }}"
 alertmanager_address: "{{ __address }}"
 alertmanager_node_name: "{{ inventory_hostname }}"
-alertmanager_site: "{{ site_name | default('langflow') }}"
+alertmanager_site: "{{ __site_name }}"
 alertmanager_members: "{{ __members.monitoring }}"
 alertmanager_password: "{{ secret_monitoring_password }}"
 alertmanager_mail_to: "{{ alert_mail_to | default([]) | as_list }}"

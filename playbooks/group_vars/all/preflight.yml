@@ -53,14 +53,14 @@ preflight_edge_certificates: >-
 preflight_authorities: "{{ [tls_ca_certificate] + query('ansible.builtin.file', *(extra_ca_certificates | default([]) | as_list)) }}"
 preflight_share_directory: "{{ external_shared_directory | default('') if __needs_share else '' }}"
 
-preflight_site_name: "{{ site_name | default('langflow') }}"
+preflight_site_name: "{{ __site_name }}"
 preflight_members: "{{ __members }}"
 preflight_removed: "{{ __removed }}"
 preflight_leaving: "{{ groups['removal_leaving'] | default([]) }}"
 preflight_etcd_data_dir: "{{ etcd_data_dir | default('/var/lib/etcd/langflow-ha') }}"
 preflight_patroni_url: "{{ backup_patroni_url ~ '/cluster' if __is.postgresql else '' }}"
 preflight_database_dir: "{{ backup_database_directory }}"
-preflight_langflow_version: "{{ langflow_version | default('1.13.0') if __is.langflow and not langflow_bundle | default('') else '' }}"
+preflight_langflow_version: "{{ __langflow_version if __is.langflow and not langflow_bundle | default('') else '' }}"
 preflight_langflow_requirements: "{{ langflow_extra_requirements | default([]) }}"
 preflight_langflow_lock_directory: "{{ langflow_lock_directory }}"
 preflight_artefact_manifests: >-
@@ -68,7 +68,7 @@ preflight_artefact_manifests: >-
      + ([log_store_binary ~ '.sha256'] if __central_logs else [])
      + ([trace_collector_binary ~ '.sha256'] if __traces else [])
      + ((query('ansible.builtin.fileglob', __artefacts ~ '/packages-*.sha256') or [__artefacts ~ '/packages-debian13-amd64.tar.sha256'])
-        if packages_from_archive | default(false) | bool else []) }}
+        if __packages_from_archive | bool else []) }}
 
 # --- bundle ---
 bundle_command: "{{ __controller_command }}"
@@ -76,6 +76,6 @@ bundle_components: >-
   {{ (__members | dict2items | selectattr('value') | map(attribute='key') | list)
      + (['backup'] if __backup_target != 'none' else []) + (['nfs'] if __storage == 'nfs' else [])
      + (['logs'] if __central_logs else []) + (['traces'] if __traces else []) }}
-bundle_langflow_versions: "{{ [langflow_version | default('1.13.0')] }}"
+bundle_langflow_versions: "{{ [__langflow_version] }}"
 bundle_inventory: "{{ __packages_inventory }}"
 bundle_debs: "{{ [grafana_package] if grafana_package | default('') else [] }}"

@@ -2,7 +2,7 @@
 # Status page.
 status_page_node_name: "{{ inventory_hostname }}"
 status_page_address: "{{ __address }}"
-status_page_site: "{{ site_name | default('langflow') }}"
+status_page_site: "{{ __site_name }}"
 status_page_served: "{{ __is.balancer }}"
 status_page_vip_addresses: "{{ __vip_addresses }}"
 status_page_alertmanagers: "{{ __alertmanagers | map('regex_replace', '^', 'https://') | list }}"

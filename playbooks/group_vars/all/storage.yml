@@ -4,8 +4,8 @@ __share_directory: "{{ external_shared_directory | default('') or '/srv/langflow
 nfs_server_address: "{{ __address }}"
 # The backups read the share on the database nodes.
 nfs_server_clients: "{{ (__members.langflow + __members.postgresql) | map(attribute='address') | unique | list }}"
-nfs_server_directory: "{{ nfs_exported_directory | default('/srv/nfs/langflow') }}"
-nfs_server_owner_id: "{{ shared_files_owner_id | default(860) }}"
+nfs_server_directory: "{{ __nfs_exported_directory }}"
+nfs_server_owner_id: "{{ __shared_files_owner_id }}"
 # Database nodes need the share only for backups.
 __needs_share: "{{ __storage == 'nfs' and (__is.langflow or (__is.postgresql and __backup_target != 'none')) }}"
 nfs_mount_enabled: "{{ __needs_share }}"
@@ -14,9 +14,9 @@ nfs_mount_server: >-
   {{ external_nfs_server | default('') or (__members.nfs_server | map(attribute='address') | first | default('')) }}
 nfs_mount_export: >-
   {{ external_nfs_export | default('') if external_nfs_server | default('')
-     else nfs_exported_directory | default('/srv/nfs/langflow') }}
+     else __nfs_exported_directory }}
 nfs_mount_directory: "{{ __share_directory }}"
-nfs_mount_owner_id: "{{ shared_files_owner_id | default(860) }}"
+nfs_mount_owner_id: "{{ __shared_files_owner_id }}"
 nfs_mount_before_units: [langflow.service]
 
 # --- minio ---

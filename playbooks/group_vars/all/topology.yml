@@ -16,6 +16,15 @@ __controller_environment: "{{ {'LANGFLOW_HA_DATA': __data} if __installed else {
 # The large files are compressed already. Compressing a bundle again costs a minute of CPU for each node.
 mitogen_ssh_compression: false
 
+# --- site defaults that several roles need ---
+__site_name: "{{ site_name | default('langflow') }}"
+__langflow_version: "{{ langflow_version | default('1.13.0') }}"
+__langflow_superuser: "{{ langflow_superuser | default('admin') }}"
+__shared_files_owner_id: "{{ shared_files_owner_id | default(860) }}"
+__nfs_exported_directory: "{{ nfs_exported_directory | default('/srv/nfs/langflow') }}"
+__trace_sample_percent: "{{ trace_sample_percent | default(1.0) }}"
+__packages_from_archive: "{{ packages_from_archive | default(false) }}"
+
 # --- the topology ---
 __given_address: "{{ cluster_address | default('') or ansible_host | default(inventory_hostname) }}"
 __address: "{{ inventory_hostname | node_address(__given_address, inventory_dir | default('')) }}"

@@ -1,10 +1,10 @@
 ---
 # --- adoption of a single-node LangFlow: its host is the one in the group adopt_source ---
-adopt_site: "{{ site_name | default('langflow') }}"
+adopt_site: "{{ __site_name }}"
 adopt_source_host: "{{ groups['adopt_source'] | default([]) | first | default('') }}"
-adopt_version: "{{ langflow_version | default('1.13.0') }}"
+adopt_version: "{{ __langflow_version }}"
 adopt_secret_key: "{{ langflow_secret_key }}"
-adopt_superuser: "{{ langflow_superuser | default('admin') }}"
+adopt_superuser: "{{ __langflow_superuser }}"
 adopt_superuser_password: "{{ secret_langflow_superuser_password }}"
 adopt_shared_directory: "{{ langflow_shared_directory }}"
 adopt_bucket: "{{ langflow_s3_bucket }}"
@@ -18,8 +18,8 @@ __adopt_undo: {name: langflow, new: "{{ adopt_aside_database }}", aside: "{{ ado
 __adopt_exchange: {name: langflow, new: "{{ adopt_database }}", aside: "{{ adopt_aside_database }}"}
 
 # --- upgrades of LangFlow ---
-upgrade_site: "{{ site_name | default('langflow') }}"
-upgrade_version: "{{ langflow_version | default('1.13.0') }}"
+upgrade_site: "{{ __site_name }}"
+upgrade_version: "{{ __langflow_version }}"
 upgrade_command: "{{ __controller_command }}"
 upgrade_status: "{{ __cluster_status.stdout | from_json }}"
 upgrade_bundle: "{{ langflow_bundle | default('') }}"
