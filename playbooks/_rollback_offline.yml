@@ -34,7 +34,7 @@
     restore_type: name
     restore_target: "{{ __upgrade_way_back.point | default('') }}"
     restore_backup: "{{ __upgrade_way_back.backup | default('') }}"
-    restore_confirm: "{{ restore_site_name }}"
+    restore_confirm: "{{ confirm_site }}"
   when: groups['upgrade_restore'] is defined
 
 - name: "Rollback: start LangFlow"

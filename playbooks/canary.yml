@@ -162,5 +162,5 @@
 - name: "11. Promote the canary on a good verdict (canary_decide)"
   ansible.builtin.import_playbook: upgrade.yml
   vars:
-    upgrade_yes: "{{ upgrade_site }}"
+    upgrade_yes: "{{ confirm_site }}"
   when: __canary_decides and groups['canary_promote'] is defined

@@ -44,7 +44,7 @@ class Node:
             "restore_command": str(keeper),
             "restore_patroni_url": "https://127.0.0.1:1",
             "restore_data_dir": str(self.data),
-            "restore_site_name": "blue",
+            "site_name": "blue",
             "restore_confirm": "blue",
         }
 
@@ -84,7 +84,8 @@ def test_each_run_restores_what_it_was_asked_for(node: Node) -> None:
 @pytest.mark.parametrize("answer", ["", "green"])
 def test_nothing_is_replaced_without_the_name_of_the_site(node: Node, answer: str) -> None:
     out = node.run(RESTORE, restore_what="database", restore_confirm=answer)
-    assert node.code != 0 and "Nothing was changed: the answer is not the name of the site" in out
+    assert node.code != 0 and f'"{answer}" is not this site\'s name' in out
+    assert "Nothing was changed" in out and "-e restore_confirm=blue" in out
     assert node.asked == ["plan --type default"]
 
 

@@ -25,6 +25,7 @@ WITHOUT_SERVICE = {
         "bundle",
         "canary",
         "certificate_schedule",
+        "confirm",
         "drill",
         "drill_schedule",
         "flows",

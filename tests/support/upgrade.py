@@ -41,7 +41,7 @@ ENTRIES = {
     "flows": ("main",),
     "restore": tuple(p.stem for p in (ROOT / "roles/restore/tasks").glob("*.yml")),
 }
-REAL = ("upgrade", "maintenance", "switchover", "canary")
+REAL = ("upgrade", "maintenance", "switchover", "canary", "confirm")
 """Roles that are what is tested."""
 DOES = {
     "langflow configure": "ln -sfn {{ upgrade_directory }}/releases/{{ upgrade_version }}-abc {{ upgrade_directory }}/current",

@@ -1,4 +1,6 @@
 ---
+confirm_site: "{{ __site_name }}"
+
 # --- verify ---
 verify_url: "https://{{ __public_name }}"
 verify_vip: "{{ __vip_addresses[0] }}"
@@ -41,13 +43,10 @@ __parts:
   - {role: haproxy, here: "{{ __is.balancer }}", units: [haproxy.service]}
   - {role: keepalived, here: "{{ __is.balancer }}", units: [keepalived.service], await: await}
   - {role: health_agent, here: true, units: [langflow-ha-agent.service], await: await}
-update_packages_site: "{{ __site_name }}"
 update_packages_status: "{{ __cluster_status.stdout | from_json }}"
 update_packages_kit_units: "{{ __parts | map(attribute='units') | flatten }}"
-replacement_site: "{{ __site_name }}"
 replacement_nodes: "{{ groups['cluster'] | default([]) }}"
 replacement_status: "{{ __cluster_status.stdout | from_json }}"
-removal_site: "{{ __site_name }}"
 removal_nodes: "{{ groups['removed'] | default([]) }}"
 removal_status: "{{ __cluster_status.stdout | from_json }}"
 

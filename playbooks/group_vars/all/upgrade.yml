@@ -18,7 +18,6 @@ __adopt_undo: {name: langflow, new: "{{ adopt_aside_database }}", aside: "{{ ado
 __adopt_exchange: {name: langflow, new: "{{ adopt_database }}", aside: "{{ adopt_aside_database }}"}
 
 # --- upgrades of LangFlow ---
-upgrade_site: "{{ __site_name }}"
 upgrade_version: "{{ __langflow_version }}"
 upgrade_command: "{{ __controller_command }}"
 upgrade_status: "{{ __cluster_status.stdout | from_json }}"

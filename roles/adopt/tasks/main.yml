@@ -3,9 +3,11 @@
   ansible.builtin.import_tasks: check.yml
 
 - name: Confirm the adoption
-  ansible.builtin.import_tasks: ask.yml
+  ansible.builtin.import_role:
+    name: confirm
   vars:
-    __adopt_question: >-
+    confirm_variable: adopt_yes
+    confirm_question: >-
       {{ adopt_source_directory }} on {{ adopt_source_host }} will take the place of what the site {{ adopt_site }} has now.
       Both stop for some minutes.
 

@@ -5,10 +5,6 @@ argument_specs:
     description:
       - Runs on the controller, changes nothing, and puts the nodes into the group C(removal_leaving).
     options: &options
-      removal_site:
-        description: Name of the site.
-        type: str
-        required: true
       removal_nodes:
         description: Names of the nodes to remove. They must no longer be in any component's inventory group.
         type: list

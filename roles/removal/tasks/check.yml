@@ -14,3 +14,8 @@
         -e '{"removal_accept": ["health"]}'
   loop_control:
     label: "{{ item.message | regex_replace('[:,].*', '') }}"
+
+- name: Show the removal plan
+  ansible.builtin.debug:
+    msg: "{{ __removal_summary }}"
+  when: ansible_check_mode

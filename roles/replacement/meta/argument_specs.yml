@@ -5,10 +5,6 @@ argument_specs:
     description:
       - Runs on the controller and changes nothing.
     options: &options
-      replacement_site:
-        description: Name of the site.
-        type: str
-        required: true
       replacement_node:
         description: Name of the node, as in the inventory. The new machine has its name and address.
         type: str

@@ -15,3 +15,8 @@
         its data from them; or take it: -e '{"replacement_accept": ["health"]}'
   loop_control:
     label: "{{ item.message | regex_replace('[:,].*', '') }}"
+
+- name: Show the replacement plan
+  ansible.builtin.debug:
+    msg: "{{ __replacement_summary }}"
+  when: ansible_check_mode

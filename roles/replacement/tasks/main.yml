@@ -3,4 +3,8 @@
   ansible.builtin.import_tasks: check.yml
 
 - name: Prompt for confirmation of the replacement
-  ansible.builtin.import_tasks: ask.yml
+  ansible.builtin.import_role:
+    name: confirm
+  vars:
+    confirm_variable: replacement_yes
+    confirm_question: "{{ __replacement_summary }}"

@@ -7,4 +7,8 @@
   when: __restore_here
 
 - name: Prompt for confirmation of the restore
-  ansible.builtin.import_tasks: ask.yml
+  ansible.builtin.import_role:
+    name: confirm
+  vars:
+    confirm_variable: restore_confirm
+    confirm_question: "The restore replaces what the site {{ restore_site_name }} has now."

@@ -8,10 +8,6 @@ argument_specs:
         C(update_packages_plain), C(update_packages_master), C(update_packages_vip) or C(update_packages_primary), by its state and leader role.
         playbooks/update_packages.yml runs the remaining steps.
     options: &options
-      update_packages_site:
-        description: Name of the site.
-        type: str
-        required: true
       update_packages_yes:
         description: Name of the site, to skip the confirmation prompt.
         type: str

@@ -7,10 +7,6 @@ argument_specs:
         Runs on the LangFlow nodes. The entry point C(main) runs the pre-checks, asks for confirmation and changes nothing. It adds the nodes to the
         groups C(upgrade_roll_first), C(upgrade_roll_last) or C(upgrade_stop). playbooks/upgrade.yml runs the remaining steps.
     options: &options
-      upgrade_site:
-        description: Name of the site.
-        type: str
-        required: true
       upgrade_yes:
         description: Name of the site, to skip the confirmation prompt.
         type: str

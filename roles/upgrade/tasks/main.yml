@@ -16,6 +16,6 @@
   ansible.builtin.include_tasks: "{{ item }}"
   loop: [findings.yml, ask.yml, group.yml, out_first.yml]
   vars:
-    __upgrade_question: "{{ __upgrade_summary }}"
+    confirm_question: "{{ __upgrade_summary }}"
     __upgrade_rolls: "{{ not __upgrade_stops | bool }}"
   when: __upgrade_others | length > 0

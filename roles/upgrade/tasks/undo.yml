@@ -9,6 +9,6 @@
   ansible.builtin.include_tasks: "{{ item }}"
   loop: [undo_way.yml, ask.yml, undo_group.yml, out_first.yml]
   vars:
-    __upgrade_question: "{{ __upgrade_undo_summary }}"
+    confirm_question: "{{ __upgrade_undo_summary }}"
     __upgrade_rolls: "{{ not __upgrade_restores | bool }}"
   when: __upgrade_others | length > 0
