@@ -40,7 +40,7 @@
     - name: Report that the files were not restored
       ansible.builtin.fail:
         msg: >-
-          The database is back, and LangFlow runs. Its files are as they were, for the reason above: mend that, and run this again with
+          The database is back, and LangFlow runs. Its files are as they were, for the reason above: fix that, and run this again with
           restore_what=files, and as restore_at the time that the database went back to, if it was one.
       when: __restore_without_files | default(false)
 

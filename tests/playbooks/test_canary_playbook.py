@@ -37,7 +37,7 @@ def test_only_the_canary_changes_and_it_has_its_share(world: World) -> None:
     assert world.shares() == {"n2": "11"}, "a tenth of all is a ninth of what the other one has"
     assert steps(world, "n2") == THROUGH and steps(world, "n1") == []
     assert "langflow install" in world.calls("n2") and "langflow install" not in world.calls("n1")
-    assert "this node alone" in out and "Verdict: undecided" in out
+    assert "Method: canary" in out and "Verdict: undecided" in out
     assert "playbooks/upgrade.yml" in out
     assert f"playbooks/upgrade_undo.yml -e langflow_version={OLD}" in out
     asked = (world.path / "compared").read_text()
@@ -111,7 +111,7 @@ def test_a_canary_that_is_no_good_goes_back_and_nothing_else_is_touched(
     world.fails = fails
     out = canary(world)
     assert world.code != 0 and "was not accepted. n2: Fail" in out, out
-    assert "The version before serves" in out and "is a canary" not in out
+    assert "The previous version serves" in out and "is a canary" not in out
     assert world.versions() == [OLD, OLD] and world.shares() == {}
     assert steps(world, "n2")[-5:] == RETURNED and steps(world, "n1") == []
     assert not (world.path / "compared").exists()
@@ -163,7 +163,7 @@ def test_without_a_verdict_it_stays_and_a_pipeline_fails(world: World) -> None:
 
 def test_check_says_the_way_and_does_nothing(world: World) -> None:
     out = canary(world, "--check", "-e", "canary_decide=true")
-    assert world.code == 0 and "this node alone" in out, out
+    assert world.code == 0 and "Method: canary" in out, out
     assert world.versions() == [OLD, OLD] and world.shares() == {} and world.log == []
     assert not (world.path / "nodes/n2/upgrade.json").exists()
 

@@ -104,7 +104,7 @@ def test_what_is_not_meant_is_refused(
 @pytest.mark.parametrize(
     ("playbook", "options", "would", "did"),
     [
-        ("remove_node.yml", "removal_yes=", "n3 leaves for good", "n3 is out"),
+        ("remove_node.yml", "removal_yes=", "n3 will be removed permanently", "n3 is out"),
         ("replace_node.yml", "replacement_node=n1", "n1 is deployed anew", "n1 is back"),
     ],
 )

@@ -165,7 +165,7 @@ def test_the_first_failure_ends_it_and_the_next_run_begins_there(nodes: World) -
     nodes.fails = "n2 etcd await"
     out = update(nodes)
     assert nodes.code != 0
-    assert "n2: Fail etcd await: as wanted. It is out of traffic and its duties are with" in out
+    assert "n2: Fail etcd await: as wanted. The node is drained and has no leader role" in out
     assert "it begins with n2" in out
     assert "maintenance_node=n2 -e maintenance_state=off" in out
     assert calls(nodes, "n2")[-1] == "etcd await"
@@ -177,7 +177,7 @@ def test_the_first_failure_ends_it_and_the_next_run_begins_there(nodes: World) -
     (nodes.path / "log").write_text("")
     out = update(nodes)
     assert calls(nodes, "n2")[-4:] == BACK and calls(nodes, "n1") == []
-    assert "It has its traffic back, and no other node is begun" in out
+    assert "The node gets traffic again. No other node is updated" in out
     assert [line.split()[0] for line in nodes.silences] == ["silence", "lift"]
     assert nodes.code != 0 and not (nodes.path / "out").exists()
     assert "minio fill" in calls(nodes, "n2"), "the store may have been away in the run before"

@@ -31,7 +31,7 @@ def test_a_roll_takes_one_node_after_the_other_and_the_holder_last(world: World)
     ]
     assert [line.split()[0] for line in changing] == ["n2"] * 9 + ["n1"] * 9
     assert "langflow migrate" not in " ".join(world.log)
-    assert "one node after the other" in out
+    assert "Method: rolling" in out
     assert [line.split(" alertname")[0] for line in world.silences] == [
         "silence 192.0.2.11 upgrade 2h",
         "lift 192.0.2.11 upgrade",
@@ -68,7 +68,7 @@ def test_a_node_that_fails_goes_back_and_so_do_those_before_it(world: World) -> 
         *THROUGH[:2],
         *RETURNED,
     ]
-    assert "as wanted. The version before serves, and no data was taken back" in out
+    assert "as wanted. The previous version serves, and no data was rolled back" in out
 
 
 def test_nothing_is_restarted_where_only_the_drain_failed(world: World) -> None:
@@ -84,7 +84,7 @@ def test_a_node_that_may_not_return_is_left_out_and_the_rest_goes_on_serving(wor
     """Its release does not know the schema any more: a start would rewrite it."""
     world.pending, world.fails = ["new"], "n1 langflow start"
     out = world.run("upgrade.yml")
-    assert world.code != 0 and "n1 is stopped and out of traffic" in out
+    assert world.code != 0 and "n1 is stopped and drained" in out
     assert world.versions() == [NEW, NEW]
     assert "langflow go_back" not in " ".join(world.log)
     assert world.calls("n1", "haproxy") == ["haproxy drain n1", "haproxy drain n2"]
@@ -181,7 +181,7 @@ def test_without_a_restore_point_nothing_is_migrated_and_nothing_restored(world:
     assert world.versions() == [OLD, OLD]
     assert not [line for line in world.log if "migrate" in line or "restore main" in line]
     assert [calls[-1] for node in NODES if (calls := world.calls(node, "langflow"))] == ["langflow start"] * 2  # fmt: skip
-    assert "no data was taken back" in out
+    assert "no data was rolled back" in out
 
 
 def test_over_a_migration_there_is_no_way_back_without_a_restore_point(world: World) -> None:
@@ -191,7 +191,7 @@ def test_over_a_migration_there_is_no_way_back_without_a_restore_point(world: Wo
         '{"backup_target": "none", "upgrade_backup_enabled": false, "upgrade_accept": ["backup"]}'
     )
     out = world.run("upgrade.yml", "-e", without)
-    assert world.code != 0 and "there is no way back: mend the cause" in out
+    assert world.code != 0 and "no rollback is possible: fix the cause" in out
     assert "restore main" not in " ".join(world.log) and "go_back" not in " ".join(world.log)
     assert "[backup]" not in out
     assert world.calls("n1", "langflow")[-1] == "langflow start"
@@ -215,7 +215,7 @@ def test_check_says_the_way_and_does_nothing(world: World) -> None:
         (
             {"pending": ["new"]},
             ["-e", '{"upgrade_backup_enabled": false}'],
-            "[backup] backup_target is none: the way back over a migration is a restore",
+            "[backup] backup_target is none: the rollback of a migration needs a restore",
         ),
         ({"backups": '{"refusals": ["too little room"]}'}, [], "[backup] too little room"),
     ],

@@ -23,15 +23,15 @@
   ansible.builtin.assert:
     that: __adopt_free | int >= __adopt_needed | int
     fail_msg: >-
-      {{ item.where }}: {{ __adopt_needed }} MiB are needed for the copy of the old instance, {{ __adopt_free }} MiB are free. {{ item.mend }}
+      {{ item.where }}: {{ __adopt_needed }} MiB are needed for the copy of the old instance, {{ __adopt_free }} MiB are free. {{ item.fix }}
     quiet: true
   loop:
     - where: "{{ __adopt_here.path }} on the controller"
-      mend: Name a directory on another file system in the environment variable TMPDIR.
+      fix: Name a directory on another file system in the environment variable TMPDIR.
       df: "{{ __adopt_room_here.stdout }}"
       copies: 1
     - where: "{{ __adopt_work }} on {{ inventory_hostname }}"
-      mend: Make room there, or mount a larger file system.
+      fix: Free disk space there, or mount a larger file system.
       df: "{{ __adopt_room.stdout }}"
       # The archive and its unpacked content.
       copies: 2

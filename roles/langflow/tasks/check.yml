@@ -40,7 +40,7 @@
       message: >-
         langflow_user_id is {{ langflow_user_id }}, but the user langflow has the number
         {{ (ansible_facts['getent_passwd']['langflow'] or ['', '?'])[1] }} here, and files that belong to it: use that number
-        everywhere, or take the node out of traffic, stop langflow.service and run groupmod, usermod and chown by hand.
+        everywhere, or drain the node, stop langflow.service and run groupmod, usermod and chown by hand.
     # LangFlow generates keys without padding, also accepts + and /, and uses the literal text for more than Fernet.
     - that: "{{ langflow_secret_key is match('^[A-Za-z0-9_+/-]{43}=?$') }}"
       message: >-

@@ -5,8 +5,8 @@
     that: >-
       __maintenance_state == 'off' or 'health' in maintenance_accept or __maintenance_is_out or maintenance_status.verdict.can_fail_over
     fail_msg: >-
-      {{ maintenance_node }} cannot be spared: {{ maintenance_status.verdict.because | join('; ') }}. It was left as it is. Mend that first, or
-      take it: -e '{"{{ maintenance_accept_setting }}": ["health"]}'
+      {{ maintenance_node }} cannot be spared: {{ maintenance_status.verdict.because | join('; ') }}. It was left as it is. Fix that first, or
+      override the check: -e '{"{{ maintenance_accept_setting }}": ["health"]}'
     quiet: true
 
 - name: Check that the node does not have the only copy of the files

@@ -10,7 +10,7 @@
         The group removed is empty: move the host that is to leave into it, with its ansible_host, and out of every other group.
     - that: "{{ __removal_holes | length == 0 or 'health' in removal_accept }}"
       message: >-
-        The nodes that stay do not do everything: {{ __removal_holes | join('; ') }}. Mend that first, or take it:
+        The nodes that stay do not do everything: {{ __removal_holes | join('; ') }}. Fix that first, or override the check:
         -e '{"removal_accept": ["health"]}'
   loop_control:
     label: "{{ item.message | regex_replace('[:,].*', '') }}"

@@ -10,10 +10,10 @@
     # LangFlow gets a rolling restart, and an unreachable node would keep the previous secrets.
     - that: "{{ rotate_secrets_status.verdict.can_fail_over or 'health' in rotate_secrets_accept }}"
       message: >-
-        The cluster cannot fail over now: {{ rotate_secrets_status.verdict.because | join('; ') }}. Mend that first, or take it:
+        The cluster cannot fail over now: {{ rotate_secrets_status.verdict.because | join('; ') }}. Fix that first, or override the check:
         -e '{"rotate_secrets_accept": ["health"]}'
     - that: "{{ __rotate_secrets_pauses | length == 0 or 'pause' in rotate_secrets_accept or ansible_check_mode }}"
       message: >-
-        There will be a pause: {{ __rotate_secrets_pauses | join('; ') }}. Announce it, then take it: -e '{"rotate_secrets_accept": ["pause"]}'
+        There will be a pause: {{ __rotate_secrets_pauses | join('; ') }}. Announce it, then override the check: -e '{"rotate_secrets_accept": ["pause"]}'
   loop_control:
     label: "{{ item.message | regex_replace('[:,].*', '') }}"

@@ -17,7 +17,7 @@
         only that has every acknowledged write.
     - that: "{{ switchover_status.verdict.can_fail_over or 'health' in switchover_accept }}"
       message: >-
-        The cluster cannot fail over now: {{ switchover_status.verdict.because | join('; ') }}. Mend that first, or take it:
+        The cluster cannot fail over now: {{ switchover_status.verdict.because | join('; ') }}. Fix that first, or override the check:
         -e '{"switchover_accept": ["health"]}'
   loop_control:
     label: "{{ item.message | regex_replace('[:,].*', '') }}"

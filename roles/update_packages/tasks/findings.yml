@@ -35,7 +35,7 @@
       __update_packages_turns | length == 0 or update_packages_status.verdict.can_fail_over or 'health' in update_packages_accept
       or hostvars[__update_packages_turns | first].__update_packages_turn == 'out'
     fail_msg: >-
-      Nothing was changed. The cluster cannot fail over now: {{ update_packages_status.verdict.because | join('; ') }}. Mend that, or take it:
+      Nothing was changed. The cluster cannot fail over now: {{ update_packages_status.verdict.because | join('; ') }}. Fix that, or override the check:
       -e '{"update_packages_accept": ["health"]}'
     quiet: true
   run_once: true

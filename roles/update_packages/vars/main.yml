@@ -34,14 +34,14 @@ __update_packages_turns: >-
   {%- endfor -%}
   {{- found -}}
 __update_packages_summary: >-
-  {{ __update_packages_turns | join(', ') }}: one after the other, out of traffic and of its duties meanwhile; the first that fails ends it.
+  {{ __update_packages_turns | join(', ') }}: rolling update. Each node is drained and hands over its leader roles. The first failure ends the run.
 # For a rescue block: the failed task and its message, plus the last stderr line of a command.
 __update_packages_reason: >-
   {{ ([ansible_failed_task.name, ansible_failed_result.msg | default(ansible_failed_result)]
       + (ansible_failed_result.stderr_lines | default([]) | select)[-1:]) | join(': ') | regex_replace('[.\s]+$', '') }}
 __update_packages_end_out: >-
-  It is out of traffic and its duties are with others, as after maintenance_state=on. Look there (langflow-ha status; journalctl -b -p err
-  on the node), mend it, and run the same again: it begins with {{ inventory_hostname }}. To bring it back as it is:
+  The node is drained and has no leader role, as after maintenance_state=on. Investigate (langflow-ha status; journalctl -b -p err
+  on the node), fix the cause, and run the playbook again: it begins with {{ inventory_hostname }}. To bring it back as it is:
   playbooks/maintenance.yml -e maintenance_node={{ inventory_hostname }} -e maintenance_state=off
   {{- __update_packages_end_kernel if __update_packages_boot | default(false) }}
 # needrestart requests a reboot while a kernel newer than the running one is installed, even if that kernel does not boot.
@@ -49,5 +49,5 @@ __update_packages_end_kernel: >-
   . If its new kernel does not boot, start an older one at the console, and purge that linux-image there before you run the same again, which
   would boot it once more; or add -e update_packages_reboot=never
 __update_packages_end_back: >-
-  It has its traffic back, and no other node is begun while one more loss would break something (langflow-ha status says what). Mend that
-  and run the same again.
+  The node gets traffic again. No other node is updated while the cluster cannot fail over (langflow-ha status says why). Fix that
+  and run the playbook again.

@@ -26,7 +26,7 @@
   ansible.builtin.assert:
     that: __upgrade_findings | length == 0
     fail_msg: >-
-      Nothing was changed. {{ __upgrade_findings | join('; ') }}. Mend that, or take it, by the names in brackets:
+      Nothing was changed. {{ __upgrade_findings | join('; ') }}. Fix that, or override the checks by the names in brackets:
       -e '{"upgrade_accept": {{ __upgrade_findings | map('regex_search', '^.(\w+)', '\1') | map('first') | unique | to_json }}}'
     quiet: true
   run_once: true
@@ -36,7 +36,7 @@
     __upgrade_room: >-
       {{ [__upgrade_restorable.stderr | trim] if __upgrade_restorable.rc | default(0) != 0
          else (__upgrade_restorable.stdout | default('{}') | from_json).refusals | default([]) }}
-    __upgrade_none: "{{ ['backup_target is none: the way back over a migration is a restore'] if __upgrade_migrations.pending else [] }}"
+    __upgrade_none: "{{ ['backup_target is none: the rollback of a migration needs a restore'] if __upgrade_migrations.pending else [] }}"
     __upgrade_backup: >-
       {{ (__upgrade_age + __upgrade_room if upgrade_backup_enabled else __upgrade_none) | map('regex_replace', '^', '[backup] ') | list }}
     __upgrade_own: >-

@@ -3,7 +3,7 @@
   ansible.builtin.assert:
     that: __upgrade_restores or 'health' in upgrade_accept or upgrade_status.verdict.can_fail_over
     fail_msg: >-
-      Nothing was changed. The cluster cannot fail over now: {{ upgrade_status.verdict.because | join('; ') }}. Mend that, or take it:
+      Nothing was changed. The cluster cannot fail over now: {{ upgrade_status.verdict.because | join('; ') }}. Fix that, or override the check:
       -e '{"upgrade_accept": ["health"]}'
     quiet: true
   run_once: true
