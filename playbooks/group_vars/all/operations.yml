@@ -1,19 +1,21 @@
 ---
+confirm_site: "{{ __site_name }}"
+
 # --- verify ---
 verify_url: "https://{{ __public_name }}"
 verify_vip: "{{ __vip_addresses[0] }}"
 verify_balancers: "{{ groups['balancer'] }}"
 verify_flow_file: "{{ __project }}/scripts/langflow_ha/controller/drill/data/echo_flow.json"
-verify_superuser: "{{ langflow_superuser | default('admin') }}"
+verify_superuser: "{{ __langflow_superuser }}"
 verify_superuser_password: "{{ secret_langflow_superuser_password }}"
 
 # --- flows as code ---
-flows_site: "{{ site_name | default('langflow') }}"
+flows_site: "{{ __site_name }}"
 flows_url: "http://{{ __bracketed }}:7860"
-flows_user: "{{ flows_owner | default('') or langflow_superuser | default('admin') }}"
+flows_user: "{{ flows_owner | default('') or __langflow_superuser }}"
 flows_password: "{{ flows_owner_password if flows_owner | default('') else secret_langflow_superuser_password }}"
 flows_watched: "{{ flows_schedule_enabled | default(false) | bool }}"
-flows_schedule_site: "{{ site_name | default('langflow') }}"
+flows_schedule_site: "{{ __site_name }}"
 flows_schedule_repository: "{{ flows_repository | default('') }}"
 flows_schedule_inventory: "{{ ansible_inventory_sources | first }}"
 flows_schedule_playbook: "{{ playbook_dir }}/flows.yml"
@@ -41,13 +43,10 @@ __parts:
   - {role: haproxy, here: "{{ __is.balancer }}", units: [haproxy.service]}
   - {role: keepalived, here: "{{ __is.balancer }}", units: [keepalived.service], await: await}
   - {role: health_agent, here: true, units: [langflow-ha-agent.service], await: await}
-update_packages_site: "{{ site_name | default('langflow') }}"
 update_packages_status: "{{ __cluster_status.stdout | from_json }}"
 update_packages_kit_units: "{{ __parts | map(attribute='units') | flatten }}"
-replacement_site: "{{ site_name | default('langflow') }}"
 replacement_nodes: "{{ groups['cluster'] | default([]) }}"
 replacement_status: "{{ __cluster_status.stdout | from_json }}"
-removal_site: "{{ site_name | default('langflow') }}"
 removal_nodes: "{{ groups['removed'] | default([]) }}"
 removal_status: "{{ __cluster_status.stdout | from_json }}"
 
@@ -106,11 +105,11 @@ overload_playbook: "{{ playbook_dir }}/site.yml"
 overload_spares: "{{ groups['spare'] | default([]) }}"
 overload_ca_certificate: "{{ tls_ca_certificate }}"
 overload_ca_private_key: "{{ secret_tls_ca_key }}"
-drill_schedule_site: "{{ site_name | default('langflow') }}"
+drill_schedule_site: "{{ __site_name }}"
 drill_schedule_vip: "{{ vip_ipv4 | split('/') | first }}"
 
 # --- certificate renewal on a timer ---
-certificate_schedule_site: "{{ site_name | default('langflow') }}"
+certificate_schedule_site: "{{ __site_name }}"
 certificate_schedule_inventory: "{{ ansible_inventory_sources | first }}"
 certificate_schedule_playbook: "{{ playbook_dir }}/renew_certificates.yml"
 certificate_schedule_command: "{{ ansible_playbook_python | dirname }}/ansible-playbook"

@@ -12,6 +12,11 @@
     - that: "{{ __replacement_holes | length == 0 or 'health' in replacement_accept }}"
       message: >-
         The nodes that are left do not do everything: {{ __replacement_holes | join('; ') }}. Bring them back first, for a new node takes
-        its data from them; or take it: -e '{"replacement_accept": ["health"]}'
+        its data from them; or override the check: -e '{"replacement_accept": ["health"]}'
   loop_control:
     label: "{{ item.message | regex_replace('[:,].*', '') }}"
+
+- name: Show the replacement plan
+  ansible.builtin.debug:
+    msg: "{{ __replacement_summary }}"
+  when: ansible_check_mode
