@@ -1,7 +1,6 @@
 from __future__ import annotations
 
 import math
-import shutil
 import subprocess
 from dataclasses import replace
 from pathlib import Path
@@ -19,6 +18,8 @@ from langflow_ha.dev.compare.plain import (
 from langflow_ha.dev.compare.result import ratio, rows
 from langflow_ha.node.cluster_status.decide import decide
 from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus
+
+from tests.support.real_haproxy import ENVIRONMENT, HAPROXY
 
 NODES = [
     Node(f"n{i}", f"10.0.0.{i}", f"10.0.0.{i}", frozenset({"balancer"}), ("ssh",), sudo=False)
@@ -69,11 +70,11 @@ def test_the_scripts_are_sound_shell(script: str) -> None:
     assert done.returncode == 0, done.stderr
 
 
-@pytest.mark.skipif(not shutil.which("haproxy"), reason="haproxy is not installed here")
 def test_haproxy_accepts_the_recipe(tmp_path: Path) -> None:
     text = haproxy_cfg(NODES).replace(" ssl crt /etc/langflow-ha/tls/edge.pem", "")
+    text = text.replace("    user haproxy\n    group haproxy\n", "")
     (tmp_path / "cfg").write_text(text)
-    subprocess.run(["haproxy", "-c", "-f", str(tmp_path / "cfg")], check=True)
+    subprocess.run([HAPROXY, "-c", "-f", str(tmp_path / "cfg")], env=ENVIRONMENT, check=True)
 
 
 def test_without_agents_a_running_balancer_counts() -> None:
