@@ -4,7 +4,7 @@ rule_files:
   - ../../../roles/prometheus/files/rules/nodes.yml
 evaluation_interval: 1m
 tests:
-  # A tenth of the runs is shed.
+  # 10 % of the runs are shed.
   - name: LangflowOverloaded (warning) fires
     interval: 15s
     input_series:
@@ -15,7 +15,7 @@ tests:
       - expr: max_over_time(count(ALERTS{alertname="LangflowOverloaded",alertstate="firing"})[15m:15s])
         eval_time: 15m
         exp_samples: [{labels: '{}', value: 1}]
-  # Two percent.
+  # 2 % of the runs are shed.
   - name: LangflowOverloaded (warning) does not
     interval: 15s
     input_series:

@@ -122,7 +122,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowArchiveFailing",severity="critical",alertstate="firing"})
         eval_time: 90m
         exp_samples: []
-  # The keeper waits for a target that hangs, and what it wrote last is from before.
+  # The backup tool waits for a hung target, so its metrics are stale.
   - name: LangflowArchiveFailing (critical) fires
     interval: 1m
     input_series:
@@ -133,7 +133,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowArchiveFailing",severity="critical",alertstate="firing"})
         eval_time: 80m
         exp_samples: [{labels: '{severity="critical"}', value: 1}]
-  # One that failed at first came through later.
+  # A segment failed at first and was archived later.
   - name: LangflowArchiveFailing (critical) does not
     interval: 1m
     input_series:
@@ -190,7 +190,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowBackupUnproven",severity="warning",alertstate="firing"})
         eval_time: 90m
         exp_samples: [{labels: '{severity="warning"}', value: 1}]
-  # No node has ever proven one: as old as the oldest backup.
+  # No restore test has ever run, so the age counts from the oldest backup.
   - name: LangflowBackupUnproven (warning) fires
     interval: 1m
     input_series:
@@ -211,7 +211,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowBackupUnproven",severity="warning",alertstate="firing"})
         eval_time: 90m
         exp_samples: []
-  # However old the oldest backup is: the last proof counts.
+  # The last restore test counts, however old the oldest backup is.
   - name: LangflowBackupUnproven (warning) does not
     interval: 1m
     input_series:
@@ -222,7 +222,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowBackupUnproven",severity="warning",alertstate="firing"})
         eval_time: 90m
         exp_samples: []
-  # The host that proved it is down, and the others have proven none.
+  # The only node that ran a restore test is down.
   - name: LangflowBackupUnproven (warning) does not
     interval: 1m
     input_series:
@@ -233,7 +233,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowBackupUnproven",severity="warning",alertstate="firing"})
         eval_time: 90m
         exp_samples: []
-  # What a node says now counts, and not what it said before.
+  # A node's current value overrides its earlier values.
   - name: LangflowBackupUnproven (warning) fires
     interval: 1m
     input_series:

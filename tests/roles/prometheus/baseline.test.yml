@@ -5,7 +5,7 @@ rule_files:
   - ../../../roles/prometheus/files/rules/recording.yml
   - ../../../roles/prometheus/files/rules/langflow.yml
 evaluation_interval: 15m
-# At steps of a quarter of an hour an alert that is asked before its series is recorded finds none.
+# With 15-minute steps, an alert finds no sample if it is evaluated before its series is recorded.
 group_eval_order: [langflow-node-series, langflow-flows, langflow-baseline, langflow-edge, langflow-promises]
 tests:
   - name: LangflowP99OverBaseline (warning) fires

@@ -126,7 +126,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowHealthCheckFailing",severity="warning",alertstate="firing"})
         eval_time: 5m
         exp_samples: []
-  # Another node is restarted gently, this one's LangFlow fails.
+  # This node's LangFlow fails during a graceful restart on another node.
   - name: LangflowHealthCheckFailing (warning) fires
     interval: 5s
     input_series:
@@ -137,7 +137,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowHealthCheckFailing",severity="warning",alertstate="firing"})
         eval_time: 5m
         exp_samples: [{labels: '{severity="warning"}', value: 1}]
-  # The database fails while LangFlow is restarted gently.
+  # The database fails during a graceful restart of LangFlow.
   - name: LangflowHealthCheckFailing (warning) fires
     interval: 5s
     input_series:
@@ -147,7 +147,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowHealthCheckFailing",severity="warning",alertstate="firing"})
         eval_time: 5m
         exp_samples: [{labels: '{severity="warning"}', value: 1}]
-  # LangFlow is restarted gently, and so out of traffic.
+  # LangFlow is drained for a graceful restart.
   - name: LangflowHealthCheckFailing (warning) does not
     interval: 5s
     input_series:
@@ -169,7 +169,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowHealthCheckFailing",severity="warning",alertstate="firing"})
         eval_time: 350s
         exp_samples: []
-  # It does not come back.
+  # LangFlow does not recover.
   - name: LangflowHealthCheckFailing (warning) fires
     interval: 5s
     input_series:
@@ -179,7 +179,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowHealthCheckFailing",severity="warning",alertstate="firing"})
         eval_time: 390s
         exp_samples: [{labels: '{severity="warning"}', value: 1}]
-  # It comes back and falls, again and again.
+  # LangFlow recovers and fails repeatedly.
   - name: LangflowHealthCheckFailing (warning) fires
     interval: 5s
     input_series:
@@ -189,7 +189,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowHealthCheckFailing",severity="warning",alertstate="firing"})
         eval_time: 355s
         exp_samples: [{labels: '{severity="warning"}', value: 1}]
-  # Another database becomes the primary: the way to it is there again after 15 s.
+  # The database fails over and is reachable again after 15 s.
   - name: LangflowHealthCheckFailing (warning) does not
     interval: 5s
     input_series:
@@ -198,7 +198,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowHealthCheckFailing",severity="warning",alertstate="firing"})
         eval_time: 30s
         exp_samples: []
-  # It stays away.
+  # The database stays unreachable.
   - name: LangflowHealthCheckFailing (warning) fires
     interval: 5s
     input_series:

@@ -83,7 +83,7 @@ tests:
     input_series:
       - {series: 'langflow_ha_flows_different{node="n1"}', values: "2x100"}
       - {series: 'langflow_ha_flows_looked_timestamp_seconds{node="n1"}', values: "1200x100"}
-      # Asked before n1 was, and began to be watched without an answer.
+      # n2 has an older result than n1, and n3 has no result yet.
       - {series: 'langflow_ha_flows_different{node="n2"}', values: "0x100"}
       - {series: 'langflow_ha_flows_looked_timestamp_seconds{node="n2"}', values: "600x100"}
       - {series: 'langflow_ha_flows_looked_timestamp_seconds{node="n3"}', values: "60x100"}

@@ -20,7 +20,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowAlertsUndelivered",severity="critical",alertstate="firing"})
         eval_time: 30m
         exp_samples: [{labels: '{severity="critical"}', value: 1}]
-  # A message is tried for five minutes before it counts as failed.
+  # A notification is retried for five minutes before it counts as failed.
   - name: LangflowAlertsUndelivered (critical) fires
     interval: 15s
     input_series:
@@ -30,7 +30,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowAlertsUndelivered",severity="critical",alertstate="firing"})
         eval_time: 30m
         exp_samples: [{labels: '{severity="critical"}', value: 1}]
-  # One was lost, the next arrived.
+  # One notification was lost, and the next arrived.
   - name: LangflowAlertsUndelivered (critical) does not
     interval: 15s
     input_series:

@@ -41,7 +41,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowUnitFailed",severity="warning",alertstate="firing"})
         eval_time: 10m
         exp_samples: []
-  # It lives for two minutes and a half.
+  # LangFlow crashes every 2.5 minutes.
   - name: LangflowCrashLoop (critical) fires
     interval: 15s
     input_series:
@@ -50,7 +50,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowCrashLoop",severity="critical",alertstate="firing"})
         eval_time: 15m
         exp_samples: [{labels: '{severity="critical"}', value: 1}]
-  # It lives for four minutes and a half.
+  # LangFlow crashes every 4.5 minutes.
   - name: LangflowCrashLoop (critical) fires
     interval: 15s
     input_series:
@@ -60,7 +60,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowCrashLoop",severity="critical",alertstate="firing"})
         eval_time: 15m
         exp_samples: [{labels: '{severity="critical"}', value: 1}]
-  # It hung, and hangs again after the three restarts that it gets for that. Another unit is no LangFlow.
+  # A hung LangFlow is restarted three times. Restarts of other units do not count.
   - name: LangflowCrashLoop (critical) does not
     interval: 15s
     input_series:
@@ -101,7 +101,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowOverloaded",severity="warning",alertstate="firing"})
         eval_time: 30m
         exp_samples: [{labels: '{severity="warning"}', value: 1}]
-  # By a GPU.
+  # GPU use is too high.
   - name: LangflowOverloaded (warning) fires
     interval: 1m
     input_series:
@@ -124,7 +124,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowOverloaded",severity="warning",alertstate="firing"})
         eval_time: 30m
         exp_samples: []
-  # One of them is idle.
+  # One LangFlow node is idle.
   - name: LangflowOverloaded (warning) does not
     interval: 1m
     input_series:
@@ -185,7 +185,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowGpuMemoryFull",severity="warning",alertstate="firing"})
         eval_time: 15m
         exp_samples: []
-  # One of two.
+  # One of two GPUs is lost.
   - name: LangflowGpuLost (critical) fires
     interval: 15s
     input_series:
@@ -197,7 +197,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowGpuLost",severity="critical",alertstate="firing"})
         eval_time: 15m
         exp_samples: [{labels: '{severity="critical"}', value: 1}]
-  # No answer: each card that was known, once.
+  # nvidia-smi fails, so the alert fires once for each known GPU.
   - name: LangflowGpuLost (critical) fires
     interval: 15s
     input_series:
@@ -219,7 +219,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowGpuLost",severity="critical",alertstate="firing"})
         eval_time: 15m
         exp_samples: [{labels: '{severity="critical"}', value: 1}]
-  # What writes the file is dead: the last values stay.
+  # The daemon is dead, so the file keeps its last values.
   - name: LangflowGpuLost (critical) fires
     interval: 15s
     input_series:
@@ -288,7 +288,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowRecycleWaits",severity="warning",alertstate="firing"})
         eval_time: 45m
         exp_samples: [{labels: '{severity="warning"}', value: 1}]
-  # It waited, and then had its turn.
+  # The restart was blocked at first and then ran.
   - name: LangflowRecycleWaits (warning) does not
     interval: 1m
     input_series:
@@ -299,7 +299,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowRecycleWaits",severity="warning",alertstate="firing"})
         eval_time: 40m
         exp_samples: []
-  # Somebody is called for that already.
+  # LangflowRecycledTooOften already covers this case.
   - name: LangflowRecycleWaits (warning) does not
     interval: 1m
     input_series:

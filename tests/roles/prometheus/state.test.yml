@@ -74,7 +74,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowQueueGrowing",severity="warning",alertstate="firing"})
         eval_time: 30m
         exp_samples: [{labels: '{severity="warning"}', value: 1}]
-  # Out of nothing: until then the exporter names no flow.
+  # A queue appears suddenly. Before that, the exporter has no series for any flow.
   - name: LangflowQueueGrowing (warning) fires
     interval: 15s
     input_series:
@@ -84,7 +84,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowQueueGrowing",severity="warning",alertstate="firing"})
         eval_time: 28m
         exp_samples: [{labels: '{severity="warning"}', value: 1}]
-  # Prometheus is four minutes old when the queue comes.
+  # The queue appears four minutes after Prometheus starts.
   - name: LangflowQueueGrowing (warning) fires
     interval: 15s
     input_series:
@@ -94,7 +94,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowQueueGrowing",severity="warning",alertstate="firing"})
         eval_time: 11m
         exp_samples: [{labels: '{severity="warning"}', value: 1}]
-  # Each second look takes too long, and the next one comes minutes after it.
+  # Every second poll times out, and the next one runs minutes later.
   - name: LangflowQueueGrowing (warning) fires
     interval: 15s
     input_series:
@@ -122,7 +122,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowQueueStuck",severity="warning",alertstate="firing"})
         eval_time: 15m
         exp_samples: [{labels: '{severity="warning"}', value: 1}]
-  # Each second look takes too long.
+  # Every second poll times out.
   - name: LangflowQueueStuck (warning) fires
     interval: 15s
     input_series:

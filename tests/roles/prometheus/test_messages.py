@@ -149,7 +149,7 @@ def _wait(url: str, log: Path) -> None:
     raise AssertionError(f"Alertmanager does not answer: {log.read_text()}")
 
 
-def test_every_receiver_is_told(alertmanager: Alertmanager) -> None:
+def test_every_receiver_is_notified(alertmanager: Alertmanager) -> None:
     alertmanager.tell(
         {"alertname": "LangflowNoPrimary", "level": "seconds", "severity": "critical"},
         {"alertname": "LangflowDeadMansSwitch", "level": "seconds", "severity": "none"},
@@ -162,7 +162,7 @@ def test_every_receiver_is_told(alertmanager: Alertmanager) -> None:
     assert heard["/alive"]["groupLabels"]["alertname"] == "LangflowDeadMansSwitch"
 
 
-def test_a_node_that_is_down_speaks_for_all_that_is_on_it(alertmanager: Alertmanager) -> None:
+def test_node_down_inhibits_other_alerts_of_that_node(alertmanager: Alertmanager) -> None:
     target = {"alertname": "LangflowTargetDown", "level": "minutes", "severity": "warning"}
     down = {"alertname": "LangflowNodeDown", "level": "seconds", "severity": "critical"}
     alertmanager.tell(down | {"node": "n1"})

@@ -61,7 +61,7 @@ def test_every_alert_has_both_cases() -> None:
     assert found[False] == wanted - WITHOUT_QUIET
 
 
-def test_every_alert_says_how_grave_it_is_and_what_to_do() -> None:
+def test_every_alert_has_a_severity_and_a_runbook() -> None:
     for rule in alerts():
         assert set(rule["annotations"]) == {"summary", "description", "runbook_url"}, rule
         assert rule["labels"]["severity"] in {"critical", "warning", "info", "none"}, rule
@@ -69,7 +69,7 @@ def test_every_alert_says_how_grave_it_is_and_what_to_do() -> None:
         assert rule["annotations"]["runbook_url"] == f"docs/runbooks/{rule['alert']}.md"
 
 
-def test_every_page_belongs_to_an_alert_and_is_whole() -> None:
+def test_every_runbook_belongs_to_an_alert_and_is_complete() -> None:
     pages = {path.stem: path.read_text("utf-8") for path in RUNBOOKS.glob("Langflow*.md")}
     assert set(pages) == {rule["alert"] for rule in alerts()}
     for name, text in pages.items():
@@ -79,7 +79,7 @@ def test_every_page_belongs_to_an_alert_and_is_whole() -> None:
             assert part in text, f"{name}: {part}"
 
 
-def test_a_resource_is_scarce_above_one_limit() -> None:
+def test_resource_alerts_share_one_threshold() -> None:
     """Each resource has one threshold, which `langflow-ha status` shares."""
     limits = {
         match[1]: float(match[2])
@@ -97,7 +97,7 @@ def test_a_resource_is_scarce_above_one_limit() -> None:
     assert sum("filesystem_used" in rule["expr"] for rule in alerts()) == 1
 
 
-def test_a_standby_is_behind_above_the_limit_of_status() -> None:
+def test_replication_lag_threshold_matches_status() -> None:
     (rule,) = (rule for rule in alerts() if rule["alert"] == "LangflowReplicationLag")
     factors = re.search(r"> (\d+) \* (\d+) \* (\d+)", rule["expr"])
     assert factors

@@ -11,8 +11,8 @@ groups:
         for: 10m
         labels: {severity: critical, level: minutes}
         annotations:
-          summary: "The newest backup of the {{ $labels.kind }} is too old"
-          description: "{{ $value | humanizeDuration }} old."
+          summary: "The newest {{ $labels.kind }} backup is too old"
+          description: "The backup is {{ $value | humanizeDuration }} old, which exceeds `backup_maximum_age_hours`. Users are not affected, but recent data may not be restorable."
           runbook_url: docs/runbooks/LangflowBackupTooOld.md
       - alert: LangflowBackupUnknown
         # The metrics file keeps its values when nothing updates it. The backup check writes it every ten minutes.
@@ -22,16 +22,16 @@ groups:
         for: 30m
         labels: {severity: critical, level: minutes}
         annotations:
-          summary: "Nobody tells of the backups"
-          description: "No database node has written the metrics in the last hour."
+          summary: "The state of the backups is unknown"
+          description: "No database node has written backup metrics in the last hour. A failing backup may go unnoticed."
           runbook_url: docs/runbooks/LangflowBackupUnknown.md
       - alert: LangflowBackupTargetUnreadable
         expr: max(langflow_backup_target_readable) == 0
         for: 15m
         labels: {severity: critical, level: minutes}
         annotations:
-          summary: "The backup target cannot be read"
-          description: "It is away, or the passphrase does not open it. Nothing is being saved, and nothing could be restored."
+          summary: "No database node can read the backup target"
+          description: "The target is unreachable, or the passphrase is wrong. Backups and restores are both impossible."
           runbook_url: docs/runbooks/LangflowBackupTargetUnreadable.md
       - alert: LangflowBackupDamaged
         # A node that cannot read the target also reports a problem, but that does not mean that the backups are damaged.
@@ -39,8 +39,8 @@ groups:
         for: 15m
         labels: {severity: critical, level: minutes}
         annotations:
-          summary: "The backups have a gap or are damaged"
-          description: "A recovery to a time in the gap is not possible."
+          summary: "A backup is damaged, or the WAL archive has a gap"
+          description: "A damaged backup cannot be restored, and point-in-time recovery (PITR) to a time in a gap is impossible. The running site is not affected."
           runbook_url: docs/runbooks/LangflowBackupDamaged.md
       - alert: LangflowArchiveFailing
         # The backup tool reports nothing while it waits for a hung target. PostgreSQL's counters still advance.
@@ -52,16 +52,16 @@ groups:
         for: 5m
         labels: {severity: critical, level: minutes}
         annotations:
-          summary: "WAL is not being archived"
-          description: "A recovery to a point in time loses all since then, and the primary's disk fills up to `backup_archive_queue_max`."
+          summary: "PostgreSQL cannot archive WAL to the backup target"
+          description: "Point-in-time recovery (PITR) cannot restore anything written since the failure began. WAL accumulates on the primary's disk up to `backup_archive_queue_max`, or without limit if the backup mount hangs."
           runbook_url: docs/runbooks/LangflowArchiveFailing.md
       - alert: LangflowArchiveBehind
         expr: max(langflow_backup_archive_waiting_segments) > 32
         for: 15m
         labels: {severity: warning, level: minutes}
         annotations:
-          summary: "{{ $value }} WAL segments wait for the archive"
-          description: "The target is slow or away."
+          summary: "{{ $value }} WAL segments are waiting to be archived"
+          description: "The backup target is slow or unreachable. The changes in these segments are not backed up yet."
           runbook_url: docs/runbooks/LangflowArchiveBehind.md
       - alert: LangflowBackupProofFailed
         # The playbook runs the restore test on a standby and the timer on the primary, so use the latest test of any node.
@@ -70,8 +70,8 @@ groups:
           and on (node) langflow_backup_verify_timestamp_seconds == scalar(max(langflow_backup_verify_timestamp_seconds))
         labels: {severity: critical, level: minutes}
         annotations:
-          summary: "The last proof of a backup failed on {{ $labels.node }}"
-          description: "It could not be restored, or differed from what it must hold."
+          summary: "The last restore test failed on {{ $labels.node }}"
+          description: "The backup could not be restored, or the restored data differed from what was saved. A real restore may fail too."
           runbook_url: docs/runbooks/LangflowBackupProofFailed.md
       - alert: LangflowBackupUnproven
         # 0 means never tested. The age then counts from the oldest backup, so that a new site has time for its first restore test. An unreachable
@@ -83,6 +83,6 @@ groups:
           ) > 16 * 86400
         labels: {severity: warning, level: minutes}
         annotations:
-          summary: "No backup was proven by restoring it for two weeks"
-          description: "A backup that was never restored is a hope."
+          summary: "No restore test has run for 16 days"
+          description: "The weekly restore test is overdue, so it is unknown whether the current backups can be restored."
           runbook_url: docs/runbooks/LangflowBackupUnproven.md

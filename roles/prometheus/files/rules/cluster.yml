@@ -10,16 +10,16 @@ groups:
         for: 15s
         labels: {severity: critical, level: seconds}
         annotations:
-          summary: "Node {{ $labels.node }} does not answer"
-          description: "Neither its node exporter nor its health agent answer."
+          summary: "Node {{ $labels.node }} is down or unreachable"
+          description: "Neither its node exporter nor its health agent responds. The other nodes take over its work, but the cluster may not survive a second failure."
           runbook_url: docs/runbooks/LangflowNodeDown.md
       - alert: LangflowVipWithoutOwner
         expr: sum(langflow_ha_vip_held) == 0 or absent(langflow_ha_vip_held)
         for: 10s
         labels: {severity: critical, level: seconds}
         annotations:
-          summary: "Nobody holds the virtual IP"
-          description: "Users reach no balancer, although LangFlow may be well."
+          summary: "No balancer owns the virtual IP"
+          description: "Users cannot reach the site, even if LangFlow is healthy. Either no balancer is healthy, or no group of connected nodes has a majority."
           runbook_url: docs/runbooks/LangflowVipWithoutOwner.md
       # If only VRRP is blocked, the health agents take turns to yield, so two owners exist for seconds only. A single yield lasts 30 s.
       - alert: LangflowVipTwoOwners
@@ -29,16 +29,16 @@ groups:
         for: 10s
         labels: {severity: critical, level: seconds}
         annotations:
-          summary: "More than one node claims the virtual IP"
-          description: "Users reach one of them by chance, or the nodes yield to each other in turns."
+          summary: "More than one balancer claims the virtual IP (split brain)"
+          description: "VRRP advertisements do not pass between the balancers. Users reach one owner at random, or the virtual IP keeps moving between balancers, which breaks open connections."
           runbook_url: docs/runbooks/LangflowVipTwoOwners.md
       - alert: LangflowApiTimeout
         expr: probe_success{job="probe_api"} == 0
         for: 15s
         labels: {severity: critical, level: seconds}
         annotations:
-          summary: "LangFlow does not answer at {{ $labels.instance }}"
-          description: "The probe through the virtual IP failed or took longer than 5 s."
+          summary: "LangFlow does not respond at {{ $labels.instance }}"
+          description: "The health probe through the virtual IP fails or takes over 5 s, so users probably get errors or timeouts too. The cause can be the virtual IP, HAProxy, LangFlow or the database."
           runbook_url: docs/runbooks/LangflowApiTimeout.md
       - alert: LangflowNoPrimary
         expr: sum(patroni_primary) == 0 or absent(patroni_primary)
@@ -46,7 +46,7 @@ groups:
         labels: {severity: critical, level: seconds}
         annotations:
           summary: "PostgreSQL has no primary"
-          description: "Nothing can be written; LangFlow answers 500."
+          description: "All database writes fail, and users get HTTP 500 from LangFlow. The usual causes are a lost etcd quorum or no remaining synchronous standby."
           runbook_url: docs/runbooks/LangflowNoPrimary.md
       # Excludes the check `whole`, which only says that some LangFlow is drained, and a LangFlow in a graceful restart. A database failover ends
       # before this fires. LangFlow may be down for one minute in five, because every change of its settings restarts it.
@@ -59,13 +59,13 @@ groups:
         for: 15s
         labels: {severity: warning, level: seconds}
         annotations:
-          summary: "Check {{ $labels.check }} failed {{ $value }} times in a row on {{ $labels.node }}"
-          description: "The health agent saw three failures in a row or more."
+          summary: "Health check {{ $labels.check }} failed {{ $value }} times in a row on {{ $labels.node }}"
+          description: "The check has been failing for longer than a failover takes. The health agent may already have drained the node, released the virtual IP or restarted LangFlow."
           runbook_url: docs/runbooks/LangflowHealthCheckFailing.md
       - alert: LangflowRestartedTooOften
         expr: langflow_ha_healing_exhausted == 1
         labels: {severity: critical, level: seconds}
         annotations:
-          summary: "LangFlow on {{ $labels.node }} was restarted three times and does not recover"
-          description: "The kit leaves it to you now, until LangFlow has been ready for five minutes."
+          summary: "LangFlow on {{ $labels.node }} hangs again after three automatic restarts"
+          description: "The health agent has stopped restarting LangFlow, so fix the cause and restart it manually. The alert resolves after LangFlow has been ready for five minutes."
           runbook_url: docs/runbooks/LangflowRestartedTooOften.md

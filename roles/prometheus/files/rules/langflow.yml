@@ -11,8 +11,8 @@ groups:
         for: 30m
         labels: {severity: warning, level: hours}
         annotations:
-          summary: "P99 of flow {{ $labels.flow }} is {{ $value | humanizeDuration }}, a tenth over last week's"
-          description: "Compared with the mean of the seven days before yesterday."
+          summary: "P99 latency of flow {{ $labels.flow }} is {{ $value | humanizeDuration }}, over 10 % above its baseline"
+          description: "The slowest runs of this flow take longer than usual. The baseline is the mean of the seven days before yesterday."
           runbook_url: docs/runbooks/LangflowP99OverBaseline.md
       - alert: LangflowErrorBudgetBurn
         expr: >-
@@ -22,7 +22,7 @@ groups:
         labels: {severity: critical, level: hours}
         annotations:
           summary: "{{ $value | humanizePercentage }} of requests failed in the last hour"
-          description: "At this pace a month's allowance (0.1 %) is gone in two days."
+          description: "Users get 5xx responses. At this rate, the 30-day error budget (0.1 % of requests) is used up within about two days."
           runbook_url: docs/runbooks/LangflowErrorBudgetBurn.md
       - alert: LangflowErrorBudgetBurn
         expr: >-
@@ -32,7 +32,7 @@ groups:
         labels: {severity: warning, level: hours}
         annotations:
           summary: "{{ $value | humanizePercentage }} of requests failed in the last six hours"
-          description: "At this pace a month's allowance (0.1 %) is gone in five days."
+          description: "Users get 5xx responses. At this rate, the 30-day error budget (0.1 % of requests) is used up within five days."
           runbook_url: docs/runbooks/LangflowErrorBudgetBurn.md
       - alert: LangflowFlowFailing
         # At ten runs an hour, runs can be ten minutes apart, so the last result is kept until the next run.
@@ -40,8 +40,8 @@ groups:
         for: 10m
         labels: {severity: warning, level: minutes}
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the runs of flow {{ $labels.flow }} fail"
-          description: "More than a fifth, for ten minutes."
+          summary: "{{ $value | humanizePercentage }} of the runs of flow {{ $labels.flow }} are failing"
+          description: "For ten minutes, over 20 % of this flow's runs have ended with a component error. The cluster itself may be healthy."
           runbook_url: docs/runbooks/LangflowFlowFailing.md
       # Use the node that ran the latest comparison. Another node may still export an older result.
       - alert: LangflowFlowsDiffer
@@ -51,12 +51,12 @@ groups:
         labels: {severity: warning, level: hours}
         annotations:
           summary: "{{ $value }} flows in LangFlow differ from Git"
-          description: "They are not what was pushed last: somebody changed them in LangFlow, or pushed from elsewhere."
+          description: "Someone edited these flows in LangFlow, or pushed from another controller. The changed flows are live, and the next push would overwrite them."
           runbook_url: docs/runbooks/LangflowFlowsDiffer.md
       - alert: LangflowFlowsUnwatched
         expr: time() - max(langflow_ha_flows_looked_timestamp_seconds) > 26 * 3600
         labels: {severity: warning, level: hours}
         annotations:
-          summary: "Nobody has compared the flows with Git for {{ $value | humanizeDuration }}"
-          description: "The timer on the controller does not run, or fails before it has an answer."
+          summary: "The flows have not been compared with Git for {{ $value | humanizeDuration }}"
+          description: "The drift check on the controller does not run, or fails before it has a result. Edits made in LangFlow go unnoticed."
           runbook_url: docs/runbooks/LangflowFlowsUnwatched.md

@@ -7,8 +7,8 @@ groups:
         expr: vector(1)
         labels: {severity: none, level: seconds}
         annotations:
-          summary: "The alerting works"
-          description: "Fires always. When it stops arriving, Prometheus, Alertmanager or the way out is broken."
+          summary: "Alerting works (this alert always fires)"
+          description: "No action is needed while this alert arrives. If it stops arriving, Prometheus, Alertmanager or the connection to the external service is broken."
           runbook_url: docs/runbooks/LangflowDeadMansSwitch.md
       - alert: LangflowAlertsUndelivered
         # Alertmanager abandons a notification after five minutes and starts the next. A lasting fault therefore puts a failure into every window,
@@ -17,16 +17,16 @@ groups:
         for: 10m
         labels: {severity: critical, level: minutes}
         annotations:
-          summary: "Alertmanager on {{ $labels.node }} cannot deliver by {{ $labels.integration }}"
-          description: "Somebody is not told of what fires."
+          summary: "Alertmanager on {{ $labels.node }} cannot deliver {{ $labels.integration }} notifications"
+          description: "The receiver is unreachable or rejects the notifications, so it may miss firing alerts. The status page still lists them."
           runbook_url: docs/runbooks/LangflowAlertsUndelivered.md
       - alert: LangflowExporterBlind
         expr: max(langflow_exporter_up) == 0
         for: 5m
         labels: {severity: warning, level: minutes}
         annotations:
-          summary: "The metrics of flows cannot be read"
-          description: "The database is away, or a look takes longer than it may."
+          summary: "No flow exporter can read LangFlow's database"
+          description: "The database is unreachable, or the exporter's query times out. Flow metrics are unavailable, so the alerts on flows and queued runs cannot fire."
           runbook_url: docs/runbooks/LangflowExporterBlind.md
       - alert: LangflowPrometheusRejects
         expr: >-
@@ -35,14 +35,14 @@ groups:
         for: 5m
         labels: {severity: warning, level: minutes}
         annotations:
-          summary: "Prometheus on {{ $labels.node }} does not work by its present rules"
-          description: "It goes on with the last good configuration, or a rule fails."
+          summary: "Prometheus on {{ $labels.node }} rejected its configuration or cannot evaluate a rule"
+          description: "After a rejected reload, Prometheus keeps using the last valid configuration. An alert whose rule fails cannot fire from this node."
           runbook_url: docs/runbooks/LangflowPrometheusRejects.md
       - alert: LangflowLogsBehind
         expr: langflow_ha_ship_lag_seconds > 300
         for: 2m
         labels: {severity: warning, level: minutes}
         annotations:
-          summary: "Logs of {{ $labels.node }} do not reach the store on {{ $labels.store }}"
-          description: "They wait in the node's journal, for {{ $value | humanizeDuration }}."
+          summary: "Logs of {{ $labels.node }} are not reaching the log store on {{ $labels.store }}"
+          description: "The oldest undelivered line is {{ $value | humanizeDuration }} old. The lines wait in the node's journal, and are lost if the journal rotates them out."
           runbook_url: docs/runbooks/LangflowLogsBehind.md

@@ -8,8 +8,8 @@ groups:
         for: 2m
         labels: {severity: critical, level: minutes}
         annotations:
-          summary: "A failover is not possible now"
-          description: "Users may still be served; one more loss would break what the status page lists."
+          summary: "The cluster cannot fail over"
+          description: "Users may still be served, but the loss of one more node could cause an outage. The status page and `langflow-ha status` say what is missing. Do not start maintenance."
           runbook_url: docs/runbooks/LangflowFailoverImpossible.md
       - alert: LangflowReplicationLag
         expr: >-
@@ -18,8 +18,8 @@ groups:
         for: 2m
         labels: {severity: warning, level: minutes}
         annotations:
-          summary: "PostgreSQL on {{ $labels.node }} is {{ $value | humanize1024 }}B behind"
-          description: "A standby that is behind may not become primary, or makes a failover wait."
+          summary: "PostgreSQL on {{ $labels.node }} lags {{ $value | humanize1024 }}B behind the primary"
+          description: "This standby receives or replays WAL too slowly. It can delay a failover or be ineligible for promotion."
           runbook_url: docs/runbooks/LangflowReplicationLag.md
       # Uses the average, because a standby that lacks WAL streams for a moment at every retry. A stopped PostgreSQL has no such series.
       - alert: LangflowStandbyNotStreaming
@@ -39,7 +39,7 @@ groups:
         labels: {severity: warning, level: minutes}
         annotations:
           summary: "PostgreSQL on {{ $labels.node }} uses {{ $value | humanizePercentage }} of max_connections"
-          description: "At the limit, requests fail with `too many clients`."
+          description: "At the limit, PostgreSQL refuses new connections and users' requests fail with `too many clients`."
           runbook_url: docs/runbooks/LangflowDatabaseConnectionsHigh.md
       # etcd before 3.6 has no metric for alarms. It refuses requests with these codes during NOSPACE and CORRUPT.
       - alert: LangflowEtcdAlarm
@@ -58,7 +58,7 @@ groups:
         labels: {severity: warning, level: minutes}
         annotations:
           summary: "Valkey on {{ $labels.node }} uses {{ $value | humanizePercentage }} of its memory limit"
-          description: "At the limit it refuses writes, and logins and editor runs fail."
+          description: "At the limit, Valkey refuses writes, so logins and editor runs fail."
           runbook_url: docs/runbooks/LangflowValkeyMemoryFull.md
       - alert: LangflowQueueUnreplicated
         expr: max(redis_connected_slaves) < 1
@@ -66,7 +66,7 @@ groups:
         labels: {severity: warning, level: minutes}
         annotations:
           summary: "The Valkey master has no replica"
-          description: "Its loss would cost the builds that run; the local proxies refuse it writes."
+          description: "With three or more Valkey nodes, the local proxies refuse writes to such a master, so logins and editor runs fail. If the master is lost, the editor runs in progress are lost too."
           runbook_url: docs/runbooks/LangflowQueueUnreplicated.md
       # A long queue slows the database, and after a slow query the exporter waits for minutes, so the last value is kept until then. With `and`
       # instead of `unless`, a Prometheus with less than ten minutes of history could not fire.
@@ -77,24 +77,24 @@ groups:
         for: 5m
         labels: {severity: warning, level: minutes, scale: out}
         annotations:
-          summary: "{{ $value }} background runs wait, and the queue grows"
-          description: "A fifth more than ten minutes ago."
+          summary: "{{ $value }} background runs are queued, and the queue is growing"
+          description: "The queue has grown by over 20 % in ten minutes. Runs arrive faster than LangFlow finishes them, so clients wait longer for results."
           runbook_url: docs/runbooks/LangflowQueueGrowing.md
       - alert: LangflowQueueStuck
         expr: last_over_time(max(langflow_oldest_queued_run_seconds)[5m:15s]) > 600
         for: 5m
         labels: {severity: warning, level: minutes}
         annotations:
-          summary: "A background run has waited for {{ $value | humanizeDuration }}"
-          description: "Its client sees `queued`."
+          summary: "A background run has been queued for {{ $value | humanizeDuration }}"
+          description: "The run has not started, and its client still sees the status `queued`. Either the queue is long, or the LangFlow process that accepted the run is gone."
           runbook_url: docs/runbooks/LangflowQueueStuck.md
       - alert: LangflowStoreDegraded
         expr: max(minio_cluster_drive_offline_total) > 0 or max(minio_cluster_nodes_offline_total) > 0
         for: 2m
         labels: {severity: warning, level: minutes}
         annotations:
-          summary: "The object store misses drives or nodes"
-          description: "It reads and writes; it may not when one more is lost."
+          summary: "MinIO has offline drives or nodes"
+          description: "Object storage has lost redundancy. Another failure can stop file uploads and downloads."
           runbook_url: docs/runbooks/LangflowStoreDegraded.md
       # Keeps the last value, so that an agent's restart does not reset `for`.
       - alert: LangflowStoreHealingSlow
@@ -103,13 +103,13 @@ groups:
         labels: {severity: warning, level: minutes}
         annotations:
           summary: "MinIO has been healing for over an hour"
-          description: "Until it ends, the loss of another node can make recent files unreadable."
+          description: "Until healing ends, the loss of another node can make recent files unreadable. Do not stop a MinIO node."
           runbook_url: docs/runbooks/LangflowStoreHealingSlow.md
       - alert: LangflowStoreScrubFailed
         expr: node_systemd_unit_state{job="units",name="langflow-ha-store-scrub.service",state="failed"} == 1
         for: 1m
         labels: {severity: critical, level: minutes}
         annotations:
-          summary: "The scrub of the object store failed on {{ $labels.node }}"
-          description: "Damaged parts may be left that it could not mend, or it could not look."
+          summary: "The weekly MinIO scrub failed on {{ $labels.node }}"
+          description: "The scrub found damage that it could not repair, or it could not run. Users can read a damaged file only while enough parity remains."
           runbook_url: docs/runbooks/LangflowStoreScrubFailed.md
