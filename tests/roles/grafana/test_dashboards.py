@@ -28,7 +28,7 @@ PREFIXES = (
     "langflow_backup_",
     "langflow_exporter_",
 )
-"""What the kit's daemons put before the names that stand in their code."""
+"""The prefixes that the kit's daemons add to the metric names in their code."""
 PROMTOOL = ROOT / ".cache/prometheus/usr/bin/promtool"
 
 
@@ -83,7 +83,7 @@ def test_prometheus_can_parse_every_query(path: Path, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("path", SOURCES, ids=lambda path: path.stem)
-def test_what_the_kit_is_asked_for_it_tells(path: Path) -> None:
+def test_the_kit_exports_every_queried_metric(path: Path) -> None:
     """Other exporters' metrics need a lab's Prometheus; see molecule/shared/tests/test_monitoring.py."""
     code = "\n".join(
         file.read_text("utf-8") for file in (ROOT / "scripts/langflow_ha").rglob("*.py")
@@ -122,7 +122,7 @@ def test_variables_are_chosen_somewhere(path: Path) -> None:
     assert used == chosen
 
 
-def test_a_point_of_a_curve_leads_to_the_logs_of_its_node_and_time() -> None:
+def test_a_data_point_links_to_the_logs_of_its_node_and_time() -> None:
     """molecule/shared/tests/test_logs.py checks that the log store accepts the query."""
     linked = PLUGIN.grafana_dashboard(
         described(ROLE / "files/dashboards/cluster.yml"), "https://198.18.79.11:9428"
@@ -134,20 +134,20 @@ def test_a_point_of_a_curve_leads_to_the_logs_of_its_node_and_time() -> None:
     }
     around = "_time:[${__value.time},2100Z] offset 5m _time:[1970Z,${__value.time}] offset -5m"
     page = "https://198.18.79.11:9428/select/vmui/#/?query="
-    assert unquote(links["Health agents answer"]) == (
+    assert unquote(links["Health agent is up"]) == (
         f'{page}{{node="${{__field.labels.node}}"}} {around}'
     )
-    assert unquote(links["Failed requests"]) == page + around, "of no node: of all"
-    assert links["PostgreSQL primaries"] == "", "a figure of now has no time"
+    assert unquote(links["Failed requests"]) == page + around, "links to the logs of all nodes"
+    assert links["PostgreSQL primaries"] == "", "a stat panel has no time to link to"
 
 
-def test_every_dashboard_is_installed_and_is_one_of_its_own() -> None:
+def test_every_dashboard_is_installed_and_has_a_unique_uid() -> None:
     defaults = described(ROLE / "defaults/main.yml")["grafana_dashboards"]
     assert sorted(defaults) == [path.stem for path in SOURCES]
     assert len({made(path)["uid"] for path in SOURCES}) == len(SOURCES)
 
 
-def test_panels_know_no_words_that_mean_nothing() -> None:
+def test_panels_have_no_unknown_keys() -> None:
     """A misspelt `empty` would go unnoticed until the panel fails in a lab, if it ever does."""
     for path in SOURCES:
         for row in described(path)["rows"]:

@@ -54,7 +54,7 @@ SERIES = (
     'node_disk_written_bytes_total{node="n1",device="vda"}',
     'node:disk_busy:ratio_rate5m{node="n1",device="vda"}',
 )
-"""Each rises by one in a minute, but for those below."""
+"""Each of these rises by one per minute. Those in STILL are constant."""
 STILL = {
     f"langflow_ha_gpu_up{{{CARD}}}": 0,
     'node_systemd_unit_state{job="units",node="n1",name="x.service",state="failed"}': 1,
