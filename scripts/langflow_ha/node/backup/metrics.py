@@ -12,21 +12,21 @@ from langflow_ha.node.runtime.prometheus import Sample, metric, page
 
 PREFIX = "langflow_backup"
 HELP = {
-    "last_success_timestamp_seconds": "When the newest good backup was complete; 0: there is none.",
-    "oldest_timestamp_seconds": "When the oldest backup was complete; 0: there is none.",
-    "last_size_bytes": "What a restore of the newest good backup would write.",
-    "last_stored_bytes": "What the newest good backup added to the target.",
+    "last_success_timestamp_seconds": "When the newest good backup completed; 0 if none exists.",
+    "oldest_timestamp_seconds": "When the oldest backup completed; 0 if none exists.",
+    "last_size_bytes": "Restored size of the newest good backup.",
+    "last_stored_bytes": "Bytes that the newest good backup added to the target.",
     "last_duration_seconds": "How long the newest good backup took.",
     "kept": "Number of backups in the target.",
-    "maximum_age_seconds": "How old the newest backup may be.",
-    "target_readable": "1: the target was read a moment ago and the passphrase opens it.",
-    "problems": "Number of things found wrong with the target: missing or damaged WAL, damaged backups.",
-    "archive_failing": "1: the last WAL segment that was tried could not be archived. On the primary only.",
-    "archive_waiting_segments": "WAL segments that wait for the archive. On the primary only.",
-    "verify_timestamp_seconds": "When a backup was last proven by restoring it; 0: never.",
-    "verify_success": "1: the last proof passed.",
-    "verify_restore_seconds": "How long the restore of the last proof took.",
-    "verify_size_bytes": "Size of the database that the last proof restored.",
+    "maximum_age_seconds": "Maximum permitted age of the newest backup.",
+    "target_readable": "1 if the last check could read and decrypt the backup target.",
+    "problems": "Number of problems in the target, such as missing WAL or damaged backups.",
+    "archive_failing": "1 if the last attempt to archive WAL failed. On the primary only.",
+    "archive_waiting_segments": "WAL segments waiting to be archived. On the primary only.",
+    "verify_timestamp_seconds": "When the last restore test ran; 0 if none has run.",
+    "verify_success": "1 if the last restore test passed.",
+    "verify_restore_seconds": "How long the restore took in the last restore test.",
+    "verify_size_bytes": "Size of the restored database in the last restore test.",
 }
 """Metric → help; the alert rules use no others."""
 

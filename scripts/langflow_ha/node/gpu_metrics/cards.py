@@ -24,20 +24,20 @@ class Metric:
 _WHO = ("index", "uuid", "name")
 _METRICS = {
     "utilization.gpu [%]": Metric(
-        "utilization_ratio", "gauge", 0.01, "Share of the last moments in which the card worked."
+        "utilization_ratio", "gauge", 0.01, "Share of the last sample period with the GPU busy."
     ),
     "memory.used [MiB]": Metric("memory_used_bytes", "gauge", 2**20, "Memory in use."),
-    "memory.total [MiB]": Metric("memory_total_bytes", "gauge", 2**20, "Memory of the card."),
+    "memory.total [MiB]": Metric("memory_total_bytes", "gauge", 2**20, "Total GPU memory."),
     "temperature.gpu": Metric("temperature_celsius", "gauge", 1, "Temperature of the core."),
     "power.draw [W]": Metric("power_watts", "gauge", 1, "Power drawn."),
     "enforced.power.limit [W]": Metric(
-        "power_limit_watts", "gauge", 1, "Power that it may draw at most."
+        "power_limit_watts", "gauge", 1, "Power limit that the GPU enforces."
     ),
     "ecc.errors.corrected.volatile.total": Metric(
-        "corrected_errors_total", "counter", 1, "Errors of memory that were mended."
+        "corrected_errors_total", "counter", 1, "Corrected ECC memory errors."
     ),
     "ecc.errors.uncorrected.volatile.total": Metric(
-        "uncorrected_errors_total", "counter", 1, "Errors of memory that were not: a job got them."
+        "uncorrected_errors_total", "counter", 1, "Uncorrected ECC memory errors."
     ),
 }
 """Keyed by column title including the unit, because NVIDIA does not guarantee a stable output format."""
@@ -93,9 +93,9 @@ def lines(known: Iterable[Card], answer: Answer | None) -> Iterator[str]:
     """Yield the metrics; `answer` is None if `nvidia-smi` failed."""
     told = answer or {}
     labels = {c: {"gpu": c.index, "uuid": c.uuid, "model": c.model} for c in (*known, *told)}
-    yield from gauge("gpu_readable", "1: nvidia-smi answers.", int(answer is not None))
+    yield from gauge("gpu_readable", "1 if nvidia-smi responds.", int(answer is not None))
     up = [("", who, int(bool(told.get(card)))) for card, who in labels.items()]
-    yield from metric(f"{PREFIX}_up", "gauge", "1: a card that was ever seen here answers.", up)
+    yield from metric(f"{PREFIX}_up", "gauge", "1 if this known GPU responds; 0 if it is lost.", up)
     for spec in _METRICS.values():
         samples = [
             ("", labels[card], figures[spec.name])

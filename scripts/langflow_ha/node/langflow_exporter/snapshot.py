@@ -66,9 +66,9 @@ def _flows(snap: Snapshot) -> Iterator[str]:
         all_runs.append(("", {**labels, "result": "error"}, flow.failed))
         tokens.append(("", labels, flow.tokens))
         durations.extend(_histogram(labels, flow))
-    yield from metric("langflow_runs_total", "counter", "Runs that ended.", all_runs)
-    yield from metric("langflow_run_tokens_total", "counter", "Tokens of language models.", tokens)
-    text = "Time of a run from its start to its end."
+    yield from metric("langflow_runs_total", "counter", "Finished flow runs.", all_runs)
+    yield from metric("langflow_run_tokens_total", "counter", "Language model tokens used.", tokens)
+    text = "Duration of flow runs."
     yield from metric("langflow_run_duration_seconds", "histogram", text, durations)
 
 
@@ -79,7 +79,7 @@ def _window(snap: Snapshot) -> Iterator[str]:
     failed = Counter(run.flow for run in state.recent if not run.ok)
     pace = [("", _labels(key, flow), ended[key] / window) for key, flow in flows]
     over = f"over the last {window:g} s"
-    yield from metric("langflow_throughput", "gauge", f"Runs ended per second, {over}.", pace)
+    yield from metric("langflow_throughput", "gauge", f"Finished runs per second, {over}.", pace)
     # A rate is undefined for a flow without runs.
     rates = [
         (_labels(key, flow), failed[key] / ended[key]) for key, flow in flows if ended[key] > 0
@@ -87,7 +87,7 @@ def _window(snap: Snapshot) -> Iterator[str]:
     bad: list[Sample] = [("", labels, rate) for labels, rate in rates]
     good: list[Sample] = [("", labels, 1 - rate) for labels, rate in rates]
     yield from metric("langflow_error_rate", "gauge", f"Share of failed runs, {over}.", bad)
-    yield from metric("langflow_success_rate", "gauge", f"Share of good runs, {over}.", good)
+    yield from metric("langflow_success_rate", "gauge", f"Share of successful runs, {over}.", good)
 
 
 def _histogram(labels: Mapping[str, str], flow: Flow) -> Iterator[Sample]:
@@ -109,10 +109,10 @@ def _pending(snap: Snapshot) -> Iterator[str]:
         )
         for row in rows
     ]
-    text = "Background runs that have not ended."
+    text = "Unfinished background runs."
     yield from metric("langflow_runs_pending", "gauge", text, found)
     queued = max((row.oldest for row in rows if row.state == "queued"), default=0.0)
-    text = "Age of the oldest queued background run; 0 without one."
+    text = "Age of the oldest queued background run; 0 if none is queued."
     yield from metric("langflow_oldest_queued_run_seconds", "gauge", text, [("", {}, queued)])
 
 
@@ -120,11 +120,11 @@ def _itself(snap: Snapshot, now: float) -> Iterator[str]:
     state = snap.state
     age = float("inf") if state.looked_at is None else now - state.looked_at
     for name, kind, text, value in (
-        ("up", "gauge", "1: the last look at the database was good.", float(_knows(state))),
-        ("look_seconds", "gauge", "How long the last look took.", state.took),
-        ("look_age_seconds", "gauge", "Age of the last good look.", age),
-        ("look_failures_total", "counter", "Looks that failed.", state.failures),
-        ("behind", "gauge", "1: there are more runs than one look reads.", float(state.behind)),
+        ("up", "gauge", "1 if the last database poll succeeded.", float(_knows(state))),
+        ("look_seconds", "gauge", "Duration of the last database poll.", state.took),
+        ("look_age_seconds", "gauge", "Age of the last successful database poll.", age),
+        ("look_failures_total", "counter", "Failed database polls.", state.failures),
+        ("behind", "gauge", "1 if more runs remain than one poll reads.", float(state.behind)),
         ("flows", "gauge", "Flows with metrics of their own.", len(state.flows)),
     ):
         yield from metric(f"langflow_exporter_{name}", kind, text, [("", {}, value)])

@@ -60,8 +60,10 @@ def metrics(page: Page) -> bytes:
     verdict = page.cluster.verdict
     return as_page(
         [
-            *gauge("failover_possible", "1: any one node may be lost.", verdict.can_fail_over),
-            *gauge("broken", "1: something does not work now.", page.broken),
+            *gauge(
+                "failover_possible", "1 if any one node can fail safely.", verdict.can_fail_over
+            ),
+            *gauge("broken", "1 while part of the site is not working.", page.broken),
             *gauge("status_warnings", "Number of warnings.", len(verdict.warnings)),
         ]
     )
