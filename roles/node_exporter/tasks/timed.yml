@@ -3,7 +3,7 @@
 - name: Write the deployment duration metric
   ansible.builtin.copy:
     content: |
-      # HELP langflow_ha_site_run_seconds How long the last run of site.yml took that reached its end; of bare machines, their installation.
+      # HELP langflow_ha_site_run_seconds Duration of the last complete run of site.yml.
       # TYPE langflow_ha_site_run_seconds gauge
       langflow_ha_site_run_seconds {{ (now().timestamp() - node_exporter_run_began) | int }}
     dest: "{{ node_exporter_textfile_directory }}/langflow_ha_site.prom"

@@ -8,10 +8,10 @@ from collections.abc import Iterator
 HEAD = """\
 # Metrics
 
-Written by `langflow-ha reference metrics` from what the Prometheus of a running site knew; do not edit by hand. Every metric that is kept, by the
-job that asks for it. What is measured how, and what of it matters first: [monitoring](monitoring.md). Metrics of parts that were not there are missing, such as
-those of [GPUs](../roles/gpu_metrics/README.md). Series with a colon in their names are computed of these, in
-[recording.yml](../roles/prometheus/files/rules/recording.yml); `up` tells of every job whether it answered.
+`langflow-ha reference metrics` generates this page from the Prometheus of a running site. Do not edit it by hand. It lists every stored metric by
+scrape job. See [Monitoring](monitoring.md) for an overview. Components that the site did not have are missing, such as
+[GPUs](../roles/gpu_metrics/README.md). Series with a colon in their names are computed in
+[recording.yml](../roles/prometheus/files/rules/recording.yml). `up` shows whether each scrape succeeded.
 """
 SOURCES = {
     "node": "prometheus-node-exporter.service, and files that the kit's timers leave for it",
