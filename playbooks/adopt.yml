@@ -18,7 +18,7 @@
       loop_control:
         loop_var: part
 
-- name: "1b. Look at the old instance and at the cluster"
+- name: "1b. Inspect the old instance and the cluster"
   hosts: langflow[0]
   become: true
   roles:

@@ -117,7 +117,7 @@
 
     - name: Treat the abort verdict as an upgrade failure
       block:
-        - name: Take the verdict
+        - name: Apply the canary verdict
           ansible.builtin.fail:
             msg: "{{ (__canary_compared.stdout | from_json).lines | last }}"
       rescue: *remember

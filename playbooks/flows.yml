@@ -12,7 +12,7 @@
     - name: Refuse a node without LangFlow
       ansible.builtin.assert:
         that: flows_node is undefined or flows_node in groups['langflow']
-        fail_msg: "flows_node={{ flows_node | default('') }} has no LangFlow: name one of {{ groups['langflow'] | join(', ') }}."
+        fail_msg: "flows_node={{ flows_node | default('') }} is not a LangFlow node: name one of {{ groups['langflow'] | join(', ') }}."
         quiet: true
 
 - name: "Flows: validate, compare, push or pull the flows"

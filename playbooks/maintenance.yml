@@ -29,8 +29,8 @@
     - name: Report the next steps for the maintenance
       ansible.builtin.debug:
         msg: >-
-          {{ inventory_hostname }} may be shut down. One more loss may stop the site meanwhile (langflow-ha status). Afterwards:
-          -e maintenance_state=off
+          {{ inventory_hostname }} may be shut down. Until it is back, another node failure may stop the site (see langflow-ha status).
+          Afterwards, run this playbook with -e maintenance_state=off
       when: not ansible_check_mode
 
 - name: "3. Off: return the node to service"

@@ -40,8 +40,8 @@
     - name: Report that the files were not restored
       ansible.builtin.fail:
         msg: >-
-          The database is back, and LangFlow runs. Its files are as they were, for the reason above: fix that, and run this again with
-          restore_what=files, and as restore_at the time that the database went back to, if it was one.
+          The database was restored and LangFlow is running, but the files were not restored. Fix the error above and run this playbook again with
+          restore_what=files. If the database was restored to a point in time, set restore_at to that time.
       when: __restore_without_files | default(false)
 
     - name: Restore the flow

@@ -132,11 +132,11 @@
 - name: "4. Restart marked services one node at a time"
   ansible.builtin.import_playbook: restart_marked.yml
 
-- name: "5. Verify the new values before revoking the former ones"
+- name: "5. Verify the new values before revoking the previous ones"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: false}
 
-- name: "6a. The former values end: revoke the PostgreSQL login"
+- name: "6a. Revoke the previous PostgreSQL login"
   hosts: postgresql
   become: true
   any_errors_fatal: true
@@ -146,7 +146,7 @@
         name: postgresql
         tasks_from: retire
 
-- name: "6b. Revoke the former Valkey password"
+- name: "6b. Revoke the previous Valkey password"
   hosts: valkey
   become: true
   serial: 1
@@ -157,7 +157,7 @@
         name: valkey
         tasks_from: retire
 
-- name: "6c. Revoke the former MinIO access keys"
+- name: "6c. Revoke the previous MinIO access keys"
   hosts: minio
   become: true
   any_errors_fatal: true
@@ -167,7 +167,7 @@
         name: minio
         tasks_from: retire
 
-- name: "6d. Remove the former values from the saved LangFlow settings"
+- name: "6d. Remove the previous values from the saved LangFlow settings"
   hosts: langflow
   become: true
   any_errors_fatal: true
@@ -177,7 +177,7 @@
         name: langflow
         tasks_from: retire
 
-- name: "7. Remove the former values from the vault"
+- name: "7. Remove the previous values from the vault"
   hosts: localhost
   connection: local
   gather_facts: false

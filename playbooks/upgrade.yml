@@ -98,7 +98,7 @@
         - name: Refuse to migrate while a LangFlow may still be running
           ansible.builtin.assert:
             that: __upgrade_running | length == 0
-            fail_msg: "{{ __upgrade_running | join(', ') }} was lost before its LangFlow was stopped"
+            fail_msg: "{{ __upgrade_running | join(', ') }} became unreachable before its LangFlow was stopped"
             quiet: true
 
         - name: Write a database restore point

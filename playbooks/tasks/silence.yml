@@ -20,5 +20,5 @@
 
 - name: Report that no Alertmanager is reachable
   ansible.builtin.debug:
-    msg: "Alerts and silences are as before: no host of the group monitoring answers"
+    msg: "Alerts and silences were not changed: no host of the group monitoring answers."
   when: inventory_hostname == ansible_play_batch | first and __watcher | length == 0 and groups['monitoring'] | default([]) | length > 0

@@ -27,7 +27,7 @@ def index(words: str) -> int:
 def test_every_node_is_judged_before_the_first_copy_and_reached_before_the_stop() -> None:
     judged, reached = PLAYS[index("could start LangFlow")], PLAYS[index("still answers")]
     assert judged["tasks"][0]["loop"] == ["check", "version"]
-    assert index("could start LangFlow") < index("Look at the old instance")
+    assert index("could start LangFlow") < index("Inspect the old instance")
     assert index("still answers") == index("stop the old instance") - 1
     assert [(play["hosts"], play["any_errors_fatal"]) for play in (judged, reached)] == [
         ("langflow", True)

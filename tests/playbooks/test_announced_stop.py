@@ -59,7 +59,7 @@ def test_a_node_that_is_lost_when_the_others_are_through_takes_no_data_back(worl
     # It held the database, and the other LangFlow was just starting.
     world.gives_up = "n1"
     out = world.run("upgrade.yml")
-    assert world.code != 0 and f"{NEW} is not on every node. n2: lost on the way" in out, out
+    assert world.code != 0 and f"{NEW} is not on every node. n2: became unreachable" in out, out
     assert world.versions() == [NEW, NEW]
     assert "restore main" not in " ".join(world.log) and "go_back" not in " ".join(world.log)
     assert world.calls("n1", "haproxy")[-2:] == ["haproxy undrain n1", "haproxy undrain n2"]
@@ -68,7 +68,7 @@ def test_a_node_that_is_lost_when_the_others_are_through_takes_no_data_back(worl
 def test_nothing_is_migrated_beside_a_langflow_that_may_still_run(world: World) -> None:
     world.pending, world.harms, world.loses = ["new"], HARMS, "n2 langflow stop"
     out = world.run("upgrade.yml")
-    assert world.code != 0 and "n2 was lost before its LangFlow was stopped" in out, out
+    assert world.code != 0 and "n2 became unreachable before its LangFlow was stopped" in out, out
     assert world.versions() == [OLD, OLD] and (world.path / "schema").read_text() == "old"
     assert world.calls("n1", "langflow")[-2:] == ["langflow go_back", "langflow start"]
     assert "restore main" not in " ".join(world.log)

@@ -35,4 +35,4 @@ def test_backups_of_another_number_are_refused(tmp_path: Path, same: bool) -> No
     }
     done = run_playbook("-i", "here,", "--check", "-e", json.dumps(settings), tmp_path / "play.yml")
     assert (done.returncode == 0) is same, said(done)
-    assert (f"belongs to user number {owner}," in said(done)) is not same
+    assert (f"belongs to UID {owner}," in said(done)) is not same

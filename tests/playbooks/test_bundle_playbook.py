@@ -38,7 +38,7 @@ def test_the_parts_of_the_inventory_are_asked_for(site: model.Lab, tmp_path: Pat
         return said(done)
 
     text = run({})
-    assert "that is no file on the controller. Make a key with `ssh-keygen" in text
+    assert "is not a file on the controller. Create a key with `ssh-keygen" in text
     assert not (tmp_path / "asked").exists()
 
     key.write_text("")

@@ -68,7 +68,7 @@ def test_a_canary_stays_until_it_is_promoted_and_all_can_still_go_back(world: Wo
 
     forget(world)
     out = canary(world, node="n1")
-    assert world.code != 0 and f"{NEW}, and n2 has that already: n1 would have nothing to be" in out
+    assert world.code != 0 and f"{NEW}, and n2 already runs that version: n1 cannot be" in out
     assert world.log == []
 
     world.verdict = PROMOTE
@@ -122,7 +122,7 @@ def test_a_node_without_a_share_gets_no_version(world: World) -> None:
     """It would have a full one."""
     (world.path / "nodes/n2/share").mkdir()
     out = canary(world)
-    assert world.code != 0 and "was not accepted. n2: Tell it the share" in out
+    assert world.code != 0 and "was not accepted. n2: Send the traffic share" in out
     assert world.versions() == [OLD, OLD] and steps(world, "n2") == []
 
 
@@ -138,7 +138,7 @@ def test_by_the_verdict_it_promotes(world: World) -> None:
 def test_by_the_verdict_it_goes_back(world: World) -> None:
     world.verdict = ABORT
     out = canary(world, "-e", "canary_decide=true")
-    assert world.code != 0 and "was not accepted. n2: Take the verdict: verdict: abort: more errors" in out, out  # fmt: skip
+    assert world.code != 0 and "was not accepted. n2: Apply the canary verdict: verdict: abort: more errors" in out, out  # fmt: skip
     assert world.versions() == [OLD, OLD] and world.shares() == {}
     assert steps(world, "n2") == [*THROUGH, *THROUGH[:2], *RETURNED]
     assert steps(world, "n1") == []
@@ -173,14 +173,14 @@ def test_check_says_the_way_and_does_nothing(world: World) -> None:
     [
         ({}, {"canary_node": "n9"}, 'canary_node is "n9": name one of n1, n2'),
         ({}, {"canary_node": ""}, "as in -e canary_node=n2"),
-        ({}, {"canary_share": 50}, "canary_share is 50: of 2 nodes each has 50.0 % anyway"),
-        ({}, {"canary_share": 0}, "canary_share is 0: of 2 nodes"),
-        ({}, {"canary_minutes": 0, "canary_decide": True}, "canary_decide cannot be set with it"),
+        ({}, {"canary_share": 50}, "canary_share is 50: with 2 nodes, each already gets 50.0 %"),
+        ({}, {"canary_share": 0}, "canary_share is 0: with 2 nodes"),
+        ({}, {"canary_minutes": 0, "canary_decide": True}, "cannot be combined with canary_decide"),
         ({}, {"langflow_ha_mode": "active_standby"}, "haproxy_backend_policy is prefer_local"),
-        ({}, {"canary_agent": "/nowhere"}, "is of an older kit and knows no shares"),
+        ({}, {"canary_agent": "/nowhere"}, "does not support traffic shares"),
         ({}, {"upgrade_yes": "green"}, '"green" is not this site\'s name'),
         ({"healthy": False}, {}, "[health] the cluster cannot fail over now"),
-        ({"pending": ["new"]}, {}, "the database waits for 1 migrations: once they are done no node can go back to 1.12.8"),
+        ({"pending": ["new"]}, {}, "the database has 1 pending migrations: after they run, no node can return to 1.12.8"),
         ({"pending": ["new"], "harms": {"abc (Drop it)": ["drop column"]}}, {}, "Run playbooks/upgrade.yml"),
     ],
 )  # fmt: skip

@@ -62,7 +62,7 @@ def test_a_balancer_without_requests_is_passed_over(tmp_path: Path, verb: str) -
     code, out = run(tmp_path, verb, """echo '{"changed": true}'""")
     assert code == 0 and "it goes on" in out, out
     assert (tmp_path / "log").read_text().startswith(f"{verb} n1")
-    assert "passed over: it does not answer" in out and "changed=1" in out
+    assert "Skipped this balancer: it does not answer" in out and "changed=1" in out
 
 
 def test_a_hand_over_goes_on_without_a_dead_balancer(tmp_path: Path) -> None:
@@ -81,7 +81,7 @@ def test_a_living_balancer_that_refuses_stops_the_play(tmp_path: Path, verb: str
 def test_a_balancer_whose_haproxy_is_stopped_is_passed_over(tmp_path: Path, verb: str) -> None:
     code, out = run(tmp_path, verb, "echo HAProxy does not run here >&2; exit 3")
     assert code == 0 and "it goes on" in out and "changed=0" in out, out
-    assert "passed over: its HAProxy is stopped" in out
+    assert "Skipped this balancer: its HAProxy is stopped" in out
     # What was drained before it stopped is drained when it starts.
     assert out.count(f"{TOOL} undrain n1") == (2 if verb == "undrain" else 0)
 

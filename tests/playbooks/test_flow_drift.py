@@ -171,7 +171,7 @@ def test_another_node_is_asked_when_the_first_is_down(site: Site) -> None:
     assert site.figure() == "0"
     done = site.run("flows.yml", "-e", "flows_verb=drift", "-e", "flows_node=n9")
     assert done.returncode != 0
-    assert "flows_node=n9 has no LangFlow: name one of n0, n1" in said(done)
+    assert "flows_node=n9 is not a LangFlow node: name one of n0, n1" in said(done)
 
 
 def test_a_push_ends_the_alert_at_once(site: Site) -> None:
@@ -198,7 +198,7 @@ def test_before_the_first_push_it_says_so(site: Site) -> None:
     site.git("branch", "-D", "-q", "deployed/blue")
     done = site.drift()
     assert done.returncode != 0
-    assert "made by the first push" in said(done)
+    assert "created by the first push" in said(done)
     assert not (site.directory / "langflow_ha_flows.prom").exists()
 
 
@@ -240,7 +240,7 @@ def test_a_pull_writes_new_flows_and_keeps_the_files_of_known_ones(site: Site) -
     assert json.loads(new.read_text())["name"] == "Ünew"
     again = site.run("flows.yml", "-e", "flows_verb=pull")
     assert again.returncode != 0
-    assert "would write over what is not committed" in said(again)
+    assert "would overwrite uncommitted changes" in said(again)
     site.commit()
     assert "changed=0" in said(site.run("flows.yml", "-e", "flows_verb=pull"))
 
@@ -267,7 +267,7 @@ def test_a_node_cannot_choose_where_a_pull_writes(site: Site) -> None:
     (package / "__main__.py").write_text(f"print({answer!r})")
     done = site.run("flows.yml", "-e", "flows_verb=pull", "-e", f"flows_code={package.parents[1]}")
     assert done.returncode != 0
-    assert f"wants to write {', '.join(strange)} into" in said(done)
+    assert f"The node returned {', '.join(strange)}, but" in said(done)
     assert not (site.directory / "repository/flows/support/good.json").exists()
 
 

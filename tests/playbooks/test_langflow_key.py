@@ -204,7 +204,7 @@ def test_a_run_that_was_cut_off_after_the_commit_goes_on(site: Site) -> None:
     site.healthy = False  # for no LangFlow is ready
     out = site.rotate()
     assert site.code == 0, out
-    assert "from a run that was interrupted" in out
+    assert "An interrupted run already re-encrypted" in out
     assert site.calls("n2") == [*TRIED, "langflow stop", *STARTED, *ENDED, "backup main"]
 
 
@@ -219,7 +219,7 @@ def test_where_the_key_cannot_change_langflow_goes_on_with_the_former(
     (site.path / "harm").write_text(harm)
     out = site.rotate()
     assert site.code != 0
-    assert "goes on with the former one" in out and said in out
+    assert "keeps using the previous key" in out and said in out
     for node in NODES:
         assert site.calls(node) == [*TRIED, *stop, "langflow start"]
 
@@ -235,7 +235,7 @@ def test_langflow_stays_stopped_while_nobody_knows_the_key(site: Site) -> None:
 @pytest.mark.playbooks
 def test_a_check_and_a_site_without_a_former_key_change_nothing(site: Site) -> None:
     out = site.rotate("--check", rotate_secrets_accept=None)
-    assert site.code == 0 and "everything can be encrypted with the new one" in out, out
+    assert site.code == 0 and "all data can be re-encrypted with the new one" in out, out
     assert site.log == []
     out = site.rotate(secret_langflow_secret_key_former=None, langflow_key_script=None)
     assert site.code == 0, out
@@ -246,7 +246,7 @@ def test_a_check_and_a_site_without_a_former_key_change_nothing(site: Site) -> N
 def test_it_does_not_end_another_rotation(site: Site) -> None:
     """Its last step takes all former values out of the vault."""
     out = site.rotate(secret_langflow_secret_key_former=None, secret_valkey_password_former="old")
-    assert site.code != 0 and "names another playbook" in out
+    assert site.code != 0 and "needs another playbook" in out
     assert site.log == []
 
 

@@ -49,7 +49,10 @@ def test_a_node_hands_over_before_it_stops_and_leaves_etcd_before_it_is_shut_out
     ]
     found = [position(site, call) for call in order]
     assert found == sorted(found)
-    assert "n3 is out, and any one node may be lost. Take it out of the group removed" in out
+    assert (
+        "n3 was removed, and the cluster tolerates the loss of any one node. Take it out of the group removed"
+        in out
+    )
     assert not [call for call in site.calls("n3") if call.endswith("main")], "n3 is nobody's node"
 
 
@@ -77,7 +80,7 @@ def test_one_that_does_not_answer_may_still_serve(site: Leaving) -> None:
 def test_who_alone_has_the_files_stays_until_they_are_elsewhere(site: Leaving) -> None:
     site.units = ("nfs-server.service",)
     out = site.run("remove_node.yml", "-e", "removal_yes=blue")
-    assert site.code != 0 and "all files of the site are on it alone" in out, out
+    assert site.code != 0 and "is an NFS server and has the only copy" in out, out
     assert site.log == []
 
 
@@ -104,8 +107,8 @@ def test_what_is_not_meant_is_refused(
 @pytest.mark.parametrize(
     ("playbook", "options", "would", "did"),
     [
-        ("remove_node.yml", "removal_yes=", "n3 will be removed permanently", "n3 is out"),
-        ("replace_node.yml", "replacement_node=n1", "n1 is deployed anew", "n1 is back"),
+        ("remove_node.yml", "removal_yes=", "n3 will be removed permanently", "n3 was removed"),
+        ("replace_node.yml", "replacement_node=n1", "n1 will be deployed again", "n1 is back"),
     ],
 )
 def test_a_dry_run_says_what_would_be_done_and_not_that_it_was(
@@ -127,7 +130,9 @@ def test_a_dry_run_says_what_would_be_done_and_not_that_it_was(
 def test_a_hole_in_what_is_left_is_refused(site: Leaving, playbook: str, options: str) -> None:
     site.because = ("without n2: no balancer", "now: etcd: 1 of 3 members, 2 needed")
     out = site.run(playbook, "-e", options)
-    assert site.code != 0 and "do not do everything: etcd: 1 of 3 members, 2 needed" in out, out
+    assert (
+        site.code != 0 and "do not provide every service: etcd: 1 of 3 members, 2 needed" in out
+    ), out
     assert site.log == []
 
 
@@ -151,4 +156,4 @@ def test_a_replaced_node_is_deployed_with_the_whole_site(site: Leaving) -> None:
     # It may have died while it was out of traffic.
     assert site.calls("n1", "haproxy")[-2:] == ["haproxy undrain n1", "haproxy undrain n2"]
     assert "haproxy undrain n1" not in site.calls("n2")
-    assert site.code != 0 and "n1 is deployed, and the cluster cannot fail over" in out, out
+    assert site.code != 0 and "n1 is deployed, but the cluster cannot fail over" in out, out

@@ -63,7 +63,7 @@ def test_a_node_gives_its_traffic_and_its_duties_away_and_gets_its_traffic_back(
 def test_a_dry_run_says_what_would_move_and_nobody_may_pull_the_plug_after_it(world: World) -> None:
     out = maintenance(world, "n1", "on", "--check")
     assert world.code == 0, out
-    assert "From n1 to others: traffic, the virtual IP, the primary" in out
+    assert "Moving from n1 to other nodes: traffic, the virtual IP, the primary" in out
     assert "may be shut down" not in out
     assert world.log == [] and not (world.path / "out").exists()
     assert not (world.path / "nodes/n1/noted").exists()
@@ -77,7 +77,7 @@ def test_a_node_without_the_virtual_address_keeps_its_keepalived(world: World) -
 @pytest.mark.parametrize(
     ("node", "state", "healthy", "words"),
     [
-        ("n1", "on", False, "n1 cannot be spared: no LangFlow that is ready"),
+        ("n1", "on", False, "n1 cannot be taken out of service: no LangFlow that is ready"),
         ("n9", "on", True, 'maintenance_node is "n9": name one of n1, n2'),
         ("n1", "away", True, 'maintenance_state is "away"'),
     ],
@@ -97,7 +97,7 @@ def test_who_alone_has_the_files_goes_only_when_that_is_accepted(
     world = World(tmp_path, facts, further=("nfs_server",))
     world.make()
     out = maintenance(world, "n1", "on")
-    assert world.code != 0 and "n1 cannot be spared: all files are on it alone" in out, out
+    assert world.code != 0 and "n1 cannot be taken out of service: it has the only copy" in out, out
     assert world.log == [] and not (world.path / "out").exists()
     out = maintenance(world, "n1", "on", "-e", '{"maintenance_accept": ["files"]}')
     assert world.code == 0 and (world.path / "out").exists(), out
@@ -130,7 +130,7 @@ def test_who_has_the_duty_gives_it_away_in_silence(world: World, what: str, call
     ("what", "healthy", "words"),
     [
         ("switchover_what=king", True, "name vip, primary or master"),
-        ("switchover_what=vip switchover_to=n2", True, "decided by Keepalived or Sentinel"),
+        ("switchover_what=vip switchover_to=n2", True, "Keepalived or Sentinel chooses"),
         ("switchover_what=primary switchover_to=n1", True, "the synchronous standby is n2"),
         ("switchover_what=primary", False, "cannot fail over now: no LangFlow that is ready"),
     ],

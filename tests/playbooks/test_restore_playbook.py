@@ -98,7 +98,7 @@ def test_files_go_back_to_the_time_of_the_database(node: Node) -> None:
 
 def test_a_flow_that_cannot_go_back_into_its_project_is_told_of(node: Node) -> None:
     out = node.run(RESTORE, "--check", restore_what="flow", restore_flow_id="7")
-    assert node.code == 0 and "it comes back in the project Other." in out, out
+    assert node.code == 0 and "it is restored to the project Other." in out, out
 
 
 def test_a_dead_node_is_named_before_anything_is_done(node: Node) -> None:
@@ -186,7 +186,7 @@ def test_a_member_that_lives_out_of_reach_is_named_before_anything_is_done(node:
         node.variables["restore_tls_ca_file"] = "/etc/ssl/certs/ca-certificates.crt"
         out = node.run(RESTORE, "--limit=!n2", dead=("n2",), restore_what="database")
         server.shutdown()
-    assert node.code != 0 and "The database of n2 is alive" in out, out
+    assert node.code != 0 and "PostgreSQL is running on n2" in out, out
     assert node.asked == []
 
 
@@ -208,7 +208,7 @@ def test_files_are_back_before_users_are(world: World) -> None:
 def test_langflow_does_not_stay_away_for_its_files(world: World) -> None:
     world.fails = "n1 restore files"
     out = world.run("restore.yml", *ALL)
-    assert world.code != 0 and "Its files are as they were" in out, out
+    assert world.code != 0 and "but the files were not restored" in out, out
     assert {"n1 langflow start", "n1 restore save"} <= set(world.log)
 
 

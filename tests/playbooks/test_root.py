@@ -41,7 +41,7 @@ def test_links_in_langflows_home_give_nothing_away(tmp_path: Path) -> None:
     (task,) = [
         task
         for task in yaml.safe_load((ROOT / "roles/langflow/tasks/configure.yml").read_text("utf-8"))
-        if task["name"] == "Create the directories of the state"
+        if task["name"] == "Create the LangFlow state directories"
     ]
     # The user is on nodes only; who runs this takes its place.
     task["ansible.builtin.file"] |= {"owner": "nobody", "group": "nogroup"}

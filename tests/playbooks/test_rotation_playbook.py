@@ -93,7 +93,7 @@ def test_what_langflow_would_refuse_is_refused_before_any_server_changes() -> No
 def test_nothing_ends_before_the_restarts_and_a_proof() -> None:
     imported = [p.get("ansible.builtin.import_playbook", "") for p in PLAYS]
     restarts, proof = imported.index("restart_marked.yml"), imported.index("verify.yml")
-    first_end = next(i for i, name in enumerate(NAMES) if "former values end" in name)
+    first_end = next(i for i, name in enumerate(NAMES) if "Revoke the previous" in name)
     assert restarts < proof < first_end
 
 

@@ -63,7 +63,7 @@ def test_what_members_compare_is_refused_for_some_of_them(site: Path) -> None:
     done = run_playbook(*arguments, "--limit", "!absent", path=site)
     refused = set(re.findall(r"fatal: \[(\w+)\]", done.stdout))
     assert refused == {"region", "variable", "binary", "root"}, said(done)
-    assert "run this for all of them" in said(done)
+    assert "Run this playbook on all members" in said(done)
     done = run_playbook(*arguments, "--extra-vars", PAUSE, path=site)
     assert done.returncode == 0, said(done)
 

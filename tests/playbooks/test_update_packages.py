@@ -103,9 +103,9 @@ def test_one_node_after_the_other_whoever_has_duties_last(nodes: World) -> None:
     ]
     last = max(i for i, line in enumerate(nodes.log) if line == "n2 haproxy undrain n2")
     assert all("n2 " in line for line in nodes.log[: last + 1]), "n1 begins when n2 is back"
-    told = out.split("n2 still uses files of before: ")[1].split(". Only a boot")[0]
+    told = out.split("n2 still has processes that use outdated files: ")[1].split(". Those that")[0]
     assert sorted(told.split(", ")) == sorted(left)
-    assert "n1 still uses" not in out
+    assert "n1 still has processes" not in out
     assert [line.split(" 4h ")[0] for line in nodes.silences] == [
         "silence 192.0.2.11 maintenance of n2",
         "lift 192.0.2.11 maintenance of n2",
@@ -133,7 +133,7 @@ def test_a_check_says_what_would_be_and_changes_nothing(nodes: World) -> None:
     assert nodes.code == 0, out
     for words in (
         *("packages that change: 2", "haproxy 3.0.10 → 3.0.11, linux-image-6.12.50-amd64 (new) 6.12.50-1"),
-        *("held, left as they are: patroni", "it boots", "- nothing to do"),
+        *("on hold, not updated: patroni", "the node will reboot", "- nothing to do"),
     ):  # fmt: skip
         assert words in out, words
     assert out.count("changed=1") == 1 and out.count("changed=0") == 1, "n2 has nothing to do"
@@ -188,7 +188,7 @@ def test_a_node_of_which_no_balancer_knows_that_it_was_out_is_gone_on_with(nodes
     nodes.fails = "n2 minio fill"
     out = update(nodes)
     assert "Fail minio fill: as wanted" in out
-    assert "maintenance_state=off. If its new kernel does not boot, start an older one" in out
+    assert "maintenance_state=off. If the new kernel does not boot, start an older one" in out
 
     # It has booted, and there is no LangFlow on it that would be drained.
     say(nodes, "n2", "before")

@@ -116,7 +116,7 @@ def test_a_stop_stops_all_before_it_migrates_once_and_starts_all(world: World) -
         *["haproxy undrain n1"] * 2,
         *["haproxy undrain n2"] * 2,
     ]
-    assert "forbids two versions beside each other: abc (Drop it): drop column" in out
+    assert "prevents a rolling upgrade: abc (Drop it): drop column" in out
     assert world.silences[-1].startswith("lift")
     for node in NODES:
         record = json.loads((world.path / "nodes" / node / "upgrade.json").read_text())
@@ -129,7 +129,7 @@ def test_a_stop_that_fails_restores_the_moment_of_the_stop(world: World, fails: 
     world.pending, world.harms, world.fails = ["new"], HARMS, fails
     out = world.run("upgrade.yml")
     assert world.code != 0 and "was not accepted" in out, out
-    assert "The database is the one of the restore point" in out
+    assert "The database was restored to the restore point" in out
     assert world.versions() == [OLD, OLD]
     assert (world.path / "schema").read_text() == "old\n"
     point = json.loads((world.path / "nodes/n1/upgrade.json").read_text())["point"]
@@ -147,7 +147,7 @@ def test_another_node_migrates_where_the_first_is_lost(world: World) -> None:
     """The way back was a restore, around a database that may be alive."""
     world.pending, world.harms, world.loses = ["new"], HARMS, "first langflow migrate"
     out = world.run("upgrade.yml")
-    assert world.code != 0 and "is not on every node" in out and "lost on the way" in out, out
+    assert world.code != 0 and "is not on every node" in out and "became unreachable" in out, out
     lost, other = (line.split()[0] for line in world.log if line.endswith("langflow migrate"))
     assert dict(zip(NODES, world.versions(), strict=True)) == {lost: OLD, other: NEW}
     assert "restore main" not in " ".join(world.log)
@@ -201,7 +201,7 @@ def test_check_says_the_way_and_does_nothing(world: World) -> None:
     world.pending, world.harms = ["new"], HARMS
     out = world.run("upgrade.yml", "--check")
     assert world.code == 0, out
-    assert "an announced stop of a few minutes" in out and "abc (Drop it): drop column" in out
+    assert "a few minutes of planned downtime" in out and "abc (Drop it): drop column" in out
     assert world.versions() == [OLD, OLD] and world.log == []
     assert not (world.path / "nodes/n1/upgrade.json").exists()
 
@@ -210,7 +210,7 @@ def test_check_says_the_way_and_does_nothing(world: World) -> None:
     ("change", "options", "words"),
     [
         ({}, ["-e", "upgrade_yes=green"], '"green" is not this site\'s name'),
-        ({}, ["--limit", "n1"], "n2 would be left out: run it without --limit"),
+        ({}, ["--limit", "n1"], "n2 would be left out: run this playbook without --limit"),
         ({"healthy": False}, [], "[health] the cluster cannot fail over now: no LangFlow that is"),
         (
             {"pending": ["new"]},
@@ -294,7 +294,9 @@ def test_an_undo_rolls_where_the_schema_is_the_same(world: World) -> None:
     world.run("upgrade.yml")
     (world.path / "log").write_text("")
     out = world.run("upgrade_undo.yml")
-    assert world.code != 0 and "set langflow_version to that first" in out and world.log == []
+    assert (
+        world.code != 0 and "set langflow_version to that version first" in out and world.log == []
+    )
     out = world.run("upgrade_undo.yml", version=OLD)
     assert world.code == 0, out
     assert world.versions() == [OLD, OLD]
@@ -307,7 +309,7 @@ def test_an_undo_over_a_migration_restores_and_says_what_that_costs(world: World
     world.run("upgrade.yml")
     (world.path / "log").write_text("")
     out = world.run("upgrade_undo.yml", "-e", "upgrade_yes=green", version=OLD)
-    assert world.code != 0 and "is gone from it" in out and world.log == []
+    assert world.code != 0 and "are lost from it" in out and world.log == []
     out = world.run("upgrade_undo.yml", version=OLD)
     assert world.code == 0, out
     assert world.versions() == [OLD, OLD] and (world.path / "schema").read_text() == "old\n"
@@ -317,4 +319,4 @@ def test_an_undo_over_a_migration_restores_and_says_what_that_costs(world: World
 
 def test_an_undo_without_an_upgrade_has_no_way_back(world: World) -> None:
     out = world.run("upgrade_undo.yml", version=OLD)
-    assert world.code != 0 and "upgrade.json is not there" in out and world.log == []
+    assert world.code != 0 and "upgrade.json does not exist" in out and world.log == []

@@ -19,7 +19,7 @@
         work:
           name: "`upgrade.yml` to a release that cannot start, and back by itself"
           options: [--outage, "900"]
-          fails_with: The database is the one of the restore point
+          fails_with: The database was restored to the restore point
           run: [upgrade.yml, '--extra-vars={"langflow_extra_environment": {"LANGFLOW_CONFIG_DIR": "/proc/nowhere"}}']
 
     - name: Reset the inventory to the running LangFlow version

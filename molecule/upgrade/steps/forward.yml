@@ -17,7 +17,7 @@
         argv: "{{ playbook + ['--check', '--diff', project ~ '/playbooks/upgrade.yml'] }}"
       register: look
       changed_when: false
-      failed_when: look.rc != 0 or look.stdout is not search('an announced stop')
+      failed_when: look.rc != 0 or look.stdout is not search('Method:\s+offline')
 
     - name: Upgrade LangFlow under load
       ansible.builtin.include_tasks: "{{ project }}/molecule/shared/tasks/under_load.yml"

@@ -81,8 +81,9 @@ __silences:
 # --- secret rotation ---
 rotate_secrets_former: "{{ query('ansible.builtin.varnames', '^(secret_.+|database_login)_former$') }}"
 rotate_secrets_pauses:
-  secret_minio_root_password_former: members of the object store know each other by it and restart at once, so files are away for some seconds
-  secret_langflow_secret_key_former: LangFlow stops on all nodes while what it stored is encrypted anew, and all users sign in again
+  secret_minio_root_password_former: >-
+    the MinIO members authenticate to each other with the root password and must restart together, so files are unavailable for some seconds
+  secret_langflow_secret_key_former: LangFlow stops on all nodes while its stored secrets are re-encrypted, and all users must sign in again
 rotate_secrets_elsewhere: [secret_langflow_secret_key_former]
 rotate_secrets_status: "{{ __cluster_status.stdout | from_json }}"
 rotate_secrets_command: "{{ __controller_command }}"

@@ -90,14 +90,12 @@ class Wanted:
 def schema_refusal(revision: str, known: frozenset[str]) -> str:
     """Return why the schema cannot be adopted, or "" if it can (an older schema is migrated). Pure."""
     if not revision:
-        return (
-            "the old database has no schema of LangFlow's; is adopt_source_database the right file?"
-        )
+        return "the old database has no LangFlow schema: check that adopt_source_database is the right file."
     unknown = [part for part in revision.split(",") if part not in known]
     if unknown:
         return (
             f"the old database has the schema {', '.join(unknown)}, which this cluster's LangFlow does not know: the old"
-            " instance is newer. Upgrade the cluster first (langflow_version); a schema cannot be taken backwards."
+            " instance is newer. Upgrade the cluster first (langflow_version); a schema cannot be downgraded."
         )
     return ""
 
@@ -112,47 +110,47 @@ def judge(copy: Copy, cluster: Cluster, wanted: Wanted) -> tuple[list[str], list
     if cluster.free_bytes is not None and cluster.free_bytes < needed:
         refusals.append(
             f"the cluster's shared directory has {cluster.free_bytes >> 20} MiB free, and {needed >> 20} MiB are needed for"
-            " the old instance's files: make room on its server."
+            " the old instance's files: free disk space on the NFS server."
         )
     if not copy.users:
         refusals.append(
-            "the old database has no users; is adopt_source_database the right file, and was it started once?"
+            "the old database has no users: check that adopt_source_database is the right file and that the old instance has run at least once."
         )
     if copy.knowledge_bases:
         refusals.append(
-            f"the old instance has {copy.knowledge_bases} knowledge bases, and their vectors cannot be taken over yet:"
-            " delete them there and make them again in the cluster."
+            f"the old instance has {copy.knowledge_bases} knowledge bases, and their vectors cannot be adopted yet:"
+            " delete them in the old instance and recreate them in the cluster."
         )
     if not copy.knowledge_bases_listed and KNOWLEDGE_BASES not in wanted.accepted:
         refusals.append(
-            "the old instance is of a version that keeps knowledge bases on disk alone, in LANGFLOW_KNOWLEDGE_BASES_DIR"
-            " (~/.langflow/knowledge_bases), and they cannot be taken over: look there. If it has none, or you make them again"
-            f""" in the cluster: -e '{{"adopt_accept": ["{KNOWLEDGE_BASES}"]}}'."""
+            "the old instance's version keeps knowledge bases only on disk, in LANGFLOW_KNOWLEDGE_BASES_DIR"
+            " (~/.langflow/knowledge_bases), and they cannot be adopted. Check that directory. If it has none, or you will recreate them"
+            f""" in the cluster, override the check: -e '{{"adopt_accept": ["{KNOWLEDGE_BASES}"]}}'."""
         )
     namesake = next((u for u in copy.users if u.name.lower() == cluster.superuser.lower()), None)
     default = next((u for u in copy.users if u.name == DEFAULT_SUPERUSER and u.superuser), None)
     claimed = cluster.superuser == DEFAULT_SUPERUSER
     if namesake and not namesake.superuser:
         refusals.append(
-            f"the old instance has a user {namesake.name} who is no superuser, and LangFlow does not start when"
+            f"the old instance has a user {namesake.name} who is not a superuser, and LangFlow does not start when"
             " langflow_superuser is such a user: choose another name for langflow_superuser."
         )
     elif namesake and not namesake.password_fits and not (default and claimed):
         refusals.append(
             f"the old instance has a superuser {namesake.name} whose password is not this site's"
-            " secret_langflow_superuser_password. Take it over (`langflow-ha secrets set superuser --from-file FILE`),"
+            " secret_langflow_superuser_password. Import that password (`langflow-ha secrets set superuser --from-file FILE`),"
             " or choose another name for langflow_superuser."
         )
     if default and default.signed_in and not claimed:
         warnings.append(
             f"the old instance's user {DEFAULT_SUPERUSER} keeps its password. If people worked without a login"
-            f" (AUTO_LOGIN), nobody knows it: set one as {cluster.superuser} afterwards, on LangFlow's admin page. Or set"
-            " langflow_superuser: langflow, and it gets this site's."
+            f" (AUTO_LOGIN), nobody knows it. Afterwards, sign in as {cluster.superuser} and set one on LangFlow's admin page. Or set"
+            " langflow_superuser: langflow, which gives that user this site's password."
         )
     elif default and not claimed:
         warnings.append(
-            f"the old instance's user {DEFAULT_SUPERUSER} (the one of AUTO_LOGIN) never signed in: the cluster will"
-            " deactivate it, and its API keys with it; its flows stay. To go on with it, set langflow_superuser: langflow."
+            f"the old instance's user {DEFAULT_SUPERUSER} (the AUTO_LOGIN user) never signed in, so the cluster will"
+            " deactivate it and its API keys. Its flows are kept. To keep using it, set langflow_superuser: langflow."
         )
     return refusals, warnings
 
@@ -161,22 +159,22 @@ def _cluster_refusals(cluster: Cluster, wanted: Wanted) -> list[str]:
     refusals = []
     if wanted.aside in cluster.databases:
         refusals.append(
-            f"there is a database {wanted.aside} already, from an earlier adoption, and nothing is overwritten. If that one was"
-            " cut off, the databases have changed places, and site.yml finishes it. Else rename or drop it on the primary, or name"
-            " another with adopt_aside_database."
+            f"the database {wanted.aside} already exists from an earlier adoption and will not be overwritten. If that adoption was"
+            " interrupted, the databases are already swapped, and site.yml finishes it. Otherwise, rename or drop it on the primary,"
+            " or choose another name with adopt_aside_database."
         )
     others = [name for name in cluster.users if name.lower() != cluster.superuser.lower()]
     if others and not wanted.replace:
         shown = ", ".join(sorted(others)[:5]) + (" …" if len(others) > 5 else "")
         refusals.append(
             f"the cluster is in use: it has {len(others)} users besides {cluster.superuser} ({shown}) and"
-            f" {cluster.flows} flows. Two instances cannot be merged. To replace what it has (it is kept aside in the"
+            f" {cluster.flows} flows. Two instances cannot be merged. To replace the cluster's data (which is kept in the"
             f" database {wanted.aside}), run again with adopt_replace=true."
         )
     if cluster.databases.get(wanted.database, wanted.mark) != wanted.mark:
         refusals.append(
-            f"there is a database {wanted.database} that no unfinished adoption made: rename or drop it on the primary,"
-            " or name another with adopt_database."
+            f"the database {wanted.database} exists and does not come from an unfinished adoption: rename or drop it on the primary,"
+            " or choose another name with adopt_database."
         )
     return refusals
 

@@ -101,28 +101,28 @@ def refusals(seen: Seen, *, must_be_closed: bool) -> list[str]:
     found = []
     if seen.database_bytes is None:
         hint = (
-            f"; there is {', '.join(seen.elsewhere)}: is it that one?"
+            f"; check whether you meant {', '.join(seen.elsewhere)}"
             if seen.elsewhere
             else "; LangFlow's default is site-packages/langflow/langflow.db in its Python environment,"
-            " unless LANGFLOW_DATABASE_URL or LANGFLOW_SAVE_DB_IN_CONFIG_DIR says otherwise; of a container that is inside"
-            " it, and docs/adopt.md says how to copy it out"
+            " unless LANGFLOW_DATABASE_URL or LANGFLOW_SAVE_DB_IN_CONFIG_DIR changes it. With a container, that path is inside"
+            " the container, and docs/adopt.md explains how to copy the file out"
         )
-        found.append(f"adopt_source_database: {seen.database} is no file{hint}.")
+        found.append(f"adopt_source_database: {seen.database} is not a file{hint}.")
     if not seen.directory_exists:
         found.append(
-            f"adopt_source_directory: {seen.directory} is no directory; it is LANGFLOW_CONFIG_DIR of the old"
-            " instance, of a container the directory of its volume on this host."
+            f"adopt_source_directory: {seen.directory} is not a directory. Set it to the LANGFLOW_CONFIG_DIR of the old"
+            " instance or, for a container, to the directory of its volume on this host."
         )
     if must_be_closed and seen.open_by:
         found.append(
-            f"adopt_source_database: {seen.database} is still open in {', '.join(seen.open_by)}, and what users"
-            " write from now on would be left behind. Stop the old instance, or say how in adopt_source_stop."
+            f"adopt_source_database: {seen.database} is still open in {', '.join(seen.open_by)}, so changes that users"
+            " make from now on would be lost. Stop the old instance, or set adopt_source_stop to a command that stops it."
         )
     needed = 2 * (seen.database_bytes or 0) + seen.files_bytes + RESERVE
     if seen.free_bytes is not None and seen.free_bytes < needed:
         found.append(
-            f"adopt_source_work_directory: {needed >> 20} MiB are needed for the copy, {seen.free_bytes >> 20} MiB"
-            " are free there. Name a directory on another file system."
+            f"adopt_source_work_directory: {needed >> 20} MiB are needed for the copy, but only {seen.free_bytes >> 20} MiB"
+            " are free there. Choose a directory on another file system."
         )
     return found
 
@@ -290,9 +290,9 @@ def main() -> None:
         except sqlite3.Error as error:
             module.fail_json(
                 msg=(
-                    f"adopt_source_database: {database} cannot be copied: {error}. Locked: another program is in the"
-                    " middle of a change, wait or stop it. Damaged, or no database: mend it first, for example with"
-                    " `sqlite3 OLD .recover | sqlite3 NEW`, or take the last good backup."
+                    f"adopt_source_database: {database} cannot be copied: {error}. If it is locked, another program is"
+                    " writing to it: wait, or stop that program. If it is damaged or not a database, repair it first, for example with"
+                    " `sqlite3 OLD .recover | sqlite3 NEW`, or use the last good backup."
                 ),
                 source=asdict(seen),
             )

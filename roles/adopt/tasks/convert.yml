@@ -15,7 +15,7 @@
       - __adopt_converted.rc == 0
     fail_msg: >-
       LangFlow's convert-sqlite-to-postgres: {{ __adopt_found | join('. ') }}.
-      {{ 'To do what the message says: adopt_drop_orphans=true.' if __adopt_found is search('--drop-orphans') }}
+      {{ 'To drop the orphaned rows, set adopt_drop_orphans=true.' if __adopt_found is search('--drop-orphans') }}
       {{ __adopt_converted.stderr_lines[-3:] | join(' ') }}
     quiet: true
   vars:

@@ -15,7 +15,7 @@
       - __adopt_relocated.rc == 0 or adopt_accept | length > 0
     fail_msg: >-
       LangFlow's relocate-files: {{ __adopt_found | join('. ') }}. {{ __adopt_relocated.stderr_lines[-3:] | join(' ') }}
-      {{ 'The cluster has them from an earlier adoption, and they changed since. Delete them there, ' ~ __adopt_delete
+      {{ 'An earlier adoption copied these files to the cluster, and they have changed since. Delete them from the cluster, ' ~ __adopt_delete
          ~ ' ' ~ (__adopt_conflicts | join(' ')) if __adopt_conflicts else '' }}
     quiet: true
   vars:

@@ -76,7 +76,7 @@
       - __adopt_preflight.rc == 0 or adopt_accept | length > 0
     fail_msg: >-
       LangFlow's migration-preflight: {{ __adopt_found | join('. ') }}.
-      {{ 'The key: take it over with `langflow-ha secrets set langflow-secret-key --from-file FILE`, from secret_key in the old
+      {{ 'Import the old key with `langflow-ha secrets set langflow-secret-key --from-file FILE`. Take it from secret_key in the old
           configuration directory or from its LANGFLOW_SECRET_KEY.' if __adopt_found is search('target key|credentials') }}
       {{ __adopt_preflight.stderr_lines[-3:] | join(' ') }}
     quiet: true

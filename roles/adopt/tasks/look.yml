@@ -20,14 +20,14 @@
         msg:
           - "{{ __adopt_judgement.summary }}"
           - >-
-            {{ __adopt_copied.source.files }} files, {{ (__adopt_copied.source.files_bytes / 1048576) | round(1) }} MiB,
-            go to {{ adopt_shared_directory or 'the bucket ' ~ adopt_bucket }}; the database has
+            {{ __adopt_copied.source.files }} files ({{ (__adopt_copied.source.files_bytes / 1048576) | round(1) }} MiB) will be copied to
+            {{ adopt_shared_directory or 'the bucket ' ~ adopt_bucket }}. The database size is
             {{ (__adopt_copied.source.database_bytes / 1048576) | round(1) }} MiB.
           - >-
-            {{ 'Check mode ends here; without it' if ansible_check_mode else 'Now' }}: a rehearsal with this copy; then the old
-            instance stops{{ '' if adopt_source_stop else ' (by you: adopt_source_stop is empty)' }}, is copied again and converted;
-            then LangFlow stops on all nodes, the database langflow becomes {{ adopt_aside_database }}, and
-            {{ adopt_database }} takes its place.
+            {{ 'Check mode ends here. In a real run' if ansible_check_mode else 'Next' }}, the adoption is rehearsed with this copy. Then the old
+            instance is stopped{{ '' if adopt_source_stop else ' (by you, because adopt_source_stop is empty)' }}, copied again and converted.
+            Finally, LangFlow stops on all nodes, the database langflow is renamed to {{ adopt_aside_database }}, and {{ adopt_database }} takes
+            its place.
 
   rescue:
     - name: Remove the copy after the failed validation

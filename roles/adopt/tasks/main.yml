@@ -8,8 +8,8 @@
   vars:
     confirm_variable: adopt_yes
     confirm_question: >-
-      {{ adopt_source_directory }} on {{ adopt_source_host }} will take the place of what the site {{ adopt_site }} has now.
-      Both stop for some minutes.
+      The old instance in {{ adopt_source_directory }} on {{ adopt_source_host }} will replace the current data of the site {{ adopt_site }}. Both
+      will be down for some minutes.
 
 - name: Inspect the old instance and the cluster
   ansible.builtin.import_tasks: look.yml

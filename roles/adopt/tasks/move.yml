@@ -72,5 +72,5 @@
     - name: Report why the move failed
       ansible.builtin.fail:
         msg: >-
-          {{ __adopt_reason }} The cluster goes on as before;
+          {{ __adopt_reason }} The cluster keeps running with its current data;
           {{ 'the old instance was started again' if adopt_source_start else 'start the old instance again' }}.

@@ -23,11 +23,12 @@
   ansible.builtin.assert:
     that: __adopt_free | int >= __adopt_needed | int
     fail_msg: >-
-      {{ item.where }}: {{ __adopt_needed }} MiB are needed for the copy of the old instance, {{ __adopt_free }} MiB are free. {{ item.fix }}
+      {{ item.where }}: {{ __adopt_needed }} MiB are needed for the copy of the old instance, but only {{ __adopt_free }} MiB are free.
+      {{ item.fix }}
     quiet: true
   loop:
     - where: "{{ __adopt_here.path }} on the controller"
-      fix: Name a directory on another file system in the environment variable TMPDIR.
+      fix: Set the environment variable TMPDIR to a directory on another file system.
       df: "{{ __adopt_room_here.stdout }}"
       copies: 1
     - where: "{{ __adopt_work }} on {{ inventory_hostname }}"

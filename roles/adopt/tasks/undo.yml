@@ -5,5 +5,5 @@
   vars:
     confirm_variable: adopt_yes
     confirm_question: >-
-      The site {{ adopt_site }} gets back what it had before the adoption; what is there now is kept in the database
+      The site {{ adopt_site }} will return to its database from before the adoption. The current data is kept in the database
       {{ adopt_undone_database }}. LangFlow stops for a minute.

@@ -17,5 +17,5 @@
 
 - name: Report why the silences were not lifted
   ansible.builtin.debug:
-    msg: "Silences stay until they expire: {{ __alertmanager_why }}"
+    msg: "The silences were not lifted and stay until they expire: {{ __alertmanager_why }}"
   when: __alertmanager_refused | length > 0

@@ -22,5 +22,5 @@
 
 - name: Report why the alerts were not silenced
   ansible.builtin.debug:
-    msg: "Alerts are as before: {{ __alertmanager_why }}"
+    msg: "The alerts were not silenced: {{ __alertmanager_why }}"
   when: __alertmanager_refused | length > 0

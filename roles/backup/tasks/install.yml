@@ -6,13 +6,13 @@
     quiet: true
   loop:
     - that: "{{ (backup_target_directory | length > 0) != (backup_target_s3 | length > 0) }}"
-      message: "backup_target_directory='{{ backup_target_directory }}' and backup_target_s3: give exactly one of them."
+      message: "backup_target_directory='{{ backup_target_directory }}' and backup_target_s3: set exactly one of them."
     - that: "{{ __backup_stores | map('length') | select('lt', 4) | list == [] }}"
       message: "backup_target_s3, backup_files_s3: a bucket needs endpoint, bucket, access_key and secret_key."
     - that: "{{ backup_target_s3.endpoint | default('https://') is match('https://') }}"
-      message: "backup_target_s3.endpoint={{ backup_target_s3.endpoint | default('') }}: pgBackRest speaks https only."
+      message: "backup_target_s3.endpoint={{ backup_target_s3.endpoint | default('') }}: use an https URL, because pgBackRest supports only https."
     - that: "{{ backup_passphrase | length >= 16 }}"
-      message: "backup_passphrase is shorter than 16 characters: make it with langflow-ha secrets init."
+      message: "backup_passphrase is shorter than 16 characters: generate it with langflow-ha secrets init."
     - that: "{{ __backup_texts | backup_refusals == [] }}"
       message: "{{ __backup_texts | backup_refusals | join(' ') }}"
   loop_control:

@@ -9,9 +9,9 @@
   ansible.builtin.assert:
     that: __backup_shared_directory.stat.uid in [0, ansible_facts['getent_passwd']['postgres'][1] | int]
     fail_msg: >-
-      {{ backup_target_directory }}/pgbackrest belongs to user number {{ __backup_shared_directory.stat.uid }}, and postgres has
-      {{ ansible_facts['getent_passwd']['postgres'][1] }} on {{ inventory_hostname }}, which could archive nothing as the primary. It needs
-      one number on all database nodes: docs/backup.md#one-uid-for-postgres
+      {{ backup_target_directory }}/pgbackrest belongs to UID {{ __backup_shared_directory.stat.uid }}, but postgres has UID
+      {{ ansible_facts['getent_passwd']['postgres'][1] }} on {{ inventory_hostname }}. As the primary, this node could not archive WAL. Give
+      postgres the same UID on all database nodes: docs/backup.md#one-uid-for-postgres
     quiet: true
   when: __backup_shared_directory.stat.exists
 

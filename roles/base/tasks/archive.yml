@@ -16,10 +16,9 @@
   ansible.builtin.assert:
     that: __base_archive_source.stat.checksum | default('missing') == __base_archive_sha256
     fail_msg: >-
-      base: base_package_archive ({{ base_package_archive }}) has sha256
-      {{ __base_archive_source.stat.checksum | default('(no such file)') }}, expected is
-      {{ __base_archive_sha256 or 'what ' ~ base_package_archive ~ '.sha256 says, and there is no such file' }}.
-      Open the kit's archive again (docs/airgap.md); it has to be made with `--os` for every operating system of the nodes.
+      base: base_package_archive ({{ base_package_archive }}) has sha256 {{ __base_archive_source.stat.checksum | default('(no such file)') }},
+      but the expected checksum is {{ __base_archive_sha256 or 'unknown, because ' ~ base_package_archive ~ '.sha256 does not exist' }}. Unpack
+      the kit's archive again (docs/airgap.md). It must be built with `--os` for every operating system of the nodes.
     quiet: true
 
 - name: Check whether the package archive is fully unpacked on the node
@@ -32,8 +31,8 @@
   ansible.builtin.assert:
     that: __base_archive_complete.stat.exists
     fail_msg: >-
-      base: {{ base_package_archive }} is not on this node yet, and without it a check cannot say what would be installed.
-      Bring it there first: `ansible-playbook … playbooks/packages.yml` (it only changes where apt looks).
+      base: {{ base_package_archive }} is not on this node yet, so check mode cannot tell what would be installed. Copy it first with
+      `ansible-playbook … playbooks/packages.yml`, which only changes the apt sources.
     quiet: true
   when: ansible_check_mode
 

@@ -3,8 +3,8 @@
   ansible.builtin.assert:
     that: bundle_key is file
     fail_msg: >-
-      bundle: bundle_key is "{{ bundle_key }}", and that is no file on the controller. Make a key with
-      `ssh-keygen -t ed25519 -f KEY`, give the playbook `-e bundle_key=KEY`, and carry KEY.pub to the site by a way that you trust.
+      bundle: bundle_key is "{{ bundle_key }}", which is not a file on the controller. Create a key with `ssh-keygen -t ed25519 -f KEY`, run the
+      playbook with `-e bundle_key=KEY`, and transfer KEY.pub to the site over a trusted channel.
     quiet: true
 
 - name: Build the signed bundle archive

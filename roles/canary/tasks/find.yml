@@ -11,8 +11,8 @@
   ansible.builtin.assert:
     that: __canary_shown.rc == 0
     fail_msg: >-
-      Nothing was changed. The health agent of {{ canary_node }} is of an older kit and knows no shares of traffic, and so are the balancers:
-      run playbooks/site.yml first, with langflow_version as it was.
+      Nothing was changed. The health agent of {{ canary_node }} and the balancers come from an older kit that does not support traffic shares.
+      Run playbooks/site.yml first, with the previous langflow_version.
     quiet: true
 
 - name: Add the canary node to the canary_here group

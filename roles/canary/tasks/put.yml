@@ -5,7 +5,7 @@
   register: __canary_shown
   changed_when: false
 
-- name: Tell it the share
+- name: Send the traffic share to the health agent
   ansible.builtin.command:
     argv: ["{{ canary_agent }}", canary, "on", --weight, "{{ __canary_weight }}"]
   changed_when: true

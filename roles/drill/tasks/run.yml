@@ -29,8 +29,8 @@
     fail_msg: "{{ __drill_meanings[__drill_run.rc] | default('') }}"
   vars:
     __drill_meanings:
-      1: A drill failed; its row above says FAIL and the page names the check or the budget that did not hold.
+      1: A drill failed. Its row above says FAIL, and the report page names the check that failed or the budget that was exceeded.
       2: "The drills could not start: {{ __drill_run.stderr | trim }}"
       3: >-
-        No drill failed, but at least one {{ 'would be' if ansible_check_mode else 'was' }} skipped, and skipped is
-        not passed; the reason is above.
+        No drill failed, but at least one {{ 'would be' if ansible_check_mode else 'was' }} skipped, and a skipped drill does not count as passed.
+        The reason is shown above.

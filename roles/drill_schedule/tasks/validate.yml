@@ -43,5 +43,5 @@
     that: __drill_schedule_writable is skipped or __drill_schedule_writable.rc == 0
     quiet: true
     fail_msg: >-
-      {{ drill_schedule_user }} may not write into {{ drill_schedule_textfile_directory }}. Give it the right, name another
-      directory of the textfile collector, or set drill_schedule_textfile_directory to "" for no metric.
+      {{ drill_schedule_user }} cannot write to {{ drill_schedule_textfile_directory }}. Grant write access, choose another directory of the
+      textfile collector, or set drill_schedule_textfile_directory to "" to disable the metric.

@@ -7,8 +7,8 @@
   loop:
     - that: "{{ etcd_members | length in [1, 3, 5] }}"
       message: >-
-        etcd_members has {{ etcd_members | length }} members. An even number tolerates no more failures than one less,
-        and more than five slow every write: use 1, 3 or 5.
+        etcd_members has {{ etcd_members | length }} members. An even number tolerates no more failures than the odd number below it, and more
+        than five members slow every write: use 1, 3 or 5.
     - that: "{{ etcd_members | selectattr('name', 'eq', etcd_node_name) | map(attribute='address') | list == [etcd_address] }}"
       message: >-
         etcd_members does not list etcd_node_name={{ etcd_node_name }} with etcd_address={{ etcd_address }} exactly once: correct the list.

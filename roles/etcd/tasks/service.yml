@@ -32,9 +32,9 @@
   ansible.builtin.assert:
     that: __etcd_in_doubt | length == 0
     fail_msg: >-
-      etcd_members: none of them answers, and {{ __etcd_in_doubt | join(', ') }} has data in {{ etcd_data_dir }}, or could not be asked.
-      Bring a majority of the members back with their disks, then run this again. If there never was a cluster (a first deployment
-      that got stuck), remove that directory there.
+      etcd_members: no member answers, and {{ __etcd_in_doubt | join(', ') }} has data in {{ etcd_data_dir }} or is unreachable. Bring a majority
+      of the members back with their disks, then run this playbook again. If a first deployment got stuck and never formed a cluster, remove that
+      directory on those nodes.
     quiet: true
   when: __etcd_others.results is defined
   vars:

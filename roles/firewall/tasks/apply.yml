@@ -1,6 +1,6 @@
 ---
 # Stopping the unit deletes the table. Disabling it also keeps these rules from loading at the next boot.
-- name: Arm the way back
+- name: Start the firewall rollback timer
   ansible.builtin.command: >-
     systemd-run --collect --unit=langflow-ha-firewall-undo --on-active={{ firewall_undo_seconds }}
     systemctl disable --now langflow-ha-firewall.service

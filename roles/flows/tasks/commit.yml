@@ -13,8 +13,8 @@
   ansible.builtin.assert:
     that: __flows_commit.rc == 0
     fail_msg: >-
-      flows_repository ({{ flows_repository }}) does not know {{ __flows_wanted }}
-      ({{ 'made by the first push' if flows_verb == 'drift' else 'flows_commit' }}): {{ __flows_commit.stderr }}
+      flows_repository ({{ flows_repository }}) does not contain {{ __flows_wanted }}
+      ({{ 'created by the first push' if flows_verb == 'drift' else 'flows_commit' }}): {{ __flows_commit.stderr }}
     quiet: true
 
 - name: Check whether the commit was pushed to the preceding environment

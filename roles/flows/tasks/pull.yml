@@ -12,7 +12,7 @@
   ansible.builtin.assert:
     that: __flows_edited.stdout | length == 0
     fail_msg: >-
-      A pull would write over what is not committed in {{ flows_repository }}/{{ flows_directory }}: commit it, or put it away with git stash -u.
+      A pull would overwrite uncommitted changes in {{ flows_repository }}/{{ flows_directory }}. Commit them, or stash them with git stash -u.
       {{ __flows_edited.stdout }}
     quiet: true
 

@@ -4,8 +4,8 @@
   ansible.builtin.assert:
     that: __flows_strange | length == 0
     fail_msg: >-
-      The node wants to write {{ __flows_strange | join(', ') }} into the work tree, where a flow is PROJECT/NAME.json: rename the project, or
-      look for what else runs as {{ flows_run_as }} there.
+      The node returned {{ __flows_strange | join(', ') }}, but a flow's path in the work tree must be PROJECT/NAME.json. Rename the project, or
+      check what else runs as {{ flows_run_as }} on the node.
     quiet: true
   vars:
     __flows_strange: "{{ __flows_said.written | reject('match', '[^./][^/]*/[^./][^/]*\\.json\\Z') | list }}"

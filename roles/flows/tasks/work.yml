@@ -36,8 +36,8 @@
       ansible.builtin.assert:
         that: __flows_said.different == 0
         fail_msg: >-
-          {{ __flows_said.different }} flows in LangFlow differ from deployed/{{ flows_site }} ({{ __flows_commit.stdout[:12] }}); what differs is said
-          above. Push that commit again, or pull what was changed in LangFlow, commit and push it.
+          {{ __flows_said.different }} flows in LangFlow differ from deployed/{{ flows_site }} ({{ __flows_commit.stdout[:12] }}). The differences
+          are listed above. Push that commit again, or pull the changes from LangFlow, commit them and push.
         quiet: true
       when: flows_verb == 'drift'
   always:

@@ -3,8 +3,7 @@
   ansible.builtin.assert:
     that: flows_schedule_repository is match('/')
     fail_msg: >-
-      The repository with the flows is "{{ flows_schedule_repository }}": set flows_repository to its whole path, as in
-      flows_repository: /srv/flows
+      The flows repository is "{{ flows_schedule_repository }}": set flows_repository to an absolute path, as in flows_repository: /srv/flows
     quiet: true
 
 # Test as the unit's user, because Git refuses a repository owned by another account.

@@ -15,9 +15,9 @@
   ansible.builtin.assert:
     that: __grafana_package.stat.checksum | default('missing') == grafana_package_sha256
     fail_msg: >-
-      grafana: grafana_package ({{ grafana_package }}) has sha256 {{ __grafana_package.stat.checksum | default('(no such file)') }},
-      grafana_package_sha256 says "{{ grafana_package_sha256 }}". Take the digest from where you got the package, or empty
-      grafana_package for no Grafana.
+      grafana: grafana_package ({{ grafana_package }}) has sha256 {{ __grafana_package.stat.checksum | default('(no such file)') }}, but
+      grafana_package_sha256 says "{{ grafana_package_sha256 }}". Take the checksum from the package's download page, or leave grafana_package empty
+      to deploy without Grafana.
     quiet: true
 
 - name: Create the cache directory for the Grafana package

@@ -54,7 +54,9 @@ def ask(command: str) -> str:
         try:
             link.connect(SOCKET)
         except (FileNotFoundError, ConnectionRefusedError) as error:
-            raise StoppedError(f"HAProxy does not run here ({SOCKET}: {error.strerror})") from error
+            raise StoppedError(
+                f"HAProxy is not running on this node ({SOCKET}: {error.strerror})"
+            ) from error
         link.sendall(command.encode() + b"\n")
         answer = b""
         while part := link.recv(65536):
@@ -132,7 +134,7 @@ def drain(name: str, seconds: float) -> None:
     if left:
         for backend in DRAINED:
             order(f"shutdown sessions server {backend}/{name}")
-        print(f"{name}: {left} sessions still open after {seconds:g} s, ended", file=sys.stderr)
+        print(f"{name}: closed {left} sessions still open after {seconds:g} s", file=sys.stderr)
     print(json.dumps({"changed": changed}))
 
 

@@ -82,13 +82,13 @@ local function for_some_seconds(words, usage, act)
     end)
 end
 
-for_some_seconds({ "hold", "requests" }, "let requests to the API wait, for so long at most", function(seconds)
+for_some_seconds({ "hold", "requests" }, "queue API requests for at most this many seconds", function(seconds)
     held_until = now() + seconds
     dipped = false
 end)
 
 -- Before the VIP leaves this balancer, every response closes its connection, so that the client's next request goes to the new
 -- owner. HAProxy by itself does this only when it stops.
-for_some_seconds({ "leave", "clients" }, "let every answer close its connection, for so long", function(seconds, applet)
+for_some_seconds({ "leave", "clients" }, "close connections after each response for this many seconds", function(seconds, applet)
     applet:set_var("proc.leaving_until", os.time() + math.ceil(seconds))
 end)

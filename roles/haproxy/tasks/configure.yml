@@ -9,8 +9,8 @@
   ansible.builtin.assert:
     that: not haproxy_status_servers or (haproxy_status_password | length > 0 and haproxy_status_networks | length > 0)
     fail_msg: >-
-      haproxy_status_servers is set, so haproxy_status_networks and haproxy_status_password have to be: name the networks
-      of the operators and give a password, or set haproxy_status_servers to [].
+      haproxy_status_servers is set, so haproxy_status_networks and haproxy_status_password are required: list the operators' networks and set a
+      password, or set haproxy_status_servers to [].
     quiet: true
 
 - name: Check HAProxy's request limits

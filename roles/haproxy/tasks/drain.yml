@@ -19,5 +19,5 @@
   ansible.builtin.debug:
     msg: >-
       {{ __haproxy_drain.stderr if __haproxy_drain.rc | default(2) == 0
-         else 'passed over: ' ~ {2: 'no HAProxy there yet', 3: 'its HAProxy is stopped'}.get(__haproxy_drain.rc | default(0), 'it does not answer') }}
+         else 'Skipped this balancer: ' ~ {2: 'HAProxy is not deployed there yet', 3: 'its HAProxy is stopped'}.get(__haproxy_drain.rc | default(0), 'it does not answer') }}
   when: not ansible_check_mode and (__haproxy_drain.rc | default(2) != 0 or __haproxy_drain.stderr | length > 0)

@@ -15,6 +15,7 @@
 - name: Report the manual undrain step for a skipped balancer
   ansible.builtin.debug:
     msg: >-
-      passed over: {{ 'its HAProxy is stopped' if __haproxy_undrain.rc is defined else 'it does not answer' }}.
-      If langflow-ha status shows {{ haproxy_server }} drained when it is back, run there: /usr/local/libexec/langflow-ha-haproxy undrain {{ haproxy_server }}
+      Skipped this balancer: {{ 'its HAProxy is stopped' if __haproxy_undrain.rc is defined else 'it does not answer' }}. If langflow-ha status
+      shows {{ haproxy_server }} as drained when the balancer is back, run this on the balancer: /usr/local/libexec/langflow-ha-haproxy undrain
+      {{ haproxy_server }}
   when: __haproxy_undrain.unreachable | default(false) or __haproxy_undrain.rc | default(0) == 3

@@ -10,7 +10,7 @@
   ansible.builtin.assert:
     that: __keepalived_ip.stdout | from_json | selectattr('ifname', 'defined') | length > 0
     fail_msg: >-
-      keepalived_address is {{ keepalived_address }}, but no interface of {{ keepalived_node_name }} carries it.
+      keepalived_address is {{ keepalived_address }}, but no interface of {{ keepalived_node_name }} has that address.
       Set it to an address of this node.
     quiet: true
 

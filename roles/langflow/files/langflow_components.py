@@ -21,16 +21,16 @@ def digest(directory: Path) -> str:
     for path in sorted(files, key=lambda path: path.relative_to(directory).as_posix()):
         name = path.relative_to(directory).as_posix()
         if path.is_symlink():
-            raise ValueError(f"{name} is a link: put the file itself there")
+            raise ValueError(f"{name} is a link: replace it with the file itself")
         if path.suffix == ".py" and "/" not in name:
-            raise ValueError(f"{name} is in no category: put it into <category>/{name}")
+            raise ValueError(f"{name} is not in a category: move it to <category>/{name}")
         if path.suffix == ".py":
             components += 1
             compile(path.read_text("utf-8"), name, "exec", dont_inherit=True)
         total.update(f"{len(name)}:{name}:{path.stat().st_size}:".encode())
         total.update(path.read_bytes())
     if not components:
-        raise ValueError("there is no <category>/<file>.py in it")
+        raise ValueError("the directory has no <category>/<file>.py")
     return total.hexdigest()
 
 

@@ -75,9 +75,7 @@ def main() -> int:
         print(f"langflow_known_rows: {error}; the next start tries again", file=sys.stderr)
         return 1
     if mended:
-        print(
-            f"langflow_known_rows: rows that come twice are left out of {', '.join(mended)} from now on"
-        )
+        print(f"langflow_known_rows: duplicate rows are now skipped in {', '.join(mended)}")
     return 0
 
 

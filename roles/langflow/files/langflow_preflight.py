@@ -34,10 +34,12 @@ async def probe_share(settings_service: Any) -> Any:
         said, _ = await asyncio.wait_for(process.communicate(), SHARE_TIMEOUT)
     except TimeoutError:
         process.kill()
-        return CheckResult("fail", f"{directory} does not answer", "Is the server of the share up?")
+        return CheckResult(
+            "fail", f"{directory} does not answer", "Check that the NFS server is up."
+        )
     if process.returncode:
         return CheckResult("fail", said.decode().strip(), "Run `langflow-ha check share` as root.")
-    return CheckResult("ok", f"shared directory {directory} takes writes")
+    return CheckResult("ok", f"shared directory {directory} is writable")
 
 
 def main() -> int:

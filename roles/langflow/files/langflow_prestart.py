@@ -99,19 +99,19 @@ def decide(seen: Seen) -> Verdict:
     if missing := missing_keys(seen.environment):
         refusals.append(
             f"/etc/langflow/langflow.env has no value for {', '.join(missing)}. "
-            "Mend: run the playbook that writes it."
+            "Fix: run the playbook that writes it."
         )
     for port, error in sorted(seen.busy.items()):
         refusals.append(
             f"port {port} is not free ({error}); LangFlow would silently take another one. "
-            f"Mend: find its owner with `ss -ltnp 'sport = :{port}'` and stop it."
+            f"Fix: find the process with `ss -ltnp 'sport = :{port}'` and stop it."
         )
     for revision in seen.revisions or ():
         if revision not in seen.known:
             refusals.append(
                 f"the database's schema has revision {revision}, which LangFlow {seen.version} does not "
-                "know: a newer LangFlow made it, and a start would rewrite it. "
-                "Mend: install the newer LangFlow here, or restore the database from before the upgrade."
+                "know: a newer LangFlow created it, and a start would rewrite it. "
+                "Fix: install the newer LangFlow here, or restore the database from before the upgrade."
             )
     if refusals:
         return Verdict(REFUSED, tuple(refusals))
@@ -232,7 +232,7 @@ def answer(wire: socket.socket, expected: str) -> None:
             raise ConnectionError("the connection was closed")
         line += chunk
     if (text := line.decode("utf-8", "replace").strip()) != expected:
-        raise OSError(f"it said {text!r}")
+        raise OSError(f"it replied {text!r}")
 
 
 def ask_store(url: str, ca_file: str | None, timeout: float) -> None:

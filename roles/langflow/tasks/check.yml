@@ -19,8 +19,8 @@
       message: "The lock files are for x86_64; this node is {{ ansible_facts['architecture'] }}."
     - that: "{{ (role_path ~ '/files/requirements-' ~ langflow_version ~ '-' ~ __langflow_python_tag ~ '.txt') is file }}"
       message: >-
-        langflow_version is {{ langflow_version }}, and the kit has no lock of it for {{ __langflow_python_tag }}: take one that it has, or
-        make it with `langflow-ha bundle lock --version {{ langflow_version }} --before DATE`.
+        langflow_version is {{ langflow_version }}, but the kit has no lock file of that version for {{ __langflow_python_tag }}: choose a version
+        that has one, or create it with `langflow-ha bundle lock --version {{ langflow_version }} --before DATE`.
     - that: "{{ langflow_job_queue == 'asyncio' or langflow_valkey_password | length > 0 }}"
       message: "langflow_valkey_password is empty, but langflow_job_queue is redis: set it, or use langflow_job_queue: asyncio."
     - that: "{{ langflow_job_queue == 'redis' or langflow_workers | int == 1 }}"
@@ -33,32 +33,32 @@
         langflow_shared_directory is "{{ langflow_shared_directory }}", but langflow_storage is nfs: set the absolute path of the mount.
     - that: "{{ langflow_storage != 'nfs' or langflow_user_id | int > 0 }}"
       message: >-
-        langflow_user_id is {{ langflow_user_id }}, but langflow_storage is nfs, which knows users by their numbers only: set the number
-        that the share belongs to.
+        langflow_user_id is {{ langflow_user_id }}, but langflow_storage is nfs, which identifies users by UID: set it to the UID that owns the
+        share.
     - that: "{{ langflow_user_id | int == 0 or ansible_facts['getent_passwd']['langflow'] is none
         or ansible_facts['getent_passwd']['langflow'][1] | int == langflow_user_id | int }}"
       message: >-
-        langflow_user_id is {{ langflow_user_id }}, but the user langflow has the number
-        {{ (ansible_facts['getent_passwd']['langflow'] or ['', '?'])[1] }} here, and files that belong to it: use that number
-        everywhere, or drain the node, stop langflow.service and run groupmod, usermod and chown by hand.
+        langflow_user_id is {{ langflow_user_id }}, but the user langflow has UID
+        {{ (ansible_facts['getent_passwd']['langflow'] or ['', '?'])[1] }} on this node and owns files: use that UID everywhere, or drain the
+        node, stop langflow.service and run groupmod, usermod and chown by hand.
     # LangFlow generates keys without padding, also accepts + and /, and uses the literal text for more than Fernet.
     - that: "{{ langflow_secret_key is match('^[A-Za-z0-9_+/-]{43}=?$') }}"
       message: >-
-        langflow_secret_key is not a Fernet key (43 characters of base64 and a "="): make one with `langflow-ha secrets init`.
+        langflow_secret_key is not a Fernet key (43 characters of base64 and a "="): generate one with `langflow-ha secrets init`.
     - that: "{{ langflow_superuser_password | length >= 12 and langflow_superuser_password != 'langflow' }}"
-      message: "langflow_superuser_password is shorter than 12 characters: make one with `langflow-ha secrets init`."
+      message: "langflow_superuser_password is shorter than 12 characters: generate one with `langflow-ha secrets init`."
     - that: "{{ langflow_public_url is match('https://[^/]+$') }}"
-      message: 'langflow_public_url is "{{ langflow_public_url }}": write it as https://name, without a path or a slash at its end.'
+      message: 'langflow_public_url is "{{ langflow_public_url }}": write it as https://name, without a path or a trailing slash.'
     - that: "{{ langflow_background_heartbeat_interval | float * 2 < langflow_background_lease_ttl | float }}"
       message: >-
         langflow_background_heartbeat_interval is {{ langflow_background_heartbeat_interval }} s: it must be less than half of
-        langflow_background_lease_ttl ({{ langflow_background_lease_ttl }} s), or living runs are failed as lost.
+        langflow_background_lease_ttl ({{ langflow_background_lease_ttl }} s), or active runs are marked as lost and fail.
     - that: "{{ langflow_extra_environment.keys() | reject('match', '^[A-Z_][A-Z0-9_]*$') | list | length == 0 }}"
-      message: "langflow_extra_environment has a name that is no environment variable: {{ langflow_extra_environment.keys() | join(', ') }}."
+      message: "langflow_extra_environment has an invalid variable name: check {{ langflow_extra_environment.keys() | join(', ') }}."
     # systemd would ignore an invalid entry and start the service anyway.
     - that: "{{ langflow_denied_addresses | reject('match', '^[0-9a-fA-F.:]+(/[0-9]+)?$') | list | length == 0 }}"
       message: >-
-        langflow_denied_addresses has something that is no address: {{ langflow_denied_addresses | join(', ') }}. Write them like 192.0.2.1,
+        langflow_denied_addresses has an invalid address: check {{ langflow_denied_addresses | join(', ') }}. Write them like 192.0.2.1,
         2001:db8::1 or 192.0.2.0/24.
   loop_control:
     label: "{{ item.message | regex_replace('[:,].*', '') }}"

@@ -41,6 +41,6 @@
   ansible.builtin.assert:
     that: ansible_check_mode or __langflow_components_there.stdout | trim == __langflow_components_here.stdout
     fail_msg: >-
-      {{ __langflow_components_path }} on this node is not what langflow_components_directory ({{ langflow_components_directory }}) is: somebody
-      changed it there. Remove it and run this playbook again.
+      {{ __langflow_components_path }} on this node differs from langflow_components_directory ({{ langflow_components_directory }}), because it
+      was changed on the node. Remove it from the node and run this playbook again.
     quiet: true

@@ -1,6 +1,6 @@
 ---
 # Flows can write to the parent directory. If root followed a symlink there, it would change the link's target.
-- name: Create the directories of the state
+- name: Create the LangFlow state directories
   ansible.builtin.file:
     path: "{{ item }}"
     state: directory

@@ -80,8 +80,8 @@
       ansible.builtin.assert:
         that: __langflow_bundle is file
         fail_msg: >-
-          {{ __langflow_bundle }} is no file on the controller: make it with `langflow-ha bundle build --version {{ langflow_version }}
-          --os debian{{ ansible_facts['distribution_major_version'] }}{{ ' -i ' ~ langflow_lock_directory if langflow_extra_requirements else '' }}`,
+          {{ __langflow_bundle }} is not a file on the controller: create it with `langflow-ha bundle build --version {{ langflow_version }} --os
+          debian{{ ansible_facts['distribution_major_version'] }}{{ ' -i ' ~ langflow_lock_directory if langflow_extra_requirements else '' }}`,
           or set langflow_bundle.
         quiet: true
 

@@ -9,7 +9,7 @@
   ansible.builtin.assert:
     that: not __langflow_current.stat.exists or __langflow_current.stat.lnk_source | default('') is search('/' ~ langflow_version ~ '-[0-9a-f]+$')
     fail_msg: >-
-      langflow_version is {{ langflow_version }}, this node has {{ __langflow_current.stat.lnk_source | default('') | basename }}: run
-      playbooks/upgrade.yml (or upgrade_undo.yml, for the version before), or set langflow_version to what the node has. While a canary has
-      another version than the rest (langflow-ha status), promote or abort it first, by these.
+      langflow_version is {{ langflow_version }}, but this node has {{ __langflow_current.stat.lnk_source | default('') | basename }}: run
+      playbooks/upgrade.yml (or upgrade_undo.yml for the previous version), or set langflow_version to the node's version. If a canary runs
+      another version than the other nodes (see langflow-ha status), promote or abort it first with those playbooks.
     quiet: true

@@ -15,7 +15,7 @@
 - name: Check that the key migration script completed
   ansible.builtin.assert:
     that: __langflow_key_ran.rc == 0
-    fail_msg: "Fix this, and run the playbook again: {{ __langflow_key_ran.stderr_lines | last | default(__langflow_key_ran.msg) }}"
+    fail_msg: "Fix this error and run the playbook again: {{ __langflow_key_ran.stderr_lines | last | default(__langflow_key_ran.msg) }}"
     quiet: true
 
 # Only the last line is JSON: LangFlow's libraries may log before it.

@@ -3,8 +3,8 @@
   ansible.builtin.assert:
     that: langflow_key_script is abs and langflow_key_script is file
     fail_msg: >-
-      Nothing was changed. langflow_key_script is "{{ langflow_key_script }}", and no file: give the whole path of
-      scripts/migrate_secret_key.py, from LangFlow's repository at the tag of your version.
+      Nothing was changed. langflow_key_script is "{{ langflow_key_script }}", which is not a file. Set it to the absolute path of
+      scripts/migrate_secret_key.py from LangFlow's repository, at the tag of your version.
     quiet: true
 
 - name: Install the key migration script and wrapper

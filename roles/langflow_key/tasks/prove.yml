@@ -3,7 +3,7 @@
   ansible.builtin.assert:
     that: __langflow_key_state.key == 'wanted'
     fail_msg: >-
-      The key did not change, and LangFlow goes on with the former one: {{ __langflow_key_state.said }}. Fix that, and run this again.
+      The key was not changed, and LangFlow keeps using the previous key: {{ __langflow_key_state.said }}. Fix that and run this playbook again.
     quiet: true
 
 - name: Run LangFlow's integrity check

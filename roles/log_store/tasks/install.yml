@@ -16,8 +16,8 @@
     that: __log_store_controller_binary.stat.checksum | default('missing') == log_store_binary_sha256
     fail_msg: >-
       log_store: log_store_binary ({{ log_store_binary }}) has sha256
-      {{ __log_store_controller_binary.stat.checksum | default('(no such file)') }}, log_store_binary_sha256 says
-      {{ log_store_binary_sha256 }}. Build it with `langflow-ha bundle build --only logs`, or correct the variable.
+      {{ __log_store_controller_binary.stat.checksum | default('(no such file)') }}, but log_store_binary_sha256 is {{ log_store_binary_sha256 }}.
+      Build it with `langflow-ha bundle build --only logs`, or correct the variable.
     quiet: true
 
 - name: Create the log store user

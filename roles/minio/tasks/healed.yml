@@ -15,6 +15,6 @@
 - name: Report the MinIO drives that are still healing
   ansible.builtin.debug:
     msg: >-
-      {{ 'All drives of the store are whole.' if __minio_unfilled | length == 0 else
-         'Not whole yet: ' ~ (__minio_unfilled | join(', ')) ~ '. MinIO goes on by itself; minio-client --config-dir /etc/minio/client
-         admin heal ha tells how far it is.' }}
+      {{ 'All MinIO drives are healed.' if __minio_unfilled | length == 0 else
+         'Not healed yet: ' ~ (__minio_unfilled | join(', ')) ~ '. MinIO continues on its own, and minio-client --config-dir /etc/minio/client
+         admin heal ha shows its progress.' }}

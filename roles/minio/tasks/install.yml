@@ -15,8 +15,8 @@
   ansible.builtin.assert:
     that: __minio_controller_binary.stat.checksum | default('missing') == minio_binary_sha256
     fail_msg: >-
-      minio: minio_binary ({{ minio_binary }}) has sha256 {{ __minio_controller_binary.stat.checksum | default('(no such file)') }},
-      minio_binary_sha256 says {{ minio_binary_sha256 }}. Build the bundle again, or correct the variable.
+      minio: minio_binary ({{ minio_binary }}) has sha256 {{ __minio_controller_binary.stat.checksum | default('(no such file)') }}, but
+      minio_binary_sha256 is {{ minio_binary_sha256 }}. Build the bundle again, or correct the variable.
     quiet: true
 
 - name: Create the minio user

@@ -21,7 +21,7 @@
        | selectattr('policyName', 'defined') | selectattr('policyName', 'in', __minio_policies)
        | rejectattr('accessKey', 'in', __minio_buckets | map(attribute='access_key') | list) }}
   loop_control:
-    label: a former user
+    label: a previous user
   changed_when: true
   no_log: "{{ minio_no_log }}"
   when: not ansible_check_mode

@@ -27,14 +27,14 @@
   ansible.builtin.assert:
     that: not __minio_all_change or minio_members | map(attribute='name') | difference(ansible_play_hosts) | length == 0
     fail_msg: >-
-      minio: the binary, the root user or another variable of /etc/minio/minio.env is another one than before, and members let in only
-      those that have the same: run this for all of them ({{ minio_members | map(attribute='name') | join(', ') }}), without --limit.
+      minio: the binary, the root user or another variable of /etc/minio/minio.env has changed, and MinIO members accept only peers with the same
+      settings. Run this playbook on all members ({{ minio_members | map(attribute='name') | join(', ') }}), without --limit.
     quiet: true
 
 - name: Check that the operator has accepted the MinIO downtime
   ansible.builtin.assert:
     that: not __minio_all_change or 'pause' in minio_accept or ansible_check_mode
     fail_msg: >-
-      minio: the binary, the root user or another variable of /etc/minio/minio.env is another one than before, so all members have to restart at
-      once, and files are away for half a minute. Choose a quiet hour, and say so: -e '{"minio_accept": ["pause"]}'
+      minio: the binary, the root user or another variable of /etc/minio/minio.env has changed, so all members must restart at once. Files will be
+      unavailable for about 30 s. Choose a time with little traffic, and accept the downtime with -e '{"minio_accept": ["pause"]}'
     quiet: true

@@ -11,10 +11,10 @@
       - minio_drives | unique | length == minio_drives | length
       - ansible_facts['distribution_release'] == 'trixie'
     fail_msg: >-
-      minio: minio_members ({{ minio_members }}) must hold this node ({{ minio_node_name }}, {{ minio_address }}) once;
-      minio_binary ('{{ minio_binary }}') and minio_binary_sha256 ('{{ minio_binary_sha256 }}') must name the binary on the controller;
-      minio_root_password and minio_secret_key need 16 characters; minio_drives must differ;
-      the release ({{ ansible_facts['distribution_release'] }}) must be trixie (Debian 12 has no minio-client).
+      minio: minio_members ({{ minio_members }}) must list this node ({{ minio_node_name }}, {{ minio_address }}) exactly once; minio_binary
+      ('{{ minio_binary }}') and minio_binary_sha256 ('{{ minio_binary_sha256 }}') must identify the binary on the controller; minio_root_password
+      and minio_secret_key need at least 16 characters; minio_drives must have no duplicates; the Debian release
+      ({{ ansible_facts['distribution_release'] }}) must be trixie (Debian 12 has no minio-client).
     quiet: true
 
 - name: Validate the characters in the MinIO settings

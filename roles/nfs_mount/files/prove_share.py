@@ -64,13 +64,13 @@ def prepare(directory: Path, owner: int, *, check: bool) -> bool:
     for name, mode in DIRECTORIES.items():
         path = directory / name
         if path.is_dir():
-            check_owner(path, owner, "rename what is there")
+            check_owner(path, owner, "rename the existing directory")
             continue
         changed = True
         if not check:
             path.mkdir()
             path.chmod(mode)
-            check_owner(path, owner, "the server maps users; let it keep their numbers")
+            check_owner(path, owner, "the server maps users; make it preserve UIDs and GIDs")
     return changed
 
 
@@ -126,7 +126,7 @@ def prove(directory: Path, owner: int, *, check: bool) -> dict[str, object]:
     except OSError as error:
         raise UnfitError(
             f"{error.filename or directory}: {error.strerror}, as user {owner}: mount the export with write "
-            "access, and let its directory belong to that number"
+            "access, and make that UID the owner of its directory"
         ) from error
     return {"changed": made or new, "identity": name}
 

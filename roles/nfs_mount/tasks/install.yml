@@ -6,15 +6,15 @@
     quiet: true
   loop:
     - that: "{{ nfs_mount_directory is match('^(/[A-Za-z0-9_][A-Za-z0-9_.-]*)+$') }}"
-      message: 'nfs_mount_directory is "{{ nfs_mount_directory }}": use an absolute path of letters, digits and ._-, not the root.'
+      message: 'nfs_mount_directory is "{{ nfs_mount_directory }}": use an absolute path other than /, with only letters, digits and ._-.'
     - that: "{{ not nfs_mount_managed or (nfs_mount_server is match('^[A-Za-z0-9.:-]+$') and nfs_mount_export is match('^/')) }}"
       message: >-
-        nfs_mount_server is "{{ nfs_mount_server }}" and nfs_mount_export "{{ nfs_mount_export }}": name the server and the absolute
-        path that it exports, or set nfs_mount_managed to false.
+        nfs_mount_server is "{{ nfs_mount_server }}" and nfs_mount_export is "{{ nfs_mount_export }}": set the server and the absolute path that
+        it exports, or set nfs_mount_managed to false.
     - that: "{{ nfs_mount_owner_id | int > 0 }}"
-      message: "nfs_mount_owner_id is {{ nfs_mount_owner_id }}: use a number above 0, servers squash root."
+      message: "nfs_mount_owner_id is {{ nfs_mount_owner_id }}: use a UID above 0, because NFS servers squash root."
     - that: "{{ not nfs_mount_managed or 'soft' not in nfs_mount_options }}"
-      message: "nfs_mount_options has soft: writes would fail half done while the server is away. Use hard."
+      message: "nfs_mount_options contains soft: writes could fail halfway while the server is unavailable. Use hard."
   loop_control:
     label: "{{ item.message | truncate(40) }}"
 

@@ -26,5 +26,5 @@
       ansible.builtin.fail:
         msg: >-
           {{ __nfs_mount_what }} (nfs_mount_server, nfs_mount_export) cannot be mounted at {{ nfs_mount_directory }}:
-          {{ __nfs_mount_said.stdout or 'no answer in time' }}. Check that the server runs, exports that path to this node by
-          NFSv4.2 and lets TCP 2049 through.
+          {{ __nfs_mount_said.stdout or 'the mount timed out' }}. Check that the server is running, exports that path to this node over NFSv4.2
+          and allows TCP port 2049.

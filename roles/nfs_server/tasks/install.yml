@@ -7,16 +7,16 @@
   loop:
     - that: "{{ nfs_server_clients | length > 0 and nfs_server_clients | reject('match', '^[0-9a-fA-F:./]+$') | list | length == 0 }}"
       message: >-
-        nfs_server_clients is {{ nfs_server_clients }}: list the addresses or networks of the nodes. Names and wildcards would
-        let in whoever gives himself that name.
+        nfs_server_clients is {{ nfs_server_clients }}: list the addresses or networks of the nodes. Host names and wildcards would admit any
+        machine that claims such a name.
     - that: "{{ nfs_server_directory is match('^/[A-Za-z0-9_./-]+$') }}"
       message: 'nfs_server_directory is "{{ nfs_server_directory }}": use an absolute path of letters, digits and ._-.'
     - that: "{{ nfs_server_owner_id | int > 0 }}"
-      message: "nfs_server_owner_id is {{ nfs_server_owner_id }}: use a number above 0, root is squashed."
+      message: "nfs_server_owner_id is {{ nfs_server_owner_id }}: use a UID above 0, because root is squashed."
     - that: "{{ 10 <= nfs_server_lease_seconds | int <= nfs_server_grace_seconds | int <= 3600 }}"
       message: >-
-        nfs_server_lease_seconds is {{ nfs_server_lease_seconds }}, nfs_server_grace_seconds {{ nfs_server_grace_seconds }}: the kernel
-        takes 10 to 3600, and a grace time shorter than a lease forgets clients that are still there.
+        nfs_server_lease_seconds is {{ nfs_server_lease_seconds }} and nfs_server_grace_seconds is {{ nfs_server_grace_seconds }}: the kernel
+        accepts 10 to 3600. The grace period must not be shorter than the lease, or active clients lose their state.
   loop_control:
     label: "{{ item.message | truncate(40) }}"
 

@@ -13,10 +13,10 @@
   loop:
     - that: "{{ __overload_inventory.stat.isdir | default(false) }}"
       message: >-
-        the inventory is "{{ overload_inventory }}": the receiver adds spares in a file of its own, so pass the inventory's directory, as in
-        -i inventories/mysite
+        the inventory is "{{ overload_inventory }}": the receiver adds spare nodes in a separate file, so pass the inventory's directory, as in -i
+        inventories/mysite
     - that: "{{ overload_spares | length > 0 }}"
-      message: "the inventory's group spare is empty: put a prepared machine into it, with its ansible_host"
+      message: "the inventory's group spare is empty: add a prepared machine to it, with its ansible_host"
     - that: "{{ overload_url is match('https://[^/:]+:[0-9]+/overload$') }}"
       message: 'overload_url is "{{ overload_url }}": write it like https://controller.example.org:8790/overload'
     - that: "{{ overload_token | length >= 24 }}"

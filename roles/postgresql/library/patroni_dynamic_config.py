@@ -143,7 +143,7 @@ def request(
     with urllib.request.urlopen(message, timeout=timeout, context=context) as response:  # noqa: S310
         answer = json.load(response)
     if not isinstance(answer, dict):
-        raise ValueError(f"{url} answered no JSON object")
+        raise ValueError(f"{url} did not return a JSON object")
     return answer
 
 

@@ -47,7 +47,7 @@
 - name: Report lowered PostgreSQL parameters that need a manual restart
   ansible.builtin.debug:
     msg: >-
-      {{ __postgresql_lowered | join(', ') }} keeps its higher value on {{ postgresql_node_name }} until the primary has restarted without handing
-      over, which costs some seconds without writes. When that is fine, run on one database node:
-      patronictl restart {{ postgresql_scope }} --role primary --force && patronictl restart {{ postgresql_scope }} --role replica --pending --force
+      {{ __postgresql_lowered | join(', ') }} keeps its higher value on {{ postgresql_node_name }} until the primary restarts without a
+      switchover, which blocks writes for some seconds. When that is acceptable, run on one database node: patronictl restart
+      {{ postgresql_scope }} --role primary --force && patronictl restart {{ postgresql_scope }} --role replica --pending --force
   when: __postgresql_lowered | length > 0

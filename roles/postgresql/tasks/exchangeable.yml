@@ -23,9 +23,9 @@
           - postgresql_exchange.new in __postgresql_names
           - postgresql_exchange.aside not in __postgresql_names
         fail_msg: >-
-          The exchange needs a database {{ postgresql_exchange.new }} that becomes {{ postgresql_exchange.name }}, and none that is called
-          {{ postgresql_exchange.aside }} yet, for nothing is overwritten. {{ inventory_hostname }} has {{ __postgresql_names | join(', ') }}:
-          rename or drop what is in the way. Nothing was stopped.
+          The swap needs a database {{ postgresql_exchange.new }}, which becomes {{ postgresql_exchange.name }}. No database may be called
+          {{ postgresql_exchange.aside }} yet, because nothing is overwritten. {{ inventory_hostname }} has {{ __postgresql_names | join(', ') }}:
+          rename or drop the conflicting database. Nothing was stopped.
         quiet: true
       vars:
         __postgresql_names: "{{ __postgresql_there.query_result | map(attribute='datname') }}"

@@ -9,8 +9,8 @@
   ansible.builtin.assert:
     that: not __postgresql_place.stat.exists or __postgresql_place.stat.pw_name == 'postgres'
     fail_msg: >-
-      postgresql_data_dir={{ postgresql_data_dir }}: copies of the database are made beside it, and {{ __postgresql_elsewhere }} belongs to
-      {{ __postgresql_place.stat.pw_name | default('nobody known') }}, not to postgres. Set it one directory deeper, such as
+      postgresql_data_dir={{ postgresql_data_dir }}: copies of the database are created in its parent directory, but {{ __postgresql_elsewhere }}
+      belongs to {{ __postgresql_place.stat.pw_name | default('an unknown user') }}, not to postgres. Set it one directory deeper, such as
       {{ __postgresql_elsewhere | regex_replace('/$', '') }}/postgresql/{{ postgresql_scope }}.
     quiet: true
 

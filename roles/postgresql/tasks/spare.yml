@@ -22,8 +22,8 @@
       ansible.builtin.assert:
         that: __postgresql_spare.query_result | selectattr('comment', 'ne', postgresql_spare_database.comment) | length == 0
         fail_msg: >-
-          the database {{ postgresql_spare_database.name }} is there and has not the comment
-          "{{ postgresql_spare_database.comment }}": rename or drop it first.
+          The database {{ postgresql_spare_database.name }} exists but does not have the comment "{{ postgresql_spare_database.comment }}", so the
+          kit does not overwrite it. Rename or drop it first.
         quiet: true
 
     - name: Drop the spare database of the previous attempt

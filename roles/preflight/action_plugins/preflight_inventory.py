@@ -50,7 +50,7 @@ class ActionModule(ActionBase):  # type: ignore[misc]
             return {
                 **result,
                 "changed": False,
-                "msg": f"The inventory of {len(hosts)} hosts is good.",
+                "msg": f"The inventory of {len(hosts)} hosts is valid.",
             }
         for text, colour in lines(found, "the inventory"):
             Display().display(text, color=colour)

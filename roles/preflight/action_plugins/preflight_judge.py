@@ -59,7 +59,7 @@ class ActionModule(ActionBase):  # type: ignore[misc]
         if not found:
             for text, colour in note_lines(list(notes(nodes))):
                 Display().display(text, color=colour)
-            return {**result, "changed": False, "msg": f"All {len(nodes)} nodes are fit."}
+            return {**result, "changed": False, "msg": f"All {len(nodes)} nodes passed the checks."}
         for text, colour in lines(found, "the nodes"):
             Display().display(text, color=colour)
         return {**result, "failed": True, "msg": f"{count(found)}, listed above"}

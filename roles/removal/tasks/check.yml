@@ -7,10 +7,10 @@
   loop:
     - that: "{{ removal_nodes | length > 0 }}"
       message: >-
-        The group removed is empty: move the host that is to leave into it, with its ansible_host, and out of every other group.
+        The group removed is empty: move the departing host into it, with its ansible_host, and take it out of every other group.
     - that: "{{ __removal_holes | length == 0 or 'health' in removal_accept }}"
       message: >-
-        The nodes that stay do not do everything: {{ __removal_holes | join('; ') }}. Fix that first, or override the check:
+        The remaining nodes do not provide every service: {{ __removal_holes | join('; ') }}. Fix that first, or override the check:
         -e '{"removal_accept": ["health"]}'
   loop_control:
     label: "{{ item.message | regex_replace('[:,].*', '') }}"

@@ -10,8 +10,8 @@
   ansible.builtin.assert:
     that: __removal_silent | length == 0 or 'gone' in removal_accept
     fail_msg: >-
-      Nothing was changed. {{ __removal_silent | join(', ') }} does not answer. Bring it back for this, or see that it is without power for good
-      and say so: -e '{"removal_accept": ["gone"]}'
+      Nothing was changed. {{ __removal_silent | join(', ') }} does not answer. Bring it back for the removal, or make sure that it is powered off
+      permanently and confirm that with -e '{"removal_accept": ["gone"]}'
     quiet: true
   run_once: true # noqa: run-once[task] - it fails for all of them
   vars:
@@ -32,8 +32,8 @@
   ansible.builtin.assert:
     that: "'nfs-server.service' not in __removal_active.stdout_lines | map('split') | map('first')"
     fail_msg: >-
-      Nothing was changed. {{ inventory_hostname }} is an NFS server: all files of the site are on it alone. Move them to another one first; how, and
-      what then tells that nobody needs this one, is in docs/storage.md ("Move the kit's server").
+      Nothing was changed. {{ inventory_hostname }} is an NFS server and has the only copy of the site's files. Move them to another server first.
+      docs/storage.md ("Move the kit's server") has the steps and shows how to check that this server is no longer used.
     quiet: true
   any_errors_fatal: true
   when: __removal_reached is not unreachable

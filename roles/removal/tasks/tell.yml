@@ -3,9 +3,9 @@
   ansible.builtin.assert:
     that: removal_status.verdict.can_fail_over
     fail_msg: >-
-      {{ removal_nodes | join(', ') }} is out, and the cluster cannot fail over: {{ removal_status.verdict.because | join('; ') }}. Fix that and
-      run this again.
+      {{ removal_nodes | join(', ') }} was removed, but the cluster cannot fail over: {{ removal_status.verdict.because | join('; ') }}. Fix that
+      and run this playbook again.
     success_msg: >-
-      {{ removal_nodes | join(', ') }} is out, and any one node may be lost. Take it out of the group removed. On its disks is still all that it
-      had (secrets, database): wipe them before the machine goes to others.
+      {{ removal_nodes | join(', ') }} was removed, and the cluster tolerates the loss of any one node. Take it out of the group removed. Its
+      disks still contain secrets and the database, so wipe them before the machine is reused.
   when: not ansible_check_mode

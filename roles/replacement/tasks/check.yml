@@ -11,8 +11,8 @@
         The new machine takes its name and address.
     - that: "{{ __replacement_holes | length == 0 or 'health' in replacement_accept }}"
       message: >-
-        The nodes that are left do not do everything: {{ __replacement_holes | join('; ') }}. Bring them back first, for a new node takes
-        its data from them; or override the check: -e '{"replacement_accept": ["health"]}'
+        The remaining nodes do not provide every service: {{ __replacement_holes | join('; ') }}. Bring them back first, because the new node
+        copies its data from them, or override the check: -e '{"replacement_accept": ["health"]}'
   loop_control:
     label: "{{ item.message | regex_replace('[:,].*', '') }}"
 

@@ -3,6 +3,6 @@
 __replacement_holes: >-
   {{ replacement_status.verdict.because | select('match', 'now: ') | map('regex_replace', '^now: ', '') | list }}
 __replacement_summary: >-
-  {{ replacement_node }} is deployed anew. Where its disk is empty, its old identity leaves etcd and a new one joins, its database is
-  cloned from the others, Valkey follows the master, MinIO fills its drives; what is there stays as it is. On the other nodes nothing changes
-  but what differs from the inventory.
+  {{ replacement_node }} will be deployed again. If its disk is empty, it joins etcd with a new identity in place of the old one, its database is
+  cloned from the other nodes, Valkey replicates from the master, and MinIO heals its drives. Existing data is kept. The other nodes change only
+  where they differ from the inventory.

@@ -6,15 +6,19 @@
     quiet: true
   loop:
     - that: "{{ restore_what in ['database', 'files', 'all', 'flow'] }}"
-      message: "restore_what='{{ restore_what }}': say database, files, all (both) or flow, as in -e restore_what=database."
+      message: "restore_what='{{ restore_what }}': choose database, files, all (both) or flow, as in -e restore_what=database."
     - that: "{{ (restore_what == 'flow') == (restore_flow_id | length > 0) }}"
-      message: "restore_flow_id='{{ restore_flow_id }}' with restore_what={{ restore_what }}: give the flow's id, and only with restore_what=flow."
+      message: >-
+        restore_flow_id='{{ restore_flow_id }}' with restore_what={{ restore_what }}: restore_what=flow requires the flow's ID, and the other
+        values do not accept one.
     - that: "{{ (restore_type in ['time', 'xid', 'name']) == (restore_target | length > 0) }}"
-      message: "restore_type={{ restore_type }} and restore_target='{{ restore_target }}': a time, xid or name needs its target, nothing else has one."
+      message: >-
+        restore_type={{ restore_type }} and restore_target='{{ restore_target }}': the types time, xid and name require a target, and the other
+        types do not accept one.
     - that: "{{ not restore_timeline or (restore_timeline | string is match('[1-9][0-9]*$') and restore_type != 'immediate' and restore_what in ['database', 'all']) }}"
       message: >-
-        restore_timeline='{{ restore_timeline }}' with restore_what={{ restore_what }} and restore_type={{ restore_type }}: give its number, and only
-        for the database; the end of a backup (immediate) has no choice of timelines.
+        restore_timeline='{{ restore_timeline }}' with restore_what={{ restore_what }} and restore_type={{ restore_type }}: the timeline must be a
+        number and applies only to a database restore. A restore to the end of a backup (immediate) does not accept one.
   loop_control:
     label: "{{ item.message | truncate(40) }}"
   run_once: true

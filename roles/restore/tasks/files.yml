@@ -8,7 +8,8 @@
 - name: Report the result of the file restore
   ansible.builtin.debug:
     msg: >-
-      {{ __restore_done.bytes }} bytes in {{ __restore_done.seconds }} s; what was there before is snapshot {{ __restore_done.kept_aside }}.
+      Restored {{ __restore_done.bytes }} bytes in {{ __restore_done.seconds }} s. The previous files are kept in snapshot
+      {{ __restore_done.kept_aside }}.
   vars:
     __restore_done: "{{ __restore_files_done.stdout | default('{}', true) | from_json }}"
   when: not ansible_check_mode

@@ -8,7 +8,8 @@
 - name: Report the result of the flow restore
   ansible.builtin.debug:
     msg: >-
-      {{ __restore_done.name }} is back, in the project {{ __restore_done.project }}; the one before is {{ __restore_done.kept_aside | default('none') }}.
+      The flow {{ __restore_done.name }} was restored to the project {{ __restore_done.project }}. Copy of the replaced flow:
+      {{ __restore_done.kept_aside | default('none') }}.
   vars:
     __restore_done: "{{ __restore_flow_done.stdout | default('{}', true) | from_json }}"
   when: not ansible_check_mode

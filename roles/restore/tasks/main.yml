@@ -11,4 +11,4 @@
     name: confirm
   vars:
     confirm_variable: restore_confirm
-    confirm_question: "The restore replaces what the site {{ restore_site_name }} has now."
+    confirm_question: "The restore replaces the current data of the site {{ restore_site_name }}."

@@ -37,8 +37,8 @@
           No database was replaced. {{ __restore_around if __restore_strangers else __restore_cluster.msg }}
       vars:
         __restore_around: >-
-          The database of {{ __restore_strangers | join(', ') }} is alive, and this run does not reach the node: it would take over in the middle.
-          Bring the node back into reach, or switch it off, and run this again.
+          PostgreSQL is running on {{ __restore_strangers | join(', ') }}, but this run does not reach that node, so it would take over during the
+          restore. Make the node reachable or power it off, and run this playbook again.
 
 - name: Plan the restore of the database
   ansible.builtin.command:
@@ -74,18 +74,18 @@
           ~ '%Y-%m-%d %H:%M:%S%z' | ansible.builtin.strftime(__restore_plan.backup.at) ~ '), recovered to '
           ~ ({'default': 'the end of the archive', 'immediate': 'the end of the backup'}[restore_type] | default(restore_type ~ ' ' ~ restore_target))
           ~ ' on timeline ' ~ __restore_plan.timeline ~ '.',
-          'It is restored on ' ~ inventory_hostname ~ ' beside the running database; then LangFlow and the database stop, the present files are kept as '
+          'It is restored on ' ~ inventory_hostname ~ ' beside the running database. Then LangFlow and the database stop, the current data directory is kept as '
           ~ restore_data_dir ~ '.replaced-(time) on every node, and the other members clone the restored one.'] + __restore_plan.doubts
          if __restore_plan else [] }}
     __restore_files: "{{ __restore_files_plan.stdout | default('{}', true) | from_json }}"
     __restore_files_lines: >-
       {{ ['Files: snapshot ' ~ __restore_files.backup.label ~ ' (' ~ (__restore_files.backup.size / 1048576) | round(1) ~ ' MiB, from '
-          ~ '%Y-%m-%d %H:%M:%S%z' | ansible.builtin.strftime(__restore_files.backup.at) ~ '); the present ones become a snapshot first.'] if __restore_files else [] }}
+          ~ '%Y-%m-%d %H:%M:%S%z' | ansible.builtin.strftime(__restore_files.backup.at) ~ '). The current files are saved as a snapshot first.'] if __restore_files else [] }}
     __restore_flow: "{{ __restore_flow_plan.stdout | default('{}', true) | from_json }}"
     __restore_flow_lines: >-
       {{ ['Flow ' ~ __restore_flow.name ~ ' as of ' ~ '%Y-%m-%d %H:%M:%S%z' | ansible.builtin.strftime(__restore_flow.backup.at)
-          ~ (', in the place of the present one, which is kept as a file.' if __restore_flow.replaces else ', which is gone at present.')
-          ~ (' Its project is gone too: it comes back in the project ' ~ __restore_flow.project ~ '.' if __restore_flow.moves else '')]
+          ~ (' replaces the current flow, which is kept as a file.' if __restore_flow.replaces else ' is recreated, because it no longer exists.')
+          ~ (' Its project no longer exists, so it is restored to the project ' ~ __restore_flow.project ~ '.' if __restore_flow.moves else '')]
          if __restore_flow else [] }}
 
 - name: Refuse a database restore that failed the pre-checks

@@ -11,7 +11,9 @@
 - name: Refuse a cluster without a primary
   ansible.builtin.assert:
     that: __restore_primaries | length == 1
-    fail_msg: "The primary is {{ __restore_primaries | join(', ') or 'nobody' }}: bring the cluster in order first (langflow-ha status)."
+    fail_msg: >-
+      The restore test needs exactly one primary (found: {{ __restore_primaries | join(', ') or 'none' }}). Repair the cluster first (see
+      langflow-ha status).
     quiet: true
 
 - name: Create a restore point and record the row counts and checksums
@@ -41,7 +43,7 @@
       Backup {{ __restore_outcome.backup }}: {{ __restore_outcome.tables }} tables with {{ __restore_outcome.rows }} rows equal,
       integrity {{ __restore_outcome.integrity }}, {{ __restore_outcome.bytes }} bytes restored in {{ __restore_outcome.seconds }} s.
     fail_msg: >-
-      Backup {{ __restore_outcome.backup }} is not proven: {{ __restore_outcome.differences | join('; ') or 'no difference' }};
+      Backup {{ __restore_outcome.backup }} failed the restore test: {{ __restore_outcome.differences | join('; ') or 'no difference' }};
       integrity: {{ __restore_outcome.integrity }}.
   vars:
     __restore_outcome: "{{ __restore_proof.stdout | from_json }}"

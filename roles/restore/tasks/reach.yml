@@ -8,8 +8,8 @@
   ansible.builtin.assert:
     that: __restore_silent | length == 0
     fail_msg: >-
-      No database was replaced. {{ __restore_silent | join(', ') }} does not answer. Start it and run this again; or see that it is without
-      power until the end, and go on without it: --limit '{{ __restore_limit | join(',') }}'
+      No database was replaced. {{ __restore_silent | join(', ') }} does not answer. Start it and run this playbook again, or make sure that it
+      stays powered off until the restore ends and continue without it: --limit '{{ __restore_limit | join(',') }}'
     quiet: true
   run_once: true # noqa: run-once[task] - it fails for all of them
   vars:

@@ -6,7 +6,7 @@
     quiet: true
   loop:
     - that: "{{ rotate_secrets_former | intersect(rotate_secrets_elsewhere) | length == 0 }}"
-      message: "`langflow-ha secrets rotate` names another playbook for what is under way: run that one."
+      message: "The pending rotation needs another playbook: run the one that `langflow-ha secrets rotate` names."
     # LangFlow gets a rolling restart, and an unreachable node would keep the previous secrets.
     - that: "{{ rotate_secrets_status.verdict.can_fail_over or 'health' in rotate_secrets_accept }}"
       message: >-
@@ -14,6 +14,7 @@
         -e '{"rotate_secrets_accept": ["health"]}'
     - that: "{{ __rotate_secrets_pauses | length == 0 or 'pause' in rotate_secrets_accept or ansible_check_mode }}"
       message: >-
-        There will be a pause: {{ __rotate_secrets_pauses | join('; ') }}. Announce it, then override the check: -e '{"rotate_secrets_accept": ["pause"]}'
+        This rotation causes downtime: {{ __rotate_secrets_pauses | join('; ') }}. Announce it, then override the check:
+        -e '{"rotate_secrets_accept": ["pause"]}'
   loop_control:
     label: "{{ item.message | regex_replace('[:,].*', '') }}"

@@ -13,7 +13,7 @@
 - name: Show the command that removes the previous secrets
   ansible.builtin.debug:
     msg: >-
-      No node accepts the former values any more. Take them out of the vault: {{ rotate_secrets_command }} secrets forget --inventory
+      No node accepts the previous values any more. Remove them from the vault: {{ rotate_secrets_command }} secrets forget --inventory
       {{ rotate_secrets_inventory }} --vault-password-file …
   when: __rotate_secrets_password_file | length == 0 and not ansible_check_mode and rotate_secrets_former | length > 0
   vars: *vars

@@ -2,7 +2,7 @@
 - name: Report the pending secret rotation
   ansible.builtin.debug:
     msg: >-
-      {{ (['Accepted beside the new values until the end: '
+      {{ (['Previous values that stay valid until the rotation ends: '
            ~ __rotate_secrets_both | sort | map('regex_replace', '_former$', '') | join(', ')] if __rotate_secrets_both else [])
-         + (__rotate_secrets_pauses | map('regex_replace', '^', 'With a pause: ') | list)
-         or ['The vault has no former value: what differs from the nodes is changed there, by `langflow-ha secrets rotate` nothing is under way.'] }}
+         + (__rotate_secrets_pauses | map('regex_replace', '^', 'With downtime: ') | list)
+         or ['The vault has no previous value, so `langflow-ha secrets rotate` has no rotation pending. Secrets that differ from the vault are updated on the nodes.'] }}

@@ -119,7 +119,7 @@ def links(found: list[Span]) -> Iterator[str]:
         times = f"[{moment(began - minute)},{moment(ended + minute)}]"
         question = f"trace_id:{found[0]['traceId']} _time:{times}"
         store = json.loads(LOGS.read_text("utf-8"))["stores"][0]["url"]
-        yield f"\nits log lines: {store}/select/vmui/#/?query={quote(question)}"
+        yield f"\nlog lines: {store}/select/vmui/#/?query={quote(question)}"
     if METRICS.exists():
         # The recorded node series (CPU, memory, disks), from 15 minutes before the trace to 15 minutes after.
         nodes = "|".join(sorted({span["node"] for span in found}))
@@ -130,7 +130,7 @@ def links(found: list[Span]) -> Iterator[str]:
             "g0.end_input": moment(ended + 15 * minute)[:16].replace("T", " "),
         }
         for url in re.findall(r"--web\.external-url=(\S+)", METRICS.read_text("utf-8")):
-            yield f"\nits nodes meanwhile: {url}graph?{urlencode(graph)}"
+            yield f"\nnode metrics: {url}graph?{urlencode(graph)}"
 
 
 def overview(directory: Path, slower: float, count: int) -> list[str]:
@@ -175,7 +175,8 @@ def main(arguments: list[str]) -> int:
         )
     if not lines:
         print(
-            "no such trace is kept here; was its request recorded? docs/traces.md", file=sys.stderr
+            "no such trace is stored here; the request may not have been recorded (docs/traces.md)",
+            file=sys.stderr,
         )
         return 1
     print("\n".join(lines))

@@ -16,7 +16,7 @@
     that: __trace_collector_controller_binary.stat.checksum | default('missing') == trace_collector_binary_sha256
     fail_msg: >-
       trace_collector: trace_collector_binary ({{ trace_collector_binary }}) has sha256
-      {{ __trace_collector_controller_binary.stat.checksum | default('(no such file)') }}, trace_collector_binary_sha256 says
+      {{ __trace_collector_controller_binary.stat.checksum | default('(no such file)') }}, but trace_collector_binary_sha256 is
       {{ trace_collector_binary_sha256 }}. Build it with `langflow-ha bundle build --only traces`, or correct the variable.
     quiet: true
 

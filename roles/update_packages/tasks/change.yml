@@ -17,5 +17,5 @@
 - name: Fail if the connection was lost during the package update
   ansible.builtin.assert:
     that: not __update_packages_changed.unreachable | default(false)
-    fail_msg: "the connection was lost while apt worked: see there whether it still does, then run `dpkg --configure -a`"
+    fail_msg: "the connection was lost while apt was running: check on the node that apt has ended, then run `dpkg --configure -a`"
     quiet: true

@@ -6,9 +6,9 @@
     quiet: true
   loop:
     - that: "{{ __update_packages_found.broken == '' }}"
-      message: "dpkg was interrupted: {{ __update_packages_found.broken }} Run `dpkg --configure -a` there, then this again."
+      message: "dpkg was interrupted: {{ __update_packages_found.broken }} Run `dpkg --configure -a` on the node, then run this playbook again."
     - that: "{{ update_packages_reboot != 'always' or not __update_packages_found.container }}"
-      message: "update_packages_reboot is always, and a container cannot be booted from inside: use never."
+      message: "update_packages_reboot is always, but a container cannot reboot itself: use never."
   loop_control:
     label: "{{ item.message | truncate(40) }}"
 
@@ -16,8 +16,8 @@
   ansible.builtin.assert:
     that: __update_packages_nowhere | length == 0
     fail_msg: >-
-      Nothing was changed. update_packages_only names {{ __update_packages_nowhere | join(', ') }}, which no node has installed: correct the
-      name. Nothing new is installed by this.
+      Nothing was changed. update_packages_only names {{ __update_packages_nowhere | join(', ') }}, which no node has installed: correct the name.
+      This playbook does not install new packages.
     quiet: true
   run_once: true
   vars:

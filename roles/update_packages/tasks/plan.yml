@@ -23,13 +23,13 @@
       - "{{ 'packages that change: ' ~ (__update_packages_found.changes | length) if __update_packages_found.changes else '' }}"
       - "{{ __update_packages_new | join(', ') }}"
       - "{{ 'removed: ' ~ (__update_packages_removed | join(', ')) if __update_packages_removed else '' }}"
-      - "{{ 'held, left as they are: ' ~ (__update_packages_found.held | join(', ')) if __update_packages_found.held else '' }}"
-      - "{{ 'kept back (update_packages_scope=full takes them): ' ~ (__update_packages_found.kept_back | join(', ')) if __update_packages_found.kept_back else '' }}"
-      - "{{ 'use files of before, restarted: ' ~ (__update_packages_renewable | join(', ')) if __update_packages_renewable else '' }}"
-      - "{{ 'what uses files of before is seen in its turn, which installs needrestart' if not __update_packages_found.can_tell else '' }}"
-      - "{{ 'it boots' if __update_packages_will_boot else '' }}"
-      - "{{ 'it was taken out before, and comes back with this' if __update_packages_is_out else '' }}"
-      - "{{ 'unattended-upgrades is on: it restarts services at a time of its own, on all nodes in the same night' if __update_packages_found.unattended else '' }}"
+      - "{{ 'on hold, not updated: ' ~ (__update_packages_found.held | join(', ')) if __update_packages_found.held else '' }}"
+      - "{{ 'kept back (update_packages_scope=full updates them): ' ~ (__update_packages_found.kept_back | join(', ')) if __update_packages_found.kept_back else '' }}"
+      - "{{ 'services with outdated files, to be restarted: ' ~ (__update_packages_renewable | join(', ')) if __update_packages_renewable else '' }}"
+      - "{{ 'services with outdated files are detected when the node is updated, which installs needrestart' if not __update_packages_found.can_tell else '' }}"
+      - "{{ 'the node will reboot' if __update_packages_will_boot else '' }}"
+      - "{{ 'the node is already out of service, and this run brings it back' if __update_packages_is_out else '' }}"
+      - "{{ 'unattended-upgrades is on: it restarts services on its own schedule, on all nodes in the same night' if __update_packages_found.unattended else '' }}"
     __update_packages_new: >-
       {%- set found = [] -%}
       {%- for change in __update_packages_found.changes if change.to -%}

@@ -46,8 +46,8 @@ __update_packages_end_out: >-
   {{- __update_packages_end_kernel if __update_packages_boot | default(false) }}
 # needrestart requests a reboot while a kernel newer than the running one is installed, even if that kernel does not boot.
 __update_packages_end_kernel: >-
-  . If its new kernel does not boot, start an older one at the console, and purge that linux-image there before you run the same again, which
-  would boot it once more; or add -e update_packages_reboot=never
+  . If the new kernel does not boot, start an older one from the console. Then purge the new linux-image package, because the next run would boot
+  it again, or add -e update_packages_reboot=never
 __update_packages_end_back: >-
   The node gets traffic again. No other node is updated while the cluster cannot fail over (langflow-ha status says why). Fix that
   and run the playbook again.

@@ -9,12 +9,13 @@
   loop:
     - that: "{{ __upgrade_migrations.pending | length == 0 }}"
       message: >-
-        langflow_version is {{ upgrade_version }}, and the database waits for {{ __upgrade_migrations.pending | length }} migrations: once they are done
-        no node can go back to {{ __upgrade_versions | first }} without a restore. Run playbooks/upgrade.yml.
+        langflow_version is {{ upgrade_version }}, and the database has {{ __upgrade_migrations.pending | length }} pending migrations: after they
+        run, no node can return to {{ __upgrade_versions | first }} without a restore. Run playbooks/upgrade.yml.
     - that: "{{ __upgrade_ahead | length == 0 }}"
       message: >-
-        langflow_version is {{ upgrade_version }}, and {{ __upgrade_ahead | join(', ') }} has that already: {{ upgrade_only_node }} would have nothing to be
-        compared with. Promote what is there (playbooks/upgrade.yml) or abort it (playbooks/upgrade_undo.yml) first.
+        langflow_version is {{ upgrade_version }}, and {{ __upgrade_ahead | join(', ') }} already runs that version: {{ upgrade_only_node }}
+        cannot be compared with the previous version. First promote the existing canary (playbooks/upgrade.yml) or abort it
+        (playbooks/upgrade_undo.yml).
   loop_control:
     label: "{{ item.message | truncate(60) }}"
   run_once: true

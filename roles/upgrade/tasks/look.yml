@@ -3,7 +3,7 @@
 - name: Refuse a run that excludes a reachable LangFlow node
   ansible.builtin.assert:
     that: __upgrade_omitted | length == 0
-    fail_msg: "{{ __upgrade_omitted | join(', ') }} would be left out: run it without --limit. Only a node that does not answer may be left out."
+    fail_msg: "{{ __upgrade_omitted | join(', ') }} would be left out: run this playbook without --limit. Only an unreachable node may be left out."
     quiet: true
   run_once: true
   vars:
@@ -19,7 +19,7 @@
 - name: Refuse a node without LangFlow
   ansible.builtin.assert:
     that: __upgrade_current.stat.lnk_source is defined
-    fail_msg: "{{ __upgrade_link }} is no link to a release: LangFlow is not deployed here. Run playbooks/site.yml."
+    fail_msg: "{{ __upgrade_link }} is not a link to a release, so LangFlow is not deployed on this node. Run playbooks/site.yml."
     quiet: true
 
 # After an interrupted run, some nodes already have the new version but are stopped or drained.

@@ -8,8 +8,9 @@
   ansible.builtin.assert:
     that: __upgrade_silent | length == 0
     fail_msg: >-
-      Nothing was changed. {{ __upgrade_silent | join(', ') }} does not answer. Start it and run this again; or see that it is without power until
-      the end, and go on without it: --limit '{{ __upgrade_limit | join(',') }}'. Replace it afterwards (playbooks/replace_node.yml).
+      Nothing was changed. {{ __upgrade_silent | join(', ') }} does not answer. Start it and run this playbook again, or make sure that it stays
+      powered off until the run ends and continue without it: --limit '{{ __upgrade_limit | join(',') }}'. Replace it afterwards
+      (playbooks/replace_node.yml).
     quiet: true
   run_once: true # noqa: run-once[task] - it fails for all of them
   vars:

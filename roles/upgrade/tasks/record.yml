@@ -19,11 +19,11 @@
   loop:
     - that: "{{ __upgrade_record | length > 0 }}"
       message: >-
-        {{ __upgrade_record_file }} is not there: playbooks/upgrade.yml has not been here. Restore a backup (docs/backup.md), or set
+        {{ __upgrade_record_file }} does not exist: playbooks/upgrade.yml has not upgraded this node. Restore a backup (docs/backup.md), or set
         langflow_version to {{ __upgrade_from_version }}.
     - that: "{{ __upgrade_record.version | default(upgrade_version) == upgrade_version }}"
       message: >-
-        langflow_version is {{ upgrade_version }}, the version before the last upgrade is {{ __upgrade_record.version | default('') }}:
-        set langflow_version to that first, so that the inventory says what the nodes will have.
+        langflow_version is {{ upgrade_version }}, but the version before the last upgrade is {{ __upgrade_record.version | default('') }}: set
+        langflow_version to that version first, so that the inventory matches the nodes after the rollback.
   loop_control:
     label: "{{ item.message | truncate(40) }}"

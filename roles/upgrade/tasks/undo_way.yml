@@ -12,7 +12,8 @@
   ansible.builtin.assert:
     that: not __upgrade_restores or __upgrade_record.point is defined
     fail_msg: >-
-      Nothing was changed. The schema is another one than before the upgrade, and no restore point was written (backup_target is none?).
+      Nothing was changed. The schema has changed since before the upgrade, but no restore point was written. Check whether backup_target was none
+      during the upgrade.
     quiet: true
 
 - name: Show the rollback plan

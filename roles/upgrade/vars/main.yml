@@ -30,23 +30,23 @@ __upgrade_former: >-
 __upgrade_migrated: "{{ __upgrade_migrated_from | intersect(__upgrade_versions) | length > 0 }}"
 __upgrade_stops: "{{ upgrade_way == 'stop' or __upgrade_migrations.harms | length > 0 }}"
 __upgrade_summary: >-
-  {{ __upgrade_others | join(', ') }}: LangFlow {{ __upgrade_versions | join(' and ') }} becomes {{ upgrade_version }}; the database waits for
-  {{ __upgrade_migrations.pending | length }} migrations. {{ __upgrade_way_stop if __upgrade_stops else __upgrade_way_alone if upgrade_only_node else __upgrade_way_roll }}
+  {{ __upgrade_others | join(', ') }}: LangFlow {{ __upgrade_versions | join(' and ') }} will be upgraded to {{ upgrade_version }}. The database
+  has {{ __upgrade_migrations.pending | length }} pending migrations.
+  {{ __upgrade_way_stop if __upgrade_stops else __upgrade_way_alone if upgrade_only_node else __upgrade_way_roll }}
 __upgrade_way_stop: >-
-  Method: offline, with an announced stop of a few minutes. LangFlow stops on all nodes, the database is migrated once, all nodes start the new version;
-  if anything fails the database is restored to the moment of the stop and the previous version starts again.
+  Method: offline, with a few minutes of planned downtime. LangFlow stops on all nodes, the database is migrated once, and all nodes start the new
+  version. If anything fails, the database is restored to the moment of the stop and the previous version starts again.
 __upgrade_way_roll: >-
   Method: rolling. Each node is drained first, and the VIP owner goes last. A node that fails is rolled back, which ends the run.
 __upgrade_way_alone: >-
   Method: canary. Only this node is drained and upgraded, and then gets a share of the traffic. If it fails, it is rolled back.
 __upgrade_restores: "{{ __upgrade_schema.stdout | split | sort != __upgrade_record.schema | sort }}"
 __upgrade_undo_summary: >-
-  {{ __upgrade_others | join(', ') }}: LangFlow {{ __upgrade_record.to }} becomes {{ upgrade_version }} again.
+  {{ __upgrade_others | join(', ') }}: LangFlow {{ __upgrade_record.to }} will be rolled back to {{ upgrade_version }}.
   {{ __upgrade_undo_restore if __upgrade_restores else __upgrade_way_roll }}
 __upgrade_undo_restore: >-
-  Method: LangFlow stops on all nodes, and the database is restored to {{ __upgrade_record.at }}, before the upgrade. All that was
-  changed since (flows, messages, users, runs) is gone from it; the present database is kept aside on the database nodes.
-  Uploaded files stay as they are.
+  Method: LangFlow stops on all nodes, and the database is restored to {{ __upgrade_record.at }}, before the upgrade. All later changes (flows,
+  messages, users, runs) are lost from it. The current database is kept aside on the database nodes. Uploaded files are not changed.
 __upgrade_points: >-
   {{ __upgrade_pointed.results | selectattr('stdout', 'defined') | map(attribute='stdout') | map('from_json') | selectattr('point') | list }}
 # For a rescue block: the failed task and its message, plus the last stderr line of a command.
@@ -54,21 +54,21 @@ __upgrade_reason: >-
   {{ ([ansible_failed_task.name, ansible_failed_result.msg | default(ansible_failed_result)]
       + (ansible_failed_result.stderr_lines | default([]) | select)[-1:]) | join(': ') | regex_replace('[.\s]+$', '') }}
 __upgrade_end_back: >-
-  The previous version serves, and no data was rolled back. langflow_version in the inventory names what was not accepted: set it back, or fix
+  The previous version serves, and no data was rolled back. langflow_version in the inventory still names the failed version: set it back, or fix
   the cause and run the upgrade again.
 __upgrade_end_kept: >-
-  The others serve with it, and no data was rolled back. {{ upgrade_failed_nodes | join(', ') }} gets no traffic: when it answers, run the upgrade
-  again (with upgrade_accept health). If it is lost permanently, run playbooks/replace_node.yml.
+  The other nodes serve the new version, and no data was rolled back. {{ upgrade_failed_nodes | join(', ') }} gets no traffic: when it answers,
+  run the upgrade again (with upgrade_accept health). If it is lost permanently, run playbooks/replace_node.yml.
 __upgrade_end_restored: >-
-  The database is the one of the restore point, and the previous version serves. Set langflow_version in the inventory back, or fix the cause
+  The database was restored to the restore point, and the previous version serves. Set langflow_version in the inventory back, or fix the cause
   and run the upgrade again.
 __upgrade_end_out: >-
-  {{ upgrade_left_out | join(', ') }} is stopped and drained; the others serve, but one with the previous version must not be restarted:
-  it does not know the schema any more, and its guard refuses. Fix the cause and run the upgrade again (with
-  upgrade_accept health): it goes on where it stopped. Or go back with playbooks/upgrade_undo.yml, which restores the database.
+  {{ upgrade_left_out | join(', ') }} is stopped and drained. The other nodes serve, but a node with the previous version must not be restarted:
+  it does not recognise the new schema, so its pre-start check would refuse the start. Fix the cause and run the upgrade again (with
+  upgrade_accept health), which resumes where it stopped. Or roll back with playbooks/upgrade_undo.yml, which restores the database.
 __upgrade_end_stranded: >-
   {{ __upgrade_end_since if __upgrade_resumes_migrated else 'The database is migrated and there is no restore point, so no rollback is possible:' }}
-  fix the cause on the new version. Nodes where it started serve.
+  fix the cause on the new version. The nodes on which it started are serving.
 __upgrade_end_since: >-
-  An earlier run migrated the database. The previous version does not know it, and a restore (playbooks/upgrade_undo.yml) would take back what people did
-  since, so that is yours to decide. Or
+  An earlier run migrated the database, and the previous version does not recognise the schema. A restore (playbooks/upgrade_undo.yml) would
+  discard all changes made since then, so it was not started automatically. Either run it, or

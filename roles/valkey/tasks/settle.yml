@@ -36,9 +36,8 @@
       __valkey_memory.results | selectattr('unreachable', 'defined') | selectattr('unreachable') | length == 0
       and __valkey_remembered | unique | length <= 1
     fail_msg: >-
-      valkey: no Sentinel answers, and not every member of valkey_members could be asked whether it holds data
-      (or they disagree about the master: {{ __valkey_remembered }}).
-      Bring the other members up first, or take the lost ones out of the inventory.
+      valkey: no Sentinel answers, and either some members of valkey_members could not be checked for data or they disagree about the master
+      ({{ __valkey_remembered }}). Start the other members first, or remove the lost ones from the inventory.
     quiet: true
   when: __valkey_memory.results | rejectattr('skipped', 'defined') | length > 0
   vars:

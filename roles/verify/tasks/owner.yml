@@ -9,8 +9,8 @@
   ansible.builtin.assert:
     that: __verify_owners | length == 1 or (__verify_owners | length == 0 and __verify_not_asked)
     fail_msg: >-
-      {{ verify_vip }} is held by {{ __verify_owners | length }} balancers ({{ __verify_owners | join(', ') }}), not by one.
-      `journalctl -u keepalived -u langflow-ha-agent` on the balancers says why.
+      {{ verify_vip }} is held by {{ __verify_owners | length }} balancers ({{ __verify_owners | join(', ') }}) instead of exactly one. To find
+      the cause, run `journalctl -u keepalived -u langflow-ha-agent` on the balancers.
     quiet: true
   run_once: true
   vars:

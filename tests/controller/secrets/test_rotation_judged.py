@@ -38,34 +38,34 @@ def judged(tmp_path: Path, *options: str, former: list[str], **changes: Any) -> 
 def test_a_pause_is_refused_until_somebody_takes_it(tmp_path: Path) -> None:
     code, answer = judged(tmp_path, former=[VALKEY, ROOT_USER])
     assert code != 0
-    assert "Nothing was changed. There will be a pause: files are away." in answer
+    assert "Nothing was changed. This rotation causes downtime: files are away." in answer
     code, answer = judged(tmp_path, "-e", TAKEN, former=[VALKEY, ROOT_USER])
     assert code == 0, answer
-    assert "until the end: secret_valkey_password" in answer
-    assert "With a pause: files are away" in answer
+    assert "until the rotation ends: secret_valkey_password" in answer
+    assert "With downtime: files are away" in answer
 
 
 @pytest.mark.playbooks
 def test_a_check_says_the_pause(tmp_path: Path) -> None:
     code, answer = judged(tmp_path, "--check", former=[ROOT_USER])
     assert code == 0, answer
-    assert "With a pause: files are away" in answer
-    assert "until the end" not in answer
+    assert "With downtime: files are away" in answer
+    assert "until the rotation ends" not in answer
 
 
 @pytest.mark.playbooks
 def test_without_one_nobody_is_asked(tmp_path: Path) -> None:
     code, answer = judged(tmp_path, former=[VALKEY])
-    assert (code, "With a pause" in answer) == (0, False)
+    assert (code, "With downtime" in answer) == (0, False)
     code, answer = judged(tmp_path, former=[])
-    assert (code, "nothing is under way" in answer) == (0, True)
+    assert (code, "no rotation pending" in answer) == (0, True)
 
 
 @pytest.mark.playbooks
 @pytest.mark.parametrize(
     ("changes", "word"),
     [
-        ({"rotate_secrets_elsewhere": [ROOT_USER]}, "names another playbook"),
+        ({"rotate_secrets_elsewhere": [ROOT_USER]}, "needs another playbook"),
         (
             {"rotate_secrets_status": {"verdict": {"can_fail_over": False, "because": ["x"]}}},
             "The cluster cannot fail over now: x",

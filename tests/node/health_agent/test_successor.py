@@ -71,7 +71,7 @@ def test_only_minio_members_export_healing(
     ("ready", "logged", "expected"),
     [
         (False, 'FATAL:  password authentication failed for user "langflow_a"', ["langflow"]),
-        (False, "the queue does not answer: it said '-WRONGPASS invalid'", ["langflow"]),
+        (False, "the queue does not answer: it replied '-WRONGPASS invalid'", ["langflow"]),
         (False, "the database does not answer: connection refused", []),
         (True, "password authentication failed", []),
     ],

@@ -49,16 +49,16 @@ def test_a_fresh_cluster_takes_an_instance_over() -> None:
     ("copy", "cluster", "wanted", "words"),
     [
         ({"revision": "r9"}, {}, {}, "the old instance is newer"),
-        ({"revision": ""}, {}, {}, "no schema of LangFlow's"),
+        ({"revision": ""}, {}, {}, "no LangFlow schema"),
         ({"users": ()}, {}, {}, "has no users"),
         ({"knowledge_bases": 2}, {}, {}, "2 knowledge bases"),
-        ({"knowledge_bases_listed": False}, {}, {}, "on disk alone"),
-        ({"users": (adopt.User("Admin"),)}, {}, {}, "who is no superuser"),
+        ({"knowledge_bases_listed": False}, {}, {}, "only on disk"),
+        ({"users": (adopt.User("Admin"),)}, {}, {}, "who is not a superuser"),
         ({"users": (adopt.User("admin", superuser=True),)}, {}, {}, "superuser_password"),
         ({"files_bytes": 1 << 30}, {"free_bytes": 1 << 30}, {}, "1024 MiB free, and 1280 MiB"),
         ({}, {"users": ("admin", "zoe", "yan")}, {}, "2 users besides admin (yan, zoe)"),
         ({}, {"databases": {"langflow_before_adoption": ""}}, {}, "from an earlier adoption"),
-        ({}, {"databases": {"langflow_adopted": "mine"}}, {}, "no unfinished adoption made"),
+        ({}, {"databases": {"langflow_adopted": "mine"}}, {}, "from an unfinished adoption"),
     ],
 )
 def test_what_cannot_be_is_refused(
@@ -105,7 +105,7 @@ def test_the_user_of_auto_login_is_claimed_or_warned_about() -> None:
     signed_in = replace(copy, users=(replace(default, signed_in=True),))
     assert adopt.judge(signed_in, claiming, WANTED) == ([], [])
     refusals, warnings = adopt.judge(signed_in, CLUSTER, WANTED)
-    assert refusals == [] and len(warnings) == 1 and "set one as admin" in warnings[0]
+    assert refusals == [] and len(warnings) == 1 and "sign in as admin" in warnings[0]
 
 
 @pytest.fixture

@@ -199,10 +199,10 @@ def test_a_link_out_of_the_directory_is_not_followed(instance: Instance, archive
     ("changes", "words"),
     [
         ({"database_bytes": None}, "site-packages"),
-        ({"database_bytes": None}, "how to copy it out"),
-        ({"database_bytes": None, "elsewhere": ("/old/x/langflow.db",)}, "is it that one?"),
-        ({"directory_exists": False}, "adopt_source_directory: /old is no directory"),
-        ({"free_bytes": 1 << 20}, "84 MiB are needed for the copy, 1 MiB"),
+        ({"database_bytes": None}, "how to copy the file out"),
+        ({"database_bytes": None, "elsewhere": ("/old/x/langflow.db",)}, "you meant /old/x/"),
+        ({"directory_exists": False}, "adopt_source_directory: /old is not a directory"),
+        ({"free_bytes": 1 << 20}, "84 MiB are needed for the copy, but only 1 MiB"),
     ],
 )
 def test_refusals_name_the_variable_and_the_fix(changes: dict[str, object], words: str) -> None:

@@ -123,20 +123,20 @@ def test_silences_are_set_once_and_lifted(tmp_path: Path, alertmanager: Alertman
 
 
 def test_work_goes_on_where_alertmanager_does_not_answer(tmp_path: Path) -> None:
-    assert "Alerts are as before: amtool: error:" in play(tmp_path, 1, "silence")
-    assert "Silences stay until they expire" in play(tmp_path, 1, "lift")
+    assert "The alerts were not silenced: amtool: error:" in play(tmp_path, 1, "silence")
+    assert "and stay until they expire" in play(tmp_path, 1, "lift")
 
 
 def test_what_alertmanager_refuses_is_said(tmp_path: Path, alertmanager: Alertmanager) -> None:
     port = alertmanager.server_port
     alertmanager.refuses = True
     out = play(tmp_path, port, "silence")
-    assert "Alerts are as before: amtool: error:" in out and "changed=0" in out, out
+    assert "The alerts were not silenced: amtool: error:" in out and "changed=0" in out, out
     alertmanager.refuses = False
     play(tmp_path, port, "silence")
     alertmanager.refuses = True
     out = play(tmp_path, port, "lift")
-    assert "Silences stay until they expire: amtool: error:" in out and "changed=0" in out, out
+    assert "and stay until they expire: amtool: error:" in out and "changed=0" in out, out
 
 
 @pytest.mark.parametrize("gone", [False, True])
@@ -171,8 +171,8 @@ def test_no_node_is_dropped_where_alertmanager_does_not_answer(tmp_path: Path, g
     assert done.returncode == 0, out
     assert "n1 goes on" in out and "n2 goes on" in out
     why = "Task failed: Data could not be sent" if gone else "amtool: error: no answer"
-    assert re.search(f"Alerts are as before: {why}", out), out
-    assert re.search(f"Silences stay until they expire: {why}", out), out
+    assert re.search(f"The alerts were not silenced: {why}", out), out
+    assert re.search(f"and stay until they expire: {why}", out), out
 
 
 def test_that_nobody_can_be_told_is_said(tmp_path: Path) -> None:

@@ -21,7 +21,7 @@ def task(file: str, start: str) -> dict[str, Any]:
 
 def test_the_way_back_also_holds_after_a_restart_of_the_node() -> None:
     """An enabled unit would load the same rules at the next boot, when no rollback timer runs."""
-    command = task("apply.yml", "Arm the way back")["ansible.builtin.command"]
+    command = task("apply.yml", "Start the firewall rollback timer")["ansible.builtin.command"]
     assert command.split()[-4:] == ["systemctl", "disable", "--now", "langflow-ha-firewall.service"]
 
 

@@ -21,7 +21,7 @@ def test_a_stream_without_end_does_not_hold_a_drain_for_ever(
         assert found.command.main(["drain", "n1", "0.5"]) == 0
         said = capsys.readouterr()
         assert json.loads(said.out) == {"changed": True}
-        assert said.err == "n1: 1 sessions still open after 0.5 s, ended\n"
+        assert said.err == "n1: closed 1 sessions still open after 0.5 s\n"
         list(heartbeats)  # The stream has been closed.
         # No connection is left, so a second run prints and changes nothing.
         assert found.command.main(["drain", "n1", "5"]) == 0
@@ -55,5 +55,5 @@ def test_one_that_is_stopped_is_told_from_one_that_refuses(
     command = servers_command(SOCKET=str(path))
     for call in (["drain", "n1", "0"], ["undrain", "n1"]):
         assert command.main(call) == 3
-        assert "HAProxy does not run here" in capsys.readouterr().err
+        assert "HAProxy is not running" in capsys.readouterr().err
     assert command.main(["drain", "n1", "soon"]) == 1

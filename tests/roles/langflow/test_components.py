@@ -52,7 +52,7 @@ def test_what_python_leaves_behind_does_not_count(tool: ModuleType, tmp_path: Pa
     ("files", "words"),
     [
         ({}, "no <category>"),
-        ({"a_py": COMPONENT}, "in no category"),
+        ({"a_py": COMPONENT}, "not in a category"),
         ({"tools__a_py": "def"}, "a.py"),
     ],
 )

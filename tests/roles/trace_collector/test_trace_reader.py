@@ -90,7 +90,7 @@ def test_a_trace_leads_to_the_log_lines_of_its_request(
     monkeypatch.setattr(reader, "LOGS", kept / "ship.json")
     assert run(reader, kept, B) == 0
     store, question = capsys.readouterr().out.splitlines()[-1].split("/select/vmui/#/?query=")
-    assert store == "its log lines: https://198.18.79.11:9428"
+    assert store == "log lines: https://198.18.79.11:9428"
     # It began a minute after START and took 7 s; lines may be a minute off.
     assert unquote(question) == f"trace_id:{B} _time:[2026-05-28T20:26:40Z,2026-05-28T20:28:47Z]"
 
@@ -107,7 +107,7 @@ def test_a_trace_leads_to_the_curves_of_its_nodes(
     monkeypatch.setattr(reader, "METRICS", kept / "prometheus")
     assert run(reader, kept, B) == 0
     name, link = capsys.readouterr().out.splitlines()[-1].split(": ", 1)
-    assert name == "its nodes meanwhile"
+    assert name == "node metrics"
     assert link.startswith("https://[fd00::1]:9090/graph?")
     assert parse_qs(urlsplit(link).query) == {
         "g0.expr": ['{__name__=~"node:.+",node=~"n1"}'],
