@@ -39,12 +39,13 @@ def run(path: Path, verb: str, tool: str) -> tuple[int, str]:
         "balancer": {"hosts": {"dead": dead, "bare": here, "living": here}},
     }
     (path / "hosts.yml").write_text(yaml.safe_dump({"all": {"children": groups}}))
+    fragment = "pause_requests" if verb == "hold" else verb
     play = {
         "hosts": "langflow",
         "gather_facts": False,
         "any_errors_fatal": True,
         "tasks": [
-            {"ansible.builtin.include_tasks": str(ROOT / f"playbooks/tasks/{verb}.yml")},
+            {"ansible.builtin.include_tasks": str(ROOT / f"playbooks/tasks/{fragment}.yml")},
             {"ansible.builtin.debug": {"msg": "it goes on"}},
         ],
     }
