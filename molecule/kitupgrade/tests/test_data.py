@@ -1,6 +1,6 @@
 """Every LangFlow node serves what store_data.py stored.
 
-By hand: LAB=demo pytest molecule/kit_upgrade/tests/test_data.py
+By hand: LAB=demo pytest molecule/kitupgrade/tests/test_data.py
 LAB is a lab's name or its directory. It also passes before the upgrade.
 """
 

@@ -1,6 +1,6 @@
 """Store a flow, a file, a credential, an API key and a message. test_data.py looks for them later.
 
-By hand: LAB=demo pytest molecule/kit_upgrade/tests/store_data.py
+By hand: LAB=demo pytest molecule/kitupgrade/tests/store_data.py
 LAB is a lab's name or its directory. What was stored is listed in stored-data.json there.
 The file's name keeps pytest from collecting it with the tests of this directory.
 """
@@ -22,7 +22,7 @@ def test_data_is_stored(admin: httpx.Client, lab: Path) -> None:
         assert answer.is_success, f"{path}: {answer.text}"
         return answer.json()
 
-    name = f"kit_upgrade_{secrets.token_hex(4)}"
+    name = f"kitupgrade_{secrets.token_hex(4)}"
     credential, content = secrets.token_hex(16), secrets.token_bytes(100_000)
     post(
         "/api/v1/variables/",

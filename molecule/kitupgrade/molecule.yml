@@ -1,13 +1,13 @@
 ---
 # A cluster deployed by an earlier kit moves to this one under load, restores its old backup, and gets a Python package of its own.
 # Not part of `make test`.
-# Each step also runs by hand against an existing lab: LAB=demo ansible-playbook molecule/kit_upgrade/steps/STEP.yml
+# Each step also runs by hand against an existing lab: LAB=demo ansible-playbook molecule/kitupgrade/steps/STEP.yml
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.35.0/24
-    LAB: molecule-kit_upgrade
+    LAB: molecule-kitupgrade
 scenario:
-  name: kit_upgrade
+  name: kitupgrade
   test_sequence:
     - destroy
     - create

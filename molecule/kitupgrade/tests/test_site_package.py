@@ -1,6 +1,6 @@
 """A custom component imports the package of steps/add_package.yml on every node.
 
-By hand: LAB=demo pytest molecule/kit_upgrade/tests/test_site_package.py
+By hand: LAB=demo pytest molecule/kitupgrade/tests/test_site_package.py
 """
 
 from __future__ import annotations

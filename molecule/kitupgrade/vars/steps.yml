@@ -1,7 +1,7 @@
 ---
 # Replaces what ../../shared/vars/operator.yml takes from molecule, so that the steps also run by hand. LAB is a lab's name or directory.
 project: "{{ (playbook_dir ~ '/../../..') | realpath }}"
-lab: "{{ lookup('ansible.builtin.env', 'LAB') or 'molecule-kit_upgrade' }}"
+lab: "{{ lookup('ansible.builtin.env', 'LAB') or 'molecule-kitupgrade' }}"
 lab_directory: "{{ [project, '.lab', lab] | path_join }}"
 inventory: "{{ lab_directory }}/inventory"
 noticed: "{{ lab_directory }}-noticed.md"

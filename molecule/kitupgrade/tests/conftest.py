@@ -15,7 +15,7 @@ from langflow_ha.controller.site.inventory import Site, load_site
 
 @pytest.fixture(scope="session")
 def lab() -> Path:
-    return LABS / (os.environ.get("LAB") or "molecule-kit_upgrade")
+    return LABS / (os.environ.get("LAB") or "molecule-kitupgrade")
 
 
 @pytest.fixture(scope="session")
