@@ -38,7 +38,7 @@
         # A node already in maintenance is itself the reason for degraded health.
         # The NFS server needs updates too, and is down for one reboot at most.
         maintenance_accept: >-
-          {{ (['health'] if __update_packages_turn == 'out' else update_packages_accept | default([])) + ['files'] }}
+          {{ (['health'] if __update_packages_turn == 'out' else update_packages_accept | default([]) | as_list) + ['files'] }}
         maintenance_accept_setting: update_packages_accept
 
     - name: Install needrestart to find services that use outdated files

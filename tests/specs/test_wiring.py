@@ -214,6 +214,7 @@ def test_the_status_page_knows_who_has_the_files(tmp_path: Path) -> None:
 def test_one_value_stands_for_a_list_wherever_preflight_accepts_it() -> None:
     specs, text = load_specs(), " ".join(map(str, wiring().values()))
     for name, option in {**specs.site, **specs.host}.items():
-        if option.type == "list" and convert(option, "one") == ["one"]:
+        # The role overload reads its groups itself.
+        if name != "overload_groups" and convert(option, "one") == ["one"]:
             uses = re.findall(rf"\b{name}\b(?: \| default\(\[.*?\]\))?( \| as_list)?", text)
             assert uses and all(uses), name

@@ -61,7 +61,7 @@ preflight_etcd_data_dir: "{{ etcd_data_dir | default('/var/lib/etcd/langflow-ha'
 preflight_patroni_url: "{{ backup_patroni_url ~ '/cluster' if __is.postgresql else '' }}"
 preflight_database_dir: "{{ backup_database_directory }}"
 preflight_langflow_version: "{{ __langflow_version if __is.langflow and not langflow_bundle | default('') else '' }}"
-preflight_langflow_requirements: "{{ langflow_extra_requirements | default([]) }}"
+preflight_langflow_requirements: "{{ langflow_extra_requirements | default([]) | as_list }}"
 preflight_langflow_lock_directory: "{{ langflow_lock_directory }}"
 preflight_artefact_manifests: >-
   {{ ([minio_binary ~ '.sha256'] if __members.minio else [])

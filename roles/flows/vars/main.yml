@@ -7,7 +7,7 @@ __flows_command: >-
       '/usr/bin/python3', '-s', '-m', 'langflow_ha.flows', __flows_will, '--tree=' ~ __flows_tree.path, '--lfx=' ~ flows_lfx,
       '--url=' ~ flows_url, '--user=' ~ flows_user, '--ca-file=' ~ flows_ca_file, '--canary-project=' ~ flows_canary_project]
      + (['--prune'] if flows_prune else [])
-     + (flows_pull_projects | map('regex_replace', '^', '--project=') | list) }}
+     + (flows_pull_projects | as_list | map('regex_replace', '^', '--project=') | list) }}
 __flows_told: >-
   {%- set told = [] -%}
   {%- for step in __flows_said.steps | default([]) -%}

@@ -56,9 +56,9 @@
     - that: "{{ langflow_extra_environment.keys() | reject('match', '^[A-Z_][A-Z0-9_]*$') | list | length == 0 }}"
       message: "langflow_extra_environment has an invalid variable name: check {{ langflow_extra_environment.keys() | join(', ') }}."
     # systemd would ignore an invalid entry and start the service anyway.
-    - that: "{{ langflow_denied_addresses | reject('match', '^[0-9a-fA-F.:]+(/[0-9]+)?$') | list | length == 0 }}"
+    - that: "{{ langflow_denied_addresses | as_list | reject('match', '^[0-9a-fA-F.:]+(/[0-9]+)?$') | list | length == 0 }}"
       message: >-
-        langflow_denied_addresses has an invalid address: check {{ langflow_denied_addresses | join(', ') }}. Write them like 192.0.2.1,
+        langflow_denied_addresses has an invalid address: check {{ langflow_denied_addresses | as_list | join(', ') }}. Write them like 192.0.2.1,
         2001:db8::1 or 192.0.2.0/24.
   loop_control:
     label: "{{ item.message | regex_replace('[:,].*', '') }}"

@@ -25,7 +25,7 @@ __langflow_lib: /usr/local/lib/langflow-ha
 __langflow_home: /var/lib/langflow
 __langflow_turn_file: /etc/langflow/out-of-traffic
 __langflow_name_servers: "{{ (ansible_facts['dns'] | default({})).nameservers | default([]) }}"
-__langflow_denied: "{{ langflow_denied_addresses | reject('in', __langflow_name_servers) | list }}"
+__langflow_denied: "{{ langflow_denied_addresses | as_list | reject('in', __langflow_name_servers) | list }}"
 __langflow_database_options: >-
   connect_timeout={{ langflow_database_connect_timeout
   }}&keepalives=1&keepalives_idle=10&keepalives_interval=5&keepalives_count=3&tcp_user_timeout=15000&sslmode={{
@@ -117,12 +117,12 @@ __langflow_environment_common:
   LANGFLOW_BLOCK_CODE_INTERPRETER_COMPONENTS: "{{ 'false' if langflow_custom_components == 'all' else 'true' }}"
   LANGFLOW_AGENTIC_EXPERIENCE: "false"
   LANGFLOW_SSRF_PROTECTION_ENABLED: "true"
-  LANGFLOW_SSRF_ALLOWED_HOSTS: "{{ langflow_ssrf_allowed_hosts | join(',') }}"
+  LANGFLOW_SSRF_ALLOWED_HOSTS: "{{ langflow_ssrf_allowed_hosts | as_list | join(',') }}"
   LANGFLOW_CONNECTOR_SSRF_VALIDATION_ENABLED: "true"
   # The backend proxy listens on loopback, and flows must not reach the backends through it.
   LANGFLOW_CONNECTOR_SSRF_ALLOW_LOOPBACK: "false"
-  LANGFLOW_KB_ALLOWED_HOSTS: "{{ langflow_kb_allowed_hosts | join(',') }}"
-  LANGFLOW_PROVIDER_CREDENTIAL_ALLOWED_HOSTS: "{{ langflow_provider_credential_allowed_hosts | join(',') }}"
+  LANGFLOW_KB_ALLOWED_HOSTS: "{{ langflow_kb_allowed_hosts | as_list | join(',') }}"
+  LANGFLOW_PROVIDER_CREDENTIAL_ALLOWED_HOSTS: "{{ langflow_provider_credential_allowed_hosts | as_list | join(',') }}"
   LANGFLOW_RESTRICT_LOCAL_FILE_ACCESS: "true"
   LANGFLOW_TWEAKS_POLICY: declared
   LANGFLOW_WEBHOOK_AUTH_ENABLE: "true"
@@ -137,8 +137,8 @@ __langflow_environment_common:
   LANGFLOW_MCP_SSE_ENABLED: "{{ langflow_mcp_sse_enabled | bool | lower }}"
   LANGFLOW_MCP_SERVER_INTERPRETER_HARDENING: "true"
   LANGFLOW_MCP_SERVER_DOCKER_HARDENING: "true"
-  LANGFLOW_MCP_SERVER_ALLOWED_PACKAGES: "{{ [langflow_mcp_allowed_packages] | flatten | join(',') }}"
-  LANGFLOW_MCP_SERVER_ENV_ALLOWLIST: "{{ [langflow_mcp_allowed_variables] | flatten | join(',') }}"
+  LANGFLOW_MCP_SERVER_ALLOWED_PACKAGES: "{{ langflow_mcp_allowed_packages | as_list | join(',') }}"
+  LANGFLOW_MCP_SERVER_ENV_ALLOWLIST: "{{ langflow_mcp_allowed_variables | as_list | join(',') }}"
   # One trust store for every client library: the system's, with the site's CA in it.
   SSL_CERT_FILE: "{{ langflow_ca_bundle }}"
   REQUESTS_CA_BUNDLE: "{{ langflow_ca_bundle }}"

@@ -22,7 +22,7 @@
   run_once: true
   vars:
     __update_packages_nowhere: >-
-      {%- set left = namespace(names=update_packages_only) -%}
+      {%- set left = namespace(names=update_packages_only | as_list) -%}
       {%- for host in ansible_play_hosts_all -%}
       {%- set left.names = left.names | intersect((hostvars[host].__update_packages_looked.stdout | from_json).unknown) -%}
       {%- endfor -%}

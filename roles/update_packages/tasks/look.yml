@@ -4,7 +4,7 @@
   ansible.builtin.script:
     cmd: >-
       packages_look.py {{ '--refresh' if __update_packages_refresh | default(false) else '' }}
-      --scope {{ update_packages_scope }} {{ update_packages_only | join(' ') }}
+      --scope {{ update_packages_scope }} {{ update_packages_only | as_list | join(' ') }}
     executable: /usr/bin/python3
   register: __update_packages_looked
   changed_when: false

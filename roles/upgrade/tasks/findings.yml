@@ -44,4 +44,4 @@
          if __upgrade_langflow.rc | default(0) == 1 else [] }}
     __upgrade_findings: >-
       {{ (__upgrade_health + __upgrade_backup + __upgrade_own)
-         | reject('match', '\[(' ~ ((upgrade_accept + ['-']) | join('|')) ~ ')\]') | list }}
+         | reject('match', '\[(' ~ ((upgrade_accept | as_list + ['-']) | join('|')) ~ ')\]') | list }}

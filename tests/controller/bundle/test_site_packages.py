@@ -244,7 +244,7 @@ def test_ansible_inventory_counts_only_for_a_site_with_packages(
 @pytest.mark.parametrize(
     ("requirements", "indexes", "message"),
     [
-        ("docling", [], "is not a list"),
+        ({"docling": "2"}, [], "is not a list"),
         (["--no-deps"], [], "write a name"),
         (["a @ https://ops:s3cret@example.org/a.zip"], [], "has a URL"),
         (["a.whl"], [], "original name"),

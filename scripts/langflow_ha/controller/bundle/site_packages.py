@@ -14,6 +14,7 @@ from packaging.requirements import InvalidRequirement, Requirement
 from packaging.utils import InvalidWheelFilename, parse_wheel_filename
 
 from langflow_ha.controller.bundle import artefacts
+from langflow_ha.controller.filters.values import as_list
 
 REQUIREMENTS = "langflow_extra_requirements"
 INDEXES = "langflow_extra_indexes"
@@ -151,6 +152,8 @@ def _index(position: int, entry: Any) -> Index:
 
 def parse(directory: Path, requirements: Any, indexes: Any = ()) -> SitePackages | None:
     """Return a site's packages from its two settings, None when it has none; ValueError for a bad value."""
+    if isinstance(requirements, str):
+        requirements = as_list(requirements)
     for name, value in ((REQUIREMENTS, requirements), (INDEXES, indexes)):
         if not isinstance(value, list | tuple):
             raise ValueError(f"{name} is not a list: write one entry per line, each after a dash")

@@ -12,7 +12,6 @@ from langflow_ha.controller.filters.values import as_list
 from langflow_ha.controller.preflight.specs import Option, Specs
 
 PLACEHOLDER = "CHANGE_ME"
-STRICT_LISTS = ("langflow_extra_requirements", "overload_groups")
 Address = IPv4Address | IPv6Address
 Vars = Mapping[str, Any]
 
@@ -88,8 +87,8 @@ def whole(value: Any) -> int | None:
 
 
 def _list(option: Option, value: Any) -> list[Any] | None:
-    """Return a list. The wiring reads a single string as a list of one, but roles and `bundle` that read the inventory do not."""
-    single = isinstance(value, str) and option.elements == "str" and option.name not in STRICT_LISTS
+    """Return a list. A single string stands for a list of one."""
+    single = isinstance(value, str) and option.elements == "str"
     return as_list(value) if single or isinstance(value, list | tuple) else None
 
 

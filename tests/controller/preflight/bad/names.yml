@@ -23,10 +23,10 @@
 
 - name: one value for a role's list
   set:
-    langflow_ssrf_allowed_hosts: models.example.org
+    base_packages: vim
   expect:
-    - message: 'langflow_ssrf_allowed_hosts = models.example.org: has to be a list'
-      fix: 'write langflow_ssrf_allowed_hosts: [VALUE]'
+    - message: 'base_packages = vim: has to be a list'
+      fix: 'write base_packages: [VALUE]'
 
 - name: auto-login asked for
   set:
@@ -70,6 +70,9 @@
     client_networks: 198.18.0.0/16
     operator_networks: 198.18.10.0/24
     ntp_servers: ntp.example.org
+    langflow_ssrf_allowed_hosts: models.example.org
+    haproxy_trusted_proxies: 198.18.20.1
+    langflow_extra_requirements: docling
   expect: []
 
 - name: list expected

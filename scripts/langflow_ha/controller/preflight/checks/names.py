@@ -62,6 +62,16 @@ MAGIC = frozenset(
 SECRET_WORDS = ("secret_", "password", "token", "private_key", "extra_index")
 URL_LOGIN = re.compile(r"://[^/\s]*@")
 
+ONE_OR_MORE = (
+    *("haproxy_cors_origins", "haproxy_frame_ancestors", "haproxy_trusted_proxies"),
+    *("haproxy_proxy_protocol_networks", "haproxy_unlimited_networks"),
+    *("langflow_ssrf_allowed_hosts", "langflow_kb_allowed_hosts", "langflow_no_proxy_hosts"),
+    *("langflow_provider_credential_allowed_hosts", "langflow_denied_addresses"),
+    *("langflow_mcp_allowed_packages", "langflow_mcp_allowed_variables"),
+    *("flows_pull_projects", "update_packages_only"),
+)
+"""Role variables that take a single string for a list, as all site variables do."""
+
 
 def is_secret(name: str) -> bool:
     """Tell whether the value of a variable of this name must not be shown."""
@@ -143,7 +153,7 @@ def single_values(site: Site) -> Iterator[Problem]:
         for name, option in options.items()
         if option.type == "list" and role != "preflight" and not name.endswith("_accept")
     }
-    lists -= set(site.specs.site)
+    lists -= {*site.specs.site, *ONE_OR_MORE}
     for name, _, value in _set_variables(site):
         # An expression that needs facts stays a string here.
         if name in lists and re.fullmatch(r"[^{\[]+", value if isinstance(value, str) else ""):
