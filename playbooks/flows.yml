@@ -16,7 +16,8 @@
         quiet: true
 
 - name: "Flows: validate, compare, push or pull the flows"
-  hosts: "{{ flows_node | default('langflow[0]') }}"
+  # Without the comma, Ansible would split the name at a space.
+  hosts: "{{ flows_node | default('langflow[0]') }},"
   become: true
   gather_facts: false
   roles:

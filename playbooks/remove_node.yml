@@ -101,7 +101,7 @@
         name: etcd
         tasks_from: forget
       vars:
-        etcd_former_members: "{{ groups['removal_leaving'] }}"
+        etcd_former_members: "{{ groups['removal_leaving'] | map('member_name') }}"
 
 - name: "5c. Stop etcd on the departing nodes"
   hosts: removal_alive

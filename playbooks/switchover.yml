@@ -35,7 +35,7 @@
         name: postgresql
         tasks_from: hand_over
       vars:
-        postgresql_successor: "{{ switchover_to | default('') }}"
+        postgresql_successor: "{{ switchover_to | member_name if switchover_to | default('') else '' }}"
 
 - name: "2c. Switch over the Valkey master"
   hosts: switchover_master

@@ -6,7 +6,7 @@
     apply:
       delegate_to: "{{ balancer }}"
   vars:
-    haproxy_server: "{{ inventory_hostname }}"
+    haproxy_server: "{{ __name }}"
   loop: "{{ groups['balancer'] }}"
   loop_control:
     loop_var: balancer

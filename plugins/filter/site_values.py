@@ -22,6 +22,8 @@ class FilterModule:
             "as_list": values.as_list,
             "cluster_members": members.cluster_members,
             "dns_name": members.dns_name,
+            "inventory_name": members.inventory_name,
             "is_address": members.is_address,
+            "member_name": members.member_name,
             "node_address": members.node_address,
         }

@@ -3,7 +3,7 @@
 # Uses a host name, because pgBackRest does not match IP addresses in certificates. Prefers the backend proxy, which finds a live member.
 __store_for_databases: >-
   {{ 'https://localhost:9010' if __is.langflow
-     else 'https://' ~ (inventory_hostname if __is.minio else (__members.minio | map(attribute='name') | first | default(''))) | dns_name ~ ':9000' }}
+     else 'https://' ~ (__name if __is.minio else (__members.minio | map(attribute='name') | first | default(''))) | dns_name ~ ':9000' }}
 backup_enabled: "{{ __backup_target != 'none' }}"
 backup_site_name: "{{ __site_name }}"
 backup_passphrase: "{{ secret_backup_passphrase }}"

@@ -18,10 +18,10 @@ base_claimed: "{{ preflight_daemons | map(attribute='name') }}"
 base_taken_over: "{{ __preflight_daemons.foreign | default([]) | selectattr('name', 'in', preflight_take_over) }}"
 
 # --- tls ---
-tls_node_name: "{{ inventory_hostname }}"
+tls_node_name: "{{ __name }}"
 tls_ca_private_key: "{{ secret_tls_ca_key }}"
 tls_subject_alt_names: >-
-  {{ (['DNS:' ~ inventory_hostname, 'DNS:' ~ inventory_hostname | dns_name] | unique)
+  {{ (['DNS:' ~ __name, 'DNS:' ~ __name | dns_name] | unique)
      + ['DNS:localhost', 'IP:' ~ __address, 'IP:127.0.0.1', 'IP:::1']
      + (__vip_addresses | map('regex_replace', '^', 'IP:') | list)
      + (['DNS:' ~ vip_fqdn] if vip_fqdn | default('') and vip_fqdn not in __vip_addresses else []) }}

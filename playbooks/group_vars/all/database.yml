@@ -1,13 +1,13 @@
 ---
 # --- etcd, postgresql ---
 etcd_members: "{{ __members.etcd }}"
-etcd_node_name: "{{ inventory_hostname }}"
+etcd_node_name: "{{ __name }}"
 etcd_address: "{{ __address }}"
 etcd_cluster_token: "{{ __site_name }}"
 # The second URL serves only metrics and requires a site certificate, so Prometheus needs no access to etcd's keys.
 etcd_metrics_urls: "{{ ['http://127.0.0.1:2381'] + (['https://%s:2381' | format(__bracketed)] if __monitored else []) }}"
 postgresql_members: "{{ __members.postgresql }}"
-postgresql_node_name: "{{ inventory_hostname }}"
+postgresql_node_name: "{{ __name }}"
 postgresql_address: "{{ __address }}"
 postgresql_scope: "{{ __site_name }}"
 postgresql_before_hand_over: "{{ playbook_dir }}/tasks/pause_requests.yml"

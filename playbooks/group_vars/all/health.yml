@@ -6,11 +6,11 @@ __is:
   etcd: "{{ inventory_hostname in groups['etcd'] | default([]) }}"
   postgresql: "{{ inventory_hostname in groups['postgresql'] | default([]) }}"
   valkey: "{{ inventory_hostname in groups['valkey'] | default([]) }}"
-  minio: "{{ inventory_hostname in __members.minio | map(attribute='name') }}"
-  nfs_server: "{{ inventory_hostname in __members.nfs_server | map(attribute='name') }}"
+  minio: "{{ __name in __members.minio | map(attribute='name') }}"
+  nfs_server: "{{ __name in __members.nfs_server | map(attribute='name') }}"
   monitoring: "{{ inventory_hostname in groups['monitoring'] | default([]) }}"
 health_agent_sources: ["{{ __project }}/scripts/langflow_ha/node"]
-health_agent_node_name: "{{ inventory_hostname }}"
+health_agent_node_name: "{{ __name }}"
 health_agent_address: "{{ __address }}"
 health_agent_members: "{{ __members.cluster }}"
 health_agent_vip_addresses: "{{ __vip_addresses if __is.balancer else [] }}"
@@ -50,13 +50,13 @@ __fast_failover: >-
   {{ (fast_failover | default(true) | bool) and __members.etcd | length >= 3 and __members.cluster | length >= 3 }}
 fast_failover_enabled: "{{ __fast_failover }}"
 fast_failover_fence: "{{ __is.postgresql }}"
-fast_failover_node_name: "{{ inventory_hostname }}"
+fast_failover_node_name: "{{ __name }}"
 fast_failover_address: "{{ __address }}"
 fast_failover_members: "{{ __members.cluster }}"
 fast_failover_hosts: >-
   {%- set hosts = [] -%}
   {%- for member in __members.postgresql -%}
-  {%- set further = hostvars[member.name].cluster_further_addresses | default([]) | as_list -%}
+  {%- set further = hostvars[member.name | inventory_name(groups['postgresql'])].cluster_further_addresses | default([]) | as_list -%}
   {{- hosts.append({'name': member.name, 'addresses': [member.address] + further}) -}}
   {%- endfor -%}
   {{- hosts -}}

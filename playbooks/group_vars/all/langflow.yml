@@ -38,10 +38,10 @@ langflow_lock_directory: "{{ inventory_dir }}"
 # The inventory for `langflow-ha bundle`, if the site has packages of its own.
 __packages_inventory: >-
   {{ ansible_inventory_sources | first
-     if groups['langflow'] | default([]) and hostvars[groups['langflow'] | first].langflow_extra_requirements | default([]) else '' }}
+     if groups['langflow'] | default([]) and hostvars[groups['langflow'] | first].langflow_extra_requirements | default([]) | as_list else '' }}
 
 # --- background runs ---
-background_runs_node_name: "{{ inventory_hostname }}"
+background_runs_node_name: "{{ __name }}"
 background_runs_members: "{{ __members.cluster }}"
 background_runs_langflows: "{{ __members.langflow }}"
 background_runs_database_user: "{{ __database_login }}"

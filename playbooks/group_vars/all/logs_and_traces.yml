@@ -9,7 +9,7 @@ log_store_password: "{{ secret_monitoring_password }}"
 log_store_binary: "{{ __artefacts }}/victorialogs-{{ __log_store_version }}-linux-amd64"
 log_store_binary_sha256: "{{ lookup('ansible.builtin.file', log_store_binary ~ '.sha256').split()[0] if __central_logs else '' }}"
 log_shipper_enabled: "{{ __central_logs }}"
-log_shipper_node_name: "{{ inventory_hostname }}"
+log_shipper_node_name: "{{ __name }}"
 log_shipper_listen_addresses: "{{ __metrics_addresses }}"
 log_shipper_stores: >-
   {%- set stores = [] -%}
@@ -26,8 +26,8 @@ __trace_collectors: >-
      if __traces else [] }}
 __collector_version: >-
   {{ (lookup('ansible.builtin.file', __project ~ '/scripts/langflow_ha/controller/bundle/pins.json') | from_json).collector.version }}
-trace_collector_enabled: "{{ inventory_hostname in __trace_collectors | map(attribute='name') }}"
-trace_collector_node_name: "{{ inventory_hostname }}"
+trace_collector_enabled: "{{ __name in __trace_collectors | map(attribute='name') }}"
+trace_collector_node_name: "{{ __name }}"
 trace_collector_address: "{{ __address }}"
 trace_collector_binary: "{{ __artefacts }}/collector-{{ __collector_version }}-linux-amd64"
 trace_collector_binary_sha256: "{{ lookup('ansible.builtin.file', trace_collector_binary ~ '.sha256').split()[0] if __traces else '' }}"

@@ -13,7 +13,7 @@ exporters_probe_server_name: "{{ __public_name if __public_name not in __vip_add
 gpu_metrics_enabled: "{{ __monitored }}"
 # All flow exporters report the same data, so two are enough.
 __flow_exporters: "{{ __members.langflow[:2] if __monitored else [] }}"
-langflow_exporter_enabled: "{{ inventory_hostname in __flow_exporters | map(attribute='name') }}"
+langflow_exporter_enabled: "{{ __name in __flow_exporters | map(attribute='name') }}"
 langflow_exporter_listen_addresses: "{{ __metrics_addresses }}"
 langflow_exporter_database_user: "{{ __database_login }}"
 langflow_exporter_database_password: "{{ secret_langflow_database_password }}"
@@ -70,7 +70,7 @@ prometheus_scrapes: >-
   {%- endfor -%}
   {{- jobs + (__probe_map if __members.balancer else []) -}}
 prometheus_address: "{{ __address }}"
-prometheus_node_name: "{{ inventory_hostname }}"
+prometheus_node_name: "{{ __name }}"
 prometheus_site: "{{ __site_name }}"
 prometheus_password: "{{ secret_monitoring_password }}"
 prometheus_alertmanagers: "{{ __alertmanagers }}"
@@ -80,7 +80,7 @@ __alertmanagers: >-
 prometheus_rules: "{{ ['recording', 'cluster', 'nodes', 'state', 'langflow', 'monitoring'] + (['backup'] if backup_enabled else []) }}"
 prometheus_runbook_url: "{{ alert_runbook_url | default('docs/runbooks/') }}"
 alertmanager_address: "{{ __address }}"
-alertmanager_node_name: "{{ inventory_hostname }}"
+alertmanager_node_name: "{{ __name }}"
 alertmanager_site: "{{ __site_name }}"
 alertmanager_members: "{{ __members.monitoring }}"
 alertmanager_password: "{{ secret_monitoring_password }}"

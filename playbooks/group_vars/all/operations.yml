@@ -62,7 +62,7 @@ __of_a_stop: 'alertname=~"LangflowApiTimeout|LangflowErrorBudgetBurn|LangflowExp
 __silences:
   maintenance:
     name: "maintenance of {{ maintenance_node }}"
-    matchers: [['node="{{ maintenance_node }}"'], ["{{ __of_a_missing_node }}"]]
+    matchers: [['node="{{ maintenance_node | member_name }}"'], ["{{ __of_a_missing_node }}"]]
     duration: 4h
   switchover:
     name: switchover

@@ -1,6 +1,6 @@
 ---
 # Status page.
-status_page_node_name: "{{ inventory_hostname }}"
+status_page_node_name: "{{ __name }}"
 status_page_address: "{{ __address }}"
 status_page_site: "{{ __site_name }}"
 status_page_served: "{{ __is.balancer }}"

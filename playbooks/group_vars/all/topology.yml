@@ -26,6 +26,8 @@ __trace_sample_percent: "{{ trace_sample_percent | default(1.0) }}"
 __packages_from_archive: "{{ packages_from_archive | default(false) }}"
 
 # --- the topology ---
+# The nodes know each other by member name, and playbooks know them by inventory name. The two differ for a name that a daemon would refuse.
+__name: "{{ inventory_hostname | member_name }}"
 __given_address: "{{ cluster_address | default('') or ansible_host | default(inventory_hostname) }}"
 __address: "{{ inventory_hostname | node_address(__given_address, inventory_dir | default('')) }}"
 # site.yml keeps the value as a fact: otherwise every task of every host would read the variables of all hosts.

@@ -1,5 +1,5 @@
 ---
-backend_proxy_node_name: "{{ inventory_hostname }}"
+backend_proxy_node_name: "{{ inventory_hostname | member_name }}"
 # This node's address, for the metrics. The proxied services listen only on 127.0.0.1.
 backend_proxy_address: ""
 backend_proxy_no_log: true

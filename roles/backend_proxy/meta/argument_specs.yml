@@ -5,7 +5,7 @@ argument_specs:
     options: &options
       backend_proxy_node_name:
         type: str
-        default: '{{ inventory_hostname }}'
+        default: '{{ inventory_hostname | member_name }}'
         description: This node's name, used to prefer the local MinIO.
       backend_proxy_address:
         type: str

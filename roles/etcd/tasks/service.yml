@@ -17,7 +17,7 @@
 - name: Check the other etcd members for data if none answers
   ansible.builtin.stat:
     path: "{{ etcd_data_dir }}/member/wal"
-  delegate_to: "{{ item.name }}"
+  delegate_to: "{{ item.name | inventory_name(hostvars) }}"
   loop: "{{ etcd_members | rejectattr('name', 'eq', etcd_node_name) }}"
   loop_control:
     label: "{{ item.name }}"

@@ -1,6 +1,6 @@
 ---
 # This node's name in haproxy_servers, if it also runs LangFlow.
-haproxy_node_name: "{{ inventory_hostname }}"
+haproxy_node_name: "{{ inventory_hostname | member_name }}"
 # LangFlow's nodes: [{name: n1, address: 192.0.2.11}, ...]
 haproxy_servers: []
 haproxy_server_port: 7860

@@ -5,7 +5,7 @@ argument_specs:
     options:
       haproxy_node_name:
         type: str
-        default: "{{ inventory_hostname }}"
+        default: "{{ inventory_hostname | member_name }}"
         description: This node's name in C(haproxy_servers), if it also runs LangFlow.
       haproxy_address:
         type: str

@@ -1,6 +1,6 @@
 ---
 # This node, as it appears in keepalived_members.
-keepalived_node_name: "{{ inventory_hostname }}"
+keepalived_node_name: "{{ inventory_hostname | member_name }}"
 # Every balancer of the site, in order of preference: [{name: n1, address: 192.0.2.11}, ...]
 keepalived_members: []
 # Interface for the VIP; empty = the one that has keepalived_address.

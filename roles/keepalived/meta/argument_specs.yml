@@ -5,7 +5,7 @@ argument_specs:
     options:
       keepalived_node_name:
         type: str
-        default: "{{ inventory_hostname }}"
+        default: "{{ inventory_hostname | member_name }}"
         description: This node, as it appears in C(keepalived_members).
       keepalived_address:
         type: str

@@ -15,7 +15,7 @@ langflow_keep_releases: 2
 langflow_state: started
 
 # --- Node identity -----------------------------------------------------------
-langflow_node_name: "{{ inventory_hostname }}"
+langflow_node_name: "{{ inventory_hostname | member_name }}"
 # UID and GID; 0 lets the distribution choose.
 langflow_user_id: 0
 langflow_port: 7860

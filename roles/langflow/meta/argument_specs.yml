@@ -39,7 +39,7 @@ argument_specs:
         description: Whether LangFlow runs and starts at boot.
       langflow_node_name:
         type: str
-        default: "{{ inventory_hostname }}"
+        default: "{{ inventory_hostname | member_name }}"
         description: Name of this node; it appears at the end of the database's application_name.
       langflow_user_id:
         type: int

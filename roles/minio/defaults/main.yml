@@ -2,7 +2,7 @@
 # Every member: [{name: n1, address: 198.18.10.11}, ...]. The order is part of the drive layout, so MinIO
 # rejects a different order once the cluster exists. A single member also works.
 minio_members: []
-minio_node_name: "{{ inventory_hostname }}"
+minio_node_name: "{{ inventory_hostname | member_name }}"
 minio_address: ""
 minio_no_log: true
 # pause: allow restarting all members at once when a change requires it.

@@ -19,7 +19,7 @@ argument_specs:
             description: IP address.
       minio_node_name:
         type: str
-        default: '{{ inventory_hostname }}'
+        default: '{{ inventory_hostname | member_name }}'
         description: This node's name in minio_members.
       minio_address:
         type: str

@@ -24,7 +24,7 @@
   when: inventory_hostname == __minio_play_members | first
   vars:
     __minio_bucket: "{{ __minio_buckets | selectattr('name', 'eq', __minio_bucket_name) | first }}"
-    __minio_play_members: "{{ minio_members | map(attribute='name') | select('in', ansible_play_hosts) }}"
+    __minio_play_members: "{{ minio_members | map(attribute='name') | map('inventory_name', ansible_play_hosts) | select('in', ansible_play_hosts) }}"
 
 - name: Check for a pending MinIO restart
   ansible.builtin.import_role:

@@ -11,7 +11,7 @@
   no_log: "{{ minio_no_log }}"
   when: inventory_hostname == __minio_play_members | first
   vars:
-    __minio_play_members: "{{ minio_members | map(attribute='name') | select('in', ansible_play_hosts) }}"
+    __minio_play_members: "{{ minio_members | map(attribute='name') | map('inventory_name', ansible_play_hosts) | select('in', ansible_play_hosts) }}"
 
 - name: Remove the previous MinIO bucket users
   ansible.builtin.command:

@@ -25,7 +25,7 @@
 
 - name: Check that a cluster-wide MinIO change includes all members
   ansible.builtin.assert:
-    that: not __minio_all_change or minio_members | map(attribute='name') | difference(ansible_play_hosts) | length == 0
+    that: not __minio_all_change or minio_members | map(attribute='name') | difference(ansible_play_hosts | map('member_name')) | length == 0
     fail_msg: >-
       minio: the binary, the root user or another variable of /etc/minio/minio.env has changed, and MinIO members accept only peers with the same
       settings. Run this playbook on all members ({{ minio_members | map(attribute='name') | join(', ') }}), without --limit.

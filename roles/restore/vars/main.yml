@@ -18,4 +18,5 @@ __restore_primaries: >-
   {%- endfor -%}
   {{- found -}}
 __restore_here: "{{ inventory_hostname == (__restore_primaries + ansible_play_hosts) | first }}"
-__restore_strangers: "{{ (__restore_cluster.json | default({})).members | default([]) | map(attribute='name') | difference(ansible_play_hosts) }}"
+__restore_strangers: >-
+  {{ (__restore_cluster.json | default({})).members | default([]) | map(attribute='name') | difference(ansible_play_hosts | map('member_name')) }}

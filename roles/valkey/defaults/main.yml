@@ -1,7 +1,7 @@
 ---
 # Every member: [{name: n1, address: 198.18.10.11}, ...]; names are inventory host names.
 valkey_members: []
-valkey_node_name: "{{ inventory_hostname }}"
+valkey_node_name: "{{ inventory_hostname | member_name }}"
 valkey_address: ""
 valkey_password: ""
 # The previous password during a rotation. Both passwords are accepted.

@@ -13,7 +13,7 @@ argument_specs:
           address: {type: str, required: true, description: IP address the other members reach it at.}
       valkey_node_name:
         type: str
-        default: "{{ inventory_hostname }}"
+        default: "{{ inventory_hostname | member_name }}"
         description: This node's name in valkey_members.
       valkey_address:
         type: str

@@ -17,7 +17,7 @@
 - name: Read the master from each Sentinel's state file if no Sentinel answered
   ansible.builtin.command:
     cmd: "grep '^sentinel monitor {{ valkey_master_name }} ' {{ __valkey_sentinel_file }}"
-  delegate_to: "{{ item.name }}"
+  delegate_to: "{{ item.name | inventory_name(hostvars) }}"
   loop: "{{ valkey_members }}"
   loop_control:
     label: "{{ item.name }}"

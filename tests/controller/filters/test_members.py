@@ -3,8 +3,16 @@
 from pathlib import Path
 
 import pytest
+from hypothesis import given, strategies
 from langflow_ha.controller.filters import addresses
-from langflow_ha.controller.filters.members import MemberError, cluster_members, dns_name
+from langflow_ha.controller.filters.members import (
+    MEMBER_NAME,
+    MemberError,
+    cluster_members,
+    dns_name,
+    inventory_name,
+    member_name,
+)
 
 HOSTS = {
     "n1": {"ansible_host": "198.18.10.11"},
@@ -55,3 +63,33 @@ def test_a_host_given_by_name_has_its_recorded_address(tmp_path: Path) -> None:
 
 def test_only_a_host_named_by_its_address_gets_another_dns_name() -> None:
     assert [dns_name(name) for name in ("n1", "198.18.10.13")] == ["n1", "ip-198-18-10-13"]
+
+
+@pytest.mark.parametrize(
+    ("host", "member"),
+    [
+        ("n1", "n1"),
+        ("DB_1.Corp.example.org", "DB_1.Corp.example.org"),
+        ("x" * 63, "x" * 63),
+        ("lf1." + "subdomain." * 6 + "org", "lf1-subdomain-subdom-cea811df"),
+        ("LangFlow VM (prod)", "langflow-vm-prod-beb1da60"),
+        ("节点", "node-2410d860"),
+    ],
+)
+def test_member_names_stay_what_running_clusters_have_stored(host: str, member: str) -> None:
+    assert member_name(host) == member
+
+
+@given(strategies.lists(strategies.text(min_size=1, max_size=80), min_size=1, unique=True))
+def test_every_host_gets_a_valid_member_name_of_its_own(hosts: list[str]) -> None:
+    members = [member_name(host) for host in hosts]
+    assert all(MEMBER_NAME.fullmatch(member) for member in members)
+    assert [inventory_name(member, hosts) for member in members] == hosts
+
+
+def test_the_address_of_a_host_with_spaces_in_its_name_is_recorded(tmp_path: Path) -> None:
+    addresses.record(tmp_path, "LangFlow VM 1", "198.18.10.11")
+    hosts = {"LangFlow VM 1": {"inventory_dir": str(tmp_path)}}
+    assert cluster_members(hosts, hosts) == [
+        {"name": member_name("LangFlow VM 1"), "address": "198.18.10.11"}
+    ]

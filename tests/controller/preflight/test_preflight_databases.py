@@ -64,19 +64,6 @@ def test_an_unusable_password_is_refused_by_name_and_not_shown(name: str, value:
     assert value[:6] not in str(problem)
 
 
-@pytest.mark.parametrize(
-    ("names", "refused"),
-    [
-        (("DB_1.Corp.example.org", "198.18.10.12", "2001:db8::1", "x" * 63), []),
-        (("n1", "x" * 64), ["x" * 64]),
-        (("db-1", "DB.1"), ["DB.1"]),
-        (("a=b", "a,b", "a b"), ["a=b", "a,b", "a b"]),
-    ],
-)
-def test_member_names(names: tuple[str, ...], refused: list[str]) -> None:
-    assert [problem.value for problem in databases.member_names(site(names))] == refused
-
-
 @pytest.mark.parametrize("name", ["123", "1.10", "no", "null", "2001:db8::", "DB_1.example.org"])
 def test_accepted_names_and_passwords_stay_text_in_patronis_file(name: str) -> None:
     """Patroni reads its file with PyYAML's safe_load."""

@@ -260,6 +260,22 @@ def view(site: Site) -> ClusterView:
     return asyncio.run(gather(site, FakeRemote()))  # type: ignore[arg-type]
 
 
+def test_status_gives_playbooks_the_inventory_name_of_a_host_with_a_derived_member_name() -> None:
+    host = 'VM "1" [prod]'
+    site = build_site(Path("/inv"), {host: HOSTS["n1"]})
+    member = site.nodes[0].name
+    leader = {"patroni": {"members": [{"name": member, "role": "leader", "state": "running"}]}}
+
+    class Reporting:
+        async def run(self, node, script, *, timeout=20.0):
+            return Completed(0, json.dumps(REPORT | leader).replace('"n1"', f'"{member}"'), "")
+
+    for name, inventory_names in ((member, False), (host, True)):
+        cluster = as_data(asyncio.run(gather(site, Reporting(), inventory_names=inventory_names)))
+        assert list(cluster["summary"]["postgresql_primaries"]) == [name]
+        assert [(node["name"], node["traffic"]) for node in cluster["nodes"]] == [(name, "UP")]
+
+
 def test_gathering_survives_nodes_that_do_not_answer() -> None:
     cluster = view(build_site(Path("/inv"), HOSTS))
     assert [n.error for n in cluster.nodes] == [

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from langflow_ha.controller.canary.decide import Traffic, Verdict, decide, together, troubles_of
+from langflow_ha.controller.filters.members import member_name
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Remote, RemoteError
 from langflow_ha.controller.status.gather import gather
@@ -57,7 +58,7 @@ async def compare(
 ) -> Comparison:
     """Compare the traffic of the last `seconds`, limited to the uptime of the canary's LangFlow."""
     view = await gather(site, remote)
-    node = the_canary(view, wanted)
+    node = the_canary(view, wanted and member_name(wanted))
     rest = [n for n in view.nodes if "langflow" in n.groups and n is not node and n.reachable]
     since = min(seconds, await _age(remote, site.node(node.name)))
     seen = await _traffic(site, remote, since)

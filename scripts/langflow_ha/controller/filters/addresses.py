@@ -13,7 +13,7 @@ from pathlib import Path
 FILE = "cluster-addresses.txt"
 """Ansible does not read a .txt file as an inventory source."""
 HEAD = "# Written by playbooks/preflight.yml for hosts without an IP address in the inventory. Keep it in version control.\n"
-LINE = re.compile(r"^(\d+(?:\.\d+){3})[ \t]+(\S+)[ \t]*$", re.MULTILINE)
+LINE = re.compile(r"^(\d+(?:\.\d+){3})[ \t]+(\S.*?)[ \t]*$", re.MULTILINE)
 
 
 def read(directory: Path) -> dict[str, str]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import re
 from collections.abc import Iterable, Mapping
 from pathlib import Path
@@ -10,10 +11,28 @@ from typing import Any
 from langflow_ha.controller.filters import addresses
 
 IPV4 = re.compile(r"\d+(\.\d+){3}")
+MEMBER_NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}")
+"""What HAProxy takes as a server name, and PostgreSQL does not truncate."""
 
 
 class MemberError(ValueError):
     """A host has no address to use as a cluster member."""
+
+
+def member_name(host: str) -> str:
+    """Return the name of an inventory host in the daemons, the metrics and the logs.
+
+    Running clusters have stored the result, so it must never change for any input.
+    """
+    if MEMBER_NAME.fullmatch(host := str(host)):
+        return host
+    readable = re.sub(r"[^a-z0-9]+", "-", host.lower()).lstrip("-")[:20].rstrip("-")
+    return f"{readable or 'node'}-{hashlib.sha256(host.encode()).hexdigest()[:8]}"
+
+
+def inventory_name(member: str, hosts: Iterable[str]) -> str:
+    """Return the host among `hosts` that has this member name, or `member` if there is none."""
+    return next((host for host in hosts if member_name(host) == member), member)
 
 
 def is_address(text: str) -> bool:
@@ -45,13 +64,13 @@ def member_address(name: str, host: Mapping[str, Any]) -> str:
 def cluster_members(
     names: Iterable[str], hostvars: Mapping[str, Mapping[str, Any]]
 ) -> list[dict[str, str]]:
-    """Return `[{name, address}, …]` for the hosts in `names`, in that order."""
+    """Return `[{name, address}, …]` for the hosts in `names`, in that order. `name` is the member name."""
     members = []
     for name in map(str, names):
         host = hostvars.get(name)
         if host is None:
             raise MemberError(f"host {name} is in a group but not in the inventory")
-        members.append({"name": name, "address": member_address(name, host)})
+        members.append({"name": member_name(name), "address": member_address(name, host)})
     return members
 
 

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from langflow_ha.controller.filters.members import member_name
 from langflow_ha.controller.preflight.model import Problem, listing
 
 BY_NAME = ("cluster", "etcd", "postgresql")
@@ -188,11 +189,12 @@ def from_results(
         return {member["name"]: member["address"] for member in members}
 
     cluster = table(wanted["cluster"])
+    results = {member_name(host): result for host, result in results.items()}
     return Members(
         wanted={component: table(wanted[component]) for component in (*BY_NAME, *BY_ADDRESS)},
         site_name=site_name,
         told={host: result["members"] for host, result in results.items() if "members" in result},
         removed=table(removed),
-        leaving=leaving,
+        leaving=[member_name(host) for host in leaving],
         left_out=[host for host in cluster if host not in results],
     )

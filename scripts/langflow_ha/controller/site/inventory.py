@@ -17,7 +17,7 @@ from typing import Any
 
 from langflow_ha import DATA
 from langflow_ha.controller.containers.model import LABS
-from langflow_ha.controller.filters.members import MemberError, member_address
+from langflow_ha.controller.filters.members import MemberError, member_address, member_name
 from langflow_ha.controller.site import sudo
 from langflow_ha.controller.site.secret_forms import FORMER
 
@@ -38,6 +38,7 @@ class Node:
     """One machine: how Ansible connects to it and which components it runs."""
 
     name: str
+    """The member name, which the nodes report."""
     address: str
     """The SSH address (`ansible_host`)."""
     cluster_address: str
@@ -49,6 +50,8 @@ class Node:
     """Name of the lab's container; empty for a real machine."""
     address6: str = ""
     sudo_password: str = field(default="", repr=False)
+    inventory_name: str = ""
+    """Set if it is not the member name."""
 
     def command(self, remote: str) -> list[str]:
         """Return the argument vector that runs `remote` (shell text) as root on the node."""
@@ -202,7 +205,8 @@ def build_site(
     described = {node["name"]: node for node in (lab or {}).get("nodes", [])}
     nodes = tuple(
         Node(
-            name=name,
+            name=member_name(name),
+            inventory_name="" if member_name(name) == name else name,
             address=str(values.get("ansible_host") or name),
             cluster_address=_cluster_address(name, values),
             groups=frozenset(values.get("group_names", ())) & frozenset(GROUPS),

@@ -34,7 +34,7 @@ def status(
 ) -> None:
     """Show the cluster status. Exit code 0: can fail over now; 1: cannot; 2: no node answers."""
     site = site_or_exit(name, inventory, vault_password_file)
-    view = asyncio.run(gather(site, SshRemote()))
+    view = asyncio.run(gather(site, SshRemote(), inventory_names=True))
     if as_json:
         typer.echo(json.dumps(as_data(view), indent=2))
     else:

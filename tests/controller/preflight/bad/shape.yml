@@ -209,7 +209,7 @@
     cluster: [n1, n2, n3, lf4.corp.example.org, LF_5, 198.18.10.16]
   expect: []
 
-- name: host names that daemons cannot take or tell apart
+- name: host names that PostgreSQL cannot tell apart
   add_hosts:
     N1: {ansible_host: 198.18.10.14}
     node 5: {ansible_host: 198.18.10.15}
@@ -217,8 +217,6 @@
     cluster: [n1, n2, n3, N1, node 5]
   expect:
     - message: "inventory_hostname = N1: differs from n1 only in case or punctuation, which PostgreSQL's replication slots ignore"
-      fix: give the host another name in the inventory, and put this one into ansible_host
-    - message: 'inventory_hostname = node 5: is not a member name: up to 63 letters, digits, dots, hyphens and underscores'
       fix: give the host another name in the inventory, and put this one into ansible_host
 
 - name: priority that the health agent cannot lower

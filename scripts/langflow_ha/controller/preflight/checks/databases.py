@@ -43,10 +43,6 @@ PASSWORDS = {
 }
 """Secret → the form that its consumers need, and why."""
 
-LONGEST_NAME = 63
-"""PostgreSQL truncates a longer application_name, and Patroni would then never find a synchronous standby."""
-MEMBER_NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.:-]*")
-
 
 @dataclass(frozen=True)
 class Connections:
@@ -136,30 +132,4 @@ def passwords(site: Site) -> Iterator[Problem]:
             yield Problem("secret", name, shown(name, value), reason, ROTATE.format(name=name))
 
 
-def slot_name(member: str) -> str:
-    """Return the replication slot that Patroni uses for a member whose name matches MEMBER_NAME."""
-    return re.sub(r"[.-]", "_", member.lower()).replace(":", "u0058")[:LONGEST_NAME]
-
-
-def member_names(site: Site) -> Iterator[Problem]:
-    """Reject host names that etcd or Patroni cannot use as member names."""
-
-    def problem(host: str, reason: str) -> Problem:
-        fix = "give the host another name in the inventory, and put its DNS name into ansible_host"
-        return Problem("host_name", "inventory_hostname", host, reason, fix)
-
-    slots: dict[str, str] = {}
-    for host in dict.fromkeys(site.members("etcd") + site.members("postgresql")):
-        if not MEMBER_NAME.fullmatch(host):
-            yield problem(
-                host, "an etcd or PostgreSQL member's name may have only A-Z a-z 0-9 _.:-"
-            )
-        elif host not in site.members("postgresql"):
-            continue
-        elif len(host) > LONGEST_NAME:
-            yield problem(host, f"a PostgreSQL member's name has at most {LONGEST_NAME} characters")
-        elif (other := slots.setdefault(slot_name(host), host)) != host:
-            yield problem(host, f"would share the replication slot {slot_name(host)} with {other}")
-
-
-CHECKS = (connections, passwords, member_names)
+CHECKS = (connections, passwords)

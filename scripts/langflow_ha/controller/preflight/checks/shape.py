@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from difflib import get_close_matches
 
-from langflow_ha.controller.filters.members import is_address
+from langflow_ha.controller.filters.members import is_address, member_name
 from langflow_ha.controller.preflight.model import (
     Problem,
     Site,
@@ -30,8 +30,6 @@ GROUPS = (
 )
 REMOVED = "removed"
 """Group of hosts, dead or alive, that await removal from the cluster."""
-HOSTNAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}")
-"""What HAProxy takes as a server name, and PostgreSQL does not truncate."""
 
 LARGEST_ETCD = 5
 """Every write waits for a majority. The etcd role has the same limit."""
@@ -41,19 +39,19 @@ LOWEST_PRIORITY, HIGHEST_PRIORITY = 101, 214
 
 
 def host_names(site: Site) -> Iterator[Problem]:
-    """Require host names that the daemons accept as member names, and can tell apart."""
+    """Require host names that PostgreSQL can tell apart."""
     slots: dict[str, str] = {}
     for host in site.hosts:
         # Patroni derives the name of a member's replication slot like this.
-        twin = slots.setdefault(re.sub(r"[.-]", "_", host.lower()), host)
-        if not HOSTNAME.fullmatch(host):
-            reason = "is not a member name: up to 63 letters, digits, dots, hyphens and underscores"
-        elif twin != host:
-            reason = f"differs from {twin} only in case or punctuation, which PostgreSQL's replication slots ignore"
-        else:
-            continue
-        fix = "give the host another name in the inventory, and put this one into ansible_host"
-        yield Problem("host_name", "inventory_hostname", host, reason, fix)
+        twin = slots.setdefault(re.sub(r"[.-]", "_", member_name(host).lower()), host)
+        if twin != host:
+            yield Problem(
+                "host_name",
+                "inventory_hostname",
+                host,
+                f"differs from {twin} only in case or punctuation, which PostgreSQL's replication slots ignore",
+                "give the host another name in the inventory, and put this one into ansible_host",
+            )
 
 
 def membership(site: Site) -> Iterator[Problem]:
