@@ -4,7 +4,7 @@ haproxy_cors_origins: [https://shop.example.org]
 haproxy_frame_ancestors: [https://intranet.example.org]
 haproxy_trusted_proxies: ["{{ vip_ipv4.split('.')[:3] | join('.') }}.1"]
 # A peer that sends the PROXY protocol can send nothing else, so this is an address that only the test uses.
-haproxy_proxy_protocol_networks: [127.0.0.9]
+haproxy_proxy_protocol_networks: 127.0.0.9
 langflow_logins_per_minute: 12
 langflow_proxy_url: "http://{{ haproxy_trusted_proxies[0] }}:11490"
 langflow_no_proxy_hosts: ["{{ haproxy_trusted_proxies[0] }}"]

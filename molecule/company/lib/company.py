@@ -13,6 +13,12 @@ from langflow_ha.dev.lab import service
 from langflow_ha.dev.lab.model import Lab
 
 DOMAIN = "corp.example.org"
+NAMES = {
+    "n1": f"n1.{DOMAIN}",
+    "n2": f"n2.Payments_Platform.production.eu-central-1.compute.internal.{DOMAIN}",
+    "n3": "n3.LangFlow VM (Zürich)_4210f1c2",
+}
+"""An FQDN, one that is too long for PostgreSQL, and a name as a hypervisor's inventory plugin makes it."""
 SUDO_PASSWORD = "it's a $ecret #1"
 ACCOUNT = """set -e
 apt-get update -qq
@@ -26,30 +32,36 @@ OWN_HAPROXY = """set -e
 printf 'listen wiki\\n    bind :80\\n    http-request return status 200\\n' >> /etc/haproxy/haproxy.cfg
 systemctl restart haproxy
 """
-
-
-def full(name: str) -> str:
-    return f"{name}.{DOMAIN}"
+OWN_KEEPALIVED_AND_REDIS = """set -e
+printf 'global_defs {\\n    router_id wiki\\n}\\n' > /etc/keepalived/keepalived.conf
+systemctl restart redis-server
+redis-cli set wiki cached
+"""
+OWN_DAEMONS = {
+    "n1": ("haproxy", OWN_HAPROXY),
+    "n2": ("keepalived redis-server", OWN_KEEPALIVED_AND_REDIS),
+}
 
 
 def prepare_machines(lab: Lab) -> None:
-    """Give every node an account whose sudo asks for a password, and the first one an HAProxy of its own."""
+    """Give every node an account whose sudo asks for a password, and two nodes daemons of their own."""
     for node in lab.nodes:
-        packages = "haproxy" if node is lab.nodes[0] else ""
+        packages, script = OWN_DAEMONS.get(node.name, ("", "true"))
         Engine().run("exec", node.container, "sh", "-c", ACCOUNT, "sh", SUDO_PASSWORD, packages)
-    Engine().run("exec", lab.nodes[0].container, "sh", "-c", OWN_HAPROXY)
+        Engine().run("exec", node.container, "sh", "-c", script)
 
 
 def rewrite_inventory(lab: Lab) -> None:
-    """Name the hosts by FQDN without an address, and add entries that do not belong to the kit."""
+    """Rename the hosts, take away their addresses, and add entries that do not belong to the kit."""
     file = lab.inventory / "hosts.yml"
     top = yaml.safe_load(file.read_text("utf-8"))["all"]
     for group in top["children"].values():
-        group["hosts"] = {full(name): own for name, own in group.get("hosts", {}).items()}
+        group["hosts"] = {NAMES[name]: own for name, own in group.get("hosts", {}).items()}
     for own in top["children"]["cluster"]["hosts"].values():
         # This replaces DNS, which the lab does not have.
         own["ansible_ssh_extra_args"] = f"-o HostName={own.pop('ansible_host')}"
-    top["children"]["wiki"] = {"hosts": {full("wiki"): {"ansible_connection": "winrm"}}}
+    top["children"]["cluster"]["hosts"][NAMES["n3"]]["ansible_host"] = f"n3.{DOMAIN}"
+    top["children"]["wiki"] = {"hosts": {f"wiki.{DOMAIN}": {"ansible_connection": "winrm"}}}
     top["vars"] |= {"ansible_user": "ops", "ansible_become_password": SUDO_PASSWORD}
     file.write_text(yaml.safe_dump({"all": top}, sort_keys=False), "utf-8")
 
@@ -62,7 +74,7 @@ def rewrite_inventory(lab: Lab) -> None:
     record = lab.directory / "lab.json"
     info = json.loads(record.read_text("utf-8"))
     for node in info["nodes"]:
-        node["name"] = full(node["name"])
+        node["name"] = NAMES[node["name"]]
     record.write_text(json.dumps(info, indent=2), "utf-8")
 
 

@@ -66,7 +66,9 @@ def five_busier_flows(text: str) -> bool:
 def test_the_page_answers_with_one_prometheus_and_with_none(
     page: Callable[[], str], site: Site, on: Callable[..., str]
 ) -> None:
-    first, *others = monitoring = [n.name for n in site.nodes if "monitoring" in n.groups]
+    first, *others = monitoring = [
+        n.inventory_name or n.name for n in site.nodes if "monitoring" in n.groups
+    ]
     assert others, "this test needs two monitoring nodes"
 
     def updated() -> str:
@@ -86,3 +88,10 @@ def test_the_page_answers_with_one_prometheus_and_with_none(
         for node in monitoring:
             on(node, "systemctl start prometheus")
     until(lambda: UNAVAILABLE not in page(), "the plots to return", 90)
+
+
+def test_a_drill_appears_under_last_drills(page: Callable[[], str], site: Site) -> None:
+    drill = [tool("langflow-ha"), "drill", "run", "--lab", site.name, "--drill", "haproxy-kill"]
+    done = subprocess.run([*drill, "--safety-only"], capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
+    until(lambda: "haproxy-kill" in page().partition("Last drills")[2], "the drill's row", 120)

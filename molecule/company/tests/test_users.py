@@ -143,7 +143,7 @@ def test_only_a_trusted_peer_can_give_the_clients_address(
     lab: Lab, on: On, code: str, trusted: bool
 ) -> None:
     owner = vip_owner(lab, on)
-    source = SETTINGS["haproxy_proxy_protocol_networks"][0] if trusted else lab.node(owner).address
+    source = SETTINGS["haproxy_proxy_protocol_networks"] if trusted else lab.node(owner).address
     header = f"PROXY TCP4 203.0.113.7 {lab.vip} 40000 443" if trusted else ""
     on(owner, shlex.join(["python3", "-c", FROM_A_NODE, lab.vip, source, header, f"/api/{code}"]))
     assert logged_client(on, owner, code) == ("203.0.113.7" if trusted else source)
