@@ -23,7 +23,7 @@ import yaml
 
 HERE = Path(__file__).resolve().parent
 
-HELPER_ROLES = ("schedule", "unread")
+HELPER_ROLES = ("node_daemon", "schedule", "unread")
 """Only other roles set their variables."""
 JSON_WRITERS = {
     "node/cluster_status/model.py": "Kept BackupStatus DrillStatus NodeStatus Verdict ClusterView as_data",

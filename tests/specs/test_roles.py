@@ -13,6 +13,8 @@ from jinja2 import Environment
 from langflow_ha import ROOT
 from langflow_ha.controller.preflight.specs import Option, load_specs, wiring_names
 
+from tests.support import node_daemon
+
 SPECS = load_specs()
 ROLES = sorted(path.name for path in (ROOT / "roles").iterdir() if path.is_dir())
 OPERATORS = ("site", "host", "secrets")
@@ -88,7 +90,7 @@ def words(text: str) -> set[str]:
 def test_shape(role: str) -> None:
     base = ROOT / "roles" / role
     wanted = ["README.md", "meta/main.yml", "meta/argument_specs.yml", "tasks/main.yml"]
-    if role not in WITHOUT_SERVICE:
+    if role not in WITHOUT_SERVICE and not node_daemon.imports(role):
         wanted += [f"tasks/{name}.yml" for name in ("install", "configure", "service")]
     assert [name for name in wanted if not (base / name).is_file()] == []
 

@@ -15,6 +15,8 @@ import yaml
 from langflow_ha import ROOT
 from langflow_ha.controller.preflight.specs import load_specs, wiring
 
+from tests.support import node_daemon
+
 SPECS = load_specs()
 ROLES = sorted(SPECS.roles)
 SECRET = re.compile(r"^secret_|_(password|passphrase|secret_key|private_key|signing_key)$")
@@ -109,6 +111,7 @@ def tasks(role: str) -> Found:
     for path in sorted((ROOT / "roles" / role).glob("*/*.yml")):
         if path.parent.name in ("tasks", "handlers"):
             yield from walk(str(path.relative_to(ROOT)), load(path), False, {})
+    yield from walk(f"node_daemon in {role}", node_daemon.writes(role), False, {})
 
 
 def tasks_of_playbooks() -> Found:

@@ -12,6 +12,7 @@ import pytest
 import yaml
 from langflow_ha import ROOT
 
+from tests.support import node_daemon
 from tests.support.playbooks import run_playbook, said
 
 
@@ -55,8 +56,9 @@ def test_every_file_whose_change_notifies_is_looked_at(role: Path) -> None:
         if "ansible.builtin.group_by" in handler
     }
     written: dict[str, set[str]] = {}
-    for path in sorted((role / "tasks").glob("*.yml")):
-        for task in _with_blocks(_load(path)):
+    files = [_load(path) for path in sorted((role / "tasks").glob("*.yml"))]
+    for tasks in [*files, node_daemon.writes(role.name)]:
+        for task in _with_blocks(tasks):
             handler = task.get("notify")
             if handler is None or (at_once and handler not in marks):
                 continue
@@ -81,6 +83,7 @@ def test_what_a_playbook_is_for_is_not_lost_with_a_handler(playbook: str) -> Non
         tasks = "".join(
             path.read_text("utf-8") for path in (ROOT / "roles" / role / "tasks").glob("*.yml")
         )
+        # This also matches node_daemon_notify.
         assert "notify:" not in tasks or "flush_handlers" in tasks or "name: unread" in tasks, role
 
 

@@ -1,12 +1,16 @@
 ---
-- name: Install langflow-ha-runs
-  ansible.builtin.import_tasks: install.yml
-
-- name: Configure langflow-ha-runs
-  ansible.builtin.import_tasks: configure.yml
-
-- name: Run langflow-ha-runs
-  ansible.builtin.import_tasks: service.yml
+- name: Deploy langflow-ha-runs
+  ansible.builtin.import_role:
+    name: node_daemon
+  vars:
+    node_daemon_name: langflow-ha-runs
+    node_daemon_home: /var/lib/langflow-ha-runs
+    node_daemon_code: "{{ background_runs_code }}"
+    node_daemon_module: langflow_ha.runs
+    node_daemon_config: /etc/langflow-ha/runs.json
+    node_daemon_secrets: /etc/langflow-ha/runs.secrets
+    node_daemon_no_log: "{{ background_runs_no_log }}"
+    node_daemon_notify: Restart langflow-ha-runs
 
 - name: Check for a pending restart of langflow-ha-runs
   ansible.builtin.import_role:

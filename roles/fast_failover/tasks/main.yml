@@ -1,14 +1,22 @@
 ---
-- name: Install the fast failover daemon
-  ansible.builtin.include_tasks: install.yml
+- name: Configure fencing
+  ansible.builtin.import_tasks: configure.yml
   when: fast_failover_enabled
 
-- name: Configure the fast failover daemon
-  ansible.builtin.include_tasks: configure.yml
+- name: Deploy the fast failover daemon
+  ansible.builtin.import_role:
+    name: node_daemon
   when: fast_failover_enabled
+  vars:
+    node_daemon_name: langflow-ha-failover
+    node_daemon_home: /var/lib/langflow-ha-failover
+    node_daemon_code: "{{ fast_failover_code }}"
+    node_daemon_module: langflow_ha.failover
+    node_daemon_config: /etc/langflow-ha/failover.json
+    node_daemon_notify: Restart the failover daemon
 
-- name: Run the fast failover daemon
-  ansible.builtin.include_tasks: service.yml
+- name: Start or stop fencing
+  ansible.builtin.import_tasks: service.yml
   when: fast_failover_enabled
 
 - name: Remove the fast failover daemon

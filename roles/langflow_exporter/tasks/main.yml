@@ -1,15 +1,16 @@
 ---
-- name: Install the flow exporter
-  ansible.builtin.import_tasks: install.yml
+- name: Deploy the flow exporter
+  ansible.builtin.import_role:
+    name: node_daemon
   when: langflow_exporter_enabled
-
-- name: Configure the flow exporter
-  ansible.builtin.import_tasks: configure.yml
-  when: langflow_exporter_enabled
-
-- name: Start the flow exporter service
-  ansible.builtin.import_tasks: service.yml
-  when: langflow_exporter_enabled
+  vars:
+    node_daemon_name: langflow-ha-exporter
+    node_daemon_code: "{{ langflow_exporter_code }}"
+    node_daemon_module: langflow_ha.exporter
+    node_daemon_config: /etc/langflow-ha/exporter.json
+    node_daemon_secrets: /etc/langflow-ha/exporter.secrets
+    node_daemon_no_log: "{{ langflow_exporter_no_log }}"
+    node_daemon_notify: Restart the flow exporter
 
 - name: Check for a pending flow exporter restart
   ansible.builtin.import_role:

@@ -1,12 +1,15 @@
 ---
-- name: Install the log shipper
-  ansible.builtin.import_tasks: install.yml
+- name: Configure the journal
+  ansible.builtin.import_tasks: journal.yml
   when: log_shipper_enabled
 
-- name: Configure the log shipper
-  ansible.builtin.import_tasks: configure.yml
+- name: Deploy the log shipper
+  ansible.builtin.import_role:
+    name: node_daemon
   when: log_shipper_enabled
-
-- name: Start the log shipper service
-  ansible.builtin.import_tasks: service.yml
-  when: log_shipper_enabled
+  vars:
+    node_daemon_name: langflow-ha-ship
+    node_daemon_code: "{{ log_shipper_code }}"
+    node_daemon_module: langflow_ha.ship
+    node_daemon_config: /etc/langflow-ha/ship.json
+    node_daemon_notify: Restart the log shipper

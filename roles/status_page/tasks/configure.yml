@@ -8,7 +8,7 @@
     mode: "0644"
     validate: >-
       /usr/bin/env PYTHONPATH={{ status_page_code }} /usr/bin/python3 -m langflow_ha.page --check-config --config %s
-  when: not ansible_check_mode or __status_page_code.stat.exists
+  when: not ansible_check_mode or __node_daemon_code.stat.exists
   notify: Restart the status page
 
 # The daemon reads this file for every query, so no restart is needed.
@@ -17,12 +17,12 @@
     content: "{{ status_page_alertmanager_user }}:{{ status_page_alertmanager_password }}\n"
     dest: /etc/langflow-ha/status-page.secrets
     owner: root
-    group: "{{ omit if ansible_check_mode and __status_page_group is changed else 'langflow-ha-page' }}"
+    group: "{{ omit if ansible_check_mode and __node_daemon_group is changed else 'langflow-ha-page' }}"
     mode: "0640"
   no_log: "{{ status_page_no_log }}"
   when:
     - __status_page_asks
-    - not ansible_check_mode or __status_page_code.stat.exists
+    - not ansible_check_mode or __node_daemon_code.stat.exists
 
 - name: Write the node report units
   ansible.builtin.template:

@@ -1,6 +1,12 @@
 ---
+# The password and the node report units need the group and the checksum, and must exist before the page starts.
 - name: Install the status page
-  ansible.builtin.import_tasks: install.yml
+  ansible.builtin.import_role:
+    name: node_daemon
+    tasks_from: install
+  vars:
+    node_daemon_name: langflow-ha-page
+    node_daemon_code: "{{ status_page_code }}"
 
 - name: Configure the status page
   ansible.builtin.import_tasks: configure.yml

@@ -1,0 +1,2 @@
+---
+__background_runs_code: "{{ __node_daemon_code }}"

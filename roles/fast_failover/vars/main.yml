@@ -1,0 +1,2 @@
+---
+__fast_failover_code: "{{ __node_daemon_code }}"

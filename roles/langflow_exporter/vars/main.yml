@@ -1,0 +1,2 @@
+---
+__langflow_exporter_code: "{{ __node_daemon_code }}"

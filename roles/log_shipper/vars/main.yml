@@ -1,0 +1,2 @@
+---
+__log_shipper_code: "{{ __node_daemon_code }}"
