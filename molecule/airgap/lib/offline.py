@@ -86,8 +86,8 @@ def cut(site: Lab) -> None:
             assert done.returncode == 0, f"{program} {chain} {rule}: {done.stderr}"
 
 
-def mend(site: Lab) -> None:
-    """Remove these rules and no others."""
+def unblock(site: Lab) -> None:
+    """Remove the rules that `cut` added, and no others."""
     for program, chain, *rule in _rules(site):
         while _as_root(program, "-D", chain, *rule).returncode == 0:
             pass
@@ -202,7 +202,7 @@ def restore() -> None:
     """Unblock the lab's outbound traffic before it is removed."""
     name = f"molecule-{os.environ['MOLECULE_SCENARIO_NAME']}"
     if name in service.names():
-        mend(service.load(name))
+        unblock(service.load(name))
 
 
 STEPS = {"prepare": prepare, "deploy": deploy, "restore": restore}

@@ -1,8 +1,8 @@
 ---
 packages: [haproxy, keepalived, postgresql-17, valkey-server]
 update_packages: [update_packages.yml, "--extra-vars={{ {'update_packages_only': packages} | to_json }}"]
-# Nothing here announces a pause, so no request may fail. --mends: by its inventory the cluster is not
-# whole when it begins (a node that leaves may still have a duty). What may leave the cluster with a node less comes last.
+# Nothing here announces a pause, so no request may fail. Operations with --allow-degraded start on a cluster that does not match
+# its inventory (a departing node may still have a duty). Operations that may leave the cluster with one node fewer come last.
 operations:
   - name: "`site.yml`: other settings of HAProxy, PostgreSQL and LangFlow"
     first: [[cp, "{{ scenario_directory }}/files/settings.yml", "{{ inventory }}/group_vars/all/"]]
@@ -15,7 +15,7 @@ operations:
   - name: "`maintenance.yml`: `on`"
     run: [maintenance.yml, --extra-vars=maintenance_node=n2 maintenance_state=on]
   - name: "`maintenance.yml`: `off`"
-    options: [--mends]
+    options: [--allow-degraded]
     run: [maintenance.yml, --extra-vars=maintenance_node=n2 maintenance_state=off]
   - name: "`switchover.yml`: the virtual IP"
     run: [switchover.yml, --extra-vars=switchover_what=vip]
@@ -46,14 +46,14 @@ operations:
     run: [flows.yml, "--extra-vars=flows_verb=push flows_repository={{ flows }} flows_commit=deployed/{{ lab }}@{1}"]
   - name: "`site.yml`: one more node"
     first: [[langflow-ha, lab, add, "--name={{ lab }}"]]
-    options: [--mends]
+    options: [--allow-degraded]
     run: [site.yml]
   - name: "`remove_node.yml`: that node"
     first: ["{{ regroup + ['n4', 'removed'] }}"]
-    options: [--mends]
+    options: [--allow-degraded]
     run: [remove_node.yml]
     then: [[langflow-ha, lab, remove, n4, "--name={{ lab }}"]]
   - name: "`replace_node.yml`: the first node, lost with its disks"
     first: [[langflow-ha, lab, replace, n1, "--name={{ lab }}"]]
-    options: [--mends]
+    options: [--allow-degraded]
     run: [replace_node.yml, --extra-vars=replacement_node=n1]

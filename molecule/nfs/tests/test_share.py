@@ -8,7 +8,8 @@ from collections.abc import Callable
 
 import pytest
 from langflow_ha.dev.lab.model import Lab
-from machines import CLIENTS, FILE_BYTES, SERVER, Machines, Write
+
+from ..lib.machines import CLIENTS, FILE_BYTES, SERVER, Machines, Write
 
 REPORT_BOUND_S = 5.0
 """Within this the agent has to report a share that fails."""
@@ -106,9 +107,9 @@ def test_one_node_cut_off_from_the_server(lab: Lab, machines: Machines, figure: 
             assert machines.view("app2").word == "up 100%"
         finally:
             machines.shell(SERVER, f"ip route del {route}")
-        mended = time.monotonic()
+        restored = time.monotonic()
         figure("hung mount until back in traffic", report_time(machines, "app1", "up 100%"))
-        machines.until(lambda: under_way(here, mended) and under_way(there, mended))
+        machines.until(lambda: under_way(here, restored) and under_way(there, restored))
     assert took <= REPORT_BOUND_S
     assert machines.lost(here, "app2") == []
     assert machines.lost(there, "app1") == []

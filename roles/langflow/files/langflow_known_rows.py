@@ -40,7 +40,7 @@ END $$
 TRIGGER = """CREATE TRIGGER {name} BEFORE INSERT ON "{table}" FOR EACH ROW EXECUTE FUNCTION {name}('{key}')"""
 
 
-def mend(url: str) -> list[str]:
+def create_triggers(url: str) -> list[str]:
     """Create the missing triggers and return the names of their tables.
 
     Waits at most 3 s for a table lock, so that writers are not held up. Raises OSError with the database's error message.
@@ -70,12 +70,12 @@ def mend(url: str) -> list[str]:
 def main() -> int:
     """Create the missing triggers and report the result."""
     try:
-        mended = mend(os.environ["LANGFLOW_DATABASE_URL"])
+        tables = create_triggers(os.environ["LANGFLOW_DATABASE_URL"])
     except OSError as error:
         print(f"langflow_known_rows: {error}; the next start tries again", file=sys.stderr)
         return 1
-    if mended:
-        print(f"langflow_known_rows: duplicate rows are now skipped in {', '.join(mended)}")
+    if tables:
+        print(f"langflow_known_rows: duplicate rows are now skipped in {', '.join(tables)}")
     return 0
 
 

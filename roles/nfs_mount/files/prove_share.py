@@ -46,12 +46,12 @@ def become(owner: int) -> None:
     os.umask(0o077)
 
 
-def check_owner(path: Path, owner: int, mend: str) -> None:
+def check_owner(path: Path, owner: int, advice: str) -> None:
     """Raise UnfitError unless the path belongs to the owner."""
     found = path.stat()
     if (found.st_uid, found.st_gid) != (owner, owner):
         raise UnfitError(
-            f"{path} belongs to {found.st_uid}:{found.st_gid}, not {owner}:{owner}: {mend}"
+            f"{path} belongs to {found.st_uid}:{found.st_gid}, not {owner}:{owner}: {advice}"
         )
 
 

@@ -1,4 +1,4 @@
-"""Every alert has a cause, the drill's receivers hear what the site's hear, and what it breaks is mended whatever happens."""
+"""Every alert has a cause, the drill's receivers hear what the site's hear, and the drill always reverts its faults."""
 
 from __future__ import annotations
 
@@ -249,9 +249,9 @@ class FakeRemote:
             self.active.add((armed[1], node.name))
             self._tell(armed[1], node.name, firing=True)
             return Completed(0, f"{time.time()}\n", "")
-        if mended := re.search(r"undo-(\w+)\.timer", script):
-            self.active.discard((mended[1], node.name))
-            self._tell(mended[1], node.name, firing=False)
+        if reverted := re.search(r"undo-(\w+)\.timer", script):
+            self.active.discard((reverted[1], node.name))
+            self._tell(reverted[1], node.name, firing=False)
         return Completed(0, "", "")
 
     def _tell(self, fault: str, name: str, *, firing: bool) -> None:

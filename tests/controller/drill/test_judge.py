@@ -240,7 +240,7 @@ def test_the_catalogue_is_sound() -> None:
         assert set(drill.budget.classes) <= set(drill.classes), drill.id
         assert drill.hold_s <= drill.hold_max_s
         if drill.budget.kind == "gap":
-            # Mended earlier, it would not show that the cluster recovers by itself in time.
+            # A fault that is reverted earlier would not show that the cluster recovers by itself in time.
             assert drill.hold_max_s > drill.budget.limit or drill.hold_drawn, drill.id
 
 

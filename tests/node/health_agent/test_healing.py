@@ -39,7 +39,7 @@ def well(node: Node, seconds: float) -> None:
         node.round(step=1.9)
 
 
-def test_who_mended_it_is_told_when_it_has_lasted() -> None:
+def test_restart_limit_resets_once_a_manual_fix_has_lasted() -> None:
     node = ready()
     hang(node, 300)
     node.rounds(20, langflow=FAILED)  # an operator's restart

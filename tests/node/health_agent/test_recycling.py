@@ -262,7 +262,7 @@ def test_the_fourth_within_the_window_is_a_page_and_no_restart() -> None:
     assert pages == ["langflow_recycling_exhausted"]
     assert stages(wait(node, 2000)) == [Stage.IDLE]
     node.memory = FITS
-    assert not wait(node, 3)[-1].state.recycling.exhausted, "and it is over when somebody mended it"
+    assert not wait(node, 3)[-1].state.recycling.exhausted, "the state clears after a fix"
 
 
 def test_a_window_later_there_are_tries_again() -> None:
