@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-import offline
 import pytest
 from langflow_ha.controller.containers import image
 from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.dev.lab.model import Lab
+
+from ..lib import offline
 
 
 @pytest.fixture(scope="session")

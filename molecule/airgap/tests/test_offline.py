@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-import offline
 import pytest
 from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.dev.lab.model import Lab
+
+from ..lib import offline
 
 UNITS = (
     "etcd",

@@ -7,11 +7,12 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
-import controller
 import pytest
 from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.controller.site.inventory import Site, load_site
 from langflow_ha.dev.lab.model import Lab
+
+from ..lib import controller
 
 
 @pytest.fixture(scope="session")

@@ -7,11 +7,11 @@ from collections.abc import Callable, Iterator
 from datetime import datetime
 from typing import Any
 
-import clients
-import controller
 import pytest
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.lab.model import Lab
+
+from ..lib import clients, controller
 
 FIRES_S, JOINS_S = 480, 1500
 MADE_UP = "/var/lib/prometheus/node-exporter/scenario.prom"

@@ -7,11 +7,12 @@ import json
 from collections.abc import Callable, Iterator
 
 import commit_flow
-import controller
 import pytest
 from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.lab.model import Lab
+
+from ..lib import controller
 
 FIGURE = "/var/lib/prometheus/node-exporter/langflow_ha_flows.prom"
 

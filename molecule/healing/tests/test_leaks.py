@@ -8,10 +8,11 @@ from collections.abc import Callable
 from datetime import datetime
 from typing import Any
 
-import clients
 from langflow_ha.controller.drill.clients import flows
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.lab.model import Lab
+
+from ..lib import clients
 
 NODES = ("n1", "n2")
 HEAD = "    async def message_response(self) -> Message:\n"

@@ -10,7 +10,8 @@ from pathlib import Path
 import pytest
 from langflow_ha.dev.lab import service
 from langflow_ha.dev.lab.model import Lab
-from machines import Machines
+
+from ..lib.machines import Machines
 
 
 @pytest.fixture(scope="session")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shlex
 
-from machines import CLIENTS, FILE_BYTES, Machines
+from ..lib.machines import CLIENTS, FILE_BYTES, Machines
 
 CODE = "/opt/langflow-ha/lib/langflow-ha.pyz"
 COPY = "/var/lib/langflow-ha-backup/files"

@@ -10,7 +10,8 @@ import httpx
 import pytest
 from langflow_ha.dev.lab import service
 from langflow_ha.dev.lab.model import Lab
-from store import Account, accounts
+
+from ..lib.store import Account, accounts
 
 
 @pytest.fixture(scope="session")

@@ -14,7 +14,8 @@ import httpx
 import pytest
 from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.dev.lab.model import Lab
-from store import NAMESPACE, Account, ask, container_name, run
+
+from ..lib.store import NAMESPACE, Account, ask, container_name, run
 
 ADMIN = "/usr/local/lib/langflow-ha/langflow-admin"
 NODE = "n1"
