@@ -2,4 +2,3 @@
 __status_page_asks: >-
   {{ status_page_served and (status_page_alertmanagers + status_page_prometheus_urls) | length > 0
      and status_page_alertmanager_password | length > 0 }}
-__status_page_code: "{{ __node_daemon_code }}"

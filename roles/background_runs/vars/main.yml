@@ -1,2 +1,0 @@
----
-__background_runs_code: "{{ __node_daemon_code }}"

@@ -1,2 +1,0 @@
----
-__fast_failover_code: "{{ __node_daemon_code }}"

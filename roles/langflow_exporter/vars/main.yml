@@ -1,2 +1,0 @@
----
-__langflow_exporter_code: "{{ __node_daemon_code }}"

@@ -1,2 +1,0 @@
----
-__log_shipper_code: "{{ __node_daemon_code }}"
