@@ -30,6 +30,14 @@
         dest: "{{ old_kit }}/.artefacts"
         state: link
 
+    # The lab's vault is from this kit. With this secret, the upgrade would rename MinIO's root user, which pauses file access.
+    - name: Remove the secret that the earlier kit's vaults lack
+      ansible.builtin.command:
+        argv: [ansible-vault, edit, "{{ inventory }}/group_vars/all/vault.yml"]
+      environment:
+        EDITOR: sed -i /^secret_minio_root_user:/d
+      changed_when: true
+
     - name: Build and deploy with the earlier kit
       ansible.builtin.command:
         argv: "{{ item }}"
