@@ -43,7 +43,7 @@ lint: setup-python ## run ansible-lint, yamllint, ruff and mypy, and check the h
 test-unit: setup-python setup-promtool setup-haproxy ## run the unit tests (no containers)
 	@scripts/run-checks unit
 
-test-playbooks: setup-python ## run the playbooks against stub roles (takes minutes)
+test-playbooks: setup-python ## run the playbooks against stub roles, with the slow tests that `make test` omits
 	@scripts/run-checks playbooks
 
 test-browser: setup-python setup-browser ## test the status page in Chromium
@@ -52,7 +52,7 @@ test-browser: setup-python setup-browser ## test the status page in Chromium
 molecule: setup ## run one molecule scenario in containers: make molecule S=cluster
 	@scripts/run-checks molecule $(S)
 
-test: setup setup-browser setup-promtool setup-haproxy ## run lint, all tests and the molecule scenario "cluster"
+test: setup setup-browser setup-promtool setup-haproxy ## run lint, the tests and the molecule scenario "cluster"
 	@scripts/run-checks all
 
 demo: setup ## deploy a cluster in local containers and measure a failover

@@ -7,7 +7,7 @@ import pytest
 from tests.support.upgrade import NEW, NODES, OLD, World
 
 pytest_plugins = ["tests.support.upgrade_fixtures"]
-pytestmark = pytest.mark.playbooks
+pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
 HARMS = {"abc (Drop it)": ["drop column"]}
 

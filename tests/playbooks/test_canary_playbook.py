@@ -10,7 +10,7 @@ import pytest
 from tests.support.upgrade import NEW, NODES, OLD, RETURNED, THROUGH, World
 
 pytest_plugins = ["tests.support.upgrade_fixtures"]
-pytestmark = pytest.mark.playbooks
+pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
 PROMOTE, ABORT = (0, "promote: as good"), (1, "abort: more errors")
 

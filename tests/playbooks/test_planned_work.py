@@ -9,7 +9,7 @@ import pytest
 from tests.support.upgrade import World
 
 pytest_plugins = ["tests.support.upgrade_fixtures"]
-pytestmark = pytest.mark.playbooks
+pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
 OUT = 'node="n1"; alertname=~"LangflowFailoverImpossible|LangflowStoreDegraded|LangflowQueueUnreplicated"'
 RESTARTED = 'alertname=~"LangflowHealthCheckFailing|LangflowTargetDown|LangflowUnitFailed|LangflowFailoverImpossible"'

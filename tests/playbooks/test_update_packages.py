@@ -13,7 +13,7 @@ from langflow_ha import ROOT
 from tests.support.upgrade import DETAIL, DOES, World
 
 pytest_plugins = ["tests.support.upgrade_fixtures"]
-pytestmark = pytest.mark.playbooks
+pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
 ROLE = ROOT / "roles/update_packages"
 NOTHING: dict[str, Any] = {

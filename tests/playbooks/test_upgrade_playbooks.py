@@ -12,7 +12,7 @@ from langflow_ha import ROOT
 from tests.support.upgrade import NEW, NODES, OLD, RETURNED, THROUGH, World
 
 pytest_plugins = ["tests.support.upgrade_fixtures"]
-pytestmark = pytest.mark.playbooks
+pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
 
 HARMS = {"abc (Drop it)": ["drop column"]}

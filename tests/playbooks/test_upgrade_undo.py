@@ -10,7 +10,7 @@ from langflow_ha import ROOT
 from tests.support.upgrade import NEW, NODES, OLD, World
 
 pytest_plugins = ["tests.support.upgrade_fixtures"]
-pytestmark = pytest.mark.playbooks
+pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
 
 def test_a_restore_that_is_not_possible_is_refused_before_langflow_stops(world: World) -> None:
