@@ -25,15 +25,15 @@
         dest: "{{ inventory }}/group_vars/all/take_over.yml"
         mode: "0644"
 
-    - name: Try a deployment on a network that does not deliver the VIP
+    - name: Try a deployment on a network that filters the VIP
       vars:
         lab: "{{ lookup('ansible.builtin.file', inventory ~ '/../lab.json') | from_json }}"
-        neighbour: [docker, exec, "{{ lab.nodes[0].container }}", ip, neighbour]
-        vip: 198.18.33.100
+        rules: [docker, exec, "{{ lab.nodes[0].container }}", ip, rule]
+        spoof_guard: [from, 198.18.33.100, blackhole]
       block:
-        - name: Send one node's packets for the VIP to an unused MAC address
+        - name: Drop the packets that one node sends from the VIP
           ansible.builtin.command:
-            argv: "{{ neighbour + ['replace', vip, 'lladdr', '02:00:00:00:00:99', 'dev', 'eth0'] }}"
+            argv: "{{ rules + ['add'] + spoof_guard }}"
           changed_when: true
 
         - name: Expect site.yml to stop and to explain port security
@@ -43,7 +43,7 @@
           changed_when: false
           failed_when: refused.rc == 0 or refused.stdout is not search('port\s+security')
       always:
-        - name: Remove the wrong neighbour entry
+        - name: Remove the rule that drops packets from the VIP
           ansible.builtin.command:
-            argv: "{{ neighbour + ['delete', vip, 'dev', 'eth0'] }}"
+            argv: "{{ rules + ['delete'] + spoof_guard }}"
           changed_when: true
