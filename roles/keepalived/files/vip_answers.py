@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 import socket
-import subprocess
 import sys
 
 
 def main(address: str) -> int:
     """Connect to the HTTPS port. A refusal is an answer too: HAProxy is not installed yet."""
-    # The neighbour table may still name the balancer that was tested before.
-    subprocess.run(["ip", "neighbour", "flush", "to", address], check=False, capture_output=True)
     try:
         socket.create_connection((address, 443), timeout=10).close()
     except ConnectionRefusedError:

@@ -23,11 +23,11 @@
       when: inventory_hostname != __keepalived_holder
 
   always:
-    - name: Remove the VIP from {{ __keepalived_holder }}
+    # A remaining neighbour entry would make the next preflight report that another machine has the VIP.
+    - name: Remove the VIP and its neighbour entries after the test of {{ __keepalived_holder }}
       ansible.builtin.command:
-        argv: [ip, address, flush, to, "{{ __keepalived_vip_address }}/32"]
+        argv: [ip, "{{ 'address' if inventory_hostname == __keepalived_holder else 'neighbour' }}", flush, to, "{{ __keepalived_vip_address }}/32"]
       changed_when: true
-      when: inventory_hostname == __keepalived_holder
 
 - name: Require that the network delivers the VIP to {{ __keepalived_holder }}
   ansible.builtin.fail:
