@@ -13,7 +13,7 @@
     apply:
       delegate_to: "{{ balancer }}"
   vars:
-    haproxy_server: "{{ __name }}"
+    haproxy_server: "{{ inventory_hostname | member_name }}"
   loop: "{{ groups['balancer'] }}"
   loop_control:
     loop_var: balancer
