@@ -16,10 +16,11 @@ from typing import Any
 from langflow_ha.node.fast_failover import act
 from langflow_ha.node.fast_failover.config import Config
 from langflow_ha.node.fast_failover.decide import ETCD, decide
-from langflow_ha.node.fast_failover.etcd import EtcdError, cluster_state
+from langflow_ha.node.fast_failover.etcd import cluster_state
 from langflow_ha.node.fast_failover.model import Decision, State
 from langflow_ha.node.probing.model import Observation, Outcome, Reach
 from langflow_ha.node.probing.witnesses import AGENT, REACH
+from langflow_ha.node.runtime.etcd import EtcdError
 
 from tests.support.fast_failover import make, time_to_live, transaction
 from tests.support.node import view

@@ -10,12 +10,12 @@ from typing import Any
 import pytest
 from langflow_ha.node.fast_failover import config, daemon, gather
 from langflow_ha.node.fast_failover.decide import ETCD
-from langflow_ha.node.fast_failover.etcd import Gateway
 from langflow_ha.node.fast_failover.snapshot import metrics_text, status_json
 from langflow_ha.node.probing.board import Board
 from langflow_ha.node.probing.hosts import Suspects
 from langflow_ha.node.probing.model import Observation, Outcome, Reach
 from langflow_ha.node.probing.witnesses import AGENT, REACH
+from langflow_ha.node.runtime.etcd import Gateway
 from langflow_ha.node.runtime.strict import ConfigError
 
 from tests.support.fast_failover import RAW, cluster, lease, make, raw, time_to_live, transaction

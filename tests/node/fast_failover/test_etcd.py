@@ -12,8 +12,9 @@ from typing import Any
 
 import pytest
 from langflow_ha.node.fast_failover import act
-from langflow_ha.node.fast_failover.etcd import EtcdError, Gateway, cluster_state
+from langflow_ha.node.fast_failover.etcd import cluster_state
 from langflow_ha.node.fast_failover.model import ClusterState, Ended, Lease
+from langflow_ha.node.runtime.etcd import EtcdError, Gateway
 
 from tests.support.fast_failover import PREFIX, b64, lease, make, time_to_live, transaction
 

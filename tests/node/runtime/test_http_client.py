@@ -19,8 +19,7 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
 from langflow_ha.node.backup.postgres import is_primary, is_standby
-from langflow_ha.node.fast_failover.config import Etcd
-from langflow_ha.node.fast_failover.etcd import Gateway
+from langflow_ha.node.runtime.etcd import Etcd, Gateway
 
 KEY = ec.generate_private_key(ec.SECP256R1())
 

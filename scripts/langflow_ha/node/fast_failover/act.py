@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from langflow_ha.node.fast_failover.decide import END
-from langflow_ha.node.fast_failover.etcd import Post, cluster_state, revoke
+from langflow_ha.node.fast_failover.etcd import cluster_state, revoke
 from langflow_ha.node.fast_failover.model import ClusterState, Ended, Lease
 from langflow_ha.node.probing.model import Observation, Outcome
 from langflow_ha.node.runtime.clock import Clock
+from langflow_ha.node.runtime.etcd import Post
 
 
 def end_lease(

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from langflow_ha.node.probing.config import Host, Times, check_hosts, check_times
+from langflow_ha.node.runtime.etcd import Etcd
 from langflow_ha.node.runtime.members import Member, addresses, majority, unique
 from langflow_ha.node.runtime.strict import (
     ConfigError,
@@ -21,17 +22,6 @@ DEFAULT_PATH = Path("/etc/langflow-ha/failover.json")
 
 FEWEST_MEMBERS = 3
 """With two members, the survivor has no majority and cannot distinguish a dead peer from a partition."""
-
-
-@dataclass(frozen=True, slots=True)
-class Etcd:
-    """The local etcd member and the client certificate for it."""
-
-    address: str
-    port: int
-    ca_file: str
-    certificate: str
-    key: str
 
 
 @dataclass(frozen=True, slots=True)

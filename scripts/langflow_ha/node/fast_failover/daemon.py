@@ -11,7 +11,6 @@ from pathlib import Path
 from langflow_ha.node.fast_failover import act, events
 from langflow_ha.node.fast_failover.config import Config
 from langflow_ha.node.fast_failover.decide import decide
-from langflow_ha.node.fast_failover.etcd import Gateway
 from langflow_ha.node.fast_failover.gather import probes_for
 from langflow_ha.node.fast_failover.model import Decision, Lease, State
 from langflow_ha.node.fast_failover.snapshot import Snapshot, metrics_text, status_json
@@ -19,6 +18,7 @@ from langflow_ha.node.probing.board import Board, start
 from langflow_ha.node.probing.hosts import Suspects
 from langflow_ha.node.probing.model import Observation
 from langflow_ha.node.runtime.clock import Clock, boottime
+from langflow_ha.node.runtime.etcd import Gateway
 from langflow_ha.node.runtime.files import ask_systemd
 from langflow_ha.node.runtime.journal import Journal
 from langflow_ha.node.runtime.loop import Loop

@@ -1,82 +1,21 @@
-"""Minimal client for the local etcd member's JSON gateway, authenticated with a client certificate.
+"""Read Patroni's keys in etcd, and revoke a lease.
 
-etcd's `rpc.proto` defines the requests and responses. The gateway encodes 64-bit numbers as strings and keys and values as base64, and
-omits zero or empty fields. A missing or malformed field is an error, because evidence must not fall back to a default.
+A missing or malformed field is an error, because evidence must not fall back to a default.
 """
 
 from __future__ import annotations
 
 import base64
-import http.client
 import json
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from typing import Any
 
-from langflow_ha.node.fast_failover.config import Etcd
 from langflow_ha.node.fast_failover.model import ClusterState, Lease
-from langflow_ha.node.runtime.http_client import mutual_tls
+from langflow_ha.node.runtime.etcd import EtcdError, Post, encode
 
-_LONGEST_ANSWER = 1024 * 1024
 _NOT_FOUND = 5
 """gRPC's code for a lease that does not exist."""
 _YES = (True, "on", "true", "yes", "1")
-
-
-class EtcdError(OSError):
-    """etcd returned an error or an invalid response. `code` is the gRPC status code, or 0 if there is none."""
-
-    def __init__(self, text: str, code: int = 0) -> None:
-        super().__init__(text)
-        self.code = code
-
-
-class Gateway:
-    """A persistent connection to one etcd member. Not thread-safe.
-
-    The certificate is reloaded for each new connection, so a renewal needs no restart.
-    """
-
-    def __init__(self, etcd: Etcd, timeout: float) -> None:
-        self._etcd = etcd
-        self._timeout = timeout
-        self._connection: http.client.HTTPConnection | None = None
-
-    def post(self, path: str, body: object) -> dict[str, Any]:
-        """Send a request and return the decoded response. Raises `OSError`, or `TimeoutError` on a timeout."""
-        try:
-            if self._connection is None:
-                self._connection = self._connect()
-            self._connection.request(
-                "POST", path, json.dumps(body), {"Content-Type": "application/json"}
-            )
-            response = self._connection.getresponse()
-            status, answer = response.status, response.read(_LONGEST_ANSWER)
-            decoded = json.loads(answer)
-        except (OSError, http.client.HTTPException, ValueError) as error:
-            self.close()
-            raise error if isinstance(error, OSError) else EtcdError(f"{path}: {error!r}") from None
-        if not isinstance(decoded, dict):
-            raise EtcdError(f"{path}: not an object")
-        if status != 200:
-            code = decoded.get("code")
-            text = f"{path}: HTTP {status}: {decoded.get('message') or decoded.get('error')}"
-            raise EtcdError(text, code if isinstance(code, int) else 0)
-        return decoded
-
-    def close(self) -> None:
-        """Close the connection. The next request opens a new one."""
-        if self._connection is not None:
-            self._connection.close()
-            self._connection = None
-
-    def _connect(self) -> http.client.HTTPConnection:
-        context = mutual_tls(self._etcd.ca_file, self._etcd.certificate, self._etcd.key)
-        return http.client.HTTPSConnection(
-            self._etcd.address, self._etcd.port, timeout=self._timeout, context=context
-        )
-
-
-Post = Callable[[str, object], Mapping[str, Any]]
 
 
 def cluster_state(post: Post, key_prefix: str) -> ClusterState:
@@ -86,7 +25,7 @@ def cluster_state(post: Post, key_prefix: str) -> ClusterState:
     `OSError`.
     """
     names = ("leader", "sync", "config")
-    keys = [_encode(key_prefix + name) for name in names]
+    keys = [encode(key_prefix + name) for name in names]
     answer = post("/v3/kv/txn", {"success": [{"request_range": {"key": key}} for key in keys]})
     try:
         leader, sync, config = map(_only_pair, _responses(answer, len(keys)), keys)
@@ -171,7 +110,3 @@ def _number(raw: object) -> int:
     if isinstance(raw, bool) or not isinstance(raw, str | int):
         raise TypeError(f"not a number: {raw!r}")
     return int(raw)
-
-
-def _encode(key: str) -> str:
-    return base64.b64encode(key.encode()).decode()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from langflow_ha.node.fast_failover.config import Config
 from langflow_ha.node.fast_failover.decide import ETCD
-from langflow_ha.node.fast_failover.etcd import Gateway, cluster_state
+from langflow_ha.node.fast_failover.etcd import cluster_state
 from langflow_ha.node.probing.board import Probe
 from langflow_ha.node.probing.hosts import (
     Question,
@@ -13,6 +13,7 @@ from langflow_ha.node.probing.hosts import (
     evenly,
     try_hosts,
 )
+from langflow_ha.node.runtime.etcd import Gateway
 
 
 def probes_for(config: Config, gateway: Gateway, suspects: Suspects) -> tuple[Probe, ...]:
