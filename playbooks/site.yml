@@ -96,6 +96,23 @@
   roles:
     - role: etcd
 
+# Before PostgreSQL, which waits for the guard's permit.
+- name: "Data: deploy the guard that lets only one of two sites write"
+  hosts: postgresql:langflow
+  tags: [postgresql]
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Install the kit's node code
+      ansible.builtin.include_role:
+        name: health_agent
+        tasks_from: install
+      when: __paired
+
+    - name: Deploy or remove the site guard
+      ansible.builtin.import_role:
+        name: site_guard
+
 - name: "Data: deploy the PostgreSQL cluster"
   hosts: postgresql
   tags: [postgresql]

@@ -28,6 +28,9 @@ postgresql_rest_user: patroni
 
 # Networks (CIDR) that may log in with a password over TLS. Members can always connect to each other.
 postgresql_client_networks: []
+postgresql_remote_members: []
+postgresql_begins_as_standby: false
+postgresql_pre_promote: ""
 # Lines for pg_hba.conf ahead of the role's own.
 postgresql_extra_hba: []
 

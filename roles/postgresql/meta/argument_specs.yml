@@ -186,6 +186,19 @@ argument_specs:
         type: path
         default: /dev/watchdog
         description: Watchdog device.
+      postgresql_remote_members:
+        type: list
+        elements: dict
+        default: []
+        description: The members of another site's cluster, as `{name, address}`. They may replicate and rewind from this one.
+      postgresql_begins_as_standby:
+        type: bool
+        default: false
+        description: Whether a new cluster clones the remote members and follows them. It has no effect on an existing cluster.
+      postgresql_pre_promote:
+        type: str
+        default: ""
+        description: A command that must succeed before a member is promoted.
       postgresql_tags:
         type: dict
         default: {}

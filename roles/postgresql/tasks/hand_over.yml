@@ -33,9 +33,11 @@
             body_format: json
             body:
               leader: "{{ postgresql_node_name }}"
+              # A standby cluster has no synchronous standby.
               candidate: >-
                 {{ postgresql_successor
-                   or (__postgresql_cluster.json.members | selectattr('role', 'in', ['sync_standby', 'quorum_standby']) | first).name }}
+                   or (members | selectattr('role', 'in', ['sync_standby', 'quorum_standby']) | list
+                       + members | selectattr('role', 'eq', 'replica') | selectattr('state', 'eq', 'streaming') | list)[0].name }}
             url_username: "{{ login.username }}"
             url_password: "{{ login.password }}"
             force_basic_auth: true
@@ -46,6 +48,7 @@
             # Patroni itself waits at least 20 s for the new leader.
             timeout: 90
           vars:
+            members: "{{ __postgresql_cluster.json.members }}"
             login: "{{ (__postgresql_ctl.content | b64decode | from_yaml).restapi.authentication }}"
           changed_when: true
       always:

@@ -23,9 +23,13 @@ __postgresql_logins: "{{ postgresql_roles | selectattr('password') | map(attribu
 __postgresql_quietly:
   PGOPTIONS: >-
     -c password_encryption=scram-sha-256 -c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic
+# Only for the bootstrap. As a setting that the role maintains, it would demote a promoted site.
+__postgresql_first_source: >-
+  {{ {'standby_cluster': {'host': postgresql_remote_members | map(attribute='address') | join(','), 'port': postgresql_port}}
+     if postgresql_begins_as_standby else {} }}
 __postgresql_tries: "{{ postgresql_wait_seconds | int // 2 }}"
 # From the response that role.yml registers.
-__postgresql_leads: "{{ (__postgresql_role.json | default({})).role | default('') in ['primary', 'master'] }}"
+__postgresql_leads: "{{ (__postgresql_role.json | default({})).role | default('') in ['primary', 'master', 'standby_leader'] }}"
 # From the response that dynamic_config.yml registers: the parameters with a pending restart.
 __postgresql_waiting: "{{ (__postgresql_member.json | default({})).pending_restart_reason | default({}) }}"
 # A standby cannot start with lower values than its leader, and the leader switches over before it restarts. A rolling restart cannot lower these.

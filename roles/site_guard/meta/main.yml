@@ -1,0 +1,11 @@
+---
+galaxy_info:
+  role_name: site_guard
+  author: LangFlow HA contributors
+  description: Lets only one of two sites write.
+  license: MIT
+  min_ansible_version: "2.17"
+  platforms:
+    - name: Debian
+      versions: [trixie, bookworm]
+dependencies: []

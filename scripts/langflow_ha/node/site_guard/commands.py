@@ -1,0 +1,159 @@
+"""The changes that site.yml and the controller make to a site's record. Each raises `Refused` or `OSError`."""
+
+from __future__ import annotations
+
+import fcntl
+import json
+from contextlib import suppress
+from dataclasses import replace
+
+from langflow_ha.node.site_guard import act, database, gather, keep
+from langflow_ha.node.site_guard.config import RUNTIME, Config
+from langflow_ha.node.site_guard.model import (
+    ARMED,
+    FOLLOWING,
+    MANUAL,
+    OWN,
+    PEER,
+    STOPPED,
+    WITNESS,
+    WRITING,
+    Record,
+    Register,
+)
+from langflow_ha.node.site_guard.registers import Store, stores
+
+_TRIES = 5
+"""The guards may rewrite a record, unchanged, between a read and a write."""
+
+
+class Refused(Exception):  # noqa: N818
+    """The site is not in the state that the command needs."""
+
+
+def first_record(config: Config, own: Register, peer: Record | None, *, has_data: bool) -> Record:
+    """Return the record of a site that has none. Pure."""
+    site, other = config.site.name, config.peer.name
+    if peer and peer.writer == site:
+        if not has_data:
+            raise Refused(
+                f"{other} follows {site}, which has no database. Run playbooks/site_failover.yml with the inventory of {other} first."
+            )
+        return replace(peer, mode=WRITING)
+    if peer and config.first_writer == site and not has_data:
+        raise Refused(f"first_writing_site is {site}, but {other} writes now. Set it to {other}.")
+    if config.first_writer == site and not peer:
+        return Record(1, site, MANUAL, WRITING)
+    if peer is None:
+        raise Refused(
+            f"{other} is the first_writing_site, but does not answer. Run site.yml with its inventory first."
+        )
+    if has_data and "standby_cluster" not in (own.patroni or {}):
+        if peer.epoch == 1:
+            raise Refused(
+                f"{site} has a database of its own, which following {other} would replace. Deploy the standby site on empty nodes."
+            )
+        return replace(peer, mode=STOPPED)
+    return replace(peer, mode=FOLLOWING)
+
+
+def initialize(config: Config) -> bool:
+    """Give the site its first record, and tell whether it had none."""
+    places = stores(config)
+    own = places[OWN].read_any()
+    if own.record and own.record.kind == ARMED and not config.witness:
+        raise Refused(
+            "Automatic failover is armed. Run `langflow-ha sites disarm` before you remove the witness."
+        )
+    if own.record:
+        return False
+    record = gather.saved_record()
+    if record is None:
+        peer = None
+        with suppress(OSError):
+            peer = places[PEER].read_any().record
+        record = first_record(config, own, peer, has_data=database.inspect(config) is not None)
+    if not places[OWN].write(own, record):
+        raise Refused("The site's record changed meanwhile. Run the playbook again.")
+    if record.epoch == 1 and record.mode == WRITING and gather.saved_record() is None:
+        act.CONFIRMED.touch()
+    return True
+
+
+def leave(config: Config, *, check: bool) -> None:
+    """Make the writing site a single site again. `check` only refuses."""
+    store = Store(config, config.site.etcd, own=True)
+    own = store.read_any()
+    if own.record and (own.record.mode != WRITING or own.record.kind == ARMED):
+        raise Refused(
+            f"peer_inventory is not set, but {config.site.name} is {own.record.mode} ({own.record.kind}). Set it again. Only the writing"
+            " site can become a single site, and only after `langflow-ha sites disarm`."
+        )
+    if not check and not store.forget(own):
+        raise Refused("The site's record changed meanwhile. Run the playbook again.")
+
+
+def change(config: Config, expected: tuple[int, str], record: Record, *, clone: bool) -> None:
+    """Replace the record if it still has the `expected` epoch and mode."""
+    store = Store(config, config.site.etcd, own=True)
+    if expected[1] == FOLLOWING and record.mode == WRITING:
+        record = replace(record, fork_xid=database.oldest_transaction(config))
+    for _ in range(_TRIES):
+        own = store.read_any()
+        if own.record is None or (own.record.epoch, own.record.mode) != expected:
+            raise Refused(
+                f"The record of {config.site.name} changed meanwhile. Is another command running?"
+            )
+        if store.write(own, record, clone=clone):
+            if record.mode == WRITING:
+                act.CONFIRMED.touch()
+            return
+    raise Refused(f"The record of {config.site.name} keeps changing.")
+
+
+def fence(record: Record) -> None:
+    """Tell this node's guard about a newer record. This needs no etcd."""
+    saved = gather.saved_record()
+    if saved is None or saved.term < record.term:
+        act.save(replace(record, mode=STOPPED))
+
+
+def arm(config: Config, record: Record) -> None:
+    """Give the witness the writer's record, which lets the standby take over by itself."""
+    store = stores(config)[WITNESS]
+    witness = store.read_any()
+    if witness.record and witness.record.term > record.term:
+        raise Refused(f"The witness has a newer record: {witness.record}")
+    if not store.write(witness, record):
+        raise Refused("The witness's record changed meanwhile.")
+
+
+def disarm(config: Config) -> None:
+    """Empty the witness, so that a later switchover or rejoin does not arm it again."""
+    store = stores(config)[WITNESS]
+    store.forget(store.read_any())
+
+
+def _require_stopped(config: Config) -> None:
+    record = Store(config, config.site.etcd, own=True).read_any().record
+    if record is None or record.mode != STOPPED or record.writer == config.site.name:
+        raise Refused(f"{config.site.name} is not waiting to rejoin.")
+    if gather.postgres_runs(config):
+        raise Refused("PostgreSQL is still running.")
+
+
+def keep_once(config: Config, epoch: int, fork_xid: int) -> str:
+    """Keep the former writer's data unless that is done, and return the report as JSON."""
+    # An interrupted controller can leave the previous command running.
+    with (RUNTIME / "keep.lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if keep.report_file(epoch).exists():
+            return keep.report_file(epoch).read_text()
+        _require_stopped(config)
+        return json.dumps(keep.keep(config, epoch, fork_xid))
+
+
+def discard(config: Config) -> None:
+    """Remove this member's data, so that it is cloned."""
+    _require_stopped(config)
+    database.discard(config)

@@ -1,0 +1,204 @@
+"""Decide whether this site may write, and whether the standby takes over. Pure.
+
+The writer's guards write a heartbeat into the other site's etcd and the witness's. A write succeeds only while that etcd holds the writer's
+record, so it acknowledges the record. With automatic failover armed, two writers are impossible because:
+
+- a database node of the writer needs an acknowledgement that is at most `lease` seconds old;
+- the standby replaces the record at the witness only after `silence` seconds without a heartbeat there, in a transaction that fails if one
+  arrives meanwhile;
+- it then replaces its own record, and is promoted only after `silence` seconds without a heartbeat in its own etcd.
+
+Each guard measures these times on its own monotonic clock. A restart of the standby's guard only lengthens the wait.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+
+from langflow_ha.node.site_guard.config import Config
+from langflow_ha.node.site_guard.model import (
+    ARMED,
+    DRAINING,
+    FOLLOWING,
+    GRANTED,
+    OWN,
+    PEER,
+    STOPPED,
+    WITNESS,
+    WRITING,
+    Record,
+    Seen,
+    next_epoch,
+)
+
+PERMIT_SECONDS = 20.0
+"""A permit expires, so that a dead guard permits nothing."""
+QUORUM_LOSS_SECONDS = 60.0
+"""After this long without etcd, the site may have been declared lost, and a standby server needs a new confirmation."""
+REPLICAS_FIRST_SECONDS = 4.0
+"""In a switchover the primary stops this much later than its replicas, so that none of them is promoted."""
+STOP, KILL = "stop", "kill"
+
+
+@dataclass(frozen=True, slots=True)
+class Memory:
+    """What a guard remembers between rounds. Times are on its monotonic clock."""
+
+    acknowledged_at: float = float("-inf")
+    """When this node sent its last successful heartbeat to the other site or the witness."""
+    heartbeats: dict[str, tuple[int, float]] = field(default_factory=dict)
+    """For each etcd: the heartbeat's revision, and when this guard first saw it."""
+    quorum_at: float | None = None
+    stopped_at: float | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Decision:
+    """What the guard does after one round of observations."""
+
+    memory: Memory
+    record: Record | None = None
+    """This site's valid record."""
+    confirmed: bool = False
+    writes: dict[str, Record] = field(default_factory=dict)
+    """Records to store. Each write must fail if that etcd's record or, for a grant, its heartbeat has changed."""
+    heartbeat_to: tuple[str, ...] = ()
+    may_promote_until: float = 0.0
+    may_start_until: float = 0.0
+    fence: str = ""
+    """STOP or KILL if PostgreSQL must not run on this node."""
+
+
+def decide(config: Config, before: Memory, seen: Seen, now: float, wall: float) -> Decision:
+    """Return the decision at the monotonic time `now`, which must be read after the observations."""
+    memory = _note(before, seen, now)
+    record = valid_record(config, seen)
+    if record is None or seen.member is None:
+        return Decision(memory, record)
+    writer = record.writer == config.site.name
+    stopped_at = now if memory.stopped_at is None else memory.stopped_at
+    memory = replace(memory, stopped_at=stopped_at if record.mode == STOPPED else None)
+    writes = _writes(config, memory, seen, record, now, wall)
+    promoted = record.mode == FOLLOWING and OWN in writes and writes[OWN].mode == WRITING
+    confirmed = writer and (promoted or _confirmed(before, memory, seen, record, now))
+
+    lease_end = memory.acknowledged_at + config.limits.lease if record.kind == ARMED else None
+    may_write = confirmed and record.mode in (WRITING, DRAINING)
+    permit = min(now + PERMIT_SECONDS, now + PERMIT_SECONDS if lease_end is None else lease_end)
+    may_promote_until = permit if may_write else 0.0
+
+    fence = ""
+    if record.mode == STOPPED:
+        waits = seen.member.role == "primary" and now - stopped_at < REPLICAS_FIRST_SECONDS
+        fence = KILL if not writer else "" if waits else STOP
+    if writer and record.mode != FOLLOWING and lease_end is not None and now >= lease_end:
+        fence = KILL
+
+    beating = writer and record.mode != FOLLOWING
+    return Decision(
+        memory,
+        record,
+        confirmed,
+        writes,
+        heartbeat_to=tuple(
+            place
+            for place in seen.registers
+            if beating and _holds(seen, place, record) and (confirmed or place != OWN)
+        ),
+        may_promote_until=may_promote_until,
+        may_start_until=now + PERMIT_SECONDS if record.mode == FOLLOWING else may_promote_until,
+        fence=fence,
+    )
+
+
+def valid_record(config: Config, seen: Seen) -> Record | None:
+    """Return this site's record, or its version of a newer one. None until the site has been initialized."""
+    own = seen.registers[OWN].record if OWN in seen.registers else None
+    current = own or seen.saved
+    if current is None:
+        return None
+    others = [register.record for register in seen.registers.values() if register.record]
+    newest = max([current, *others, seen.saved or current], key=lambda record: record.term)
+    if newest.term == current.term:
+        return current
+    # A former writer does not follow by itself: that would rewind the writes that only it has.
+    stays = current.mode == FOLLOWING or newest.writer == config.site.name == current.writer
+    return replace(newest, mode=current.mode if stays else STOPPED)
+
+
+def silence(memory: Memory, seen: Seen, place: str, now: float) -> float:
+    """Return for how long an etcd is known to have had no heartbeat; 0 if it does not answer."""
+    return now - memory.heartbeats[place][1] if place in seen.registers else 0.0
+
+
+def _note(memory: Memory, seen: Seen, now: float) -> Memory:
+    heartbeats = dict(memory.heartbeats)
+    for place, register in seen.registers.items():
+        if place not in heartbeats or heartbeats[place][0] != register.heartbeat:
+            heartbeats[place] = register.heartbeat, now
+    quorum_at = now if OWN in seen.registers or memory.quorum_at is None else memory.quorum_at
+    return replace(memory, heartbeats=heartbeats, quorum_at=quorum_at)
+
+
+def _holds(seen: Seen, place: str, record: Record) -> bool:
+    stored = seen.registers[place].record if place in seen.registers else None
+    return stored is not None and stored.term == record.term
+
+
+def _confirmed(before: Memory, memory: Memory, seen: Seen, record: Record, now: float) -> bool:
+    """Tell whether the site has proof that it was not replaced while this node was down."""
+    if seen.member and seen.member.role == "primary":
+        return True
+    if now - memory.acknowledged_at < PERMIT_SECONDS:
+        return True
+    own = seen.registers.get(OWN)
+    if own is None:
+        return seen.confirmed and now - (memory.quorum_at or now) < QUORUM_LOSS_SECONDS
+    # Only confirmed guards write this heartbeat, so a new one shows that the site has kept running.
+    new_heartbeat = OWN in before.heartbeats and before.heartbeats[OWN][0] != own.heartbeat
+    return seen.confirmed or (new_heartbeat and own.heartbeat_epoch == record.epoch)
+
+
+def _writes(
+    config: Config, memory: Memory, seen: Seen, record: Record, now: float, wall: float
+) -> dict[str, Record]:
+    writes = {}
+    own, witness = seen.registers.get(OWN), seen.registers.get(WITNESS)
+    if own and own.record != record:
+        writes[OWN] = record
+    # Only the controller arms the witness, once every guard of the writer keeps to the lease.
+    if witness and witness.record and witness.record.term < record.term and record.kind != ARMED:
+        writes[WITNESS] = record
+    leads = seen.member is not None and seen.member.role == "standby_leader"
+    if writes or own is None or record.mode != FOLLOWING or not leads:
+        return writes
+    if silence(memory, seen, OWN, now) < config.limits.silence:
+        return writes
+    if record.writer == config.site.name:
+        return {OWN: replace(record, mode=WRITING)} if record.kind == GRANTED else {}
+    if (
+        record.kind == ARMED
+        and _holds(seen, WITNESS, record)
+        and silence(memory, seen, WITNESS, now) >= config.limits.silence
+        and not promotion_obstacle(config, memory, seen, now, wall)
+    ):
+        return {WITNESS: Record(next_epoch(wall, record), config.site.name, GRANTED, FOLLOWING)}
+    return {}
+
+
+def promotion_obstacle(config: Config, memory: Memory, seen: Seen, now: float, wall: float) -> str:
+    """Return why an automatic failover would do harm; "" if it would not."""
+    own = seen.registers[OWN]
+    last_heard = wall - min(silence(memory, seen, place, now) for place in (OWN, WITNESS))
+    complete = own.progress.database_at
+    if complete is None or last_heard - complete > config.limits.automatic_loss:
+        return f"it could lose more than {config.limits.automatic_loss:g} s of writes"
+    here = {(r.version, r.key) for n, r in own.releases.items() if n in config.site.langflows}
+    if here != {(r.version, r.key) for r in own.progress.writer_releases}:
+        return "the sites have different LangFlow versions or keys"
+    return ""
+
+
+def acknowledged(memory: Memory, place: str, sent_at: float) -> Memory:
+    """Return the memory after a heartbeat to `place` succeeded."""
+    return replace(memory, acknowledged_at=sent_at) if place in (PEER, WITNESS) else memory
