@@ -40,6 +40,7 @@ WITHOUT_SERVICE = {
         "restore",
         "rotate_secrets",
         "shared_settings",
+        "site_change",
         "switchover",
         "tls",
         "unread",

@@ -1,0 +1,3 @@
+---
+# meta/argument_specs.yml describes these variables and lists the required ones.
+site_change_confirmed: ""

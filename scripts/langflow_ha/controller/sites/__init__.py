@@ -1,0 +1,1 @@
+"""`langflow-ha sites`: switchover, failover and rejoin of two sites."""
