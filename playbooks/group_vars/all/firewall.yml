@@ -33,6 +33,21 @@ __firewall_map:
   - {name: logs for operators, ports: [9428], sources: "{{ __operators }}", at: "{{ 'monitoring' if __central_logs else '' }}"}
   - {name: traces from the LangFlow nodes, ports: [4318], from: langflow, at: "{{ 'monitoring' if __traces else '' }}"}
   - {name: Prometheus and Alertmanager for the status pages, ports: [9090, 9093], from: balancer, at: monitoring}
+  # A pair of sites. Without peer_inventory these rules have no source or no group.
+  - {name: postgresql from the other site, ports: [5432, 8008], sources: "{{ __peer.members.postgresql | map(attribute='address') }}", at: postgresql}
+  - {name: etcd from the other site, ports: [2379], sources: "{{ __peer.members.postgresql | map(attribute='address') }}", at: etcd}
+  - {name: etcd from the site guards, ports: [2379], from: langflow, at: "{{ 'etcd' if __paired else '' }}"}
+  - {name: minio from the other site, ports: [9000], sources: "{{ __peer.members.postgresql | map(attribute='address') }}", at: minio}
+  - {name: minio for the file copy between sites, ports: [9000], from: postgresql, at: "{{ 'minio' if __paired else '' }}"}
+  - name: shared files for the other site
+    ports: [7958]
+    sources: "{{ __peer.members.postgresql | map(attribute='address') }}"
+    at: "{{ 'postgresql' if __storage == 'nfs' else '' }}"
+  - {name: requests forwarded by the other site, ports: [8443], sources: "{{ __peer.members.balancer | map(attribute='address') }}", at: balancer}
+  - {name: health checks of DNS, ports: [443], sources: "{{ __dns_of_both_sites | map(attribute='address') }}", at: balancer}
+  - {name: DNS over TCP, ports: [53], sources: "{{ __anywhere }}", at: "{{ 'dns' if __powerdns else '' }}"}
+  - {name: DNS over UDP, protocol: udp, ports: [53], sources: "{{ __anywhere }}", at: "{{ 'dns' if __powerdns else '' }}"}
+__anywhere: [0.0.0.0/0, "::/0"]
 firewall_rules: >-
   {%- set rules = [] -%}
   {%- for rule in __firewall_map if inventory_hostname in groups[rule.at] | default([]) -%}

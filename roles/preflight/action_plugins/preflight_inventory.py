@@ -13,7 +13,12 @@ from ansible.utils.display import Display
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "scripts"))
 
-from langflow_ha.controller.preflight.gather import file_reader, host_variables, site_hosts
+from langflow_ha.controller.preflight.gather import (
+    file_reader,
+    host_variables,
+    read_pair,
+    site_hosts,
+)
 from langflow_ha.controller.preflight.inventory import notes, problems
 from langflow_ha.controller.preflight.model import World
 from langflow_ha.controller.preflight.report import count, lines, note_lines
@@ -41,7 +46,11 @@ class ActionModule(ActionBase):  # type: ignore[misc]
             {group: list(members) for group, members in groups.items()},
             specs,
             specs.names() | wiring,
-            World(datetime.now(UTC), file_reader(Path(task_vars.get("playbook_dir", ".")))),
+            World(
+                datetime.now(UTC),
+                file_reader(Path(task_vars.get("playbook_dir", "."))),
+                read_pair(hosts, groups, hostvars, self._loader, specs, ignored),
+            ),
         )
         found = problems(*site, self._task.args.get("skip") or [])
         if not found:

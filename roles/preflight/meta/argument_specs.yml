@@ -244,6 +244,16 @@ argument_specs:
         type: str
         choices: [production, test]
         default: production
+      peer_inventory:
+        description: Inventory directory of the other site, relative to this one, such as ../south. Empty for a single site. See docs/sites.md.
+        type: str
+        default: ""
+      first_writing_site:
+        description: >-
+          With `peer_inventory`, the name of the site that writes after the first deployment; the same in both inventories. Later runs ignore it,
+          so they never undo a promotion.
+        type: str
+        default: ""
       vip_ipv4:
         description: Virtual IPv4 address, such as 198.18.10.100/24. Free, and in the balancers' subnet. Only `vip_interface` requires the prefix length.
         type: str

@@ -35,7 +35,7 @@ def test_version() -> None:
     assert (result.exit_code, result.output) == (0, f"langflow-ha {version()}\n")
 
 
-@pytest.mark.parametrize("shape", list(layout.Shape))
+@pytest.mark.parametrize("shape", ["standard", "minimal", "scale"])
 def test_the_inventory_is_the_example_with_the_name_of_the_site(shape: str, tmp_path: Path) -> None:
     site, example = tmp_path / "blue", ROOT / "inventories" / shape
     result = run("init", site, "--shape", shape)
@@ -46,6 +46,13 @@ def test_the_inventory_is_the_example_with_the_name_of_the_site(shape: str, tmp_
     assert yaml.safe_load(text) == original | {"site_name": "blue"}
     assert "# Short name of the site" in text and "inventories/" not in text
     assert (site / "playbooks/site.yml").samefile(ROOT / "playbooks/site.yml")
+
+
+def test_two_sites_name_each_other(tmp_path: Path) -> None:
+    assert run("init", tmp_path, "--shape", "multisite").exit_code == 0
+    for own, other in (("inventory", "inventory-south"), ("inventory-south", "inventory")):
+        settings = yaml.safe_load((tmp_path / own / "group_vars/all/main.yml").read_text())
+        assert (tmp_path / own / settings["peer_inventory"]).samefile(tmp_path / other)
 
 
 def test_every_setting_of_the_kit_means_the_same_in_the_site(tmp_path: Path) -> None:

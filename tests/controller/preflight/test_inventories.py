@@ -15,7 +15,7 @@ from langflow_ha.controller.secrets.init import create_password_file, init_secre
 
 from tests.support.playbooks import run_playbook
 
-INVENTORIES = sorted(path.name for path in (ROOT / "inventories").iterdir() if path.is_dir())
+INVENTORIES = sorted(path.parent.name for path in ROOT.glob("inventories/*/hosts.yml"))
 EXAMPLE = re.compile(r"CHANGE_ME +# e\.g\. (\S+)")
 
 

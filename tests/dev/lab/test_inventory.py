@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
 import pytest
@@ -7,6 +8,7 @@ import yaml
 from langflow_ha.controller.containers.host import Mirrors
 from langflow_ha.controller.containers.image import recipe
 from langflow_ha.controller.containers.model import LabError
+from langflow_ha.controller.site.inventory import load_site
 from langflow_ha.dev.lab import inventory, model, service
 from langflow_ha.dev.lab.model import BACKUPS, plan, with_added_node
 
@@ -20,6 +22,29 @@ def test_hosts_are_in_the_groups_of_their_node() -> None:
         "ansible_host": "198.18.10.13",
         "cluster_further_addresses": ["fd00:198:18:10::13"],
     }
+
+
+def test_a_lab_with_two_sites_loads_from_either_inventory(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(model, "LABS", tmp_path)
+    lab = plan("t", "sites")
+    checks = Path("group_vars/all/checks.yml")
+    (lab.inventory / checks).parent.mkdir(parents=True)
+    (lab.inventory / checks).write_text("langflow_cpu_weight: 500\n")
+    inventory.write(lab, print)
+    (lab.directory / "lab.json").write_text(json.dumps(lab.info()))
+    assert model.from_info(lab.info()) == lab
+    assert (lab.peer_inventory / checks).resolve() == lab.inventory / checks
+
+    north, south = (load_site(inventory=path) for path in (lab.inventory, lab.peer_inventory))
+    assert (north.name, north.peer_inventory) == ("north", lab.peer_inventory)
+    assert (south.name, south.peer_inventory) == ("south", lab.inventory)
+    assert (south.vip6, south.url) == ("fd00:198:18:10::101", "https://198.18.10.101")
+    assert [node.container for node in south.nodes] == ["lfha-t-b1", "lfha-t-b2", "lfha-t-b3"]
+    assert south.credentials == north.credentials
+    assert south.witness == north.witness
+    assert south.witness and south.witness.container == "lfha-t-w"
 
 
 def test_host_keys_are_checked() -> None:

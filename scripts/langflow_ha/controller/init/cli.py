@@ -11,7 +11,7 @@ import typer
 
 from langflow_ha import ROOT
 from langflow_ha.controller.init import directory
-from langflow_ha.controller.init.layout import CONFIG, INVENTORY, Shape
+from langflow_ha.controller.init.layout import CONFIG, INVENTORY, PEER_INVENTORY, Shape
 
 app = typer.Typer(add_completion=False)
 
@@ -40,7 +40,8 @@ def init(
     shape: Annotated[
         Shape,
         typer.Option(
-            help="standard: three machines that each run everything; minimal: two and a witness; scale: machines for each tier."
+            help="standard: three machines that each run everything; minimal: two and a witness; scale: machines for each tier; "
+            "multisite: two sites, in inventory and inventory-south."
         ),
     ] = Shape.STANDARD,
 ) -> None:
@@ -65,3 +66,7 @@ def init(
         typer.echo(NEXT_STEPS.format(site=shlex.quote(str(site))))
     else:
         typer.echo(f"{site / INVENTORY} was kept.")
+    if PEER_INVENTORY in created:
+        typer.echo(
+            f"For the second site, give each command -i {PEER_INVENTORY}; see docs/sites.md."
+        )

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from langflow_ha.controller.init import layout
-from langflow_ha.controller.init.layout import CONFIG, INVENTORY, KIT, Shape
+from langflow_ha.controller.init.layout import CONFIG, KIT, Shape
 
 _VARIABLES = {
     "ANSIBLE_INVENTORY": "inventory",
@@ -24,7 +24,7 @@ def create(site: Path, kit: Path, shape: Shape) -> Iterator[str]:
         CONFIG: layout.config((kit / CONFIG).read_text("utf-8"), name),
         ".gitignore": f"/{KIT}\n",
         # All or nothing: an example's settings must not be added to an operator's own inventory.
-        INVENTORY: layout.inventory(kit, shape, name),
+        **layout.inventories(kit, shape, name),
     }
     site.mkdir(parents=True, exist_ok=True)
     for entry, content in entries.items():

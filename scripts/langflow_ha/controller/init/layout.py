@@ -11,6 +11,7 @@ KIT = "kit"
 """Link to the kit: the only entry of a site directory that differs between controllers."""
 CONFIG = "ansible.cfg"
 INVENTORY = "inventory"
+PEER_INVENTORY = "inventory-south"
 LINKED = ("playbooks", "docs")
 """Linked, so that the paths in the manual and in messages work in a site directory too."""
 
@@ -24,6 +25,7 @@ class Shape(StrEnum):
     STANDARD = "standard"
     MINIMAL = "minimal"
     SCALE = "scale"
+    MULTISITE = "multisite"
 
 
 def site_name(directory: Path) -> str:
@@ -56,12 +58,22 @@ def differences(present: str, wanted: str) -> list[str]:
     ]
 
 
-def inventory(kit: Path, shape: Shape, name: str) -> dict[Path, str]:
-    """Return the files of an example inventory by relative path, adapted to the site."""
-    example = kit / "inventories" / shape
+def _example(kit: Path, name: str, setting: str, value: str) -> dict[Path, str]:
+    """Return the files of an example inventory by relative path, with one setting replaced."""
     files = {}
     # Not every file: in a checkout, the example may have been given a vault.
     for file in (Path("hosts.yml"), Path("group_vars/all/main.yml")):
-        text = (example / file).read_text("utf-8").replace(f" -i inventories/{shape}", "")
-        files[file] = re.sub(r"(?m)^site_name: .*$", f"site_name: {name}", text)
+        text = (kit / "inventories" / name / file).read_text("utf-8")
+        text = text.replace(f" -i inventories/{name}", "")
+        files[file] = re.sub(rf"(?m)^{setting}: .*$", f"{setting}: {value}", text)
     return files
+
+
+def inventories(kit: Path, shape: Shape, name: str) -> dict[str, dict[Path, str]]:
+    """Return the files of each inventory directory of a shape, adapted to the site."""
+    if shape is not Shape.MULTISITE:
+        return {INVENTORY: _example(kit, shape, "site_name", name)}
+    return {
+        INVENTORY: _example(kit, f"{shape}/north", "peer_inventory", f"../{PEER_INVENTORY}"),
+        PEER_INVENTORY: _example(kit, f"{shape}/south", "peer_inventory", f"../{INVENTORY}"),
+    }

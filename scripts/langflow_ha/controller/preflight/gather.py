@@ -6,10 +6,14 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from ansible.errors import AnsibleError
+
+from langflow_ha.controller.filters.members import MemberError, member_address
 from langflow_ha.controller.preflight.checks.names import MAGIC
 from langflow_ha.controller.preflight.checks.shape import GROUPS, REMOVED
-from langflow_ha.controller.preflight.model import Foreign, Unreadable
+from langflow_ha.controller.preflight.model import Foreign, Side, Unreadable, Vars
 from langflow_ha.controller.preflight.specs import Specs
+from langflow_ha.controller.site import peer
 from langflow_ha.controller.site.secret_forms import FORMER, PREVIOUS
 
 
@@ -64,6 +68,54 @@ def host_variables(
             message = " ".join(str(error).split())
             variables[name] = Unreadable(message) if name in operators else str(raw[name])
     return variables
+
+
+def _address(host: str, variables: Vars) -> str:
+    try:
+        return member_address(host, variables)
+    except (MemberError, AnsibleError):
+        return ""
+
+
+def _side(
+    hosts: Mapping[str, Vars], groups: Mapping[str, Sequence[str]], hostvars: Mapping[str, Vars]
+) -> Side:
+    first = groups["cluster"][0]
+    directory = Path(str(hostvars[first]["inventory_dir"])).resolve()
+    given = hosts[first].get("peer_inventory")
+    names = peer.locate(directory, given) if given and isinstance(given, str) else None
+    addresses = {
+        host: _address(host, hostvars[host])
+        for group in ("cluster", peer.WITNESS, peer.DNS)
+        for host in groups.get(group, ())
+    }
+    return Side(directory, names, hosts, groups, addresses)
+
+
+def read_pair(
+    hosts: Mapping[str, Vars],
+    groups: Mapping[str, Sequence[str]],
+    hostvars: Mapping[str, Vars],
+    loader: Any,
+    specs: Specs,
+    wiring: Collection[str],
+) -> tuple[Side, Side | peer.PeerError] | None:
+    """Return this inventory and the one that it names in `peer_inventory`; None if it names none."""
+    if not any(hosts[host].get("peer_inventory") for host in groups.get("cluster", ())):
+        return None
+    own = _side(hosts, groups, hostvars)
+    if own.names is None:
+        return None
+    try:
+        other = peer.load(own.names, loader)
+    except peer.PeerError as error:
+        return own, error
+    cluster = {host: other.hosts[host] for host in other.groups["cluster"]}
+    theirs = {
+        host: host_variables(variables.raw, variables.__getitem__, specs, wiring)
+        for host, variables in cluster.items()
+    }
+    return own, _side(theirs, other.groups, other.hosts)
 
 
 def file_reader(base: Path) -> Callable[[str], bytes | None]:

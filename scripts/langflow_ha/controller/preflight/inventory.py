@@ -14,6 +14,7 @@ from langflow_ha.controller.preflight.checks import (
     monitoring_text,
     names,
     overload,
+    pair,
     retention,
     secret_values,
     settings,
@@ -48,6 +49,7 @@ CHECKS: tuple[Check, ...] = (
     *retention.CHECKS,
     *overload.CHECKS,
     *company.CHECKS,
+    *pair.CHECKS,
 )
 
 NOTES = (databases.notes, names.notes, storage.notes, monitoring.notes, retention.notes)

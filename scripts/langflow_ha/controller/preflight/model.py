@@ -6,10 +6,12 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from ipaddress import IPv4Address, IPv6Address, ip_address
+from pathlib import Path
 from typing import Any
 
 from langflow_ha.controller.filters.values import as_list
 from langflow_ha.controller.preflight.specs import Option, Specs
+from langflow_ha.controller.site.peer import PeerError
 
 PLACEHOLDER = "CHANGE_ME"
 Address = IPv4Address | IPv6Address
@@ -59,11 +61,26 @@ def _nothing(_path: str) -> bytes | None:
 
 
 @dataclass(frozen=True)
+class Side:
+    """One inventory of a pair of sites."""
+
+    directory: Path
+    names: Path | None
+    """The directory that its `peer_inventory` names."""
+    hosts: Mapping[str, Vars]
+    groups: Mapping[str, Sequence[str]]
+    addresses: Mapping[str, str]
+    """The IP address of each host in `cluster`, `witness` and `dns`; empty if it is not known."""
+
+
+@dataclass(frozen=True)
 class World:
-    """The inputs of checks besides the inventory: the time, and files on the controller."""
+    """The inputs of checks besides the inventory: the time, files on the controller, and the other site."""
 
     now: datetime = datetime(1970, 1, 1, tzinfo=UTC)
     read_file: Callable[[str], bytes | None] = _nothing
+    pair: tuple[Side, Side | PeerError] | None = None
+    """This inventory and the other site's; None without `peer_inventory`."""
 
 
 def truth(value: Any) -> bool | None:

@@ -13,6 +13,7 @@ from langflow_ha.controller.secrets.catalogue import ROOT_USER, full_name, rotat
 from langflow_ha.controller.secrets.init import (
     create_password_file,
     init_secrets,
+    link_to_peer,
     paths,
     set_secret,
 )
@@ -26,6 +27,7 @@ from langflow_ha.controller.secrets.rotation import (
     rotate_secrets,
 )
 from langflow_ha.controller.secrets.vault import Vault, VaultError
+from langflow_ha.controller.site.peer import locate
 from langflow_ha.controller.site.secret_forms import PREVIOUS
 
 app = typer.Typer(
@@ -77,12 +79,24 @@ def init(
         bool, typer.Option(help="Create the vault password file (0600) if it does not exist.")
     ] = False,
 ) -> None:
-    """Generate the site's missing secrets and its CA. Existing secrets are kept, unless named by --rotate."""
+    """Generate the site's missing secrets and its CA. Existing secrets are kept, unless named by --rotate.
+
+    A site with `peer_inventory` and no vault gets links to the other site's vault and CA.
+    """
     try:
         names = rotated_together([full_name(name) for name in rotate or []])
         if create_vault_password_file and create_password_file(vault_password_file):
             typer.echo(f"made {vault_password_file}: keep a copy, without it the vault stays shut")
-        site = site_name or str(_settings(inventory).get("site_name", "langflow"))
+        settings = _settings(inventory)
+        if peer := settings.get("peer_inventory"):
+            if not (peer_dir := locate(inventory, str(peer))).is_dir():
+                raise _fail(
+                    f"peer_inventory = {peer}: {peer_dir} is not a directory; "
+                    "name the other site's inventory directory, relative to this one"
+                )
+            for path in link_to_peer(inventory, peer_dir):
+                typer.echo(f"{path}: linked to {path.readlink()}")
+        site = site_name or str(settings.get("site_name", "langflow"))
         outcome = init_secrets(inventory, vault_password_file, site, names)
     except (VaultError, NotADirectoryError, KeyError) as error:
         raise _fail(str(error.args[0])) from error

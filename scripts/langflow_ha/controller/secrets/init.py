@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -78,6 +79,23 @@ def paths(inventory_dir: Path) -> tuple[Path, Path]:
     """Return the vault file and the CA certificate file of an inventory directory."""
     variables = inventory_dir / "group_vars" / "all"
     return variables / "vault.yml", variables / "tls_ca.yml"
+
+
+def link(path: Path, target: Path) -> bool:
+    """Make `path` a relative symbolic link if it is missing and `target` exists; tell whether it was made."""
+    if os.path.lexists(path) or not target.exists():
+        return False
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.symlink_to(os.path.relpath(target.resolve(), path.parent.resolve()))
+    return True
+
+
+def link_to_peer(inventory_dir: Path, peer_dir: Path) -> list[Path]:
+    """Link a new site to the vault and the CA of the other site, if that has them; return the new links."""
+    own, theirs = paths(inventory_dir), paths(peer_dir)
+    if own[0].exists() and own[0].resolve() != theirs[0].resolve():
+        return []
+    return [path for path, target in zip(own, theirs, strict=True) if link(path, target)]
 
 
 def init_secrets(

@@ -18,7 +18,11 @@ class VaultError(Exception):
 
 
 def write_private(path: Path, data: bytes, mode: int = 0o600) -> None:
-    """Replace `path` with `data` atomically. The data is never readable beyond `mode` (default 0600)."""
+    """Replace `path` with `data` atomically. The data is never readable beyond `mode` (default 0600).
+
+    A symbolic link stays and its target is replaced, because two sites share one vault by a link.
+    """
+    path = path.resolve()
     path.parent.mkdir(parents=True, exist_ok=True)
     handle, temporary = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.")
     try:

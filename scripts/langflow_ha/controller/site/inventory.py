@@ -18,7 +18,7 @@ from typing import Any
 from langflow_ha import DATA
 from langflow_ha.controller.containers.model import LABS
 from langflow_ha.controller.filters.members import MemberError, member_address, member_name
-from langflow_ha.controller.site import sudo
+from langflow_ha.controller.site import peer, sudo
 from langflow_ha.controller.site.secret_forms import FORMER
 
 SUPERUSER_PASSWORD = "secret_langflow_superuser_password"  # noqa: S105 - a variable's name
@@ -86,6 +86,10 @@ class Site:
     mode: str
     lab: Path | None
     """`.lab/<name>` when this is a lab."""
+    peer_inventory: Path | None = None
+    """The other site's inventory directory, if the site is one of a pair."""
+    witness: Node | None = None
+    """The pair's witness, which is not among `nodes`."""
 
     def __repr__(self) -> str:
         return f"Site({self.name}, {len(self.nodes)} nodes, {self.url})"
@@ -133,7 +137,7 @@ def _ssh_command(name: str, values: Mapping[str, Any], inventory: Path) -> tuple
 def _inventory_variables(
     inventory: Path, vault_password_file: Path | None
 ) -> dict[str, dict[str, Any]]:
-    """Return the variables of the cluster's hosts, resolved by Ansible's rules and with templates rendered.
+    """Return the variables of the cluster's hosts and a pair's witness, resolved by Ansible's rules and with templates rendered.
 
     `ansible-inventory --list` does not render templates such as `{{ inventory_dir }}/ssh/id`, which are common in SSH key paths.
     """
@@ -153,7 +157,7 @@ def _inventory_variables(
         r"ansible_(host|port|user|become|sudo_pass|ssh_|private_key)|(vip_(ipv4|ipv6|fqdn)|site_name|cluster_address)$"
     )
     more = {"site_environment", "langflow_ha_mode", "langflow_superuser", "tls_ca_certificate"}
-    more |= {"inventory_dir", SUPERUSER_PASSWORD, SUPERUSER_PASSWORD + FORMER}
+    more |= {"inventory_dir", "peer_inventory", SUPERUSER_PASSWORD, SUPERUSER_PASSWORD + FORMER}
     loader = DataLoader()
     try:
         if vault_password_file:
@@ -164,19 +168,25 @@ def _inventory_variables(
             loader.set_vault_secrets([("default", secret)])
         manager = InventoryManager(loader=loader, sources=[str(inventory)])
         variables = VariableManager(loader=loader, inventory=manager)
-        result = {}
-        # The inventory's other hosts may have variables that cannot be evaluated here.
-        for name in manager.get_groups_dict().get("cluster", []):
-            host = manager.get_host(name)
+        groups = manager.get_groups_dict()
+
+        def rendered(host: Any) -> dict[str, Any]:
             values = variables.get_vars(host=host)
             directory = inventory if inventory.is_dir() else inventory.parent
             values["inventory_dir"] = str(directory.resolve())
             templar = Templar(loader=loader, variables=values)
-            result[host.name] = {
+            return {
                 name: templar.template(value)
                 for name, value in values.items()
                 if wanted.match(name) or name in more
             } | {"group_names": [group.name for group in host.get_groups()]}
+
+        # The inventory's other hosts may have variables that cannot be evaluated here.
+        result = {name: rendered(manager.get_host(name)) for name in groups.get("cluster", [])}
+        if any(values.get("peer_inventory") for values in result.values()):
+            result |= {
+                name: rendered(manager.get_host(name)) for name in groups.get(peer.WITNESS, [])
+            }
     except AnsibleError as error:
         fix = (
             "; set ANSIBLE_VAULT_PASSWORD_FILE (a playbook asks this command too, and cannot hand on what was typed)"
@@ -203,8 +213,8 @@ def build_site(
         )
     shared = next(iter(members.values()))
     described = {node["name"]: node for node in (lab or {}).get("nodes", [])}
-    nodes = tuple(
-        Node(
+    nodes = {
+        name: Node(
             name=member_name(name),
             inventory_name="" if member_name(name) == name else name,
             address=str(values.get("ansible_host") or name),
@@ -216,8 +226,8 @@ def build_site(
             container=str(described.get(name, {}).get("container", "")),
             address6=str(described.get(name, {}).get("address6", "")),
         )
-        for name, values in members.items()
-    )
+        for name, values in hosts.items()
+    }
     vip4 = _bare(shared.get("vip_ipv4"))
     if not vip4:
         raise SiteError(
@@ -227,10 +237,15 @@ def build_site(
     for kind, name in {"password": "", "former": FORMER}.items():
         if password := shared.get(SUPERUSER_PASSWORD + name):
             credentials[kind] = str(password)
+    other = shared.get("peer_inventory")
+    witnesses = [name for name in hosts if peer.WITNESS in hosts[name].get("group_names", ())]
+    if lab and lab.get("peer_vip"):
+        # The lab holds two sites, and each has its own name and VIP.
+        lab = {**lab, "name": "", "url": f"https://{vip4}"}
     return Site(
         name=str((lab or {}).get("name") or shared.get("site_name") or "langflow"),
         inventory=inventory,
-        nodes=nodes,
+        nodes=tuple(nodes[name] for name in members),
         vip4=vip4,
         vip6=_bare(shared.get("vip_ipv6")),
         url=str((lab or {}).get("url") or f"https://{shared.get('vip_fqdn') or vip4}").rstrip("/"),
@@ -241,6 +256,10 @@ def build_site(
         production=shared.get("site_environment") != "test",
         mode=str(shared.get("langflow_ha_mode") or "active_active"),
         lab=inventory.parent if lab else None,
+        peer_inventory=peer.locate(shared.get("inventory_dir", inventory), str(other))
+        if other
+        else None,
+        witness=nodes[witnesses[0]] if other and witnesses else None,
     )
 
 

@@ -49,7 +49,8 @@ def up(
             "shared: as standard, with files in a directory of this machine instead of MinIO; "
             "vms: virtual machines, with a kernel and a clock of their own; "
             "nfs: three of them, two clients and a server; "
-            "s3: one node, for an object store that is not the lab's."
+            "s3: one node, for an object store that is not the lab's; "
+            "sites: the sites north (a1 to a3) and south (b1 to b3), and the witness w."
         ),
     ] = "standard",
     subnet: Annotated[str, typer.Option(help="IPv4 network; the IPv6 one follows from it.")] = (
@@ -100,6 +101,8 @@ def info(
         typer.echo(f"  CA          {lab.ca_file}")
         typer.echo(f"  credentials {lab.credentials_file}")
         typer.echo(f"  inventory   {lab.inventory}")
+        if lab.paired:
+            typer.echo(f"  second site {lab.peer_inventory}, VIP {lab.peer_vip} {lab.peer_vip6}")
 
 
 @app.command()

@@ -58,7 +58,12 @@ def node_command(
     # Docker rewrites its own /etc/hosts at every start, but a real machine keeps changes to the file.
     arguments += ["--volume", f"{hosts_file(lab, node)}:/etc/hosts"]
     # Shared backup storage that simulates an external NFS server.
-    arguments += ["--volume", f"{volume(lab.network)}:{BACKUPS}"]
+    if node.site:
+        # Each site has its own. The label lets `lab down` find it.
+        own = f"source={volume(lab.network)}-{node.site},volume-label={LABEL}={lab.name}"
+        arguments += ["--mount", f"type=volume,{own},target={BACKUPS}"]
+    else:
+        arguments += ["--volume", f"{volume(lab.network)}:{BACKUPS}"]
     if lab.shared_files:
         arguments += ["--volume", f"{lab.shared_files.resolve()}:{SHARE}"]
     if own_disk:

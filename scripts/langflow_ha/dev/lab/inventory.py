@@ -4,21 +4,26 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 import yaml
 
 from langflow_ha.controller.containers import host
-from langflow_ha.controller.secrets.init import create_password_file, init_secrets, paths
+from langflow_ha.controller.secrets.init import create_password_file, init_secrets, link, paths
 from langflow_ha.controller.secrets.vault import Vault, write_private
+from langflow_ha.controller.site.peer import WITNESS
 from langflow_ha.dev.lab.model import (
     BACKUPS,
     CONTAINER,
     GROUPS,
     GROWING,
+    NORTH,
+    PUBLIC_NAME,
     SHARE,
     SHARED_OWNER,
+    SOUTH,
     SPARE,
     STORE_PORT,
     VM,
@@ -32,20 +37,21 @@ NOTE = "# Written by `langflow-ha lab up`; changes here are lost at the next one
 
 
 def _members(lab: Lab) -> list[NodeSpec]:
-    return [node for node in lab.nodes if SPARE not in node.groups]
+    return [node for node in lab.nodes if not {SPARE, WITNESS} & set(node.groups)]
 
 
 def _addresses(node: NodeSpec) -> dict[str, Any]:
     return {"ansible_host": node.address, "cluster_further_addresses": [node.address6]}
 
 
-def hosts(lab: Lab) -> dict[str, Any]:
+def hosts(lab: Lab, site: str = NORTH) -> dict[str, Any]:
     """Return the content of hosts.yml: every node, how to reach it, and who is in which group."""
+    lab = replace(lab, nodes=tuple(node for node in lab.nodes if node.site in ("", site)))
     members = {node.name: _addresses(node) for node in _members(lab)}
     groups: dict[str, Any] = {"cluster": {"hosts": members}}
     for group in dict.fromkeys((*GROUPS, *(group for node in lab.nodes for group in node.groups))):
         inside = [node for node in lab.nodes if group in node.groups]
-        # A spare is not in `cluster`, so its addresses must be set here.
+        # A spare or witness is not in `cluster`, so its addresses must be set here.
         groups[group] = {
             "hosts": {
                 node.name: {} if node.name in members else _addresses(node) for node in inside
@@ -64,7 +70,24 @@ def hosts(lab: Lab) -> dict[str, Any]:
     }
 
 
-def variables(lab: Lab, extra_cas: list[Path], proxy: tuple[str, list[str]]) -> dict[str, Any]:
+def _pair(lab: Lab, site: str) -> dict[str, Any]:
+    """Return the variables that make a site one of a pair."""
+    values: dict[str, Any] = {
+        "site_name": site,
+        "vip_fqdn": PUBLIC_NAME,
+        "first_writing_site": NORTH,
+        "peer_inventory": f"../{(lab.peer_inventory if site == NORTH else lab.inventory).name}",
+    }
+    if site == SOUTH:
+        values["vip_ipv4"] = f"{lab.peer_vip}/{lab.subnet.partition('/')[2]}"
+        values["vip_ipv6"] = f"{lab.peer_vip6}/{lab.subnet6.partition('/')[2]}"
+        values["vip_router_id"] = 52
+    return values
+
+
+def variables(
+    lab: Lab, extra_cas: list[Path], proxy: tuple[str, list[str]], site: str = NORTH
+) -> dict[str, Any]:
     """Return the site variables of a lab: the defaults of a site, minus what containers cannot have."""
     url, direct = proxy
     own = [str(lab.vip), lab.gateway, *(node.address for node in lab.nodes)]
@@ -102,6 +125,9 @@ def variables(lab: Lab, extra_cas: list[Path], proxy: tuple[str, list[str]]) -> 
         values["backup_target"] = "s3"
         values |= {"backup_s3_endpoint": endpoint, "backup_s3_bucket": "langflow-backup"}
         extra_cas = [*extra_cas, lab.store_ca_file]
+    if lab.paired:
+        values |= _pair(lab, site)
+        own += [lab.peer_vip, PUBLIC_NAME]
     skipped = []
     if lab.topology not in (*GROWING, "shared") or len(_members(lab)) < LEAST_NODES:
         # These labs test tiers, single components or database faults with fewer nodes than a real site needs.
@@ -148,6 +174,19 @@ def _extra_cas(lab: Lab) -> list[Path]:
     return files
 
 
+def _write_peer(lab: Lab) -> None:
+    """Write the second site's inventory, with links to the files that both sites share."""
+    own = Path("group_vars", "all")
+    _write(lab.peer_inventory / "hosts.yml", hosts(lab, SOUTH))
+    _write(
+        lab.peer_inventory / own / "main.yml",
+        variables(lab, _extra_cas(lab), host.proxy(os.environ), SOUTH),
+    )
+    # Molecule writes checks.yml before it starts the lab.
+    for shared in (*paths(lab.inventory), lab.inventory / own / "checks.yml"):
+        link(lab.peer_inventory / own / shared.name, shared)
+
+
 def write(lab: Lab, say: Callable[[str], None]) -> None:
     """Write the inventory, its vault, the CA certificate and the credentials file."""
     _write(lab.inventory / "hosts.yml", hosts(lab))
@@ -159,6 +198,8 @@ def write(lab: Lab, say: Callable[[str], None]) -> None:
     outcome = init_secrets(lab.inventory, lab.vault_password_file, lab.name)
     if outcome.created:
         say(f"made {len(outcome.created)} secrets in {lab.inventory}/group_vars/all/vault.yml")
+    if lab.paired:
+        _write_peer(lab)
     vault_file, ca_file = paths(lab.inventory)
     authority = yaml.safe_load(ca_file.read_text("utf-8"))["tls_ca_certificate"]
     lab.ca_file.write_text(authority, "utf-8")

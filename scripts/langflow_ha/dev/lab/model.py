@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha.controller.containers.model import LABS, RELEASES, LabError, gateway
+from langflow_ha.controller.site.peer import WITNESS
 
 CONTAINER, VM = "container", "vm"
 GROUPS = ("balancer", "langflow", "etcd", "postgresql", "valkey", "minio")
@@ -23,7 +24,10 @@ SHARED_OWNER = 860
 """UID and GID of the shared directory's owner."""
 GROWING = ("standard", "unwatched")
 """Topologies that nodes can be added to."""
-TOPOLOGIES = (*GROWING, "tiers", "shared", "vms", "nfs", "s3")
+TOPOLOGIES = (*GROWING, "tiers", "shared", "vms", "nfs", "s3", "sites")
+NORTH, SOUTH = "north", "south"
+"""The sites of topology sites. Whatever takes a lab for one site means the first."""
+PUBLIC_NAME = "langflow.sites.test"
 SHARE = "/srv/langflow"
 FIRST_NODE = 11
 VIP = 100
@@ -54,6 +58,8 @@ class NodeSpec:
     """A container shares the host's kernel. A VM has its own kernel and runs inside a container."""
     memory: int = 0
     """A VM's memory in MiB; 0 for a container, which has no limit."""
+    site: str = ""
+    """NORTH or SOUTH in topology sites; empty for its witness and in other topologies."""
 
 
 @dataclass(frozen=True)
@@ -83,6 +89,26 @@ class Lab:
     def inventory(self) -> Path:
         """Inventory directory for ansible-playbook."""
         return self.directory / "inventory"
+
+    @property
+    def paired(self) -> bool:
+        """Whether the lab holds two sites."""
+        return self.topology == "sites"
+
+    @property
+    def peer_inventory(self) -> Path:
+        """Inventory directory of the second site; it exists only in a paired lab."""
+        return self.directory / f"inventory-{SOUTH}"
+
+    @property
+    def peer_vip(self) -> str:
+        """VIP of the second site; empty unless the lab is paired."""
+        return str(ipaddress.ip_address(self.vip) + 1) if self.paired else ""
+
+    @property
+    def peer_vip6(self) -> str:
+        """The same for IPv6."""
+        return str(ipaddress.ip_address(self.vip6) + 1) if self.paired else ""
 
     @property
     def vault_password_file(self) -> Path:
@@ -156,6 +182,8 @@ class Lab:
             "nodes": [{**asdict(node), "groups": list(node.groups)} for node in self.nodes],
             "directory": str(self.directory),
             "inventory": str(self.inventory),
+            "peer_inventory": str(self.peer_inventory) if self.paired else "",
+            "peer_vip": self.peer_vip,
             "vault_password_file": str(self.vault_password_file),
             "ssh_key": str(self.ssh_key),
             "known_hosts": str(self.known_hosts),
@@ -177,6 +205,7 @@ def from_info(info: Mapping[str, Any]) -> Lab:
             address6=node["address6"],
             kind=node.get("kind", CONTAINER),
             memory=node.get("memory", 0),
+            site=node.get("site", ""),
         )
         for node in info["nodes"]
     )
@@ -206,10 +235,27 @@ class _Place:
     os: str
     groups: tuple[str, ...]
     kind: str = CONTAINER
+    site: str = ""
+
+
+def _two_sites(systems: Sequence[str]) -> list[_Place]:
+    """Return the smallest two sites that each survive the loss of a node, and their witness."""
+    if systems:
+        raise LabError("topology 'sites' fixes the operating systems; leave --os out")
+    # No Valkey: a single active LangFlow needs no shared queue.
+    full = tuple(group for group in GROUPS if group != "valkey")
+    places = [
+        _Place(f"{letter}{number}", "debian13", groups, site=site)
+        for letter, site in (("a", NORTH), ("b", SOUTH))
+        for number, groups in enumerate((full, full, ("etcd", "minio")), start=1)
+    ]
+    return [*places, _Place("w", "debian13", (WITNESS,))]
 
 
 def _layout(topology: str, nodes: int, systems: Sequence[str]) -> list[_Place]:
     """Return the nodes of a topology."""
+    if topology == "sites":
+        return _two_sites(systems)
     if topology == "tiers":
         if systems:
             raise LabError("topology 'tiers' fixes the operating systems; leave --os out")
@@ -273,6 +319,7 @@ def _spec(
         address6=str(network6.network_address + int(str(host), 16)),
         kind=place.kind,
         memory=memory if place.kind == VM else 0,
+        site=place.site,
     )
 
 
@@ -321,7 +368,7 @@ def plan(
     if network.prefixlen > 24:
         raise LabError(f"--subnet {subnet}: a lab needs a /24 or larger")
     network6 = ipaddress.IPv6Network(default_subnet6(subnet))
-    mode = mode or ("active_standby" if topology == "tiers" else "active_active")
+    mode = mode or ("active_standby" if topology in ("tiers", "sites") else "active_active")
     if mode not in ("active_active", "active_standby"):
         raise LabError(f"--mode {mode!r}: it is active_active or active_standby")
     if memory < LEAST_MEMORY:
