@@ -48,7 +48,7 @@ async def prepare(site: Site, api: Api, say: Say) -> list[str]:
 
 def _server(site: Site) -> ModelServer:
     # Another checkout's `lab down` would not stop a server started from this one.
-    file = LABS / site.name / "lab.json"
+    file = LABS / (site.lab.name if site.lab else site.name) / "lab.json"
     if not (site.lab and file.is_file() and file.parent.resolve() == site.lab.resolve()):
         raise ModelError("only a lab of this checkout has the scripted model server")
     # As vLLM, so that the provider OpenAI Compatible stays free for the user's own server.
