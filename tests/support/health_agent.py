@@ -171,6 +171,7 @@ class Node:
         self.restarts = 0
         self.canary_weight: int | None = None
         self.starved = False
+        self.standby = False
 
     def round(
         self,
@@ -207,7 +208,9 @@ class Node:
         return self.see(*seen)
 
     def see(self, *observations: Observation) -> Decision:
-        around = Surroundings(self.held, self.maintenance, self.canary_weight, self.starved)
+        around = Surroundings(
+            self.held, self.maintenance, self.canary_weight, self.starved, standby=self.standby
+        )
         decision = decide(self.config, self.state, observations, around, self.now)
         self.state = decision.state
         return decision

@@ -147,3 +147,14 @@ def test_systemd_is_not_asked_again_about_the_same_start(
         link.unlink(missing_ok=True)
         link.symlink_to(invocation)
         assert [count.ask(1.0), count.ask(1.0)] == [told, told]
+
+
+def test_a_standby_site_ends_a_crash_loop_and_restarts_nothing() -> None:
+    node = started()
+    before = crash(node, times=3)[-1]
+    node.standby = True
+    decisions = [*crash(node, times=3, serves=0), *wait(node, 600, langflow=TIMED_OUT)]
+    assert {d.verdict.agent_word for d in decisions} == {"up 100%"}
+    assert not any(d.verdict.restart_langflow or d.verdict.recycle_langflow for d in decisions)
+    events = (e for a, b in pairwise([before, *decisions]) for e in transitions(node.config, a, b))
+    assert PAGE not in {event.level for event in events}

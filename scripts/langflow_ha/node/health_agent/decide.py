@@ -24,6 +24,8 @@ from langflow_ha.node.health_agent.model import (
     WEIGHT_FIT,
     WEIGHT_UNFIT,
     CheckState,
+    Healing,
+    Recycling,
     Standing,
     State,
     Surroundings,
@@ -85,6 +87,9 @@ def decide(
         standing, reasons = Standing.YIELDING, (*reasons, "releasing the VIP to a healthy peer")
     isolated = standing is Standing.ISOLATED
     state, kill_keepalived = _settle_unreleased_vip(config, state, standing, now)
+    if around.standby:
+        # LangFlow is stopped on purpose. Earlier failures would never clear, because only a ready LangFlow resets them.
+        state = replace(state, healing=Healing(), recycling=Recycling())
     healing, restart = heal(
         config.healing,
         state.healing,

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Protocol
 from urllib.parse import urlsplit
 
-from langflow_ha.node.health_agent import canary, pressure, resource_usage
+from langflow_ha.node.health_agent import canary, pressure, resource_usage, site
 from langflow_ha.node.health_agent.config import Backend, Config, Langflow, Share
 from langflow_ha.node.health_agent.model import Activity, Surroundings
 from langflow_ha.node.health_agent.share import Writer
@@ -111,6 +111,7 @@ def read_surroundings(config: Config, proc: Path = Path("/proc/self/net")) -> Su
         vip_link=not config.vip_interface or probes.link_up(config.vip_interface),
         keepalived=os.path.lexists(_KEEPALIVED),
         store_healing=bool(config.report.minio_url) and store_healing(),
+        standby=site.standby(),
     )
 
 

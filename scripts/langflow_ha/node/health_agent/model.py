@@ -52,6 +52,8 @@ class Surroundings:
     """Whether Keepalived is running."""
     store_healing: bool = False
     """Whether healing of the local MinIO is due or running."""
+    standby: bool = False
+    """Whether the site guard keeps LangFlow stopped, because this site does not write."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,13 +10,14 @@ import os
 import re
 import socket
 import subprocess
+import time
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from langflow_ha.node.health_agent import gather
+from langflow_ha.node.health_agent import gather, site
 from langflow_ha.node.health_agent.config import Config, Report
 from langflow_ha.node.probing import probes
 from langflow_ha.node.runtime import drills
@@ -106,6 +107,9 @@ def _sections(config: Config) -> Iterator[tuple[str, Section]]:
         yield "backup", lambda: _backup(Path(report.backup_file))
     if report.data_directories:
         yield "disks", lambda: _disks(report.data_directories)
+    if site.paired():
+        yield "site", lambda: site.status(time.time())
+        yield "site_standby", site.standby
     yield "drills", lambda: drills.last_runs(Path(drills.COLLECTED))
     yield "events", lambda: _events([Path(path) for path in report.journals])
 
