@@ -7,8 +7,8 @@ from rich.table import Table
 from rich.text import Text
 
 from langflow_ha.controller import terminal
-from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus
-from langflow_ha.node.cluster_status.words import age, slots
+from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus, SiteStatus
+from langflow_ha.node.cluster_status.words import age, site_facts, slots
 
 
 def _yes(value: bool | None) -> str:
@@ -22,6 +22,8 @@ def _database(node: NodeStatus) -> str:
         return "primary"
     if node.streaming is False:
         return "stale BAD"
+    if node.standby_leader:
+        return "leader"
     lag = "" if node.lag_bytes is None else f" {node.lag_bytes / 1048576:.0f}M"
     return f"{'sync' if node.synchronous else 'async'}{lag}"
 
@@ -42,6 +44,8 @@ def _row(node: NodeStatus) -> list[str]:
     if node.store and node.store_healing:
         store = "heals"
     langflow = "-" if node.langflow is None else ("ready" if node.langflow else "BAD")
+    if node.standby and node.langflow is False:
+        langflow = "standby"
     return [
         node.name,
         ("VIP " if node.holds_vip else "")
@@ -54,6 +58,14 @@ def _row(node: NodeStatus) -> list[str]:
         store,
         days,
     ]
+
+
+def _sites(sites: SiteStatus) -> list[Text]:
+    facts = [Text(f"{label}: {text}") for label, text in site_facts(sites).items()]
+    if sites.can_switch:
+        return [*facts, Text("can switch sites now: yes", style="bold green")]
+    reasons = (Text(f"  {reason}") for reason in sites.because)
+    return [*facts, Text("can switch sites now: NO, because", style="bold red"), *reasons]
 
 
 def page(view: ClusterView) -> RenderableType:
@@ -88,6 +100,8 @@ def page(view: ClusterView) -> RenderableType:
         )
         parts.append(Text(f"newest backups: {', '.join(ages)}"))
     parts += [Text(f"warning: {w}", style="yellow") for w in view.verdict.warnings]
+    if view.sites:
+        parts += _sites(view.sites)
     if view.verdict.can_fail_over:
         but = "".join(f", except for the NFS server {name}" for name in view.verdict.except_for)
         parts.append(Text(f"can fail over now: yes{but}", style="bold green"))

@@ -13,6 +13,7 @@ from collections.abc import Iterator, Sequence
 
 from langflow_ha.node.cluster_status.model import NodeStatus, Verdict
 from langflow_ha.node.cluster_status.repairs import repairs
+from langflow_ha.node.cluster_status.sites import halt, is_standby, unguarded
 
 CERTIFICATE_WARNING_DAYS = 30.0
 DISK_WARNING_PERCENT = 80.0
@@ -47,7 +48,13 @@ def holes(everybody: Sequence[NodeStatus], left: Sequence[NodeStatus]) -> list[s
         "minio": _minio,
         "valkey": _valkey,
     }
-    return [
+    halted = halt(everybody)
+    if is_standby(everybody):
+        del tiers["langflow"]
+        tiers["postgresql"] = _standby_postgresql
+    if halted:
+        del tiers["postgresql"]
+    return ([halted] if halted else []) + [
         hole
         for group, check in tiers.items()
         if (members := _members(everybody, group))
@@ -72,17 +79,43 @@ def _langflow(_all: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:
 
 
 def _postgresql(members: Nodes, alive: Nodes, lost: Nodes) -> Iterator[str]:
-    if not any(
-        n.postgresql == "primary" or (n.postgresql == "replica" and n.synchronous) for n in alive
-    ):
-        yield "no primary and no synchronous standby of PostgreSQL"
-        return
+    successors = [n for n in alive if n.postgresql == "replica" and n.synchronous]
+    if not any(n.postgresql == "primary" for n in alive):
+        if not successors:
+            yield "no primary and no synchronous standby of PostgreSQL"
+            return
+        yield from _vetoed(members, successors)
+    yield from _copies(members, alive, lost)
+
+
+def _standby_postgresql(members: Nodes, alive: Nodes, lost: Nodes) -> Iterator[str]:
+    successors = [n for n in alive if n.streaming]
+    if not any(n.standby_leader for n in alive):
+        if not successors:
+            yield "no standby leader and no streaming replica of PostgreSQL"
+            return
+        yield from _vetoed(members, successors)
+    yield from _copies(members, alive, lost)
+
+
+def _vetoed(members: Nodes, successors: Nodes) -> Iterator[str]:
+    silent_guards = unguarded(members)
+    if all(n in silent_guards for n in successors):
+        yield (
+            f"PostgreSQL cannot be promoted on {_names(successors)}, because the site guard is silent. "
+            "There, check `systemctl status langflow-ha-site`"
+        )
+
+
+def _copies(members: Nodes, alive: Nodes, lost: Nodes) -> Iterator[str]:
     # A primary without a standby still accepts writes, but keeps the only copy. A cluster of three or more is built to avoid that.
     needed = 2 if len(members) > 2 else 1
-    stale = [n for n in members if n.reachable and (not n.postgresql or n.streaming is False)]
+    # A standby leader that has lost the other site is still this site's newest copy.
+    replicas = [n for n in members if n.reachable and not n.leads]
+    stale = [n for n in replicas if not n.postgresql or n.streaming is False]
     copies = sum(n not in stale for n in alive)
-    has_primary = any(n.postgresql == "primary" for n in members)
-    if has_primary and stale and any(n not in stale for n in lost) and copies < needed:
+    has_leader = any(n.leads for n in members)
+    if has_leader and stale and any(n not in stale for n in lost) and copies < needed:
         yield (
             f"PostgreSQL: {copies} of {len(members)} copies up to date, {needed} needed; "
             f"redundancy is reduced (not streaming: {_names(stale)})"
@@ -149,10 +182,15 @@ def conflicts(nodes: Sequence[NodeStatus]) -> list[str]:
         found.append(
             f"the VIP has {len(owners)} owners ({', '.join(owners) or 'none'}) instead of one"
         )
-    for kind, names in (
-        ("PostgreSQL primaries", [n.name for n in nodes if n.postgresql == "primary"]),
-        ("Valkey masters", [n.name for n in nodes if n.valkey == "master"]),
-    ):
+    primaries = [n.name for n in nodes if n.postgresql == "primary"]
+    holders = {}
+    if not is_standby(nodes):
+        holders["PostgreSQL primaries"] = primaries
+    elif not halt(nodes):
+        holders["PostgreSQL standby leaders"] = [n.name for n in nodes if n.standby_leader]
+        found += [f"{name} is a PostgreSQL primary at a standby site" for name in primaries]
+    holders["Valkey masters"] = [n.name for n in nodes if n.valkey == "master"]
+    for kind, names in holders.items():
         group = "postgresql" if kind.startswith("P") else "valkey"
         if _members(nodes, group) and len(names) != 1:
             found.append(f"{len(names)} {kind} ({', '.join(names) or 'none'}) instead of one")
@@ -186,7 +224,7 @@ def warnings(nodes: Sequence[NodeStatus]) -> list[str]:
             )
         if "balancer" in node.groups and node.standing_reason:
             found.append(f"{node.name}: it cannot hold the VIP: {node.standing_reason}")
-        if "langflow" in node.groups and node.langflow is False:
+        if "langflow" in node.groups and node.langflow is False and not node.standby:
             found.append(f"{node.name}: LangFlow is not ready")
         if node.canary is not None:
             version = node.versions.get("langflow", "(unknown version)")
@@ -219,7 +257,8 @@ def warnings(nodes: Sequence[NodeStatus]) -> list[str]:
 def backup_warnings(nodes: Sequence[NodeStatus], now: float) -> list[str]:
     """Return the backup problems found by the most recent check on any node."""
     looked = [node.backup for node in nodes if node.backup]
-    if not looked:
+    # Only the writing site makes backups.
+    if not looked or is_standby(nodes):
         return []
     newest = max(looked, key=lambda backup: backup.at)
     found = [kept.complaint(now) for kept in newest.kept]

@@ -14,6 +14,8 @@ SHOWN_VERSIONS = (
     "haproxy",
     "keepalived",
 )
+_PAIRED_KEYS = ("paired", "guard", "standby", "standby_leader")
+"""The fields of `NodeStatus` that the JSON of an unpaired site omits."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +81,28 @@ class Admission:
     """Flow runs that wait for a slot."""
     shed: int
     """Requests that reached no LangFlow since HAProxy's last reload."""
+
+
+@dataclass(frozen=True, slots=True)
+class SiteStatus:
+    """A site guard's view of the pair of sites. The defaults mean: not known."""
+
+    site: str = ""
+    peer: str = ""
+    writer: str = ""
+    epoch: int = 0
+    mode: str = "unknown"
+    """`writing`, `following`, `draining` or `stopped`."""
+    peer_mode: str = "unknown"
+    database_lag_seconds: float | None = None
+    """Both lags are those of the standby site, whichever site reports them."""
+    files_lag_seconds: float | None = None
+    automatic: bool = False
+    """Automatic failover between the sites is armed."""
+    witness_reachable: bool | None = None
+    """None without a witness."""
+    can_switch: bool = False
+    because: tuple[str, ...] = ("no site guard on a database node reports",)
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,6 +173,19 @@ class NodeStatus:
     problems: tuple[str, ...] = ()
     backup: BackupStatus | None = None
     admission: Admission | None = None
+    paired: bool = False
+    """The node has a site guard, running or not."""
+    guard: SiteStatus | None = None
+    """The site guard's current status; None if the guard is silent."""
+    standby: bool = False
+    """The site does not write, so LangFlow is stopped on purpose."""
+    standby_leader: bool = False
+    """This replica leads a standby site's cluster and streams from the other site."""
+
+    @property
+    def leads(self) -> bool:
+        """Tell whether this node's PostgreSQL is the primary or the standby leader."""
+        return self.postgresql == "primary" or self.standby_leader
 
     @property
     def reachable(self) -> bool:
@@ -194,6 +231,8 @@ class ClusterView:
     verdict: Verdict
     drills: tuple[DrillStatus, ...] = ()
     """The last run of each drill, the newest first."""
+    sites: SiteStatus | None = None
+    """None on an unpaired site."""
 
     @property
     def vip_owners(self) -> tuple[str, ...]:
@@ -215,6 +254,11 @@ class ClusterView:
     def primaries(self) -> tuple[str, ...]:
         """Nodes whose PostgreSQL is a primary."""
         return tuple(n.name for n in self.nodes if n.postgresql == "primary")
+
+    @property
+    def standby_leaders(self) -> tuple[str, ...]:
+        """Nodes whose PostgreSQL leads a standby site's cluster."""
+        return tuple(n.name for n in self.nodes if n.standby_leader)
 
     @property
     def valkey_masters(self) -> tuple[str, ...]:
@@ -260,4 +304,11 @@ def as_data(view: ClusterView) -> dict[str, Any]:
         "canaries": view.canaries,
         "admission": asdict(view.admission) if view.admission else None,
     }
+    if view.sites:
+        data["summary"]["standby_leaders"] = view.standby_leaders
+    else:
+        del data["sites"]
+        for node in data["nodes"]:
+            for key in _PAIRED_KEYS:
+                del node[key]
     return data

@@ -47,8 +47,11 @@ def _order(version: str) -> list[int]:
 
 
 def _postgresql(node: NodeStatus, nodes: Sequence[NodeStatus]) -> Iterator[str]:
-    # Without a primary no standby streams, and a standby's data may be the newest.
-    if node.streaming is False and sum(n.postgresql == "primary" for n in nodes) == 1:
+    if node.standby_leader:
+        if node.streaming is False:
+            yield "the standby leader does not stream from the other site (docs/sites.md)"
+    # Without a leader no standby streams, and a standby's data may be the newest.
+    elif node.streaming is False and sum(n.leads for n in nodes) == 1:
         command = shlex.join(("patronictl", "reinit", *(node.patroni_member or ("SITE", "NODE"))))
         yield (
             f"redundancy is reduced: its PostgreSQL standby does not stream (state: {node.postgresql_state}). "

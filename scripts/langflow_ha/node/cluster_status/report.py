@@ -7,6 +7,7 @@ An error is also shown as a problem if the inventory puts that component on the 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
 
@@ -19,7 +20,9 @@ from langflow_ha.node.cluster_status.model import (
     Kept,
     NodeStatus,
     RunSlots,
+    SiteStatus,
 )
+from langflow_ha.node.cluster_status.sites import site_status
 
 SENTINEL_UNITS = ("valkey-sentinel.service", "redis-sentinel.service")
 LANGFLOW_UNIT = "langflow.service"
@@ -75,6 +78,7 @@ def _patroni(node: str, report: Mapping[str, Any]) -> dict[str, Any]:
     return {
         "postgresql": ("primary" if primary else "replica") if running and role else "",
         "postgresql_state": state,
+        "standby_leader": running and role == "standby_leader",
         "synchronous": role in ("sync_standby", "quorum_standby"),
         "streaming": state == "streaming" if running and role and not primary else None,
         "patroni_member": (str(identity["scope"]), name) if "scope" in identity else (),
@@ -117,6 +121,31 @@ def _admission(section: Mapping[str, Any]) -> Admission | None:
         RunSlots(str(n["name"]), int(n["in_flight"]), n["limit"]) for n in section["nodes"]
     )
     return Admission(nodes, int(section["queued"]), int(section["shed"]))
+
+
+def _guard(section: Mapping[str, Any]) -> SiteStatus | None:
+    if not section:
+        return None
+    own = SiteStatus(
+        site=str(section["site"]),
+        peer=str(section["peer"]),
+        writer=str(section["writer"] or ""),
+        epoch=int(section["epoch"] or 0),
+        mode=str(section["mode"]),
+    )
+    if not (pair := section.get("pair")):
+        return own
+    database, files = pair["database_lag_seconds"], pair["files_lag_seconds"]
+    return replace(
+        own,
+        peer_mode=str(pair["peer_mode"]),
+        database_lag_seconds=None if database is None else float(database),
+        files_lag_seconds=None if files is None else float(files),
+        automatic=bool(pair["automatic"]),
+        witness_reachable=pair["witness_reachable"],
+        can_switch=bool(pair["can_switch"]),
+        because=tuple(map(str, pair["because"])),
+    )
 
 
 def _complaint(unit: str, state: Mapping[str, Any]) -> str:
@@ -194,11 +223,16 @@ def node_status(
     versions = {k: str(v) for k, v in _section(report, "versions").items()}
     if langflow.get("version"):
         versions["langflow"] = str(langflow["version"])
-    problems = [text for unit, state in units.items() if (text := _complaint(unit, state))]
+    guard = _guard(_section(report, "site"))
+    standby = report.get("site_standby") is True
+    watched = {u: state for u, state in units.items() if not (standby and u == LANGFLOW_UNIT)}
+    problems = [text for unit, state in watched.items() if (text := _complaint(unit, state))]
+    if "site" in report and guard is None:
+        problems.append(f"its site guard is silent: {report['site'].get('error')}")
     # Without unit states from systemd, Keepalived's state is unknown and only the agent's standing counts.
     runs = _section(units, KEEPALIVED_UNIT).get("active") == "active" if units else None
     for group, section in SECTION_OF_GROUP.items():
-        value = report.get(section)
+        value = None if standby and group == "langflow" else report.get(section)
         if group in groups and isinstance(value, dict) and "error" in value:
             problems.append(f"{section}: {value['error']}")
     spare = report.get("minio_spare")
@@ -247,6 +281,9 @@ def node_status(
         problems=tuple(problems),
         backup=_backup(_section(report, "backup")),
         admission=_admission(_section(report, "admission")),
+        paired="site" in report,
+        guard=guard,
+        standby=standby,
     )
 
 
@@ -271,4 +308,5 @@ def cluster_view(
             nodes.append(node_status(name, of_node, told, now, states.get(name, "")))
         else:
             nodes.append(NodeStatus(name, of_node, error=told))
-    return ClusterView(site, vips, at, tuple(nodes), decide(nodes, at), drills(reports.values()))
+    verdict, last_drills = decide(nodes, at), drills(reports.values())
+    return ClusterView(site, vips, at, tuple(nodes), verdict, last_drills, site_status(nodes))

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import math
 
+from langflow_ha.node.cluster_status.model import SiteStatus
+
 UNITS = {"failed": "requests", "moves": "moves"}
 """Units of the drill budgets that are counts. All other budgets are in seconds."""
+_MODES = {"following": "standby"}
 
 
 def age(seconds: float) -> str:
@@ -14,6 +17,28 @@ def age(seconds: float) -> str:
     if hours < 1:
         return f"{seconds / 60:.0f} min"
     return f"{hours:.0f} h" if hours < 48 else f"{hours / 24:.0f} days"
+
+
+def site_facts(sites: SiteStatus) -> dict[str, str]:
+    """Return what the views say about a pair of sites, by label."""
+    peer = _MODES.get(sites.peer_mode, sites.peer_mode)
+    automatic = "armed" if sites.automatic else "not armed"
+    if sites.witness_reachable is False:
+        automatic += ", the witness is unreachable"
+    return {
+        "this site": _MODES.get(sites.mode, sites.mode),
+        "other site": f"{sites.peer} ({peer})" if sites.peer else "unknown",
+        "writing site": sites.writer or "unknown",
+        "database lag": _lag(sites.database_lag_seconds),
+        "file lag": _lag(sites.files_lag_seconds),
+        "automatic failover": automatic,
+    }
+
+
+def _lag(seconds: float | None) -> str:
+    if seconds is None:
+        return "unknown"
+    return f"{seconds:.0f} s" if seconds < 120 else age(seconds)
 
 
 def slots(in_flight: int, limit: int | None) -> str:

@@ -23,6 +23,7 @@ from langflow_ha.node.cluster_status.decide import (
 )
 from langflow_ha.node.cluster_status.model import Admission, ClusterView, NodeStatus
 from langflow_ha.node.cluster_status.report import cluster_view, drills, node_status, traffic
+from langflow_ha.node.cluster_status.sites import is_standby
 from langflow_ha.node.cluster_status.words import age, slots
 from langflow_ha.node.probing.checks import PEER
 from langflow_ha.node.status_page.config import Config
@@ -114,10 +115,12 @@ def service(cluster: ClusterView) -> str:
     """Summarise the service in one line: ready LangFlows, the VIP owner and the primary."""
     langflows = [node for node in cluster.nodes if "langflow" in node.groups]
     parts = [f"{len(cluster.ready_langflows)} of {len(langflows)} LangFlows ready"]
-    for what, group, names in (
-        ("virtual IP", "balancer", cluster.vip_owners),
-        ("primary", "postgresql", cluster.primaries),
-    ):
+    leader = ("primary", "postgresql", cluster.primaries)
+    if is_standby(cluster.nodes):
+        parts = ["LangFlow is stopped, because this site does not write"]
+        if not cluster.primaries:
+            leader = ("standby leader", "postgresql", cluster.standby_leaders)
+    for what, group, names in (("virtual IP", "balancer", cluster.vip_owners), leader):
         if any(group in node.groups for node in cluster.nodes):
             parts.append(f"{what}: {_names(names) if names else 'none'}")
     return " · ".join(parts)
@@ -277,6 +280,8 @@ def _balancer(node: NodeStatus, cluster: ClusterView) -> tuple[str, Level]:
 
 
 def _langflow(node: NodeStatus) -> tuple[str, Level]:
+    if node.standby and not node.langflow:
+        return "stopped, standby", Level.OK
     if not node.langflow:
         return f"NOT ready, {node.traffic or 'traffic unknown'}", Level.BAD
     if node.traffic == "UP":
@@ -290,6 +295,8 @@ def _database(node: NodeStatus) -> tuple[str, Level]:
     if node.postgresql == "primary":
         return "PRIMARY", Level.OK
     role = "sync standby" if node.synchronous else "standby"
+    if node.standby_leader:
+        role = "STANDBY LEADER"
     if node.streaming is False:
         return f"{role}, NOT streaming", Level.BAD
     if not node.lag_bytes:
@@ -320,6 +327,8 @@ def _days(node: NodeStatus) -> tuple[str, Level]:
 
 def _backups(cluster: ClusterView) -> tuple[Chip, ...]:
     backup = cluster.backup
+    if is_standby(cluster.nodes):
+        return (Chip("standby", "only the writing site makes backups", Level.OK),)
     if backup is None:
         return (Chip("none", "backups are off, or no database node answers", Level.UNKNOWN),)
     chips = [

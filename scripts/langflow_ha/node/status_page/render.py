@@ -10,8 +10,8 @@ from datetime import UTC, datetime
 from html import escape
 from urllib.parse import quote
 
-from langflow_ha.node.cluster_status.model import DrillStatus, as_data
-from langflow_ha.node.cluster_status.words import figure
+from langflow_ha.node.cluster_status.model import DrillStatus, SiteStatus, as_data
+from langflow_ha.node.cluster_status.words import figure, site_facts
 from langflow_ha.node.runtime.prometheus import gauge
 from langflow_ha.node.runtime.prometheus import page as as_page
 from langflow_ha.node.status_page import plots
@@ -90,6 +90,8 @@ def _document(page: Page, windows: Sequence[Plots]) -> Iterator[str]:
     yield '<p id="live" role="status" class="unseen"></p>'
     yield "<main>"
     yield from _verdict(page)
+    if cluster.sites:
+        yield from _sites(cluster.sites)
     yield from _warnings(page)
     yield from _alerts(page)
     yield from plots.section(windows)
@@ -130,6 +132,19 @@ def _verdict(page: Page) -> Iterator[str]:
         )
         yield f"<h2>One more node failure would break</h2><ul>{losses}</ul>"
     yield "</section>"
+
+
+def _sites(sites: SiteStatus) -> Iterator[str]:
+    yield '<section aria-labelledby="sites"><h2 id="sites">Sites</h2>'
+    if sites.can_switch:
+        yield f"<p>{_HIDDEN.format(SIGNS[Level.OK])}Can switch sites now: yes</p>"
+    else:
+        yield f'<div class="note warn">{_HIDDEN.format(SIGNS[Level.WARN])}Can switch sites now: no, because'
+        yield f"{_items(sites.because)}</div>"
+    yield '<dl class="plain">'
+    for label, text in site_facts(sites).items():
+        yield f"<dt>{label.capitalize()}</dt><dd>{escape(text)}</dd>"
+    yield "</dl></section>"
 
 
 def _warnings(page: Page) -> Iterator[str]:
