@@ -77,7 +77,9 @@ prometheus_alertmanagers: "{{ __alertmanagers }}"
 __alertmanagers: >-
   {{ __members.monitoring | map(attribute='address') | map('regex_replace', '^(.*:.*)$', '[\1]')
      | map('regex_replace', '$', ':9093') | list }}
-prometheus_rules: "{{ ['recording', 'cluster', 'nodes', 'state', 'langflow', 'monitoring'] + (['backup'] if backup_enabled else []) }}"
+prometheus_rules: >-
+  {{ ['recording', 'cluster', 'nodes', 'state', 'langflow', 'monitoring']
+     + (['backup'] if backup_enabled else []) + (['sites'] if __paired else []) }}
 prometheus_runbook_url: "{{ alert_runbook_url | default('docs/runbooks/') }}"
 alertmanager_address: "{{ __address }}"
 alertmanager_node_name: "{{ __name }}"

@@ -64,7 +64,8 @@ def test_prometheus_takes_its_configuration(tmp_path: Path) -> None:
     assert config["alerting"]["alert_relabel_configs"] == [
         {"action": "labeldrop", "regex": "replica"}
     ]
-    assert len(config["rule_files"]) == len(list((ROOT / "roles/prometheus/files/rules").iterdir()))
+    files = {file.name for file in (ROOT / "roles/prometheus/files/rules").iterdir()}
+    assert {Path(file).name for file in config["rule_files"]} == files - {"sites.yml"}
 
 
 def test_the_long_memory_takes_its_configuration(tmp_path: Path) -> None:

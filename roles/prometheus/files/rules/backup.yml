@@ -1,6 +1,6 @@
 ---
 # Alerts on the metrics of langflow-ha-backup. Every database node reports on the whole backup target, so the newest value counts. This keeps stale
-# values of a node that was down from firing an alert.
+# values of a node that was down from firing an alert. Only the writing site of a pair makes backups.
 groups:
   - name: langflow-backup
     rules:
@@ -8,6 +8,7 @@ groups:
         expr: >-
           time() - max by (kind) (langflow_backup_last_success_timestamp_seconds)
           > max by (kind) (langflow_backup_maximum_age_seconds)
+          unless on () langflow:site_standby:newest
         for: 10m
         labels: {severity: critical, level: minutes}
         annotations:
@@ -17,8 +18,9 @@ groups:
       - alert: LangflowBackupUnknown
         # The metrics file keeps its values when nothing updates it. The backup check writes it every ten minutes.
         expr: >-
-          absent(langflow_backup_target_readable)
-          or time() - max(node_textfile_mtime_seconds{file=~".*/langflow_ha_backup.prom"}) > 3600
+          (absent(langflow_backup_target_readable)
+          or time() - max(node_textfile_mtime_seconds{file=~".*/langflow_ha_backup.prom"}) > 3600)
+          unless on () langflow:site_standby:newest
         for: 30m
         labels: {severity: critical, level: minutes}
         annotations:
@@ -26,7 +28,7 @@ groups:
           description: "No database node has written backup metrics in the last hour. A failing backup may go unnoticed."
           runbook_url: docs/runbooks/LangflowBackupUnknown.md
       - alert: LangflowBackupTargetUnreadable
-        expr: max(langflow_backup_target_readable) == 0
+        expr: max(langflow_backup_target_readable) == 0 unless on () langflow:site_standby:newest
         for: 15m
         labels: {severity: critical, level: minutes}
         annotations:
@@ -35,7 +37,7 @@ groups:
           runbook_url: docs/runbooks/LangflowBackupTargetUnreadable.md
       - alert: LangflowBackupDamaged
         # A node that cannot read the target also reports a problem, but that does not mean that the backups are damaged.
-        expr: max(langflow_backup_problems and on (node) langflow_backup_target_readable == 1) > 0
+        expr: max(langflow_backup_problems and on (node) langflow_backup_target_readable == 1) > 0 unless on () langflow:site_standby:newest
         for: 15m
         labels: {severity: critical, level: minutes}
         annotations:
@@ -45,10 +47,11 @@ groups:
       - alert: LangflowArchiveFailing
         # The backup tool reports nothing while it waits for a hung target. PostgreSQL's counters still advance.
         expr: >-
-          max(langflow_backup_archive_failing) == 1
+          (max(langflow_backup_archive_failing) == 1
           or max(
             increase(pg_stat_archiver_failed_count[10m]) unless on (node) increase(pg_stat_archiver_archived_count[10m]) > 0
-          ) > 0
+          ) > 0)
+          unless on () langflow:site_standby:newest
         for: 5m
         labels: {severity: critical, level: minutes}
         annotations:
@@ -56,7 +59,7 @@ groups:
           description: "Point-in-time recovery (PITR) cannot restore anything written since the failure began. WAL accumulates on the primary's disk up to `backup_archive_queue_max`, or without limit if the backup mount hangs."
           runbook_url: docs/runbooks/LangflowArchiveFailing.md
       - alert: LangflowArchiveBehind
-        expr: max(langflow_backup_archive_waiting_segments) > 32
+        expr: max(langflow_backup_archive_waiting_segments) > 32 unless on () langflow:site_standby:newest
         for: 15m
         labels: {severity: warning, level: minutes}
         annotations:
@@ -68,6 +71,7 @@ groups:
         expr: >-
           langflow_backup_verify_success == 0
           and on (node) langflow_backup_verify_timestamp_seconds == scalar(max(langflow_backup_verify_timestamp_seconds))
+          unless on () langflow:site_standby:newest
         labels: {severity: critical, level: minutes}
         annotations:
           summary: "The last restore test failed on {{ $labels.node }}"
@@ -81,6 +85,7 @@ groups:
             max((langflow_backup_verify_timestamp_seconds or last_over_time(langflow_backup_verify_timestamp_seconds[14d])) != 0)
             or min(langflow_backup_oldest_timestamp_seconds != 0)
           ) > 16 * 86400
+          unless on () langflow:site_standby:newest
         labels: {severity: warning, level: minutes}
         annotations:
           summary: "No restore test has run for 16 days"

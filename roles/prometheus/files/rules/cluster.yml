@@ -41,7 +41,7 @@ groups:
           description: "The health probe through the virtual IP fails or takes over 5 s, so users probably get errors or timeouts too. The cause can be the virtual IP, HAProxy, LangFlow or the database."
           runbook_url: docs/runbooks/LangflowApiTimeout.md
       - alert: LangflowNoPrimary
-        expr: sum(patroni_primary) == 0 or absent(patroni_primary)
+        expr: (sum(patroni_primary) == 0 or absent(patroni_primary)) unless on () langflow:site_standby:newest
         for: 15s
         labels: {severity: critical, level: seconds}
         annotations:
@@ -50,12 +50,14 @@ groups:
           runbook_url: docs/runbooks/LangflowNoPrimary.md
       # Excludes the check `whole`, which only says that some LangFlow is drained, and a LangFlow in a graceful restart. A database failover ends
       # before this fires. LangFlow may be down for one minute in five, because every change of its settings restarts it.
+      # A standby site has neither LangFlow nor a primary, and LangFlow needs some minutes to start after a promotion.
       - alert: LangflowHealthCheckFailing
         expr: >-
-          langflow_ha_check_consecutive_failures{check!~"whole|langflow|memory|work"} >= 3
+          (langflow_ha_check_consecutive_failures{check!~"whole|langflow|memory|work"} >= 3
           or langflow_ha_check_consecutive_failures{check=~"langflow|memory|work"} >= 3
           unless avg_over_time(langflow_ha_check_ok[5m]) > 0.8
-          unless on (node) langflow_ha_recycling == 1
+          unless on (node) langflow_ha_recycling == 1)
+          unless (langflow_ha_check_consecutive_failures{check=~"langflow|memory|work|postgresql|usable"} and on () last_over_time(langflow:site_standby:newest[3m]))
         for: 15s
         labels: {severity: warning, level: seconds}
         annotations:

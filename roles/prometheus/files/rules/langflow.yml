@@ -48,13 +48,14 @@ groups:
         expr: >-
           max(langflow_ha_flows_different and on (node)
           langflow_ha_flows_looked_timestamp_seconds == scalar(max(langflow_ha_flows_looked_timestamp_seconds))) > 0
+          unless on () langflow:site_standby:newest
         labels: {severity: warning, level: hours}
         annotations:
           summary: "{{ $value }} flows in LangFlow differ from Git"
           description: "Someone edited these flows in LangFlow, or pushed from another controller. The changed flows are live, and the next push would overwrite them."
           runbook_url: docs/runbooks/LangflowFlowsDiffer.md
       - alert: LangflowFlowsUnwatched
-        expr: time() - max(langflow_ha_flows_looked_timestamp_seconds) > 26 * 3600
+        expr: time() - max(langflow_ha_flows_looked_timestamp_seconds) > 26 * 3600 unless on () langflow:site_standby:newest
         labels: {severity: warning, level: hours}
         annotations:
           summary: "The flows have not been compared with Git for {{ $value | humanizeDuration }}"

@@ -21,7 +21,7 @@ groups:
           description: "The receiver is unreachable or rejects the notifications, so it may miss firing alerts. The status page still lists them."
           runbook_url: docs/runbooks/LangflowAlertsUndelivered.md
       - alert: LangflowExporterBlind
-        expr: max(langflow_exporter_up) == 0
+        expr: max(langflow_exporter_up) == 0 unless on () langflow:site_standby:newest
         for: 5m
         labels: {severity: warning, level: minutes}
         annotations:

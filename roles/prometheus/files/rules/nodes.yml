@@ -4,7 +4,9 @@ groups:
   - name: langflow-nodes
     rules:
       - alert: LangflowTargetDown
-        expr: up == 0 unless on (node) (up{job="node"} == 0 and on (node) up{job="agent"} == 0)
+        expr: >-
+          up == 0 unless on (node) (up{job="node"} == 0 and on (node) up{job="agent"} == 0)
+          unless (up{job="langflow"} and on () langflow:site_standby:newest)
         for: 5m
         labels: {severity: warning, level: minutes}
         annotations:

@@ -20,7 +20,8 @@ MARGIN_S = 20.0
 def rules() -> dict[str, Rule]:
     """Return the kit's alert rules by name; if several share a name, the drill expects the first."""
     found: dict[str, Rule] = {}
-    for file in sorted(RULES.glob("*.yml")):
+    # The alerts of a paired site need faults at two sites, and this drill knows only one.
+    for file in sorted(set(RULES.glob("*.yml")) - {RULES / "sites.yml"}):
         for group in yaml.safe_load(file.read_text("utf-8"))["groups"]:
             for rule in group["rules"]:
                 if "alert" in rule:
