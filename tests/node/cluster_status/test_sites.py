@@ -146,3 +146,10 @@ def test_an_unpaired_site_shows_nothing_new() -> None:
     assert "sites" not in data and "standby_leaders" not in data["summary"]
     assert not {"paired", "guard", "standby", "standby_leader"} & set(data["nodes"][0])
     assert "switch sites" not in terminal(healthy()) + render.html(made(healthy())).decode()
+
+
+def test_a_guard_without_a_database_does_not_speak_for_the_pair() -> None:
+    reports = paired("following")
+    reports["n1"]["patroni"] = {"error": "Connection refused"}
+    reports["n1"]["site"] = reports["n1"]["site"] | {"pair": None}
+    assert "can switch sites now: yes" in terminal(reports)

@@ -21,12 +21,12 @@ _HALTS = {
 def site_status(nodes: Sequence[NodeStatus]) -> SiteStatus | None:
     """Return the best informed guard's status, or None on an unpaired site.
 
-    Only the guards of database nodes know the other site, and the leader's guard measures the lag at its source.
+    Only a guard beside a running PostgreSQL reports on the other site.
     """
     if not any(node.paired for node in nodes):
         return None
     ranked = [
-        ((n.guard.mode != "unknown", "postgresql" in n.groups, n.guard.epoch, n.leads), n.guard)
+        ((n.guard.mode != "unknown", bool(n.postgresql), n.guard.epoch, n.leads), n.guard)
         for n in nodes
         if n.guard
     ]
