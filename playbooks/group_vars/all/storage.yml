@@ -2,12 +2,12 @@
 # --- the NFS share: from the group nfs_server, from an external server, or already mounted ---
 __share_directory: "{{ external_shared_directory | default('') or '/srv/langflow' }}"
 nfs_server_address: "{{ __address }}"
-# The backups read the share on the database nodes.
+# Backups and the file replication use the share on the database nodes.
 nfs_server_clients: "{{ (__members.langflow + __members.postgresql) | map(attribute='address') | unique | list }}"
 nfs_server_directory: "{{ __nfs_exported_directory }}"
 nfs_server_owner_id: "{{ __shared_files_owner_id }}"
-# Database nodes need the share only for backups.
-__needs_share: "{{ __storage == 'nfs' and (__is.langflow or (__is.postgresql and __backup_target != 'none')) }}"
+# Database nodes need the share only for backups and for a second site.
+__needs_share: "{{ __storage == 'nfs' and (__is.langflow or (__is.postgresql and (__backup_target != 'none' or __paired))) }}"
 nfs_mount_enabled: "{{ __needs_share }}"
 nfs_mount_managed: "{{ not external_shared_directory | default('') }}"
 nfs_mount_server: >-

@@ -1,0 +1,1 @@
+"""Copies LangFlow's files from the writing site to the standby site."""

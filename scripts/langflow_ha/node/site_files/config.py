@@ -1,0 +1,69 @@
+"""The configuration: where both sites keep their files."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from langflow_ha.node.runtime import strict
+
+DEFAULT_PATH = Path("/etc/langflow-ha/site-files.json")
+KEY_FILES = ("secret_key", "private_key.pem", "public_key.pem")
+"""LangFlow writes these at the top of a share. They never leave their site."""
+
+
+@dataclass(frozen=True, slots=True)
+class Store:
+    """One site's bucket, or the file servers of the other site's share."""
+
+    endpoints: tuple[str, ...]
+    bucket: str
+    region: str
+
+
+@dataclass(frozen=True, slots=True)
+class Keys:
+    """The S3 keys, which both sites accept."""
+
+    access_key: str
+    secret_key: str
+
+
+@dataclass(frozen=True, slots=True)
+class Config:
+    """The settings of this node. `directory` is this site's share, or empty if the files are in buckets."""
+
+    own: Store
+    peer: Store
+    keys_file: str
+    private_ca: bool
+    """Whether the endpoints have certificates of the sites' CA, and not of one in the system's trust store."""
+    tls_directory: str
+    directory: str
+    owner_id: int
+    address: str
+    port: int
+    deleted_days: int
+    status_file: str
+    state_directory: str
+
+    def tls(self, name: str) -> str:
+        """Return the path of the CA certificate, the node certificate or the node key."""
+        return f"{self.tls_directory}/{name}"
+
+
+def load(path: Path) -> Config:
+    """Read and validate the file. Raises `ConfigError` or `OSError`."""
+    config = strict.load(Config, path)
+    stores = {"peer": config.peer} | ({} if config.directory else {"own": config.own})
+    for name, store in stores.items():
+        urls = [urlsplit(endpoint) for endpoint in store.endpoints]
+        if not urls or not all(url.scheme in ("http", "https") and url.hostname for url in urls):
+            fix = "must be http(s) URLs; both sites need the same storage_backend"
+            raise strict.ConfigError(f"site_files_{name}.endpoints", store.endpoints, fix)
+        if not config.directory and not store.bucket:
+            raise strict.ConfigError(f"site_files_{name}.bucket", "", "must name a bucket")
+    if config.deleted_days < 1:
+        raise strict.ConfigError("site_files_deleted_days", config.deleted_days, "must be above 0")
+    return config

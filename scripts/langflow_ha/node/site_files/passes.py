@@ -1,0 +1,119 @@
+"""The work on the files: copy them, move deleted ones aside, and keep those that only this site has."""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+import tempfile
+import uuid
+from collections.abc import Callable
+from datetime import date
+from http import HTTPStatus
+from pathlib import Path
+
+from langflow_ha.node.site_files import decide
+from langflow_ha.node.site_files.config import KEY_FILES, Config, Store
+from langflow_ha.node.site_files.endpoints import Endpoints
+from langflow_ha.node.site_files.rclone import IncompleteError, Rclone, in_share
+
+DELETED = ".langflow-ha-deleted"
+PROBE = ".langflow-ha-probe-"
+FILTER = tuple(f"--exclude=/{name}" for name in (*KEY_FILES, f"{DELETED}/**", f"{PROBE}*"))
+
+
+def run(config: Config, work: Callable[[Rclone], None], refusal: Callable[[], str]) -> None:
+    """Do the work with the live endpoints in turn until it succeeds. Nothing is done if both sites use one store."""
+    if reason := refusal():
+        raise IncompleteError(reason)
+    if not config.directory and _bucket(config.own) == _bucket(config.peer):
+        return
+    endpoints = Endpoints(config)
+    peers = endpoints.alive(config.peer.endpoints)
+    owns = [""] if config.directory else endpoints.alive(config.own.endpoints)
+    if not peers or not owns:
+        errors = "; ".join(f"{url}: {error}" for url, error in endpoints.errors.items())
+        raise IncompleteError(
+            f"no endpoint of {'this' if peers else 'the other'} site answers ({errors})"
+        )
+    for turn in range(max(len(owns), len(peers))):
+        own, peer = owns[turn % len(owns)], peers[turn % len(peers)]
+        used = [url for url in (own, peer) if url]
+        try:
+            if turn and endpoints.alive(used) != used:
+                continue
+            if config.directory and _same_share(config, endpoints, peer):
+                return
+            with endpoints.watch(used) as silent:
+                work(Rclone(config, own, peer, lambda: refusal() or _silence(silent())))
+            return
+        except IncompleteError as error:
+            if refusal():
+                raise
+            print(f"{' and '.join(used)}: {error}", file=sys.stderr)
+    raise IncompleteError("every endpoint failed")
+
+
+def _bucket(store: Store) -> tuple[set[str], str]:
+    return {url.rstrip("/") for url in store.endpoints}, store.bucket
+
+
+def _silence(endpoints: list[str]) -> str:
+    return f"{endpoints[0]} stopped answering" if endpoints else ""
+
+
+def _same_share(config: Config, endpoints: Endpoints, peer: str) -> bool:
+    """Tell whether the other site sees a new file in this site's share. Copying a file onto itself would empty it."""
+    name = f"/{PROBE}{uuid.uuid4()}"
+    in_share(config, "touch", config.directory + name)
+    try:
+        status = endpoints.status(peer, name)
+    finally:
+        in_share(config, "rm", "-f", config.directory + name)
+    if status not in (HTTPStatus.OK, HTTPStatus.NOT_FOUND):
+        raise IncompleteError("the file server cannot read its share")
+    return status == HTTPStatus.OK
+
+
+def copy(rclone: Rclone) -> None:
+    """Copy the other site's new and changed files. Nothing is deleted."""
+    rclone("copy", *FILTER, rclone.peer, rclone.own)
+
+
+def move_deleted(rclone: Rclone, today: date, days: int) -> None:
+    """Move the files that the other site no longer has into today's directory, and delete expired directories."""
+    if not json.loads(rclone("size", "--json", *FILTER, rclone.peer))["count"]:
+        print("The other site has no files, so none is moved aside here.", file=sys.stderr)
+        return
+    aside = f"{rclone.own}/{DELETED}"
+    rclone("sync", *FILTER, f"--backup-dir={aside}/{today}", rclone.peer, rclone.own)
+    found = rclone(
+        "lsf", "-R", "--max-depth=2", "--dirs-only", f"--include=/{DELETED}/*/**", rclone.own
+    )
+    names = [Path(line).name for line in found.splitlines() if line.startswith(DELETED)]
+    for name in decide.expired(names, today, days):
+        rclone("delete", "--rmdirs", f"--include=/{name}/**", aside)
+
+
+def keep(rclone: Rclone, directory: Path) -> None:
+    """Copy the files that the other site lacks, or has in another version, into a local directory."""
+    with tempfile.TemporaryDirectory() as work:
+        log, names = Path(work, "log"), Path(work, "names")
+        log.touch()
+        # A dry run compares as a pass does. `rclone check` ignores times, and --compare-dest makes a request for each file.
+        dry_run = ("--dry-run", "--use-json-log", f"--log-file={log}")
+        rclone("copy", *dry_run, *FILTER, rclone.own, rclone.peer, outside=True)
+        with log.open(encoding="utf-8") as lines, names.open("w", encoding="utf-8") as out:
+            entries = (json.loads(line) for line in lines if line.startswith("{"))
+            out.writelines(f"{e['object']}\n" for e in entries if e.get("skipped") == "copy")
+        only = (f"--files-from-raw={names}", "--no-traverse")
+        rclone("copy", *only, rclone.own, str(directory), outside=True)
+
+
+def measure(directory: Path) -> dict[str, int]:
+    """Return the number and the total size of the files below a directory."""
+    total = {"files": 0, "bytes": 0}
+    for parent, _, names in os.walk(directory):
+        total["files"] += len(names)
+        total["bytes"] += sum(Path(parent, name).stat().st_size for name in names)
+    return total

@@ -1,0 +1,122 @@
+"""Run rclone between one endpoint of each site, and kill it when it must not go on."""
+
+from __future__ import annotations
+
+import signal
+import stat
+import subprocess
+import tempfile
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+
+from langflow_ha.node.backup.config import ObjectStore
+from langflow_ha.node.backup.shell import SEARCH_PATH
+from langflow_ha.node.backup.sources import as_owner, rclone_environment
+from langflow_ha.node.runtime import strict
+from langflow_ha.node.site_files.config import Config, Keys
+
+POLL_SECONDS = 0.2
+OPTIONS = {
+    "PATH": SEARCH_PATH,
+    "RCLONE_CONFIG": "/dev/null",
+    "RCLONE_CONTIMEOUT": "5s",
+    # This limits the silence on a connection, not the duration of a transfer.
+    "RCLONE_TIMEOUT": "60s",
+    "RCLONE_RETRIES": "1",
+    "RCLONE_LOW_LEVEL_RETRIES": "3",
+    "RCLONE_BUFFER_SIZE": "4M",
+    "RCLONE_MULTI_THREAD_STREAMS": "0",
+    "RCLONE_SKIP_LINKS": "true",
+}
+
+
+class IncompleteError(Exception):
+    """The work was refused, stopped or failed."""
+
+
+def environment(config: Config, own: str, peer: str) -> dict[str, str]:
+    """Return rclone's settings, with the remotes `peer` and, for buckets, `own` at the given endpoints."""
+    values = OPTIONS | ({"RCLONE_CA_CERT": config.tls("ca.crt")} if config.private_ca else {})
+    if config.directory:
+        return values | {
+            "RCLONE_CONFIG_PEER_TYPE": "webdav",
+            "RCLONE_CONFIG_PEER_URL": peer,
+            # With the default vendor, rclone ignores modification times and compares only sizes.
+            "RCLONE_CONFIG_PEER_VENDOR": "owncloud",
+            "RCLONE_IGNORE_CHECKSUM": "true",
+            "RCLONE_CLIENT_CERT": config.tls("node.crt"),
+            "RCLONE_CLIENT_KEY": config.tls("node.key"),
+        }
+    keys = strict.load(Keys, Path(config.keys_file))
+    for name, store, url in (("OWN", config.own, own), ("PEER", config.peer, peer)):
+        remote = ObjectStore(url, store.region, store.bucket, keys.access_key, keys.secret_key, "")
+        for key, value in rclone_environment(remote).items():
+            values[key.replace("_STORE_", f"_{name}_")] = value
+    # A listing has the MD5 of each object that was uploaded in one part, so the comparison needs no other request.
+    return values | {"RCLONE_CHECKSUM": "true", "RCLONE_S3_UPLOAD_CUTOFF": "4G"}
+
+
+class Rclone:
+    """rclone for one pair of endpoints. `must_stop` returns a reason to stop, or an empty string."""
+
+    def __init__(self, config: Config, own: str, peer: str, must_stop: Callable[[], str]) -> None:
+        self.own = config.directory or f"own:{config.own.bucket}"
+        self.peer = f"peer:{config.peer.bucket}"
+        self._config = config
+        self._environment = environment(config, own, peer)
+        self._must_stop = must_stop
+
+    def __call__(self, *arguments: str, outside: bool = False) -> str:
+        """Return rclone's output, or raise `IncompleteError`. Its log goes to standard error.
+
+        With `outside`, rclone may write to root's directories. It must not write to the share then, where flows can put symbolic links.
+        """
+        if reason := self._must_stop():
+            raise IncompleteError(reason)
+        rights = ["dac_read_search", *(["dac_override"] if outside else [])]
+        user = as_owner(self._config.owner_id, *rights) if self._config.directory else ["setpriv"]
+        # rclone must not outlive the process that watches it.
+        command = [*user, "--pdeathsig=KILL", "rclone", *arguments]
+        with tempfile.TemporaryFile("w+", encoding="utf-8") as out:
+            # The umask is LangFlow's.
+            process = subprocess.Popen(command, stdout=out, env=self._environment, umask=0o077)
+            try:
+                while process.poll() is None:
+                    if reason := self._must_stop():
+                        raise IncompleteError(reason)
+                    with suppress(subprocess.TimeoutExpired):
+                        process.wait(POLL_SECONDS)
+            finally:
+                if process.poll() is None:
+                    self._kill(process)
+            if process.returncode:
+                raise IncompleteError(f"rclone {arguments[0]} exited with {process.returncode}")
+            out.seek(0)
+            return out.read()
+
+    def _kill(self, process: subprocess.Popen[bytes]) -> None:
+        """Kill rclone and remove the files that it was writing in the share, because rclone 1.60 writes in place."""
+        process.send_signal(signal.SIGSTOP)
+        partial = []
+        try:
+            for link in Path(f"/proc/{process.pid}/fd").glob("*"):
+                with suppress(OSError):
+                    if link.lstat().st_mode & stat.S_IWUSR:
+                        partial.append(link.readlink())
+        finally:
+            process.kill()
+            process.wait()
+        if self._config.directory:
+            share = Path(self._config.directory).resolve()
+            in_share(self._config, "rm", "-f", *(p for p in partial if p.is_relative_to(share)))
+
+
+def in_share(config: Config, *command: str | Path) -> None:
+    """Run a command as the owner of the share, because an NFS server gives root no access."""
+    if subprocess.run(
+        [*as_owner(config.owner_id, "dac_read_search"), *command], check=False
+    ).returncode:
+        raise IncompleteError(
+            f"cannot write to {config.directory}; check that the share is mounted"
+        )
