@@ -22,6 +22,8 @@ from langflow_ha.node.site_files.server import Server
 
 OK, USAGE, INCOMPLETE = 0, 2, 3
 DAY = 86400
+ATTRIBUTE_CACHE_SECONDS = 3
+"""The mount option actimeo. For so long after a pass, the other site's file server can miss a change to a file."""
 
 
 def _refusal(config: Config, *, leader_only: bool) -> str:
@@ -95,6 +97,7 @@ def main(argv: Sequence[str] | None = None) -> int:
                 if arguments.command == "pull":
                     _pull(config)
                 elif arguments.command == "copy":
+                    time.sleep(ATTRIBUTE_CACHE_SECONDS if config.directory else 0)
                     _copy(config, partial(_refusal, config, leader_only=False))
                 else:
                     _keep(config, arguments.directory.absolute())

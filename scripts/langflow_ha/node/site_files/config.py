@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 from langflow_ha.node.runtime import strict
 
 DEFAULT_PATH = Path("/etc/langflow-ha/site-files.json")
-KEY_FILES = ("secret_key", "private_key.pem", "public_key.pem")
+KEY_FILES = ("secret_key", "cache_secret_key", "private_key.pem", "public_key.pem")
 """LangFlow writes these at the top of a share. They never leave their site."""
 
 

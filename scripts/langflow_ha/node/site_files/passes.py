@@ -7,6 +7,7 @@ import os
 import sys
 import tempfile
 import uuid
+from collections import deque
 from collections.abc import Callable
 from datetime import date
 from http import HTTPStatus
@@ -19,7 +20,11 @@ from langflow_ha.node.site_files.rclone import IncompleteError, Rclone, in_share
 
 DELETED = ".langflow-ha-deleted"
 PROBE = ".langflow-ha-probe-"
-FILTER = tuple(f"--exclude=/{name}" for name in (*KEY_FILES, f"{DELETED}/**", f"{PROBE}*"))
+LOCAL = (*KEY_FILES, "alembic/**", f"{DELETED}/**", f"{PROBE}*")
+"""What each site has for itself. LangFlow writes its migration log to alembic/."""
+FILTER = tuple(f"--exclude=/{name}" for name in LOCAL)
+NO_UPLOADS = ("--exclude=/*", "--exclude=/profile_pictures/**", "--exclude=/migrations/**")
+"""LangFlow puts these into an empty share when it starts."""
 
 
 def run(config: Config, work: Callable[[Rclone], None], refusal: Callable[[], str]) -> None:
@@ -82,7 +87,7 @@ def copy(rclone: Rclone) -> None:
 
 def move_deleted(rclone: Rclone, today: date, days: int) -> None:
     """Move the files that the other site no longer has into today's directory, and delete expired directories."""
-    if not json.loads(rclone("size", "--json", *FILTER, rclone.peer))["count"]:
+    if not json.loads(rclone("size", "--json", *FILTER, *NO_UPLOADS, rclone.peer))["count"]:
         print("The other site has no files, so none is moved aside here.", file=sys.stderr)
         return
     aside = f"{rclone.own}/{DELETED}"
@@ -102,7 +107,12 @@ def keep(rclone: Rclone, directory: Path) -> None:
         log.touch()
         # A dry run compares as a pass does. `rclone check` ignores times, and --compare-dest makes a request for each file.
         dry_run = ("--dry-run", "--use-json-log", f"--log-file={log}")
-        rclone("copy", *dry_run, *FILTER, rclone.own, rclone.peer, outside=True)
+        try:
+            rclone("copy", *dry_run, *FILTER, rclone.own, rclone.peer, outside=True)
+        except IncompleteError:
+            with log.open(encoding="utf-8") as lines:
+                sys.stderr.writelines(deque(lines, maxlen=3))
+            raise
         with log.open(encoding="utf-8") as lines, names.open("w", encoding="utf-8") as out:
             entries = (json.loads(line) for line in lines if line.startswith("{"))
             out.writelines(f"{e['object']}\n" for e in entries if e.get("skipped") == "copy")

@@ -10,15 +10,12 @@ from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
-from langflow_ha.node.backup.config import ObjectStore
-from langflow_ha.node.backup.shell import SEARCH_PATH
-from langflow_ha.node.backup.sources import as_owner, rclone_environment
 from langflow_ha.node.runtime import strict
 from langflow_ha.node.site_files.config import Config, Keys
 
 POLL_SECONDS = 0.2
 OPTIONS = {
-    "PATH": SEARCH_PATH,
+    "PATH": "/usr/bin",
     "RCLONE_CONFIG": "/dev/null",
     "RCLONE_CONTIMEOUT": "5s",
     # This limits the silence on a connection, not the duration of a transfer.
@@ -50,11 +47,23 @@ def environment(config: Config, own: str, peer: str) -> dict[str, str]:
         }
     keys = strict.load(Keys, Path(config.keys_file))
     for name, store, url in (("OWN", config.own, own), ("PEER", config.peer, peer)):
-        remote = ObjectStore(url, store.region, store.bucket, keys.access_key, keys.secret_key, "")
-        for key, value in rclone_environment(remote).items():
-            values[key.replace("_STORE_", f"_{name}_")] = value
+        remote = {
+            "TYPE": "s3",
+            "PROVIDER": "Other",
+            "ENDPOINT": url,
+            "REGION": store.region,
+            "ACCESS_KEY_ID": keys.access_key,
+            "SECRET_ACCESS_KEY": keys.secret_key,
+            "NO_CHECK_BUCKET": "true",
+        }
+        values |= {f"RCLONE_CONFIG_{name}_{key}": value for key, value in remote.items()}
     # A listing has the MD5 of each object that was uploaded in one part, so the comparison needs no other request.
-    return values | {"RCLONE_CHECKSUM": "true", "RCLONE_S3_UPLOAD_CUTOFF": "4G"}
+    # There is no --fast-list, which would hold the listing of the whole bucket in memory.
+    return values | {
+        "RCLONE_CHECKSUM": "true",
+        "RCLONE_USE_SERVER_MODTIME": "true",
+        "RCLONE_S3_UPLOAD_CUTOFF": "4G",
+    }
 
 
 class Rclone:
@@ -74,8 +83,7 @@ class Rclone:
         """
         if reason := self._must_stop():
             raise IncompleteError(reason)
-        rights = ["dac_read_search", *(["dac_override"] if outside else [])]
-        user = as_owner(self._config.owner_id, *rights) if self._config.directory else ["setpriv"]
+        user = _as_owner(self._config, outside=outside) if self._config.directory else ["setpriv"]
         # rclone must not outlive the process that watches it.
         command = [*user, "--pdeathsig=KILL", "rclone", *arguments]
         with tempfile.TemporaryFile("w+", encoding="utf-8") as out:
@@ -112,11 +120,19 @@ class Rclone:
             in_share(self._config, "rm", "-f", *(p for p in partial if p.is_relative_to(share)))
 
 
+def _as_owner(config: Config, *, outside: bool = False) -> list[str]:
+    """Return the command prefix for the share's owner, because an NFS server gives root no access.
+
+    The capability to read any local file is for the node key. It also keeps flows, which have the same UID, from tracing the process.
+    """
+    rights = "+dac_read_search,+dac_override" if outside else "+dac_read_search"
+    identity = [f"--reuid={config.owner_id}", f"--regid={config.owner_id}", "--clear-groups"]
+    return ["setpriv", *identity, f"--inh-caps={rights}", f"--ambient-caps={rights}"]
+
+
 def in_share(config: Config, *command: str | Path) -> None:
-    """Run a command as the owner of the share, because an NFS server gives root no access."""
-    if subprocess.run(
-        [*as_owner(config.owner_id, "dac_read_search"), *command], check=False
-    ).returncode:
+    """Run a command that changes the share, or raise `IncompleteError`."""
+    if subprocess.run([*_as_owner(config), *command], env=OPTIONS, check=False).returncode:
         raise IncompleteError(
             f"cannot write to {config.directory}; check that the share is mounted"
         )
