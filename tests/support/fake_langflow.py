@@ -24,6 +24,8 @@ class _Handler(BaseHTTPRequestHandler):
         node.seen[path] += 1
         if path == "/primary":
             return self._answer(200 if node.primary else 503)
+        if not node.alive:
+            return self._answer(503)
         if path.startswith("/api/v1/webhook-events/"):
             return self._feed()
         if self.headers.get("upgrade"):
@@ -111,6 +113,7 @@ class LangFlow(ThreadingHTTPServer):
     """Serves in a thread while it is used as a context manager."""
 
     request_queue_size = 128
+    alive = True
     ready = True
     primary = True
     delay_s = 0.0

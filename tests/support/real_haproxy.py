@@ -9,7 +9,7 @@ import shutil
 import socket
 import subprocess
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -186,7 +186,11 @@ def running(directory: Path, text: str) -> Iterator[Path]:
 
 @contextmanager
 def edge(
-    directory: Path, nodes: int = 1, names: Sequence[str] = (), **changes: Any
+    directory: Path,
+    nodes: int = 1,
+    names: Sequence[str] = (),
+    replacements: Mapping[str, str] | None = None,
+    **changes: Any,
 ) -> Iterator[Edge]:
     """Run the edge in front of fake LangFlows n1, n2, ... (or `names`) on 127.0.0.1, 127.0.0.2, ..."""
     port = changes.pop("haproxy_server_port", 0) or free_port()
@@ -199,6 +203,9 @@ def edge(
         haproxy_server_port=port,
         **{"haproxy_database_probe_port": port, **ports, **changes},
     )
+    for theirs, ours in (replacements or {}).items():
+        assert theirs in text, theirs
+        text = text.replace(theirs, ours)
     with ExitStack() as stack:
         fakes = [stack.enter_context(LangFlow(s["name"], (s["address"], port))) for s in servers]
         log = stack.enter_context(running(directory, text))

@@ -8,6 +8,8 @@ haproxy_stats_password: "{{ secret_haproxy_stats_password }}"
 haproxy_status_servers: "{{ __members.balancer }}"
 haproxy_status_networks: "{{ __operators }}"
 haproxy_status_password: "{{ secret_status_page_password }}"
+# The other site's firewall knows this node by its address, so the VIP must be of the same family. The IPv4 VIP is listed first.
+haproxy_peer_address: "{{ __peer.vip_addresses[-1 if ':' in __address else 0] if __paired else '' }}"
 keepalived_address: "{{ __address }}"
 keepalived_members: "{{ __members.balancer }}"
 keepalived_interface: "{{ vip_interface | default('') }}"

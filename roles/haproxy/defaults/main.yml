@@ -89,3 +89,8 @@ haproxy_trusted_proxies: []
 haproxy_proxy_protocol_networks: []
 haproxy_cors_origins: []
 haproxy_frame_ancestors: []
+
+# A second site; meta/argument_specs.yml describes each variable.
+haproxy_peer_address: ""
+haproxy_peer_port: 8443
+haproxy_tls_directory: /etc/langflow-ha/tls

@@ -51,6 +51,20 @@ argument_specs:
         type: path
         default: /etc/langflow-ha/tls/edge.pem
         description: Certificate, chain and key in one file; must be there before the role runs.
+      haproxy_peer_address:
+        type: str
+        default: ""
+        description: >-
+          The other site's VIP, in the address family of C(haproxy_address). Requests go there while only that site has a live LangFlow. Empty
+          means that there is no other site.
+      haproxy_peer_port:
+        type: int
+        default: 8443
+        description: Port on which the balancers of both sites accept forwarded requests. It requires a client certificate.
+      haproxy_tls_directory:
+        type: path
+        default: /etc/langflow-ha/tls
+        description: Directory with ca.crt, node.crt and node.key, for the connections between the sites.
       haproxy_bind_ipv6:
         type: bool
         default: true
