@@ -62,7 +62,7 @@ local function whoami(txn)
             lines[#lines + 1] = name .. ": " .. value
         end
     end
-    local address, socket = some_langflow(txn), core.tcp()
+    local address, socket = txn:get_var("txn.login_check_address") or some_langflow(txn), core.tcp()
     socket:settimeout(LOGIN_CHECK_SECONDS)
     local line = address and socket:connect(address) and socket:send(table.concat(lines, "\r\n") .. "\r\n\r\n") and socket:receive("*l")
     socket:close()

@@ -157,7 +157,7 @@ def test_a_websocket_passes_both_sites(sites: Pair) -> None:
         assert link.read(5, 10) == b"hello"
 
 
-def test_the_writing_site_checks_the_login_of_a_large_upload(sites: Pair) -> None:
+def test_a_large_upload_needs_a_login_at_the_writing_site(sites: Pair) -> None:
     writer, standby = sites
     for content in (LARGE, iter([LARGE])):
         answer = standby.client.post(API, content=content, headers={"authorization": TOKEN})
