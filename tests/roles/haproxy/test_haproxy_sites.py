@@ -205,7 +205,8 @@ def test_a_database_failover_holds_requests_and_keeps_both_sites_healthy(sites: 
         assert not any(request.done() for request in waiting)
         writer.langflow.primary = writer.langflow.ready = True
         assert [request.result().status_code for request in waiting] == [200, 200]
-    assert "/site-health" not in writer.log.read_text() + standby.log.read_text()
+    # The line of a health check would have no path, because the answer comes before the path is stored.
+    assert '"path":"-"' not in writer.log.read_text() + standby.log.read_text()
 
 
 def test_a_switchover_answers_503_and_then_reverses_the_direction(tmp_path: Path) -> None:
