@@ -6,6 +6,7 @@ __store_for_databases: >-
      else 'https://' ~ (__name if __is.minio else (__members.minio | map(attribute='name') | first | default(''))) | dns_name ~ ':9000' }}
 backup_enabled: "{{ __backup_target != 'none' }}"
 backup_site_name: "{{ __site_name }}"
+backup_paired: "{{ __paired }}"
 backup_passphrase: "{{ secret_backup_passphrase }}"
 backup_target_directory: "{{ backup_directory if __backup_target == 'directory' else '' }}"
 backup_target_s3: >-

@@ -1,6 +1,7 @@
 ---
 # Required when enabled, so without a default here: backup_site_name, backup_passphrase, backup_patroni_url, backup_langflow_version.
 backup_enabled: false
+backup_paired: false
 
 # The backup target: either a directory mounted on every database node, or a bucket.
 backup_target_directory: ""

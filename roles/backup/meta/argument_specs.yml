@@ -10,6 +10,10 @@ argument_specs:
         type: bool
         default: false
         description: Whether to take backups. If false, the role removes its timers.
+      backup_paired:
+        type: bool
+        default: false
+        description: Whether the site has a second site. A standby site takes no backups, and a timer resumes them after its promotion.
       backup_site_name:
         type: str
         required: true

@@ -9,6 +9,20 @@
   run_once: true
   when: not ansible_check_mode
 
+- name: Check whether the database node is at a standby site
+  ansible.builtin.stat:
+    path: "{{ __backup_standby_marker }}"
+    get_checksum: false
+  register: __backup_marker
+  when: backup_paired
+
+# The timer does the same, but a promotion may come before its first run.
+- name: Record that backups must resume after a promotion
+  ansible.builtin.command:
+    cmd: "{{ __backup_command }} resume"
+  changed_when: false
+  when: __backup_marker.stat.exists | default(false)
+
 # The services do nothing except on the primary.
 - name: Start the initial backups
   ansible.builtin.systemd_service:
@@ -20,6 +34,7 @@
     label: "{{ item.name }}"
   when:
     - not ansible_check_mode
+    - not __backup_marker.stat.exists | default(false)
     - __backup_kind_of_job[item.name] in __backup_missing
   vars:
     __backup_missing: "{{ (__backup_told.stdout | from_json).states | selectattr('newest', 'none') | map(attribute='kind') }}"

@@ -1,5 +1,5 @@
 ---
-# Every node except the primary answers "nothing to do".
+# Every node except Patroni's leader answers "nothing to do".
 - name: Check the backup target for missing repositories
   ansible.builtin.command:
     cmd: "{{ __backup_command }} init --check"

@@ -1,6 +1,9 @@
 ---
 __backup_command: /usr/local/bin/langflow-ha-backup
-__backup_jobs:
+__backup_standby_marker: /var/lib/langflow-ha-site/standby
+__backup_jobs: "{{ __backup_scheduled_jobs + ([__backup_resume_job] if backup_paired else []) }}"
+__backup_resume_job: {name: resume, service: langflow-ha-backup@resume.service, calendar: minutely, delay: 0}
+__backup_scheduled_jobs:
   - {name: full, service: langflow-ha-backup-run@full.service, calendar: "{{ backup_full_calendar }}", delay: "{{ backup_random_delay_minutes }}"}
   - {name: diff, service: langflow-ha-backup-run@diff.service, calendar: "{{ backup_diff_calendar }}", delay: "{{ backup_random_delay_minutes }}"}
   - {name: files, service: langflow-ha-backup-run@files.service, calendar: "{{ backup_files_calendar }}", delay: "{{ backup_random_delay_minutes }}"}
@@ -16,7 +19,8 @@ __backup_configuration: "{{ backup_configuration_directory | backup_configuratio
 __backup_services:
   - {name: langflow-ha-backup-run@.service, command: run %i}
   - {name: langflow-ha-backup@.service, command: "%i"}
-__backup_kind_of_job: {full: database, diff: database, files: files, flows: flows, config: config, check: database, verify: database, prove: database}
+__backup_kind_of_job:
+  {full: database, diff: database, files: files, flows: flows, config: config, check: database, verify: database, prove: database, resume: database}
 __backup_wanted_jobs: >-
   {%- set jobs = [] -%}
   {%- for job in __backup_jobs if __backup_kind_of_job[job.name] in backup_maximum_age_hours -%}

@@ -13,6 +13,8 @@ langflow_bundle_sha256: ""
 # Number of old releases kept on the node for a rollback, excluding the current release.
 langflow_keep_releases: 2
 langflow_state: started
+# While this file exists, the node is at a standby site, and LangFlow is enabled but not started.
+langflow_standby_marker: ""
 
 # --- Node identity -----------------------------------------------------------
 langflow_node_name: "{{ inventory_hostname | member_name }}"

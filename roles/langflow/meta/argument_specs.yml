@@ -37,6 +37,10 @@ argument_specs:
         default: started
         choices: [started, stopped]
         description: Whether LangFlow runs and starts at boot.
+      langflow_standby_marker:
+        type: str
+        default: ""
+        description: File that exists while the node is at a standby site, where LangFlow is enabled but not started. Empty without a second site.
       langflow_node_name:
         type: str
         default: "{{ inventory_hostname | member_name }}"

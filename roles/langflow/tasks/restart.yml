@@ -1,10 +1,14 @@
 ---
 # Entry point for later plays (serial: 1, node already drained). LangFlow finishes running work before it stops.
+- name: Read the standby marker
+  ansible.builtin.import_tasks: standby.yml
+
 - name: Restart LangFlow
   systemd_service:
     name: langflow.service
     state: restarted
     daemon_reload: true
+  when: not __langflow_standby
 
 - name: Wait until LangFlow is ready
   ansible.builtin.uri:
@@ -14,7 +18,7 @@
   retries: 24
   delay: 5
   until: __langflow_health.status == 200
-  when: not ansible_check_mode
+  when: not ansible_check_mode and not __langflow_standby
 
 - name: Save the LangFlow settings for a rollback
   ansible.builtin.import_tasks: keep.yml

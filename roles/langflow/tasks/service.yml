@@ -22,7 +22,7 @@
       retries: 12
       delay: 5
       until: __langflow_schema.rc == 0
-      when: not __langflow_running
+      when: not __langflow_running and not __langflow_standby
 
     # LangFlow's migrations take a lock, but its seed data is duplicated if all nodes start on an empty database at once.
     - name: Start LangFlow on one node first if the database is empty

@@ -1,8 +1,11 @@
 ---
+- name: Read the standby marker
+  ansible.builtin.import_tasks: standby.yml
+
 - name: Enable LangFlow at boot
   systemd_service:
     name: langflow.service
-    state: "{{ 'started' if ansible_check_mode else omit }}"
+    state: "{{ 'started' if ansible_check_mode and not __langflow_standby else omit }}"
     enabled: true
     daemon_reload: true
   register: __langflow_enabled
@@ -12,7 +15,7 @@
 - name: Start LangFlow  # noqa: command-instead-of-module
   ansible.builtin.command: systemctl start langflow.service
   changed_when: true
-  when: not ansible_check_mode and __langflow_enabled.status.ActiveState != 'active'
+  when: not ansible_check_mode and not __langflow_standby and __langflow_enabled.status.ActiveState != 'active'
   register: __langflow_started
   retries: "{{ langflow_start_tries | int - 1 }}"
   delay: 10
@@ -27,7 +30,7 @@
   retries: "{{ langflow_ready_timeout | int // 5 }}"
   delay: 5
   until: __langflow_health.status == 200
-  when: not ansible_check_mode
+  when: not ansible_check_mode and not __langflow_standby
 
 - name: Save the LangFlow settings for a rollback
   ansible.builtin.import_tasks: keep.yml

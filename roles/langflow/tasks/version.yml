@@ -1,5 +1,8 @@
 ---
-# Every start migrates the database, so a version change needs more than a restart.
+# Every start migrates the database, so a version change needs more than a restart. A standby site starts nothing.
+- name: Read the standby marker
+  ansible.builtin.import_tasks: standby.yml
+
 - name: Read the active LangFlow release
   ansible.builtin.stat:
     path: /opt/langflow/current
@@ -13,3 +16,4 @@
       playbooks/upgrade.yml (or upgrade_undo.yml for the previous version), or set langflow_version to the node's version. If a canary runs
       another version than the other nodes (see langflow-ha status), promote or abort it first with those playbooks.
     quiet: true
+  when: not __langflow_standby

@@ -190,7 +190,9 @@ def test_a_gap_after_the_newest_backup_starts_another(
     monkeypatch.setattr(cli, "is_primary", lambda _: True)
     monkeypatch.setattr(cli, "run", run)
     assert cli.main(["--config", str(file), "check"]) == cli.UNSOUND
-    assert (["systemctl", "start", "--no-block", create.DIFF_UNIT] in run.asked) == started
+    assert (
+        ["systemctl", "start", "--no-block", "langflow-ha-backup-run@diff.service"] in run.asked
+    ) == started
 
 
 @pytest.mark.parametrize("tear", TEARS)

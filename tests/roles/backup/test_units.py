@@ -13,9 +13,10 @@ from langflow_ha.node.backup import cli
 
 ROLE = ROOT / "roles/backup"
 VARS = yaml.safe_load((ROLE / "vars/main.yml").read_text("utf-8"))
+JOBS = [*VARS["__backup_scheduled_jobs"], VARS["__backup_resume_job"]]
 
 
-@pytest.mark.parametrize("job", VARS["__backup_jobs"], ids=lambda job: str(job["name"]))
+@pytest.mark.parametrize("job", JOBS, ids=lambda job: str(job["name"]))
 def test_timer_starts_a_command_of_the_keeper(job: dict[str, Any]) -> None:
     unit, _, instance = job["service"].removesuffix(".service").partition("@")
     (service,) = (s for s in VARS["__backup_services"] if s["name"] == f"{unit}@.service")
@@ -36,6 +37,6 @@ def test_more_full_backups_do_not_shorten_what_can_be_restored() -> None:
 
 
 def test_backups_are_made_under_their_own_names() -> None:
-    made = {j["name"]: j["service"] for j in VARS["__backup_jobs"] if "-run@" in j["service"]}
+    made = {j["name"]: j["service"] for j in JOBS if "-run@" in j["service"]}
     assert all(service.endswith(f"@{name}.service") for name, service in made.items())
     assert "full" in made

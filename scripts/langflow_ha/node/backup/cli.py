@@ -19,11 +19,11 @@ from dataclasses import asdict
 from pathlib import Path
 from uuid import UUID
 
-from langflow_ha.node.backup import checksums, config, restore, restore_test
+from langflow_ha.node.backup import checksums, config, promotion, restore, restore_test
 from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.create import JOBS, bridge_gap, make
 from langflow_ha.node.backup.model import BackupError, LockedError
-from langflow_ha.node.backup.postgres import is_primary, is_standby, live
+from langflow_ha.node.backup.postgres import is_primary, is_standby, is_standby_leader, live
 from langflow_ha.node.backup.repository import UNMADE, Target, explained
 from langflow_ha.node.backup.shell import run
 from langflow_ha.node.runtime.strict import ConfigError
@@ -95,11 +95,12 @@ def _init(catalog: Catalog, arguments: argparse.Namespace) -> int:
     create = not arguments.check
     changed = False
     primary = is_primary(catalog.config.database)
-    if primary:
+    # A standby site needs its repositories in advance: PostgreSQL archives from the moment of a promotion.
+    if primary or is_standby_leader(catalog.config.database):
         info = catalog.repository.info()
         changed = not info or all(s["status"]["code"] in UNMADE for s in info)
         if changed and create:
-            catalog.repository.create()
+            catalog.repository.create(*([] if primary else ["--no-online"]))
         elif not changed:
             owner = live(catalog.config.database, run).lines(
                 "SELECT system_identifier FROM pg_control_system()"
@@ -107,6 +108,12 @@ def _init(catalog: Catalog, arguments: argparse.Namespace) -> int:
             catalog.repository.refuse_foreign(info, int(owner[0]))
         changed |= catalog.snapshots.ensure(create=create)
     print("changed" if changed else "nothing to do")
+    return OK
+
+
+def _resume(catalog: Catalog, _: argparse.Namespace) -> int:
+    for line in promotion.resume(catalog):
+        print(line, flush=True)
     return OK
 
 
@@ -247,6 +254,7 @@ def _arguments() -> argparse.ArgumentParser:
         "--check", action="store_true", help="only report whether anything would change"
     )
     command("reach", _reach, "see whether this node reads the same target as the primary")
+    command("resume", _resume, "after the promotion of this site: make a backup of every kind")
     command("rehearse", _rehearse, "on the primary: figures and prove in one")
     for name, act, text in (
         ("plan", _plan, "what a restore of the database would do, as JSON"),

@@ -17,14 +17,13 @@ DATABASE_TYPES = ("full", "diff", "incr")
 FLOOR = 64 * 2**20
 """Minimum free bytes for any backup: a few WAL segments."""
 JOBS = (*DATABASE_TYPES, Kind.FILES, Kind.FLOWS, Kind.CONFIG)
-DIFF_UNIT = "langflow-ha-backup-run@diff.service"
 
 
-def make(catalog: Catalog, job: str) -> str:
+def make(catalog: Catalog, job: str, *pgbackrest_options: str) -> str:
     """Create one backup on the primary and return a summary, or raise BackupError."""
     _require_space(catalog, job)
     if job in DATABASE_TYPES:
-        return _database(catalog, job)
+        return _database(catalog, job, *pgbackrest_options)
     kind = Kind(job)
     config = catalog.config
     if kind is Kind.FILES:
@@ -68,13 +67,19 @@ def bridge_gap(catalog: Catalog) -> bool:
     running = any(s["status"].get("lock", {}).get("backup", {}).get("held") for s in info)
     if running or not decide.needs_backup(backups(info), catalog.repository.wal()):
         return False
-    done = catalog.run(["systemctl", "start", "--no-block", DIFF_UNIT])
-    if done.code:
-        raise BackupError(f"starting {DIFF_UNIT}: {done.reason}")
+    start(catalog, "diff")
     return True
 
 
-def _database(catalog: Catalog, type_: str) -> str:
+def start(catalog: Catalog, job: str) -> None:
+    """Start a backup in its own unit, without waiting for it."""
+    unit = f"langflow-ha-backup-run@{job}.service"
+    done = catalog.run(["systemctl", "start", "--no-block", unit])
+    if done.code:
+        raise BackupError(f"starting {unit}: {done.reason}")
+
+
+def _database(catalog: Catalog, type_: str, *options: str) -> str:
     config = catalog.config
     server = live(config.database, catalog.run)
     notes = {"langflow-version": config.langflow_version}
@@ -84,6 +89,7 @@ def _database(catalog: Catalog, type_: str) -> str:
         f"making a {type_} backup",
         "backup",
         f"--type={type_}",
+        *options,
         *(f"--annotation={name}={value}" for name, value in notes.items()),
     )
     newest = backups(catalog.repository.info())[-1]

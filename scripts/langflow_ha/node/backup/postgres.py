@@ -64,6 +64,11 @@ def is_standby(database: Database) -> bool:
     return _is(database, "replica")
 
 
+def is_standby_leader(database: Database) -> bool:
+    """Ask Patroni whether this node leads a standby site, and treat no answer as no."""
+    return _is(database, "standby-leader")
+
+
 def _is(database: Database, role: str) -> bool:
     tls = mutual_tls(database.ca_file, database.certificate, database.key)
     try:

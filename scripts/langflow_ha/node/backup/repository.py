@@ -149,11 +149,11 @@ class Repository:
                 )
         return parsed
 
-    def create(self) -> None:
+    def create(self, *options: str) -> None:
         """Create the stanza, retrying because the archiver takes the same lock while it fails for lack of a stanza."""
         done = Done(BUSY, "", "")
         for _ in range(TRIES):
-            done = self.call("stanza-create")
+            done = self.call("stanza-create", *options)
             if done.code != BUSY:
                 break
             time.sleep(TRY_S)
@@ -171,6 +171,11 @@ class Repository:
 
     def wal(self) -> dict[str, float]:
         """Return all archived WAL segments with the time when each was archived (seconds since the epoch)."""
+        files = ((path.rpartition("/")[2], at) for path, at in self.archived().items())
+        return {name[:24]: at for name, at in files if _is_segment(name)}
+
+    def archived(self) -> dict[str, float]:
+        """Return the path of every file in the archive, with the time when it was archived."""
         text = self.demand(
             "listing the archive",
             "repo-ls",
@@ -178,8 +183,11 @@ class Repository:
             "--recurse",
             f"archive/{self.database.stanza}",
         )
-        files = ((path.rpartition("/")[2], file) for path, file in json.loads(text).items())
-        return {name[:24]: float(file["time"]) for name, file in files if _is_segment(name)}
+        return {
+            f"archive/{self.database.stanza}/{path}": float(file["time"])
+            for path, file in json.loads(text).items()
+            if "time" in file
+        }
 
     def births(self, info: Sequence[Mapping[str, Any]]) -> dict[int, float]:
         """Return when each timeline's history file was archived (seconds since the epoch)."""
