@@ -4,6 +4,12 @@
 - name: Refuse --limit
   ansible.builtin.import_playbook: _refuse_limit.yml
 
+- name: Refuse a standby site
+  ansible.builtin.import_playbook: _check_standby.yml
+  vars:
+    standby_refusal: >-
+      Its database is read-only. Run `{{ __at_peer }}/adopt.yml`, then site.yml here.
+
 # Check now, because LangFlow first starts with these secrets after the old instance has stopped.
 - name: "1a. Check that every node could start LangFlow afterwards"
   hosts: langflow
@@ -121,3 +127,10 @@
       ansible.builtin.include_role:
         name: adopt
         tasks_from: clean
+
+- name: Name the next step for the other site
+  ansible.builtin.import_playbook: _tell_other_site.yml
+  vars:
+    other_site_playbook: site.yml
+    other_site_reason: >-
+      The standby site cannot take over until it has the secret key that now encrypts the database.

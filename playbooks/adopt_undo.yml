@@ -3,6 +3,12 @@
 - name: Refuse --limit
   ansible.builtin.import_playbook: _refuse_limit.yml
 
+- name: Refuse a standby site
+  ansible.builtin.import_playbook: _check_standby.yml
+  vars:
+    standby_refusal: >-
+      Its database is read-only. Run `{{ __at_peer }}/adopt_undo.yml`, then site.yml here.
+
 - name: "1. Confirm the rollback of the adoption"
   hosts: langflow[0]
   gather_facts: false
@@ -65,3 +71,10 @@
 - name: "6. Verify the site"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: false}
+
+- name: Name the next step for the other site
+  ansible.builtin.import_playbook: _tell_other_site.yml
+  vars:
+    other_site_playbook: site.yml
+    other_site_reason: >-
+      The standby site cannot take over until it has the secret key that now encrypts the database.

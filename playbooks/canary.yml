@@ -2,6 +2,12 @@
 # Upgrades one node to langflow_version, gives it a share of the traffic and compares it with the others: docs/upgrade.md#canary.
 # The canary stays until it is promoted (upgrade.yml) or aborted (upgrade_undo.yml). With canary_decide, the verdict chooses.
 #   ansible-playbook -i inventories/mysite playbooks/canary.yml -e canary_node=n3
+- name: Refuse a standby site
+  ansible.builtin.import_playbook: _check_standby.yml
+  vars:
+    standby_refusal: >-
+      A canary needs a running LangFlow. Run `{{ __at_peer }}/canary.yml`.
+
 - name: "1. Run the pre-checks and confirm the canary"
   hosts: langflow
   become: true

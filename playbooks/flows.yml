@@ -20,5 +20,26 @@
   hosts: "{{ flows_node | default('langflow[0]') }},"
   become: true
   gather_facts: false
+  pre_tasks:
+    - name: Find out whether the site writes
+      ansible.builtin.include_tasks: tasks/find_standby.yml
+      when: __paired
+
+    - name: Refuse to use LangFlow at a standby site
+      ansible.builtin.fail:
+        msg: "{{ __standby_refused }} Flows replicate from the writing site. Run `{{ __at_peer }}/flows.yml` with the same options."
+      when: __at_standby and flows_verb | default('plan') not in ['check', 'drift']
+
+    # Both sites have the timer, so that the comparison continues after a promotion.
+    - name: Leave the drift check to the writing site
+      when: __at_standby and flows_verb | default('plan') == 'drift'
+      block:
+        - name: Report that the drift check is skipped
+          ansible.builtin.include_role:
+            name: flows
+            tasks_from: skip
+
+        - name: End the drift check at the standby site
+          ansible.builtin.meta: end_host
   roles:
     - role: flows

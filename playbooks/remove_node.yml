@@ -128,3 +128,10 @@
       ansible.builtin.include_role:
         name: removal
         tasks_from: tell
+
+- name: Name the next step for the other site
+  ansible.builtin.import_playbook: _tell_other_site.yml
+  vars:
+    other_site_playbook: site.yml
+    other_site_reason: >-
+      The other site still has the removed nodes in its firewall and member lists.

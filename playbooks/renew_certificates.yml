@@ -18,3 +18,10 @@
 - name: "4. Verify the site"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: false}
+
+- name: Name the next step for the other site
+  ansible.builtin.import_playbook: _tell_other_site.yml
+  vars:
+    other_site_playbook: renew_certificates.yml
+    other_site_reason: >-
+      Each site renews its own certificates. The other site needs this too, unless it is already done.

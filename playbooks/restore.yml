@@ -1,6 +1,12 @@
 ---
 # Restores from a backup: docs/backup.md. --check only shows the plan. Asks for confirmation before it replaces anything.
 #   ansible-playbook -i inventories/mysite playbooks/restore.yml -e restore_what=database -e restore_type=time -e "restore_target='…'"
+- name: Refuse a standby site
+  ansible.builtin.import_playbook: _check_standby.yml
+  vars:
+    standby_refusal: >-
+      Its data is a copy of the writing site's. Run `{{ __at_peer }}/restore.yml`. If that site is lost, run site_failover.yml here first.
+
 - name: "1. Check that the nodes are reachable"
   ansible.builtin.import_playbook: _restore_check_hosts.yml
 
@@ -49,3 +55,11 @@
         name: restore
         tasks_from: flow
       when: restore_what == 'flow' and not ansible_check_mode
+
+- name: Name the next step for the other site
+  ansible.builtin.import_playbook: _tell_other_site.yml
+  vars:
+    other_site_playbook: site_rejoin.yml
+    other_site_reason: >-
+      The standby site still has the database from before the restore, and must clone the restored one.
+  when: restore_what | default('') in ['database', 'all']

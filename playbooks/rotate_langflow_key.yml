@@ -5,6 +5,12 @@
 - name: Refuse --limit
   ansible.builtin.import_playbook: _refuse_limit.yml
 
+- name: Refuse a standby site
+  ansible.builtin.import_playbook: _check_standby.yml
+  vars:
+    standby_refusal: >-
+      Only the writing site can re-encrypt the database. Run `{{ __at_peer }}/rotate_langflow_key.yml`, then site.yml here.
+
 - name: "1. Run the rotation pre-checks"
   hosts: localhost
   connection: local
@@ -140,3 +146,10 @@
   gather_subset: [min]
   roles:
     - role: backup
+
+- name: Name the next step for the other site
+  ansible.builtin.import_playbook: _tell_other_site.yml
+  vars:
+    other_site_playbook: site.yml
+    other_site_reason: >-
+      The standby site cannot take over until it has the secret key that now encrypts the database.

@@ -2,14 +2,22 @@
 # Deploys new secret values under load: docs/secrets.md. --check shows what would change. If interrupted, run it again.
 #   langflow-ha secrets rotate database valkey store --inventory inventories/mysite
 #   ansible-playbook -i inventories/mysite playbooks/rotate_secrets.yml
+# With two sites, run it at the writing site, at the standby site, and at the writing site again.
 - name: Refuse --limit
   ansible.builtin.import_playbook: _refuse_limit.yml
+
+- name: Check whether this is a standby site
+  ansible.builtin.import_playbook: _check_standby.yml
 
 - name: "1. Run the rotation pre-checks"
   hosts: localhost
   connection: local
   gather_facts: false
   pre_tasks:
+    - name: Check the order of the two sites
+      ansible.builtin.include_tasks: tasks/rotation_order.yml
+      when: __paired
+
     - name: Read the cluster status
       ansible.builtin.include_tasks: tasks/status.yml
   roles:
@@ -65,6 +73,7 @@
       ansible.builtin.include_role:
         name: langflow
         tasks_from: superuser
+      when: not __at_standby
 
 - name: "3a. Clients: update LangFlow and the backend proxies"
   hosts: langflow
@@ -145,6 +154,7 @@
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: retire
+      when: __rotation_ends
 
 - name: "6b. Revoke the previous Valkey password"
   hosts: valkey
@@ -156,6 +166,7 @@
       ansible.builtin.include_role:
         name: valkey
         tasks_from: retire
+      when: __rotation_revokes
 
 - name: "6c. Revoke the previous MinIO access keys"
   hosts: minio
@@ -166,6 +177,7 @@
       ansible.builtin.include_role:
         name: minio
         tasks_from: retire
+      when: __rotation_revokes
 
 - name: "6d. Remove the previous values from the saved LangFlow settings"
   hosts: langflow
@@ -176,6 +188,7 @@
       ansible.builtin.include_role:
         name: langflow
         tasks_from: retire
+      when: __rotation_revokes
 
 - name: "7. Remove the previous values from the vault"
   hosts: localhost
@@ -186,6 +199,11 @@
       ansible.builtin.include_role:
         name: rotate_secrets
         tasks_from: forget
+      when: __rotation_ends
+
+    - name: Record the progress of the two sites
+      ansible.builtin.include_tasks: tasks/rotation_record.yml
+      when: __paired and not ansible_check_mode
 
 - name: "8. Update the configuration backup with the new vault"
   hosts: postgresql
@@ -198,3 +216,13 @@
 - name: "9. Verify the site"
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: false}
+
+- name: Name the next step for the other site
+  ansible.builtin.import_playbook: _tell_other_site.yml
+  vars:
+    other_site_playbook: rotate_secrets.yml
+    other_site_reason: >-
+      The rotation is not finished.
+      {{ 'The writing site must revoke the previous values.' if __at_standby
+         else 'Continue now: until the standby site has the new secrets, its replication cannot reconnect after an interruption.' }}
+  when: not __rotation_ends

@@ -2,6 +2,9 @@
 # Updates the Debian packages one node at a time and reboots where needed: docs/updates.md.
 # --check lists the packages of each node. If interrupted, run it again.
 #   ansible-playbook -i inventories/mysite playbooks/update_packages.yml
+- name: Check whether this is a standby site
+  ansible.builtin.import_playbook: _check_standby.yml
+
 - name: "1. Run the pre-checks and confirm the update"
   hosts: cluster
   become: true
@@ -112,3 +115,10 @@
       ansible.builtin.include_role:
         name: update_packages
         tasks_from: tell
+
+- name: Name the next step for the other site
+  ansible.builtin.import_playbook: _tell_other_site.yml
+  vars:
+    other_site_playbook: update_packages.yml
+    other_site_reason: >-
+      Both sites should run the same packages. The other site needs this too, unless it is already done.

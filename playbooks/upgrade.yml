@@ -1,6 +1,12 @@
 ---
 # Upgrades LangFlow to the inventory's langflow_version: docs/upgrade.md. --check shows the method and the reason.
 # The upgrade is rolling, or offline if the migrations do not allow two versions to run together.
+- name: Refuse a standby site
+  ansible.builtin.import_playbook: _check_standby.yml
+  vars:
+    standby_refusal: >-
+      Only the writing site can migrate the database. Run `{{ __at_peer }}/upgrade.yml`, then site.yml here.
+
 - name: "0. Check that the LangFlow nodes are reachable"
   ansible.builtin.import_playbook: _upgrade_check_hosts.yml
 
@@ -239,3 +245,10 @@
         upgrade_restored: "{{ groups['upgrade_restore'] is defined }}"
         upgrade_stranded: "{{ groups['upgrade_stranded'] is defined }}"
         upgrade_kept: "{{ not __upgrade_failed and groups['upgrade_started'] is defined }}"
+
+- name: Name the next step for the other site
+  ansible.builtin.import_playbook: _tell_other_site.yml
+  vars:
+    other_site_playbook: site.yml
+    other_site_reason: >-
+      The standby site cannot take over until it has this LangFlow release. Set the same langflow_version in its inventory.

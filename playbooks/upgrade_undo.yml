@@ -1,6 +1,12 @@
 ---
 # Rolls LangFlow back to the version before the last upgrade: docs/upgrade.md. Set langflow_version to that version first.
 # The rollback is rolling if the schema is unchanged. Otherwise it restores the pre-upgrade database, and all later changes are lost.
+- name: Refuse a standby site
+  ansible.builtin.import_playbook: _check_standby.yml
+  vars:
+    standby_refusal: >-
+      Only the writing site can roll back the database. Run `{{ __at_peer }}/upgrade_undo.yml`, then site.yml here.
+
 - name: "0. Check that the LangFlow nodes are reachable"
   ansible.builtin.import_playbook: _upgrade_check_hosts.yml
 
@@ -98,3 +104,11 @@
       vars:
         upgrade_failed_nodes: "{{ groups['upgrade_failed'] | default([]) }}"
         upgrade_left_out: "{{ groups['upgrade_left_out'] | default([]) }}"
+
+- name: Name the next step for the other site
+  ansible.builtin.import_playbook: _tell_other_site.yml
+  vars:
+    other_site_playbook: site.yml
+    other_site_reason: >-
+      The standby site cannot take over until it has this LangFlow release. Set the same langflow_version in its inventory.
+      {{ 'The database was restored, so run site_rejoin.yml there first.' if groups['upgrade_restore'] is defined else '' }}

@@ -1,5 +1,11 @@
 ---
 # Restore test: restores the latest backup into a scratch database on a standby and compares it with the primary. Changes nothing else.
+- name: Refuse a standby site
+  ansible.builtin.import_playbook: _check_standby.yml
+  vars:
+    standby_refusal: >-
+      Only the writing site takes backups. Run `{{ __at_peer }}/verify_backup.yml`.
+
 - name: Run a restore test of the latest backup
   hosts: postgresql
   become: true

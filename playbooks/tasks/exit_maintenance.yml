@@ -19,7 +19,7 @@
     tasks_from: flow
   vars:
     verify_url: "{{ __upgrade_node_url }}"
-  when: proved | default(false) and __is.langflow
+  when: proved | default(false) and __is.langflow and not __at_standby
 
 - name: Return the LangFlow node to traffic
   ansible.builtin.include_tasks: undrain.yml

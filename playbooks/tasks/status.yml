@@ -1,6 +1,6 @@
 ---
 # Registers the output of `langflow-ha status` as __cluster_status. Exit code 1: no failover is possible now; 2: no node answers.
-# Parameter: awaited, whether to wait until a failover is possible and the current node gets traffic.
+# Parameter: awaited, whether to wait until a failover is possible and the current node gets traffic. At a standby site no node does.
 - name: Query the cluster status
   ansible.builtin.command:
     argv: "{{ [__controller_command, 'status', '--json', '--inventory', ansible_inventory_sources | first] }}"
@@ -26,5 +26,6 @@
          and (__cluster_status.stdout | from_json).verdict.because | reject('search', 'still healing') | length == 0 }}
     __is_well: >-
       {{ __cluster_status.rc == 0
-         and (__cluster_status.stdout | from_json).nodes | selectattr('name', 'eq', inventory_hostname)
-             | rejectattr('traffic', 'in', ['UP', '']) | length == 0 }}
+         and (__at_standby
+              or (__cluster_status.stdout | from_json).nodes | selectattr('name', 'eq', inventory_hostname)
+                 | rejectattr('traffic', 'in', ['UP', '']) | length == 0) }}

@@ -28,6 +28,7 @@ def entries(play: dict[str, Any]) -> list[tuple[str, str]]:
     included = [
         (task["ansible.builtin.include_role"], part)
         for task in play.get("tasks", [])
+        if "ansible.builtin.include_role" in task
         for part in task.get("loop", [""])
     ]
     return [(r["role"], "main") for r in play.get("roles", [])] + [

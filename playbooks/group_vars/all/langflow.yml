@@ -8,7 +8,7 @@ backend_proxy_minio_members: "{{ __members.minio }}"
 # An operator who accepted the downtime of a MinIO root password rotation need not accept it twice.
 minio_accept: "{{ rotate_secrets_accept | default([]) }}"
 langflow_address: "{{ __address }}"
-langflow_standby_marker: "{{ '/var/lib/langflow-ha-site/standby' if __paired else '' }}"
+langflow_standby_marker: "{{ __standby_marker if __paired else '' }}"
 langflow_public_url: "https://{{ __public_name }}"
 langflow_cluster_addresses: "{{ (__members.cluster | map(attribute='address') | list) + __vip_addresses + [__public_name] }}"
 langflow_superuser_password: "{{ secret_langflow_superuser_password }}"

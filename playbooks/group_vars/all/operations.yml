@@ -1,6 +1,14 @@
 ---
 confirm_site: "{{ __site_name }}"
 
+# --- operations on a pair of sites ---
+__standby_marker: /var/lib/langflow-ha-site/standby
+# Valid after tasks/find_standby.yml.
+__at_standby: "{{ groups['standby_site'] is defined }}"
+__standby_refused: "Nothing was changed. {{ __site_name }} is not the writing site (see langflow-ha status)."
+# The start of a command that runs a playbook at the other site.
+__at_peer: "ansible-playbook -i {{ [__own_inventory, peer_inventory | expanduser] | path_join | realpath | quote }} playbooks"
+
 # --- verify ---
 verify_url: "https://{{ __public_name }}"
 verify_vip: "{{ __vip_addresses[0] }}"
@@ -10,7 +18,8 @@ verify_superuser: "{{ __langflow_superuser }}"
 verify_superuser_password: "{{ secret_langflow_superuser_password }}"
 
 # --- flows as code ---
-flows_site: "{{ __site_name }}"
+# Two sites have one database, so one branch records what was pushed, whichever site writes.
+flows_site: "{{ first_writing_site if __paired else __site_name }}"
 flows_url: "http://{{ __bracketed }}:7860"
 flows_user: "{{ flows_owner | default('') or __langflow_superuser }}"
 flows_password: "{{ flows_owner_password if flows_owner | default('') else secret_langflow_superuser_password }}"
@@ -88,6 +97,14 @@ rotate_secrets_elsewhere: [secret_langflow_secret_key_former]
 rotate_secrets_status: "{{ __cluster_status.stdout | from_json }}"
 rotate_secrets_command: "{{ __controller_command }}"
 rotate_secrets_inventory: "{{ ansible_inventory_sources | first }}"
+# A pair shares one vault. This directory has a file for each site that runs with this state of the vault (tasks/rotation_order.yml).
+__rotation_records: >-
+  {{ __artefacts }}/rotations/{{ [hostvars['localhost'].__rotation_vault.stat.checksum | default(''), rotate_secrets_former | sort,
+                                  [__site_name, __peer.name] | sort] | to_json | hash('sha256') }}
+__rotation_peer_done: "{{ hostvars['localhost'].__rotation_peer.stat.exists or 'peer' in rotate_secrets_accept | default([]) | as_list }}"
+# Whether this run may revoke the previous values. A standby site that was promoted would need the previous database login.
+__rotation_revokes: "{{ not __paired or __rotation_peer_done }}"
+__rotation_ends: "{{ __rotation_revokes and not __at_standby }}"
 langflow_key_secret_key: "{{ secret_langflow_secret_key }}"
 langflow_key_former_secret_key: "{{ secret_langflow_secret_key_former | default('') }}"
 

@@ -88,5 +88,8 @@ argument_specs:
         description: Whether tasks that carry the password hide their output. Switch off only to debug.
         type: bool
         default: true
+  skip:
+    short_description: Record a drift check that a standby site leaves to the writing site
+    options: {}
   watch:
     short_description: Create or remove the flow drift metric

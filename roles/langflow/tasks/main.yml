@@ -30,6 +30,11 @@
 - name: Check for an interrupted LangFlow restart
   ansible.builtin.import_tasks: resume.yml
 
+# A standby site gets a new secret key from this role alone, and a rollback must not bring the previous key back.
+- name: Delete the settings saved with other releases at a standby site
+  ansible.builtin.include_tasks: retire.yml
+  when: __langflow_standby
+
 # Runs last, so that a failed start can still roll back to an old release.
 - name: Remove old LangFlow releases
   ansible.builtin.import_tasks: prune.yml

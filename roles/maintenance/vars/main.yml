@@ -10,5 +10,6 @@ __maintenance_duties: >-
   {{ {'traffic': maintenance_status.nodes | selectattr('traffic', 'eq', 'UP') | map(attribute='name') | list,
       'the virtual IP': maintenance_status.summary.vip_owners,
       'the primary': maintenance_status.summary.postgresql_primaries,
+      'the standby leader': maintenance_status.summary.standby_leaders | default([]),
       'the Valkey master': maintenance_status.summary.valkey_masters}
      | dict2items | selectattr('value', 'contains', maintenance_node) | map(attribute='key') | list }}

@@ -21,7 +21,8 @@ argument_specs:
         default: []
       rotate_secrets_accept:
         description: >-
-          Failed checks to override: health (the cluster cannot fail over now), pause (users will notice an interruption).
+          Failed checks to override: health (the cluster cannot fail over now), pause (users will notice an interruption), peer (the other site of
+          a pair is lost and cannot get the new secrets).
         type: list
         elements: str
         default: []

@@ -17,6 +17,7 @@
       message: >-
         switchover_to is {{ switchover_to }}, but the synchronous standby is
         {{ switchover_status.summary.synchronous_standbys | join(', ') or 'missing' }}: only a synchronous standby has every acknowledged write.
+        {{ 'A standby site has none: omit switchover_to.' if switchover_status.summary.standby_leaders | default([]) else '' }}
     - that: "{{ switchover_status.verdict.can_fail_over or 'health' in switchover_accept }}"
       message: >-
         The cluster cannot fail over now: {{ switchover_status.verdict.because | join('; ') }}. Fix that first, or override the check:

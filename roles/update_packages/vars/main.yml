@@ -6,7 +6,7 @@ __update_packages_known: "{{ __update_packages_found.changes | selectattr('from'
 __update_packages_removed: "{{ __update_packages_found.changes | rejectattr('to') | map(attribute='name') | list }}"
 # Most disruptive first: a node with several leader roles is ordered by the first that matches.
 __update_packages_duties:
-  primary: "{{ update_packages_status.summary.postgresql_primaries }}"
+  primary: "{{ update_packages_status.summary.postgresql_primaries + update_packages_status.summary.standby_leaders | default([]) }}"
   vip: "{{ update_packages_status.summary.vip_owners }}"
   master: "{{ update_packages_status.summary.valkey_masters }}"
 __update_packages_is_out: >-
