@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from langflow_ha import ROOT
-from langflow_ha.controller.drill.catalogue import CATALOGUE
+from langflow_ha.controller.drill.catalogue import CATALOGUE, KNOWN
 from langflow_ha.controller.drill.clients.load import HEAVY
 from langflow_ha.controller.drill.faults import FAULTS
 from langflow_ha.controller.drill.model import Budget, BudgetKind
@@ -39,7 +39,7 @@ def test_every_drill_has_its_row_and_every_row_its_drill() -> None:
             drill.title,
             shown(drill.budget),
         )
-        for drill in CATALOGUE
+        for drill in KNOWN
     }
     assert sorted(documented ^ drills) == []
 

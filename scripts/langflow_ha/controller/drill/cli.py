@@ -18,7 +18,7 @@ from rich.table import Table
 from langflow_ha.controller.drill import during, plan, record, soak_cli, window
 from langflow_ha.controller.drill.alerts.cli import alerts
 from langflow_ha.controller.drill.benchmarks import file_rates, throughput
-from langflow_ha.controller.drill.catalogue import CATALOGUE, PROFILES, chosen
+from langflow_ha.controller.drill.catalogue import KNOWN, PROFILES, chosen, two_sites
 from langflow_ha.controller.drill.clients import leftovers
 from langflow_ha.controller.drill.clients.http import ApiError
 from langflow_ha.controller.drill.engine import for_safety_only
@@ -26,6 +26,7 @@ from langflow_ha.controller.drill.guard import ProductionOption, confirm_product
 from langflow_ha.controller.drill.model import Drill, Record
 from langflow_ha.controller.drill.report.publish import write_metrics, write_page
 from langflow_ha.controller.drill.session import SessionError, logged_in, only_one, session
+from langflow_ha.controller.drill.sites import cli as sites_cli
 from langflow_ha.controller.drill.terminal import (
     DirectoryOption,
     LoadOption,
@@ -77,7 +78,7 @@ def list_drills() -> None:
         table.add_column(name)
     for name in ("runs", "profile"):
         table.add_column(name, no_wrap=True)
-    for drill in CATALOGUE:
+    for drill in KNOWN:
         table.add_row(
             drill.id, drill.title, plan.limit(drill), str(drill.repetitions), drill.profile
         )
@@ -94,7 +95,9 @@ def run(
         typer.Option("--drill", "-d", help="Id of a drill (repeatable); default: the profile."),
     ] = None,
     repeat: Annotated[int, typer.Option(help="Repetitions; 0 uses the catalogue's.")] = 1,
-    profile: Annotated[str, typer.Option(help="short, full (includes short) or kernel.")] = "short",
+    profile: Annotated[
+        str, typer.Option(help="short, full (includes short), kernel or sites.")
+    ] = "short",
     every: Annotated[
         bool, typer.Option("--all", help="The full profile, with the repetitions of the catalogue.")
     ] = False,
@@ -126,15 +129,28 @@ def run(
         drills = tuple(map(for_safety_only, drills))
     if integrity not in ("each", "last", "never"):
         raise typer.BadParameter(f"{integrity!r}: each, last or never", param_hint="--integrity")
+    paired = [d.id for d in drills if d.profile == two_sites.PROFILE]
+    if 0 < len(paired) < len(drills):
+        raise typer.BadParameter(
+            f"{paired[0]!r} changes the writing site: run the other drills separately",
+            param_hint="--drill",
+        )
     site = site_or_exit(name, inventory, vault_password_file)
+    sites = sites_cli.both(site, vault_password_file) if paired else (site,)
     journal = record.Journal(directory or site.state_directory)
+    if only_plan and paired:
+        raise typer.Exit(asyncio.run(sites_cli.show_plans(sites, drills)))
     if only_plan:
         raise typer.Exit(_show_plans(site, [(d, repeat or d.repetitions) for d in drills], journal))
-    confirm_production(site, yes_production)
+    confirm_production(max(sites, key=lambda each: each.production), yes_production)
     records: list[Record] = []
     try:
         seed = seed or fresh_seed()
-        carry_out(_run(site, drills, repeat, integrity, journal, records, seed, load))
+        carry_out(
+            sites_cli.run(sites, drills, repeat, journal, records, vault_password_file, seed, load)
+            if paired
+            else _run(site, drills, repeat, integrity, journal, records, seed, load)
+        )
     finally:
         if records:
             summaries = record.summarise(records)

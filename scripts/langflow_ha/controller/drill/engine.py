@@ -83,6 +83,33 @@ async def _poll(condition: Callable[[], Awaitable[bool]], until: float) -> bool:
     return False
 
 
+async def read_back(load: Clients, wait_s: float) -> tuple[list[Acknowledged], str]:
+    """Return the lost writes, and the error if they could not be read within `wait_s`."""
+    limit = time.monotonic() + wait_s
+    while True:
+        try:
+            return await load.missing(), ""
+        except (httpx.HTTPError, ApiError, RemoteError, ValueError) as error:
+            if time.monotonic() > limit:
+                return [], f"could not be verified: {str(error) or type(error).__name__}"
+            await asyncio.sleep(POLL_S)
+
+
+async def restore_power(undo: Undo, remote: Remote) -> list[str]:
+    """Power the nodes on and stop their timers; return the errors."""
+    trouble = []
+    for node in undo.without_power:
+        try:
+            await remote.power_on(node)
+        except RemoteError as error:
+            trouble.append(str(error))
+    for guard in undo.guards:
+        with contextlib.suppress(ProcessLookupError):
+            os.killpg(guard.pid, signal.SIGTERM)
+        guard.wait()
+    return trouble
+
+
 class Engine:
     """Runs drills one at a time against one site."""
 
@@ -323,16 +350,7 @@ class Engine:
 
     async def _undo(self, undo: Undo) -> str:
         """Revert all injected faults; return the errors, or "" if there were none."""
-        trouble = []
-        for node in undo.without_power:
-            try:
-                await self.remote.power_on(node)
-            except RemoteError as error:
-                trouble.append(str(error))
-        for guard in undo.guards:
-            with contextlib.suppress(ProcessLookupError):
-                os.killpg(guard.pid, signal.SIGTERM)
-            guard.wait()
+        trouble = await restore_power(undo, self.remote)
         for order in reversed(undo.broken):
             name = order.node.name
             try:
@@ -384,20 +402,11 @@ class Engine:
         return replace(evidence, lost=lost, unverified=unverified, integrity=found)
 
     async def _missing(self, load: Clients, wait_s: float) -> tuple[list[Acknowledged], str]:
-        writes = load.acknowledged
-        limit = time.monotonic() + wait_s
-        while True:
-            try:
-                lost = await load.missing()
-            except (httpx.HTTPError, ApiError, RemoteError, ValueError) as error:
-                if time.monotonic() > limit:
-                    return [], f"could not be verified: {str(error) or type(error).__name__}"
-                await asyncio.sleep(POLL_S)
-                continue
-            kept = [write for write in writes if write not in lost]
+        lost, unverified = await read_back(load, wait_s)
+        if not unverified:
             with contextlib.suppress(httpx.HTTPError, ApiError, RemoteError):
-                await load.clean(kept)
-            return lost, ""
+                await load.clean([write for write in load.acknowledged if write not in lost])
+        return lost, unverified
 
     async def _integrity(self, node: Node) -> str:
         """Return "" when `check-integrity` is clean on a LangFlow node, its last lines otherwise."""

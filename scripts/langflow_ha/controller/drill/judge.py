@@ -110,7 +110,7 @@ def checks(evidence: Evidence) -> tuple[Check, ...]:
             e.unverified or f"{len(e.lost)} of {len(e.acknowledged)} lost",
         ),
         *_owner_checks(e, line),
-        _one_database(e),
+        one_database(e),
         *_client_checks(e),
         *(() if e.drill.safety_only else _service_checks(e)),
         *_backlog_checks(e),
@@ -153,7 +153,7 @@ def _owner_checks(e: Evidence, line: Sequence[Holders]) -> list[Check]:
     ]
 
 
-def _one_database(e: Evidence) -> Check:
+def one_database(e: Evidence) -> Check:
     """Check for split brain. With `may_linger`, count only databases that would acknowledge a commit."""
     if e.drill.may_linger:
         both = measure.several(measure.acknowledging(e.samples))
@@ -327,9 +327,11 @@ def _points(points: Sequence[Holders], origin: float) -> str:
 
 def judge(evidence: Evidence) -> Record:
     """Return the record of a completed run; it passes only if every check and the budget hold."""
-    e = evidence
-    figure = measured(e)
-    results = checks(e)
+    return recorded(evidence, measured(evidence), checks(evidence))
+
+
+def recorded(e: Evidence, figure: float | None, results: tuple[Check, ...]) -> Record:
+    """Return the record of a run with this measurement and these check results."""
     safe = all(check.ok for check in results)
     within = figure is not None and figure <= e.drill.budget.limit
     wrong = [f"{check.name}: {check.detail}" for check in results if not check.ok]

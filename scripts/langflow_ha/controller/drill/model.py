@@ -31,6 +31,8 @@ class BudgetKind(StrEnum):
     """Time from the fault until all of the target's background runs have a final state, seconds."""
     MOVES = "moves"
     """How often the VIP, the primary or the Valkey master moved, whichever moved most."""
+    RTO = "rto"
+    """Downtime of a site switchover, or time from a failover's confirmation until the other site serves, seconds."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +60,7 @@ class Drill:
     row: str = ""
     """Row of the fault catalogue that it covers."""
     profile: str = "short"
-    """`short` drills run by default, `full` ones only in the full profile, and `kernel` ones only in their own."""
+    """`short` drills run by default, `full` ones only in the full profile, and `kernel` and `sites` ones only in their own."""
     hold_s: float = 8.0
     """Minimum duration of the fault."""
     hold_max_s: float = 30.0
@@ -246,6 +248,19 @@ class ClassStats:
 
 
 @dataclass(frozen=True, slots=True)
+class Rpo:
+    """The acknowledged rows or files that a switch of sites lost."""
+
+    seconds: float
+    """Age of the oldest lost write when the site stopped writing."""
+    lost: int
+    acknowledged: int
+
+    def __str__(self) -> str:
+        return f"{self.seconds:.1f} s ({self.lost} of {self.acknowledged} lost)"
+
+
+@dataclass(frozen=True, slots=True)
 class Record:
     """The saved result of one run, stored as one JSON line."""
 
@@ -289,3 +304,5 @@ class Record:
     samples: int = 0
     safety_only: bool = False
     """The budget, timings and failure rates were not evaluated."""
+    rpo: dict[str, Rpo] = field(default_factory=dict)
+    """The RPO of `rows` and `files`; only the drills of a pair of sites have one."""

@@ -13,7 +13,7 @@ from typing import Any
 from rich.table import Table
 
 from langflow_ha.controller.drill.measure import quantile
-from langflow_ha.controller.drill.model import Check, ClassStats, Outcome, Record
+from langflow_ha.controller.drill.model import Check, ClassStats, Outcome, Record, Rpo
 from langflow_ha.controller.drill.series import Series, TimedRecord, Timeline
 from langflow_ha.node.cluster_status.words import figure
 
@@ -43,6 +43,7 @@ class Summary:
     outcome: Outcome
     reasons: tuple[str, ...]
     safety_only: bool = False
+    rpo: str = ""
 
     @property
     def budget(self) -> str:
@@ -94,7 +95,18 @@ def _summary(group: Sequence[Record]) -> Summary:
         outcome=outcome,
         reasons=tuple(dict.fromkeys(r.reason for r in group if r.reason)),
         safety_only=safety_only,
+        rpo=rpo_text(*ran),
     )
+
+
+def rpo_text(*records: Record) -> str:
+    """Return the worst RPO of rows and of files among the records; "" if they have none."""
+    found: dict[str, list[Rpo]] = {}
+    for record in records:
+        for what, rpo in record.rpo.items():
+            found.setdefault(what, []).append(rpo)
+    worst = {what: max(all_, key=lambda r: (r.seconds, r.lost)) for what, all_ in found.items()}
+    return ", ".join(f"RPO of {what} {rpo}" for what, rpo in worst.items())
 
 
 def exit_code(summaries: Sequence[Summary]) -> int:
@@ -118,6 +130,8 @@ def table(summaries: Sequence[Summary]) -> Table:
         drill, *figures, budget, failed, lost, passed = _cells(s)
         cells = [f"{drill}\n  {budget}", *figures, failed, lost, passed]
         result.add_row(*cells, f"[{colour}]{verdict}[/]")
+    result.caption = "\n".join(f"{s.drill}: {s.rpo}" for s in summaries if s.rpo) or None
+    result.caption_justify, result.caption_style = "left", "none"
     return result
 
 
@@ -148,6 +162,8 @@ def markdown(summaries: Sequence[Summary], site: str) -> str:
         cells = _cells(s)
         cells.insert(1, s.title)
         lines.append(f"| {' | '.join(cells)} | {s.outcome.upper()} |")
+    if rpos := [f"- {s.drill}: {s.rpo}" for s in summaries if s.rpo]:
+        lines += ["", "## Worst RPO", "", *rpos]
     notes = [f"- {s.drill}: {reason}" for s in summaries for reason in s.reasons]
     return "\n".join([*lines, *(["", "## Problems", "", *notes] if notes else []), ""])
 
@@ -194,6 +210,7 @@ def _record(line: str) -> TimedRecord | None:
                 "owners": _holders(data.get("owners", ())),
                 "writable": _holders(data.get("writable", ())),
                 "masters": _holders(data.get("masters", ())),
+                "rpo": {what: Rpo(**_known(Rpo, rpo)) for what, rpo in data.get("rpo", {}).items()},
                 "timeline": _timeline(data.get("timeline", {})),
             }
         )

@@ -44,7 +44,7 @@ def only_one(site: Site) -> Iterator[None]:
         yield
 
 
-async def logged_in(site: Site) -> Api:
+async def logged_in(site: Site, http: httpx.AsyncClient | None = None) -> Api:
     """Return the API of a site with a login, a key and the echo flow; raises SessionError."""
     password = site.credentials.get("password")
     if not password:
@@ -52,7 +52,7 @@ async def logged_in(site: Site) -> Api:
             "secret_langflow_superuser_password is not in the inventory; "
             "give --vault-password-file so that the vault can be read"
         )
-    api = Api(client(site.url, site.ca_file))
+    api = Api(http or client(site.url, site.ca_file))
     try:
         for attempt in range(ATTEMPTS):
             try:
@@ -73,7 +73,7 @@ async def logged_in(site: Site) -> Api:
     return api
 
 
-def _interrupt_on_signals() -> None:
+def interrupt_on_signals() -> None:
     """Treat SIGTERM and SIGHUP like Ctrl-C, so that the fault is reverted before exit."""
     task = asyncio.current_task()
 
@@ -97,7 +97,7 @@ async def session(
     `load`: share of the usual client load.
     """
     connection = remote or SshRemote()
-    _interrupt_on_signals()
+    interrupt_on_signals()
 
     async def view() -> ClusterView:
         return await gather(site, connection)

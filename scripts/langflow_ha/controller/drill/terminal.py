@@ -89,7 +89,7 @@ def outcome_line(result: Record, count: int = 0) -> str:
     text = (
         f"{head}, {kind} {shown} (budget {limit}), {result.lost}/{result.acknowledged} writes lost"
     )
-    return f"{text}; {result.reason}" if result.reason else text
+    return "; ".join(filter(None, (text, record.rpo_text(result), result.reason)))
 
 
 def class_lines(result: Record) -> list[str]:

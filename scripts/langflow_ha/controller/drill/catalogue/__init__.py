@@ -14,14 +14,15 @@ from langflow_ha.controller.drill.catalogue import (
     safety,
     site,
     store,
+    two_sites,
 )
 from langflow_ha.controller.drill.catalogue.classes import ALL, QUEUE, WIDE
 from langflow_ha.controller.drill.model import Drill
 
-__all__ = ["ALL", "CATALOGUE", "PROFILES", "QUEUE", "WIDE", "chosen"]
+__all__ = ["ALL", "CATALOGUE", "KNOWN", "PROFILES", "QUEUE", "WIDE", "chosen"]
 
-PROFILES = ("short", "full", "kernel")
-"""`kernel` holds the drills that most labs would skip, because their nodes share a kernel."""
+PROFILES = ("short", "full", "kernel", two_sites.PROFILE)
+"""`kernel` holds the drills that most labs would skip, because their nodes share a kernel. `sites` needs two sites."""
 
 CATALOGUE: tuple[Drill, ...] = tuple(
     drill
@@ -29,15 +30,17 @@ CATALOGUE: tuple[Drill, ...] = tuple(
     for drill in section.DRILLS
 )
 """In execution order: the control run and site-wide drills first, then the load balancers."""
+KNOWN = (*CATALOGUE, *two_sites.DRILLS)
+"""The drills of one site, then those of a pair of sites."""
 
 
 def chosen(ids: list[str], profile: str) -> tuple[Drill, ...]:
-    """Return the drills with these ids, or those of a profile; `full` includes `short`, `kernel` stands alone.
+    """Return the drills with these ids, or those of a profile; `full` includes `short`, the others stand alone.
 
     Raises KeyError with the unknown id.
     """
-    known = {drill.id: drill for drill in CATALOGUE}
+    known = {drill.id: drill for drill in KNOWN}
     if ids:
         return tuple(known[id_] for id_ in ids)
     wanted = ("short", "full") if profile == "full" else (profile,)
-    return tuple(drill for drill in CATALOGUE if drill.profile in wanted)
+    return tuple(drill for drill in KNOWN if drill.profile in wanted)

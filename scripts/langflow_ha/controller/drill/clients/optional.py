@@ -46,9 +46,10 @@ async def prepare(site: Site, api: Api, say: Say) -> list[str]:
     return left_out
 
 
-def _server(site: Site) -> ModelServer:
+def scripted_server(site: Site) -> ModelServer:
+    """Start the scripted model server of a lab unless it runs; raises ModelError."""
     # Another checkout's `lab down` would not stop a server started from this one.
-    file = LABS / site.name / "lab.json"
+    file = LABS / (site.lab.name if site.lab else site.name) / "lab.json"
     if not (site.lab and file.is_file() and file.parent.resolve() == site.lab.resolve()):
         raise ModelError("only a lab of this checkout has the scripted model server")
     # As vLLM, so that the provider OpenAI Compatible stays free for the user's own server.
@@ -60,7 +61,7 @@ async def _model(site: Site, api: Api) -> str:
     name = f"{FLOW_PREFIX}model-{uuid.uuid4()}"
     api.made.add(name)
     try:
-        flow = await starters.add(client, starters.BASIC_PROMPTING, _server(site), name)
+        flow = await starters.add(client, starters.BASIC_PROMPTING, scripted_server(site), name)
         # A process imports the provider's packages in its first run, which must not count against the fault.
         for node in site.nodes:
             if "langflow" in node.groups:

@@ -239,6 +239,10 @@ def main() -> None:
             target=watch_valkey, args=(options["address"], password), daemon=True
         ).start()
     threading.Timer(LIFETIME_S, os._exit, [0]).start()
+    if not options["vips"]:
+        # Only the database is sampled. Its process exits when the connection closes.
+        os.wait()
+        os._exit(0)
     watch_vip(options["vips"])
 
 

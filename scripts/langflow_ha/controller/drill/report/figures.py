@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from langflow_ha.controller.drill.model import Outcome
-from langflow_ha.controller.drill.record import Summary, runs, summarise
+from langflow_ha.controller.drill.record import Summary, rpo_text, runs, summarise
 from langflow_ha.controller.drill.series import Series, TimedRecord, Timeline
 from langflow_ha.node.cluster_status.words import figure
 
@@ -159,6 +159,7 @@ class Section:
     writable_wrong: int
     """Repetitions that failed the database split-brain check."""
     reasons: tuple[str, ...]
+    """The worst RPO, if the drill has one, and the problems."""
     repetitions: tuple[Repetition, ...]
     history: History | None
     """None: never measured."""
@@ -314,7 +315,7 @@ def _repetition(record: TimedRecord, nodes: tuple[str, ...]) -> Repetition:
             measured if record.measured is None else record.measured, record.budget_kind
         ),
         targets=", ".join(record.targets),
-        reason=record.reason,
+        reason="; ".join(filter(None, (rpo_text(record), record.reason))),
         timeline=timeline_figure(record, nodes),
     )
 
@@ -345,7 +346,7 @@ def _section(past: Sequence[Sequence[TimedRecord]], nodes: tuple[str, ...], now:
         lost=summary.lost,
         owners_wrong=_broken(run, OWNER_CHECK),
         writable_wrong=_broken(run, *WRITABLE_CHECKS),
-        reasons=summary.reasons,
+        reasons=tuple(filter(None, (summary.rpo, *summary.reasons))),
         repetitions=tuple(_repetition(record, nodes) for record in run),
         history=history(past, now),
     )

@@ -62,6 +62,10 @@ def exposition(records: Sequence[TimedRecord], site: str) -> str:
             labels = f'site="{escaped(site)}",drill="{escaped(s.drill)}",kind="{escaped(s.kind)}"'
             yield f"{PREFIX}{name}{{{labels}}} {number(value(s))}"
 
+    def rpo(what: str) -> Callable[[Summary], float]:
+        return lambda s: max(r.rpo[what].seconds for r in runs(records)[s.drill][-1] if r.rpo)
+
+    paired = [s for s in summaries if s.rpo]
     ran = [s for s in timed if s.runs], [s for s in counted if s.runs]
     lines = [
         *family("measured_seconds", "Judged figure of the last run.", ran[0], judged),
@@ -92,6 +96,8 @@ def exposition(records: Sequence[TimedRecord], site: str) -> str:
             summaries,
             lambda s: float(s.lost),
         ),
+        *family("rpo_rows_seconds", "Worst RPO of rows in the last run.", paired, rpo("rows")),
+        *family("rpo_files_seconds", "Worst RPO of files in the last run.", paired, rpo("files")),
         *family(
             "last_run_timestamp_seconds",
             "When the last run began.",

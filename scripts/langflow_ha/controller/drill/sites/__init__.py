@@ -1,0 +1,1 @@
+"""The drills of a pair of sites: switchover, site loss and failback, with their RTO and RPO."""
