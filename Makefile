@@ -15,7 +15,7 @@ MINUTES ?= 30
 # 0 picks a random seed.
 SEED ?= 0
 
-.PHONY: help setup setup-python setup-engine setup-browser setup-promtool setup-haproxy lint test-unit test-playbooks test-browser molecule test demo demo-down drills bench soak compare bundle docs lock
+.PHONY: help setup setup-python setup-engine setup-browser setup-promtool setup-haproxy lint test-unit test-playbooks test-browser molecule test demo demo-sites demo-down drills bench soak compare bundle docs lock
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 14
@@ -58,7 +58,10 @@ test: setup setup-browser setup-promtool setup-haproxy ## run lint, the tests an
 demo: setup ## deploy a cluster in local containers and measure a failover
 	@langflow-ha demo
 
-demo-down: setup ## remove the demo cluster
+demo-sites: setup ## deploy two sites in local containers and measure the loss of one
+	@langflow-ha demo --sites
+
+demo-down: setup ## remove the demo cluster; LAB=demo-sites removes the two sites
 	@langflow-ha lab down --name $(LAB)
 
 drills: setup ## run every drill against the demo cluster and write an HTML and a Markdown report

@@ -11,7 +11,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from langflow_ha.controller.drill.model import Check, ClassStats, Outcome, Record
+from langflow_ha.controller.drill.model import Check, ClassStats, Outcome, Record, Rpo
 from langflow_ha.dev.demo import cli
 from langflow_ha.dev.demo.deployed import digest, is_deployed
 from langflow_ha.dev.demo.result import failover_table, timeline
@@ -97,6 +97,17 @@ def test_timeline() -> None:
     changes = ((-3.0, ("n1",)), (0.05, ()), (0.92, ("n2",)))
     assert timeline(changes) == "n1 before; nobody from +0.05 s; n2 from +0.92 s"
     assert timeline(()) == "not seen"
+
+
+def test_the_table_of_a_site_loss_shows_rto_and_rpo() -> None:
+    record = Record(
+        "site-loss", "", 1, "north", 0.0, Outcome.PASSED, measured=51.0, budget_kind="rto", limit=120,
+        rpo={"files": Rpo(40.0, 38, 90)},
+    )  # fmt: skip
+    out = io.StringIO()
+    Console(file=out, width=100, color_system=None).print(failover_table(record))
+    assert re.search(r"RTO\W+51.00 s.*\n.*RPO of files\W+40.0 s \(38 of 90", out.getvalue())
+    assert "VIP" not in out.getvalue()
 
 
 def test_the_table_shows_what_matters() -> None:

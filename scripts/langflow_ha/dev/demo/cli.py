@@ -10,41 +10,29 @@ from pathlib import Path
 from typing import Annotated
 from urllib.parse import urlsplit
 
-import httpx
 import typer
 from rich.markup import escape
 
-from langflow_ha import DATA, ROOT
 from langflow_ha.controller import terminal
 from langflow_ha.controller.drill import record
 from langflow_ha.controller.drill.catalogue import chosen
-from langflow_ha.controller.drill.clients.http import ApiError
 from langflow_ha.controller.drill.model import Outcome, Record
 from langflow_ha.controller.drill.report.publish import send_metrics
-from langflow_ha.controller.drill.session import SessionError, logged_in, session
-from langflow_ha.controller.models import starters
-from langflow_ha.controller.models.client import Client, Flow
+from langflow_ha.controller.drill.session import SessionError, session
 from langflow_ha.controller.models.server import ModelError, ModelServer
 from langflow_ha.controller.site.inventory import Site, SiteError, load_site
 from langflow_ha.controller.site.remote import SshRemote
 from langflow_ha.controller.status.gather import gather
 from langflow_ha.controller.status.render import show
-from langflow_ha.dev.demo import model
+from langflow_ha.dev.demo import model, stages, two_sites
 from langflow_ha.dev.demo.deployed import digest, is_deployed
-from langflow_ha.dev.demo.result import failover_table
-from langflow_ha.dev.demo.steps import StepError, Steps, duration, tool
-from langflow_ha.dev.lab import inventory, service
+from langflow_ha.dev.demo.steps import StepError, Steps, duration
+from langflow_ha.dev.lab import inventory
+from langflow_ha.dev.lab.model import Lab
 
 app = typer.Typer(
     help="Start a cluster in containers, query a model through the VIP, and measure a failover."
 )
-
-QUESTIONS = (
-    "What is a large language model? Answer in one sentence.",
-    "Suggest one small project for a beginner.",
-)
-ANSWER_S = 300.0
-"""The model may share two CPUs with three nodes."""
 
 
 @app.callback(invoke_without_command=True)
@@ -54,6 +42,9 @@ def demo(
         bool, typer.Option("--deploy", help="Run site.yml even if nothing has changed.")
     ] = False,
     drill: Annotated[str, typer.Option(help="The drill to show.")] = "vip-power",
+    sites: Annotated[
+        bool, typer.Option("--sites", help="Deploy two sites and power off the writing one.")
+    ] = False,
     model_url: Annotated[
         str,
         typer.Option(
@@ -69,7 +60,13 @@ def demo(
     console = terminal.console()
     steps = Steps(console)
     try:
-        result = _demo(steps, name, drill, model.named(model_url, model_name), deploy=deploy)
+        own = model.named(model_url, model_name)
+        if sites:
+            result = two_sites.demo(
+                steps, "demo-sites" if name == "demo" else name, own, deploy=deploy
+            )
+        else:
+            result = _demo(steps, name, drill, own, deploy=deploy)
     except (StepError, SiteError, SessionError, ModelError) as error:
         console.print(f"[bold red]error:[/] {escape(str(error))}")
         raise typer.Exit(1) from error
@@ -78,49 +75,26 @@ def demo(
 
 def _demo(steps: Steps, name: str, drill: str, own: ModelServer | None, *, deploy: bool) -> Record:
     download = None if own else model.prefetch()
-    directory = DATA / ".lab" / name
-    logs = directory / "logs"
-    command = tool("langflow-ha")
-    with steps.step("Start three nodes as containers"):
-        if not (directory / "lab.json").exists():
-            # The lab's directory does not exist yet, so this log goes elsewhere.
-            logs = DATA / ".lab" / "logs"
-        steps.run([command, "lab", "up", "--name", name], logs / "lab.log")
-        logs = directory / "logs"
-    with steps.step("Build the installation artefacts"):
-        steps.run_all(
-            {
-                logs / f"bundle-{part}.log": [command, "bundle", "build", "--only", part]
-                for part in ("langflow", "minio")
-            }
-        )
-    lab = service.load(name)
+    lab = stages.start_lab(steps, "Start three nodes as containers", name)
     if own:
         inventory.allow_model_host(lab, urlsplit(own.url).hostname or "")
     site = load_site(lab=name)
     with steps.step("Deploy the cluster with playbooks/site.yml"):
-        _deploy(steps, site, directory, logs, deploy=deploy)
-    with steps.step("Start the model server"):
-        if download:
-            download.join()
-        server = own or model.start(lab, steps.say)
-        steps.say(str(server))
+        _deploy(steps, site, lab, deploy=deploy)
+    server = stages.start_model(steps, lab, own, download)
     with steps.step(f"Run the starter flow Basic Prompting at {site.url}/"):
-        asyncio.run(_ask(steps, site, server, QUESTIONS[0]))
+        asyncio.run(stages.ask(steps, site, server, stages.QUESTIONS[0]))
     with steps.step("Power off the node that owns the VIP"):
         result = asyncio.run(_drill(steps, site, drill))
-    if result.outcome is Outcome.SKIPPED:
-        steps.console.print(f"[bold yellow]SKIPPED[/] {escape(result.reason)}")
-    else:
-        steps.console.print(failover_table(result))
+    stages.show_result(steps, result)
     with steps.step("Run the flow again"):
-        flow = asyncio.run(_ask(steps, site, server, QUESTIONS[1]))
-    _farewell(steps, site, directory, name, flow)
+        flow = asyncio.run(stages.ask(steps, site, server, stages.QUESTIONS[1]))
+    _farewell(steps, site, lab.directory, name, flow)
     return result
 
 
-def _deploy(steps: Steps, site: Site, directory: Path, logs: Path, *, deploy: bool) -> None:
-    marker, current = directory / "deployed", digest(site.inventory)
+def _deploy(steps: Steps, site: Site, lab: Lab, *, deploy: bool) -> None:
+    marker, current = lab.directory / "deployed", digest(site.inventory)
     if not deploy and is_deployed(marker, current):
         view = asyncio.run(gather(site, SshRemote()))
         if view.verdict.can_fail_over:
@@ -129,40 +103,8 @@ def _deploy(steps: Steps, site: Site, directory: Path, logs: Path, *, deploy: bo
             )
             return
     marker.unlink(missing_ok=True)
-    environment = {"ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_FORCE_COLOR": "0"}
-    environment["ANSIBLE_VAULT_PASSWORD_FILE"] = str(directory / "vault-password")
-    steps.run(
-        [tool("ansible-playbook"), "-i", str(site.inventory), "playbooks/site.yml"],
-        logs / "site.log",
-        environment,
-    )
+    stages.run_playbook(steps, lab, site.inventory, "site.yml", "site.log")
     marker.write_text(current, "utf-8")
-
-
-async def _ask(steps: Steps, site: Site, server: ModelServer, question: str) -> str:
-    """Print the answer of Basic Prompting and return the flow's id. The flow stays, for the playground."""
-    api = await logged_in(site)
-    try:
-        client = Client(api.http, api.token, api.key, ANSWER_S)
-        name = f"{starters.BASIC_PROMPTING} ({server.chat_model})"
-        if found := (await api.flow_names()).get(name):
-            await starters.connect(client, server)
-            flow = Flow(found, (await client.call("GET", f"/api/v1/flows/{found}"))["data"])
-        else:
-            flow = await starters.add(client, starters.BASIC_PROMPTING, server, name)
-        steps.say(f"question: {question}")
-        # Use a separate chat session, so that the playground opens empty.
-        answer = (await client.stream(flow, question, "demo")).text.strip()
-    except (httpx.HTTPError, ApiError) as error:
-        raise StepError(
-            f"no answer from {site.url}: {str(error) or type(error).__name__}"
-        ) from error
-    finally:
-        await api.close()
-    if not answer:
-        raise StepError(f"the answer of {server} is empty")
-    steps.say(f"answer:   {answer}")
-    return flow.id
 
 
 async def _drill(steps: Steps, site: Site, id_: str) -> Record:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from rich.table import Table
 
-from langflow_ha.controller.drill.model import Outcome, Record
+from langflow_ha.controller.drill.model import BudgetKind, Outcome, Record
 
 SHOWN_CHANGES = 8
 
@@ -31,7 +31,10 @@ def failover_table(record: Record) -> Table:
     table.add_column(no_wrap=True)
     table.add_column(overflow="fold")
     gap = "not measured" if record.measured is None else f"{record.measured:.2f} s"
-    table.add_row("longest outage for a client", f"{gap} (budget {record.limit:g} s)")
+    title = "RTO" if record.budget_kind == BudgetKind.RTO else "longest outage for a client"
+    table.add_row(title, f"{gap} (budget {record.limit:g} s)")
+    for what, rpo in record.rpo.items():
+        table.add_row(f"RPO of {what}", str(rpo))
     for cls, stats in record.classes.items():
         why = ", ".join(f"{count} {note}" for note, count in stats.notes.items())
         table.add_row(
@@ -39,7 +42,8 @@ def failover_table(record: Record) -> Table:
             f"{stats.failed} / {stats.total}{f' ({why})' if why else ''}; longest gap {stats.gap_s:.1f} s",
         )
     table.add_row("acknowledged writes lost", f"{record.lost} of {record.acknowledged}")
-    table.add_row("owners of the VIP", f"{timeline(record.owners)} ({record.samples} samples)")
+    if record.owners:
+        table.add_row("owners of the VIP", f"{timeline(record.owners)} ({record.samples} samples)")
     table.add_row("writable databases", timeline(record.writable))
     if record.steady_s is not None:
         table.add_row("cluster healthy again", f"{record.steady_s:.0f} s after its power returned")
