@@ -25,7 +25,9 @@ async def overflow_the_slot(pair: Pair, primary: Node) -> None:
         return await pair.sql(primary, oldest) > needed
 
     try:
-        await pair.sql(primary, *(f"alter system set {k} = '{v}'" for k, v in SMALL.items()), RELOAD)
+        await pair.sql(
+            primary, *(f"alter system set {k} = '{v}'" for k, v in SMALL.items()), RELOAD
+        )
         await until(removed, f"the removal of the WAL segment {needed}")
     finally:
         await pair.sql(primary, *(f"alter system reset {name}" for name in SMALL), RELOAD)

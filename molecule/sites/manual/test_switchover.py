@@ -13,7 +13,8 @@ pytestmark = pytest.mark.anyio
 
 async def test_three_switchovers_and_back_lose_nothing_and_rewind_nothing(pair: Pair) -> None:
     began, (writer, _) = time.time(), await pair.states()
-    await pair.drill("site-switchover", "--repeat=6", f"--load={LIGHT}")
+    for _ in range(3):
+        await pair.drill("site-switchover", "--repeat=2", f"--load={LIGHT}")
     log = await pair.patroni_log(began)
     assert "promot" in log
     assert REWOUND not in log
