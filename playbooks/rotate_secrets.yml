@@ -117,6 +117,7 @@
   roles:
     - role: backup
     - role: retention
+    - role: site_files
 
 - name: "3f. Clients: update the exporters"
   hosts: cluster

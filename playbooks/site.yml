@@ -213,6 +213,14 @@
   roles:
     - role: backup
 
+- name: "Data: deploy the copy of files between two sites"
+  hosts: postgresql
+  tags: [postgresql]
+  become: true
+  any_errors_fatal: true
+  roles:
+    - role: site_files
+
 - name: "Data: schedule the deletion of old traces and messages"
   hosts: postgresql
   tags: [postgresql]

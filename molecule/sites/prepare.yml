@@ -11,3 +11,10 @@
           peer_inventory: ""
         dest: "{{ inventory }}/group_vars/all/unpaired.yml"
         mode: "0644"
+
+    - name: Set longer probe intervals for both sites
+      ansible.builtin.copy:
+        src: pace.yml
+        dest: "{{ item }}/group_vars/all/pace.yml"
+        mode: "0644"
+      loop: ["{{ inventory }}", "{{ inventory }}-south"]

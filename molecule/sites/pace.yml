@@ -1,0 +1,13 @@
+---
+# Seven nodes share the host's CPUs, so they probe each other less often than the nodes of a real site.
+etcd_heartbeat_interval_ms: 300
+etcd_election_timeout_ms: 3000
+fast_failover: false
+health_agent_paces:
+  haproxy: {interval: 1.0, timeout: 2.0, retry: 0.5, fall: 2, fall_timeout: 3, rise: 2}
+  usable: {interval: 2.0, timeout: 2.0, retry: 1.0, fall: 2, fall_timeout: 3, rise: 2}
+  peer: {interval: 1.0, timeout: 2.0, retry: 1.0, fall: 3, fall_timeout: 3, rise: 2}
+  langflow: {interval: 5.0, timeout: 4.0, retry: 2.0, fall: 2, fall_timeout: 2, rise: 1}
+  backend: {interval: 3.0, timeout: 2.0, retry: 1.0, fall: 2, fall_timeout: 2, rise: 1}
+  share: {interval: 1.0, timeout: 1.5, retry: 0.25, fall: 2, fall_timeout: 2, rise: 2}
+  burden: {interval: 10.0, timeout: 4.0, retry: 5.0, fall: 2, fall_timeout: 2, rise: 1}
