@@ -80,13 +80,13 @@ def settings(site: Site, other: Site) -> Iterator[Problem]:
             f"set it to {site.name} or {other.name} in both inventories; a site that already has data must be the first",
         )
     backends = site.value("storage_backend"), other.value("storage_backend")
-    if None not in backends and backends.count("nfs") == 1:
+    if None not in backends and backends[0] != backends[1]:
         yield Problem(
             "pair_settings",
             "storage_backend",
             backends[0],
-            f"is {backends[1]} at the other site, and files are not copied between NFS and an object store",
-            "use nfs at both sites, or minio or s3 at both",
+            f"is {backends[1]} at the other site, and files are not copied between different kinds of storage",
+            "use the same storage_backend at both sites",
         )
 
 
