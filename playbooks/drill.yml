@@ -4,6 +4,11 @@
 - name: Refuse --limit
   ansible.builtin.import_playbook: _refuse_limit.yml
 
+- name: Refuse a standby site
+  ansible.builtin.import_playbook: _check_standby.yml
+  vars:
+    standby_refusal: A drill needs a primary and a running LangFlow. Run `{{ __at_peer }}/drill.yml`.
+
 - name: "Drill: inject one fault at a time and check the budgets"
   hosts: localhost
   connection: local

@@ -85,3 +85,27 @@ def test_previous_secrets_stay_until_both_sites_have_the_new_ones(tmp_path: Path
     assert rotate("south") == (True, ["langflow"], True)
     assert rotate("north") == (True, ["postgresql", "langflow", "rotate_secrets"], False)
     assert list((tmp_path / "rotations").iterdir()) == []
+
+
+def test_langflow_is_enabled_but_neither_started_nor_awaited(tmp_path: Path) -> None:
+    (tmp_path / "systemctl").write_text(
+        f'#!/bin/sh\necho "$@" >> {tmp_path}/log\n'
+        'case "$1" in show) echo LoadState=loaded; echo ActiveState=inactive ;; is-enabled) echo disabled; exit 1 ;; esac\n'
+    )
+    (tmp_path / "systemctl").chmod(0o755)
+    tasks = [
+        {"ansible.builtin.include_role": {"name": "langflow", "tasks_from": entry}}
+        for entry in ("start", "restart")
+    ]
+    play = tmp_path / "play.yml"
+    play.write_text(json.dumps([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]))
+    given = {
+        "langflow_address": "127.0.0.1",
+        "langflow_standby_marker": str(play),
+        "__langflow_kept_files": [],
+    }
+    done = run_playbook("-e", json.dumps(given), play, path=tmp_path)
+    assert done.returncode == 0, said(done)
+    assert {"enable", "start", "restart"} & set((tmp_path / "log").read_text().split()) == {
+        "enable"
+    }
