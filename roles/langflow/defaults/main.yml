@@ -15,6 +15,7 @@ langflow_keep_releases: 2
 langflow_state: started
 # While this file exists, the node is at a standby site, and LangFlow is enabled but not started.
 langflow_standby_marker: ""
+langflow_dependent_units: []
 
 # --- Node identity -----------------------------------------------------------
 langflow_node_name: "{{ inventory_hostname | member_name }}"

@@ -41,6 +41,11 @@ argument_specs:
         type: str
         default: ""
         description: File that exists while the node is at a standby site, where LangFlow is enabled but not started. Empty without a second site.
+      langflow_dependent_units:
+        type: list
+        elements: str
+        default: []
+        description: Units that run on LangFlow's Python environment. At a standby site, a new release restarts them.
       langflow_node_name:
         type: str
         default: "{{ inventory_hostname | member_name }}"

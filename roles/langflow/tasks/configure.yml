@@ -53,6 +53,7 @@
     state: link
     owner: root
     group: root
+  register: __langflow_activated
   when: not ansible_check_mode or __langflow_complete.stat.exists
   notify: Mark langflow for a restart
 

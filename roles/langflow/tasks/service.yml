@@ -39,3 +39,14 @@
 
     - name: Start LangFlow on all nodes
       ansible.builtin.import_tasks: start.yml
+
+# At a writing site the upgrade does this. The previous release is deleted some upgrades later.
+- name: Restart the units that use LangFlow's Python environment at a standby site  # noqa: command-instead-of-module no-handler
+  ansible.builtin.command:
+    argv: [systemctl, try-restart, "{{ item }}"]
+  loop: "{{ langflow_dependent_units }}"
+  register: __langflow_dependent
+  changed_when: __langflow_dependent.rc == 0
+  # 5: the unit is not deployed yet.
+  failed_when: __langflow_dependent.rc not in [0, 5]
+  when: __langflow_standby and __langflow_activated is changed
