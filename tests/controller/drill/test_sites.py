@@ -166,6 +166,14 @@ def test_a_drill_is_skipped_in_another_state(
     assert reason in result.reason
 
 
+def test_a_failback_does_not_start_while_a_node_of_the_lost_site_boots(pair: Pair) -> None:
+    pair.modes |= {"north": "stopped", "booting": "unknown"}
+    late = replace(SITES[0].nodes[0], name="booting1", groups=frozenset({"langflow"}))
+    north = replace(SITES[0], nodes=(*SITES[0].nodes, late))
+    states = asyncio.run(state.read((north, SITES[1]), pair))
+    assert state.not_awaiting_rejoin(*states).endswith("north is in mode unknown")
+
+
 def judged(drill: Drill, *lost: tuple[str, float], both: bool = False) -> Record:
     """The fault is at 1000 s, a failover's confirmation at 1001 s, the promotion at 1010 s and the first write at 1040 s."""
     writes = [Acknowledged(kind, "id", at, "") for kind, at in lost]

@@ -43,10 +43,11 @@ async def read(sites: Sequence[Site], remote: Remote) -> list[State]:
 
 
 async def _state(site: Site, remote: Remote) -> State:
-    nodes = database_nodes(site)
-    told = zip(nodes, await asyncio.gather(*(_status(n, remote) for n in nodes)), strict=True)
-    known = [(node, status) for node, status in told if status]
-    if not known:
+    nodes = [node for node in site.nodes if node.groups & {"postgresql", "langflow"}]
+    told = await asyncio.gather(*(_status(node, remote) for node in nodes))
+    known = [(n, s) for n, s in zip(nodes, told, strict=True) if s and s["pair"]]
+    # A rejoin needs every guard, so a returning site does not count as stopped while a node boots.
+    if not known or (known[0][1]["mode"] == "stopped" and not all(told)):
         return State(site, site.name)
     leaders = [(n, s) for n, s in known if s["database_role"] in ("primary", "standby_leader")]
     node, status = (leaders or known)[0]
