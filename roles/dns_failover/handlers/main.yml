@@ -1,0 +1,7 @@
+---
+- name: Restart PowerDNS
+  systemd_service:
+    name: pdns.service
+    state: restarted
+    daemon_reload: true
+  when: not ansible_check_mode
