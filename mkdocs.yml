@@ -61,6 +61,7 @@ nav:
       - Installing the kit: install.md
       - Your company's inventory: inventory.md
       - Air-gapped sites: airgap.md
+      - Two sites: sites.md
       - Drills: drills.md
   - Playbooks:
       - Overview: playbooks/index.md
@@ -91,6 +92,11 @@ nav:
       - certificate_schedule.yml: playbooks/certificate_schedule.md
       - drill_schedule.yml: playbooks/drill_schedule.md
       - overload.yml: playbooks/overload.md
+      - site_switchover.yml: playbooks/site_switchover.md
+      - site_failover.yml: playbooks/site_failover.md
+      - site_rejoin.yml: playbooks/site_rejoin.md
+      - witness.yml: playbooks/witness.md
+      - dns.yml: playbooks/dns.md
   - Reference:
       - Benchmarks: benchmarks.md
       - Variables: reference.md

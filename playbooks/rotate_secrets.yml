@@ -109,7 +109,7 @@
     - role: status_page
     - role: haproxy
 
-- name: "3e. Clients: update the backup and retention jobs"
+- name: "3e. Clients: update the backup and retention jobs and the file copy"
   hosts: postgresql
   become: true
   any_errors_fatal: true

@@ -14,3 +14,4 @@ health_agent_paces:
 health_agent_limits:
   {tick: 0.5, stall: 4.0, peer_view_age: 3.0, restart_grace: 3.0, dual_owner_grace: 4.0, yield_hold: 30.0, release_grace: 1.0, blind_grace: 12.0}
 health_agent_watchdog_seconds: 10
+health_agent_recycling: {after: 300.0, claim: 60.0, tries: 3, window: 86400.0}

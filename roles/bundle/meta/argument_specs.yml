@@ -22,7 +22,7 @@ argument_specs:
         elements: str
         default: [debian13]
       bundle_components:
-        description: Components to include packages and binaries for. Empty means all except the log store and the trace collector.
+        description: Components to include packages and binaries for. Empty means all except the log store, the trace collector and DNS.
         type: list
         elements: str
         default: []

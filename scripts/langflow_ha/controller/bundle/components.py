@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 CONTROLLER = "controller"
-BY_CHOICE = ("logs", "traces")
+BY_CHOICE = ("logs", "traces", "dns")
 """Optional components, included only on request."""
 
 # The packages that each component's roles install. tests/controller/bundle/test_archive.py compares this with the roles.
@@ -45,6 +45,7 @@ PACKAGES: dict[str, tuple[str, ...]] = {
     "monitoring": ("prometheus", "prometheus-alertmanager", "prometheus-blackbox-exporter"),
     "logs": ("haproxy",),
     "traces": (),
+    "dns": ("bind9-dnsutils", "pdns-backend-bind", "pdns-server"),
     CONTROLLER: ("ca-certificates", "git", "openssh-client", "python3", "python3-venv", "rsync"),
 }
 
