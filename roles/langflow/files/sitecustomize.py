@@ -6,8 +6,8 @@ Python imports this file automatically, because the unit has its directory in PY
 import gc
 import os
 import sys
-from collections.abc import Sequence
-from functools import partial, wraps
+from collections.abc import Callable, Sequence
+from functools import cache, partial, wraps
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from types import ModuleType
 from typing import Any
@@ -100,7 +100,42 @@ def route_through(proxy: str, transport: Any, method: str) -> None:
     setattr(transport, method, handle)
 
 
+def with_quick_manifest_search(module: ModuleType) -> None:
+    """The search for extensions checks that every file of every installed package exists. Most packages list no manifest."""
+    search, otherwise = (
+        vars(module).get(f"_{n}_manifest_path") for n in ("distribution", "editable")
+    )
+    if not search or not otherwise:
+        return
+
+    def manifest_path(distribution: Any) -> Any:
+        record = distribution.read_text("RECORD")
+        listed = record is None or "extension.json" in record or "pyproject.toml" in record
+        return search(distribution) if listed else otherwise(distribution)
+
+    vars(module)["_distribution_manifest_path"] = manifest_path
+
+
+class DeferredClass:
+    """Stands in for a class whose module runs only when the class is used."""
+
+    def __init__(self, load: Callable[[], Any]) -> None:
+        self._load = cache(load)
+
+    def __call__(self, *arguments: Any, **options: Any) -> Any:
+        return self._load()(*arguments, **options)
+
+    def __mro_entries__(self, _bases: object) -> tuple[type]:
+        return (self._load(),)
+
+    def __instancecheck__(self, instance: object) -> bool:
+        return isinstance(instance, self._load())
+
+
+# The Policies component imports this class and does not use it. Its module imports LiteLLM, which takes a fifth of LangFlow's start time.
+DEFERRED = {"toolguard.buildtime.llm.tg_litellm": "LitellmModel"}
 ADJUSTMENTS = {
+    "lfx.extension.loader._plugins": with_quick_manifest_search,
     "langflow.services.storage.s3": with_private_storage_keys,
     "lfx.utils.ssrf_transport": with_outbound_proxy,
     "langflow.services.knowledge_base_storage.runtime": with_tested_connections,
@@ -110,20 +145,29 @@ ADJUSTMENTS = {
 
 
 class Adjusted(SourceFileLoader):
-    """Loads a module of ADJUSTMENTS, then adjusts it."""
+    """Loads a module of ADJUSTMENTS and then adjusts it, or defers a module of DEFERRED."""
 
     @classmethod
     def find_spec(
         cls, name: str, path: Sequence[str] | None, _target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        spec = PathFinder.find_spec(name, path) if name in ADJUSTMENTS else None
+        spec = PathFinder.find_spec(name, path) if name in ADJUSTMENTS or name in DEFERRED else None
         if spec and spec.origin:
             spec.loader = cls(name, spec.origin)
         return spec
 
     def exec_module(self, module: ModuleType) -> None:
-        super().exec_module(module)
-        ADJUSTMENTS[self.name](module)
+        execute = partial(super().exec_module, module)
+        if name := DEFERRED.get(self.name):
+
+            def load() -> Any:
+                execute()
+                return vars(module)[name]
+
+            vars(module)[name] = DeferredClass(load)
+        else:
+            execute()
+            ADJUSTMENTS[self.name](module)
 
 
 sys.meta_path.insert(0, Adjusted)

@@ -108,3 +108,29 @@ for pinned, asked in [("a.example.org",) * 2, ("a.corp.example.org",) * 2, ("a.e
     settings = {"LANGFLOW_HA_PROXY_URL": "http://127.0.0.1:3128", "no_proxy": ".corp.example.org"}
     printed = printed_by(tmp_path, "lfx.utils.ssrf_transport", TRANSPORTS, program, **settings)
     assert printed == "HTTPProxy\nNoneType\nSSRF protection has not checked the host b\n"
+
+
+def test_litellm_is_imported_only_when_its_model_class_is_used(tmp_path: Path) -> None:
+    source = "print('imported')\nclass LitellmModel(dict): pass\n"
+    program = """
+print("started")
+class Mine(LitellmModel): pass
+print(LitellmModel(a=1), isinstance(Mine(), LitellmModel), isinstance({}, LitellmModel))
+"""
+    printed = printed_by(tmp_path, "toolguard.buildtime.llm.tg_litellm", source, program)
+    assert printed.splitlines() == ["started", "imported", "{'a': 1} True False"]
+
+
+def test_only_packages_that_may_list_a_manifest_have_their_files_searched(tmp_path: Path) -> None:
+    source = """
+_distribution_manifest_path = lambda distribution: "files"
+_editable_manifest_path = lambda distribution: "editable"
+def search(distribution): return _distribution_manifest_path(distribution)
+"""
+    program = """
+from types import SimpleNamespace
+for record in ("a/extension.json,,", "a/pyproject.toml,,", None, "a/b.py,,"):
+    print(search(SimpleNamespace(read_text=lambda name: record)))
+"""
+    printed = printed_by(tmp_path, "lfx.extension.loader._plugins", source, program)
+    assert printed.split() == ["files", "files", "files", "editable"]
