@@ -7,7 +7,7 @@ __standby_marker: /var/lib/langflow-ha-site/standby
 __at_standby: "{{ groups['standby_site'] is defined }}"
 __standby_refused: "Nothing was changed. {{ __site_name }} is not the writing site (see langflow-ha status)."
 # The start of a command that runs a playbook at the other site.
-__at_peer: "ansible-playbook -i {{ [__own_inventory, peer_inventory | expanduser] | path_join | realpath | quote }} playbooks"
+__at_peer: "ansible-playbook -i {{ [__own_inventory, peer_inventory | default('') | expanduser] | path_join | realpath | quote }} playbooks"
 
 # --- verify ---
 verify_url: "https://{{ __public_name }}"

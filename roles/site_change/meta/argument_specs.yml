@@ -4,9 +4,9 @@ argument_specs:
     short_description: Switch over, fail over or rejoin one of two sites
     options:
       site_change_action:
-        description: A subcommand of `langflow-ha sites`. The playbook sets it.
+        description: A subcommand of `langflow-ha sites`. Each playbook sets it.
         type: str
-        required: true
+        default: ""
       site_change_command:
         description: Path of `langflow-ha`.
         type: str

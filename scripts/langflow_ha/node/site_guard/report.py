@@ -9,6 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 from langflow_ha.node.site_guard import database, gather, keep
 from langflow_ha.node.site_guard.config import Config
@@ -62,7 +63,8 @@ def report(config: Config, *, beyond: bool) -> Report:
     """Observe the node now. `beyond` also asks the other site and the witness, which takes seconds if they are lost."""
     tls = ssl.create_default_context(cafile=config.tls.ca_file)
     beyond = beyond and config.has_database
-    registers, guard = {}, {}
+    registers = {}
+    guard: dict[str, Any] = {}
     with ThreadPoolExecutor(8) as pool:
         asked = {place: s for place, s in stores(config).items() if beyond or place == OWN}
         reads = {place: pool.submit(store.read_any) for place, store in asked.items()}
