@@ -27,8 +27,9 @@ _PREFIX = "/langflow-ha/sites/"
 _RECORD, _HEARTBEAT = _PREFIX + "record", _PREFIX + "heartbeat"
 _PROGRESS, _RELEASES = _PREFIX + "progress", _PREFIX + "releases/"
 _ALL = {"key": encode(_PREFIX), "range_end": encode(_PREFIX[:-1] + "0")}
-_OF_A_PRIMARY = ("status", "sync", "history", "failover")
-"""Patroni's keys that describe a former primary. They would keep a rewound member from becoming the standby leader."""
+_OF_A_PRIMARY = ("leader", "status", "sync", "history", "failover")
+"""Patroni's keys that describe a former primary. They would keep a rewound member from becoming the standby leader, and an emptied one
+from cloning."""
 
 
 def patroni_settings(config: Config, current: Mapping[str, Any], mode: str) -> dict[str, Any]:
