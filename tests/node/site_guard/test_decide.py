@@ -74,6 +74,17 @@ def test_a_former_writer_is_killed_and_does_not_follow_by_itself():
     assert (decision.fence, decision.may_start_until) == (KILL, 0)
 
 
+def test_langflow_stops_on_every_node_of_a_writer_that_lost_its_lease():
+    own = Register(replace(WRITES, kind=ARMED), heartbeat=5)
+    leased = north(acknowledged(Memory(), WITNESS, NOW - 29), "primary", own=own)
+    expired = north(leased.memory, "primary", NOW + 2, own=own)
+    assert (leased.heartbeat_to, expired.heartbeat_to, expired.fence) == ((OWN,), (), KILL)
+    without_database = Seen({OWN: own})
+    first = decide(NORTH, Memory(), without_database, NOW, WALL)
+    assert first.serves
+    assert not decide(NORTH, first.memory, without_database, NOW + 15, WALL).serves
+
+
 def test_in_a_switchover_the_primary_stops_cleanly_and_last():
     own = Register(replace(WRITES, mode=STOPPED))
     first = north(role="primary", own=own)

@@ -11,7 +11,7 @@ from langflow_ha.node.runtime.files import write_atomically
 from langflow_ha.node.site_guard import gather
 from langflow_ha.node.site_guard.config import RUNTIME, STATE, Config
 from langflow_ha.node.site_guard.decide import KILL, Decision
-from langflow_ha.node.site_guard.model import WRITING, Record
+from langflow_ha.node.site_guard.model import Record
 
 CONFIRMED = RUNTIME / "confirmed"
 """Under /run, so that a reboot ends the confirmation."""
@@ -45,9 +45,9 @@ def control_database(config: Config, decision: Decision) -> bool:
     return active
 
 
-def control_langflow(config: Config, record: Record) -> None:
-    """Keep LangFlow stopped unless the site writes, and start it when the site begins to."""
-    if record.mode != WRITING:
+def control_langflow(config: Config, *, serves: bool) -> None:
+    """Keep LangFlow stopped unless the site serves, and start it when the site begins to."""
+    if not serves:
         if not STANDBY.exists():
             STANDBY.touch()
         if config.has_langflow and _LANGFLOW_IS_UP.is_symlink():

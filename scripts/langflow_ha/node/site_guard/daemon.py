@@ -54,7 +54,7 @@ class Guard:
         elif seen.confirmed and not decision.confirmed:
             act.CONFIRMED.unlink(missing_ok=True)
         if decision.record:
-            act.control_langflow(config, decision.record)
+            act.control_langflow(config, serves=decision.serves)
         may_write = decision.may_promote_until > boottime()
         document = status.document(config, seen, decision, time.time())
         write_atomically(STATUS, json.dumps(document))

@@ -37,6 +37,8 @@ QUORUM_LOSS_SECONDS = 60.0
 """After this long without etcd, the site may have been declared lost, and a standby server needs a new confirmation."""
 REPLICAS_FIRST_SECONDS = 4.0
 """In a switchover the primary stops this much later than its replicas, so that none of them is promoted."""
+FENCED_SECONDS = 15.0
+"""LangFlow stops when no database node has had a lease for this long, so that DNS drops the site."""
 STOP, KILL = "stop", "kill"
 
 
@@ -59,6 +61,8 @@ class Decision:
     memory: Memory
     record: Record | None = None
     """This site's valid record."""
+    serves: bool = False
+    """Whether LangFlow should run."""
     confirmed: bool = False
     writes: dict[str, Record] = field(default_factory=dict)
     """Records to store. Each write must fail if that etcd's record or, for a grant, its heartbeat has changed."""
@@ -73,8 +77,12 @@ def decide(config: Config, before: Memory, seen: Seen, now: float, wall: float) 
     """Return the decision at the monotonic time `now`, which must be read after the observations."""
     memory = _note(before, seen, now)
     record = valid_record(config, seen)
-    if record is None or seen.member is None:
-        return Decision(memory, record)
+    if record is None:
+        return Decision(memory)
+    fenced = record.kind == ARMED and silence(memory, seen, OWN, now) >= FENCED_SECONDS
+    serves = record.mode == WRITING and not fenced
+    if seen.member is None:
+        return Decision(memory, record, serves)
     writer = record.writer == config.site.name
     stopped_at = now if memory.stopped_at is None else memory.stopped_at
     memory = replace(memory, stopped_at=stopped_at if record.mode == STOPPED else None)
@@ -98,12 +106,15 @@ def decide(config: Config, before: Memory, seen: Seen, now: float, wall: float) 
     return Decision(
         memory,
         record,
+        serves,
         confirmed,
         writes,
         heartbeat_to=tuple(
             place
             for place in seen.registers
-            if beating and _holds(seen, place, record) and (confirmed or place != OWN)
+            if beating
+            and _holds(seen, place, record)
+            and (place != OWN or (confirmed and permit > now))
         ),
         may_promote_until=may_promote_until,
         may_start_until=now + PERMIT_SECONDS if record.mode == FOLLOWING else may_promote_until,
@@ -154,7 +165,7 @@ def _confirmed(before: Memory, memory: Memory, seen: Seen, record: Record, now: 
     own = seen.registers.get(OWN)
     if own is None:
         return seen.confirmed and now - (memory.quorum_at or now) < QUORUM_LOSS_SECONDS
-    # Only confirmed guards write this heartbeat, so a new one shows that the site has kept running.
+    # Only confirmed guards with a lease write this heartbeat, so a new one shows that the site has kept running.
     new_heartbeat = OWN in before.heartbeats and before.heartbeats[OWN][0] != own.heartbeat
     return seen.confirmed or (new_heartbeat and own.heartbeat_epoch == record.epoch)
 
