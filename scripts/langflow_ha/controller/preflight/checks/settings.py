@@ -39,6 +39,7 @@ CEILINGS = {
 }
 """Role → (soft memory limit, limit at which the kernel kills the daemon, consequence if the first is not lower)."""
 FREE_PORTS = {
+    "dns_failover_rfc2136_port",
     "backup_scratch_port",
     "log_store_inner_port",
     "minio_console_port",
@@ -209,7 +210,7 @@ def ports(site: Site) -> Iterator[Problem]:
                     "port_moved",
                     name,
                     shown(name, variables[name]),
-                    f"the packet filters, the probes and the other roles know this port as {options[name].default}",
+                    f"the firewall, the probes and the other roles know this port as {options[name].default}",
                     "remove it: docs/ports.md has the kit's ports, which are the same on every site",
                 )
 
