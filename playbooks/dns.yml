@@ -1,6 +1,9 @@
 ---
 # Points the public name at the healthy sites, from the hosts in the group dns: docs/playbooks/dns.md.
 #   ansible-playbook -i inventories/mysite playbooks/dns.yml
+- name: Refuse --limit
+  ansible.builtin.import_playbook: _refuse_limit.yml
+
 - name: "DNS: check the inventory"
   hosts: localhost
   gather_facts: false

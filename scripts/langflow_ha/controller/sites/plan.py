@@ -166,7 +166,7 @@ def failover(here: SiteView, there: SiteView, *, witness_hears_it: bool) -> Plan
     _refuse(_leaderless(here))
     steps = (Step.CLAIM, Step.FENCE, Step.PROMOTE, Step.SERVE)
     if record.mode != FOLLOWING:
-        lost = f"Anything that {there.name} wrote after it took over from {here.name} is lost."
+        lost = f"If {there.name} has taken over meanwhile, everything that it wrote since is lost."
         return Plan(steps, (lost,))
     leader = here.reports[here.holder("standby_leader")]
     progress = leader.progress

@@ -164,7 +164,7 @@
     haproxy_https_port: 8443
     langflow_port: "7860"
   expect:
-    - message: 'haproxy_https_port = 8443: the packet filters, the probes and the other roles know this port as 443'
+    - message: 'haproxy_https_port = 8443: the firewall, the probes and the other roles know this port as 443'
       fix: 'remove it: docs/ports.md has the kit''s ports, which are the same on every site'
 
 - name: memory above where the kernel kills
