@@ -78,7 +78,7 @@
     # `lab up` rewrites hosts.yml, so the group has its own file.
     - name: Add the group dns to both inventories
       ansible.builtin.copy:
-        content: "{{ {'dns': {'hosts': {inventory_hostname: {} } } } | to_nice_yaml }}"
+        content: "{{ {'dns': {'hosts': {inventory_hostname: {}}}} | to_nice_yaml }}"
         dest: "{{ item }}/dns.yml"
         mode: "0644"
       loop: "{{ inventories }}"
