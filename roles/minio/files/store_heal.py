@@ -14,6 +14,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from datetime import datetime
+from itertools import islice
 from pathlib import Path
 from typing import Any
 
@@ -29,6 +30,8 @@ MOST_SINGLES = 10_000
 PLAIN_NAME = re.compile(r"[\w./-]*\w", re.ASCII)
 """The client mangles a name that a URL must escape, and then heals nothing."""
 CHECK_SECONDS = 10
+SETTLE_SECONDS = 45
+"""A member heals only this long after its start. The members need that time to reconnect each other's drives."""
 
 Record = dict[str, Any]
 
@@ -161,15 +164,56 @@ def heal(present: Callable[[], bool]) -> None:
         print("The heal is complete.", flush=True)
 
 
-def keep_healing(present: Callable[[], bool]) -> None:
+def settling() -> set[str]:
+    """Return the members whose MinIO has just started, and whose own heal is therefore still to come."""
+    (record,) = client("admin", "info", "ha")
+    servers = record.get("info", {}).get("servers") or ()
+    return {s["endpoint"] for s in servers if s.get("uptime", 0) < SETTLE_SECONDS}
+
+
+def writes_to_all_drives() -> bool:
+    """Tell whether this member has reconnected every drive. Only the heal of an object shows a member's own view."""
+    names = (
+        f"{bucket}/{version['key']}"
+        for bucket in buckets()
+        for version in islice(client("ls", "--recursive", f"ha/{bucket}"), 100)
+    )
+    name = next(filter(PLAIN_NAME.fullmatch, names), None)
+    return name is not None and "incomplete" not in list(walk(name, "normal"))
+
+
+def hand_over(me: str, present: Callable[[], bool]) -> None:
+    """Remove the marker if a restarted member's heal will cover this absence, and all writes from now on reach every drive.
+
+    Otherwise every member would walk the same objects, just when the site is short of a node.
+    """
+    marked, began = modified(watch.HEALING), time.time()
+    with exclusive():
+        covered = writes_to_all_drives() and (starting := settling()) and me not in starting
+    if covered and present() and modified(watch.HEALING) == marked:
+        watch.touch(watch.COMPLETE, began)
+        Path(watch.HEALING).unlink()
+        print(f"The heal is left to {', '.join(sorted(starting))}.", flush=True)
+
+
+def keep_healing(me: str, present: Callable[[], bool]) -> None:
     """Wait for all members and heal, until that has succeeded."""
     pause = 2
+    # After its own start, or once its heal has begun, a member may know of damage that the others have not seen.
+    responsible = False
     while modified(watch.HEALING):
         if not present():
             pause = 2
             time.sleep(pause)
             continue
         try:
+            if starting := settling():
+                responsible = responsible or me in starting
+                if not responsible:
+                    hand_over(me, present)
+                time.sleep(3)
+                continue
+            responsible = True
             heal(present)
         except HealError as error:
             print(f"The heal is repeated in {pause} s: {error}", flush=True)
@@ -216,7 +260,7 @@ def main() -> None:
             watch.touch(watch.HEALING)
             heal(present)
         else:
-            keep_healing(present)
+            keep_healing(given.members[0], present)
     except HealError as error:
         sys.exit(str(error))
 

@@ -39,10 +39,17 @@ class Store:
     def __init__(self) -> None:
         self.result = item("missing", "ok")
         self.walked: list[str] = []
+        self.uptimes = {"me": 1000, "other": 1000}
+
+    def sleep(self, seconds: int) -> None:
+        self.uptimes = {name: uptime + seconds for name, uptime in self.uptimes.items()}
 
     def __call__(self, *arguments: str) -> Iterator[dict[str, Any]]:
         if arguments == ("ls", "ha"):
             yield {"key": "files/"}
+        elif arguments[:2] == ("admin", "info"):
+            servers = [{"endpoint": name, "uptime": up} for name, up in self.uptimes.items()]
+            yield {"info": {"servers": servers}}
         elif arguments[0] == "ls":
             yield from (version(f"old{number}", 1000) for number in range(1000))
             yield version("new", 4990)
@@ -58,6 +65,7 @@ def store(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Store:
         monkeypatch.setattr(watch, name, str(tmp_path / name))
     monkeypatch.setattr(heal, "CLIENT_DIRECTORY", str(tmp_path))
     monkeypatch.setattr(heal, "client", Store())
+    monkeypatch.setattr(heal.time, "sleep", heal.client.sleep)
     watch.touch(watch.COMPLETE, 5000)
     watch.touch(watch.HEALING, 5010)
     return heal.client
@@ -98,6 +106,40 @@ def test_a_disturbed_heal_keeps_the_marker_and_its_starting_point(
         heal.heal(present)
     assert Path(watch.HEALING).exists()
     assert heal.modified(watch.COMPLETE) == 5000
+
+
+@pytest.mark.parametrize(
+    ("restarted", "heals"), [("other", False), ("me", True), ("me other", True), ("", True)]
+)
+def test_only_a_member_that_restarted_heals_its_absence(store, restarted, heals):
+    store.uptimes |= dict.fromkeys(restarted.split(), 5)
+    heal.keep_healing("me", lambda: True)
+    assert ("ha/files/new" in store.walked) == heals
+    assert not Path(watch.HEALING).exists()
+    assert not heals or min(store.uptimes.values()) >= heal.SETTLE_SECONDS
+
+
+def test_a_member_that_reconnects_the_drives_too_late_heals_by_itself(store):
+    store.uptimes["other"] = 5
+
+    def present():
+        connected = store.uptimes["other"] >= heal.SETTLE_SECONDS
+        store.result = item("missing", "ok") if connected else item("offline", "offline")
+        return True
+
+    heal.keep_healing("me", present)
+    assert store.walked[-1] == "ha/files/new"
+
+
+def test_a_heal_that_has_begun_is_not_handed_over(store):
+    def present():
+        if len(store.walked) == 1 and store.uptimes["me"] == 1000:
+            store.uptimes["other"] = 0
+            return False
+        return True
+
+    heal.keep_healing("me", present)
+    assert store.walked == ["ha/files/new", "ha/files/new"]
 
 
 def test_an_unreadable_object_fails_the_scrub_but_not_the_heal(store: Store) -> None:
