@@ -14,6 +14,8 @@ LAB ?= demo
 MINUTES ?= 30
 # 0 picks a random seed.
 SEED ?= 0
+# 0 uses each row's own number of repetitions.
+REPEAT ?= 0
 
 .PHONY: help setup setup-python setup-engine setup-browser setup-promtool setup-haproxy lint test-unit test-playbooks test-browser molecule test demo demo-sites demo-down drills bench soak compare bundle docs lock
 
@@ -67,8 +69,8 @@ demo-down: setup ## remove the demo cluster; LAB=demo-sites removes the two site
 drills: setup ## run every drill against the demo cluster and write an HTML and a Markdown report
 	@langflow-ha drill run --lab $(LAB) --profile full --repeat 0 --report .lab/$(LAB)/drills/report.md
 
-bench: setup ## overload the demo cluster and compare the result with the targets
-	@langflow-ha bench --lab $(LAB)
+bench: setup ## measure the demo cluster against the targets and update docs/benchmarks.md: make bench ROWS="overload site" REPEAT=3
+	@langflow-ha bench --lab $(LAB) --write docs/benchmarks.md --repeat $(REPEAT) $(addprefix --row ,$(ROWS))
 
 soak: setup ## run random drills against the demo cluster for MINUTES; SEED fixes their order
 	@langflow-ha drill soak --lab $(LAB) --minutes $(MINUTES) --seed $(SEED)

@@ -1,78 +1,134 @@
-"""`langflow-ha bench`: measure a cluster under overload and compare it with the targets.
+"""`langflow-ha bench`: measure a lab's cluster and compare it with the targets.
 
-Exit codes: 0 every target is met; 1 one is missed; 2 the benchmark could not run.
+Exit codes: 0 every target is met; 1 one is missed; 2 none is missed, but a row could not be measured.
 """
 
 from __future__ import annotations
 
 import asyncio
+import os
+import platform
+import re
+import shlex
+import time
+from pathlib import Path
+from typing import Annotated
 
 import httpx
 import typer
 from rich.table import Table
+from rich.text import Text
 
 from langflow_ha.controller import terminal
 from langflow_ha.controller.containers.model import LabError
 from langflow_ha.controller.drill.clients.http import ApiError
 from langflow_ha.controller.drill.session import SessionError
-from langflow_ha.controller.models import lab_servers
 from langflow_ha.controller.models.server import ModelError
-from langflow_ha.controller.site.options import LabOption, site_or_exit
-from langflow_ha.controller.site.remote import RemoteError, SshRemote
-from langflow_ha.dev.bench.overload import measure
-from langflow_ha.dev.bench.targets import Measurement, Target, failed, judge, latency
-from langflow_ha.dev.lab import service
+from langflow_ha.controller.site.inventory import SiteError
+from langflow_ha.controller.site.options import LabOption
+from langflow_ha.controller.site.remote import RemoteError
+from langflow_ha.dev.bench import page
+from langflow_ha.dev.bench.rows import ROWS, WITH_DETAILS, NotMeasuredError, Options, Report
+from langflow_ha.dev.bench.targets import Target
+from langflow_ha.dev.demo.steps import StepError
 
-app = typer.Typer(help="Overload a lab's cluster and compare the result with the targets.")
+app = typer.Typer(help="Measure a lab's cluster and compare the results with the targets.")
+CANNOT_MEASURE = (
+    *(NotMeasuredError, SiteError, LabError, StepError, ModelError),
+    *(SessionError, RemoteError, ApiError, httpx.HTTPError),
+)
 
 
 @app.callback(invoke_without_command=True)
-def bench(name: LabOption = "demo") -> None:
-    """Offer up to three times the cluster's capacity through the virtual IP. Takes five minutes."""
-    site = site_or_exit(name, None, None)
+def bench(
+    name: LabOption = "demo",
+    row: Annotated[
+        list[str] | None,
+        typer.Option("--row", "-r", help=f"Only this row (repeatable): {', '.join(ROWS)}."),
+    ] = None,
+    repeat: Annotated[
+        int,
+        typer.Option(min=0, help="Repetitions; 0 uses each row's 10 or 3. overload runs once."),
+    ] = 0,
+    recorded: Annotated[
+        bool,
+        typer.Option("--recorded", help="Inject no fault: use the lab's newest drill records."),
+    ] = False,
+    plain: Annotated[
+        bool, typer.Option(help="Also measure the tutorial setup of `langflow-ha compare`.")
+    ] = True,
+    write: Annotated[
+        Path | None,
+        typer.Option(exists=True, dir_okay=False, writable=True, help="Update this page's tables."),
+    ] = None,
+) -> None:
+    """Measure overload, deployment and failovers. All rows take hours and power nodes off."""
+    if unknown := [each for each in row or () if each not in ROWS]:
+        raise typer.BadParameter(f"{unknown[0]!r}: {', '.join(ROWS)}", param_hint="--row")
+    names = [each for each in ROWS if not row or each in row]
+    if write:
+        _check_markers(write, names)
+    options = Options(name, repeat, recorded, plain)
     console = terminal.console()
+    results: list[tuple[str, Target]] = []
     try:
-        lab = service.load(name)
-        server = lab_servers.start_scripted(lab.directory, lab.gateway)
-        measurement = asyncio.run(measure(site, server, SshRemote(), console.print))
-    except (LabError, ModelError, SessionError, RemoteError, ApiError, httpx.HTTPError) as error:
-        typer.secho(f"error: {str(error) or type(error).__name__}", fg="red", err=True)
-        raise typer.Exit(2) from error
-    targets = judge(measurement)
-    console.print(_steps_table(measurement), _targets_table(targets))
-    raise typer.Exit(0 if all(target.met for target in targets) else 1)
+        for each in names:
+            console.print(f"[bold]{each}[/]")
+            try:
+                report = ROWS[each](options)
+            except CANNOT_MEASURE as error:
+                reason = str(error) or type(error).__name__
+                typer.secho(f"error: {reason}", fg="red", err=True)
+                results.append((each, Target("-", reason, None)))
+                continue
+            results += [(each, target) for target in report.targets]
+            if report.details:
+                console.print(_table(report.details))
+            if write:
+                _write(write, each, report, _run_note(options, each if row else "", report))
+    except (KeyboardInterrupt, asyncio.CancelledError):
+        raise typer.Exit(130) from None
+    finally:
+        lines = [(each, t.name, t.measured, t.plain, t.verdict) for each, t in results]
+        console.print(_table([page.HEAD[:-1], *lines]))
+    verdicts = {target.met for _, target in results}
+    raise typer.Exit(1 if False in verdicts else 2 if None in verdicts else 0)
 
 
-def _steps_table(measurement: Measurement) -> Table:
-    table = Table(
-        "load", "offered/s", "goodput/s", "shed", "lost", "run p50", "page p99", "API p99", "others failed",
-        title="Echo runs, open loop", title_justify="left", pad_edge=False,
-    )  # fmt: skip
-    for step in (*measurement.steps, measurement.after):
-        others = [*step.pages, *step.api, *step.logins]
-        table.add_row(
-            step.name,
-            f"{step.rate:.1f}",
-            f"{step.goodput:.1f}",
-            str(step.shed),
-            str(step.lost),
-            f"{latency([run for run in step.runs if run.ok], 0.5):.2f} s",
-            f"{latency(step.pages, 0.99):.2f} s",
-            f"{latency(step.api, 0.99):.2f} s",
-            f"{failed(others)} of {len(others)}",
-        )
-    return table
+def _check_markers(file: Path, names: list[str]) -> None:
+    try:
+        for block in (page.TARGETS, *(each for each in names if each in WITH_DETAILS)):
+            page.split(file.read_text("utf-8"), block)
+    except (page.PageError, UnicodeError) as error:
+        raise typer.BadParameter(f"{file}: {error}", param_hint="--write") from error
 
 
-def _targets_table(targets: list[Target]) -> Table:
-    table = Table(
-        "target",
-        "measured",
-        "",
-        title="At three times capacity",
-        title_justify="left",
-        pad_edge=False,
-    )
-    for target in targets:
-        table.add_row(target.name, target.measured, "met" if target.met else "[bold red]MISSED[/]")
+def _write(file: Path, row: str, report: Report, run: str) -> None:
+    text = page.with_targets(file.read_text("utf-8"), row, report.targets, run, list(ROWS))
+    if report.details:
+        text = page.with_table(text, row, report.details, run)
+    file.write_text(text, "utf-8")
+
+
+def _run_note(options: Options, row: str, report: Report) -> str:
+    """Return the command that repeats a row, with the date and the hardware."""
+    words = ["langflow-ha", "bench"]
+    words += ["--lab", options.lab] * (options.lab != "demo") + ["--row", row] * bool(row)
+    words += ["--repeat", str(options.repeat)] * bool(options.repeat)
+    words += ["--recorded"] * options.recorded + ["--no-plain"] * (not options.plain)
+    note = f"`{shlex.join(words)}` on {time.strftime('%Y-%m-%d')}; {_hardware()}. {report.source}"
+    return note.strip()
+
+
+def _hardware() -> str:
+    info = Path("/proc/cpuinfo")
+    model = re.search(r"^model name\s*: (.+)", info.read_text() if info.exists() else "", re.M)
+    memory = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") / 2**30
+    return f"{os.cpu_count()} CPUs ({model[1] if model else platform.machine()}), {memory:.0f} GiB"
+
+
+def _table(cells: page.Cells) -> Table:
+    table = Table(*cells[0], pad_edge=False)
+    for line in cells[1:]:
+        table.add_row(*(Text(cell, "bold red" if cell == "MISSED" else "") for cell in line))
     return table

@@ -66,7 +66,14 @@ class Target:
 
     name: str
     measured: str
-    met: bool
+    met: bool | None
+    """None if it could not be measured."""
+    plain: str = ""
+    """The same figure with the tutorial setup."""
+
+    @property
+    def verdict(self) -> str:
+        return {True: "met", False: "MISSED", None: "NOT MEASURED"}[self.met]
 
 
 def failed(results: Sequence[Result]) -> int:
@@ -117,3 +124,26 @@ def judge(m: Measurement) -> list[Target]:
             not failed(m.waiting),
         ),
     ]
+
+
+def steps_table(m: Measurement) -> list[tuple[str, ...]]:
+    """Return a head, and one line for each load that was offered."""
+    lines: list[tuple[str, ...]] = [
+        ("load", "offered/s", "goodput/s", "shed", "lost", "run p50", "page p99", "API p99", "others failed")
+    ]  # fmt: skip
+    for step in (*m.steps, m.after):
+        others = [*step.pages, *step.api, *step.logins]
+        lines.append(
+            (
+                step.name,
+                f"{step.rate:.1f}",
+                f"{step.goodput:.1f}",
+                str(step.shed),
+                str(step.lost),
+                f"{latency([run for run in step.runs if run.ok], 0.5):.2f} s",
+                f"{latency(step.pages, 0.99):.2f} s",
+                f"{latency(step.api, 0.99):.2f} s",
+                f"{failed(others)} of {len(others)}",
+            )
+        )
+    return lines

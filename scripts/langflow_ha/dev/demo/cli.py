@@ -24,7 +24,7 @@ from langflow_ha.controller.site.inventory import Site, SiteError, load_site
 from langflow_ha.controller.site.remote import SshRemote
 from langflow_ha.controller.status.gather import gather
 from langflow_ha.controller.status.render import show
-from langflow_ha.dev.demo import model, stages, two_sites
+from langflow_ha.dev.demo import cold, model, stages, two_sites
 from langflow_ha.dev.demo.deployed import digest, is_deployed
 from langflow_ha.dev.demo.steps import StepError, Steps, duration
 from langflow_ha.dev.lab import inventory
@@ -74,6 +74,7 @@ def demo(
 
 
 def _demo(steps: Steps, name: str, drill: str, own: ModelServer | None, *, deploy: bool) -> Record:
+    from_nothing = cold.is_cold(name)
     download = None if own else model.prefetch()
     lab = stages.start_lab(steps, "Start three nodes as containers", name)
     if own:
@@ -89,6 +90,8 @@ def _demo(steps: Steps, name: str, drill: str, own: ModelServer | None, *, deplo
     stages.show_result(steps, result)
     with steps.step("Run the flow again"):
         flow = asyncio.run(stages.ask(steps, site, server, stages.QUESTIONS[1]))
+    if from_nothing:
+        cold.add(steps.times, passed=result.outcome is Outcome.PASSED)
     _farewell(steps, site, lab.directory, name, flow)
     return result
 

@@ -1,0 +1,102 @@
+"""Compares the records of drills with the failover targets. Pure."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from statistics import median
+
+from langflow_ha.controller.drill.model import Outcome, Record
+from langflow_ha.dev.bench.targets import Target
+
+SAFETY_CHECKS = ("acknowledged writes are intact", "never two writable databases")
+
+
+@dataclass(frozen=True, slots=True)
+class Failover:
+    """A drill, and the target for the median of the longest gap in one class of requests."""
+
+    drill: str
+    event: str
+    cls: str
+    limit_s: float
+    has_plain: bool
+    """The tutorial setup covers only the balancers."""
+
+
+FAILOVERS = (
+    Failover("haproxy-kill", "HAProxy is killed on the VIP owner", "ui", 0.5, has_plain=True),
+    Failover("vip-power", "the VIP owner loses power", "ui", 1.0, has_plain=True),
+    Failover("node-power", "the node with VIP and primary loses power", "write", 7.0, has_plain=False),
+)  # fmt: skip
+
+
+def newest(records: Iterable[Record], drill: str, count: int) -> list[Record]:
+    """Return the last `count` runs of a drill that were not skipped, oldest first."""
+    ran = (r for r in records if r.drill == drill and r.outcome is not Outcome.SKIPPED)
+    return sorted(ran, key=lambda r: r.started)[-count:]
+
+
+def judge(row: Failover, kit: Sequence[Record], plain: Sequence[Record]) -> list[Target]:
+    """Compare the runs with the row's targets. `kit` must not be empty."""
+    missing = "writes" if row.cls == "write" else "a response"
+    gaps = _gaps(kit, row.cls)
+    others = sum(r.outcome is Outcome.FAILED for r in kit)
+    note = f"; the drill failed in {others}" if others else ""
+    return [
+        Target(
+            f"{row.event}: at most {row.limit_s:g} s without {missing}",
+            _spread(gaps) + note,
+            median(gaps) <= row.limit_s,
+            _spread(_gaps(plain, row.cls)) if plain else "not measured" * row.has_plain,
+        ),
+        *([_failed_writes(row, kit)] if row.cls == "write" else []),
+        _safety(row, kit),
+    ]
+
+
+def _gaps(records: Sequence[Record], cls: str) -> list[float]:
+    # A fault that was not injected causes no gap, and must not count as a fast failover.
+    return [
+        r.classes[cls].gap_s if cls in r.classes and _held(r, "drill execution") else math.inf
+        for r in records
+    ]
+
+
+def _held(record: Record, check: str) -> bool:
+    return any(each.name == check and each.ok for each in record.checks)
+
+
+def _spread(seconds: Sequence[float]) -> str:
+    if len(seconds) == 1:
+        return f"{seconds[0]:.2f} s (one run)"
+    return f"{median(seconds):.2f} s (median of {len(seconds)}, worst {max(seconds):.2f} s)"
+
+
+def _failed_writes(row: Failover, records: Sequence[Record]) -> Target:
+    """A write that was sent before the VIP had moved was on a connection to the lost node."""
+    writes = [r.classes["write"] for r in records if "write" in r.classes]
+    late = sum(_failed_after_takeover(r) for r in records)
+    return Target(
+        f"{row.event}: no write fails that is sent after the VIP has moved",
+        f"some did in {late} of {len(records)} runs; "
+        f"{sum(w.failed for w in writes)} of all {sum(w.total for w in writes)} writes failed",
+        2 * late < len(records),
+    )
+
+
+def _failed_after_takeover(record: Record) -> bool:
+    moved = [at for at, who in record.owners if at > 0 and set(who) - set(record.targets)]
+    writes = record.classes.get("write")
+    return not moved or not writes or writes.last_failed_at > record.fault_at + moved[0]
+
+
+def _safety(row: Failover, records: Sequence[Record]) -> Target:
+    broken = [name for name in SAFETY_CHECKS if not all(_held(r, name) for r in records)]
+    lost = f"{sum(r.lost for r in records)} of {sum(r.acknowledged for r in records)} lost"
+    return Target(
+        f"{row.event}: no acknowledged write is lost, never two writable databases",
+        "; ".join([lost, *(f"failed check: {name}" for name in broken)]),
+        not broken,
+    )

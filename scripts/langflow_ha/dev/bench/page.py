@@ -1,0 +1,56 @@
+"""Replaces the tables between the markers of the benchmarks page. Pure."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+
+from langflow_ha.dev.bench.targets import Target
+
+TARGETS = "targets"
+HEAD = ("row", "target", "this kit", "tutorial setup", "result", "run")
+Cells = Sequence[Sequence[str]]
+
+
+class PageError(Exception):
+    """The page lacks a pair of markers."""
+
+
+def split(page: str, block: str) -> tuple[str, str, str]:
+    """Return the text up to the end of a block's first marker, the block, and the rest."""
+    begin, end = f"<!-- bench: {block} -->\n", f"<!-- end of bench: {block} -->"
+    before, _, rest = page.partition(begin)
+    inside, found, after = rest.partition(end)
+    if not found:
+        raise PageError(f"add the lines {begin.strip()} and {end}")
+    return before + begin, inside, end + after
+
+
+def with_table(page: str, block: str, cells: Cells, run: str) -> str:
+    """Return the page with a new table in a block. The first of `cells` is the head."""
+    before, _, after = split(page, block)
+    return f"{before}\n{_table(cells)}\n\n{run}\n\n{after}"
+
+
+def with_targets(
+    page: str, row: str, targets: Iterable[Target], run: str, order: Sequence[str]
+) -> str:
+    """Return the page with one row's results replaced. The other rows keep their figures and their run."""
+    before, inside, after = split(page, TARGETS)
+    runs = dict(re.findall(r"^(\d+)\. (.+)$", inside, re.MULTILINE))
+    old = [line[2:-2].split(" | ") for line in inside.splitlines() if line.startswith("| ")][1:]
+    lines = [[*cells[:-1], runs.get(cells[-1], "Unknown.")] for cells in old if cells[0] != row]
+    lines += [
+        [row, t.name, t.measured, t.plain or "-", "met" if t.met else "**missed**", run]
+        for t in targets
+    ]
+    lines = [cells for name in order for cells in lines if cells[0] == name]
+    numbers = {text: n for n, text in enumerate(dict.fromkeys(cells[-1] for cells in lines), 1)}
+    table = _table([HEAD, *([*cells[:-1], str(numbers[cells[-1]])] for cells in lines)])
+    notes = "\n".join(f"{number}. {text}" for text, number in numbers.items())
+    return f"{before}\n## Targets\n\n{table}\n\nRuns:\n\n{notes}\n\n{after}"
+
+
+def _table(cells: Cells) -> str:
+    head, *body = ("| " + " | ".join(c.replace("|", "&#124;") for c in row) + " |" for row in cells)
+    return "\n".join([head, "|---" * len(cells[0]) + "|", *body])

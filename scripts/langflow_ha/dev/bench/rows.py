@@ -1,0 +1,129 @@
+"""The benchmark's rows: how each is measured, or read from earlier records."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from functools import cached_property, partial
+
+from langflow_ha.controller.drill.catalogue import chosen
+from langflow_ha.controller.drill.model import Record
+from langflow_ha.controller.drill.record import Journal
+from langflow_ha.controller.drill.session import only_one, session
+from langflow_ha.controller.drill.terminal import console, speaker
+from langflow_ha.controller.models import lab_servers
+from langflow_ha.controller.site.inventory import Site, load_site
+from langflow_ha.controller.site.remote import SshRemote
+from langflow_ha.dev.bench import deployment, failover, overload, targets
+from langflow_ha.dev.bench.page import Cells
+from langflow_ha.dev.bench.targets import Target
+from langflow_ha.dev.compare import runs
+from langflow_ha.dev.demo import cold
+from langflow_ha.dev.demo.steps import Steps
+from langflow_ha.dev.lab import service
+
+SLOW_REPEAT = 3
+"""Repetitions of a row that takes minutes."""
+
+
+class NotMeasuredError(Exception):
+    """A row has no figure; the text says why."""
+
+
+@dataclass(frozen=True)
+class Options:
+    """What the command line asks for."""
+
+    lab: str
+    repeat: int
+    recorded: bool
+    plain: bool
+
+    @cached_property
+    def site(self) -> Site:
+        """Loaded on demand, because some rows need no lab."""
+        return load_site(lab=self.lab)
+
+
+@dataclass(frozen=True, slots=True)
+class Report:
+    """The result of one row."""
+
+    targets: Sequence[Target]
+    details: Cells = ()
+    """A table for the page's block that has the row's name."""
+    source: str = ""
+    """Which earlier records the figures come from."""
+
+
+def _overload(options: Options) -> Report:
+    site, lab = options.site, service.load(options.lab)
+    server = lab_servers.start_scripted(lab.directory, lab.gateway)
+    measurement = asyncio.run(overload.measure(site, server, SshRemote(), console.print))
+    return Report(targets.judge(measurement), targets.steps_table(measurement))
+
+
+def _site(options: Options) -> Report:
+    with only_one(options.site):
+        lab = service.load(options.lab)
+        times = deployment.time_site(Steps(console), lab, options.repeat or SLOW_REPEAT)
+    return Report([deployment.judge_site(times)])
+
+
+def _demo(options: Options) -> Report:
+    demos = cold.read()[-(options.repeat or SLOW_REPEAT) :]
+    if not demos:
+        raise NotMeasuredError("no cold demo is recorded; run `make demo` in a fresh checkout")
+    source = f"Recorded by `make demo` {_period([demo.ended for demo in demos])}."
+    return Report([deployment.judge_demo(demos)], source=source)
+
+
+def _failover(row: failover.Failover, options: Options) -> Report:
+    site = options.site
+    count = options.repeat or chosen([row.drill], "full")[0].repetitions
+    with_plain = row.has_plain and options.plain
+    kit: Sequence[Record]
+    plain: Sequence[Record]
+    if options.recorded:
+        kit = [*Journal(site.state_directory).read(), *runs.journal(site, runs.KIT).read()]
+        plain = runs.journal(site, runs.PLAIN).read() if with_plain else []
+    else:
+        kit, plain = asyncio.run(_drills(site, row.drill, count, with_plain=with_plain))
+    ran, beside = failover.newest(kit, row.drill, count), failover.newest(plain, row.drill, count)
+    if not ran:
+        skips = [r.reason for r in kit if r.drill == row.drill]
+        raise NotMeasuredError(
+            f"skipped: {skips[-1]}" if skips else f"no record in {site.state_directory}"
+        )
+    period = _period([r.started for r in (*ran, *beside)])
+    source = f"From drills recorded {period}; a record does not state its client load."
+    return Report(failover.judge(row, ran, beside), source=source * options.recorded)
+
+
+async def _drills(
+    site: Site, drill: str, count: int, *, with_plain: bool
+) -> tuple[list[Record], list[Record]]:
+    drills = chosen([drill], "full")
+    async with session(site, speaker()) as engine:
+        kit = await runs.repeated(engine, drills, count, runs.KIT)
+        if not with_plain or not failover.newest(kit, drill, count):
+            return kit, []
+        async with runs.plain_recipe(engine):
+            return kit, await runs.repeated(engine, drills, count, runs.PLAIN)
+
+
+def _period(moments: Sequence[float]) -> str:
+    first, last = (time.strftime("%Y-%m-%d", time.localtime(f(moments))) for f in (min, max))
+    return f"on {first}" if first == last else f"from {first} to {last}"
+
+
+ROWS: dict[str, Callable[[Options], Report]] = {
+    "overload": _overload,
+    "site": _site,
+    "demo": _demo,
+    **{row.drill: partial(_failover, row) for row in failover.FAILOVERS},
+}
+"""In execution order: a node that has just booted would disturb the rows without a fault."""
+WITH_DETAILS = ("overload",)

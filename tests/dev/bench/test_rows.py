@@ -1,0 +1,151 @@
+"""`langflow-ha bench` reports each row as it was measured, and keeps the rest of the page."""
+
+from __future__ import annotations
+
+import contextlib
+from dataclasses import replace
+from types import SimpleNamespace
+
+import pytest
+from langflow_ha import ROOT
+from langflow_ha.controller.drill.model import Check, ClassStats, Outcome, Record
+from langflow_ha.controller.drill.record import Journal
+from langflow_ha.dev.bench import cli, deployment, failover, page, rows
+from langflow_ha.dev.compare import runs
+from langflow_ha.dev.demo import cold
+from langflow_ha.dev.demo.steps import StepError
+from typer.testing import CliRunner
+
+CHECKS = tuple(Check(name, True) for name in ("drill execution", *failover.SAFETY_CHECKS))
+PAGE = "before\n<!-- bench: targets -->\n<!-- end of bench: targets -->\nafter\n"
+
+
+def record(drill, gap, started=1.0, last_failed=0.0, **changes):
+    stats = ClassStats(100, int(bool(last_failed)), gap, 1, 1, last_failed_at=last_failed)
+    base = Record(
+        drill, "", 1, "demo", started, Outcome.PASSED, targets=("n1",), fault_at=100.0,
+        classes={"ui": stats, "write": stats}, checks=CHECKS, acknowledged=9,
+        owners=((-3.0, ("n1",)), (0.4, ()), (0.9, ("n2",))),
+    )  # fmt: skip
+    return replace(base, **changes)
+
+
+@pytest.fixture
+def site(tmp_path, monkeypatch):
+    found = SimpleNamespace(state_directory=tmp_path, nodes=())
+    monkeypatch.setattr(rows, "load_site", lambda lab: found)
+    monkeypatch.setattr(cold, "FILE", tmp_path / "cold.jsonl")
+    (tmp_path / "page.md").write_text(PAGE)
+    return found
+
+
+def bench(site, *words):
+    file = site.state_directory / "page.md"
+    result = CliRunner().invoke(cli.app, ["--write", str(file), *words])
+    assert not result.exception or isinstance(result.exception, SystemExit), result.exception
+    return result, file.read_text()
+
+
+def test_recorded_rows_use_the_newest_runs_and_keep_each_other_on_the_page(site):
+    for started, gap in enumerate((9.0, 0.7, 0.8, 3.0)):
+        Journal(site.state_directory).add(record("vip-power", gap, started))
+    Journal(site.state_directory).add(record("vip-power", 0, 9, outcome=Outcome.SKIPPED))
+    runs.journal(site, runs.PLAIN).add(record("vip-power", 2.9))
+    runs.journal(site, runs.KIT).add(record("haproxy-kill", 0.6))
+    met, _ = bench(site, "--recorded", "-r", "vip-power", "--repeat", "3")
+    missed, text = bench(site, "--recorded", "-r", "haproxy-kill")
+    assert (met.exit_code, missed.exit_code) == (0, 1)
+    assert "MISSED" in missed.output
+    assert "| 0.60 s (one run) | not measured | **missed** | 1 |" in text
+    assert "| 0.80 s (median of 3, worst 3.00 s) | 2.90 s (one run) | met | 2 |" in text
+    assert "2. `langflow-ha bench --row vip-power --repeat 3 --recorded`" in text
+    assert text.startswith("before\n")
+    assert text.endswith("-->\nafter\n")
+    assert bench(site, "--recorded", "-r", "haproxy-kill")[1] == text
+
+
+def test_a_live_row_measures_the_kit_then_the_plain_recipe_and_restores_the_kit(site, monkeypatch):
+    events = []
+
+    async def run(drill, repetition, integrity):
+        events.append(drill.id)
+        return record(drill.id, 3.0 if "install" in events else 0.2)
+
+    async def everywhere(_site, _remote, scripts):
+        events.append("restore" if "install" in events else "install")
+
+    async def settled(_):
+        pass
+
+    engine = SimpleNamespace(site=site, run=run, say=print, view=None, remote=None)
+    monkeypatch.setattr(rows, "session", lambda *_: contextlib.nullcontext(engine))
+    monkeypatch.setattr(runs, "everywhere", everywhere)
+    monkeypatch.setattr(runs, "_settled", settled)
+    _, text = bench(site, "-r", "haproxy-kill", "--repeat", "1")
+    assert events == ["haproxy-kill", "install", "haproxy-kill", "restore"]
+    assert "| 0.20 s (one run) | 3.00 s (one run) | met |" in text
+
+
+@pytest.mark.parametrize("words", [("-r", "vip-power"), ("-r", "demo"), ("-r", "nonsense")])
+def test_a_row_without_a_figure_is_an_error_and_leaves_the_page_alone(site, words):
+    result, text = bench(site, "--recorded", *words)
+    assert (result.exit_code, text) == (2, PAGE)
+
+
+def test_a_page_without_markers_is_refused_before_measuring(site, monkeypatch):
+    monkeypatch.setitem(rows.ROWS, "overload", lambda _: pytest.fail("measured"))
+    assert bench(site, "-r", "overload")[0].exit_code == 2
+
+
+def test_the_handbook_has_every_marker():
+    text = (ROOT / "docs/benchmarks.md").read_text()
+    for block in (page.TARGETS, *rows.WITH_DETAILS):
+        assert "| a |\n|---|\n| b |" in page.with_table(text, block, [["a"], ["b"]], "")
+
+
+@pytest.mark.parametrize(
+    ("run", "verdicts"),
+    [
+        (record("node-power", 6.0, last_failed=100.8), [True, True, True]),
+        (record("node-power", 7.1), [False, True, True]),
+        (record("node-power", 6.0, last_failed=101.0), [True, False, True]),
+        (record("node-power", 0.5, checks=CHECKS[1:]), [False, True, True]),
+        (record("node-power", 6.0, checks=CHECKS[:2]), [True, True, False]),
+    ],
+)
+def test_each_shortfall_of_a_node_loss_misses_its_target(run, verdicts):
+    assert [t.met for t in failover.judge(failover.FAILOVERS[-1], [run], [])] == verdicts
+
+
+@pytest.mark.parametrize(("seconds", "passed", "code"), [(900, True, 0), (1100, True, 1), (900, False, 1)])  # fmt: skip
+def test_the_demo_row_reports_what_the_demo_recorded(site, seconds, passed, code):
+    cold.add([("build", seconds - 100), ("deploy", 100)], passed=passed)
+    result, text = bench(site, "-r", "demo")
+    assert result.exit_code == code
+    assert f"{seconds} s (one run)" in text
+
+
+@pytest.mark.parametrize("left", [".lab/demo/lab.json", "minio.sha256"])
+def test_a_demo_is_cold_only_without_a_lab_and_artefacts(tmp_path, monkeypatch, left):
+    monkeypatch.setattr(cold, "DATA", tmp_path)
+    monkeypatch.setattr(cold.artefacts, "DIRECTORY", tmp_path)
+    (tmp_path / ".lab/demo").mkdir(parents=True)
+    assert cold.is_cold("demo")
+    (tmp_path / left).touch()
+    assert not cold.is_cold("demo")
+
+
+def test_only_runs_of_site_yml_without_a_change_are_timed(tmp_path, monkeypatch):
+    changes = [3, 0, 0, 0, 1]
+
+    def play(*_):
+        recap = f"n1   : ok=9    changed=0\nn2   : ok=9    changed={changes.pop(0)}\n"
+        (tmp_path / "logs" / deployment.LOG).write_text(recap)
+
+    (tmp_path / "logs").mkdir()
+    monkeypatch.setattr(deployment.stages, "run_playbook", play)
+    lab = SimpleNamespace(directory=tmp_path, inventory=None)
+    assert len(deployment.time_site(None, lab, 2)) == 2
+    assert changes == [0, 1]
+    with pytest.raises(StepError, match="changed=0"):
+        deployment.time_site(None, lab, 2)
