@@ -48,7 +48,9 @@ def bench(
     ] = None,
     repeat: Annotated[
         int,
-        typer.Option(min=0, help="Repetitions; 0 uses each row's 10 or 3. overload runs once."),
+        typer.Option(
+            min=0, help="Repetitions; 0 uses each row's 10 or 3. overload and growth run once."
+        ),
     ] = 0,
     recorded: Annotated[
         bool,

@@ -16,7 +16,7 @@ from langflow_ha.controller.drill.terminal import console, speaker
 from langflow_ha.controller.models import lab_servers
 from langflow_ha.controller.site.inventory import Site, load_site
 from langflow_ha.controller.site.remote import SshRemote
-from langflow_ha.dev.bench import deployment, failover, overload, targets
+from langflow_ha.dev.bench import deployment, failover, growth, overload, targets
 from langflow_ha.dev.bench.page import Cells
 from langflow_ha.dev.bench.targets import Target
 from langflow_ha.dev.compare import runs
@@ -80,6 +80,10 @@ def _demo(options: Options) -> Report:
     return Report([deployment.judge_demo(demos)], source=source)
 
 
+def _growth(_options: Options) -> Report:
+    return Report([growth.judge(growth.measure(growth.SIZES, console.print))])
+
+
 def _failover(row: failover.Failover, options: Options) -> Report:
     site = options.site
     count = options.repeat or chosen([row.drill], "full")[0].repetitions
@@ -123,6 +127,7 @@ ROWS: dict[str, Callable[[Options], Report]] = {
     "overload": _overload,
     "site": _site,
     "demo": _demo,
+    "growth": _growth,
     **{row.drill: partial(_failover, row) for row in failover.FAILOVERS},
 }
 """In execution order: a node that has just booted would disturb the rows without a fault."""
