@@ -123,6 +123,7 @@ overload_playbook: "{{ playbook_dir }}/site.yml"
 overload_spares: "{{ groups['spare'] | default([]) }}"
 overload_ca_certificate: "{{ tls_ca_certificate }}"
 overload_ca_private_key: "{{ secret_tls_ca_key }}"
+drill_schedule_paired: "{{ __paired }}"
 drill_schedule_site: "{{ __site_name }}"
 drill_schedule_vip: "{{ vip_ipv4 | split('/') | first }}"
 

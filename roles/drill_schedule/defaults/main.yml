@@ -9,4 +9,5 @@ drill_schedule_limit_minutes: 30
 drill_schedule_user: root
 drill_schedule_vault_password_file: ""
 drill_schedule_textfile_directory: ""
+drill_schedule_paired: false
 drill_schedule_environment: {}

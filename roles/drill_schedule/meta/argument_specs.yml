@@ -40,6 +40,10 @@ argument_specs:
         description: Virtual IPv4 address of the site, without a prefix length; it confirms a production site.
         type: str
         required: true
+      drill_schedule_paired:
+        description: Whether the site is one of two. The drill is then skipped while the site is not the writing one.
+        type: bool
+        default: false
       drill_schedule_inventory:
         description: Inventory of the site.
         type: path

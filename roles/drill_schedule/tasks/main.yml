@@ -3,6 +3,7 @@
   ansible.builtin.import_tasks: validate.yml
 
 # The condition skips a late start (after a suspend, or by hand) that is outside the window or could not finish within it.
+# It also skips a standby site, which is known only at run time.
 - name: Schedule the drill with a systemd timer
   ansible.builtin.import_role:
     name: schedule
@@ -17,7 +18,10 @@
     schedule_environment: "{{ drill_schedule_environment }}"
     schedule_condition: >-
       {{ [drill_schedule_command, 'drill', 'window', '--calendar', drill_schedule_calendar,
-          '--minutes', drill_schedule_window_minutes, '--needs', drill_schedule_limit_minutes] }}
+          '--minutes', drill_schedule_window_minutes, '--needs', drill_schedule_limit_minutes]
+         + (['--skip-standby', drill_schedule_inventory]
+            + (['--vault-password-file', drill_schedule_vault_password_file] if drill_schedule_vault_password_file else [])
+            if drill_schedule_paired else []) }}
     schedule_command: >-
       {{ [drill_schedule_command, 'drill', 'run', '--inventory', drill_schedule_inventory, '--drill', drill_schedule_drill,
           '--repeat', drill_schedule_repeat, '--yes-production', drill_schedule_vip]

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 from datetime import UTC, datetime
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -187,3 +189,40 @@ def test_the_data_directory_reaches_the_command_as_it_is() -> None:
     # systemd expands % in Environment=, but not $.
     assert settings(text)["Environment"] == r'COLUMNS=110 "LANGFLOW_HA_DATA=/srv/5%% \"a\" $b"'
     assert settings(unit("service"))["Environment"] == "COLUMNS=110"
+
+
+@pytest.mark.parametrize(
+    ("paired", "mode", "code"),
+    [
+        (True, "writing", 0),
+        (True, "following", 1),
+        (True, "stopped", 1),
+        (True, "unknown", 0),
+        (False, "following", 0),
+    ],
+)
+def test_the_condition_skips_a_standby_site_and_says_so(
+    paired: bool, mode: str, code: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    pair = {"files_lag_seconds": None, "can_switch": True, "because": [], "automatic": False}
+    status = {"site": "south", "mode": mode, "database_role": "replica", "pair": pair}
+
+    async def ssh(_node: object, _script: str) -> SimpleNamespace:
+        return SimpleNamespace(stdout=json.dumps(status))
+
+    site = SimpleNamespace(name="south", nodes=[SimpleNamespace(groups={"postgresql"})])
+    monkeypatch.setattr(cli, "load_site", lambda **_: site)
+    monkeypatch.setattr(cli, "SshRemote", lambda: SimpleNamespace(run=ssh))
+    monkeypatch.setattr(window, "first_opening", lambda _, after: after + 7000)
+    service = settings(unit("service", drill_schedule_paired=paired, **EVERYTHING))
+    result = CliRunner().invoke(cli.app, words(service["ExecCondition"])[2:])
+    assert result.exit_code == code
+    assert (f"south is not the writing site (mode {mode})" in result.output) == bool(code)
+
+
+def test_an_unusable_inventory_fails_the_unit_instead_of_skipping_it(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(window, "first_opening", lambda _, after: after + 7000)
+    arguments = ["--calendar", "x", "--minutes", "120", "--skip-standby", str(tmp_path / "none")]
+    assert CliRunner().invoke(cli.app, ["window", *arguments]).exit_code == 255

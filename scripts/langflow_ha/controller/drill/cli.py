@@ -27,6 +27,7 @@ from langflow_ha.controller.drill.model import Drill, Record
 from langflow_ha.controller.drill.report.publish import write_metrics, write_page
 from langflow_ha.controller.drill.session import SessionError, logged_in, only_one, session
 from langflow_ha.controller.drill.sites import cli as sites_cli
+from langflow_ha.controller.drill.sites import state
 from langflow_ha.controller.drill.terminal import (
     DirectoryOption,
     LoadOption,
@@ -43,7 +44,7 @@ from langflow_ha.controller.drill.terminal import (
     span_line,
     speaker,
 )
-from langflow_ha.controller.site.inventory import Site
+from langflow_ha.controller.site.inventory import Site, SiteError, load_site
 from langflow_ha.controller.site.options import (
     InventoryOption,
     LabOption,
@@ -232,8 +233,13 @@ def maintenance_window(
     calendar: Annotated[str, typer.Option(help="Window start, in systemd's OnCalendar format.")],
     minutes: Annotated[int, typer.Option(min=1, help="Window length in minutes.")],
     needs: Annotated[int, typer.Option(min=0, help="Minutes that must remain.")] = 0,
+    skip_standby: Annotated[
+        Path | None,
+        typer.Option(help="Inventory of one of two sites: exit with 1 unless it is the writer."),
+    ] = None,
+    vault_password_file: VaultOption = None,
 ) -> None:
-    """Check whether the maintenance window is open. Exit codes: 0 open; 1 closed or too little time left; 255 invalid expression.
+    """Check whether the maintenance window is open. Exit codes: 0 open; 1 closed, too little time left, or a standby site; 255 invalid input.
 
     The codes match systemd's ExecCondition: 1 skips the unit, 255 fails it.
     """
@@ -245,7 +251,26 @@ def maintenance_window(
         raise typer.Exit(255) from error
     left = window.remaining(opened, 60 * minutes, now)
     typer.echo(f"{left / 60:.0f} minutes of the maintenance window are left, {needs} are needed")
-    raise typer.Exit(0 if left > 0 and left >= 60 * needs else 1)
+    if left <= 0 or left < 60 * needs:
+        raise typer.Exit(1)
+    if skip_standby:
+        _exit_if_standby(skip_standby, vault_password_file)
+
+
+def _exit_if_standby(inventory: Path, vault_password_file: Path | None) -> None:
+    try:
+        site = load_site(lab="", inventory=inventory, vault_password_file=vault_password_file)
+    except SiteError as error:
+        typer.secho(f"error: {error}", fg="red", err=True)
+        raise typer.Exit(255) from error
+    (found,) = asyncio.run(state.read([site], SshRemote()))
+    # If no guard answers, the drill starts and reports that: a broken site must not look like a standby.
+    if found.mode not in ("writing", "unknown"):
+        typer.echo(
+            f"drill skipped: {found.name} is not the writing site (mode {found.mode}), "
+            "and drills need its own LangFlow and a writable database"
+        )
+        raise typer.Exit(1)
 
 
 @app.command("during")
