@@ -48,7 +48,9 @@ class Members:
     def running(self, component: str) -> list[str]:
         """Return the member names of the running component; empty if no node reported any."""
         told = [answer[component]["members"] or [] for answer in self.told.values()]
-        return list(dict.fromkeys(self.name(component, m) for each in told for m in each if m))
+        # Every node reports every member, so each is looked up only once.
+        members = dict.fromkeys(member for each in told for member in each if member)
+        return list(dict.fromkeys(self.name(component, member) for member in members))
 
     def holders(self, component: str) -> list[str]:
         """Return the nodes that have the component's data. Nodes excluded by --limit are assumed to have it."""
