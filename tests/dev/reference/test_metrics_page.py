@@ -11,13 +11,13 @@ from langflow_ha import ROOT
 from langflow_ha.controller.preflight.specs import wiring
 from langflow_ha.controller.site.remote import Completed, RemoteError
 from langflow_ha.dev.reference.cli import METRICS_FILE, known
-from langflow_ha.dev.reference.metrics import HEAD, SOURCES, metrics
+from langflow_ha.dev.reference.metrics import HEAD, SOURCES, metrics, two_sites
 
 RECORDED = (ROOT / "tests/data/known_metrics.json").read_text("utf-8")
 
 
 def test_every_metric_that_is_kept_has_its_source_type_and_meaning() -> None:
-    page = metrics(RECORDED).removeprefix(HEAD)
+    page = metrics(RECORDED).removeprefix(HEAD).removesuffix(two_sites())
     assert re.findall(r"^## (.+)$", page, re.M) == ["node", "prometheus"]
     assert re.findall(r"^\| `(\w+)` \| (\w+) \|", page, re.M) == [
         ("node_cpu_seconds_total", "counter"),
@@ -47,15 +47,24 @@ def test_something_else_is_refused(text: str) -> None:
         metrics(text)
 
 
+def test_the_metrics_of_two_sites_are_listed_once_whether_or_not_the_site_has_them() -> None:
+    rules = (ROOT / "roles/prometheus/files/rules/sites.yml").read_text("utf-8")
+    used = set(re.findall(r"langflow_ha_site_\w+", rules))
+    paired = '{"told": [], "kept": [{"job": "node", "__name__": "langflow_ha_site_standby"}]}'
+    for page in (metrics(RECORDED), metrics(paired)):
+        assert {page.count(f"| `{name}` |") for name in used} == {1}
+
+
 def test_every_job_has_a_source() -> None:
     jobs = [job["name"] for job in (*wiring()["__scrape_map"], *wiring()["__probe_map"])]
     assert sorted(jobs) == sorted(SOURCES)
 
 
 def test_the_page_is_of_this_release() -> None:
-    """Only the header is checked, because the rest needs a running site."""
+    """Only the header and the last section are checked, because the rest needs a running site."""
     page = METRICS_FILE.read_text("utf-8")
     assert page.startswith(HEAD)
+    assert page.endswith(two_sites())
     written = dict(re.findall(r"^## (\w+)\n\nFrom (.+)\.$", page, re.M))
     assert written == SOURCES, "write it from a site that has everything, as the scenario alerts"
 

@@ -3,7 +3,11 @@
 from __future__ import annotations
 
 import json
+import re
+from collections import defaultdict
 from collections.abc import Iterator
+
+from langflow_ha.node.site_guard import status
 
 HEAD = """\
 # Metrics
@@ -66,7 +70,25 @@ def metrics(known: str) -> str:
             found[job, family if kind in ("histogram", "summary") else name] = kind, text
     if unknown := {job for job, _ in found} - SOURCES.keys():
         raise ValueError(f"say in metrics.SOURCES who answers for {', '.join(sorted(unknown))}")
-    return HEAD + "".join(f"{line}\n" for job in SOURCES for line in _section(job, found))
+    for name in _site_guard():
+        found.pop(("node", name), None)
+    sections = "".join(f"{line}\n" for job in SOURCES for line in _section(job, found))
+    return HEAD + sections + two_sites()
+
+
+def two_sites() -> str:
+    """Return the section of the site guard. It comes from the guard's code, because a single site has none."""
+    source = "With [two sites](sites.md), langflow-ha-site.service adds these to the job `node`."
+    rows = [(name, *what) for name, what in sorted(_site_guard().items())]
+    return "".join(f"{line}\n" for line in ("", "## Two sites", "", source, "", *_table(rows)))
+
+
+def _site_guard() -> dict[str, tuple[str, str]]:
+    # The guard omits a metric whose value is unknown, so every value is given.
+    document = {"mode": "", "epoch": 0, "at": 0, "pair": defaultdict(int)}
+    text = "\n".join(status.metrics(document, may_write=False))
+    found = re.findall(r"^# HELP (\w+) (.*)\n# TYPE \w+ (\w+)$", text, re.MULTILINE)
+    return {name: (kind, meaning) for name, meaning, kind in found}
 
 
 def _section(job: str, families: dict[tuple[str, str], tuple[str, str]]) -> Iterator[str]:
@@ -74,6 +96,10 @@ def _section(job: str, families: dict[tuple[str, str], tuple[str, str]]) -> Iter
     if not rows:
         return
     yield from ("", f"## {job}", "", f"From {SOURCES[job]}.", "")
+    yield from _table(rows)
+
+
+def _table(rows: list[tuple[str, str, str]]) -> Iterator[str]:
     yield from ("| metric | type | meaning |", "|---|---|---|")
     for name, kind, text in rows:
         yield f"| `{name}` | {kind} | {_cell(text)} |"
