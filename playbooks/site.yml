@@ -21,8 +21,9 @@
   any_errors_fatal: true
   gather_subset: [min]
   tasks:
-    - name: Cache the other site as a fact
+    - name: Cache the group members and the other site as facts
       ansible.builtin.set_fact:
+        __members: "{{ __members_of_inventory }}"
         __peer: "{{ __peer_of_inventory }}"
       run_once: true # noqa: run-once[task]
 

@@ -30,7 +30,7 @@ __packages_from_archive: "{{ packages_from_archive | default(false) }}"
 __name: "{{ inventory_hostname | member_name }}"
 __given_address: "{{ cluster_address | default('') or ansible_host | default(inventory_hostname) }}"
 __address: "{{ inventory_hostname | node_address(__given_address, inventory_dir | default('')) }}"
-# preflight.yml keeps the value as a fact: otherwise every task of every host would read the variables of all hosts.
+# site.yml keeps the value as a fact: otherwise every task of every host would read the variables of all hosts.
 __members: "{{ __members_of_inventory }}"
 __members_of_inventory:
   cluster: "{{ groups['cluster'] | default([]) | cluster_members(hostvars) }}"
