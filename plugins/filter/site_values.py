@@ -10,7 +10,7 @@ from typing import Any
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "scripts"))
 
-from langflow_ha.controller.filters import members, values
+from langflow_ha.controller.filters import egress, members, values
 
 
 class FilterModule:
@@ -22,6 +22,10 @@ class FilterModule:
             "as_list": values.as_list,
             "cluster_members": members.cluster_members,
             "dns_name": members.dns_name,
+            "egress_destination": egress.destination,
+            "egress_endpoint": egress.endpoint,
+            "egress_private_except": egress.private_except,
+            "egress_with_local": egress.with_local,
             "inventory_name": members.inventory_name,
             "is_address": members.is_address,
             "member_name": members.member_name,

@@ -459,6 +459,16 @@ argument_specs:
           bundle build --only logs`. See docs/logs.md.
         type: bool
         default: false
+      sandbox_mode:
+        description: Whether the connections of flows to unlisted destinations are not watched, only recorded, or refused. See docs/sandbox.md.
+        type: str
+        choices: [disabled, log, enforce]
+        default: disabled
+      sandbox_allow:
+        description: Names, addresses and networks that flows may reach with a `sandbox_mode`, each with an optional port.
+        type: list
+        elements: str
+        default: []
       packages_from_archive:
         description: >-
           Whether the nodes install Debian packages only from the offline archive that this kit was unpacked from. For air-gapped sites. See
