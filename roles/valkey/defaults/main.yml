@@ -6,6 +6,9 @@ valkey_address: ""
 valkey_password: ""
 # The previous password during a rotation. Both passwords are accepted.
 valkey_former_password: ""
+# Password of the user langflow, which has no administrative commands. Empty: no such user.
+valkey_client_password: ""
+valkey_client_former_password: ""
 valkey_no_log: true
 
 valkey_port: 6379

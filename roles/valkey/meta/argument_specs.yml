@@ -27,6 +27,14 @@ argument_specs:
         type: str
         default: ""
         description: The previous password during a rotation. The server and Sentinel accept both passwords until C(tasks_from=retire).
+      valkey_client_password:
+        type: str
+        default: ""
+        description: Password of the user langflow, which has no administrative commands. Empty creates no such user.
+      valkey_client_former_password:
+        type: str
+        default: ""
+        description: That user's previous password during a rotation, accepted until C(tasks_from=retire).
       valkey_no_log:
         type: bool
         default: true
@@ -98,4 +106,7 @@ argument_specs:
     options: *options
   forget:
     short_description: Remove departed members from Sentinel
+    options: *options
+  remove_client:
+    short_description: Delete the restricted user once no client uses it
     options: *options

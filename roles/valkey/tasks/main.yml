@@ -13,6 +13,9 @@
   ansible.builtin.import_tasks: live.yml
 - name: Update the password that Valkey and Sentinel use internally
   ansible.builtin.import_tasks: password.yml
+- name: Create the restricted Valkey user
+  ansible.builtin.include_tasks: client.yml
+  when: valkey_client_password | length > 0
 
 - name: Check whether the Valkey server has a pending restart
   ansible.builtin.import_role:

@@ -91,3 +91,9 @@
     path: "{{ __valkey_former_file }}"
     state: absent
   changed_when: false
+
+- name: Revoke the previous password of the restricted Valkey user
+  ansible.builtin.include_tasks: client.yml
+  vars:
+    __valkey_client_passwords: ["{{ valkey_client_password }}"]
+  when: valkey_client_password | length > 0 and valkey_client_former_password | length > 0

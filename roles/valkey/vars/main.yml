@@ -70,3 +70,11 @@ __valkey_sentinel_settings:
   quorum: "{{ __valkey_quorum }}"
   down-after-milliseconds: "{{ valkey_sentinel_down_after_ms | string }}"
   failover-timeout: "{{ valkey_sentinel_failover_timeout_ms | string }}"
+
+__valkey_client: langflow
+__valkey_users_file: "{{ __valkey_config_dir }}/langflow-ha.users"
+__valkey_client_passwords: "{{ [valkey_client_password, valkey_client_former_password] | select | list }}"
+# Only the channels that cancel runs: Sentinels trust what is published on theirs.
+__valkey_client_rules: >-
+  reset on {{ __valkey_client_passwords | map('hash', 'sha256') | map('regex_replace', '^', '#') | join(' ') }}
+  ~* &langflow:cancel:* +@all -@admin -@dangerous -function -script +script|load +script|exists
