@@ -82,6 +82,7 @@
   gather_subset: [min]
   roles:
     - role: backend_proxy
+    - role: sandbox
     - role: langflow
 
 - name: "3b. Clients: update the health agents"

@@ -161,6 +161,7 @@
   any_errors_fatal: true
   roles:
     - role: backend_proxy
+    - role: sandbox
     - role: langflow
 
 - name: "Health: deploy the health agents"
@@ -293,6 +294,26 @@
 - name: "Rollout: restart marked services one node at a time"
   ansible.builtin.import_playbook: restart_marked.yml
   tags: [always]
+
+- name: "Rollout: remove the proxy and the Valkey user of a disabled sandbox"
+  hosts: langflow:valkey
+  tags: [langflow]
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Remove the egress proxy
+      ansible.builtin.include_role:
+        name: sandbox
+        tasks_from: retire
+      when: __sandbox_present.stat.exists | default(false)
+
+    # Skipped with --limit or tags: a LangFlow that was left out still logs in as that user.
+    - name: Remove the restricted Valkey user
+      ansible.builtin.include_role:
+        name: valkey
+        tasks_from: remove_client
+      when: __is.valkey and not __sandboxed and ansible_limit is not defined and __all_tags
 
 - name: "Rollout: remove departed members from Sentinel"
   hosts: valkey

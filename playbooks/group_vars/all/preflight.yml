@@ -76,6 +76,7 @@ bundle_components: >-
   {{ (__members | dict2items | selectattr('value') | map(attribute='key') | list)
      + (['backup'] if __backup_target != 'none' else []) + (['nfs'] if __storage == 'nfs' else [])
      + (['logs'] if __central_logs else []) + (['traces'] if __traces else [])
+     + (['sandbox'] if __sandboxed else [])
      + (['dns'] if groups['dns'] | default([]) else []) }}
 bundle_langflow_versions: "{{ [__langflow_version] }}"
 bundle_inventory: "{{ __packages_inventory }}"

@@ -67,4 +67,5 @@ shared_settings_values:
   upload limit: "{{ langflow_max_upload_megabytes }}"
   fast failover: "{{ __fast_failover }}"
   central logs and traces: "{{ [__central_logs, __traces] }}"
-  secrets: "{{ query('ansible.builtin.vars', *__secret_names) | join(' ') | hash('sha256') }}"
+  # The sandbox gives LangFlow a Valkey login of its own.
+  secrets: "{{ (query('ansible.builtin.vars', *__secret_names) + (['sandbox'] if __sandboxed else [])) | join(' ') | hash('sha256') }}"

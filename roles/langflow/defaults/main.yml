@@ -59,6 +59,7 @@ langflow_database_connect_timeout: 20
 langflow_job_queue: redis
 langflow_valkey_host: 127.0.0.1
 langflow_valkey_port: 6379
+langflow_valkey_user: ""
 langflow_valkey_password: ""
 # Seconds. The rate limiter is synchronous, so it blocks the whole worker while it waits.
 langflow_rate_limit_timeout: 1
@@ -108,6 +109,9 @@ langflow_proxy_url: ""
 # Reached without the proxy, in addition to loopback and the object store.
 langflow_no_proxy_hosts: []
 langflow_cluster_addresses: []
+# The sandbox's local proxy, which replaces the proxy above, and the hosts whose addresses it checks in LangFlow's place.
+langflow_sandbox_proxy: ""
+langflow_sandbox_hosts: []
 
 # --- MCP and listeners -------------------------------------------------------
 langflow_mcp_servers_locked: true
@@ -120,6 +124,8 @@ langflow_listeners_enabled: false
 langflow_workers: 1
 # The longest flow run. The other timeouts of a run follow it.
 langflow_run_timeout_seconds: 300
+# The longest background run; 0 for no limit.
+langflow_background_timeout_seconds: 0
 langflow_worker_timeout: "{{ langflow_run_timeout_seconds }}"
 langflow_memory_max: 4G
 langflow_memory_high: 3G

@@ -235,18 +235,25 @@ def answer(wire: socket.socket, expected: str) -> None:
         raise OSError(f"it replied {text!r}")
 
 
-def ask_store(url: str, ca_file: str | None, timeout: float) -> None:
+def ask_store(url: str, ca_file: str | None, timeout: float, proxy: str = "") -> None:
     """Check that the object storage sends any HTTP response; the preflight checks the bucket and keys."""
     import http.client
+    from urllib.request import proxy_bypass
 
     parts = urlsplit(url)
-    host = parts.hostname or ""
+    store = parts.hostname or ""
+    # In the sandbox, an external store is reached only through the local proxy.
+    proxy = "" if proxy_bypass(store) else proxy
+    first = urlsplit(proxy or url)
+    host = first.hostname or ""
     connection: http.client.HTTPConnection
     if parts.scheme == "https":
         context = ssl.create_default_context(cafile=ca_file)
-        connection = http.client.HTTPSConnection(host, parts.port, timeout=timeout, context=context)
+        connection = http.client.HTTPSConnection(host, first.port, timeout=timeout, context=context)
     else:
-        connection = http.client.HTTPConnection(host, parts.port, timeout=timeout)
+        connection = http.client.HTTPConnection(host, first.port, timeout=timeout)
+    if proxy:
+        connection.set_tunnel(store, parts.port or connection.default_port)
     try:
         connection.request("GET", "/")
         connection.getresponse()
@@ -299,9 +306,9 @@ def gather(environment: Mapping[str, str], *, timeout: float = 5) -> Seen:
     # With a shared directory, that endpoint is for flows only.
     store = environment.get("AWS_ENDPOINT_URL_S3")
     if store and environment.get("LANGFLOW_STORAGE_TYPE") == "s3":
-        probe(
-            "the object store", lambda: ask_store(store, environment.get("AWS_CA_BUNDLE"), timeout)
-        )
+        ca_file = environment.get("AWS_CA_BUNDLE")
+        proxy = environment.get("LANGFLOW_HA_PROXY_URL", "")
+        probe("the object store", lambda: ask_store(store, ca_file, timeout, proxy))
     if environment.get("LANGFLOW_STORAGE_TYPE") == "local":
         share = Path(environment.get("LANGFLOW_CONFIG_DIR", ""))
         probe(f"the shared directory {share}", lambda: try_share(share))

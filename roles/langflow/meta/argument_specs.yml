@@ -177,6 +177,10 @@ argument_specs:
         type: int
         default: 6379
         description: TCP port of Valkey.
+      langflow_valkey_user:
+        type: str
+        default: ""
+        description: User of Valkey. Empty means the default user.
       langflow_valkey_password:
         type: str
         default: ""
@@ -317,6 +321,15 @@ argument_specs:
         elements: str
         default: []
         description: The cluster's own addresses and public name, which never go through the proxy.
+      langflow_sandbox_proxy:
+        type: str
+        default: ""
+        description: URL of the sandbox's local proxy. It replaces langflow_proxy_url, and also serves the object store and langflow_no_proxy_hosts.
+      langflow_sandbox_hosts:
+        type: list
+        elements: str
+        default: []
+        description: Hosts that the sandbox allows. LangFlow's SSRF protection leaves their check to the sandbox.
       langflow_mcp_servers_locked:
         type: bool
         default: true
@@ -343,6 +356,10 @@ argument_specs:
         type: int
         default: 300
         description: The longest flow run. The timeouts of LangFlow, the balancers and the health agent follow it.
+      langflow_background_timeout_seconds:
+        type: int
+        default: 0
+        description: The longest background run, without the time it waits for a person's input. 0 means no limit.
       langflow_workers:
         type: int
         default: 1

@@ -35,7 +35,7 @@ __langflow_database_authority: >-
   {{ langflow_database_user }}:{{ langflow_database_password | urlencode | replace('/', '%2F') }}@{{
   langflow_database_host }}:{{ langflow_database_port }}
 __langflow_valkey_authority: >-
-  :{{ langflow_valkey_password | urlencode | replace('/', '%2F') }}@{{ langflow_valkey_host }}:{{ langflow_valkey_port }}
+  {{ langflow_valkey_user }}:{{ langflow_valkey_password | urlencode | replace('/', '%2F') }}@{{ langflow_valkey_host }}:{{ langflow_valkey_port }}
 
 __langflow_components_path: "/opt/langflow/components/{{ (__langflow_components_here.stdout | default(''))[:12] }}"
 
@@ -118,7 +118,7 @@ __langflow_environment_common:
   LANGFLOW_BLOCK_CODE_INTERPRETER_COMPONENTS: "{{ 'false' if langflow_custom_components == 'all' else 'true' }}"
   LANGFLOW_AGENTIC_EXPERIENCE: "false"
   LANGFLOW_SSRF_PROTECTION_ENABLED: "true"
-  LANGFLOW_SSRF_ALLOWED_HOSTS: "{{ langflow_ssrf_allowed_hosts | as_list | join(',') }}"
+  LANGFLOW_SSRF_ALLOWED_HOSTS: "{{ (langflow_ssrf_allowed_hosts | as_list + langflow_sandbox_hosts) | join(',') }}"
   LANGFLOW_CONNECTOR_SSRF_VALIDATION_ENABLED: "true"
   # The backend proxy listens on loopback, and flows must not reach the backends through it.
   LANGFLOW_CONNECTOR_SSRF_ALLOW_LOOPBACK: "false"
@@ -176,18 +176,20 @@ __langflow_environment_nfs:
   AWS_ENDPOINT_URL_S3: "{{ langflow_flows_s3_endpoint }}"
 
 __langflow_no_proxy: >-
-  {{ ['localhost', '127.0.0.1', '::1', langflow_address, langflow_cluster_addresses, langflow_no_proxy_hosts,
-      langflow_s3_endpoint | urlsplit('hostname') if langflow_storage == 's3' else ''] | flatten | select | unique | join(',') }}
+  {{ ['localhost', '127.0.0.1', '::1', langflow_address, langflow_cluster_addresses, [] if langflow_sandbox_proxy else __langflow_direct_hosts]
+     | flatten | select | unique | join(',') }}
+__langflow_direct_hosts: "{{ [langflow_no_proxy_hosts, langflow_s3_endpoint | urlsplit('hostname') if langflow_storage == 's3' else ''] }}"
+__langflow_proxy: "{{ langflow_sandbox_proxy or langflow_proxy_url }}"
 # Libraries differ in which spelling they read.
 __langflow_environment_proxy:
-  HTTP_PROXY: "{{ langflow_proxy_url }}"
-  HTTPS_PROXY: "{{ langflow_proxy_url }}"
+  HTTP_PROXY: "{{ __langflow_proxy }}"
+  HTTPS_PROXY: "{{ __langflow_proxy }}"
   NO_PROXY: "{{ __langflow_no_proxy }}"
-  http_proxy: "{{ langflow_proxy_url }}"
-  https_proxy: "{{ langflow_proxy_url }}"
+  http_proxy: "{{ __langflow_proxy }}"
+  https_proxy: "{{ __langflow_proxy }}"
   no_proxy: "{{ __langflow_no_proxy }}"
   # For sitecustomize.py.
-  LANGFLOW_HA_PROXY_URL: "{{ langflow_proxy_url }}"
+  LANGFLOW_HA_PROXY_URL: "{{ __langflow_proxy }}"
 
 # Traces only: other signals stay off without their own endpoint, and exported logs would contain user input. Sources:
 # lfx/observability.py, and the OpenTelemetry SDK for the samplers.
@@ -210,5 +212,6 @@ __langflow_environment: >-
      | combine(__langflow_environment_s3 if langflow_storage == 's3' else __langflow_environment_nfs)
      | combine({'LANGFLOW_COMPONENTS_PATH': __langflow_components_path} if langflow_components_directory else {})
      | combine(__langflow_environment_traces if langflow_trace_ids or langflow_trace_endpoint else {})
-     | combine(__langflow_environment_proxy if langflow_proxy_url else {})
+     | combine(__langflow_environment_proxy if __langflow_proxy else {})
+     | combine({'LANGFLOW_BACKGROUND_JOB_TIMEOUT': langflow_background_timeout_seconds} if langflow_background_timeout_seconds | int else {})
      | combine(langflow_extra_environment) }}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 CONTROLLER = "controller"
-BY_CHOICE = ("logs", "traces", "dns")
+BY_CHOICE = ("logs", "traces", "dns", "sandbox")
 """Optional components, included only on request."""
 
 # The packages that each component's roles install. tests/controller/bundle/test_archive.py compares this with the roles.
@@ -26,6 +26,7 @@ PACKAGES: dict[str, tuple[str, ...]] = {
     ),
     "balancer": ("haproxy", "keepalived"),
     "langflow": ("haproxy",),
+    "sandbox": ("squid",),
     "etcd": ("etcd-client", "etcd-server"),
     "postgresql": (
         "acl",

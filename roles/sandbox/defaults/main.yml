@@ -1,0 +1,11 @@
+---
+sandbox_mode: disabled
+sandbox_allow: []
+sandbox_web_services: []
+sandbox_local_services: []
+sandbox_node_addresses: []
+sandbox_denied_addresses: []
+sandbox_proxy_port: 3129
+sandbox_parent_proxy_url: ""
+sandbox_no_parent_hosts: []
+sandbox_no_log: true

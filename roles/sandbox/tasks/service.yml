@@ -1,0 +1,27 @@
+---
+# A running LangFlow keeps its Squid until both restart.
+- name: Start the egress proxy
+  systemd_service:
+    name: "{{ __sandbox_unit }}"
+    state: "{{ 'restarted' if __sandbox_squid_configuration is changed and not __sandbox_langflow.stat.exists else 'started' }}"
+    enabled: true
+    daemon_reload: true
+  when: not ansible_check_mode or __sandbox_unit_files is not changed
+
+- name: Check whether the sandbox's rules are loaded
+  ansible.builtin.command:
+    argv: [/usr/sbin/nft, list, chain, inet, langflow_ha_sandbox, output]
+  register: __sandbox_loaded
+  changed_when: __sandbox_loaded.rc != 0
+  failed_when: false
+  check_mode: false
+  when: __sandbox_langflow.stat.exists
+  notify: Apply the sandbox
+
+- name: Check whether the sandbox has a pending restart
+  ansible.builtin.import_role:
+    name: unread
+  vars:
+    unread_files: ["{{ __sandbox_rules_file }}", "{{ __sandbox_squid_file }}", "{{ __sandbox_drop_in }}", "{{ __sandbox_units }}/{{ __sandbox_unit }}"]
+    unread_since: "{{ __sandbox_langflow_started }}"
+    unread_notify: Apply the sandbox
