@@ -19,6 +19,8 @@ from ansible.template import Templar, trust_as_template
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 from langflow_ha import ROOT
 
+from tests.support.real_haproxy import until
+
 # If the programs are missing, the tests fail and name the path that `make setup-sandbox` creates.
 UNPACKED = ROOT / ".cache/sandbox"
 LIBRARIES = f"{UNPACKED}/usr/lib/x86_64-linux-gnu:{UNPACKED}/lib/x86_64-linux-gnu"
@@ -57,7 +59,12 @@ def isolated(*addresses: str) -> Iterator[None]:
             _enter(inside.fileno())
         try:
             lines = ["link set lo up", *(f"address add {each} dev lo nodad" for each in addresses)]
-            subprocess.run(["ip", "-batch", "-"], input="\n".join(lines).encode(), check=True, capture_output=True)
+            subprocess.run(
+                ["ip", "-batch", "-"],
+                input="\n".join(lines).encode(),
+                check=True,
+                capture_output=True,
+            )
             yield
         finally:
             _enter(outside.fileno())
@@ -98,6 +105,11 @@ def stub(port: int) -> Iterator[list[str]]:
             server.shutdown()
 
 
+def _listens(port: int) -> bool:
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
+
+
 @contextmanager
 def squid(directory: Path, hosts: str, **settings: Any) -> Iterator[Path]:
     """Run Squid as its unit does, until it has reported readiness; yield its access log."""
@@ -109,7 +121,7 @@ def squid(directory: Path, hosts: str, **settings: Any) -> Iterator[Path]:
         + f"icon_directory {directory}\nunlinkd_program /bin/true\nlogfile_daemon /bin/true\n"
         + f"error_directory {UNPACKED}/usr/share/squid-langpack/en\n"
     )
-    program = next(p for n in ("squid-gnutls", "squid") if (p := UNPACKED / "usr/sbin" / n).exists() or n == "squid")
+    program = max((UNPACKED / "usr/sbin").glob("squid*"), default=UNPACKED / "usr/sbin/squid")
     # The user namespace hides root from Squid, which would otherwise switch to a user without access to these files.
     command = ["unshare", "--map-user=1", "--map-group=1", str(program), "-N", "-d", "1"]
     command += ["-n", f"test{os.getpid()}", "-f", str(file)]
@@ -119,6 +131,8 @@ def squid(directory: Path, hosts: str, **settings: Any) -> Iterator[Path]:
         process = subprocess.Popen(command, env=ENVIRONMENT | {"NOTIFY_SOCKET": "@notify"})
         try:
             assert b"READY=1" in systemd.recv(100)
+            # Squid reports readiness just before it listens.
+            until(lambda: _listens(3129), "Squid listens")
             yield log
         finally:
             # A clean stop takes a second or more.

@@ -14,9 +14,17 @@ from langflow_ha import ROOT
 
 from tests.support.sandbox import isolated, nft, rendered, stub
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="only root can create a network namespace")
+pytestmark = pytest.mark.skipif(
+    os.geteuid() != 0, reason="only root can create a network namespace"
+)
 CONFINED = 65534
-NODE, LISTED, OTHER, LISTED6, OTHER6 = "10.1.0.11", "10.1.0.1", "203.0.113.1", "2001:db8::1", "2001:db8::2"
+NODE, LISTED, OTHER, LISTED6, OTHER6 = (
+    "10.1.0.11",
+    "10.1.0.1",
+    "203.0.113.1",
+    "2001:db8::1",
+    "2001:db8::2",
+)
 SITE = {
     "sandbox_allow": ["api.test", "10.1.0.0/24:8000", f"[{LISTED6}]:8000"],
     "sandbox_node_addresses": [NODE],

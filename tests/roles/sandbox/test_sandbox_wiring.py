@@ -11,11 +11,19 @@ from langflow_ha.controller.preflight.specs import wiring
 from tests.roles.langflow.test_environment import environment
 from tests.specs.test_wiring import hosts_of
 
-LANGFLOW = ("langflow_sandbox_proxy", "langflow_sandbox_hosts", "langflow_valkey_user", "langflow_valkey_password", "langflow_s3_endpoint")
+LANGFLOW = (
+    "langflow_sandbox_proxy",
+    "langflow_sandbox_hosts",
+    "langflow_valkey_user",
+    "langflow_valkey_password",
+    "langflow_s3_endpoint",
+)
 
 
 def wired(directory: Path, topology: str = "standard", **settings: Any) -> dict[str, Any]:
-    found, templar = next(h for h in hosts_of(topology, directory, **settings) if "langflow" in h[0]["group_names"])
+    found, templar = next(
+        h for h in hosts_of(topology, directory, **settings) if "langflow" in h[0]["group_names"]
+    )
     names = [n for n in wiring() if n in LANGFLOW or n.startswith(("valkey_client", "sandbox_web"))]
     return {name: templar.template(found[name]) for name in names}
 
@@ -28,7 +36,9 @@ def test_a_site_without_the_sandbox_keeps_its_settings(tmp_path: Path) -> None:
     assert not found.keys() & {"HTTPS_PROXY", "LANGFLOW_BACKGROUND_JOB_TIMEOUT"}
 
 
-def test_langflow_gets_the_local_proxy_and_neither_the_companys_nor_valkeys_password(tmp_path: Path) -> None:
+def test_langflow_gets_the_local_proxy_and_neither_the_companys_nor_valkeys_password(
+    tmp_path: Path,
+) -> None:
     allow = ["*.Example.org:8443", "10.1.0.0/24"]
     values = wired(tmp_path, "s3", sandbox_mode="enforce", sandbox_allow=allow)
     found = environment(
@@ -55,6 +65,11 @@ def test_in_log_mode_langflow_still_checks_every_address(tmp_path: Path) -> None
 
 def test_valkey_accepts_langflows_previous_password_during_a_rotation(tmp_path: Path) -> None:
     before = wired(tmp_path, sandbox_mode="log")
-    during = wired(tmp_path, sandbox_mode="log", secret_valkey_password="new", secret_valkey_password_former="made up")
+    during = wired(
+        tmp_path,
+        sandbox_mode="log",
+        secret_valkey_password="new",
+        secret_valkey_password_former="made up",
+    )
     assert during["valkey_client_former_password"] == before["langflow_valkey_password"]
     assert during["langflow_valkey_password"] != before["langflow_valkey_password"]

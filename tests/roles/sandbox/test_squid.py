@@ -17,7 +17,9 @@ from langflow_ha import ROOT
 from tests.support.real_haproxy import until
 from tests.support.sandbox import isolated, squid, stub
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="only root can create a network namespace")
+pytestmark = pytest.mark.skipif(
+    os.geteuid() != 0, reason="only root can create a network namespace"
+)
 PROXY = "http://127.0.0.1:3129"
 PUBLIC, NODE, PRIVATE, LISTED = "203.0.113.1", "10.1.0.11", "10.2.0.1", "10.1.0.1"
 HOSTS = f"""\
@@ -62,7 +64,13 @@ def logged(log: Path, line: str) -> None:
 
 
 def test_only_listed_destinations_are_reached(tmp_path: Path, seen: list[str]) -> None:
-    allowed = ["api.test:80", "wild.test:80", "a.b.wild.test:80", "port.test:8000", "store.test:8000"]
+    allowed = [
+        "api.test:80",
+        "wild.test:80",
+        "a.b.wild.test:80",
+        "port.test:8000",
+        "store.test:8000",
+    ]
     allowed += [f"{LISTED}:80", "inside.wild.test:80", "[2001:db8::1]:80"]
     refused = {
         **dict.fromkeys(["other.test:80", "sub.api.test:80", "notwild.test:80"], "unlisted"),
@@ -86,7 +94,9 @@ def test_only_listed_destinations_are_reached(tmp_path: Path, seen: list[str]) -
         assert "/followed" in seen and "/elsewhere" not in seen
 
 
-def test_an_empty_list_refuses_everything_without_asking_dns(tmp_path: Path, seen: list[str]) -> None:
+def test_an_empty_list_refuses_everything_without_asking_dns(
+    tmp_path: Path, seen: list[str]
+) -> None:
     with socket.socket(type=socket.SOCK_DGRAM) as resolver:
         resolver.bind(("127.0.0.1", 53))
         resolver.setblocking(False)

@@ -20,7 +20,9 @@ pytestmark = [
     pytest.mark.playbooks,
     pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files to root"),
 ]
-PROGRAM = f"{UNPACKED}/usr/bin/{'valkey' if (UNPACKED / 'usr/bin/valkey-cli').exists() else 'redis'}"
+PROGRAM = (
+    f"{UNPACKED}/usr/bin/{'valkey' if (UNPACKED / 'usr/bin/valkey-cli').exists() else 'redis'}"
+)
 
 
 class Member:
@@ -42,7 +44,9 @@ class Member:
     def ask(self, *lines: str) -> str:
         command = [f"{PROGRAM}-cli", "-p", self.port]
         text = "\n".join(lines)
-        return subprocess.run(command, input=text, env=ENVIRONMENT, capture_output=True, text=True, check=False).stdout
+        return subprocess.run(
+            command, input=text, env=ENVIRONMENT, capture_output=True, text=True, check=False
+        ).stdout
 
     def accepted(self) -> list[str]:
         return [word for word in ("old", "new") if self.ask(f"auth langflow {word}") == "OK\n"]
@@ -68,7 +72,7 @@ def test_the_user_runs_the_queue_and_nothing_administrative(tmp_path: Path) -> N
         member.apply("client", valkey_client_password="new")
         needed = ["select 1", "xadd langflow:queue:1 * a b", "xread streams langflow:queue:1 0"]
         needed += ["set a b ex 5", "del a", "publish langflow:cancel:1 1", "client setname x"]
-        needed += ["script load \"return redis.call('incr', 'LIMITS')\"", "eval \"return 1\" 0"]
+        needed += ["script load \"return redis.call('incr', 'LIMITS')\"", 'eval "return 1" 0']
         answer = member.ask(login, *needed, "acl whoami")
         assert "NOPERM" not in answer and "ERR" not in answer and answer.endswith("langflow\n")
         for command in (

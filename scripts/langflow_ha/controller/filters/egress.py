@@ -78,7 +78,9 @@ def endpoint(url: str) -> dict[str, Any]:
 def _outermost(networks: Iterable[str]) -> list[str]:
     """Drop each network that another one contains, because Squid mishandles overlaps within an ACL."""
     kept: list[Network] = []
-    for network in sorted((ip_network(n, strict=False) for n in networks), key=lambda n: n.prefixlen):
+    for network in sorted(
+        (ip_network(n, strict=False) for n in networks), key=lambda n: n.prefixlen
+    ):
         if not any(network.overlaps(other) for other in kept):
             kept.append(network)
     return [_text(network) for network in kept]

@@ -9,7 +9,9 @@ from langflow_ha.controller.preflight.checks.names import shown
 from langflow_ha.controller.preflight.model import Problem, Site, whole
 
 ALLOW, TIMEOUT = "sandbox_allow", "langflow_background_timeout_seconds"
-FORMS = 'write it like api.example.org, "*.example.org:8443", 192.0.2.0/28:5432 or "[2001:db8::1]:443"'
+FORMS = (
+    'write it like api.example.org, "*.example.org:8443", 192.0.2.0/28:5432 or "[2001:db8::1]:443"'
+)
 
 
 def allow_list(site: Site) -> Iterator[Problem]:
@@ -26,7 +28,10 @@ def background_timeout(site: Site) -> Iterator[Problem]:
     for variables in site.hosts.values():
         value = variables.get(TIMEOUT, 0)
         if (seconds := whole(value)) is None or seconds < 0:
-            reason, fix = "is not a whole number of seconds", "write it like 3600, or 0 for no limit"
+            reason, fix = (
+                "is not a whole number of seconds",
+                "write it like 3600, or 0 for no limit",
+            )
             yield Problem("sandbox", TIMEOUT, shown(TIMEOUT, value), reason, fix)
 
 
