@@ -11,6 +11,7 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "scripts"))
 
 from langflow_ha.controller.filters import members, values
+from langflow_ha.controller.secrets.token_key import token_public_key
 
 
 class FilterModule:
@@ -26,4 +27,5 @@ class FilterModule:
             "is_address": members.is_address,
             "member_name": members.member_name,
             "node_address": members.node_address,
+            "token_public_key": token_public_key,
         }

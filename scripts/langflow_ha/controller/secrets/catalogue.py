@@ -9,12 +9,14 @@ from collections.abc import Callable, Sequence
 from cryptography.fernet import Fernet
 
 from langflow_ha.controller.secrets.authority import new_authority_key
+from langflow_ha.controller.secrets.token_key import new_token_key
 
 # Letters and digits only: the values end up in URLs, HAProxy configuration and
 # YAML, and a quoting mistake there costs more than a few characters of length.
 ALPHABET = string.ascii_letters + string.digits
 
 CA_KEY = "secret_tls_ca_key"
+TOKEN_KEY = "secret_langflow_token_key"  # noqa: S105
 ROOT_PASSWORD = "secret_minio_root_password"  # noqa: S105
 ROOT_USER = "secret_minio_root_user"
 """Made only together with ROOT_PASSWORD: older vaults lack it, and a new name restarts all MinIO members at once."""
@@ -54,6 +56,7 @@ GENERATORS: dict[str, Callable[[], str]] = {
     "secret_object_store_secret_key": lambda: password(40),
     "secret_langflow_secret_key": _fernet_key,
     "secret_langflow_cache_signing_key": lambda: password(64),
+    TOKEN_KEY: new_token_key,
     "secret_langflow_superuser_password": lambda: password(24),
     "secret_haproxy_stats_password": password,
     "secret_status_page_password": lambda: password(24),

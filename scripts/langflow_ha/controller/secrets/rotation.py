@@ -21,6 +21,7 @@ from langflow_ha.controller.secrets.catalogue import (
     GENERATORS,
     ROOT_PASSWORD,
     ROOT_USER,
+    TOKEN_KEY,
     rotated_together,
 )
 from langflow_ha.controller.secrets.init import HEADER, dump, is_missing, paths
@@ -44,6 +45,7 @@ REFUSED = {
         "a new passphrase (backup_target), and the old one kept as long as its backups"
     ),
     "secret_tls_ca_key": 'every node trusts this authority. The way: docs/secrets.md, "Replace the CA"',
+    TOKEN_KEY: 'LangFlow accepts one key at a time, so a new one logs every user out. The way: docs/gateway.md, "Replace the key"',
 }
 """Secrets that cannot change under load: why, and what to do instead."""
 
