@@ -31,7 +31,7 @@ argument_specs:
         required: true
         no_log: true
       background_runs_secret_key:
-        description: LangFlow's secret key. The access tokens that stop a run are signed with it.
+        description: The key with which LangFlow signs tokens, either its secret key or an RSA private key (PEM). It signs the tokens that stop a run.
         type: str
         required: true
         no_log: true

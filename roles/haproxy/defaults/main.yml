@@ -94,3 +94,13 @@ haproxy_frame_ancestors: []
 haproxy_peer_address: ""
 haproxy_peer_port: 8443
 haproxy_tls_directory: /etc/langflow-ha/tls
+
+# Rate limits and token verification; meta/argument_specs.yml describes each variable.
+haproxy_requests_per_address: 0
+haproxy_requests_per_credential: 0
+haproxy_rate_window_seconds: 10
+haproxy_rate_limit_mode: enforce
+haproxy_own_addresses: []
+haproxy_balancers: []
+haproxy_counters_port: 8406
+haproxy_token_public_key: ""

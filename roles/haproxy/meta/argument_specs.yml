@@ -287,6 +287,41 @@ argument_specs:
         type: bool
         default: true
         description: Hide tasks that handle the password.
+      haproxy_requests_per_address:
+        type: int
+        default: 0
+        description: API requests that a client address (IPv6 by /64) may send in a window; 0 = no limit.
+      haproxy_requests_per_credential:
+        type: int
+        default: 0
+        description: API requests that may carry the same API key or token in a window; 0 = no limit.
+      haproxy_rate_window_seconds:
+        type: int
+        default: 10
+        description: Sliding window of the rate limits, and the value of Retry-After.
+      haproxy_rate_limit_mode:
+        type: str
+        default: enforce
+        choices: [enforce, count]
+        description: Whether a request over a rate limit gets 429, or is only marked in the log.
+      haproxy_own_addresses:
+        type: list
+        elements: str
+        default: []
+        description: Addresses without any rate limit, from which the site probes itself.
+      haproxy_balancers:
+        type: list
+        elements: dict
+        default: []
+        description: The balancers that share the counters of the rate limits, each with name and address.
+      haproxy_counters_port:
+        type: int
+        default: 8406
+        description: Port on which the balancers exchange these counters. Both ends present their node certificate.
+      haproxy_token_public_key:
+        type: str
+        default: ""
+        description: RSA public key (PEM) that verifies access tokens on the routes that run flows. Empty = no verification.
 
   drain:
     short_description: Drain a server on this balancer and wait for its requests.

@@ -73,6 +73,16 @@
         group: root
         mode: "0755"
 
+    - name: Write the public key that verifies tokens
+      ansible.builtin.copy:
+        content: "{{ haproxy_token_public_key }}"
+        dest: /etc/haproxy/token-key.pem
+        owner: root
+        group: root
+        mode: "0644"
+      when: haproxy_token_public_key | length > 0
+      notify: Reload haproxy
+
     - name: Write haproxy.cfg
       ansible.builtin.template:
         src: haproxy.cfg.j2

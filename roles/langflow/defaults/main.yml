@@ -139,6 +139,8 @@ langflow_ready_timeout: 300
 langflow_after_units:
   - backend-proxy.service
 langflow_no_log: true
+# RSA private key (PEM) that signs tokens with RS256; "" = HS256 with langflow_secret_key.
+langflow_token_private_key: ""
 langflow_keep_stopped: false
 # Whether the node receives traffic again after a drained restart.
 langflow_turn_over: false

@@ -264,6 +264,11 @@ argument_specs:
         required: true
         no_log: true
         description: Key that signs cached objects; the same on every node.
+      langflow_token_private_key:
+        type: str
+        default: ""
+        no_log: true
+        description: RSA private key (PEM) that signs tokens with RS256; the same on every node. Empty = HS256 with the secret key.
       langflow_custom_components:
         type: str
         default: admin_only

@@ -204,11 +204,17 @@ __langflow_environment_traces:
   OTEL_TRACES_SAMPLER_ARG: "{{ langflow_trace_sample_ratio }}"
   LANGFLOW_OTEL_DB_SPANS: "{{ langflow_trace_database | lower }}"
 
+# LangFlow derives the public key. Without a given key, each node would generate its own.
+__langflow_environment_tokens:
+  LANGFLOW_ALGORITHM: RS256
+  LANGFLOW_PRIVATE_KEY: "{{ langflow_token_private_key }}"
+
 __langflow_environment: >-
   {{ __langflow_environment_common
      | combine(__langflow_environment_redis if langflow_job_queue == 'redis' else {})
      | combine(__langflow_environment_s3 if langflow_storage == 's3' else __langflow_environment_nfs)
      | combine({'LANGFLOW_COMPONENTS_PATH': __langflow_components_path} if langflow_components_directory else {})
+     | combine(__langflow_environment_tokens if langflow_token_private_key else {})
      | combine(__langflow_environment_traces if langflow_trace_ids or langflow_trace_endpoint else {})
      | combine(__langflow_environment_proxy if langflow_proxy_url else {})
      | combine(langflow_extra_environment) }}

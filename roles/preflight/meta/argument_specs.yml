@@ -546,6 +546,27 @@ argument_specs:
         type: list
         elements: str
         default: [0.0.0.0/0, "::/0"]
+      gateway_requests_per_address:
+        description: API requests that a client address (IPv6 by /64) may send in a window; 0 = no limit. See docs/gateway.md.
+        type: int
+        default: 0
+      gateway_requests_per_credential:
+        description: API requests that may carry the same API key or token in a window; 0 = no limit.
+        type: int
+        default: 0
+      gateway_window_seconds:
+        description: Sliding window of the rate limits, and the value of Retry-After.
+        type: int
+        default: 10
+      gateway_limit_mode:
+        description: Whether a request over a rate limit gets 429 (`enforce`), or is only marked in the log (`count`).
+        type: str
+        choices: [enforce, count]
+        default: enforce
+      gateway_verify_tokens:
+        description: LangFlow signs tokens with RS256, and the balancers verify them before a flow runs. A change logs every user out.
+        type: bool
+        default: false
       edge_certificate_file:
         description: PEM file on the controller, the site's certificate first, then its chain. Empty means one from the site's own CA.
         type: str
@@ -638,6 +659,9 @@ argument_specs:
         description: Key with which LangFlow signs cached values.
         type: str
         required: true
+      secret_langflow_token_key:
+        description: RSA private key (PEM) with which LangFlow signs tokens. Needed only with `gateway_verify_tokens`.
+        type: str
       secret_langflow_superuser_password:
         description: Password of `langflow_superuser`.
         type: str

@@ -10,6 +10,7 @@ from langflow_ha.controller.preflight.checks import (
     certificates,
     company,
     databases,
+    gateway,
     monitoring,
     monitoring_text,
     names,
@@ -49,6 +50,7 @@ CHECKS: tuple[Check, ...] = (
     *retention.CHECKS,
     *overload.CHECKS,
     *company.CHECKS,
+    *gateway.CHECKS,
     *pair.CHECKS,
 )
 

@@ -61,7 +61,7 @@ class Secrets:
     database: str
     """libpq URL of LangFlow's database."""
     secret_key: str
-    """`LANGFLOW_SECRET_KEY`: LangFlow signs its access tokens with it."""
+    """What LangFlow signs its access tokens with: `LANGFLOW_SECRET_KEY`, or `LANGFLOW_PRIVATE_KEY` if it is set."""
 
 
 def load(path: Path) -> Config:

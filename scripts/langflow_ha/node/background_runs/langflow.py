@@ -1,7 +1,7 @@
 """Stop runs through LangFlow's `POST /api/v2/workflows/stop`, as the user who submitted the run.
 
 LangFlow looks a run up only among the caller's runs, so neither the superuser nor an API key of the kit could stop it. The daemon therefore
-signs a one-minute access token for that user with LangFlow's secret key. Root on the node has that key anyway.
+signs a one-minute access token for that user with LangFlow's signing key. Root on the node has that key anyway.
 """
 
 from __future__ import annotations
@@ -29,9 +29,12 @@ def signer(secret_key: str) -> Sign:
     """Sign as LangFlow does (langflow/services/auth/service.py, `create_user_tokens`)."""
     import jwt  # type: ignore[import-not-found,unused-ignore]
 
+    # LangFlow's secret key is base64, so it never looks like PEM.
+    algorithm = "RS256" if "-----BEGIN " in secret_key else "HS256"
+
     def sign(user: str) -> str:
         claims = {"sub": user, "type": "access", "exp": int(time.time()) + TOKEN_S}
-        return str(jwt.encode(claims, secret_key, algorithm="HS256"))
+        return str(jwt.encode(claims, secret_key, algorithm=algorithm))
 
     return sign
 
