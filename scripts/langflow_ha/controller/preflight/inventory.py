@@ -10,6 +10,7 @@ from langflow_ha.controller.preflight.checks import (
     certificates,
     company,
     databases,
+    gateway,
     monitoring,
     monitoring_text,
     names,
@@ -51,6 +52,7 @@ CHECKS: tuple[Check, ...] = (
     *sandbox.CHECKS,
     *overload.CHECKS,
     *company.CHECKS,
+    *gateway.CHECKS,
     *pair.CHECKS,
 )
 
