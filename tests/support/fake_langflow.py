@@ -52,7 +52,7 @@ class _Handler(BaseHTTPRequestHandler):
             },
         )
 
-    do_POST = do_GET  # noqa: N815
+    do_POST = do_PUT = do_PATCH = do_DELETE = do_GET  # noqa: N815
 
     def _read_body(self):
         if self.headers["transfer-encoding"] != "chunked":

@@ -4,6 +4,10 @@ haproxy_node_name: "{{ inventory_hostname | member_name }}"
 # LangFlow's nodes: [{name: n1, address: 192.0.2.11}, ...]
 haproxy_servers: []
 haproxy_server_port: 7860
+# Names of haproxy_servers by pool: {editor: [n1, n2], runner: [n3, n4]}, and optionally worker; {} = no pools.
+haproxy_pools: {}
+haproxy_runs_on_editors: false
+haproxy_keep_pools: true
 # balance: all serve. prefer_local: this node's LangFlow serves, or else the first live one.
 haproxy_backend_policy: balance
 # Port of the health agent on LangFlow's nodes that answers agent checks; 0 = none.

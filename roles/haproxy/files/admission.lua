@@ -19,9 +19,14 @@ local RUNS = { backends = { "langflow_runs", "langflow_runs_alive" }, target = T
 local API = { backends = { "langflow", "langflow_alive" }, target = 2 * TARGET, least = 4, burst = 32, probed = 6 }
 local CLASSES = { RUNS, API }
 
--- By node name: the last lag, the end of the busy period, and the moving average of the runs in flight.
+-- By node name: its pool, the last lag, the end of the busy period, and the moving average of the runs in flight.
 local nodes = {}
-local cluster_busy_until, api_queue_empty_at = 0, 0
+-- By pool name; a site without pools has the one pool "". The names of a pool's backends end in its suffix.
+local pools = {}
+
+local function pool_of(txn)
+    return pools[txn:get_var("txn.pool") or ""]
+end
 
 -- The limit stays close to the requests in flight, so it takes effect as soon as the lag rises.
 local function next_limit(class, limit, in_flight, lag, busy)
@@ -61,7 +66,8 @@ local function count(name)
     local counts = {}
     for _, class in ipairs(CLASSES) do
         local own = { in_flight = 0, started = 0, by_backend = {} }
-        for _, backend in ipairs(class.backends) do
+        for _, kind in ipairs(class.backends) do
+            local backend = kind .. nodes[name].pool.suffix
             local stats = core.backends[backend].servers[name]:get_stats()
             own.in_flight, own.started = own.in_flight + stats.scur, own.started + stats.stot
             own.by_backend[backend] = stats.scur
@@ -108,18 +114,35 @@ local function control(name, address)
     end
 end
 
+local function add_pool(name, suffix)
+    local pool = { suffix = suffix, nodes = {}, busy_until = 0, api_queue_empty_at = 0 }
+    pools[name] = pool
+    for server in pairs(core.backends["langflow" .. suffix].servers) do
+        nodes[server] = { pool = pool, lag = 0, busy_until = 0, runs = 0 }
+        pool.nodes[server] = nodes[server]
+    end
+end
+
 core.register_init(function()
+    for backend in pairs(core.backends) do
+        local pool = backend:match("^langflow_shed_(%a+)$")
+        if pool then
+            add_pool(pool, "_" .. pool)
+        end
+    end
+    if not next(pools) then
+        add_pool("", "")
+    end
     for name, server in pairs(core.backends.langflow.servers) do
-        nodes[name] = { lag = 0, busy_until = 0, runs = 0 }
         local address = server:get_addr()
         core.register_task(function() control(name, address) end)
     end
 end)
 
--- The share of the live nodes for which a condition holds.
+-- The share of the pool's live nodes for which a condition holds.
 local function share_of_nodes(txn, holds)
     local live, matching = 0, 0
-    for name, node in pairs(nodes) do
+    for name, node in pairs(pool_of(txn).nodes) do
         if txn.f:srv_is_up("langflow_runs_alive/" .. name) ~= 0 then
             live, matching = live + 1, matching + (holds(node) and 1 or 0)
         end
@@ -130,7 +153,7 @@ end
 local function queued(txn, class)
     local total = 0
     for _, backend in ipairs(class.backends) do
-        total = total + txn.f:queue(backend)
+        total = total + txn.f:queue(backend .. pool_of(txn).suffix)
     end
     return total
 end
@@ -138,17 +161,17 @@ end
 -- A burst may queue, but a queue that does not empty only makes every request late (as in CoDel).
 local function api_queue_stands(txn)
     if queued(txn, API) == 0 then
-        api_queue_empty_at = now()
+        pool_of(txn).api_queue_empty_at = now()
     end
-    return now() - api_queue_empty_at > STANDING_SECONDS
+    return now() - pool_of(txn).api_queue_empty_at > STANDING_SECONDS
 end
 
 -- While most nodes are busy, their readiness checks time out in turn and say nothing about their health.
 core.register_fetches("most_nodes_busy", function(txn)
     if share_of_nodes(txn, function(node) return now() < node.busy_until end) > 0.5 then
-        cluster_busy_until = now() + CLUSTER_BUSY_SECONDS
+        pool_of(txn).busy_until = now() + CLUSTER_BUSY_SECONDS
     end
-    return now() < cluster_busy_until
+    return now() < pool_of(txn).busy_until
 end)
 
 -- For requests that are answered before their flow runs. They hold no slot meanwhile, so maxconn cannot limit them.
@@ -162,7 +185,7 @@ end)
 
 core.register_fetches("run_queue_is_full", function(txn)
     local average = 0
-    for _, node in pairs(nodes) do
+    for _, node in pairs(pool_of(txn).nodes) do
         average = average + node.runs
     end
     return api_queue_stands(txn) or queued(txn, RUNS) >= longest_queue(average)

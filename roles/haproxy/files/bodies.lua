@@ -39,9 +39,11 @@ local function refuse(txn, status, detail)
     return act.INVALID
 end
 
--- A random LangFlow that is ready, or else one that is alive.
+-- A random LangFlow of the request's pool that is ready, or else one that is alive.
 local function some_langflow(txn)
-    for _, backend in ipairs({ "langflow_runs", "langflow_runs_alive" }) do
+    local pool = txn:get_var("txn.pool")
+    local suffix = pool and "_" .. pool or ""
+    for _, backend in ipairs({ "langflow_runs" .. suffix, "langflow_runs_alive" .. suffix }) do
         local up = {}
         for name, server in pairs(core.backends[backend].servers) do
             if txn.f:srv_is_up(backend .. "/" .. name) ~= 0 then

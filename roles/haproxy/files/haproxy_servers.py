@@ -3,6 +3,7 @@
 
     langflow-ha-haproxy drain NAME SECONDS   # send no new requests; give those in flight SECONDS to finish
     langflow-ha-haproxy undrain NAME
+    langflow-ha-haproxy spare NAME SECONDS   # wait at most SECONDS until the server's pool can do without it
     langflow-ha-haproxy hold SECONDS         # queue API requests for at most SECONDS; 0 releases them
     langflow-ha-haproxy leave SECONDS        # close connections after each response; wait for requests in flight
     langflow-ha-haproxy save-state
@@ -20,6 +21,7 @@ import os
 import socket
 import sys
 import time
+from collections.abc import Collection
 from pathlib import Path
 
 SOCKET = "/run/haproxy/admin.sock"
@@ -34,6 +36,8 @@ DRAINED = {
     "langflow_runs": "maint",
     "langflow_runs_alive": "maint",
 }
+# A pool has a copy of each backend, with its name as a suffix.
+POOLS = ("editor", "runner", "worker")
 # Flags of srv_admin_state that an operator sets (management guide, "show servers state"):
 # forced maintenance and forced drain.
 FORCED = {"maint": 0x01, "drain": 0x08}
@@ -84,7 +88,13 @@ def servers(name: str) -> dict[str, dict[str, str]]:
         raise RefusedError(
             f"no server {name!r} in backend {', '.join(missing)}: see haproxy_servers"
         )
-    return {backend: found[backend] for backend in DRAINED}
+    return {backend: found[backend] for backend in drained_states(found)}
+
+
+def drained_states(backends: Collection[str]) -> dict[str, str]:
+    """Return the state that drains a server, for LangFlow's among the server's ``backends``."""
+    copies = {f"{backend}_{pool}": state for pool in POOLS for backend, state in DRAINED.items()}
+    return {backend: state for backend, state in (DRAINED | copies).items() if backend in backends}
 
 
 def admin_states(name: str) -> dict[str, int]:
@@ -123,16 +133,16 @@ def drain(name: str, seconds: float) -> None:
 
     The stream of an open browser tab never ends by itself. The browser reopens it on another server.
     """
-    servers(name)
+    wanted = drained_states(servers(name))
     flags = admin_states(name)
-    changed = not all(flags[backend] & FORCED[state] for backend, state in DRAINED.items())
+    changed = not all(flags[backend] & FORCED[state] for backend, state in wanted.items())
     if changed:
-        change(name, DRAINED)
+        change(name, wanted)
     deadline = time.monotonic() + seconds
     while (left := sessions(name)) and time.monotonic() < deadline:
         time.sleep(0.2)
     if left:
-        for backend in DRAINED:
+        for backend in wanted:
             order(f"shutdown sessions server {backend}/{name}")
         print(f"{name}: closed {left} sessions still open after {seconds:g} s", file=sys.stderr)
     print(json.dumps({"changed": changed}))
@@ -140,12 +150,32 @@ def drain(name: str, seconds: float) -> None:
 
 def undrain(name: str) -> None:
     """Return the server to the control of its health checks."""
-    servers(name)
+    backends = servers(name)
     forced = sum(FORCED.values())
     changed = any(flags & forced for flags in admin_states(name).values())
     if changed:
-        change(name, dict.fromkeys(DRAINED, "ready"))
+        change(name, dict.fromkeys(backends, "ready"))
     print(json.dumps({"changed": changed}))
+
+
+def last_of(statistics: str, name: str) -> str:
+    """Return the pool that only this server serves, from ``show stat``, or "". A pool of one is a lab's choice and does not count."""
+    lines = list(csv.DictReader(statistics.removeprefix("# ").splitlines()))
+    for pool in POOLS:
+        members = [r for r in lines if r["pxname"] == f"langflow_{pool}" and r["svname"] != "BACKEND"]
+        serving = [row["svname"] for row in members if row["status"].startswith("UP")]
+        if len(members) > 1 and serving == [name]:
+            return pool
+    return ""
+
+
+def spare(name: str, seconds: float) -> None:
+    """Wait at most ``seconds`` until a drain of the server would leave its pool a ready server."""
+    deadline = time.monotonic() + seconds
+    while pool := last_of(ask("show stat"), name):
+        if time.monotonic() >= deadline:
+            raise RefusedError(f"{name} is the only ready server of the pool {pool}")
+        time.sleep(0.2)
 
 
 def hold(seconds: float) -> None:
@@ -180,6 +210,8 @@ def main(arguments: list[str]) -> int:
                 drain(name, float(seconds))
             case ["undrain", name]:
                 undrain(name)
+            case ["spare", name, seconds]:
+                spare(name, float(seconds))
             case ["hold", seconds]:
                 hold(float(seconds))
             case ["leave", seconds]:

@@ -25,6 +25,20 @@ argument_specs:
             type: str
             required: true
             description: Address of the node.
+      haproxy_pools:
+        type: dict
+        default: {}
+        description: >-
+          Names of C(haproxy_servers) by pool: C(editor), C(runner) and optionally C(worker). Each server is in one pool. Empty means that every
+          server takes every request.
+      haproxy_runs_on_editors:
+        type: bool
+        default: false
+        description: Whether the editors take the runners' requests while no runner is alive. Otherwise those requests get 503.
+      haproxy_keep_pools:
+        type: bool
+        default: true
+        description: Whether a rolling restart or upgrade stops before it drains the last ready server of a pool.
       haproxy_server_port:
         type: int
         default: 7860
@@ -299,6 +313,14 @@ argument_specs:
         type: int
         default: "{{ haproxy_run_timeout_seconds | int + 30 }}"
         description: How long drain.yml waits for requests in flight.
+
+  spare:
+    short_description: Fail if a drain of the server would leave its pool without a ready server.
+    options:
+      haproxy_server:
+        type: str
+        required: true
+        description: Name of the server, as in C(haproxy_servers).
 
   undrain:
     short_description: Return a drained server to service on this balancer.
