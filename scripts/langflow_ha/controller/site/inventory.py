@@ -20,12 +20,14 @@ from langflow_ha.controller.containers.model import LABS
 from langflow_ha.controller.filters.members import MemberError, member_address, member_name
 from langflow_ha.controller.site import peer, sudo
 from langflow_ha.controller.site.secret_forms import FORMER
+from langflow_ha.node.cluster_status.model import POOLS
 
 SUPERUSER_PASSWORD = "secret_langflow_superuser_password"  # noqa: S105 - a variable's name
 
 GROUPS = (
     *("cluster", "balancer", "langflow", "etcd", "postgresql", "valkey", "minio"),
     *("nfs_server", "monitoring"),
+    *POOLS.values(),
 )
 
 

@@ -87,6 +87,9 @@ def page(view: ClusterView) -> RenderableType:
         # As Text, because Rich reads markup and emoji codes in plain strings.
         table.add_row(*map(Text, row), style="red" if bad else None)
     parts: list[RenderableType] = [table]
+    for pool in view.pools:
+        count = f"{len(pool.serving)} of {len(pool.members)} serving"
+        parts.append(Text(f"pool {pool.name}: {', '.join(pool.members)}; {count}"))
     if admission := view.admission:
         runs = ", ".join(f"{n.name} {slots(n.in_flight, n.limit)}" for n in admission.nodes)
         parts.append(Text(f"runs in flight/limit: {runs}; queued: {admission.queued}"))

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from langflow_ha.node.cluster_status.model import NodeStatus, Verdict
+from langflow_ha.node.cluster_status.model import NodeStatus, Verdict, pools_of
 from langflow_ha.node.cluster_status.repairs import repairs
 from langflow_ha.node.cluster_status.sites import halt, is_standby, unguarded
 
@@ -71,11 +71,15 @@ def _balancer(members: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:
         yield "no balancer fit to hold the VIP" + (f" ({reasons})" if reasons else "")
 
 
-def _langflow(_all: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:
-    if not any(
-        n.langflow and n.share is not False and n.in_traffic and n.traffic != "DOWN" for n in alive
-    ):
+def _langflow(members: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:
+    serving = {node.name for node in alive if node.serves}
+    if not serving:
         yield "no LangFlow that is ready and in traffic"
+        return
+    for pool in pools_of(members):
+        # A lab may have a single editor or worker, which relies on the fallback to the runners.
+        if serving.isdisjoint(pool.members) and (len(pool.members) > 1 or pool.name == "runner"):
+            yield f"no LangFlow of the pool {pool.name} that is ready and in traffic"
 
 
 def _postgresql(members: Nodes, alive: Nodes, lost: Nodes) -> Iterator[str]:

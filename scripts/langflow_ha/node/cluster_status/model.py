@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
@@ -14,6 +15,8 @@ SHOWN_VERSIONS = (
     "haproxy",
     "keepalived",
 )
+POOLS = {pool: f"langflow_{pool}" for pool in ("editor", "runner", "worker")}
+"""The inventory group of each pool of LangFlow nodes."""
 _PAIRED_KEYS = ("paired", "guard", "standby", "standby_leader")
 """The fields of `NodeStatus` that the JSON of an unpaired site omits."""
 
@@ -207,6 +210,30 @@ class NodeStatus:
         """Tell whether this node's LangFlow gets requests once it is ready: it is neither drained nor marked down."""
         return not self.declined and not self.set_aside
 
+    @property
+    def serves(self) -> bool:
+        """Tell whether this node's LangFlow is ready and gets requests."""
+        usable = bool(self.langflow) and self.share is not False
+        return usable and self.in_traffic and self.traffic != "DOWN"
+
+
+@dataclass(frozen=True, slots=True)
+class Pool:
+    """A pool of LangFlow nodes, and those of them that are ready and get requests."""
+
+    name: str
+    members: tuple[str, ...]
+    serving: tuple[str, ...]
+
+
+def pools_of(nodes: Sequence[NodeStatus]) -> tuple[Pool, ...]:
+    """Return the pools that have members among the nodes."""
+    return tuple(
+        Pool(name, tuple(n.name for n in members), tuple(n.name for n in members if n.serves))
+        for name, group in POOLS.items()
+        if (members := [node for node in nodes if group in node.groups])
+    )
+
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
@@ -249,6 +276,11 @@ class ClusterView:
     def admission(self) -> Admission | None:
         """Admission control on the VIP's holder, the only balancer with traffic."""
         return next((n.admission for n in self.nodes if n.holds_vip), None)
+
+    @property
+    def pools(self) -> tuple[Pool, ...]:
+        """The pools of LangFlow nodes; empty on a site without pools."""
+        return pools_of(self.nodes)
 
     @property
     def primaries(self) -> tuple[str, ...]:
@@ -304,6 +336,8 @@ def as_data(view: ClusterView) -> dict[str, Any]:
         "canaries": view.canaries,
         "admission": asdict(view.admission) if view.admission else None,
     }
+    if view.pools:
+        data["summary"]["pools"] = [asdict(pool) for pool in view.pools]
     if view.sites:
         data["summary"]["standby_leaders"] = view.standby_leaders
     else:

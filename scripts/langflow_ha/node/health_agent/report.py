@@ -261,17 +261,19 @@ def _haproxy_servers(path: str) -> list[dict[str, str]]:
 
 def admission(rows: list[dict[str, str]]) -> dict[str, Any] | None:
     """Return the admission control state from the rows of `show stat`, or None if it is not configured."""
-    runs = [row for row in rows if row["pxname"] in ("langflow_runs", "langflow_runs_alive")]
+    runs = [row for row in rows if row["pxname"].startswith("langflow_runs")]
     if not runs:
         return None
+    # A pool's backend is listed after the common one, and has the limit.
+    ready = {row["svname"]: row for row in runs if "_alive" not in row["pxname"]}
     nodes = [
         {
             "name": server["svname"],
             "in_flight": _total("scur", (row for row in runs if row["svname"] == server["svname"])),
             "limit": int(server["slim"]) if server["slim"] else None,
         }
-        for server in runs
-        if server["pxname"] == "langflow_runs" and server["svname"] != "BACKEND"
+        for server in ready.values()
+        if server["svname"] != "BACKEND"
     ]
     backends = (r for r in rows if r["svname"] == "BACKEND" and r["pxname"].startswith("langflow"))
     # A backend's queue does not include those of its servers; its error counter does.
