@@ -10,6 +10,7 @@ overload_groups: [cluster, langflow]
 
 overload_listen_address: "0.0.0.0"
 overload_spares: []
+overload_pools: []
 overload_environment: {}
 overload_directory: /etc/langflow-ha-overload
 overload_no_log: true

@@ -38,6 +38,11 @@ argument_specs:
         description: Address that the receiver listens on.
         type: str
         default: "0.0.0.0"
+      overload_pools:
+        description: The site's pools of LangFlow nodes. A spare also joins the group of the pool that is full.
+        type: list
+        elements: str
+        default: []
       overload_spares:
         description: Names of the spares, in the order in which they are added.
         type: list

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -112,3 +113,21 @@ junk = st.recursive(
 def test_whatever_is_sent_it_is_answered_and_adds_nothing(sent: object) -> None:
     verdict = judge(CONFIG, None, (), sent, NOW)
     assert verdict.status in (200, 400) and not verdict.spare
+
+
+@pytest.mark.parametrize(
+    ("pools", "labels", "pool"),
+    [
+        (("editor", "runner"), {"alertname": "LangflowPoolOverloaded", "pool": "editor"}, "editor"),
+        (("editor", "runner", "worker"), {"alertname": "LangflowQueueGrowing"}, "worker"),
+        (("editor", "runner"), {"alertname": "LangflowQueueGrowing"}, "runner"),
+        (("editor", "runner"), {}, ""),
+        (("editor", "runner"), {"pool": "worker"}, ""),
+    ],
+)
+def test_with_pools_only_a_full_pool_gets_a_spare(
+    pools: tuple[str, ...], labels: dict[str, str], pool: str
+) -> None:
+    told = message(alert("resolved", pool="runner"), alert(**labels))
+    verdict = judge(replace(CONFIG, pools=pools), None, (), told, NOW)
+    assert (verdict.status, verdict.spare, verdict.pool) == ((202, "n4", pool) if pool else (200, "", ""))

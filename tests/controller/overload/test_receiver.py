@@ -21,7 +21,7 @@ from langflow_ha.cli import app
 from langflow_ha.controller.overload import receiver
 from langflow_ha.controller.overload.config import Config
 from langflow_ha.controller.overload.receiver import Hook
-from langflow_ha.controller.overload.state import read_spares
+from langflow_ha.controller.overload.state import read_groups, read_spares
 from typer.testing import CliRunner
 
 TOKEN = "0123456789abcdef01234567"
@@ -266,3 +266,28 @@ def test_the_configuration_is_read_strictly(
     done = CliRunner().invoke(app, ["overload", "check", "--config", str(file)])
     assert done.exit_code == (2 if change else 0)
     assert words in done.output and "secretsecret" not in done.output
+
+
+def test_each_spare_joins_one_pool_and_stays_there(site: Site) -> None:
+    site.stop()
+    site.config = replace(site.config, pools=("editor", "runner"))
+    site.start()
+
+    def overload(pool: str) -> None:
+        labels = {"alertname": "LangflowPoolOverloaded", "scale": "out", "pool": pool}
+        assert site.post({"alerts": [{"status": "firing", "labels": labels}]}) == 202
+        site.settle()
+        site.clock.now += 3601
+
+    site.touch("fail-site.yml")
+    overload("runner")
+    assert read_groups(site.path / "trial.yml")["langflow_runner"] == ("n4",)
+    (site.path / "fail-site.yml").unlink()
+    overload("editor")  # This finishes n4.
+    overload("editor")
+    assert read_groups(site.path / "overload.yml") == {
+        "cluster": ("n4", "n5"),
+        "langflow": ("n4", "n5"),
+        "langflow_runner": ("n4",),
+        "langflow_editor": ("n5",),
+    }

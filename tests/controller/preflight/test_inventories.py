@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.controller.overload.state import write_spares
+from langflow_ha.controller.overload.state import write_groups
 from langflow_ha.controller.secrets.init import create_password_file, init_secrets
 
 from tests.support.playbooks import run_playbook
@@ -51,7 +51,7 @@ def test_a_spare_joins_the_standard_inventory_without_a_vote(tmp_path: Path) -> 
     options = filled_in("standard", tmp_path / "inventory")
     spare = {"spare": {"hosts": {"n4": {"ansible_host": "198.18.10.14"}}}}
     (tmp_path / "inventory/spare.yml").write_text(yaml.safe_dump({"all": {"children": spare}}))
-    write_spares(tmp_path / "inventory/overload.yml", ("cluster", "langflow"), ("n4",))
+    write_groups(tmp_path / "inventory/overload.yml", {"cluster": ["n4"], "langflow": ["n4"]})
     result = preflight(tmp_path / "inventory", *options)
     assert result.returncode == 0, result.stdout + result.stderr
 

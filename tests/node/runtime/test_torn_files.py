@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 from langflow_ha.controller.overload.decide import Outcome
-from langflow_ha.controller.overload.state import read_run, read_spares, write_spares
+from langflow_ha.controller.overload.state import read_run, read_spares, write_groups
 from langflow_ha.node.cluster_status import report
 from langflow_ha.node.health_agent import act, canary
 from langflow_ha.node.log_shipper import journal, sender
@@ -87,7 +87,7 @@ def test_padding_loses_nothing(tmp_path: Path) -> None:
     assert read_json(padded(b'{"a": 1}\n')) == {"a": 1}
     assert canary.weight(padded(b"22\n")) == 22
     assert journal.command(sender._read(padded(CURSOR.encode())), 24)[-1].endswith(CURSOR)
-    write_spares(file, ("cluster",), ("LF_4.example.org",))
+    write_groups(file, {"cluster": ["LF_4.example.org"]})
     assert read_spares(padded(file.read_bytes())) == ("LF_4.example.org",)
 
 

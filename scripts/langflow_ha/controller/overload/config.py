@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
-from langflow_ha.node.runtime.strict import ConfigError, load
+from langflow_ha.node.runtime.strict import ConfigError, build, read_json
 
 DEFAULT_PATH = Path("/etc/langflow-ha/overload.json")
 SHORTEST_TOKEN = 24
@@ -16,7 +16,7 @@ class Config:
     """The receiver's settings.
 
     `preflight` checks whether the site can take a spare, `command` deploys the inventory's new nodes, and `groups` lists the groups that a spare
-    joins.
+    joins. On a site with `pools`, it also joins the pool that is full.
     """
 
     listen_address: str
@@ -31,11 +31,14 @@ class Config:
     preflight: tuple[str, ...]
     command: tuple[str, ...]
     state_directory: str
+    pools: tuple[str, ...] = ()
 
 
 def read(path: Path) -> Config:
     """Read and check the file. Raises `ConfigError`, or `OSError` when it cannot be read."""
-    config: Config = load(Config, path)
+    raw = read_json(path)
+    # Only a site with pools has this key.
+    config: Config = build(Config, {"pools": [], **raw} if isinstance(raw, dict) else raw)
     if len(config.token) < SHORTEST_TOKEN:
         # Omit the value, because the message is logged.
         raise ConfigError("token", "", f"is shorter than {SHORTEST_TOKEN} characters")

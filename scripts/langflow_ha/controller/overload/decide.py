@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import Any
 
 from langflow_ha.controller.overload.config import Config
 
@@ -32,11 +33,12 @@ class Run:
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """The HTTP response, and the spare to add now (empty for none)."""
+    """The HTTP response, and the spare to add now (empty for none) with its pool."""
 
     status: int
     why: str
     spare: str = ""
+    pool: str = ""
 
 
 def judge(
@@ -48,6 +50,9 @@ def judge(
     firing = sorted({name for alert in message["alerts"] if (name := _firing(alert))})
     if not firing:
         return Verdict(200, "no overload alert is firing")
+    pool = _full_pool(config.pools, message["alerts"])
+    if config.pools and not pool:
+        return Verdict(200, "no firing alert names a pool of this site")
     if last and last.outcome is Outcome.RUNNING:
         return Verdict(200, f"{last.spare} is being added")
     if last and now - last.began < config.cooldown_minutes * 60:
@@ -57,7 +62,18 @@ def judge(
     spare = _next(config, last, used)
     if not spare:
         return Verdict(200, "no spare is left")
-    return Verdict(202, f"{', '.join(firing)}: adding {spare}", spare)
+    return Verdict(202, f"{', '.join(firing)}: adding {spare}", spare, pool)
+
+
+def _full_pool(pools: Sequence[str], alerts: Sequence[Any]) -> str:
+    """Return the first of `pools` that a firing alert is about, or ""."""
+    background = "worker" if "worker" in pools else "runner"
+    full = [
+        background if name == "LangflowQueueGrowing" else alert["labels"].get("pool")
+        for alert in alerts
+        if (name := _firing(alert))
+    ]
+    return next((pool for pool in pools if pool in full), "")
 
 
 def _firing(alert: object) -> str:

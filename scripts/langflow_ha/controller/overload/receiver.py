@@ -16,7 +16,8 @@ from typing import IO, Any
 
 from langflow_ha.controller.overload.config import Config
 from langflow_ha.controller.overload.decide import Outcome, Run, Verdict, judge
-from langflow_ha.controller.overload.state import read_run, read_spares, write_run, write_spares
+from langflow_ha.controller.overload.state import read_groups, read_run, read_spares, write_groups, write_run
+from langflow_ha.node.cluster_status.model import POOLS
 from langflow_ha.node.runtime.journal import INFO, PAGE, WARNING, Event, Journal
 
 PATH = "/overload"
@@ -47,7 +48,7 @@ class Hook:
                 used = read_spares(self._spares_file)
                 verdict = judge(self._config, self._last, used, message, self._clock())
                 if verdict.spare:
-                    self._begin(verdict.spare)
+                    self._begin(verdict.spare, verdict.pool)
             except (OSError, ValueError) as error:
                 verdict = Verdict(500, f"{type(error).__name__}: {error}")
         level = PAGE if verdict.status >= 500 else INFO
@@ -60,15 +61,15 @@ class Hook:
             Event(WARNING, "overload_refused", f"{who} sent a missing or wrong token")
         )
 
-    def _begin(self, spare: str) -> None:
+    def _begin(self, spare: str, pool: str) -> None:
         self._note(Run(self._clock(), spare, Outcome.RUNNING))
-        self.running = threading.Thread(target=self._work, args=(spare,), name="run")
+        self.running = threading.Thread(target=self._work, args=(spare, pool), name="run")
         self.running.start()
 
-    def _work(self, spare: str) -> None:
+    def _work(self, spare: str, pool: str) -> None:
         try:
             with self._log.open("wb") as log:
-                how, well = self._add(spare, log)
+                how, well = self._add(spare, pool, log)
         except (OSError, ValueError) as error:
             how, well = str(error), False
         with self._lock:
@@ -78,19 +79,24 @@ class Hook:
         event = "overload_run_done" if well else "overload_run_failed"
         self.journal.record(Event(INFO if well else PAGE, event, detail))
 
-    def _add(self, spare: str, log: IO[bytes]) -> tuple[str, bool]:
+    def _add(self, spare: str, pool: str, log: IO[bytes]) -> tuple[str, bool]:
         """Add the spare if preflight passes, and return a description of the result and whether it succeeded.
 
         Preflight gets the spare from a trial inventory. In the site's inventory, a rejected spare would count as an unreachable member, and as the
         second one if the overload comes from a lost node.
         """
-        groups = self._config.groups
-        write_spares(self._trial_file, groups, (spare,))
+        groups = list(self._config.groups)
+        # A partly added spare stays in its pool, even if another one is full now.
+        present = read_groups(self._spares_file)
+        if pool and not any(spare in present.get(group, ()) for group in POOLS.values()):
+            groups.append(POOLS[pool])
+        write_groups(self._trial_file, dict.fromkeys(groups, (spare,)))
         code = _run((*self._config.preflight, "-i", str(self._trial_file)), log)
         if code:
             return f"preflight failed with exit code {code}", False
-        used = read_spares(self._spares_file)
-        write_spares(self._spares_file, groups, tuple(dict.fromkeys((*used, spare))))
+        present = read_groups(self._spares_file)
+        joined = {group: (*present.get(group, ()), spare) for group in groups}
+        write_groups(self._spares_file, present | joined)
         code = _run(self._config.command, log)
         return f"exit code {code}", code == 0
 

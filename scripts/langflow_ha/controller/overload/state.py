@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from langflow_ha.controller.overload.decide import Outcome, Run
@@ -30,23 +31,29 @@ def write_run(file: Path, run: Run) -> None:
     write_atomically(file, json.dumps(told) + "\n")
 
 
-def read_spares(file: Path) -> tuple[str, ...]:
-    """Return the spares in the inventory file, or raise `OSError` or `ValueError`."""
+def read_groups(file: Path) -> dict[str, tuple[str, ...]]:
+    """Return the spares in the inventory file by group, or raise `OSError` or `ValueError`."""
     if not file.exists():
-        return ()
+        return {}
     text = read_state(file).removeprefix(f"# {NOTE}\n")
     try:
         groups = json.loads(text)["all"]["children"]
-        return tuple(sorted({host for group in groups.values() for host in group["hosts"]}))
+        return {name: tuple(group["hosts"]) for name, group in groups.items()}
     except (ValueError, KeyError, TypeError, AttributeError):
         raise ValueError(
             f"{file} is damaged or was changed by hand: fix it, or move its hosts to your own inventory and delete it"
         ) from None
 
 
-def write_spares(file: Path, groups: tuple[str, ...], spares: tuple[str, ...]) -> None:
-    """Write an inventory that puts the spares in the groups, as JSON because that is valid YAML and needs no package."""
-    hosts: dict[str, dict[str, dict[str, str]]] = {"hosts": {name: {} for name in spares}}
-    children = dict.fromkeys(groups, hosts)
+def read_spares(file: Path) -> tuple[str, ...]:
+    """Return the spares in the inventory file, or raise `OSError` or `ValueError`."""
+    return tuple(sorted({host for hosts in read_groups(file).values() for host in hosts}))
+
+
+def write_groups(file: Path, groups: Mapping[str, Sequence[str]]) -> None:
+    """Write an inventory of spares by group, as JSON because that is valid YAML and needs no package."""
+    children: dict[str, object] = {
+        name: {"hosts": {host: {} for host in hosts}} for name, hosts in groups.items()
+    }
     text = json.dumps({"all": {"children": children}}, indent=2)
     write_atomically(file, f"# {NOTE}\n{text}\n")
