@@ -15,6 +15,7 @@ from langflow_ha.controller.preflight.checks import (
     names,
     overload,
     pair,
+    pools,
     retention,
     secret_values,
     settings,
@@ -36,6 +37,7 @@ from langflow_ha.controller.preflight.specs import Specs
 CHECKS: tuple[Check, ...] = (
     *names.CHECKS,
     *shape.CHECKS,
+    *pools.CHECKS,
     *vip.CHECKS,
     *settings.CHECKS,
     *backups.CHECKS,
