@@ -16,6 +16,7 @@
       block:
         - name: Drain the LangFlow node
           ansible.builtin.include_tasks: tasks/drain.yml
+          vars: {rolling: true}
 
         - name: Record that the node is being changed
           ansible.builtin.set_fact:

@@ -112,6 +112,7 @@
 
         - name: Drain the LangFlow node
           ansible.builtin.include_tasks: tasks/drain.yml
+          vars: {rolling: true}
 
         - name: Remount the NFS share for LangFlow
           ansible.builtin.include_role:

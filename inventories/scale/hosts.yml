@@ -18,13 +18,19 @@ all:
           ansible_host: CHANGE_ME  # e.g. 198.18.10.21
         b2:
           ansible_host: CHANGE_ME  # e.g. 198.18.10.22
-        # LangFlow.
+        # LangFlow: editors, runners and workers.
         l1:
           ansible_host: CHANGE_ME  # e.g. 198.18.10.31
         l2:
           ansible_host: CHANGE_ME  # e.g. 198.18.10.32
         l3:
           ansible_host: CHANGE_ME  # e.g. 198.18.10.33
+        l4:
+          ansible_host: CHANGE_ME  # e.g. 198.18.10.34
+        l5:
+          ansible_host: CHANGE_ME  # e.g. 198.18.10.35
+        l6:
+          ansible_host: CHANGE_ME  # e.g. 198.18.10.36
         # PostgreSQL, etcd and Valkey.
         d1:
           ansible_host: CHANGE_ME  # e.g. 198.18.10.41
@@ -48,12 +54,24 @@ all:
         b1:
         b2:
 
-    # Run LangFlow; two or more.
+    # Run LangFlow, in pools of two or more (docs/pools.md). Without pools, list the hosts here directly.
     langflow:
-      hosts:
-        l1:
-        l2:
-        l3:
+      children:
+        # Serve the editor and the management API.
+        langflow_editor:
+          hosts:
+            l1:
+            l2:
+        # Run flows for API clients.
+        langflow_runner:
+          hosts:
+            l3:
+            l4:
+        # Run background jobs and triggers. Without this group, the runners do.
+        langflow_worker:
+          hosts:
+            l5:
+            l6:
 
     # The quorum that elects the PostgreSQL primary; three or five, never an even number.
     etcd:

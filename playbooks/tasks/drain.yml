@@ -1,10 +1,23 @@
 ---
 # Parameter: stopped, whether LangFlow is already stopped. The wait is then skipped: an agent that waits for its LangFlow would never finish.
+# Parameter: rolling, whether the node's pool must stay in service.
 - name: Wait until no health agent is restarting LangFlow
   ansible.builtin.include_role:
     name: health_agent
     tasks_from: await_others
   when: not stopped | default(false)
+
+- name: Check on every balancer that the node's pool can spare it
+  ansible.builtin.include_role:
+    name: haproxy
+    tasks_from: spare
+    apply:
+      delegate_to: "{{ balancer }}"
+  vars:
+    haproxy_server: "{{ inventory_hostname | member_name }}"
+  loop: "{{ groups['balancer'] if __pools and rolling | default(false) else [] }}"
+  loop_control:
+    loop_var: balancer
 
 - name: Drain the node on every balancer
   ansible.builtin.include_role:

@@ -79,7 +79,7 @@ __alertmanagers: >-
      | map('regex_replace', '$', ':9093') | list }}
 prometheus_rules: >-
   {{ ['recording', 'cluster', 'nodes', 'state', 'langflow', 'monitoring']
-     + (['backup'] if backup_enabled else []) + (['sites'] if __paired else []) }}
+     + (['backup'] if backup_enabled else []) + (['sites'] if __paired else []) + (['pools'] if __pools else []) }}
 prometheus_runbook_url: "{{ alert_runbook_url | default('docs/runbooks/') }}"
 alertmanager_address: "{{ __address }}"
 alertmanager_node_name: "{{ __name }}"

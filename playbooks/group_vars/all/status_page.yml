@@ -16,6 +16,11 @@ status_page_nodes: >-
   {{- parts.update({member.name: parts.get(member.name, []) + [part]}) -}}
   {%- endfor -%}
   {%- endfor -%}
+  {%- for pool, names in __pools.items() -%}
+  {%- for name in names -%}
+  {{- parts.update({name: parts.get(name, []) + ['langflow_' ~ pool]}) -}}
+  {%- endfor -%}
+  {%- endfor -%}
   {%- set nodes = [] -%}
   {%- for member in __members.cluster -%}
   {{- nodes.append(member | combine({'groups': parts[member.name]})) -}}

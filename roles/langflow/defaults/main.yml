@@ -115,6 +115,7 @@ langflow_mcp_sse_enabled: false
 langflow_mcp_allowed_packages: []
 langflow_mcp_allowed_variables: []
 langflow_listeners_enabled: false
+langflow_dispatches_triggers: true
 
 # --- Process -----------------------------------------------------------------
 langflow_workers: 1

@@ -335,6 +335,10 @@ argument_specs:
         elements: str
         default: []
         description: Environment variables that the configuration of a local MCP server may set.
+      langflow_dispatches_triggers:
+        type: bool
+        default: true
+        description: Whether this node may take the lease to run the flows of triggers and schedules.
       langflow_listeners_enabled:
         type: bool
         default: false

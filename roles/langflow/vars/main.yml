@@ -209,6 +209,7 @@ __langflow_environment: >-
      | combine(__langflow_environment_redis if langflow_job_queue == 'redis' else {})
      | combine(__langflow_environment_s3 if langflow_storage == 's3' else __langflow_environment_nfs)
      | combine({'LANGFLOW_COMPONENTS_PATH': __langflow_components_path} if langflow_components_directory else {})
+     | combine({} if langflow_dispatches_triggers | bool else {'LANGFLOW_TRIGGER_DISPATCHER_ENABLED': 'false'})
      | combine(__langflow_environment_traces if langflow_trace_ids or langflow_trace_endpoint else {})
      | combine(__langflow_environment_proxy if langflow_proxy_url else {})
      | combine(langflow_extra_environment) }}
