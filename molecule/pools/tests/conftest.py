@@ -1,0 +1,3 @@
+"""`LAB_NAME=demo pytest molecule/pools/tests` tests an existing lab."""
+
+from lab_fixtures import *  # noqa: F403
