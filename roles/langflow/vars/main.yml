@@ -217,6 +217,7 @@ __langflow_environment: >-
      | combine(__langflow_environment_s3 if langflow_storage == 's3' else __langflow_environment_nfs)
      | combine({'LANGFLOW_COMPONENTS_PATH': __langflow_components_path} if langflow_components_directory else {})
      | combine(__langflow_environment_tokens if langflow_token_private_key else {})
+     | combine({} if langflow_dispatches_triggers | bool else {'LANGFLOW_TRIGGER_DISPATCHER_ENABLED': 'false'})
      | combine(__langflow_environment_traces if langflow_trace_ids or langflow_trace_endpoint else {})
      | combine(__langflow_environment_proxy if __langflow_proxy else {})
      | combine({'LANGFLOW_BACKGROUND_JOB_TIMEOUT': langflow_background_timeout_seconds} if langflow_background_timeout_seconds | int else {})

@@ -16,6 +16,7 @@ from langflow_ha.controller.preflight.checks import (
     names,
     overload,
     pair,
+    pools,
     retention,
     sandbox,
     secret_values,
@@ -38,6 +39,7 @@ from langflow_ha.controller.preflight.specs import Specs
 CHECKS: tuple[Check, ...] = (
     *names.CHECKS,
     *shape.CHECKS,
+    *pools.CHECKS,
     *vip.CHECKS,
     *settings.CHECKS,
     *backups.CHECKS,
