@@ -6,6 +6,7 @@ import base64
 import hashlib
 import json
 import re
+import secrets
 import ssl
 from collections.abc import Callable
 
@@ -55,9 +56,10 @@ def knows(on: On, node: str, key: str) -> bool:
     return digest in ask(on, node, "show table gateway/credentials").lower()
 
 
-@pytest.fixture
-def spent_key(site: Site, on: On, code: str) -> str:
+@pytest.fixture(scope="module")
+def spent_key(site: Site, on: On) -> str:
     """An invented key that has used up its limit."""
+    code = secrets.token_hex(8)
     rules = on(balancers(site)[0], "grep gpc0_rate /etc/haproxy/haproxy.cfg")
     (limit,) = {int(found) for found in re.findall(r"str\(credential\).* ge (\d+)", rules)}
     assert int(re.findall(r"gpc0_rate\((\d+)s\)", rules)[0]) >= 300, "the window is too short"

@@ -1,0 +1,20 @@
+---
+# Pools, the gateway and the sandbox together, on three nodes.
+# Not part of `make test`: `make molecule S=pools`.
+ansible:
+  env:
+    LAB_OPTIONS: --topology unwatched --subnet 198.18.39.0/24
+  playbooks:
+    prepare: prepare.yml
+scenario:
+  name: pools
+  test_sequence:
+    - destroy
+    - create
+    - prepare
+    - converge
+    - idempotence
+    - verify
+    - destroy
+verifier:
+  directory: tests
