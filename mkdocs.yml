@@ -62,6 +62,9 @@ nav:
       - Your company's inventory: inventory.md
       - Air-gapped sites: airgap.md
       - Two sites: sites.md
+      - Pools: pools.md
+      - Gateway: gateway.md
+      - Sandbox: sandbox.md
       - Drills: drills.md
   - Playbooks:
       - Overview: playbooks/index.md
