@@ -18,7 +18,7 @@ rows:
       - title: Open connections, including streams
         queries: {"{{node}}": 'sum by (node) (haproxy_frontend_current_sessions{proxy="edge"})'}
       - title: Open sticky requests (builds, MCP, live feedback)
-        queries: {"{{node}}": 'sum by (node) (haproxy_backend_current_sessions{job="haproxy",proxy="langflow_sticky"})'}
+        queries: {"{{node}}": 'sum by (node) (haproxy_backend_current_sessions{job="haproxy",proxy=~"langflow_sticky.*"})'}
   - title: LangFlow servers in HAProxy
     panels:
       - title: Server is up

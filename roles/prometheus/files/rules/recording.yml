@@ -84,9 +84,9 @@ groups:
       # A short window, so that one burst does not last as long as the alert's `for`.
       - record: langflow:runs_shed:ratio_rate2m
         expr: >-
-          sum(rate(haproxy_backend_connection_errors_total{job="haproxy",proxy=~"langflow_(runs.*|shed)"}[2m]))
-          / sum(rate(haproxy_backend_sessions_total{job="haproxy",proxy=~"langflow_(runs.*|shed)"}[2m])) >= 0
+          sum(rate(haproxy_backend_connection_errors_total{job="haproxy",proxy=~"langflow_(runs|shed).*"}[2m]))
+          / sum(rate(haproxy_backend_sessions_total{job="haproxy",proxy=~"langflow_(runs|shed).*"}[2m])) >= 0
       # Only the VIP's owner has traffic, so the limits of the other balancers mean nothing.
       - record: langflow:run_limit:max
         expr: >-
-          max by (server) (haproxy_server_limit_sessions{job="haproxy",proxy="langflow_runs"} and on (node) langflow_ha_vip_held == 1)
+          max by (server) (haproxy_server_limit_sessions{job="haproxy",proxy=~"langflow_runs(_editor|_runner|_worker)?"} and on (node) langflow_ha_vip_held == 1)
