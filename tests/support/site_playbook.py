@@ -17,7 +17,7 @@ FURTHER = {
     "etcd": ("forget", "leave"),
     "haproxy": ("leave",),
     "keepalived": ("leave", "prove"),
-    "valkey": ("forget",),
+    "valkey": ("forget", "remove_client"),
     "minio": ("healed", "retire", "running"),
     "node_exporter": ("timed",),
     "preflight": ("address", "inventory"),
