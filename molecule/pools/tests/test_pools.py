@@ -34,9 +34,13 @@ class Traffic:
         self._site, self._user, self._on = site, user, on
         self._trace, self._sent = secrets.token_hex(16), 0
 
-    async def send(self, method: str, path: str, *, browser: bool = False, **options: Any) -> httpx.Response:
+    async def send(
+        self, method: str, path: str, *, browser: bool = False, **options: Any
+    ) -> httpx.Response:
         user = self._user
-        login = {"cookie": f"access_token_lf={user.token}"} if browser else {"x-api-key": user.api_key}
+        login = (
+            {"cookie": f"access_token_lf={user.token}"} if browser else {"x-api-key": user.api_key}
+        )
         headers = login | {"traceparent": f"00-{self._trace}-{'1' * 16}-00"}
         self._sent += 1
         return await user.http.request(method, path, headers=headers, timeout=120, **options)
@@ -49,7 +53,9 @@ class Traffic:
         balancers = [node.name for node in self._site.nodes if "balancer" in node.groups]
 
         def logged() -> list[str]:
-            lines = "\n".join(self._on(name, script, check=False) for name in balancers).splitlines()
+            lines = "\n".join(
+                self._on(name, script, check=False) for name in balancers
+            ).splitlines()
             found = [json.loads(line)["server"] for line in lines if line.startswith("{")]
             return found if len(found) >= self._sent else []
 
@@ -104,20 +110,26 @@ def test_status_shows_the_pools(pools: dict[str, set[str]], status: Status) -> N
     assert shown == {pool: names for pool, names in pools.items() if names}
 
 
-def test_only_the_background_pool_dispatches_triggers(pools: dict[str, set[str]], on: Callable[..., str]) -> None:
+def test_only_the_background_pool_dispatches_triggers(
+    pools: dict[str, set[str]], on: Callable[..., str]
+) -> None:
     script = "grep -z ^LANGFLOW_TRIGGER_DISP /proc/$(systemctl show -P MainPID langflow)/environ"
     names = set().union(*pools.values())
     dispatching = {name for name in names if "=false" not in on(name, script, check=False)}
     assert dispatching == (pools["worker"] or pools["runner"])
 
 
-async def test_runs_reach_all_runners_and_no_editor(pools: dict[str, set[str]], traffic: Callable[[], Traffic], flow: Flow) -> None:
+async def test_runs_reach_all_runners_and_no_editor(
+    pools: dict[str, set[str]], traffic: Callable[[], Traffic], flow: Flow
+) -> None:
     runs = traffic()
     assert Counter([await runs.run(flow) for _ in range(200)]) == {200: 200}
     assert runs.servers() == pools["runner"]
 
 
-async def test_the_editor_keeps_its_runs(pools: dict[str, set[str]], traffic: Callable[[], Traffic], flow: Flow) -> None:
+async def test_the_editor_keeps_its_runs(
+    pools: dict[str, set[str]], traffic: Callable[[], Traffic], flow: Flow
+) -> None:
     editor = traffic()
     body = {"flow_id": flow.id, "input_value": "hello", "mode": "stream", "stream_protocol": "agui"}
     answer = await editor.send("POST", "/api/v2/workflows", browser=True, json=body)
@@ -125,7 +137,9 @@ async def test_the_editor_keeps_its_runs(pools: dict[str, set[str]], traffic: Ca
     assert editor.servers() <= pools["editor"]
 
 
-async def test_a_background_run_completes_in_its_pool(pools: dict[str, set[str]], traffic: Callable[[], Traffic], flow: Flow) -> None:
+async def test_a_background_run_completes_in_its_pool(
+    pools: dict[str, set[str]], traffic: Callable[[], Traffic], flow: Flow
+) -> None:
     submit, poll = traffic(), traffic()
     body = {"flow_id": flow.id, "input_value": "hello", "mode": "background"}
     job = (await submit.send("POST", "/api/v2/workflows", json=body)).raise_for_status().json()
@@ -167,7 +181,11 @@ async def test_flooded_runners_cost_the_editor_no_request(
 
 
 async def test_without_editors_the_runners_serve_everything(
-    pools: dict[str, set[str]], traffic: Callable[[], Traffic], flow: Flow, on: Callable[..., str], status: Status
+    pools: dict[str, set[str]],
+    traffic: Callable[[], Traffic],
+    flow: Flow,
+    on: Callable[..., str],
+    status: Status,
 ) -> None:
     with stopped(pools["editor"], on, status):
         runs = traffic()

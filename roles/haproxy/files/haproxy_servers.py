@@ -162,7 +162,9 @@ def last_of(statistics: str, name: str) -> str:
     """Return the pool that only this server serves, from ``show stat``, or "". A pool of one is a lab's choice and does not count."""
     lines = list(csv.DictReader(statistics.removeprefix("# ").splitlines()))
     for pool in POOLS:
-        members = [r for r in lines if r["pxname"] == f"langflow_{pool}" and r["svname"] != "BACKEND"]
+        members = [
+            r for r in lines if r["pxname"] == f"langflow_{pool}" and r["svname"] != "BACKEND"
+        ]
         serving = [row["svname"] for row in members if row["status"].startswith("UP")]
         if len(members) > 1 and serving == [name]:
             return pool

@@ -130,4 +130,6 @@ def test_with_pools_only_a_full_pool_gets_a_spare(
 ) -> None:
     told = message(alert("resolved", pool="runner"), alert(**labels))
     verdict = judge(replace(CONFIG, pools=pools), None, (), told, NOW)
-    assert (verdict.status, verdict.spare, verdict.pool) == ((202, "n4", pool) if pool else (200, "", ""))
+    assert (verdict.status, verdict.spare, verdict.pool) == (
+        (202, "n4", pool) if pool else (200, "", "")
+    )

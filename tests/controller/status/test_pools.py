@@ -42,7 +42,10 @@ def test_pools_are_shown_only_where_there_are_some():
     view = ClusterView("s", (), 0, found, decide(found, 0))
     console = Console(width=80, record=True)
     show(view, console)
-    assert "pool editor: e1, e2; 1 of 2 serving\npool runner: r1, r2; 2 of 2 serving" in console.export_text()
+    assert (
+        "pool editor: e1, e2; 1 of 2 serving\npool runner: r1, r2; 2 of 2 serving"
+        in console.export_text()
+    )
     editors = {"name": "editor", "members": ("e1", "e2"), "serving": ("e2",)}
     assert as_data(view)["summary"]["pools"][0] == editors
     plain = replace(view, nodes=(replace(first, groups=frozenset({"langflow"})),))

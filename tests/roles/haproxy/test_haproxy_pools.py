@@ -63,9 +63,9 @@ def test_every_route_of_the_pinned_release_reaches_its_pool(shared):
     for route in expected:
         method, path = re.sub(r"{.*?}", "x", route).split()
         reached[route] = node_of(shared, method, path, headers={"x-api-key": "k"})[0]
-    # The fake answers these without its name.
+    # The fake answers this one without its name.
     del reached["GET /api/v1/users/whoami"], expected["GET /api/v1/users/whoami"]
-    assert shared.line_of("/api/v1/users/whoami")["backend"] == "langflow_editor"
+    assert shared.line_of("whoami")["backend"] == "langflow_editor"
     assert reached == expected
 
 
@@ -74,7 +74,11 @@ def test_every_route_of_the_pinned_release_reaches_its_pool(shared):
     [
         (WORKFLOWS, {"json": {"mode": "stream"}}, "runner"),
         (WORKFLOWS, {"json": BACKGROUND}, "worker"),
-        (WORKFLOWS, {"json": {"tweaks": BACKGROUND, "input_value": '"mode":"background"'}}, "runner"),
+        (
+            WORKFLOWS,
+            {"json": {"tweaks": BACKGROUND, "input_value": '"mode":"background"'}},
+            "runner",
+        ),
         (WORKFLOWS, {"content": b"{not json"}, "runner"),
         (WORKFLOWS, {"json": BACKGROUND | {"input_value": "x" * 50_000}}, "worker"),
         (WORKFLOWS, {"json": {"input_value": "x" * 50_000} | BACKGROUND}, "runner"),

@@ -16,7 +16,13 @@ from typing import IO, Any
 
 from langflow_ha.controller.overload.config import Config
 from langflow_ha.controller.overload.decide import Outcome, Run, Verdict, judge
-from langflow_ha.controller.overload.state import read_groups, read_run, read_spares, write_groups, write_run
+from langflow_ha.controller.overload.state import (
+    read_groups,
+    read_run,
+    read_spares,
+    write_groups,
+    write_run,
+)
 from langflow_ha.node.cluster_status.model import POOLS
 from langflow_ha.node.runtime.journal import INFO, PAGE, WARNING, Event, Journal
 

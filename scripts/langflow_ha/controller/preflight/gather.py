@@ -9,8 +9,8 @@ from typing import Any
 from ansible.errors import AnsibleError
 
 from langflow_ha.controller.filters.members import MemberError, member_address
-from langflow_ha.controller.preflight.checks.names import MAGIC
 from langflow_ha.controller.preflight.checks import pools
+from langflow_ha.controller.preflight.checks.names import MAGIC
 from langflow_ha.controller.preflight.checks.shape import GROUPS, REMOVED
 from langflow_ha.controller.preflight.model import Foreign, Side, Unreadable, Vars
 from langflow_ha.controller.preflight.specs import Specs
@@ -34,7 +34,9 @@ def plain(value: Any) -> Any:
 
 def site_hosts(groups: Mapping[str, Sequence[str]]) -> list[str]:
     """Return the hosts that are in a group of the kit. The inventory's other hosts are left alone."""
-    own = {host for name in (*GROUPS, *pools.GROUPS, REMOVED, "spare") for host in groups.get(name, ())}
+    own = {
+        host for name in (*GROUPS, *pools.GROUPS, REMOVED, "spare") for host in groups.get(name, ())
+    }
     return [host for host in groups.get("all", ()) if host in own]
 
 
