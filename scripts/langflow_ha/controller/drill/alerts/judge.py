@@ -20,8 +20,8 @@ MARGIN_S = 20.0
 def rules() -> dict[str, Rule]:
     """Return the kit's alert rules by name; if several share a name, the drill expects the first."""
     found: dict[str, Rule] = {}
-    # The alerts of a paired site need faults at two sites, and this drill knows only one.
-    for file in sorted(set(RULES.glob("*.yml")) - {RULES / "sites.yml"}):
+    # This drill knows one site without pools, where these rules cannot fire.
+    for file in sorted(set(RULES.glob("*.yml")) - {RULES / "sites.yml", RULES / "pools.yml"}):
         for group in yaml.safe_load(file.read_text("utf-8"))["groups"]:
             for rule in group["rules"]:
                 if "alert" in rule:
