@@ -7,7 +7,7 @@ groups:
       - record: langflow:pool_member:info
         expr: >-
           group by (pool, node) (label_replace(label_replace(
-            haproxy_server_weight{job="haproxy",proxy=~"langflow_(editor|runner|worker)"},
+            group by (proxy, server) (haproxy_server_weight{job="haproxy",proxy=~"langflow_(editor|runner|worker)"}),
             "pool", "$1", "proxy", "langflow_(.*)"), "node", "$1", "server", "(.*)"))
       - record: langflow:pool_ready:max
         expr: >-
