@@ -162,7 +162,8 @@ async def test_flooded_runners_cost_the_editor_no_request(
         while True:
             code = await runs.run(flow)
             flood[code] += 1
-            await asyncio.sleep(0.5 if code == 503 else 0)
+            # As Retry-After asks. Quicker retries would use up the gateway's limit for this key.
+            await asyncio.sleep(0 if code == 200 else 5)
 
     clients = [asyncio.create_task(client()) for _ in range(FLOOD_CLIENTS)]
     try:
@@ -175,7 +176,7 @@ async def test_flooded_runners_cost_the_editor_no_request(
         for task in clients:
             task.cancel()
         await asyncio.gather(*clients, return_exceptions=True)
-    print(f"runs by status: {dict(flood)}")
+    assert set(flood) == {200, 503}, flood
     assert Counter(answer.status_code for answer in answers) == {200: EDITOR_REQUESTS}
     assert editor.servers() <= pools["editor"]
 
