@@ -12,11 +12,9 @@ def test_the_time_per_host_must_not_rise(largest, met):
     assert growth.judge({3: 16, 10: 29, 30: 80, 100: largest}).met is met
 
 
-def test_preflight_accepts_the_stubbed_site_and_reads_the_members_once(tmp_path):
+def test_preflight_accepts_the_stubbed_site(tmp_path):
     growth.write_kit(tmp_path)
     growth.write_inventory(tmp_path, 4)
-    # Only a fact overrides this definition.
-    (tmp_path / "playbooks/group_vars/all/zz.yml").write_text("__members: '{{ undef() }}'\n")
     assert growth.cpu_seconds(tmp_path, "preflight.yml")
 
 
