@@ -5,7 +5,7 @@
   tasks:
     - name: Add the groups and settings to the lab's inventory
       ansible.builtin.copy:
-        src: "{{ item.key }}"
+        src: "vars/{{ item.key }}"
         dest: "{{ playbook_dir }}/../../.lab/molecule-pools/inventory/{{ item.value }}"
         mode: "0644"
       loop: "{{ {'groups.yml': 'pools.yml', 'settings.yml': 'group_vars/all/settings.yml'} | dict2items }}"

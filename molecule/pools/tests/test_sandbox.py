@@ -1,4 +1,4 @@
-"""docs/sandbox.md on a deployed lab, against servers that the tests start. The lab needs the variables of ../settings.yml."""
+"""docs/sandbox.md on a deployed lab, against servers that the tests start. The lab needs the variables of ../vars/settings.yml."""
 
 from __future__ import annotations
 
