@@ -255,8 +255,8 @@ def test_no_other_playbook_brings_the_new_key(tmp_path: Path) -> None:
     play = {"hosts": "localhost", "connection": "local", "gather_facts": False}
     task = {"name": "Use it", "ansible.builtin.debug": {"msg": "{{ background_runs_secret_key }}"}}
     (tmp_path / "play.yml").write_text(yaml.safe_dump([{**play, "tasks": [task]}]))
-    wiring = f"@{ROOT}/playbooks/group_vars/all/langflow.yml"
+    wiring = [f"-e@{ROOT}/playbooks/group_vars/all/{name}.yml" for name in ("langflow", "gateway")]
     keys = {"secret_langflow_secret_key": WANTED, "secret_langflow_secret_key_former": FORMER}
-    done = run_playbook(tmp_path / "play.yml", "-e", wiring, "-e", json.dumps(keys))
+    done = run_playbook(tmp_path / "play.yml", *wiring, "-e", json.dumps(keys))
     assert done.returncode != 0
     assert "run playbooks/rotate_langflow_key.yml first" in said(done)
