@@ -7,7 +7,7 @@
     tasks_from: await_others
   when: not stopped | default(false)
 
-- name: Check on every balancer that the node's pool can spare it
+- name: Check in HAProxy that the node's pool has another ready LangFlow
   ansible.builtin.include_role:
     name: haproxy
     tasks_from: spare

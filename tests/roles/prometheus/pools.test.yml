@@ -18,7 +18,7 @@ tests:
       - expr: count by (pool) (ALERTS{alertname="LangflowPoolOverloaded",alertstate="firing"})
         eval_time: 15m
         exp_samples: [{labels: '{pool="runner"}', value: 1}]
-  # The workers' processors are busy, and the editors' are idle.
+  # The workers' CPUs are busy, and the editors' are idle.
   - name: LangflowPoolOverloaded (warning) fires
     interval: 15s
     input_series:
