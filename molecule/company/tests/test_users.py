@@ -15,6 +15,7 @@ from pathlib import Path
 import httpx
 import pytest
 import yaml
+from lab_code import run_code
 from lab_fixtures import until
 from langflow_ha.controller.drill.clients import flows
 from langflow_ha.controller.models.client import Client
@@ -84,16 +85,6 @@ def mock_server(lab: Lab, port: int) -> Iterator[list[tuple[str, str]]]:
             yield seen
         finally:
             server.shutdown()
-
-
-async def run_code(user: Client, source: str, text: str = "hello") -> str:
-    """Run a flow whose input component executes `source`; return the resulting `message.text`."""
-    data = flows.echo_that(*source.strip().splitlines())["data"]
-    flow = await user.add({"name": f"company-{secrets.token_hex(4)}", "data": data})
-    try:
-        return await user.run(flow, text)
-    finally:
-        await user.call("DELETE", f"/api/v1/flows/{flow.id}")
 
 
 def vip_owner(lab: Lab, on: On) -> str:

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import asyncio
-import secrets
 import threading
 from collections.abc import Callable, Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
+from lab_code import run_code
 from lab_fixtures import until
 from langflow_ha.controller.drill.clients import flows
 from langflow_ha.controller.models import lab_servers, starters
@@ -90,16 +90,6 @@ def seen(lab: Lab) -> Iterator[list[str]]:
     for server in servers:
         server.shutdown()
         server.server_close()
-
-
-async def run_code(user: Client, source: str, text: str) -> str:
-    """Run a flow whose input component executes `source`; return the resulting `message.text`."""
-    data = flows.echo_that(*source.strip().splitlines())["data"]
-    flow = await user.add({"name": f"sandbox-{secrets.token_hex(4)}", "data": data})
-    try:
-        return await user.run(flow, text)
-    finally:
-        await user.call("DELETE", f"/api/v1/flows/{flow.id}")
 
 
 def logged(on: On, runners: list[str], line: str) -> None:
