@@ -65,6 +65,7 @@ nav:
       - Pools: pools.md
       - Gateway: gateway.md
       - Sandbox: sandbox.md
+      - Tenants: tenants.md
       - Drills: drills.md
   - Playbooks:
       - Overview: playbooks/index.md

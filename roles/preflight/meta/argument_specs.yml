@@ -577,6 +577,11 @@ argument_specs:
         description: LangFlow signs tokens with RS256, and the balancers verify them before a flow runs. A change logs every user out.
         type: bool
         default: false
+      tenants:
+        description: Further LangFlows behind the virtual IP, each with its own users and data. See tenants.md.
+        type: list
+        elements: dict
+        default: []
       edge_certificate_file:
         description: PEM file on the controller, the site's certificate first, then its chain. Empty means one from the site's own CA.
         type: str

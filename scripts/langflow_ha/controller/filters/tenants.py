@@ -1,0 +1,71 @@
+"""Derive each tenant's names, ports and limits from its entry in `tenants`. Preflight has validated the entries."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from langflow_ha.controller.filters.members import member_name
+from langflow_ha.controller.filters.values import as_list
+
+FIRST_PORT = 17000
+# LangFlow silently takes the next port if its own is in use, so the next ones stay free.
+PORTS = {"port": 0, "metrics_port": 5, "proxy_port": 6, "runs_port": 7}
+PORTS_PER_TENANT = 10
+DEFAULTS: dict[str, Any] = {
+    "memory_max": "2G",
+    "cpu_quota": "100%",
+    "database_connections": 10,
+    "custom_components": "admin_only",
+    "environment": {},
+    "requests": 0,
+    "requests_per_credential": 0,
+    "certificate_file": "",
+    "private_key_file": "",
+}
+SECRETS = (
+    "key",
+    "superuser_password",
+    "database_password",
+    "access_key",
+    "secret_key",
+    "token_key",
+)
+
+
+def secret_name(tenant: str, secret: str) -> str:
+    """Return the vault variable of one of a tenant's SECRETS."""
+    return f"secret_tenant_{tenant}_{secret}"
+
+
+def resolve(entry: Mapping[str, Any], langflow_nodes: Sequence[str]) -> dict[str, Any]:
+    """Return an entry with its defaults and derived values. `nodes` holds member names, the active node first."""
+    name, number = entry["name"], int(entry["number"])
+    nodes = as_list(entry.get("nodes"))
+    if not nodes:
+        # Tenants start on different nodes.
+        first = number % max(len(langflow_nodes), 1)
+        nodes = [*langflow_nodes[first:], *langflow_nodes[:first]]
+    return {
+        **DEFAULTS,
+        "bucket": f"tenant-{name}",
+        **entry,
+        **{key: FIRST_PORT + PORTS_PER_TENANT * number + step for key, step in PORTS.items()},
+        "number": number,
+        "host": entry["host"].lower(),
+        "nodes": [member_name(node) for node in nodes],
+        "sandbox_allow": as_list(entry.get("sandbox_allow")),
+        "unit": f"langflow@{name}.service",
+        "user": f"tenant-{name}",
+        "role": f"tenant_{name}",
+        "database": f"tenant_{name}",
+        "vector_database": f"tenant_{name}_kb",
+        "secrets": {secret: secret_name(name, secret) for secret in SECRETS},
+    }
+
+
+def resolve_all(
+    entries: Iterable[Mapping[str, Any]] | None, langflow_nodes: Sequence[str]
+) -> list[dict[str, Any]]:
+    """Resolve every entry of `tenants`."""
+    return [resolve(entry, list(langflow_nodes)) for entry in entries or []]
