@@ -10,6 +10,7 @@ import pytest
 import yaml
 from cryptography import x509
 from cryptography.fernet import Fernet
+from langflow_ha.controller.filters.tenants import SECRETS, secret_name
 from langflow_ha.controller.secrets.authority import certificate_fits_key
 from langflow_ha.controller.secrets.catalogue import GENERATORS, ROOT_PASSWORD, ROOT_USER, full_name
 from langflow_ha.controller.secrets.cli import app
@@ -20,6 +21,7 @@ from langflow_ha.controller.secrets.init import (
     paths,
     set_secret,
 )
+from langflow_ha.controller.secrets.token_key import token_public_key
 from langflow_ha.controller.secrets.vault import Vault, VaultError
 from typer.testing import CliRunner
 
@@ -256,3 +258,36 @@ def test_the_stores_key_changes_with_its_name(site: tuple[Path, Path]) -> None:
     assert result.exit_code == 0, result.output
     changed = {name for name, value in read(site).items() if value != before[name]}
     assert changed == {"secret_object_store_access_key", "secret_object_store_secret_key"}
+
+
+def with_tenants(site: tuple[Path, Path], tenants: object) -> list[str]:
+    """Give the inventory a host and tenants; return the command-line options for it."""
+    (site[0] / "hosts.yml").write_text("cluster: {hosts: {n1: }}\n")
+    (site[0] / "group_vars/all/tenants.yml").write_text(yaml.safe_dump({"tenants": tenants}))
+    return ["-i", str(site[0]), "--vault-password-file", str(site[1])]
+
+
+def test_a_new_tenant_gets_its_secrets_and_no_other_changes(site: tuple[Path, Path]) -> None:
+    init_secrets(*site, "demo", tenants=["removed"])
+    before = read(site)
+    options = with_tenants(site, [{"name": "acme", "environment": {"KEY": "{{ not_yet_set }}"}}])
+    assert "6 made, 0 rotated" in CliRunner().invoke(app, ["init", *options]).output
+    after = read(site)
+    assert before.items() <= after.items()
+    assert set(after) - set(before) == {secret_name("acme", kind) for kind in SECRETS}
+    Fernet(after["secret_tenant_acme_key"])
+    token_public_key(after["secret_tenant_acme_token_key"])
+
+    shown = CliRunner().invoke(app, ["show", "tenant-acme-superuser", *options])
+    assert shown.stdout == after["secret_tenant_acme_superuser_password"] + "\n"
+    refused = CliRunner().invoke(app, ["rotate", "tenant-acme-database", *options])
+    assert (refused.exit_code, "docs/secrets.md" in refused.output) == (1, True)
+    assert CliRunner().invoke(app, ["rotate", "--all", *options]).exit_code == 0
+    assert all(read(site)[name] == value for name, value in after.items() if "tenant" in name)
+
+
+def test_an_unsafe_tenant_name_gets_no_secrets(site: tuple[Path, Path]) -> None:
+    init_secrets(*site, "demo")
+    result = CliRunner().invoke(app, ["init", *with_tenants(site, [{"name": "a-b"}])])
+    assert "the name 'a-b' is not 2 to 16" in result.output
+    assert set(read(site)) == set(GENERATORS)

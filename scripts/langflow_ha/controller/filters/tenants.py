@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
@@ -31,6 +32,19 @@ SECRETS = (
     "secret_key",
     "token_key",
 )
+NAME = "[a-z][a-z0-9]{1,15}"
+NAME_RULE = "2 to 16 lower-case letters and digits, beginning with a letter"
+
+
+def is_name(value: object) -> bool:
+    """Tell whether a tenant's name is safe in the names of units, users, databases and buckets."""
+    return isinstance(value, str) and re.fullmatch(NAME, value) is not None
+
+
+def secret_kind(variable: str) -> str:
+    """Return which of a tenant's SECRETS a variable holds, or "" for any other variable."""
+    match = re.fullmatch(f"secret_tenant_{NAME}_({'|'.join(SECRETS)})", variable)
+    return match[1] if match else ""
 
 
 def secret_name(tenant: str, secret: str) -> str:

@@ -9,6 +9,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 
 from langflow_ha.controller.filters.members import MemberError, member_address
+from langflow_ha.controller.filters.tenants import secret_kind
 from langflow_ha.controller.preflight.checks import pools
 from langflow_ha.controller.preflight.checks.names import MAGIC
 from langflow_ha.controller.preflight.checks.shape import GROUPS, REMOVED
@@ -53,6 +54,7 @@ def host_variables(
     """
     variables: dict[str, Any] = {}
     operators = {*specs.site, *specs.host, *specs.secrets, "ansible_host"}
+    operators |= {name for name in raw if secret_kind(name)}
     known = specs.names() | operators
     for name in raw:
         if name in MAGIC or name in wiring:

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import secrets
 import string
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 
 from cryptography.fernet import Fernet
 
+from langflow_ha.controller.filters.tenants import secret_kind, secret_name
 from langflow_ha.controller.secrets.authority import new_authority_key
 from langflow_ha.controller.secrets.token_key import new_token_key
 
@@ -68,6 +69,24 @@ GENERATORS: dict[str, Callable[[], str]] = {
 }
 """Every secret of a site, by variable name, with the function that makes a new value."""
 
+TENANT_GENERATORS: dict[str, Callable[[], str]] = {
+    "key": _fernet_key,
+    "superuser_password": lambda: password(24),
+    "database_password": password,
+    "access_key": _access_key,
+    "secret_key": lambda: password(40),
+    "token_key": new_token_key,
+}
+
+
+def generators(tenants: Iterable[str]) -> dict[str, Callable[[], str]]:
+    """Return GENERATORS plus the secrets of these tenants."""
+    return GENERATORS | {
+        secret_name(tenant, kind): make
+        for tenant in tenants
+        for kind, make in TENANT_GENERATORS.items()
+    }
+
 
 TOGETHER: tuple[frozenset[str], ...] = (
     frozenset({"secret_object_store_access_key", "secret_object_store_secret_key"}),
@@ -89,25 +108,25 @@ SHORT = {
 
 
 def rotated_together(names: Sequence[str]) -> list[str]:
-    """Return the names plus the secrets that rotate with them, in the order of GENERATORS."""
+    """Return the names plus the secrets that rotate with them, in the order of GENERATORS, tenants' last."""
     wanted = set(names)
     for pair in TOGETHER:
         if pair & wanted:
             wanted |= pair
-    return [name for name in GENERATORS if name in wanted]
+    return [name for name in GENERATORS if name in wanted] + sorted(wanted - set(GENERATORS))
 
 
 def full_name(name: str) -> str:
-    """Return the variable for a short name: `superuser`, `valkey` or the full name.
+    """Return the variable for a short name: `superuser`, `valkey`, `tenant-acme-superuser` or the full name.
 
     Raises KeyError with the candidates when the name is unknown or fits several.
     """
-    if name in GENERATORS:
+    if name in GENERATORS or secret_kind(name):
         return name
     wanted = name.replace("-", "_")
     wanted = SHORT.get(wanted, wanted)
     for exact in (f"secret_{wanted}", f"secret_{wanted}_password", f"secret_{wanted}_key"):
-        if exact in GENERATORS:
+        if exact in GENERATORS or secret_kind(exact):
             return exact
     fitting = [candidate for candidate in GENERATORS if wanted in candidate]
     if fitting == [ROOT_USER, ROOT_PASSWORD]:

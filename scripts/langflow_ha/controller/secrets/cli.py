@@ -9,6 +9,7 @@ from typing import Annotated, Any
 import typer
 import yaml
 
+from langflow_ha.controller.filters.tenants import secret_kind
 from langflow_ha.controller.secrets.catalogue import ROOT_USER, full_name, rotated_together
 from langflow_ha.controller.secrets.init import (
     create_password_file,
@@ -26,6 +27,7 @@ from langflow_ha.controller.secrets.rotation import (
     read_pending,
     rotate_secrets,
 )
+from langflow_ha.controller.secrets.tenants import tenant_names
 from langflow_ha.controller.secrets.vault import Vault, VaultError
 from langflow_ha.controller.site.peer import locate
 from langflow_ha.controller.site.secret_forms import PREVIOUS
@@ -62,6 +64,17 @@ def _fail(message: str) -> typer.Exit:
     return typer.Exit(1)
 
 
+def _tenants(inventory: Path, vault_password_file: Path) -> list[str]:
+    """Return the tenants' names. An inventory that is not filled in yet still gets the site's secrets."""
+    if not inventory.is_dir() or not vault_password_file.is_file():
+        return []
+    try:
+        return tenant_names(inventory, vault_password_file)
+    except ValueError as error:
+        typer.secho(f"warning: no secrets are made for tenants: {error}", fg="yellow", err=True)
+        return []
+
+
 @app.command()
 def init(
     inventory: InventoryOption,
@@ -79,7 +92,7 @@ def init(
         bool, typer.Option(help="Create the vault password file (0600) if it does not exist.")
     ] = False,
 ) -> None:
-    """Generate the site's missing secrets and its CA. Existing secrets are kept, unless named by --rotate.
+    """Generate the missing secrets of the site and its tenants, and its CA. Existing secrets are kept, unless named by --rotate.
 
     A site with `peer_inventory` and no vault gets links to the other site's vault and CA.
     """
@@ -97,7 +110,8 @@ def init(
             for path in link_to_peer(inventory, peer_dir):
                 typer.echo(f"{path}: linked to {path.readlink()}")
         site = site_name or str(settings.get("site_name", "langflow"))
-        outcome = init_secrets(inventory, vault_password_file, site, names)
+        tenants = _tenants(inventory, vault_password_file)
+        outcome = init_secrets(inventory, vault_password_file, site, names, tenants)
     except (VaultError, NotADirectoryError, KeyError) as error:
         raise _fail(str(error.args[0])) from error
     vault_file, ca_file = paths(inventory)
@@ -107,17 +121,23 @@ def init(
     )
     if outcome.certificate_written:
         typer.echo(f"{ca_file}: new CA certificate")
-    if "secret_langflow_secret_key" in outcome.rotated:
-        typer.secho(
-            "LangFlow encrypts stored credentials with secret_langflow_secret_key: what users saved "
-            "under the old key can no longer be read.",
-            fg="yellow",
-        )
+    for name in outcome.rotated:
+        if name == "secret_langflow_secret_key" or secret_kind(name) == "key":
+            typer.secho(
+                f"LangFlow encrypts stored credentials with {name}: what users saved "
+                "under the old key can no longer be read.",
+                fg="yellow",
+            )
 
 
 @app.command()
 def show(
-    name: Annotated[str, typer.Argument(help="Secret, in full or short: superuser, valkey, …")],
+    name: Annotated[
+        str,
+        typer.Argument(
+            help="Secret, in full or short: superuser, valkey, tenant-acme-superuser, …"
+        ),
+    ],
     inventory: InventoryOption,
     vault_password_file: PasswordOption,
 ) -> None:

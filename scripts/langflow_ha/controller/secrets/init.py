@@ -10,12 +10,13 @@ from typing import Any
 
 import yaml
 
+from langflow_ha.controller.filters.tenants import secret_kind
 from langflow_ha.controller.secrets.authority import authority_certificate, certificate_fits_key
 from langflow_ha.controller.secrets.catalogue import (
     CA_KEY,
-    GENERATORS,
     ROOT_PASSWORD,
     ROOT_USER,
+    generators,
     password,
 )
 from langflow_ha.controller.secrets.vault import Vault, VaultError, write_private
@@ -103,26 +104,28 @@ def init_secrets(
     vault_password_file: Path,
     site_name: str,
     rotate: Sequence[str] = (),
+    tenants: Sequence[str] = (),
 ) -> Outcome:
-    """Make every missing secret of the inventory and, if it does not fit its key, the CA certificate.
+    """Make every missing secret of the site and its `tenants` and, if it does not fit its key, the CA certificate.
 
     `rotate` names secrets (full variable names) that get a new value although they have one.
     Raises VaultError when the vault cannot be opened and NotADirectoryError when the inventory is missing.
     """
     if not inventory_dir.is_dir():
         raise NotADirectoryError(f"inventory directory {inventory_dir} does not exist")
-    unknown = sorted(set(rotate) - set(GENERATORS))
+    make = generators(tenants)
+    unknown = sorted(set(rotate) - set(make))
     if unknown:
         raise KeyError(f"cannot rotate {', '.join(unknown)}: no such secret")
     vault_file, ca_file = paths(inventory_dir)
     vault = Vault(vault_file, vault_password_file)
     present = vault.read()
 
-    rotated = [name for name in GENERATORS if name in rotate and not is_missing(present.get(name))]
-    created = [name for name in GENERATORS if is_missing(present.get(name))]
+    rotated = [name for name in make if name in rotate and not is_missing(present.get(name))]
+    created = [name for name in make if is_missing(present.get(name))]
     if ROOT_USER in created and ROOT_PASSWORD not in (*created, *rotated):
         created.remove(ROOT_USER)
-    fresh = {name: GENERATORS[name]() for name in GENERATORS if name in created or name in rotated}
+    fresh = {name: make[name]() for name in make if name in created or name in rotated}
     merged = {**present, **fresh}
     if fresh or not vault.is_encrypted():
         vault.write_text(HEADER + dump(merged))
@@ -138,7 +141,7 @@ def init_secrets(
         write_private(ca_file, text.encode("utf-8"), mode=0o644)
         certificate_written = True
 
-    kept = [name for name in GENERATORS if name in present and name not in fresh]
+    kept = [name for name in make if name in present and name not in fresh]
     return Outcome(tuple(created), tuple(rotated), tuple(kept), certificate_written)
 
 
@@ -157,7 +160,8 @@ def set_secret(
         value = str(present.get(PREVIOUS + name) or "")
         if not value:
             raise VaultError(f"{vault.path} holds no earlier value of {name}")
-    if name == "secret_langflow_secret_key" and not is_fernet_key(value):
+    is_key = name == "secret_langflow_secret_key" or secret_kind(name) == "key"
+    if is_key and not is_fernet_key(value):
         raise ValueError(
             f"{name}: this is no Fernet key (32 bytes in URL-safe base64); an instance with a key of another form "
             "has to get a new one first, as LangFlow's documentation says under key rotation"

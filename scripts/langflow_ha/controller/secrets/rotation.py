@@ -17,6 +17,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from langflow_ha.controller.filters.tenants import secret_kind
 from langflow_ha.controller.secrets.catalogue import (
     GENERATORS,
     ROOT_PASSWORD,
@@ -81,6 +82,8 @@ def refusal(name: str, settings: Mapping[str, Any]) -> str:
     """Return why a secret cannot be rotated at a site with these settings, "" when it can."""
     if name in REFUSED:
         return REFUSED[name]
+    if secret_kind(name):
+        return 'a tenant\'s secrets do not change under load. The way: docs/secrets.md, "Tenants"'
     setting, wanted = GIVEN_BY_OTHERS.get(name, ("", ""))
     if setting and settings.get(setting, wanted) != wanted:
         return (

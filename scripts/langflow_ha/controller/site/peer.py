@@ -28,8 +28,12 @@ class Variables(Mapping[str, Any]):
     def __init__(self, raw: Mapping[str, Any], templar: Any) -> None:
         self.raw, self._templar = raw, templar
 
+    def render(self, value: Any) -> Any:
+        """Evaluate a part of a raw value."""
+        return self._templar.template(value)
+
     def __getitem__(self, name: str) -> Any:
-        return self._templar.template(self.raw[name])
+        return self.render(self.raw[name])
 
     def __iter__(self) -> Iterator[str]:
         return iter(self.raw)

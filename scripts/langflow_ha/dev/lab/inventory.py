@@ -12,6 +12,7 @@ import yaml
 
 from langflow_ha.controller.containers import host
 from langflow_ha.controller.secrets.init import create_password_file, init_secrets, link, paths
+from langflow_ha.controller.secrets.tenants import tenant_names
 from langflow_ha.controller.secrets.vault import Vault, write_private
 from langflow_ha.controller.site.peer import WITNESS
 from langflow_ha.dev.lab.model import (
@@ -195,7 +196,8 @@ def write(lab: Lab, say: Callable[[str], None]) -> None:
         variables(lab, _extra_cas(lab), host.proxy(os.environ)),
     )
     create_password_file(lab.vault_password_file)
-    outcome = init_secrets(lab.inventory, lab.vault_password_file, lab.name)
+    tenants = tenant_names(lab.inventory, lab.vault_password_file)
+    outcome = init_secrets(lab.inventory, lab.vault_password_file, lab.name, tenants=tenants)
     if outcome.created:
         say(f"made {len(outcome.created)} secrets in {lab.inventory}/group_vars/all/vault.yml")
     if lab.paired:

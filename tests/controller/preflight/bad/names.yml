@@ -21,6 +21,12 @@
     __vault: {secret_valkey_password: …}
   expect: []
 
+- name: secrets of a removed tenant
+  set:
+    secret_tenant_langflow_superuser_password: Kq7vT2mX9pL4wZr8
+    previous_secret_tenant_langflow_database_password: Kq7vT2mX9pL4wZr9
+  expect: []
+
 - name: one value for a role's list
   set:
     base_packages: vim

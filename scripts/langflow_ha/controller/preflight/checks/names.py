@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterator
 from difflib import get_close_matches
 from typing import Any
 
+from langflow_ha.controller.filters.tenants import secret_kind
 from langflow_ha.controller.preflight.model import (
     Foreign,
     Note,
@@ -114,6 +115,9 @@ def misspelt(name: str, known: Collection[str]) -> str:
 def _unknown(site: Site) -> Iterator[tuple[str, list[str], Any]]:
     secrets = {*site.specs.secrets, DATABASE_LOGIN}
     for name, hosts, value in _set_variables(site):
+        # Also those of a removed tenant, whose data is kept.
+        if secret_kind(name.removeprefix(PREVIOUS)):
+            continue
         rotated = name.removeprefix(PREVIOUS) in secrets or name.removesuffix(FORMER) in secrets
         if not (name in site.known or name in MAGIC or name.startswith(FOREIGN) or rotated):
             yield name, hosts, value
