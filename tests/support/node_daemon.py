@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import PurePath
 from typing import Any
 
@@ -27,6 +28,7 @@ def writes(role: str) -> list[dict[str, Any]]:
     """Return the tasks that write the role's files, with the real template, path and handler."""
     environment = Environment(undefined=StrictUndefined)
     environment.filters["basename"] = lambda path: PurePath(path).name
+    environment.filters["regex_replace"] = lambda text, old, new: re.sub(old, new, text)
     found = []
     for call in imports(role):
         if "tasks_from" in call["ansible.builtin.import_role"]:

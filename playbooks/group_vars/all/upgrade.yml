@@ -28,7 +28,8 @@ upgrade_databases: "{{ groups['postgresql'] | default([]) }}"
 upgrade_backup_enabled: "{{ __backup_target != 'none' }}"
 upgrade_vip: "{{ __vip_addresses[0] }}"
 upgrade_dependent_units: >-
-  {{ ['langflow-ha-runs.service'] + (['langflow-ha-exporter.service'] if langflow_exporter_enabled else []) }}
+  {{ ['langflow-ha-runs.service'] + (['langflow-ha-exporter.service'] if langflow_exporter_enabled else [])
+     + __tenants_here | map(attribute='name') | map('regex_replace', '^(.+)$', 'langflow-ha-runs@\1.service') | list }}
 __upgrade_node_url: "http://{{ __address }}:7860"
 # Whether any node gets another version.
 __upgrade_moves: "{{ ['upgrade_stop', 'upgrade_back', 'upgrade_roll_first', 'upgrade_roll_last'] | intersect(groups.keys()) | length > 0 }}"

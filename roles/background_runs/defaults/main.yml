@@ -2,6 +2,9 @@
 # Required, so without a default here: background_runs_node_name, background_runs_members, background_runs_langflows,
 # background_runs_database_password, background_runs_secret_key.
 
+background_runs_tenants: []
+background_runs_tenant_signing_secret: key
+
 background_runs_listen_addresses: [127.0.0.1]
 background_runs_http_port: 7953
 background_runs_agent_port: 7950

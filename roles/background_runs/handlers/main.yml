@@ -6,3 +6,11 @@
     state: restarted
     daemon_reload: true
   when: not ansible_check_mode
+
+- name: Restart the outdated langflow-ha-runs of tenants
+  systemd_service:
+    name: "{{ item }}"
+    state: restarted
+    daemon_reload: true
+  loop: "{{ __background_runs_outdated | default([]) }}"
+  when: not ansible_check_mode

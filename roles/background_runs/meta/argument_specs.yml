@@ -35,6 +35,16 @@ argument_specs:
         type: str
         required: true
         no_log: true
+      background_runs_tenants:
+        description: The tenants on this node, as the filter resolve_tenants returns them. Each gets a daemon of its own.
+        type: list
+        elements: dict
+        default: []
+      background_runs_tenant_signing_secret:
+        description: Which of its secrets a tenant's LangFlow signs tokens with.
+        type: str
+        choices: [key, token_key]
+        default: key
       background_runs_listen_addresses:
         description: Addresses of /status and /metrics.
         type: list
@@ -119,3 +129,13 @@ argument_specs:
     short_description: Wait until the runs queued on a permanently stopped LangFlow are closed
     options:
       background_runs_http_port: *port
+
+  remove:
+    short_description: Stop a tenant's daemon, and delete its user, files and secrets
+    description:
+      - Stop the tenant's LangFlow on this node first. The daemon then gets up to a minute to close the runs that were queued there.
+    options:
+      background_runs_instance:
+        description: Name of the tenant.
+        type: str
+        required: true

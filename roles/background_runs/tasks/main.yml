@@ -19,3 +19,10 @@
     unread_files: [/etc/langflow-ha/runs.json, /etc/langflow-ha/runs.secrets, /etc/systemd/system/langflow-ha-runs.service]
     unread_since: /run/systemd/units/invocation:langflow-ha-runs.service
     unread_notify: Restart langflow-ha-runs
+
+- name: Deploy langflow-ha-runs for each tenant
+  ansible.builtin.include_tasks: tenant.yml
+  loop: "{{ background_runs_tenants }}"
+  loop_control:
+    loop_var: __background_runs_tenant
+    label: "{{ __background_runs_tenant.name }}"

@@ -6,9 +6,13 @@ argument_specs:
       - Shared by the roles of the daemons. Those roles set these variables, and operators set the variables of those roles.
     options:
       node_daemon_name:
-        description: Name of the user, the group and the service, without the suffix.
+        description: Name of the service, without the suffix. NAME@INSTANCE is one of several daemons that share their templates.
         type: str
         required: true
+      node_daemon_user:
+        description: Name of the user and the group. Empty means node_daemon_name.
+        type: str
+        default: ""
       node_daemon_home:
         description: Home directory of the user. The role does not create it.
         type: path

@@ -29,7 +29,7 @@ GROUPS = {
     "Prometheus": ("prometheus.service", "langflow-ha-prometheus-long.service"),
     "failover": (
         "langflow-ha-failover.service",
-        "langflow-ha-runs.service",
+        "langflow-ha-runs*.service",
         "keepalived.service",
         "haproxy.service",
         "backend-proxy.service",
