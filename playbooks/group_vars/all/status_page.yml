@@ -9,6 +9,7 @@ status_page_alertmanagers: "{{ __alertmanagers | map('regex_replace', '^', 'http
 status_page_prometheus_urls: "{{ status_page_alertmanagers | map('regex_replace', ':9093$', ':9090') | list }}"
 status_page_run_window: "{{ langflow_exporter_limits.window | default(300) }}"
 status_page_alertmanager_password: "{{ secret_monitoring_password }}"
+status_page_tenant_hosts: "{{ __tenants | items2dict(key_name='name', value_name='host') }}"
 status_page_nodes: >-
   {%- set parts = {} -%}
   {%- for part, members in __members.items() if part != 'monitoring' -%}

@@ -26,3 +26,4 @@ status_page_limits:
 
 status_page_code: /opt/langflow-ha/lib/langflow-ha.pyz
 status_page_no_log: true
+status_page_tenant_hosts: {}

@@ -27,6 +27,10 @@ argument_specs:
             type: list
             elements: str
             required: true
+      status_page_tenant_hosts:
+        description: Host name of each tenant, by the tenant's name.
+        type: dict
+        default: {}
       status_page_site:
         description: Name of the site, for the page header.
         type: str

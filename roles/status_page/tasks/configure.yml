@@ -24,6 +24,16 @@
     - __status_page_asks
     - not ansible_check_mode or __node_daemon_code.stat.exists
 
+# Read for every report, so no restart is needed. HAProxy says which tenants exist, so an outdated entry does no harm.
+- name: Write the tenants' host names for the node report
+  ansible.builtin.copy:
+    content: "{{ status_page_tenant_hosts | to_nice_json }}\n"
+    dest: /etc/langflow-ha/tenant-hosts.json
+    owner: root
+    group: root
+    mode: "0644"
+  when: status_page_served and status_page_tenant_hosts | length > 0
+
 - name: Write the node report units
   ansible.builtin.template:
     src: "{{ item }}.j2"

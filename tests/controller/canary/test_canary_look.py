@@ -42,6 +42,7 @@ def test_requests_errors_and_times_of_each_server() -> None:
         line("<NOSRV>", 503, -1),
         line("<CACHE>", backend="langflow_static"),
         line("n1", backend="status_page"),
+        line("n1", 500, backend="langflow_runs.acme"),
         "Server langflow/n3 is UP",
         "[1]",
         "{}",

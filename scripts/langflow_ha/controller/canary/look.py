@@ -33,8 +33,8 @@ def count(lines: Iterable[str]) -> dict[str, dict[str, Any]]:
             waited = float(entry["ms_response"])
         except (ValueError, KeyError, TypeError):
             continue
-        # <NOSRV> and <CACHE>: HAProxy answered by itself.
-        if not backend.startswith("langflow") or server.startswith("<"):
+        # <NOSRV> and <CACHE>: HAProxy answered by itself. A tenant's backends end in .NAME.
+        if not backend.startswith("langflow") or "." in backend or server.startswith("<"):
             continue
         of_server = found.setdefault(server, {"requests": 0, "errors": 0, "times": {}})
         of_server["requests"] += 1

@@ -8,7 +8,8 @@ from rich.text import Text
 
 from langflow_ha.controller import terminal
 from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus, SiteStatus
-from langflow_ha.node.cluster_status.words import age, site_facts, slots
+from langflow_ha.node.cluster_status.sites import is_standby
+from langflow_ha.node.cluster_status.words import age, site_facts, slots, tenant_facts
 
 
 def _yes(value: bool | None) -> str:
@@ -94,6 +95,9 @@ def page(view: ClusterView) -> RenderableType:
         runs = ", ".join(f"{n.name} {slots(n.in_flight, n.limit)}" for n in admission.nodes)
         parts.append(Text(f"runs in flight/limit: {runs}; queued: {admission.queued}"))
         parts.append(Text(f"requests shed since HAProxy's last reload: {admission.shed}"))
+    for tenant in view.tenants:
+        facts = tenant_facts(tenant, standby=is_standby(view.nodes))
+        parts.append(Text(f"tenant {tenant.name}: {facts}"))
     if view.versions:
         shown = ", ".join(f"{name} {' / '.join(found)}" for name, found in view.versions.items())
         parts.append(Text(f"versions: {shown}"))

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from langflow_ha.node.cluster_status.model import NodeStatus, Verdict, pools_of
+from langflow_ha.node.cluster_status.model import NodeStatus, Verdict, pools_of, tenants_of
 from langflow_ha.node.cluster_status.repairs import repairs
 from langflow_ha.node.cluster_status.sites import halt, is_standby, unguarded
 
@@ -54,12 +54,20 @@ def holes(everybody: Sequence[NodeStatus], left: Sequence[NodeStatus]) -> list[s
         tiers["postgresql"] = _standby_postgresql
     if halted:
         del tiers["postgresql"]
-    return ([halted] if halted else []) + [
+    found = [
         hole
         for group, check in tiers.items()
         if (members := _members(everybody, group))
         for hole in check(members, _members(alive, group), _members(lost, group))
     ]
+    return [*([halted] if halted else []), *found, *_tenants(everybody, alive)]
+
+
+def _tenants(everybody: Nodes, alive: Nodes) -> Iterator[str]:
+    names = {node.name for node in alive}
+    for tenant in () if is_standby(everybody) else tenants_of(everybody):
+        if names.isdisjoint(tenant.ready):
+            yield f"tenant {tenant.name} has no LangFlow that is ready and in traffic"
 
 
 def _balancer(members: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:

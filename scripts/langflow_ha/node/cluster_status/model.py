@@ -87,6 +87,25 @@ class Admission:
 
 
 @dataclass(frozen=True, slots=True)
+class Tenant:
+    """One balancer's view of a tenant."""
+
+    name: str
+    host: str
+    nodes: tuple[str, ...]
+    """In HAProxy's order of preference."""
+    ready: tuple[str, ...]
+    """The nodes that pass the readiness check and are not drained."""
+    shed: int
+    """Requests that reached no LangFlow since HAProxy's last reload."""
+
+    @property
+    def serving(self) -> str | None:
+        """The node that gets the tenant's requests."""
+        return next(iter(self.ready), None)
+
+
+@dataclass(frozen=True, slots=True)
 class SiteStatus:
     """A site guard's view of the pair of sites. The defaults mean: not known."""
 
@@ -176,6 +195,8 @@ class NodeStatus:
     problems: tuple[str, ...] = ()
     backup: BackupStatus | None = None
     admission: Admission | None = None
+    tenants: tuple[Tenant, ...] = ()
+    """All tenants, as this balancer sees them."""
     paired: bool = False
     """The node has a site guard, running or not."""
     guard: SiteStatus | None = None
@@ -235,6 +256,12 @@ def pools_of(nodes: Sequence[NodeStatus]) -> tuple[Pool, ...]:
     )
 
 
+def tenants_of(nodes: Sequence[NodeStatus]) -> tuple[Tenant, ...]:
+    """Return the tenants as the VIP's holder sees them, or else as another balancer does."""
+    holder_first = sorted(nodes, key=lambda node: not node.holds_vip)
+    return next((node.tenants for node in holder_first if node.tenants), ())
+
+
 @dataclass(frozen=True, slots=True)
 class Verdict:
     """Whether the cluster survives the loss of any one node now, and what else is wrong."""
@@ -283,6 +310,11 @@ class ClusterView:
         return pools_of(self.nodes)
 
     @property
+    def tenants(self) -> tuple[Tenant, ...]:
+        """The tenants that the balancers know."""
+        return tenants_of(self.nodes)
+
+    @property
     def primaries(self) -> tuple[str, ...]:
         """Nodes whose PostgreSQL is a primary."""
         return tuple(n.name for n in self.nodes if n.postgresql == "primary")
@@ -327,6 +359,7 @@ def as_data(view: ClusterView) -> dict[str, Any]:
     data = asdict(view)
     for node in data["nodes"]:
         node["groups"] = sorted(node["groups"])
+        del node["tenants"]
     data["summary"] = {
         "vip_owners": view.vip_owners,
         "postgresql_primaries": view.primaries,
@@ -338,6 +371,8 @@ def as_data(view: ClusterView) -> dict[str, Any]:
     }
     if view.pools:
         data["summary"]["pools"] = [asdict(pool) for pool in view.pools]
+    if view.tenants:
+        data["summary"]["tenants"] = [asdict(t) | {"serving": t.serving} for t in view.tenants]
     if view.sites:
         data["summary"]["standby_leaders"] = view.standby_leaders
     else:

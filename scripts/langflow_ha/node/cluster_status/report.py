@@ -21,6 +21,7 @@ from langflow_ha.node.cluster_status.model import (
     NodeStatus,
     RunSlots,
     SiteStatus,
+    Tenant,
 )
 from langflow_ha.node.cluster_status.sites import site_status
 
@@ -121,6 +122,13 @@ def _admission(section: Mapping[str, Any]) -> Admission | None:
         RunSlots(str(n["name"]), int(n["in_flight"]), n["limit"]) for n in section["nodes"]
     )
     return Admission(nodes, int(section["queued"]), int(section["shed"]))
+
+
+def _tenants(rows: object) -> tuple[Tenant, ...]:
+    return tuple(
+        Tenant(str(t["name"]), str(t["host"]), tuple(t["nodes"]), tuple(t["ready"]), int(t["shed"]))
+        for t in (rows if isinstance(rows, list) else [])
+    )
 
 
 def _guard(section: Mapping[str, Any]) -> SiteStatus | None:
@@ -281,6 +289,7 @@ def node_status(
         problems=tuple(problems),
         backup=_backup(_section(report, "backup")),
         admission=_admission(_section(report, "admission")),
+        tenants=_tenants(report.get("tenants")),
         paired="site" in report,
         guard=guard,
         standby=standby,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 
-from langflow_ha.node.cluster_status.model import SiteStatus
+from langflow_ha.node.cluster_status.model import SiteStatus, Tenant
 
 UNITS = {"failed": "requests", "moves": "moves"}
 """Units of the drill budgets that are counts. All other budgets are in seconds."""
@@ -44,6 +44,15 @@ def _lag(seconds: float | None) -> str:
 def slots(in_flight: int, limit: int | None) -> str:
     """Return runs in flight and their limit: 3/8."""
     return f"{in_flight}/{'unlimited' if limit is None else limit}"
+
+
+def tenant_facts(tenant: Tenant, *, standby: bool) -> str:
+    """Return what the views say about a tenant. At a `standby` site it is stopped on purpose."""
+    serving = f"served by {tenant.serving}" if tenant.serving else "NOT served"
+    state = f"{serving}; {len(tenant.ready)} of {len(tenant.nodes)} ready; {tenant.shed} shed"
+    if standby and not tenant.ready:
+        state = "stopped, standby"
+    return f"{tenant.host}; {state}" if tenant.host else state
 
 
 def figure(value: float, kind: str) -> str:

@@ -11,7 +11,7 @@ import re
 import socket
 import subprocess
 import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from pathlib import Path
@@ -33,6 +33,8 @@ _JOURNAL_TAIL = 16384
 """Bytes read from the end of each journal, about a hundred events."""
 _RELEASE = Path("/opt/langflow/current")
 """A link to the active release, VERSION-HASH (role langflow)."""
+_TENANT_HOSTS = Path("/etc/langflow-ha/tenant-hosts.json")
+"""Each tenant's host name (role status_page). It is not in the agent's configuration, where a new tenant would restart the agent."""
 _VALKEY_UNITS = ("valkey-server.service", "redis-server.service")
 _REJECTED = re.compile("password authentication failed|WRONGPASS|invalid username-password pair")
 """How PostgreSQL, Valkey and Valkey's Python client report a wrong password."""
@@ -103,6 +105,7 @@ def _sections(config: Config) -> Iterator[tuple[str, Section]]:
     if report.haproxy_socket:
         yield "haproxy", lambda: _haproxy_servers(report.haproxy_socket)
         yield "admission", lambda: admission(_haproxy_stat(report.haproxy_socket))
+        yield "tenants", lambda: tenants(_haproxy_stat(report.haproxy_socket), _tenant_hosts())
     if report.backup_file:
         yield "backup", lambda: _backup(Path(report.backup_file))
     if report.data_directories:
@@ -261,6 +264,7 @@ def _haproxy_servers(path: str) -> list[dict[str, str]]:
 
 def admission(rows: list[dict[str, str]]) -> dict[str, Any] | None:
     """Return the admission control state from the rows of `show stat`, or None if it is not configured."""
+    rows = _backends_of("", rows)
     runs = [row for row in rows if row["pxname"].startswith("langflow_runs")]
     if not runs:
         return None
@@ -275,9 +279,46 @@ def admission(rows: list[dict[str, str]]) -> dict[str, Any] | None:
         for server in ready.values()
         if server["svname"] != "BACKEND"
     ]
-    backends = (r for r in rows if r["svname"] == "BACKEND" and r["pxname"].startswith("langflow"))
-    # A backend's queue does not include those of its servers; its error counter does.
-    return {"nodes": nodes, "queued": _total("qcur", runs), "shed": _total("econ", backends)}
+    # A backend's queue does not include those of its servers.
+    return {"nodes": nodes, "queued": _total("qcur", runs), "shed": _shed(rows)}
+
+
+def tenants(rows: list[dict[str, str]], hosts: Mapping[str, str]) -> list[dict[str, Any]]:
+    """Return each tenant's state from the rows of `show stat`, with its nodes in HAProxy's order of preference."""
+    servers: dict[str, list[dict[str, str]]] = {}
+    for row in rows:
+        backend, _, name = row["pxname"].partition(".")
+        if backend == "langflow" and name and row["svname"] != "BACKEND":
+            servers.setdefault(name, []).append(row)
+    return [
+        {
+            "name": name,
+            "host": hosts.get(name, ""),
+            "nodes": [row["svname"] for row in own],
+            # "UP 1/3" is a server whose checks are failing: it still gets traffic.
+            "ready": [row["svname"] for row in own if row["status"].startswith("UP")],
+            "shed": _shed(_backends_of(name, rows)),
+        }
+        for name, own in servers.items()
+    ]
+
+
+def _tenant_hosts() -> dict[str, str]:
+    try:
+        return dict(json.loads(_TENANT_HOSTS.read_bytes()))
+    except (OSError, ValueError):
+        return {}
+
+
+def _backends_of(tenant: str, rows: list[dict[str, str]]) -> list[dict[str, str]]:
+    """Return the rows of one tenant's backends, which end in `.NAME`, or for "" those of the first LangFlow."""
+    ours = (row for row in rows if row["pxname"].startswith("langflow"))
+    return [row for row in ours if row["pxname"].partition(".")[2] == tenant]
+
+
+def _shed(rows: list[dict[str, str]]) -> int:
+    # A backend's error counter includes those of its servers.
+    return _total("econ", (row for row in rows if row["svname"] == "BACKEND"))
 
 
 def _total(column: str, rows: Iterable[dict[str, str]]) -> int:

@@ -24,7 +24,7 @@ from langflow_ha.node.cluster_status.decide import (
 from langflow_ha.node.cluster_status.model import Admission, ClusterView, NodeStatus
 from langflow_ha.node.cluster_status.report import cluster_view, drills, node_status, traffic
 from langflow_ha.node.cluster_status.sites import is_standby
-from langflow_ha.node.cluster_status.words import age, slots
+from langflow_ha.node.cluster_status.words import age, slots, tenant_facts
 from langflow_ha.node.probing.checks import PEER
 from langflow_ha.node.status_page.config import Config
 from langflow_ha.node.status_page.model import (
@@ -240,7 +240,18 @@ def layers(cluster: ClusterView) -> list[Layer]:
         replace(layer, chips=tuple(replace(c, name=short.get(c.name, c.name)) for c in layer.chips))
         for layer in found
         if layer.chips
-    ]
+    ] + _tenants(cluster)
+
+
+def _tenants(cluster: ClusterView) -> list[Layer]:
+    standby = is_standby(cluster.nodes)
+    chips = []
+    for tenant in cluster.tenants:
+        level = Level.WARN if tenant.ready else Level.BAD
+        if standby or 1 < len(tenant.ready) == len(tenant.nodes):
+            level = Level.OK
+        chips.append(Chip(tenant.name, tenant_facts(tenant, standby=standby), level))
+    return [Layer("Tenants", "shed since HAProxy's last reload", tuple(chips))] if chips else []
 
 
 def _short_names(names: Sequence[str]) -> dict[str, str]:

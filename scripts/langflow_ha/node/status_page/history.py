@@ -77,7 +77,7 @@ def _lines(window: Window) -> dict[str, str]:
         "failed_runs": runs(_FAILED_RUNS),
         "errors": per_second('haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}'),
         "shed": per_second(
-            'haproxy_backend_connection_errors_total{job="haproxy",proxy=~"langflow.*"}'
+            'haproxy_backend_connection_errors_total{job="haproxy",proxy=~"langflow.*",tenant=""}'
         ),
         "median": f"histogram_quantile(0.5, {histogram})",
         "p99": f"histogram_quantile(0.99, {histogram})",
