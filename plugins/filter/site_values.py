@@ -10,7 +10,7 @@ from typing import Any
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "scripts"))
 
-from langflow_ha.controller.filters import egress, members, tenants, values
+from langflow_ha.controller.filters import egress, members, scrapes, tenants, values
 from langflow_ha.controller.secrets.token_key import token_public_key
 
 
@@ -32,5 +32,6 @@ class FilterModule:
             "member_name": members.member_name,
             "node_address": members.node_address,
             "resolve_tenants": tenants.resolve_all,
+            "tenant_scrapes": scrapes.tenant_scrapes,
             "token_public_key": token_public_key,
         }

@@ -11,8 +11,8 @@ from tests.support.upgrade import World
 pytest_plugins = ["tests.support.upgrade_fixtures"]
 pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
-OUT = 'node="n1"; alertname=~"LangflowFailoverImpossible|LangflowStoreDegraded|LangflowQueueUnreplicated"'
-RESTARTED = 'alertname=~"LangflowHealthCheckFailing|LangflowTargetDown|LangflowUnitFailed|LangflowFailoverImpossible"'
+OUT = 'node="n1"; alertname=~"LangflowFailoverImpossible|LangflowStoreDegraded|LangflowQueueUnreplicated|LangflowTenantWithoutStandby"'
+RESTARTED = 'alertname=~"LangflowHealthCheckFailing|LangflowTargetDown|LangflowUnitFailed|LangflowFailoverImpossible|LangflowTenantWithoutStandby"'
 
 
 def maintenance(world: World, node: str, state: str, *options: str) -> str:

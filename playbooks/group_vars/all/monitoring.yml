@@ -33,7 +33,7 @@ __scrape_map:
     timeout: 10s
   - {name: agent, members: "{{ __members.cluster }}", port: 7950, interval: 5s, timeout: 2s}
   - {name: status, members: "{{ __status_pages }}", port: 7954, interval: 2m, timeout: 15s}
-  - {name: haproxy, members: "{{ __members.balancer }}", port: 8404}
+  - {name: haproxy, members: "{{ __members.balancer }}", port: 8404, relabel: "{{ [__tenant_of_backend] if __tenants else [] }}"}
   - {name: backend_proxy, members: "{{ __members.langflow }}", port: 8405}
   - {name: langflow, members: "{{ __members.langflow }}", port: 9190}
   - {name: langflow_exporter, members: "{{ __flow_exporters }}", port: 7955}
@@ -51,6 +51,9 @@ __scrape_map:
   - {name: logs, members: "{{ __members.monitoring if __central_logs else [] }}", port: 9428, scheme: https, password: true, interval: 30s, timeout: 10s}
   # Probes the certificate that every node serves. __probe_map covers the one that browsers see.
   - {name: probe_certificates, members: "{{ __members.cluster }}", port: 9100, probe: certificate, interval: 5m, timeout: 10s}
+__tenant_of_backend: {source_labels: [proxy], regex: 'langflow[a-z_]*\.(.+)', target_label: tenant}
+# Tenants have jobs of their own, so that a query of the first LangFlow's job never includes them.
+__tenant_scrapes: "{{ __tenants | tenant_scrapes(__members.langflow) }}"
 __probe_map:
   - name: probe_api
     probe: https
@@ -68,7 +71,7 @@ prometheus_scrapes: >-
   {%- set rest = job | dict2items | rejectattr('key', 'in', ['members', 'port']) | items2dict -%}
   {{- jobs.append(rest | combine({'targets': targets})) -}}
   {%- endfor -%}
-  {{- jobs + (__probe_map if __members.balancer else []) -}}
+  {{- jobs + __tenant_scrapes + (__probe_map if __members.balancer else []) -}}
 prometheus_address: "{{ __address }}"
 prometheus_node_name: "{{ __name }}"
 prometheus_site: "{{ __site_name }}"
@@ -79,7 +82,8 @@ __alertmanagers: >-
      | map('regex_replace', '$', ':9093') | list }}
 prometheus_rules: >-
   {{ ['recording', 'cluster', 'nodes', 'state', 'langflow', 'monitoring']
-     + (['backup'] if backup_enabled else []) + (['sites'] if __paired else []) + (['pools'] if __pools else []) }}
+     + (['backup'] if backup_enabled else []) + (['sites'] if __paired else []) + (['pools'] if __pools else [])
+     + (['tenants'] if __tenants else []) }}
 prometheus_runbook_url: "{{ alert_runbook_url | default('docs/runbooks/') }}"
 alertmanager_address: "{{ __address }}"
 alertmanager_node_name: "{{ __name }}"

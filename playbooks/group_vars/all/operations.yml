@@ -65,13 +65,16 @@ __watchers: >-
      | select('in', groups['monitoring'] | default([])) | reject('in', ansible_play_hosts_all | difference(ansible_play_hosts)) | list }}
 __watcher: "{{ (__watchers | reject('eq', maintenance_node | default('')) | list + __watchers) | first | default('') }}"
 # Alerts on user-visible symptoms are never silenced, except during planned LangFlow downtime.
-__of_a_missing_node: 'alertname=~"LangflowFailoverImpossible|LangflowStoreDegraded|LangflowQueueUnreplicated"'
-__of_a_restart: 'alertname=~"LangflowHealthCheckFailing|LangflowTargetDown|LangflowUnitFailed|LangflowFailoverImpossible"'
-__of_a_stop: 'alertname=~"LangflowApiTimeout|LangflowErrorBudgetBurn|LangflowExporterBlind"'
+__of_a_missing_node: 'alertname=~"LangflowFailoverImpossible|LangflowStoreDegraded|LangflowQueueUnreplicated|LangflowTenantWithoutStandby"'
+__of_a_restart: 'alertname=~"LangflowHealthCheckFailing|LangflowTargetDown|LangflowUnitFailed|LangflowFailoverImpossible|LangflowTenantWithoutStandby"'
+__of_a_stop: 'alertname=~"LangflowApiTimeout|LangflowErrorBudgetBurn|LangflowExporterBlind|LangflowTenantDown|LangflowPoolEmpty"'
+# A test site's single editor or worker may be drained.
+__of_a_drained_pool: "{{ [['alertname=\"LangflowPoolEmpty\"', 'severity=\"warning\"']] if __pools else [] }}"
 __silences:
   maintenance:
     name: "maintenance of {{ maintenance_node }}"
-    matchers: [['node="{{ maintenance_node | member_name }}"'], ["{{ __of_a_missing_node }}"]]
+    matchers: >-
+      {{ [['node="%s"' % (maintenance_node | member_name)], [__of_a_missing_node]] + __of_a_drained_pool }}
     duration: 4h
   switchover:
     name: switchover
@@ -79,7 +82,7 @@ __silences:
     duration: 10m
   upgrade:
     name: upgrade
-    matchers: [["{{ __of_a_restart }}"]]
+    matchers: "{{ [[__of_a_restart]] + __of_a_drained_pool }}"
     duration: 2h
   # Short, in case the controller dies before it lifts the silence: a site that is down must alert soon.
   upgrade_stop:

@@ -48,6 +48,7 @@ argument_specs:
           client_certificate: {description: Whether to present the node's certificate., type: bool, default: false}
           password: {description: Whether to send prometheus_user and its password., type: bool, default: false}
           probe: {description: Module of the blackbox exporter on this node that probes the targets. Empty for none., type: str, default: ""}
+          relabel: {description: Further entries of metric_relabel_configs., type: list, elements: dict, default: []}
           targets:
             description: Targets of the job.
             type: list
@@ -56,6 +57,7 @@ argument_specs:
             options:
               address: {description: "ADDRESS:PORT, or the target of the probe.", type: str, required: true}
               node: {description: Value of the label `node`. Omit it for no label., type: str}
+              tenant: {description: Value of the label `tenant`. It needs `node`., type: str}
       prometheus_scrape_interval:
         description: Default scrape interval and rule evaluation interval.
         type: str

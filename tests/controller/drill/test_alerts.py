@@ -19,6 +19,7 @@ from typing import Any
 
 import pytest
 import yaml
+from langflow_ha import ROOT
 from langflow_ha.controller.drill import cli as drill_cli
 from langflow_ha.controller.drill import faults as drill_faults
 from langflow_ha.controller.drill.alerts import alarms, cli, judge, show
@@ -74,6 +75,16 @@ def test_every_alert_of_the_rules_has_a_cause() -> None:
     assert sorted(named) == sorted(judge.rules())
     for cause in CAUSES:
         assert cause.fault != "none" or cause.traffic or cause is SWITCH, cause.id
+
+
+def test_the_manual_names_every_alert_that_the_drill_leaves_out() -> None:
+    files = (path.read_text("utf-8") for path in judge.RULES.glob("*.yml"))
+    left_out = set(re.findall(r"- alert: (\w+)", "".join(files))) - judge.rules().keys()
+    assert {re.findall("[A-Z][a-z]+", name)[1] for name in left_out} == {"Site", "Pool", "Tenant"}
+    manual = " ".join((ROOT / "docs/monitoring.md").read_text("utf-8").split())
+    assert (
+        "The alerts `LangflowSite*`, `LangflowPool*` and `LangflowTenant*` are left out" in manual
+    )
 
 
 def test_causes_name_what_there_is_and_wait_in_no_circle() -> None:

@@ -43,3 +43,46 @@ tests:
       - expr: count by (pool) (ALERTS{alertname="LangflowPoolOverloaded",alertstate="firing"})
         eval_time: 15m
         exp_samples: []
+  - name: LangflowPoolEmpty (critical) fires
+    interval: 15s
+    input_series:
+      - {series: 'haproxy_backend_active_servers{job="haproxy",node="b1",proxy="langflow_runner"}', values: "0x60"}
+      - {series: 'haproxy_backend_backup_servers{job="haproxy",node="b1",proxy="langflow_runner"}', values: "0x60"}
+      - {series: 'haproxy_backend_active_servers{job="haproxy",node="b1",proxy="langflow_editor"}', values: "0x60"}
+      - {series: 'haproxy_backend_backup_servers{job="haproxy",node="b1",proxy="langflow_editor"}', values: "0x60"}
+    promql_expr_test:
+      - expr: count by (pool) (ALERTS{alertname="LangflowPoolEmpty",alertstate="firing",severity="critical"})
+        eval_time: 15m
+        exp_samples: [{labels: '{pool="runner"}', value: 1}]
+  # Only a backup server is left.
+  - name: LangflowPoolEmpty (critical) does not
+    interval: 15s
+    input_series:
+      - {series: 'haproxy_backend_active_servers{job="haproxy",node="b1",proxy="langflow_runner"}', values: "0x60"}
+      - {series: 'haproxy_backend_backup_servers{job="haproxy",node="b1",proxy="langflow_runner"}', values: "1x60"}
+    promql_expr_test:
+      - expr: count by (pool) (ALERTS{alertname="LangflowPoolEmpty",alertstate="firing",severity="critical"})
+        eval_time: 15m
+        exp_samples: []
+  - name: LangflowPoolEmpty (warning) fires
+    interval: 15s
+    input_series:
+      - {series: 'haproxy_backend_active_servers{job="haproxy",node="b1",proxy="langflow_runner"}', values: "2x60"}
+      - {series: 'haproxy_backend_backup_servers{job="haproxy",node="b1",proxy="langflow_runner"}', values: "0x60"}
+      - {series: 'haproxy_backend_active_servers{job="haproxy",node="b1",proxy="langflow_editor"}', values: "0x60"}
+      - {series: 'haproxy_backend_backup_servers{job="haproxy",node="b1",proxy="langflow_editor"}', values: "0x60"}
+    promql_expr_test:
+      - expr: count by (pool) (ALERTS{alertname="LangflowPoolEmpty",alertstate="firing",severity="warning"})
+        eval_time: 15m
+        exp_samples: [{labels: '{pool="editor"}', value: 1}]
+  # A standby site.
+  - name: LangflowPoolEmpty (warning) does not
+    interval: 15s
+    input_series:
+      - {series: 'haproxy_backend_active_servers{job="haproxy",node="b1",proxy="langflow_editor"}', values: "0x60"}
+      - {series: 'haproxy_backend_backup_servers{job="haproxy",node="b1",proxy="langflow_editor"}', values: "0x60"}
+      - {series: 'langflow:site_standby:newest', values: "1x60"}
+    promql_expr_test:
+      - expr: count by (pool) (ALERTS{alertname="LangflowPoolEmpty",alertstate="firing",severity="warning"})
+        eval_time: 15m
+        exp_samples: []

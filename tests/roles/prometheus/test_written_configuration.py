@@ -65,7 +65,8 @@ def test_prometheus_takes_its_configuration(tmp_path: Path) -> None:
         {"action": "labeldrop", "regex": "replica"}
     ]
     files = {file.name for file in (ROOT / "roles/prometheus/files/rules").iterdir()}
-    assert {Path(file).name for file in config["rule_files"]} == files - {"sites.yml", "pools.yml"}
+    optional = {"sites.yml", "pools.yml", "tenants.yml"}
+    assert {Path(file).name for file in config["rule_files"]} == files - optional
 
 
 def test_the_long_memory_takes_its_configuration(tmp_path: Path) -> None:

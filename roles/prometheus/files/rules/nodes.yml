@@ -6,11 +6,11 @@ groups:
       - alert: LangflowTargetDown
         expr: >-
           up == 0 unless on (node) (up{job="node"} == 0 and on (node) up{job="agent"} == 0)
-          unless (up{job="langflow"} and on () langflow:site_standby:newest)
+          unless (up{job=~"langflow|tenant"} and on () langflow:site_standby:newest)
         for: 5m
         labels: {severity: warning, level: minutes}
         annotations:
-          summary: "Prometheus cannot scrape job {{ $labels.job }} on {{ $labels.node }}"
+          summary: "Prometheus cannot scrape job {{ $labels.job }}{{ with $labels.tenant }} of {{ . }}{{ end }} on {{ $labels.node }}"
           description: "The node is up, but this service or its exporter is down or unreachable. Alerts that depend on its metrics cannot fire."
           runbook_url: docs/runbooks/LangflowTargetDown.md
       - alert: LangflowUnitFailed

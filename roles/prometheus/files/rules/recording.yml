@@ -56,36 +56,44 @@ groups:
     rules:
       - record: langflow:run_duration_seconds:p99_baseline
         expr: avg_over_time(langflow:run_duration_seconds:p99_1h[7d] offset 1d)
-  # Windows of the error budget.
+  # Windows of the error budget. It is the first LangFlow's, so the responses of the tenants' backends are subtracted.
   - name: langflow-edge
     interval: 30s
     rules:
       - record: langflow:edge_errors:ratio_rate5m
         expr: >-
-          sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[5m]))
-          / sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[5m]))
+          (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[5m]))
+          - (sum(rate(haproxy_backend_http_responses_total{tenant!="",code="5xx"}[5m])) or vector(0)))
+          / (sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[5m]))
+          - (sum(rate(haproxy_backend_http_responses_total{tenant!=""}[5m])) or vector(0)))
       - record: langflow:edge_errors:ratio_rate30m
         expr: >-
-          sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[30m]))
-          / sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[30m]))
+          (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[30m]))
+          - (sum(rate(haproxy_backend_http_responses_total{tenant!="",code="5xx"}[30m])) or vector(0)))
+          / (sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[30m]))
+          - (sum(rate(haproxy_backend_http_responses_total{tenant!=""}[30m])) or vector(0)))
       - record: langflow:edge_errors:ratio_rate1h
         expr: >-
-          sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[1h]))
-          / sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[1h]))
+          (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[1h]))
+          - (sum(rate(haproxy_backend_http_responses_total{tenant!="",code="5xx"}[1h])) or vector(0)))
+          / (sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[1h]))
+          - (sum(rate(haproxy_backend_http_responses_total{tenant!=""}[1h])) or vector(0)))
       - record: langflow:edge_errors:ratio_rate6h
         expr: >-
-          sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[6h]))
-          / sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[6h]))
+          (sum(rate(haproxy_frontend_http_responses_total{proxy="edge",code="5xx"}[6h]))
+          - (sum(rate(haproxy_backend_http_responses_total{tenant!="",code="5xx"}[6h])) or vector(0)))
+          / (sum(rate(haproxy_frontend_http_requests_total{proxy="edge"}[6h]))
+          - (sum(rate(haproxy_backend_http_responses_total{tenant!=""}[6h])) or vector(0)))
   - name: langflow-admission
     interval: 30s
     rules:
       - record: langflow:requests_shed:rate5m
-        expr: sum(rate(haproxy_backend_connection_errors_total{job="haproxy",proxy=~"langflow.*"}[5m]))
+        expr: sum(rate(haproxy_backend_connection_errors_total{job="haproxy",proxy=~"langflow.*",tenant=""}[5m]))
       # A short window, so that one burst does not last as long as the alert's `for`.
       - record: langflow:runs_shed:ratio_rate2m
         expr: >-
-          sum(rate(haproxy_backend_connection_errors_total{job="haproxy",proxy=~"langflow_(runs|shed).*"}[2m]))
-          / sum(rate(haproxy_backend_sessions_total{job="haproxy",proxy=~"langflow_(runs|shed).*"}[2m])) >= 0
+          sum(rate(haproxy_backend_connection_errors_total{job="haproxy",proxy=~"langflow_(runs|shed).*",tenant=""}[2m]))
+          / sum(rate(haproxy_backend_sessions_total{job="haproxy",proxy=~"langflow_(runs|shed).*",tenant=""}[2m])) >= 0
       # Only the VIP's owner has traffic, so the limits of the other balancers mean nothing.
       - record: langflow:run_limit:max
         expr: >-

@@ -7,6 +7,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 
+from langflow_ha.controller.filters.scrapes import JOBS
 from langflow_ha.node.site_guard import status
 
 HEAD = """\
@@ -57,7 +58,8 @@ def metrics(known: str) -> str:
             (one["target"]["job"], one["metric"]): (one["type"], one["help"])
             for one in sorted(told, key=lambda one: (one["help"], one["type"]))
         }
-        series = {(one["job"], one["__name__"]) for one in kept}
+        # The tenants' jobs repeat the metrics of `langflow` and `runs`.
+        series = {(one["job"], one["__name__"]) for one in kept if one["job"] not in JOBS}
     except (KeyError, TypeError) as error:
         raise ValueError(f"not what a Prometheus knows: {error!r}") from error
     found = {}

@@ -13,6 +13,8 @@ from langflow_ha.controller.drill.alerts.model import Cause, Expected, Heard, Pa
 from langflow_ha.controller.drill.model import Outcome
 
 RULES = ROOT / "roles/prometheus/files/rules"
+NOT_DRILLED = ("sites", "pools", "tenants")
+"""Rule files of optional features, for whose alerts the drill has no faults."""
 MARGIN_S = 20.0
 """Allows for the next rule evaluation (15 s) and the delivery of the notification."""
 
@@ -20,8 +22,7 @@ MARGIN_S = 20.0
 def rules() -> dict[str, Rule]:
     """Return the kit's alert rules by name; if several share a name, the drill expects the first."""
     found: dict[str, Rule] = {}
-    # This drill knows one site without pools, where these rules cannot fire.
-    for file in sorted(set(RULES.glob("*.yml")) - {RULES / "sites.yml", RULES / "pools.yml"}):
+    for file in sorted(file for file in RULES.glob("*.yml") if file.stem not in NOT_DRILLED):
         for group in yaml.safe_load(file.read_text("utf-8"))["groups"]:
             for rule in group["rules"]:
                 if "alert" in rule:
