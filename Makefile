@@ -72,7 +72,7 @@ demo-down: setup ## remove the demo cluster; LAB=demo-sites removes the two site
 drills: setup ## run every drill against the demo cluster and write an HTML and a Markdown report
 	@langflow-ha drill run --lab $(LAB) --profile full --repeat 0 --report .lab/$(LAB)/drills/report.md
 
-bench: setup ## measure the demo cluster against the targets and update docs/benchmarks.md: make bench ROWS="overload site" REPEAT=3
+bench: setup setup-haproxy ## measure the demo cluster against the targets and update docs/benchmarks.md: make bench ROWS="overload site" REPEAT=3
 	@langflow-ha bench --lab $(LAB) --write docs/benchmarks.md --repeat $(REPEAT) $(addprefix --row ,$(ROWS))
 
 soak: setup ## run random drills against the demo cluster for MINUTES; SEED fixes their order

@@ -31,11 +31,12 @@ from langflow_ha.dev.bench import page
 from langflow_ha.dev.bench.rows import ROWS, WITH_DETAILS, NotMeasuredError, Options, Report
 from langflow_ha.dev.bench.targets import Target
 from langflow_ha.dev.demo.steps import StepError
+from langflow_ha.dev.local_haproxy import HaproxyError
 
 app = typer.Typer(help="Measure a lab's cluster and compare the results with the targets.")
 CANNOT_MEASURE = (
     *(NotMeasuredError, SiteError, LabError, StepError, ModelError),
-    *(SessionError, RemoteError, ApiError, httpx.HTTPError),
+    *(SessionError, RemoteError, ApiError, HaproxyError, httpx.HTTPError),
 )
 
 
@@ -49,7 +50,8 @@ def bench(
     repeat: Annotated[
         int,
         typer.Option(
-            min=0, help="Repetitions; 0 uses each row's 10 or 3. overload and growth run once."
+            min=0,
+            help="Repetitions; 0 uses each row's 10 or 3. overload, pools, gateway and growth run once.",
         ),
     ] = 0,
     recorded: Annotated[
@@ -64,7 +66,7 @@ def bench(
         typer.Option(exists=True, dir_okay=False, writable=True, help="Update this page's tables."),
     ] = None,
 ) -> None:
-    """Measure overload, deployment and failovers. All rows take hours and power nodes off."""
+    """Measure overload, pools, the gateway, deployment and failovers. All rows take hours and power nodes off."""
     if unknown := [each for each in row or () if each not in ROWS]:
         raise typer.BadParameter(f"{unknown[0]!r}: {', '.join(ROWS)}", param_hint="--row")
     names = [each for each in ROWS if not row or each in row]

@@ -40,17 +40,17 @@ async def measure(
         api = await logged_in(site)
         try:
             starts = await _starts(site, remote)
-            echo = _echo(site, api)
-            capacity = await _capacity(echo, len(starts))
-            say(f"capacity: {capacity:.1f} echo runs a second")
+            send = echo(site, api, api.key)
+            peak = await capacity(send, len(starts))
+            say(f"capacity: {peak:.1f} echo runs a second")
             steps = []
             for factor, seconds in STEPS[:-1]:
-                steps.append(await _step(api, echo, f"{factor:g} x", factor * capacity, seconds))
+                steps.append(await _step(api, send, f"{factor:g} x", factor * peak, seconds))
             factor, seconds = STEPS[-1]
-            say(f"offering {factor * capacity:.1f} runs a second for {seconds:g} s")
+            say(f"offering {factor * peak:.1f} runs a second for {seconds:g} s")
             overload, after = await asyncio.gather(
-                _step(api, echo, f"{factor:g} x", factor * capacity, seconds),
-                _step(api, echo, "after", steps[0].rate, 20.0, delay=seconds + RECOVERY_S),
+                _step(api, send, f"{factor:g} x", factor * peak, seconds),
+                _step(api, send, "after", steps[0].rate, 20.0, delay=seconds + RECOVERY_S),
             )
             say(f"running {WAITING_RUNS} flows that wait for a model, {AT_ONCE} at once")
             waiting = await _waiting_runs(api, server, list(starts))
@@ -59,7 +59,7 @@ async def measure(
         finally:
             await api.close()
     restarted = [name for name, start in starts.items() if now[name] != start]
-    return Measurement(capacity, [*steps, overload], after, restarted, waiting)
+    return Measurement(peak, [*steps, overload], after, restarted, waiting)
 
 
 async def _starts(site: Site, remote: Remote) -> dict[str, str]:
@@ -67,10 +67,11 @@ async def _starts(site: Site, remote: Remote) -> dict[str, str]:
     return {node.name: (await remote.run(node, INVOCATION)).stdout for node in nodes}
 
 
-def _echo(site: Site, api: Api) -> Send:
+def echo(site: Site, api: Api, key: str) -> Send:
+    """Return a client that runs the echo flow with an API key."""
     context = tls_context(site.ca_file)
     url = f"{site.url}/api/v1/run/{api.echo_id}"
-    headers = {"x-api-key": api.key, "content-type": "application/json"}
+    headers = {"x-api-key": key, "content-type": "application/json"}
 
     async def send() -> httpx.Response:
         answer = await post_fresh(url, context, headers, b'{"input_value": "benchmark"}')
@@ -81,13 +82,13 @@ def _echo(site: Site, api: Api) -> Send:
     return send
 
 
-async def _capacity(echo: Send, nodes: int) -> float:
+async def capacity(send: Send, nodes: int) -> float:
     """Return the best rate of one, two and four closed-loop clients per node, after a warm-up."""
-    await closed_loop(echo, nodes, 10 * nodes, TIMEOUT_S)
+    await closed_loop(send, nodes, 10 * nodes, TIMEOUT_S)
     rates = []
     for clients in (nodes, 2 * nodes, 4 * nodes):
         began = time.monotonic()
-        results = await closed_loop(echo, clients, 40 * nodes, TIMEOUT_S)
+        results = await closed_loop(send, clients, 40 * nodes, TIMEOUT_S)
         rates.append(sum(result.ok for result in results) / (time.monotonic() - began))
     if not max(rates):
         raise httpx.HTTPError("no echo run succeeded; see langflow-ha status")
@@ -117,11 +118,11 @@ async def _waiting_runs(api: Api, server: ModelServer, nodes: list[str]) -> list
 
 
 async def _step(
-    api: Api, echo: Send, name: str, rate: float, seconds: float, delay: float = 0.0
+    api: Api, send: Send, name: str, rate: float, seconds: float, delay: float = 0.0
 ) -> Step:
     await asyncio.sleep(delay)
     runs, pages, projects, logins = await asyncio.gather(
-        open_loop(echo, rate, seconds, TIMEOUT_S),
+        open_loop(send, rate, seconds, TIMEOUT_S),
         open_loop(lambda: api.http.get("/"), 2, seconds, TIMEOUT_S),
         open_loop(
             lambda: api.http.get("/api/v1/projects/", headers=api.bearer), 1, seconds, TIMEOUT_S

@@ -16,7 +16,7 @@ from langflow_ha.controller.drill.terminal import console, speaker
 from langflow_ha.controller.models import lab_servers
 from langflow_ha.controller.site.inventory import Site, load_site
 from langflow_ha.controller.site.remote import SshRemote
-from langflow_ha.dev.bench import deployment, failover, growth, overload, targets
+from langflow_ha.dev.bench import deployment, failover, gateway, growth, overload, pools, targets
 from langflow_ha.dev.bench.page import Cells
 from langflow_ha.dev.bench.targets import Target
 from langflow_ha.dev.compare import runs
@@ -63,6 +63,19 @@ def _overload(options: Options) -> Report:
     server = lab_servers.start_scripted(lab.directory, lab.gateway)
     measurement = asyncio.run(overload.measure(site, server, SshRemote(), console.print))
     return Report(targets.judge(measurement), targets.steps_table(measurement))
+
+
+def _pools(options: Options) -> Report:
+    if not pools.members(options.site, "runner"):
+        raise NotMeasuredError(f"the lab {options.lab} has no pools; see docs/pools.md")
+    target = pools.judge(asyncio.run(pools.measure(options.site, console.print)))
+    if target.met is None:
+        raise NotMeasuredError(target.measured)
+    return Report([target])
+
+
+def _gateway(_options: Options) -> Report:
+    return Report([gateway.judge(*gateway.measure())])
 
 
 def _site(options: Options) -> Report:
@@ -125,6 +138,8 @@ def _period(moments: Sequence[float]) -> str:
 
 ROWS: dict[str, Callable[[Options], Report]] = {
     "overload": _overload,
+    "pools": _pools,
+    "gateway": _gateway,
     "site": _site,
     "demo": _demo,
     "growth": _growth,
