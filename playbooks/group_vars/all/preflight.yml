@@ -1,6 +1,9 @@
 ---
 # --- preflight ---
 preflight_components: "{{ __is | dict2items | selectattr('value') | map(attribute='key') | list + ['cluster'] + (['traces'] if trace_collector_enabled else []) }}"
+# Without `environment`, which may hold secrets.
+preflight_tenants: "{{ __tenants_here | map('combine', {'environment': {}}) | list }}"
+preflight_balanced_tenants: "{{ __tenants | map('combine', {'environment': {}}) | list }}"
 preflight_address: "{{ __address }}"
 preflight_host_name: "{{ __given_address }}"
 preflight_virtual_addresses: "{{ __vip_addresses }}"

@@ -4,6 +4,8 @@ preflight_foreign_variables: []
 preflight_daemons: []
 preflight_take_over: []
 preflight_components: []
+preflight_tenants: []
+preflight_balanced_tenants: []
 preflight_address: ""
 preflight_vip_interface: ""
 preflight_vips: []

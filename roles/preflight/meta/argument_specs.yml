@@ -21,6 +21,16 @@ argument_specs:
         type: list
         elements: str
         default: []
+      preflight_tenants:
+        description: The tenants on this node, each with `name`, `memory_max` and its ports.
+        type: list
+        elements: dict
+        default: []
+      preflight_balanced_tenants:
+        description: All tenants of the site, each with `name` and `requests`.
+        type: list
+        elements: dict
+        default: []
       preflight_components:
         description: Components on this node (cluster, balancer, langflow, etcd, postgresql, valkey, minio, nfs_server, monitoring).
         type: list

@@ -4,6 +4,8 @@
   preflight_node:
     node:
       components: "{{ preflight_components }}"
+      tenants: "{{ preflight_tenants }}"
+      balanced_tenants: "{{ preflight_balanced_tenants }}"
       address: "{{ preflight_address }}"
       vip_interface: "{{ preflight_vip_interface }}"
       vips: "{{ preflight_vips }}"

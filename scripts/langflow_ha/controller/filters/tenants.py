@@ -41,6 +41,12 @@ def is_name(value: object) -> bool:
     return isinstance(value, str) and re.fullmatch(NAME, value) is not None
 
 
+def mebibytes(size: object) -> int:
+    """Return a size like 1536M or 2G in MiB, or 0 if it has another form."""
+    match = re.fullmatch(r"([0-9]+(?:\.[0-9]+)?)([MG])", str(size))
+    return int(float(match[1]) * (1024 if match[2] == "G" else 1)) if match else 0
+
+
 def secret_kind(variable: str) -> str:
     """Return which of a tenant's SECRETS a variable holds, or "" for any other variable."""
     match = re.fullmatch(f"secret_tenant_{NAME}_({'|'.join(SECRETS)})", variable)

@@ -23,6 +23,7 @@ from langflow_ha.controller.preflight.checks import (
     settings,
     shape,
     storage,
+    tenants,
     vip,
 )
 from langflow_ha.controller.preflight.model import (
@@ -55,6 +56,7 @@ CHECKS: tuple[Check, ...] = (
     *overload.CHECKS,
     *company.CHECKS,
     *gateway.CHECKS,
+    *tenants.CHECKS,
     *pair.CHECKS,
 )
 

@@ -8,6 +8,7 @@ from fnmatch import fnmatch
 from ipaddress import ip_address, ip_interface
 from typing import Any
 
+from langflow_ha.controller.filters.tenants import mebibytes
 from langflow_ha.controller.preflight.model import Note, Problem, listing
 
 LOOPBACK, ANY, OWN = "loopback", "any", "own"
@@ -75,6 +76,9 @@ PORTS: dict[str, tuple[Port, ...]] = {
     "nfs_server": (Port(2049, OWN, ("nfs-server.service",), in_kernel=True),),
 }
 """The kit's internal and public ports, by component."""
+TENANT_PORTS = {"port": OWN, "metrics_port": OWN, "proxy_port": LOOPBACK, "runs_port": OWN}
+TENANT_HELPERS_MB = 75
+"""Memory of a tenant's Squid and background-run daemon."""
 
 
 @dataclass(frozen=True)
@@ -93,6 +97,11 @@ class Node:
     def components(self) -> list[str]:
         """What runs on the node."""
         return list(dict.fromkeys(self.node.get("components", [])))
+
+    @property
+    def tenants(self) -> list[Mapping[str, Any]]:
+        """The tenants that run on the node."""
+        return list(self.node.get("tenants", []))
 
     @property
     def offset(self) -> float:
@@ -196,6 +205,21 @@ def system(host: str, node: Node) -> Iterator[Problem]:
             )
 
 
+def tenant_limits(host: str, node: Node) -> Iterator[Problem]:
+    """Reject a limit for a whole tenant on a balancer whose HAProxy is older than 2.8."""
+    if node.seen["os"]["codename"] != "bookworm" or "balancer" not in node.components:
+        return
+    for tenant in node.node.get("balanced_tenants", []):
+        if int(tenant["requests"]):
+            yield Problem(
+                "tenants",
+                f"requests of tenant {tenant['name']}",
+                str(tenant["requests"]),
+                f"needs HAProxy 2.8, and the balancer {host} has Debian 12 with HAProxy 2.6",
+                "use Debian 13 on the balancers, or requests_per_credential instead",
+            )
+
+
 def _need(node: Node, table: str, components: Collection[str]) -> int:
     return sum(int(node.node[table].get(component, 0)) for component in components)
 
@@ -210,12 +234,14 @@ def _place(node: Node, component: str) -> str:
 def resources(host: str, node: Node) -> Iterator[Problem]:
     """Check memory, CPU count and CPU type against the needs of the node's components."""
     need = _need(node, "minimum_memory_mb", node.components)
+    need += sum(mebibytes(tenant["memory_max"]) + TENANT_HELPERS_MB for tenant in node.tenants)
+    users = [*node.components, *(f"tenant {tenant['name']}" for tenant in node.tenants)]
     if node.seen["memory_mb"] < need:
         yield Problem(
             "memory",
             f"memory of {host}",
             f"{node.seen['memory_mb']} MiB",
-            f"{listing(node.components)} together need {need} MiB",
+            f"{listing(users)} together need {need} MiB",
             "give the machine more memory, or move a component to another node "
             "(preflight_minimum_memory_mb sets the limits)",
         )
@@ -418,14 +444,19 @@ def share(host: str, node: Node) -> Iterator[Problem]:
 
 def _wanted(node: Node) -> Iterator[tuple[Port, set[str]]]:
     """Yield each port of the node with the literal addresses it will be opened on."""
-    for component in node.components:
-        for port in PORTS.get(component, ()):
-            if port.where == ANY:
-                yield port, {"0.0.0.0", "::"}  # noqa: S104 - compared, not bound
-            elif port.where == LOOPBACK:
-                yield port, {"127.0.0.1"}
-            else:
-                yield port, {str(node.node["address"])}
+    wanted = [port for component in node.components for port in PORTS.get(component, ())]
+    wanted += [
+        Port(int(tenant[key]), where, (f"langflow*{tenant['name']}.service",))
+        for tenant in node.tenants
+        for key, where in TENANT_PORTS.items()
+    ]
+    for port in wanted:
+        if port.where == ANY:
+            yield port, {"0.0.0.0", "::"}  # noqa: S104 - compared, not bound
+        elif port.where == LOOPBACK:
+            yield port, {"127.0.0.1"}
+        else:
+            yield port, {str(node.node["address"])}
 
 
 def _overlap(listening: str, wanted: Collection[str]) -> bool:
@@ -591,6 +622,7 @@ def notes(nodes: Mapping[str, Node]) -> Iterator[Note]:
 
 NODE_CHECKS = (
     system, proxy, resources, room, store, backups, certificate, network, ports, packet_filter, share,
+    tenant_limits,
 )  # fmt: skip
 
 

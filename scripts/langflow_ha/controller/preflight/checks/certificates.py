@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from ipaddress import ip_address
+from typing import NamedTuple
 
 from cryptography import x509
 from cryptography.exceptions import UnsupportedAlgorithm
@@ -13,6 +14,13 @@ from cryptography.hazmat.primitives.serialization import load_pem_private_key
 from langflow_ha.controller.preflight.model import Problem, Site, parse_address
 
 DATE = "%Y-%m-%d"
+
+
+class File(NamedTuple):
+    """A file on the controller, and the variable that names it."""
+
+    variable: str
+    path: str
 
 
 def _certificates(data: bytes) -> list[x509.Certificate]:
@@ -59,57 +67,52 @@ def _covers(certificate: x509.Certificate, name: str) -> bool:
 
 def edge(site: Site) -> Iterator[Problem]:
     """Check the operator's own edge certificate, if one is set."""
-    certificate_file = site.value("edge_certificate_file")
-    key_file = site.value("edge_private_key_file")
-    if not certificate_file and not key_file:
+    chain, key = (
+        File(v, site.value(v)) for v in ("edge_certificate_file", "edge_private_key_file")
+    )
+    name = site.value("vip_fqdn") or str(site.value("vip_ipv4") or "").partition("/")[0]
+    yield from served(site, chain, key, name, "vip_fqdn")
+
+
+def served(site: Site, chain: File, key: File, name: str, source: str) -> Iterator[Problem]:
+    """Check a certificate and its key for the host name `name`, which the setting `source` gives."""
+    if not chain.path and not key.path:
         return
-    for name, value, other in (
-        ("edge_certificate_file", certificate_file, "edge_private_key_file"),
-        ("edge_private_key_file", key_file, "edge_certificate_file"),
-    ):
-        if value == "":
-            yield Problem(
-                "certificate", name, "", f"is empty although {other} is set", "set both or neither"
-            )
+    for file, other in ((chain, key), (key, chain)):
+        if file.path == "":
+            reason = f"is empty although {other.variable} is set"
+            yield Problem("certificate", *file, reason, "set both or neither")
             return
-    data = {
-        name: site.world.read_file(path)
-        for name, path in (
-            ("edge_certificate_file", str(certificate_file)),
-            ("edge_private_key_file", str(key_file)),
-        )
-    }
-    for name, content in data.items():
+    chain_pem, key_pem = (site.world.read_file(str(file.path)) for file in (chain, key))
+    for file, content in ((chain, chain_pem), (key, key_pem)):
         if content is None:
-            yield Problem(
-                "certificate",
-                name,
-                str(site.value(name)),
-                "there is no such file on the controller",
-                'correct the path; start it with "/"',
-            )
-    chain_pem, key_pem = data["edge_certificate_file"], data["edge_private_key_file"]
+            reason = "there is no such file on the controller"
+            yield Problem("certificate", *file, reason, 'correct the path; start it with "/"')
     if chain_pem is not None and key_pem is not None:
-        yield from _edge_contents(site, str(certificate_file), str(key_file), chain_pem, key_pem)
+        yield from _contents(site, chain, key, chain_pem, key_pem, name, source)
 
 
-def _edge_contents(
-    site: Site, certificate_file: str, key_file: str, chain_pem: bytes, key_pem: bytes
+def _contents(
+    site: Site,
+    chain_file: File,
+    key_file: File,
+    chain_pem: bytes,
+    key_pem: bytes,
+    name: str,
+    source: str,
 ) -> Iterator[Problem]:
     chain, key = _certificates(chain_pem), _key(key_pem)
     if key is None:
         yield Problem(
             "certificate",
-            "edge_private_key_file",
-            key_file,
+            *key_file,
             "holds no private key in PEM form that opens without a passphrase",
             "convert it: openssl pkey -in OLD -out NEW",
         )
     if not chain:
         yield Problem(
             "certificate",
-            "edge_certificate_file",
-            certificate_file,
+            *chain_file,
             "holds no certificate in PEM form",
             "convert it: openssl x509 -in OLD -inform der -out NEW",
         )
@@ -118,24 +121,21 @@ def _edge_contents(
     fix = "have it renewed, and put the site's own certificate first in the file"
     reason = _out_of_date(site, leaf)
     if reason:
-        yield Problem("certificate", "edge_certificate_file", certificate_file, reason, fix)
+        yield Problem("certificate", *chain_file, reason, fix)
     if key is not None and leaf.public_key() != key.public_key():
         yield Problem(
             "certificate",
-            "edge_private_key_file",
-            key_file,
-            "is not the key of the first certificate in edge_certificate_file",
+            *key_file,
+            f"is not the key of the first certificate in {chain_file.variable}",
             "use the key that the certificate was requested with; the site's own certificate "
             "comes first in its file",
         )
-    name = site.value("vip_fqdn") or str(site.value("vip_ipv4") or "").partition("/")[0]
     if name and not _covers(leaf, name):
         yield Problem(
             "certificate",
-            "edge_certificate_file",
-            certificate_file,
+            *chain_file,
             f"is not made out for {name}, which users will type, so browsers would refuse it",
-            f"have {name} added to its subject alternative names, or correct vip_fqdn",
+            f"have {name} added to its subject alternative names, or correct {source}",
         )
 
 

@@ -9,6 +9,7 @@ from typing import Any
 
 from langflow_ha.controller.preflight.checks.names import shown
 from langflow_ha.controller.preflight.checks.secret_values import ROTATE
+from langflow_ha.controller.preflight.checks.tenant_entries import resolved
 from langflow_ha.controller.preflight.model import Note, Problem, Site, whole
 from langflow_ha.controller.site.secret_forms import weakness
 
@@ -18,6 +19,8 @@ KIT_PER_SITE = 10
 """Connections for the superuser's reserve, Patroni, backups and an operator."""
 KIT_PER_NODE = 2
 """Connections of a LangFlow node's exporter and background-run daemon."""
+KIT_PER_TENANT_NODE = 1
+"""The connection of a tenant's background-run daemon."""
 
 NOT_A_HASH = r"(?!md5[0-9a-f]{32}\Z|SCRAM-SHA-256\$)"
 PATRONI_LOGIN = (
@@ -52,6 +55,7 @@ class Connections:
     main_pools: int
     kit: int
     limit: int
+    tenants: bool
 
     @property
     def peak(self) -> int:
@@ -64,7 +68,7 @@ class Connections:
         return (
             f"set postgresql_max_connections to {self.peak} or more, or lower langflow_workers "
             "or langflow_database_max_overflow"
-        )
+        ) + (", or give tenants fewer nodes or database_connections" if self.tenants else "")
 
 
 def _setting(site: Site, host: str, role: str, name: str) -> Any:
@@ -94,7 +98,14 @@ def _connections(site: Site) -> Connections | None:
         workers += count
         main_pools += count * (size + overflow)
     kit = KIT_PER_SITE + KIT_PER_NODE * len(nodes)
-    return None if limit is None else Connections(workers, main_pools, kit, limit)
+    tenants = resolved(site)
+    for tenant in tenants:
+        # A standby has its pools too. The overflow is as large as the pool.
+        count = len(tenant["nodes"])
+        workers += count
+        main_pools += count * 2 * int(tenant["database_connections"])
+        kit += count * KIT_PER_TENANT_NODE
+    return None if limit is None else Connections(workers, main_pools, kit, limit, bool(tenants))
 
 
 def connections(site: Site) -> Iterator[Problem]:

@@ -9,6 +9,7 @@ from pathlib import PurePath
 from langflow_ha.controller.filters.members import member_name
 from langflow_ha.controller.preflight.checks import vip
 from langflow_ha.controller.preflight.checks.names import shown
+from langflow_ha.controller.preflight.checks.tenant_entries import resolved
 from langflow_ha.controller.preflight.model import Foreign, Problem, Side, Site, Unset, listing
 from langflow_ha.controller.site.peer import DNS, WITNESS, PeerError
 from langflow_ha.controller.site.secret_forms import DATABASE_LOGIN
@@ -31,6 +32,23 @@ def _requirements(site: Site) -> str:
     """Return the extra requirements, with wheels by file name, because their paths are relative to the inventory."""
     items = map(str, site.value("langflow_extra_requirements") or [])
     return listing(sorted(PurePath(item).name if item.endswith(".whl") else item for item in items))
+
+
+def _tenants(site: Site) -> set[str]:
+    return {f"{t['name']} (number {t['number']}, {t['host']})" for t in resolved(site)}
+
+
+def tenants(site: Site, other: Site) -> Iterator[Problem]:
+    """Require the same tenants at both sites. Their nodes, limits and buckets may differ."""
+    own, theirs = _tenants(site), _tenants(other)
+    if own != theirs:
+        yield Problem(
+            "pair_settings",
+            "tenants",
+            listing(sorted(own - theirs)),
+            f"only this site has these, and only the other site has {listing(sorted(theirs - own))}",
+            "list the same names, numbers and hosts in both inventories",
+        )
 
 
 def _equal_settings(site: Site) -> dict[str, tuple[str | None, str]]:
@@ -97,7 +115,10 @@ def settings(site: Site, other: Site) -> Iterator[Problem]:
 def keys(site: Site, other: Site) -> Iterator[Problem]:
     """Reject a different CA or different secrets. Shows no value."""
     names = [name for name in site.specs.secrets if name not in OWN_SECRETS]
-    if different := [name for name in names if site.value(name) != other.value(name)]:
+    different = [name for name in names if site.value(name) != other.value(name)]
+    names = [name for tenant in resolved(site) for name in tenant["secrets"].values()]
+    different += [name for name in names if site.raw(name) != other.raw(name)]
+    if different:
         yield Problem(
             "pair_secrets",
             different[0] if len(different) == 1 else "secret_*",
@@ -227,6 +248,7 @@ def both_sites(site: Site) -> Iterator[Problem]:
     other = replace(other, name=other.value("site_name") or "")
     yield from distinct(site, other, own, peer)
     yield from settings(site, other)
+    yield from tenants(site, other)
     yield from keys(site, other)
     yield from witness(own, peer)
     yield from outside_addresses(own)
