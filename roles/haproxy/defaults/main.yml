@@ -6,6 +6,7 @@ haproxy_servers: []
 haproxy_server_port: 7860
 # Names of haproxy_servers by pool: {editor: [n1, n2], runner: [n3, n4]}, and optionally worker; {} = no pools.
 haproxy_pools: {}
+haproxy_tenants: []
 haproxy_runs_on_editors: false
 haproxy_keep_pools: true
 # balance: all serve. prefer_local: this node's LangFlow serves, or else the first live one.

@@ -19,13 +19,13 @@ local RUNS = { backends = { "langflow_runs", "langflow_runs_alive" }, target = T
 local API = { backends = { "langflow", "langflow_alive" }, target = 2 * TARGET, least = 4, burst = 32, probed = 6 }
 local CLASSES = { RUNS, API }
 
--- By node name: its pool, the last lag, the end of the busy period, and the moving average of the runs in flight.
-local nodes = {}
--- By pool name; a site without pools has the one pool "". The names of a pool's backends end in its suffix.
+-- By the suffix of a pool's backends; a site without pools has the one pool "". A tenant counts as a pool.
+-- Each of a pool's nodes has the last lag, the end of the busy period, and the moving average of the runs in flight.
 local pools = {}
 
 local function pool_of(txn)
-    return pools[txn:get_var("txn.pool") or ""]
+    local tenant, pool = txn:get_var("txn.tenant"), txn:get_var("txn.pool")
+    return pools[tenant and "." .. tenant or pool and "_" .. pool or ""]
 end
 
 -- The limit stays close to the requests in flight, so it takes effect as soon as the lag rises.
@@ -62,12 +62,12 @@ local function probe(address)
 end
 
 -- A node's requests by class: in flight, ever started, and in flight by backend.
-local function count(name)
+local function count(pool, name)
     local counts = {}
     for _, class in ipairs(CLASSES) do
         local own = { in_flight = 0, started = 0, by_backend = {} }
         for _, kind in ipairs(class.backends) do
-            local backend = kind .. nodes[name].pool.suffix
+            local backend = kind .. pool.suffix
             local stats = core.backends[backend].servers[name]:get_stats()
             own.in_flight, own.started = own.in_flight + stats.scur, own.started + stats.stot
             own.by_backend[backend] = stats.scur
@@ -88,14 +88,14 @@ local function worth_a_probe(before, counts, busy)
     return false
 end
 
-local function control(name, address)
-    local node, limits, counts = nodes[name], {}, count(name)
+local function control(pool, name, address)
+    local node, limits, counts = pool.nodes[name], {}, count(pool, name)
     while true do
         local began, before = now(), counts
-        counts, node.lag = count(name), 0
+        counts, node.lag = count(pool, name), 0
         if worth_a_probe(before, counts, began < node.busy_until) then
             node.lag = probe(address)
-            counts = count(name)
+            counts = count(pool, name)
         end
         if node.lag > TARGET then
             node.busy_until = now() + BUSY_SECONDS
@@ -114,36 +114,33 @@ local function control(name, address)
     end
 end
 
-local function add_pool(name, suffix)
+local function add_pool(suffix)
     local pool = { suffix = suffix, nodes = {}, busy_until = 0, api_queue_empty_at = 0 }
-    pools[name] = pool
-    for server in pairs(core.backends["langflow" .. suffix].servers) do
-        nodes[server] = { pool = pool, lag = 0, busy_until = 0, runs = 0 }
-        pool.nodes[server] = nodes[server]
+    pools[suffix] = pool
+    for name, server in pairs(core.backends["langflow" .. suffix].servers) do
+        local address = server:get_addr()
+        pool.nodes[name] = { lag = 0, busy_until = 0, runs = 0 }
+        core.register_task(function() control(pool, name, address) end)
     end
 end
 
 core.register_init(function()
     for backend in pairs(core.backends) do
-        local pool = backend:match("^langflow_shed_(%a+)$")
-        if pool then
-            add_pool(pool, "_" .. pool)
+        local suffix = backend:match("^langflow_shed([_.]%w+)$")
+        if suffix then
+            add_pool(suffix)
         end
     end
-    if not next(pools) then
-        add_pool("", "")
-    end
-    for name, server in pairs(core.backends.langflow.servers) do
-        local address = server:get_addr()
-        core.register_task(function() control(name, address) end)
+    if not pools._editor and not pools._runner then
+        add_pool("")
     end
 end)
 
 -- The share of the pool's live nodes for which a condition holds.
 local function share_of_nodes(txn, holds)
-    local live, matching = 0, 0
-    for name, node in pairs(pool_of(txn).nodes) do
-        if txn.f:srv_is_up("langflow_runs_alive/" .. name) ~= 0 then
+    local pool, live, matching = pool_of(txn), 0, 0
+    for name, node in pairs(pool.nodes) do
+        if txn.f:srv_is_up("langflow_runs_alive" .. pool.suffix .. "/" .. name) ~= 0 then
             live, matching = live + 1, matching + (holds(node) and 1 or 0)
         end
     end

@@ -39,10 +39,10 @@ local function refuse(txn, status, detail)
     return act.INVALID
 end
 
--- A random LangFlow of the request's pool that is ready, or else one that is alive.
+-- A random LangFlow of the request's tenant or pool that is ready, or else one that is alive.
 local function some_langflow(txn)
-    local pool = txn:get_var("txn.pool")
-    local suffix = pool and "_" .. pool or ""
+    local tenant, pool = txn:get_var("txn.tenant"), txn:get_var("txn.pool")
+    local suffix = tenant and "." .. tenant or pool and "_" .. pool or ""
     for _, backend in ipairs({ "langflow_runs" .. suffix, "langflow_runs_alive" .. suffix }) do
         local up = {}
         for name, server in pairs(core.backends[backend].servers) do

@@ -3,11 +3,12 @@
 
     langflow-ha-haproxy drain NAME SECONDS   # send no new requests; give those in flight SECONDS to finish
     langflow-ha-haproxy undrain NAME
-    langflow-ha-haproxy spare NAME SECONDS   # wait at most SECONDS until the server's pool can do without it
+    langflow-ha-haproxy spare NAME SECONDS   # wait at most SECONDS until its pool and tenants can do without it
     langflow-ha-haproxy hold SECONDS         # queue API requests for at most SECONDS; 0 releases them
     langflow-ha-haproxy leave SECONDS        # close connections after each response; wait for requests in flight
     langflow-ha-haproxy save-state
 
+NAME is a node with all its tenants, or NODE/TENANT for one tenant on that node.
 ``drain`` and ``undrain`` print JSON: ``{"changed": bool}``. The exit code is 0 on success, 1 on
 failure (with the reason on stderr), and 3 if HAProxy is not running. Sessions that an old process
 still serves after a reload are not counted. Standard library only, Python 3.11.
@@ -36,7 +37,7 @@ DRAINED = {
     "langflow_runs": "maint",
     "langflow_runs_alive": "maint",
 }
-# A pool has a copy of each backend, with its name as a suffix.
+# A pool has a copy of each backend with the suffix _NAME, and a tenant with the suffix .NAME.
 POOLS = ("editor", "runner", "worker")
 # Flags of srv_admin_state that an operator sets (management guide, "show servers state"):
 # forced maintenance and forced drain.
@@ -80,21 +81,32 @@ def rows(statistics: str, name: str) -> dict[str, dict[str, str]]:
     return {row["pxname"]: row for row in lines if row["svname"] == name}
 
 
+def node_of(name: str) -> str:
+    """Return the server's name in HAProxy."""
+    return name.partition("/")[0]
+
+
+def concerns(name: str, backend: str) -> bool:
+    """Return whether NODE or NODE/TENANT includes a backend."""
+    return name.partition("/")[2] in ("", backend.partition(".")[2])
+
+
 def servers(name: str) -> dict[str, dict[str, str]]:
     """Return the server's state in every LangFlow backend."""
-    found = rows(ask("show stat"), name)
+    found = rows(ask("show stat"), node_of(name))
     missing = [backend for backend in DRAINED if backend not in found]
     if missing:
         raise RefusedError(
             f"no server {name!r} in backend {', '.join(missing)}: see haproxy_servers"
         )
-    return {backend: found[backend] for backend in drained_states(found)}
+    return {backend: found[backend] for backend in drained_states(found) if concerns(name, backend)}
 
 
 def drained_states(backends: Collection[str]) -> dict[str, str]:
     """Return the state that drains a server, for LangFlow's among the server's ``backends``."""
     copies = {f"{backend}_{pool}": state for pool in POOLS for backend, state in DRAINED.items()}
-    return {backend: state for backend, state in (DRAINED | copies).items() if backend in backends}
+    states = DRAINED | copies
+    return {b: states[kind] for b in backends if (kind := b.partition(".")[0]) in states}
 
 
 def admin_states(name: str) -> dict[str, int]:
@@ -102,7 +114,11 @@ def admin_states(name: str) -> dict[str, int]:
     lines = ask("show servers state").splitlines()
     columns = next(line for line in lines if line.startswith("#"))[1:].split()
     table = (dict(zip(columns, line.split(" "), strict=False)) for line in lines)
-    return {r["be_name"]: int(r["srv_admin_state"]) for r in table if r.get("srv_name") == name}
+    return {
+        row["be_name"]: int(row["srv_admin_state"])
+        for row in table
+        if row.get("srv_name") == node_of(name) and concerns(name, row["be_name"])
+    }
 
 
 def save_state() -> None:
@@ -119,7 +135,7 @@ def save_state() -> None:
 def change(name: str, wanted: dict[str, str]) -> None:
     """Set the server's administrative state in each backend, and persist it across restarts."""
     for backend, state in wanted.items():
-        order(f"set server {backend}/{name} state {state}")
+        order(f"set server {backend}/{node_of(name)} state {state}")
     save_state()
 
 
@@ -143,7 +159,7 @@ def drain(name: str, seconds: float) -> None:
         time.sleep(0.2)
     if left:
         for backend in wanted:
-            order(f"shutdown sessions server {backend}/{name}")
+            order(f"shutdown sessions server {backend}/{node_of(name)}")
         print(f"{name}: closed {left} sessions still open after {seconds:g} s", file=sys.stderr)
     print(json.dumps({"changed": changed}))
 
@@ -159,24 +175,25 @@ def undrain(name: str) -> None:
 
 
 def last_of(statistics: str, name: str) -> str:
-    """Return the pool that only this server serves, from ``show stat``, or "". A pool of one is a lab's choice and does not count."""
+    """Return the pool or tenant that only this server serves, from ``show stat``, or "". One with a single server does not count."""
     lines = list(csv.DictReader(statistics.removeprefix("# ").splitlines()))
-    for pool in POOLS:
-        members = [
-            r for r in lines if r["pxname"] == f"langflow_{pool}" and r["svname"] != "BACKEND"
-        ]
+    owners = {f"langflow_{pool}": f"pool {pool}" for pool in POOLS}
+    for backend in (row["pxname"] for row in lines if row["pxname"].startswith("langflow.")):
+        owners[backend] = f"tenant {backend.partition('.')[2]}"
+    for backend, owner in owners.items():
+        members = [r for r in lines if r["pxname"] == backend and r["svname"] != "BACKEND"]
         serving = [row["svname"] for row in members if row["status"].startswith("UP")]
-        if len(members) > 1 and serving == [name]:
-            return pool
+        if len(members) > 1 and serving == [node_of(name)] and concerns(name, backend):
+            return owner
     return ""
 
 
 def spare(name: str, seconds: float) -> None:
-    """Wait at most ``seconds`` until a drain of the server would leave its pool a ready server."""
+    """Wait at most ``seconds`` until a drain of the server would leave its pool and its tenants a ready server."""
     deadline = time.monotonic() + seconds
-    while pool := last_of(ask("show stat"), name):
+    while owner := last_of(ask("show stat"), name):
         if time.monotonic() >= deadline:
-            raise RefusedError(f"{name} is the only ready server of the pool {pool}")
+            raise RefusedError(f"{node_of(name)} is the only ready server of the {owner}")
         time.sleep(0.2)
 
 

@@ -25,6 +25,13 @@ argument_specs:
             type: str
             required: true
             description: Address of the node.
+      haproxy_tenants:
+        description: >-
+          Further LangFlows, chosen by host name. Each has name, host, port, nodes (server names, the active one first), requests,
+          requests_per_credential and token_public_key. Their certificates are in the directory tenants of haproxy_tls_directory.
+        type: list
+        elements: dict
+        default: []
       haproxy_pools:
         type: dict
         default: {}

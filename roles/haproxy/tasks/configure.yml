@@ -83,6 +83,18 @@
       when: haproxy_token_public_key | length > 0
       notify: Reload haproxy
 
+    - name: Write the public keys that verify the tenants' tokens
+      ansible.builtin.copy:
+        content: "{{ item.token_public_key }}"
+        dest: /etc/haproxy/token-key.{{ item.name }}.pem
+        owner: root
+        group: root
+        mode: "0644"
+      loop: "{{ haproxy_tenants if haproxy_token_public_key else [] }}"
+      loop_control:
+        label: "{{ item.name }}"
+      notify: Reload haproxy
+
     - name: Write haproxy.cfg
       ansible.builtin.template:
         src: haproxy.cfg.j2
