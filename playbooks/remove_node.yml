@@ -76,7 +76,7 @@
         name: removal
         tasks_from: leave
       vars:
-        removal_units: [langflow.service]
+        removal_units: [langflow.service, "langflow@*.service"]
 
     - name: Wait until the node's queued background runs are closed
       ansible.builtin.include_role:

@@ -146,6 +146,18 @@
           vars:
             langflow_turn_over: true
 
+- name: "Restart: tenants, each drained by itself"
+  hosts: restart_tenants
+  become: true
+  serial: 1
+  any_errors_fatal: true
+  tasks:
+    - name: Restart the node's marked tenants
+      ansible.builtin.include_tasks: tasks/restart_tenant.yml
+      loop: "{{ group_names | select('match', 'restart_tenant_') | map('replace', 'restart_tenant_', '') | list }}"
+      loop_control:
+        loop_var: tenant_name
+
 - name: Find the VIP owner
   hosts: restart_keepalived:restart_haproxy
   become: true

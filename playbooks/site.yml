@@ -38,6 +38,18 @@
         name: shared_settings
       when: not __all_tags
 
+- name: "Checks: refuse a tenant that is missing from the inventory"
+  hosts: langflow
+  tags: [always]
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Compare the node's tenants with the inventory
+      ansible.builtin.include_role:
+        name: tenant
+        tasks_from: check
+
 - name: "Checks: refuse MinIO downtime that was not accepted"
   hosts: minio
   tags: [minio]
@@ -163,6 +175,7 @@
     - role: backend_proxy
     - role: sandbox
     - role: langflow
+    - role: tenant
 
 - name: "Health: deploy the health agents"
   hosts: cluster
@@ -314,6 +327,17 @@
         name: valkey
         tasks_from: remove_client
       when: __is.valkey and not __sandboxed and ansible_limit is not defined and __all_tags
+
+- name: "Rollout: remove tenants from the nodes that they have left"
+  hosts: langflow
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Remove the departed tenants
+      ansible.builtin.include_role:
+        name: tenant
+        tasks_from: retire
 
 - name: "Rollout: remove departed members from Sentinel"
   hosts: valkey

@@ -15,7 +15,7 @@
       delegate_to: "{{ balancer }}"
   vars:
     haproxy_server: "{{ inventory_hostname | member_name }}"
-  loop: "{{ groups['balancer'] if rolling | default(false) and __pools else [] }}"
+  loop: "{{ groups['balancer'] if rolling | default(false) and (__pools or __tenants | default([])) else [] }}"
   loop_control:
     loop_var: balancer
 

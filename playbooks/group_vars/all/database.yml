@@ -27,7 +27,7 @@ postgresql_rest_password: "{{ secret_patroni_rest_password }}"
 postgresql_client_networks: "{{ __members.langflow | map(attribute='address') | map('regex_replace', '$', '/32') | list }}"
 # The owner is `langflow`. The login role changes with each new password, so the previous login works until all clients have switched.
 __database_login: "{{ database_login | default('langflow') }}"
-postgresql_roles: "{{ [__database_owner] + ([__database_login_role] if __database_login != 'langflow' else []) }}"
+postgresql_roles: "{{ [__database_owner] + ([__database_login_role] if __database_login != 'langflow' else []) + __tenant_roles }}"
 __database_owner:
   name: langflow
   password: "{{ secret_langflow_database_password if __database_login == 'langflow' else '' }}"
@@ -37,7 +37,8 @@ __database_login_role:
   password: "{{ secret_langflow_database_password }}"
   acts_as: langflow
   configuration: "{{ postgresql_application_configuration }}"
-postgresql_databases:
+postgresql_databases: "{{ __first_databases + __tenant_databases }}"
+__first_databases:
   - {name: langflow, owner: langflow}
   - {name: langflow_kb, owner: langflow, extensions: [vector]}
 

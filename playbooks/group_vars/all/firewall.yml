@@ -11,6 +11,12 @@ __firewall_map:
   - {name: counters of the rate limits, ports: [8406], from: balancer, at: "{{ 'balancer' if __rate_limits else '' }}"}
   - {name: langflow from the balancers, ports: [7860], from: balancer, at: langflow}
   - {name: langflow from its peers, ports: [7860], from: langflow, at: langflow}
+  - {name: tenants from the balancers, ports: "{{ __tenants_here | map(attribute='port') }}", from: balancer, at: "{{ __if_tenants }}"}
+  - {name: tenants from their peers, ports: "{{ __tenants_here | map(attribute='port') }}", from: langflow, at: "{{ __if_tenants }}"}
+  - name: metrics of tenants
+    ports: "{{ __tenants_here | map(attribute='metrics_port') | list + __tenants_here | map(attribute='runs_port') | list }}"
+    from: cluster
+    at: "{{ __if_tenants }}"
   - {name: health agents, ports: [7950, 7951], from: cluster, at: cluster}
   - {name: status pages, ports: [7954], from: cluster, at: cluster}
   - {name: etcd clients, ports: [2379], from: postgresql, at: etcd}
@@ -48,6 +54,7 @@ __firewall_map:
   - {name: health checks of DNS, ports: [443], sources: "{{ __dns_of_both_sites | map(attribute='address') }}", at: balancer}
   - {name: DNS over TCP, ports: [53], sources: "{{ __anywhere }}", at: "{{ 'dns' if __powerdns else '' }}"}
   - {name: DNS over UDP, protocol: udp, ports: [53], sources: "{{ __anywhere }}", at: "{{ 'dns' if __powerdns else '' }}"}
+__if_tenants: "{{ 'langflow' if __tenants_here else '' }}"
 __anywhere: [0.0.0.0/0, "::/0"]
 firewall_rules: >-
   {%- set rules = [] -%}

@@ -4,7 +4,9 @@ haproxy_requests_per_address: "{{ gateway_requests_per_address | default(0) | in
 haproxy_requests_per_credential: "{{ gateway_requests_per_credential | default(0) | int }}"
 haproxy_rate_window_seconds: "{{ gateway_window_seconds | default(10) | int }}"
 haproxy_rate_limit_mode: "{{ gateway_limit_mode | default('enforce') }}"
-__rate_limits: "{{ haproxy_requests_per_address | int > 0 or haproxy_requests_per_credential | int > 0 }}"
+__rate_limits: >-
+  {{ ([haproxy_requests_per_address, haproxy_requests_per_credential] + __tenants | map(attribute='requests') | list
+      + __tenants | map(attribute='requests_per_credential') | list) | map('int') | max > 0 }}
 haproxy_balancers: "{{ __members.balancer }}"
 # The kit's probes come from the nodes of both sites. The owner of a VIP reaches it from that address.
 haproxy_own_addresses: >-

@@ -33,5 +33,5 @@ minio_access_key: "{{ secret_object_store_access_key }}"
 minio_secret_key: "{{ secret_object_store_secret_key }}"
 
 minio_further_buckets: >-
-  {{ [{'name': 'langflow-backup', 'access_key': secret_backup_access_key, 'secret_key': secret_backup_secret_key}]
-     if __backup_target == 'minio' else [] }}
+  {{ ([{'name': 'langflow-backup', 'access_key': secret_backup_access_key, 'secret_key': secret_backup_secret_key}]
+     if __backup_target == 'minio' else []) + __tenant_buckets }}

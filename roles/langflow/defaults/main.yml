@@ -16,6 +16,9 @@ langflow_state: started
 # While this file exists, the node is at a standby site, and LangFlow is enabled but not started.
 langflow_standby_marker: ""
 langflow_dependent_units: []
+# The tenant that the entry point instance configures, and the units of this node's tenants.
+langflow_instance: ""
+langflow_tenant_units: []
 
 # --- Node identity -----------------------------------------------------------
 langflow_node_name: "{{ inventory_hostname | member_name }}"
@@ -148,6 +151,7 @@ langflow_after_units:
 langflow_no_log: true
 # RSA private key (PEM) that signs tokens with RS256; "" = HS256 with langflow_secret_key.
 langflow_token_private_key: ""
+langflow_sso_environment: {}
 langflow_keep_stopped: false
 # Whether the node receives traffic again after a drained restart.
 langflow_turn_over: false

@@ -404,6 +404,19 @@ argument_specs:
         default: 3
         description: >-
           Seconds between an exit and the next start. On Debian 13 the delay doubles after each further exit, up to eight times this value.
+      langflow_instance:
+        type: str
+        default: ""
+        description: Name of the tenant that the entry point `instance` configures.
+      langflow_tenant_units:
+        type: list
+        elements: str
+        default: []
+        description: Units of this node's tenants, which share the release and so stop and start with LangFlow.
+      langflow_sso_environment:
+        type: dict
+        default: {}
+        description: LangFlow's settings for external authentication.
       langflow_start_tries:
         type: int
         default: 4
@@ -460,6 +473,19 @@ argument_specs:
         type: int
         default: 7860
         description: TCP port of the user interface and the API.
+      langflow_instance:
+        type: str
+        default: ""
+        description: Name of the tenant that the entry point `instance` configures.
+      langflow_tenant_units:
+        type: list
+        elements: str
+        default: []
+        description: Units of this node's tenants, which share the release and so stop and start with LangFlow.
+      langflow_sso_environment:
+        type: dict
+        default: {}
+        description: LangFlow's settings for external authentication.
       langflow_start_tries:
         type: int
         default: 4

@@ -32,5 +32,12 @@
   until: __langflow_health.status == 200
   when: not ansible_check_mode and not __langflow_standby
 
+# They started with LangFlow, and the pattern matches only running units. A broken tenant must not block the run that fixes it.
+- name: Wait for the start of the node's tenants  # noqa: command-instead-of-module
+  ansible.builtin.command: systemctl start langflow@*.service
+  changed_when: false
+  failed_when: false
+  when: not ansible_check_mode and langflow_tenant_units | length > 0
+
 - name: Save the LangFlow settings for a rollback
   ansible.builtin.import_tasks: keep.yml

@@ -23,7 +23,9 @@ __langflow_kept_files:
   - {dest: /etc/systemd/system/langflow.service, mode: "0644"}
 __langflow_url: "http://{{ langflow_address }}:{{ langflow_port }}"
 __langflow_lib: /usr/local/lib/langflow-ha
-__langflow_home: /var/lib/langflow
+__langflow_home: "{{ '/var/lib/langflow-tenants/' ~ langflow_instance if langflow_instance else '/var/lib/langflow' }}"
+__langflow_user: "{{ 'tenant-' ~ langflow_instance if langflow_instance else 'langflow' }}"
+__langflow_env_file: "/etc/langflow/{{ 'tenants/' ~ langflow_instance if langflow_instance else 'langflow' }}.env"
 __langflow_turn_file: /etc/langflow/out-of-traffic
 __langflow_name_servers: "{{ (ansible_facts['dns'] | default({})).nameservers | default([]) }}"
 __langflow_denied: "{{ langflow_denied_addresses | as_list | reject('in', __langflow_name_servers) | list }}"
@@ -221,4 +223,5 @@ __langflow_environment: >-
      | combine(__langflow_environment_traces if langflow_trace_ids or langflow_trace_endpoint else {})
      | combine(__langflow_environment_proxy if __langflow_proxy else {})
      | combine({'LANGFLOW_BACKGROUND_JOB_TIMEOUT': langflow_background_timeout_seconds} if langflow_background_timeout_seconds | int else {})
+     | combine(langflow_sso_environment)
      | combine(langflow_extra_environment) }}

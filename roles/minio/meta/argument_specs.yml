@@ -130,7 +130,7 @@ argument_specs:
         type: list
         elements: dict
         default: []
-        description: Additional unversioned buckets, each with a user that has no access outside it.
+        description: Additional buckets, each with a user that has no access outside it.
         options:
           name:
             type: str
@@ -145,6 +145,9 @@ argument_specs:
             required: true
             no_log: true
             description: Secret key of its user.
+          versioned:
+            type: bool
+            description: Whether it keeps old versions of objects.
   restart:
     short_description: Restart this member once the cluster can tolerate losing it
     options: *options

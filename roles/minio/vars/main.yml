@@ -91,13 +91,13 @@ __minio_lifecycle: >-
        'Expiration': {'ExpiredObjectDeleteMarker': true},
        'NoncurrentVersionExpiration': {'NoncurrentDays': minio_noncurrent_days | int}}]
      if __minio_bucket.versioned and minio_noncurrent_days | int > 0 else [] }}
-# Only LangFlow's bucket is versioned; backups keep their own history.
+# LangFlow's buckets are versioned; backups keep their own history.
 __minio_buckets: >-
   {{ [{'name': minio_bucket, 'access_key': minio_access_key, 'secret_key': minio_secret_key, 'alias': 'app', 'versioned': true}]
      + __minio_further }}
 __minio_further: >-
   {%- set found = [] -%}
   {%- for bucket in minio_further_buckets -%}
-  {{- found.append(bucket | combine({'alias': bucket.name, 'versioned': false})) -}}
+  {{- found.append(bucket | combine({'alias': bucket.name, 'versioned': bucket.versioned | default(false)})) -}}
   {%- endfor -%}
   {{- found -}}

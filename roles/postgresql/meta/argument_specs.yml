@@ -321,6 +321,9 @@ argument_specs:
           configuration:
             type: dict
             description: Settings of its sessions.
+          connection_limit:
+            type: int
+            description: Most connections of the role; no limit when left out.
         description: Roles that applications log in with.
       postgresql_databases:
         type: list
@@ -339,6 +342,9 @@ argument_specs:
             type: list
             elements: str
             description: Extensions to create in it.
+          private:
+            type: bool
+            description: Whether only its owner may connect.
         description: Databases and the extensions in them.
       postgresql_application_configuration:
         type: dict

@@ -21,6 +21,7 @@
     name: "{{ item.name }}"
     password: "{{ item.password or omit }}"
     role_attr_flags: "{{ 'LOGIN,' if item.password else '' }}NOSUPERUSER,NOCREATEDB,NOCREATEROLE,NOREPLICATION"
+    conn_limit: "{{ item.connection_limit | default(omit) }}"
     configuration: "{{ item.configuration | default({}) | combine({'role': item.acts_as} if item.acts_as | default('') else {}) }}"
     login_unix_socket: /var/run/postgresql
     login_user: "{{ postgresql_superuser_name }}"
@@ -60,8 +61,27 @@
   become: true
   become_user: postgres
   loop: "{{ postgresql_databases }}"
+  register: __postgresql_created
   loop_control:
     label: "{{ item.name }}"
+
+- name: Close the private PostgreSQL databases to other roles
+  community.postgresql.postgresql_privs:
+    type: database
+    objs: "{{ item.name }}"
+    roles: PUBLIC
+    privs: ALL
+    state: absent
+    login_db: postgres
+    login_unix_socket: /var/run/postgresql
+    login_user: "{{ postgresql_superuser_name }}"
+  become: true
+  become_user: postgres
+  loop: "{{ postgresql_databases | selectattr('private', 'defined') | selectattr('private') }}"
+  loop_control:
+    label: "{{ item.name }}"
+  # In check mode the database may not be there yet.
+  when: not ansible_check_mode
 
 # pgvector is not a trusted extension, so the database's owner cannot create it. This is the only place where the superuser works in an
 # application's database. search_path is forced to pg_catalog, whatever the owner has set, so that the superuser never runs functions
@@ -77,6 +97,8 @@
     PGOPTIONS: -c search_path=pg_catalog
   become: true
   become_user: postgres
-  loop: "{{ postgresql_databases | subelements('extensions', skip_missing=true) }}"
+  loop: "{{ postgresql_databases | subelements('extensions', skip_missing=true) | rejectattr('0.name', 'in', __postgresql_planned) }}"
+  vars:
+    __postgresql_planned: "{{ __postgresql_created.results | select('changed') | map(attribute='item.name') if ansible_check_mode else [] }}"
   loop_control:
     label: "{{ item.1 }} in {{ item.0.name }}"

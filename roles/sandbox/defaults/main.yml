@@ -9,3 +9,6 @@ sandbox_proxy_port: 3129
 sandbox_parent_proxy_url: ""
 sandbox_no_parent_hosts: []
 sandbox_no_log: true
+sandbox_instance: ""
+sandbox_listening_ports: []
+sandbox_squid_shared: false

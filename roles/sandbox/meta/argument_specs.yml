@@ -50,6 +50,19 @@ argument_specs:
         type: list
         elements: str
         default: []
+      sandbox_instance:
+        description: The tenant to confine. Empty means the first LangFlow.
+        type: str
+        default: ""
+      sandbox_listening_ports:
+        description: The only TCP ports on which the confined user may answer. Empty means any.
+        type: list
+        elements: int
+        default: []
+      sandbox_squid_shared:
+        description: Whether another sandbox on this node needs Squid's package and user, so that a removal keeps them.
+        type: bool
+        default: false
       sandbox_no_log:
         description: Hide the task that carries the company proxy's password.
         type: bool

@@ -14,7 +14,7 @@
     validate: /usr/sbin/squid -k parse -f %s
   no_log: "{{ sandbox_no_log and '@' in sandbox_parent_proxy_url }}"
   register: __sandbox_squid_configuration
-  notify: Apply the sandbox
+  notify: "{{ __sandbox_notify }}"
 
 # A new node has no user langflow yet.
 - name: Write the sandbox's nftables rules
@@ -25,7 +25,7 @@
     group: root
     mode: "0600"
     validate: /usr/sbin/nft --check --define confined=root --file %s
-  notify: Apply the sandbox
+  notify: "{{ __sandbox_notify }}"
 
 - name: Write the egress proxy's unit and the sandbox's drop-ins
   ansible.builtin.template:
@@ -41,4 +41,4 @@
   loop_control:
     label: "{{ item.dest }}"
   register: __sandbox_unit_files
-  notify: Apply the sandbox
+  notify: "{{ __sandbox_notify }}"

@@ -22,5 +22,5 @@
     # Adding the table first makes this work whether or not it exists.
     - name: Delete the sandbox's nftables table
       ansible.builtin.command:
-        argv: [/usr/sbin/nft, add table inet langflow_ha_sandbox; delete table inet langflow_ha_sandbox]
+        argv: [/usr/sbin/nft, "add table inet {{ __sandbox_table }}; delete table inet {{ __sandbox_table }}"]
       changed_when: true

@@ -23,19 +23,20 @@
         state: absent
         purge: true
         lock_timeout: 600
-      when: __sandbox_left.results[1].stat.exists
+      when: __sandbox_left.results[1].stat.exists and not sandbox_squid_shared
 
     - name: Remove the user of the egress proxy
       ansible.builtin.user:
         name: "{{ __sandbox_user }}"
         state: absent
+      when: not sandbox_squid_shared
 
     # The directory goes last, so that the next run completes an interrupted removal.
     - name: Remove the sandbox's files
       ansible.builtin.file:
         path: "{{ item }}"
         state: absent
-      loop: ["{{ __sandbox_units }}/{{ __sandbox_unit }}", "{{ __sandbox_package_drop_in }}", "{{ __sandbox_directory }}"]
+      loop: "{{ [__sandbox_units ~ '/' ~ __sandbox_unit] + ([] if sandbox_squid_shared else [__sandbox_package_drop_in]) + [__sandbox_directory] }}"
 
     - name: Unload the egress proxy's unit
       systemd_service:

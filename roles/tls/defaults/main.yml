@@ -12,3 +12,4 @@ tls_address: ""
 tls_shown_at: []
 tls_shown_within_seconds: 120
 tls_no_log: true
+tls_tenants: []

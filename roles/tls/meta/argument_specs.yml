@@ -37,6 +37,11 @@ argument_specs:
         description: A certificate with fewer days left is renewed by the next run. The default is half of its life.
         type: int
         default: "{{ tls_validity_days | int // 2 }}"
+      tls_tenants:
+        description: Further host names of the edge, each with name, host, certificate_file and private_key_file.
+        type: list
+        elements: dict
+        default: []
       tls_edge_enabled:
         description: Whether this node also needs the certificate that users see.
         type: bool

@@ -20,5 +20,12 @@
     - tls_edge_enabled
     - not ansible_check_mode or __tls_library.stat.exists
 
+- name: Configure the tenants' certificates
+  ansible.builtin.include_tasks: tenant.yml
+  loop: "{{ tls_tenants if tls_edge_enabled and (not ansible_check_mode or __tls_library.stat.exists) else [] }}"
+  loop_control:
+    loop_var: __tls_tenant
+    label: "{{ __tls_tenant.name }}"
+
 - name: Mark the node if a certificate reload is pending
   ansible.builtin.import_tasks: mark.yml

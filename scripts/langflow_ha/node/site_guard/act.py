@@ -52,6 +52,8 @@ def control_langflow(config: Config, *, serves: bool) -> None:
             STANDBY.touch()
         if config.has_langflow and _LANGFLOW_IS_UP.is_symlink():
             _systemctl("stop", "langflow.service")
+        if config.has_langflow and any(_LANGFLOW_IS_UP.parent.glob("invocation:langflow@*")):
+            _systemctl("stop", "langflow@*.service")
     elif STANDBY.exists():
         STANDBY.unlink(missing_ok=True)
         if Path("/etc/systemd/system/multi-user.target.wants/langflow.service").is_symlink():

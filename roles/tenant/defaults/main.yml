@@ -1,0 +1,7 @@
+---
+tenant_list: []
+tenant_known: []
+tenant_address: ""
+tenant_local_ports: []
+tenant_signs_with_rsa: false
+tenant_name: ""

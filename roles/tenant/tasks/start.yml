@@ -1,0 +1,13 @@
+---
+# Parameter: tenant_name. One node at a time, because two starts on an empty database duplicate LangFlow's seed data.
+- name: Start and enable the LangFlow of {{ tenant_name }}
+  systemd_service:
+    name: langflow@{{ tenant_name }}.service
+    state: started
+    enabled: true
+    daemon_reload: true
+  throttle: 1
+  register: __tenant_started
+  # In check mode the unit of a new tenant does not exist yet.
+  failed_when: __tenant_started is failed and not ansible_check_mode
+  when: tenant_name in __tenant_names_here
