@@ -18,6 +18,7 @@ ALPHABET = string.ascii_letters + string.digits
 
 CA_KEY = "secret_tls_ca_key"
 TOKEN_KEY = "secret_langflow_token_key"  # noqa: S105
+SSO_COOKIE_KEY = "secret_sso_cookie_key"
 ROOT_PASSWORD = "secret_minio_root_password"  # noqa: S105
 ROOT_USER = "secret_minio_root_user"
 """Made only together with ROOT_PASSWORD: older vaults lack it, and a new name restarts all MinIO members at once."""
@@ -60,6 +61,7 @@ GENERATORS: dict[str, Callable[[], str]] = {
     TOKEN_KEY: new_token_key,
     "secret_langflow_superuser_password": lambda: password(24),
     "secret_haproxy_stats_password": password,
+    SSO_COOKIE_KEY: password,
     "secret_status_page_password": lambda: password(24),
     "secret_monitoring_password": lambda: password(24),
     "secret_backup_passphrase": lambda: password(40),

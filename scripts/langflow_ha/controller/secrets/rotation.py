@@ -22,6 +22,7 @@ from langflow_ha.controller.secrets.catalogue import (
     GENERATORS,
     ROOT_PASSWORD,
     ROOT_USER,
+    SSO_COOKIE_KEY,
     TOKEN_KEY,
     rotated_together,
 )
@@ -46,6 +47,7 @@ REFUSED = {
         "a new passphrase (backup_target), and the old one kept as long as its backups"
     ),
     "secret_tls_ca_key": 'every node trusts this authority. The way: docs/secrets.md, "Replace the CA"',
+    SSO_COOKIE_KEY: 'a new key ends every single sign-on session. The way: docs/gateway.md, "Single sign-on"',
     TOKEN_KEY: 'LangFlow accepts one key at a time, so a new one logs every user out. The way: docs/gateway.md, "Replace the key"',
 }
 """Secrets that cannot change under load: why, and what to do instead."""
