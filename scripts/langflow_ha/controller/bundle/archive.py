@@ -25,6 +25,7 @@ from langflow_ha.controller.bundle import (
     container,
     langflow,
     minio,
+    oauth2_proxy,
     opener,
     packages,
     victorialogs,
@@ -105,6 +106,10 @@ class Plan:
             found.append(
                 ("OpenTelemetry Collector", collector.binary_file(), collector.recipe().version)
             )
+        if "sso" in self.components:
+            found.append(
+                ("oauth2-proxy", oauth2_proxy.binary_file(), oauth2_proxy.recipe().version)
+            )
         return found
 
 
@@ -174,6 +179,8 @@ def build_missing(plan: Plan, say: Say) -> None:
         victorialogs.build(say)
     if "traces" in plan.components:
         collector.build(say)
+    if "sso" in plan.components:
+        oauth2_proxy.build(say)
 
 
 def controller_wheels(system: str, into: Path, say: Say) -> dict[str, str]:

@@ -21,6 +21,7 @@ from langflow_ha.controller.bundle import (
     components,
     langflow,
     minio,
+    oauth2_proxy,
     opener,
     release,
     site_lock,
@@ -96,7 +97,7 @@ def build(
     ] = None,
     only: Annotated[
         list[str] | None,
-        typer.Option(help="Build only langflow, minio, logs or traces (repeatable)."),
+        typer.Option(help="Build only langflow, minio, logs, traces or sso (repeatable)."),
     ] = None,
     logs: Annotated[
         bool, typer.Option(help="Also build VictoriaLogs, for central_logs sites.")
@@ -112,8 +113,8 @@ def build(
     with _errors():
         wanted = _known(systems or ["debian13"])
         parts = set(only or ("langflow", "minio"))
-        if unknown := parts - {"langflow", "minio", "logs", "traces"}:
-            raise ValueError(f"--only {min(unknown)!r}: it is langflow, minio, logs or traces")
+        if unknown := parts - {"langflow", "minio", "logs", "traces", "sso"}:
+            raise ValueError(f"--only {min(unknown)!r}: it is langflow, minio, logs, traces or sso")
         if "langflow" in parts:
             default, site = _site(inventory)
             for system in wanted:
@@ -124,6 +125,8 @@ def build(
             victorialogs.build(_say)
         if traces or "traces" in parts:
             collector.build(_say)
+        if "sso" in parts:
+            oauth2_proxy.build(_say)
     _say(f"done after {time.monotonic() - started:.0f} s")
 
 
@@ -254,7 +257,7 @@ def archive(
     parts: Annotated[
         list[str] | None,
         typer.Option(
-            "--component", help="Site component (repeatable); default: all but logs and traces."
+            "--component", help="Site component (repeatable); default: all but the optional ones."
         ),
     ] = None,
     versions: Annotated[

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 CONTROLLER = "controller"
-BY_CHOICE = ("logs", "traces", "dns", "sandbox")
+BY_CHOICE = ("logs", "traces", "dns", "sandbox", "sso")
 """Optional components, included only on request."""
 
 # The packages that each component's roles install. tests/controller/bundle/test_archive.py compares this with the roles.
@@ -46,6 +46,7 @@ PACKAGES: dict[str, tuple[str, ...]] = {
     "monitoring": ("prometheus", "prometheus-alertmanager", "prometheus-blackbox-exporter"),
     "logs": ("haproxy",),
     "traces": (),
+    "sso": (),
     "dns": ("bind9-dnsutils", "pdns-backend-bind", "pdns-server"),
     CONTROLLER: ("ca-certificates", "git", "openssh-client", "python3", "python3-venv", "rsync"),
 }
