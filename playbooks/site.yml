@@ -210,6 +210,18 @@
   roles:
     - role: status_page
 
+- name: "Edge: deploy oauth2-proxy for single sign-on"
+  hosts: balancer
+  tags: [haproxy]
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Deploy oauth2-proxy
+      ansible.builtin.include_role:
+        name: oauth2_proxy
+      when: __sso
+
 - name: "Edge: deploy HAProxy and Keepalived"
   hosts: balancer
   become: true

@@ -1,9 +1,11 @@
 ---
 # --- preflight ---
-preflight_components: "{{ __is | dict2items | selectattr('value') | map(attribute='key') | list + ['cluster'] + (['traces'] if trace_collector_enabled else []) }}"
 # Without `environment`, which may hold secrets.
 preflight_tenants: "{{ __tenants_here | map('combine', {'environment': {}}) | list }}"
 preflight_balanced_tenants: "{{ __tenants | map('combine', {'environment': {}}) | list }}"
+preflight_components: >-
+  {{ __is | dict2items | selectattr('value') | map(attribute='key') | list + ['cluster'] + (['traces'] if trace_collector_enabled else [])
+     + (['sso'] if __sso and __is.balancer else []) }}
 preflight_address: "{{ __address }}"
 preflight_host_name: "{{ __given_address }}"
 preflight_virtual_addresses: "{{ __vip_addresses }}"
@@ -70,6 +72,7 @@ preflight_artefact_manifests: >-
   {{ ([minio_binary ~ '.sha256'] if __members.minio else [])
      + ([log_store_binary ~ '.sha256'] if __central_logs else [])
      + ([trace_collector_binary ~ '.sha256'] if __traces else [])
+     + ([oauth2_proxy_binary ~ '.sha256'] if __sso else [])
      + ((query('ansible.builtin.fileglob', __artefacts ~ '/packages-*.sha256') or [__artefacts ~ '/packages-debian13-amd64.tar.sha256'])
         if __packages_from_archive | bool else []) }}
 
@@ -79,7 +82,7 @@ bundle_components: >-
   {{ (__members | dict2items | selectattr('value') | map(attribute='key') | list)
      + (['backup'] if __backup_target != 'none' else []) + (['nfs'] if __storage == 'nfs' else [])
      + (['logs'] if __central_logs else []) + (['traces'] if __traces else [])
-     + (['sandbox'] if __sandboxed else [])
+     + (['sandbox'] if __sandboxed else []) + (['sso'] if __sso else [])
      + (['dns'] if groups['dns'] | default([]) else []) }}
 bundle_langflow_versions: "{{ [__langflow_version] }}"
 bundle_inventory: "{{ __packages_inventory }}"

@@ -587,6 +587,22 @@ argument_specs:
         description: LangFlow signs tokens with RS256, and the balancers verify them before a flow runs. A change logs every user out.
         type: bool
         default: false
+      sso_issuer_url:
+        description: Issuer of the OpenID Connect provider for single sign-on. Empty for none. See docs/gateway.md.
+        type: str
+        default: ""
+      sso_jwks_url:
+        description: URL of the provider's signing keys (`jwks_uri`).
+        type: str
+        default: ""
+      sso_client_id:
+        description: The site's client ID at the provider.
+        type: str
+        default: ""
+      sso_client_secret:
+        description: The site's client secret at the provider. Encrypt it with ansible-vault.
+        type: str
+        default: ""
       tenants:
         description: Further LangFlows behind the virtual IP, each with its own users and data. See tenants.md.
         type: list
@@ -686,6 +702,9 @@ argument_specs:
         required: true
       secret_langflow_token_key:
         description: RSA private key (PEM) with which LangFlow signs tokens. Needed only with `gateway_verify_tokens`.
+        type: str
+      secret_sso_cookie_key:
+        description: Key that encrypts the session cookies. Needed only with single sign-on.
         type: str
       secret_langflow_superuser_password:
         description: Password of `langflow_superuser`.

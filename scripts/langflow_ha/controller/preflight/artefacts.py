@@ -15,7 +15,8 @@ from langflow_ha.controller.preflight.nodes import Node
 LINE = re.compile(r"(?P<digest>[0-9a-f]{64}) [ *](?P<path>.+)")
 ARCHIVE = "or open the archive of the kit again (docs/airgap.md)"
 FIX = (
-    "build the artefacts again (langflow-ha bundle build; --logs for central_logs, --traces for traces_enabled), "
+    "build the artefacts again (langflow-ha bundle build; --logs for central_logs, --traces for traces_enabled, "
+    "--only sso for single sign-on), "
     f"{ARCHIVE}"
 )
 VARIABLE = "preflight_artefact_manifests"

@@ -22,6 +22,7 @@ from langflow_ha.controller.preflight.checks import (
     secret_values,
     settings,
     shape,
+    sso,
     storage,
     tenants,
     vip,
@@ -57,6 +58,7 @@ CHECKS: tuple[Check, ...] = (
     *company.CHECKS,
     *gateway.CHECKS,
     *tenants.CHECKS,
+    *sso.CHECKS,
     *pair.CHECKS,
 )
 

@@ -73,6 +73,7 @@ PORTS: dict[str, tuple[Port, ...]] = {
         Port(7957, OWN, _TRACES),
         Port(7957, LOOPBACK, _TRACES),
     ),
+    "sso": (Port(4180, LOOPBACK, ("langflow-ha-sso.service",)),),
     "nfs_server": (Port(2049, OWN, ("nfs-server.service",), in_kernel=True),),
 }
 """The kit's internal and public ports, by component."""

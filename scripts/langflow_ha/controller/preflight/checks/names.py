@@ -60,7 +60,7 @@ MAGIC = frozenset(
     }
 )
 
-SECRET_WORDS = ("secret_", "password", "token", "private_key", "extra_index")
+SECRET_WORDS = ("secret_", "client_secret", "password", "token", "private_key", "extra_index")
 URL_LOGIN = re.compile(r"://[^/\s]*@")
 
 ONE_OR_MORE = (

@@ -64,6 +64,10 @@ def _equal_settings(site: Site) -> dict[str, tuple[str | None, str]]:
         DATABASE_LOGIN: (_text(site, DATABASE_LOGIN, "langflow"), schema),
         "vip_fqdn": (site.value("vip_fqdn"), "users reach both sites by one name"),
         "first_writing_site": (site.value("first_writing_site"), "only one site may write"),
+        **{
+            name: (site.value(name), "a session must be valid at both sites")
+            for name in ("sso_issuer_url", "sso_client_id")
+        },
         "gateway_verify_tokens": (
             str(site.value("gateway_verify_tokens")).lower(),
             "the balancers of each site see the tokens of both",

@@ -1,0 +1,8 @@
+---
+# Restarts immediately, because the sessions are in the browsers and HAProxy waits for the new process.
+- name: Restart oauth2-proxy
+  systemd_service:
+    name: langflow-ha-sso.service
+    state: restarted
+    daemon_reload: true
+  when: not ansible_check_mode

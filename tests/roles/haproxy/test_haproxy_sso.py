@@ -1,0 +1,134 @@
+"""Single sign-on in a real HAProxy, with a stub for oauth2-proxy. molecule/pools tests the real one in a browser."""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections import Counter
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from http.cookiejar import CookieJar, DefaultCookiePolicy
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import pytest
+
+from tests.support.fake_langflow import TOKEN
+from tests.support.real_haproxy import Edge, edge, rendered
+
+COOKIE = "__Host-langflow_sso"
+SESSION = {"cookie": f"a=1; {COOKIE}_0=good; {COOKIE}_1=rest; b=2"}
+PAGE = {"accept": "text/html,*/*"}
+RENEWED = [f"{COOKIE}_{n}={'x' * 3900}; Path=/; Secure" for n in range(3)]
+PATH_RULE = "    http-request set-var(txn.path) path\n"
+TENANT_RULE = "    http-request set-var(txn.tenant) str(acme) if { req.hdr(host) acme.test }\n"
+ASKED: Counter[str] = Counter()
+
+
+class Proxy(BaseHTTPRequestHandler):
+    def do_GET(self) -> None:
+        session = self.headers.get("cookie", "").partition(";")[0].partition("=")[2]
+        ASKED[session] += 1
+        status = {"good": 202, "old": 202, "broken": 500}.get(session, 401)
+        self.send_response(status if self.path == "/oauth2/auth" else 302)
+        if status == 202:
+            self.send_header("Authorization", TOKEN)
+        if session == "old":
+            time.sleep(0.1)
+            for cookie in RENEWED:
+                self.send_header("Set-Cookie", cookie)
+        self.end_headers()
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Edge]:
+    with ThreadingHTTPServer(("127.0.0.1", 0), Proxy) as proxy:
+        threading.Thread(target=proxy.serve_forever, args=(0.05,), daemon=True).start()
+        with edge(
+            tmp_path_factory.mktemp("sso"),
+            replacements={PATH_RULE: TENANT_RULE + PATH_RULE},
+            haproxy_sso_issuer="https://login.example.org",
+            haproxy_sso_public_url="https://flows.example.org",
+            haproxy_sso_port=proxy.server_port,
+            haproxy_small_body_bytes=100_000,
+        ) as found:
+            found.client.cookies = CookieJar(DefaultCookiePolicy(allowed_domains=[]))
+            yield found
+        proxy.shutdown()
+
+
+def test_a_site_without_single_sign_on_has_none_of_its_rules() -> None:
+    assert not [word for word in ("sso_", "sso.lua", "tune.bufsize") if word in rendered()]
+
+
+@pytest.mark.parametrize("cookie", ["a=1", f"{COOKIE}=expired"])
+def test_a_browser_without_a_session_is_sent_to_sign_in(site: Edge, cookie: str) -> None:
+    answer = site.client.get("/flow/1?a=b&c", headers=PAGE | {"cookie": cookie})
+    start = "https://flows.example.org/oauth2/start?rd=%2Fflow%2F1%3Fa%3Db%26c"
+    assert answer.headers["location"] == start
+
+
+@pytest.mark.parametrize("path", ["/login", "/playground/1", "/health", "/api/v1/version"])
+def test_open_pages_need_no_session(site: Edge, path: str) -> None:
+    assert site.client.get(path, headers=PAGE).status_code == 200
+
+
+def test_langflow_gets_the_token_and_neither_the_session_nor_a_named_user(site: Edge) -> None:
+    forged = {"x-forwarded-user": "admin", "x-auth-request-email": "admin@example.org"}
+    seen = site.client.get("/api/v1/flows", headers=SESSION | forged).json()
+    assert (seen["authorization"], seen["cookie"]) == (TOKEN, "a=1; b=2")
+    assert not seen.keys() & forged.keys()
+
+
+@pytest.mark.parametrize(
+    "own", [{"x-api-key": "key"}, {"cookie": f"{COOKIE}=good; access_token_lf=token"}]
+)
+def test_another_credential_takes_precedence(site: Edge, own: dict[str, str]) -> None:
+    assert "authorization" not in site.client.get("/api/v1/flows", headers=SESSION | own).json()
+
+
+def test_a_tenant_is_exempt(site: Edge) -> None:
+    tenant = {"host": "acme.test"}
+    for path in ("/flows", "/oauth2/start"):
+        assert site.client.get(path, headers=PAGE | tenant).headers["x-node"] == "n1"
+    assert "authorization" not in site.client.get("/api/x", headers=SESSION | tenant).json()
+
+
+def test_only_the_sign_in_reaches_oauth2_proxy(site: Edge) -> None:
+    assert site.client.get("/oauth2/start").status_code == 302
+    answer = site.client.get("/oauth2/auth", headers=SESSION)
+    assert answer.headers["x-node"] == "n1"
+    assert TOKEN not in answer.text
+
+
+def test_a_session_is_a_login_for_a_large_body(site: Edge) -> None:
+    answer = site.client.post("/api/v2/files", headers=SESSION, content=b"x" * 200_000)
+    assert answer.headers["x-received"] == "200000"
+
+
+def test_concurrent_requests_share_one_renewal_even_with_large_answers(site: Edge) -> None:
+    headers = {"cookie": f"{COOKIE}=old", "x-echoed": "x" * 14_000}
+    with ThreadPoolExecutor(6) as pool:
+        answers = list(pool.map(lambda _: site.client.get("/api/x", headers=headers), range(12)))
+    assert [answer.headers.get_list("set-cookie") for answer in answers] == [RENEWED] * 12
+    assert ASKED["old"] == 1
+
+
+def test_the_cached_start_page_holds_no_session(site: Edge) -> None:
+    renewing = site.client.get("/", headers=PAGE | {"cookie": f"{COOKIE}=old"})
+    assert renewing.headers.get_list("set-cookie") == RENEWED
+    cached = site.client.get("/")
+    assert "age" in cached.headers
+    assert "set-cookie" not in cached.headers
+
+
+def test_the_editor_can_refresh_and_log_out(site: Edge) -> None:
+    assert site.client.post("/api/v1/refresh", headers=SESSION).json() == {}
+    cookies = site.client.post("/api/v1/logout", headers=SESSION).headers.get_list("set-cookie")
+    marker, *deleted = (cookie.partition(";")[0] for cookie in cookies)
+    assert deleted == [f"{COOKIE}_0=", f"{COOKIE}_1="]
+    late = {"cookie": f"{COOKIE}=good; {marker}"}
+    assert site.client.get("/api/v1/users/whoami", headers=late).status_code == 403
+
+
+def test_a_failure_of_oauth2_proxy_logs_nobody_out(site: Edge) -> None:
+    assert site.client.get("/api/x", headers={"cookie": f"{COOKIE}=broken"}).status_code == 503
