@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import subprocess
 import threading
 from collections.abc import Callable, Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -10,6 +11,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 from lab_code import run_code
 from lab_fixtures import until
+from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.controller.drill.clients import flows
 from langflow_ha.controller.models import lab_servers, starters
 from langflow_ha.controller.models.client import Client
@@ -155,9 +157,26 @@ async def test_langflow_works_without_squid(on: On, runners: list[str], user: Cl
             on(node, f"systemctl start {SQUID}")
 
 
-def test_the_rules_survive_a_flush_by_the_distributions_unit(on: On, runners: list[str]) -> None:
-    on(runners[0], "systemctl start nftables; systemctl stop nftables")
-    assert "reject" in on(runners[0], "nft list chain inet langflow_ha_sandbox unlisted")
+def test_the_rules_survive_a_flush_by_the_distributions_unit(
+    lab: Lab, on: On, runners: list[str]
+) -> None:
+    # The flush also removes the container engine's rules for DNS. nft cannot always load what iptables wrote, so the engine's own
+    # iptables saves them, in the node's network namespace.
+    node = next(node for node in lab.nodes if node.name == runners[0])
+    engine = Engine()
+    *sudo, _ = engine.prefix
+    pid = engine.run("inspect", "--format", "{{.State.Pid}}", node.container)
+    inside = [*sudo, "nsenter", "--net", "--target", pid]
+    saved = subprocess.check_output([*inside, "iptables-save"])
+    firewall = "nft list table inet langflow_ha"
+    had_firewall = "chain" in on(node.name, firewall, check=False)
+    try:
+        on(node.name, "systemctl start nftables; systemctl stop nftables")
+        assert "reject" in on(node.name, "nft list chain inet langflow_ha_sandbox unlisted")
+    finally:
+        subprocess.run([*inside, "iptables-restore"], input=saved, check=True)
+        if had_firewall:
+            on(node.name, f"systemctl reload langflow-ha-firewall.service; {firewall}")
 
 
 async def test_a_background_run_ends_at_its_time_limit(user: Client, code: str) -> None:
