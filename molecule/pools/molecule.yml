@@ -1,5 +1,5 @@
 ---
-# Pools, the gateway and the sandbox together, on three nodes.
+# Pools, the gateway with single sign-on, and the sandbox together, on three nodes. Needs npm and Chromium (`make setup-browser`).
 # Not part of `make test`: `make molecule S=pools`.
 ansible:
   env:
