@@ -2,7 +2,8 @@
 # --- the sandbox (docs/sandbox.md) ---
 __sandbox_mode: "{{ sandbox_mode | default('disabled') }}"
 __sandboxed: "{{ __sandbox_mode != 'disabled' }}"
-sandbox_web_services: "{{ [langflow_s3_endpoint] if __storage == 's3' else [] }}"
+__external_store: "{{ [langflow_s3_endpoint] if __storage == 's3' else [] }}"
+sandbox_web_services: "{{ __external_store + __sso_web_services }}"
 sandbox_local_services:
   # The backend proxy, the trace collector and the database of the backup's restore test.
   - {address: 127.0.0.1, ports: [5432, 6379, 9010, 4318, "{{ backup_scratch_port | default(5499) }}"]}

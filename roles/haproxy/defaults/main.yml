@@ -109,3 +109,8 @@ haproxy_own_addresses: []
 haproxy_balancers: []
 haproxy_counters_port: 8406
 haproxy_token_public_key: ""
+
+# Single sign-on (docs/gateway.md).
+haproxy_sso_issuer: ""
+haproxy_sso_public_url: ""
+haproxy_sso_port: 4180

@@ -339,6 +339,18 @@ argument_specs:
         type: int
         default: 8406
         description: Port on which the balancers exchange these counters. Both ends present their node certificate.
+      haproxy_sso_issuer:
+        description: Issuer of the single sign-on provider. Empty turns single sign-on off.
+        type: str
+        default: ""
+      haproxy_sso_public_url:
+        description: URL of the site, at which a browser starts to sign in.
+        type: str
+        default: ""
+      haproxy_sso_port:
+        description: Port of oauth2-proxy on 127.0.0.1.
+        type: int
+        default: 4180
       haproxy_token_public_key:
         type: str
         default: ""

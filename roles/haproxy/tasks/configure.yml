@@ -65,6 +65,16 @@
       loop: [admission.lua, bodies.lua, hold.lua]
       notify: Reload haproxy
 
+    - name: Install HAProxy's Lua script for single sign-on
+      ansible.builtin.copy:
+        src: sso.lua
+        dest: /etc/haproxy/sso.lua
+        owner: root
+        group: root
+        mode: "0644"
+      when: haproxy_sso_issuer | length > 0
+      notify: Reload haproxy
+
     - name: Install the langflow-ha-haproxy command
       ansible.builtin.copy:
         src: haproxy_servers.py

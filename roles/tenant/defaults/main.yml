@@ -3,5 +3,6 @@ tenant_list: []
 tenant_known: []
 tenant_address: ""
 tenant_local_ports: []
+tenant_web_services: []
 tenant_signs_with_rsa: false
 tenant_name: ""

@@ -22,6 +22,11 @@ argument_specs:
         type: list
         elements: int
         default: []
+      tenant_web_services:
+        description: URLs that every tenant needs, such as an external object store.
+        type: list
+        elements: str
+        default: []
       tenant_signs_with_rsa:
         description: Whether tenants sign their tokens with RS256.
         type: bool

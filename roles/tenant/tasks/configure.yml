@@ -7,6 +7,7 @@
     sandbox_instance: "{{ __tenant.name }}"
     sandbox_mode: enforce
     sandbox_allow: "{{ __tenant.sandbox_allow }}"
+    sandbox_web_services: "{{ tenant_web_services }}"
     sandbox_proxy_port: "{{ __tenant.proxy_port }}"
     sandbox_listening_ports: ["{{ __tenant.port }}", "{{ __tenant.metrics_port }}"]
     sandbox_local_services:
