@@ -78,6 +78,7 @@ nav:
       - switchover.yml: playbooks/switchover.md
       - replace_node.yml: playbooks/replace_node.md
       - remove_node.yml: playbooks/remove_node.md
+      - playbooks/remove_tenant.md
       - upgrade_prepare.yml: playbooks/upgrade_prepare.md
       - canary.yml: playbooks/canary.md
       - upgrade.yml: playbooks/upgrade.md

@@ -11,10 +11,10 @@ __firewall_map:
   - {name: counters of the rate limits, ports: [8406], from: balancer, at: "{{ 'balancer' if __rate_limits else '' }}"}
   - {name: langflow from the balancers, ports: [7860], from: balancer, at: langflow}
   - {name: langflow from its peers, ports: [7860], from: langflow, at: langflow}
-  - {name: tenants from the balancers, ports: "{{ __tenants_here | map(attribute='port') }}", from: balancer, at: "{{ __if_tenants }}"}
-  - {name: tenants from their peers, ports: "{{ __tenants_here | map(attribute='port') }}", from: langflow, at: "{{ __if_tenants }}"}
+  - {name: tenants from the balancers, ports: ["{{ __tenant_ports }}"], from: balancer, at: "{{ __if_tenants }}"}
+  - {name: tenants from their peers, ports: ["{{ __tenant_ports }}"], from: langflow, at: "{{ __if_tenants }}"}
   - name: metrics of tenants
-    ports: "{{ __tenants_here | map(attribute='metrics_port') | list + __tenants_here | map(attribute='runs_port') | list }}"
+    ports: ["{{ __tenant_metrics_ports }}"]
     from: cluster
     at: "{{ __if_tenants }}"
   - {name: health agents, ports: [7950, 7951], from: cluster, at: cluster}
@@ -54,6 +54,8 @@ __firewall_map:
   - {name: health checks of DNS, ports: [443], sources: "{{ __dns_of_both_sites | map(attribute='address') }}", at: balancer}
   - {name: DNS over TCP, ports: [53], sources: "{{ __anywhere }}", at: "{{ 'dns' if __powerdns else '' }}"}
   - {name: DNS over UDP, protocol: udp, ports: [53], sources: "{{ __anywhere }}", at: "{{ 'dns' if __powerdns else '' }}"}
+__tenant_ports: "{{ __tenants_here | map(attribute='port') | list }}"
+__tenant_metrics_ports: "{{ __tenants_here | map(attribute='metrics_port') | list + __tenants_here | map(attribute='runs_port') | list }}"
 __if_tenants: "{{ 'langflow' if __tenants_here else '' }}"
 __anywhere: [0.0.0.0/0, "::/0"]
 firewall_rules: >-
@@ -61,7 +63,7 @@ firewall_rules: >-
   {%- for rule in __firewall_map if inventory_hostname in groups[rule.at] | default([]) -%}
   {%- set sources = rule.sources | default(__members[rule.from | default('cluster')] | map(attribute='address') | list) -%}
   {%- if sources -%}
-  {%- set ports = rule.ports | default([]) | map('int') | unique -%}
+  {%- set ports = rule.ports | default([]) | flatten | map('int') | unique -%}
   {{- rules.append({'name': rule.name, 'protocol': rule.protocol | default('tcp'), 'ports': ports, 'sources': sources}) -}}
   {%- endif -%}
   {%- endfor -%}

@@ -111,6 +111,6 @@ def test_removal_opens_everything_and_can_be_repeated(tmp_path: Path) -> None:
     _, *arguments = tasks[-1]["block"][-1]["ansible.builtin.command"]["argv"]
     load(tmp_path)
     for _ in range(2):
-        nft(*arguments)
+        nft(*(a.replace("{{ __sandbox_table }}", "langflow_ha_sandbox") for a in arguments))
     assert nft("list", "ruleset") == ""
     assert reached(UNLISTED) == UNLISTED
