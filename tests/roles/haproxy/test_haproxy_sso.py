@@ -13,14 +13,12 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 
 from tests.support.fake_langflow import TOKEN
-from tests.support.real_haproxy import Edge, edge, rendered
+from tests.support.real_haproxy import Edge, edge, free_port, rendered
 
 COOKIE = "__Host-langflow_sso"
 SESSION = {"cookie": f"a=1; {COOKIE}_0=good; {COOKIE}_1=rest; b=2"}
 PAGE = {"accept": "text/html,*/*"}
 RENEWED = [f"{COOKIE}_{n}={'x' * 3900}; Path=/; Secure" for n in range(3)]
-PATH_RULE = "    http-request set-var(txn.path) path\n"
-TENANT_RULE = "    http-request set-var(txn.tenant) str(acme) if { req.hdr(host) acme.test }\n"
 ASKED: Counter[str] = Counter()
 
 
@@ -41,11 +39,16 @@ class Proxy(BaseHTTPRequestHandler):
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Edge]:
+    directory, port = tmp_path_factory.mktemp("sso"), free_port()
+    (directory / "tenants").mkdir()
+    acme = {"name": "acme", "host": "acme.test", "port": port, "nodes": ["n1"]}
     with ThreadingHTTPServer(("127.0.0.1", 0), Proxy) as proxy:
         threading.Thread(target=proxy.serve_forever, args=(0.05,), daemon=True).start()
         with edge(
-            tmp_path_factory.mktemp("sso"),
-            replacements={PATH_RULE: TENANT_RULE + PATH_RULE},
+            directory,
+            haproxy_server_port=port,
+            haproxy_tenants=[acme | {"requests": 0, "requests_per_credential": 0}],
+            haproxy_tls_directory=str(directory),
             haproxy_sso_issuer="https://login.example.org",
             haproxy_sso_public_url="https://flows.example.org",
             haproxy_sso_port=proxy.server_port,
