@@ -23,3 +23,8 @@ argument_specs:
         description: Database role that owns LangFlow's tables. The system user postgres must be able to log in as it on the local socket.
         type: str
         default: langflow
+      retention_tenants:
+        description: Tenants to which the same settings apply, each with its `database` and the `role` that owns it.
+        type: list
+        elements: dict
+        default: []
