@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -11,7 +12,12 @@ from langflow_ha.node.site_files.config import Config, Store
 
 def configured(directory: Path, /, **changes: Any) -> Config:
     """Return a configuration with buckets that keeps its state in the directory."""
-    (directory / "keys").write_text('{"access_key": "id", "secret_key": "s3cret"}')
+    tenants = [
+        {"name": tenant.name, "access_key": f"{tenant.name}-id", "secret_key": "s3cret"}
+        for tenant in changes.get("tenants", ())
+    ]
+    keys = {"access_key": "id", "secret_key": "s3cret"} | ({"tenants": tenants} if tenants else {})
+    (directory / "keys").write_text(json.dumps(keys))
     config = Config(
         own=Store(("http://own1",), "files", "r"),
         peer=Store(("http://peer1", "http://peer2"), "files", "r"),

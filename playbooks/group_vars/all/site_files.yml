@@ -16,6 +16,20 @@ site_files_peer: >-
      else site_files_own | combine({'endpoints': __peer_file_servers if __paired else [], 'bucket': 'langflow' if __storage == 'minio' else ''}) }}
 site_files_access_key: "{{ langflow_s3_access_key if __storage != 'nfs' else '' }}"
 site_files_secret_key: "{{ langflow_s3_secret_key if __storage != 'nfs' else '' }}"
+site_files_tenants: >-
+  {%- set found = [] -%}
+  {%- for entry in __tenants if __paired -%}
+  {{- found.append({'name': entry.name, 'bucket': entry.bucket, 'peer_bucket': __peer.tenant_buckets[entry.name]}) -}}
+  {%- endfor -%}
+  {{- found -}}
+site_files_tenant_keys: >-
+  {%- set found = [] -%}
+  {%- for entry in __tenants if __paired -%}
+  {{- found.append({'name': entry.name,
+                    'access_key': lookup('ansible.builtin.vars', entry.secrets.access_key),
+                    'secret_key': lookup('ansible.builtin.vars', entry.secrets.secret_key)}) -}}
+  {%- endfor -%}
+  {{- found -}}
 site_files_private_ca: "{{ __storage != 's3' }}"
 site_files_directory: "{{ langflow_shared_directory }}"
 site_files_owner_id: "{{ __shared_files_owner_id }}"

@@ -13,5 +13,6 @@ __no_peer:
   members: {cluster: [], balancer: [], langflow: [], etcd: [], postgresql: [], minio: [], nfs_server: [], dns: []}
   storage: ""
   s3: {endpoint: "", bucket: "", region: ""}
+  tenant_buckets: {}
 __dns_of_both_sites: "{{ (groups['dns'] | default([]) | cluster_members(hostvars) + __peer.members.dns) | unique if __paired else [] }}"
 __powerdns: "{{ __paired and dns_failover_mode | default('powerdns') == 'powerdns' }}"

@@ -24,6 +24,43 @@ argument_specs:
         type: str
         default: ""
         no_log: true
+      site_files_tenants:
+        description: Tenants, whose buckets are copied between the same endpoints.
+        type: list
+        elements: dict
+        default: []
+        options:
+          name:
+            description: Name of the tenant.
+            type: str
+            required: true
+          bucket:
+            description: The tenant's bucket at this site.
+            type: str
+            required: true
+          peer_bucket:
+            description: The tenant's bucket at the other site.
+            type: str
+            required: true
+      site_files_tenant_keys:
+        description: The S3 keys of each tenant.
+        type: list
+        elements: dict
+        default: []
+        options:
+          name:
+            description: Name of the tenant.
+            type: str
+            required: true
+          access_key:
+            description: S3 access key that opens both buckets.
+            type: str
+            required: true
+          secret_key:
+            description: S3 secret key that opens both buckets.
+            type: str
+            required: true
+            no_log: true
       site_files_private_ca:
         description: Whether the endpoints have certificates of the sites' CA. If not, the system's trust store is used.
         type: bool

@@ -1,7 +1,7 @@
 ---
 - name: Write the S3 keys of the file replication
   ansible.builtin.copy:
-    content: "{{ {'access_key': site_files_access_key, 'secret_key': site_files_secret_key} | to_json }}\n"
+    content: "{{ __site_files_keys_content | to_json }}\n"
     dest: "{{ __site_files_keys }}"
     owner: root
     group: root

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 from langflow_ha.node.site_files import cli, decide, endpoints, rclone
-from langflow_ha.node.site_files.config import Store
+from langflow_ha.node.site_files.config import Store, Tenant
 
 from tests.support.site_files import configured
 
@@ -173,3 +173,27 @@ def test_a_peer_with_other_storage_is_refused(
 ) -> None:
     assert node.run("check-config", peer=Store((), "files", "r")) == 2
     assert "site_files_peer.endpoints = []" in capsys.readouterr().err
+
+
+TENANTS = (Tenant("acme", "a-here", "a-there"), Tenant("beta", "b-here", "b-there"))
+BUCKETS = """echo $RCLONE_CONFIG_OWN_ACCESS_KEY_ID $RCLONE_CONFIG_PEER_ACCESS_KEY_ID $(printf '%s\\n' "$@" | tail -2) >> buckets"""
+
+
+@pytest.mark.parametrize("failing", ["none", "id", "acme-id"])
+def test_every_bucket_is_copied_with_its_keys_and_counts_for_the_lag(
+    node: Node, failing: str
+) -> None:
+    script = f"{BUCKETS}; [ $RCLONE_CONFIG_OWN_ACCESS_KEY_ID != {failing} ]"
+    code = node.run("copy", script=script, tenants=TENANTS)
+    assert (code, node.complete) == ((0, True) if failing == "none" else (3, False))
+    assert set((node.path / "buckets").read_text().splitlines()) == {
+        "id id peer:files own:files",
+        "acme-id acme-id peer:a-there own:a-here",
+        "beta-id beta-id peer:b-there own:b-here",
+    }
+
+
+def test_keep_saves_each_tenants_files_apart(node: Node) -> None:
+    kept = node.path / "kept"
+    assert node.run("keep", str(kept), script=BUCKETS, tenants=TENANTS) == 0
+    assert f"own:a-here {kept}/tenants/acme\n" in (node.path / "buckets").read_text()

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha.controller.filters.members import MemberError, cluster_members
+from langflow_ha.controller.filters.tenants import resolve_all
 
 WITNESS, DNS = "witness", "dns"
 """Groups of a pair of sites. Their hosts need not be in `cluster`."""
@@ -102,6 +103,11 @@ def describe(inventory: Inventory) -> dict[str, Any]:
         }
     except MemberError as error:
         raise PeerError(str(error), "do that with the other site's inventory") from error
+    try:
+        tenants = resolve_all(site.get("tenants"), inventory.groups.get("langflow", ()))
+    except (AttributeError, KeyError, TypeError, ValueError) as error:
+        fix = "run preflight.yml with that inventory"
+        raise PeerError("the other site's tenants are not valid", fix) from error
     vips = (site["vip_ipv4"], site.get("vip_ipv6"))
     return {
         "name": str(site.get("site_name", "langflow")),
@@ -113,4 +119,5 @@ def describe(inventory: Inventory) -> dict[str, Any]:
             "bucket": "langflow" if storage == "minio" else str(site.get("external_s3_bucket", "")),
             "region": str(site.get("external_s3_region", "us-east-1")),
         },
+        "tenant_buckets": {tenant["name"]: tenant["bucket"] for tenant in tenants},
     }

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -26,8 +26,19 @@ class Store:
 class Keys:
     """The S3 keys, which both sites accept."""
 
+    name: str
+    """The tenant, or empty for the first LangFlow."""
     access_key: str
     secret_key: str
+
+
+@dataclass(frozen=True, slots=True)
+class Tenant:
+    """A tenant's bucket at each site."""
+
+    name: str
+    bucket: str
+    peer_bucket: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,15 +58,42 @@ class Config:
     deleted_days: int
     status_file: str
     state_directory: str
+    tenants: tuple[Tenant, ...] = ()
+
+    def of(self, tenant: Tenant) -> Config:
+        """Return the settings for one tenant's buckets."""
+        return replace(
+            self,
+            own=replace(self.own, bucket=tenant.bucket),
+            peer=replace(self.peer, bucket=tenant.peer_bucket),
+            tenants=(),
+        )
 
     def tls(self, name: str) -> str:
         """Return the path of the CA certificate, the node certificate or the node key."""
         return f"{self.tls_directory}/{name}"
 
 
+def keys(config: Config, tenant: str) -> Keys:
+    """Read the keys of a tenant, or of the first LangFlow. Raises `ConfigError` or `OSError`."""
+    raw = strict.read_json(Path(config.keys_file))
+    if isinstance(raw, dict):
+        tenants = raw.pop("tenants", [])
+        found: tuple[Keys, ...] = strict.build(tuple[Keys, ...], [raw | {"name": ""}, *tenants])
+        for one in found:
+            if one.name == tenant:
+                return one
+    raise strict.ConfigError(config.keys_file, tenant, "has no keys in this file; run site.yml")
+
+
 def load(path: Path) -> Config:
     """Read and validate the file. Raises `ConfigError` or `OSError`."""
-    config = strict.load(Config, path)
+    raw = strict.read_json(path)
+    # The file of a site without tenants lacks the key.
+    config: Config = strict.build(Config, {"tenants": []} | raw if isinstance(raw, dict) else raw)
+    if config.tenants and config.directory:
+        names = [tenant.name for tenant in config.tenants]
+        raise strict.ConfigError("site_files_tenants", names, "tenants need buckets, not a share")
     stores = {"peer": config.peer} | ({} if config.directory else {"own": config.own})
     for name, store in stores.items():
         urls = [urlsplit(endpoint) for endpoint in store.endpoints]

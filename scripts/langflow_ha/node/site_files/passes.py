@@ -28,6 +28,22 @@ NO_UPLOADS = ("--exclude=/*", "--exclude=/profile_pictures/**", "--exclude=/migr
 
 
 def run(config: Config, work: Callable[[Rclone], None], refusal: Callable[[], str]) -> None:
+    """Do the work on the first LangFlow's files and on each tenant's, and raise `IncompleteError` at the end if any failed."""
+    failed = []
+    for name, one in {"": config, **{t.name: config.of(t) for t in config.tenants}}.items():
+        try:
+            _run_one(one, name, work, refusal)
+        except IncompleteError as error:
+            if refusal():
+                raise
+            failed.append(f"tenant {name}: {error}" if name else str(error))
+    if failed:
+        raise IncompleteError("; ".join(failed))
+
+
+def _run_one(
+    config: Config, tenant: str, work: Callable[[Rclone], None], refusal: Callable[[], str]
+) -> None:
     """Do the work with the live endpoints in turn until it succeeds. Nothing is done if both sites use one store."""
     if reason := refusal():
         raise IncompleteError(reason)
@@ -50,7 +66,7 @@ def run(config: Config, work: Callable[[Rclone], None], refusal: Callable[[], st
             if config.directory and _same_share(config, endpoints, peer):
                 return
             with endpoints.watch(used) as silent:
-                work(Rclone(config, own, peer, lambda: refusal() or _silence(silent())))
+                work(Rclone(config, own, peer, lambda: refusal() or _silence(silent()), tenant))
             return
         except IncompleteError as error:
             if refusal():
@@ -101,7 +117,9 @@ def move_deleted(rclone: Rclone, today: date, days: int) -> None:
 
 
 def keep(rclone: Rclone, directory: Path) -> None:
-    """Copy the files that the other site lacks, or has in another version, into a local directory."""
+    """Copy the files that the other site lacks, or has in another version, into a local directory. A tenant's go into `tenants/NAME` there."""
+    if rclone.tenant:
+        directory = directory / "tenants" / rclone.tenant
     with tempfile.TemporaryDirectory() as work:
         log, names = Path(work, "log"), Path(work, "names")
         log.touch()

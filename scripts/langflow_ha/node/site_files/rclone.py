@@ -10,8 +10,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
-from langflow_ha.node.runtime import strict
-from langflow_ha.node.site_files.config import Config, Keys
+from langflow_ha.node.site_files.config import Config, keys
 
 POLL_SECONDS = 0.2
 OPTIONS = {
@@ -32,7 +31,7 @@ class IncompleteError(Exception):
     """The work was refused, stopped or failed."""
 
 
-def environment(config: Config, own: str, peer: str) -> dict[str, str]:
+def environment(config: Config, own: str, peer: str, tenant: str = "") -> dict[str, str]:
     """Return rclone's settings, with the remotes `peer` and, for buckets, `own` at the given endpoints."""
     values = OPTIONS | ({"RCLONE_CA_CERT": config.tls("ca.crt")} if config.private_ca else {})
     if config.directory:
@@ -45,15 +44,15 @@ def environment(config: Config, own: str, peer: str) -> dict[str, str]:
             "RCLONE_CLIENT_CERT": config.tls("node.crt"),
             "RCLONE_CLIENT_KEY": config.tls("node.key"),
         }
-    keys = strict.load(Keys, Path(config.keys_file))
+    login = keys(config, tenant)
     for name, store, url in (("OWN", config.own, own), ("PEER", config.peer, peer)):
         remote = {
             "TYPE": "s3",
             "PROVIDER": "Other",
             "ENDPOINT": url,
             "REGION": store.region,
-            "ACCESS_KEY_ID": keys.access_key,
-            "SECRET_ACCESS_KEY": keys.secret_key,
+            "ACCESS_KEY_ID": login.access_key,
+            "SECRET_ACCESS_KEY": login.secret_key,
             "NO_CHECK_BUCKET": "true",
         }
         values |= {f"RCLONE_CONFIG_{name}_{key}": value for key, value in remote.items()}
@@ -69,11 +68,14 @@ def environment(config: Config, own: str, peer: str) -> dict[str, str]:
 class Rclone:
     """rclone for one pair of endpoints. `must_stop` returns a reason to stop, or an empty string."""
 
-    def __init__(self, config: Config, own: str, peer: str, must_stop: Callable[[], str]) -> None:
+    def __init__(
+        self, config: Config, own: str, peer: str, must_stop: Callable[[], str], tenant: str = ""
+    ) -> None:
+        self.tenant = tenant
         self.own = config.directory or f"own:{config.own.bucket}"
         self.peer = f"peer:{config.peer.bucket}"
         self._config = config
-        self._environment = environment(config, own, peer)
+        self._environment = environment(config, own, peer, tenant)
         self._must_stop = must_stop
 
     def __call__(self, *arguments: str, outside: bool = False) -> str:
