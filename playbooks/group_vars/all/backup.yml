@@ -19,6 +19,15 @@ backup_files_s3: >-
       'region': langflow_s3_region, 'ca_file': '/etc/langflow-ha/tls/ca.crt' if __storage == 'minio' else '',
       'access_key': secret_object_store_access_key, 'secret_key': secret_object_store_secret_key}
      if __storage in ['minio', 's3'] else {} }}
+backup_tenants: >-
+  {%- set found = [] -%}
+  {%- for entry in __tenants -%}
+  {{- found.append({'name': entry.name, 'role': entry.role, 'database': entry.database, 'vector_database': entry.vector_database,
+                    'files_s3': backup_files_s3 | combine({'bucket': entry.bucket,
+                                                           'access_key': lookup('ansible.builtin.vars', entry.secrets.access_key),
+                                                           'secret_key': lookup('ansible.builtin.vars', entry.secrets.secret_key)})}) -}}
+  {%- endfor -%}
+  {{- found -}}
 backup_files_directory: "{{ langflow_shared_directory }}"
 backup_files_owner_id: "{{ langflow_user_id }}"
 backup_configuration_directory: "{{ inventory_dir }}"
@@ -34,3 +43,5 @@ restore_patroni_url: "{{ backup_patroni_url }}"
 restore_scope: "{{ backup_site_name }}"
 restore_data_dir: "{{ backup_database_directory }}"
 restore_application_nodes: "{{ groups['langflow'] | default([]) }}"
+restore_tenant_names: "{{ __tenants | map(attribute='name') | list }}"
+restore_tenant_units: "{{ __tenants_here | map(attribute='unit') | list }}"

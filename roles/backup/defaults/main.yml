@@ -10,6 +10,7 @@ backup_target_s3: {}
 backup_files_s3: {}
 backup_files_directory: ""
 backup_files_owner_id: 0
+backup_tenants: []
 # On the controller. The vault stays encrypted; plaintext keys and password files are excluded.
 backup_configuration_directory: ""
 

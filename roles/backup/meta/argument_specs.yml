@@ -66,6 +66,33 @@ argument_specs:
         default: {}
         description: Bucket with LangFlow's files.
         options: *store
+      backup_tenants:
+        type: list
+        elements: dict
+        default: []
+        description: Tenants, whose files and flows get their own snapshots.
+        options:
+          name:
+            type: str
+            required: true
+            description: Name of the tenant.
+          role:
+            type: str
+            required: true
+            description: Database role that owns both databases.
+          database:
+            type: str
+            required: true
+            description: Database with the tenant's flows.
+          vector_database:
+            type: str
+            required: true
+            description: Database with the tenant's knowledge bases.
+          files_s3:
+            type: dict
+            required: true
+            description: Bucket with the tenant's files.
+            options: *store
       backup_files_directory:
         type: str
         default: ""

@@ -37,4 +37,6 @@
     - not __backup_marker.stat.exists | default(false)
     - __backup_kind_of_job[item.name] in __backup_missing
   vars:
-    __backup_missing: "{{ (__backup_told.stdout | from_json).states | selectattr('newest', 'none') | map(attribute='kind') }}"
+    # The job for files also saves a new tenant's, whose kind is files.NAME.
+    __backup_missing: >-
+      {{ (__backup_told.stdout | from_json).states | selectattr('newest', 'none') | map(attribute='kind') | map('split', '.') | map('first') }}

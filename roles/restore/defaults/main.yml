@@ -21,5 +21,7 @@ restore_data_dir: ""
 restore_tls_ca_file: /etc/langflow-ha/tls/ca.crt
 restore_spool_directory: /var/lib/postgresql/pgbackrest-spool
 restore_application_unit: langflow.service
+restore_tenant_names: []
+restore_tenant_units: []
 restore_application_nodes: []
 restore_wait_seconds: 600

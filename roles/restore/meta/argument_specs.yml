@@ -74,6 +74,16 @@ argument_specs:
         type: str
         default: langflow.service
         description: Unit that uses the database.
+      restore_tenant_names:
+        type: list
+        elements: str
+        default: []
+        description: The site's tenants.
+      restore_tenant_units:
+        type: list
+        elements: str
+        default: []
+        description: Units of the tenants on this node, which use the database too.
       restore_application_nodes:
         type: list
         elements: str
@@ -103,6 +113,12 @@ argument_specs:
     options: *options
   swap:
     short_description: Replace the data directory with the restored one, and keep the old one
+    options: *options
+  choose_tenant:
+    short_description: Limit the restore to the tenant that the variable C(tenant) names
+    options: *options
+  swap_tenant:
+    short_description: Replace a tenant's databases with the staged ones, and keep the old ones
     options: *options
   aside:
     short_description: Move the data directory aside on a member that will clone the restored database

@@ -26,6 +26,15 @@
 - name: Find the PostgreSQL primary
   ansible.builtin.import_tasks: primary.yml
 
+- name: Refuse to restore a tenant without a primary
+  ansible.builtin.assert:
+    that: __restore_primaries | length == 1
+    fail_msg: >-
+      Nothing was changed. A tenant is restored into the running cluster, which has no primary. Repair the cluster first (see langflow-ha status),
+      or restore the whole site with restore.yml.
+    quiet: true
+  when: __restore_tenant | length > 0
+
 # The primary runs the restore. If the whole cluster is lost, any node can.
 - name: Group the nodes by role in the restore
   ansible.builtin.group_by:

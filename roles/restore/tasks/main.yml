@@ -11,4 +11,6 @@
     name: confirm
   vars:
     confirm_variable: restore_confirm
-    confirm_question: "The restore replaces the current data of the site {{ restore_site_name }}."
+    confirm_question: >-
+      The restore replaces the current data of {{ 'the tenant ' ~ __restore_tenant ~ ' at ' if __restore_tenant else '' }}the site
+      {{ restore_site_name }}{{ ', including all its tenants' if restore_tenant_names and not __restore_tenant and restore_what != 'flow' else '' }}.

@@ -14,11 +14,11 @@
     that: not (__restore_state.json | default({})).pause | default(false)
     fail_msg: "Nothing was changed. Patroni is paused: run `patronictl resume` on a database node first."
     quiet: true
-  when: restore_what in ['database', 'all']
+  when: restore_what in ['database', 'all'] and not __restore_tenant
 
 # Such a member could be leader, or be promoted, during the swap. A dead member drops out when its lease expires.
 - name: Check that this run reaches every live Patroni member
-  when: restore_what in ['database', 'all'] and __restore_state.status != -1
+  when: restore_what in ['database', 'all'] and not __restore_tenant and __restore_state.status != -1
   block:
     - name: List the Patroni members
       ansible.builtin.uri:
@@ -66,7 +66,7 @@
 
 - name: Show the restore plan
   ansible.builtin.debug:
-    msg: "{{ __restore_database_lines + __restore_files_lines + __restore_flow_lines }}"
+    msg: "{{ __restore_database_lines + __restore_files_lines + __restore_tenant_lines + __restore_flow_lines }}"
   vars:
     __restore_plan: "{{ __restore_database_plan.stdout | default('{}', true) | from_json }}"
     __restore_database_lines: >-
@@ -74,6 +74,9 @@
           ~ '%Y-%m-%d %H:%M:%S%z' | ansible.builtin.strftime(__restore_plan.backup.at) ~ '), recovered to '
           ~ ({'default': 'the end of the archive', 'immediate': 'the end of the backup'}[restore_type] | default(restore_type ~ ' ' ~ restore_target))
           ~ ' on timeline ' ~ __restore_plan.timeline ~ '.',
+          'It is restored on ' ~ inventory_hostname ~ ' beside the running database, and the databases of ' ~ __restore_tenant
+          ~ ' are copied from it. Then only that tenant stops, and its current databases are kept as (name)_replaced_(time).'
+          if __restore_tenant else
           'It is restored on ' ~ inventory_hostname ~ ' beside the running database. Then LangFlow and the database stop, the current data directory is kept as '
           ~ restore_data_dir ~ '.replaced-(time) on every node, and the other members clone the restored one.'] + __restore_plan.doubts
          if __restore_plan else [] }}
@@ -81,6 +84,13 @@
     __restore_files_lines: >-
       {{ ['Files: snapshot ' ~ __restore_files.backup.label ~ ' (' ~ (__restore_files.backup.size / 1048576) | round(1) ~ ' MiB, from '
           ~ '%Y-%m-%d %H:%M:%S%z' | ansible.builtin.strftime(__restore_files.backup.at) ~ '). The current files are saved as a snapshot first.'] if __restore_files else [] }}
+    __restore_tenant_lines: >-
+      {%- set lines = [] -%}
+      {%- for name, plan in (__restore_files.tenants | default({})).items() -%}
+      {{- lines.append('Files of tenant ' ~ name ~ ': ' ~ ('not restored, because ' ~ plan.skipped if 'skipped' in plan else
+                       'snapshot ' ~ plan.backup.label ~ ' from ' ~ '%Y-%m-%d %H:%M:%S%z' | ansible.builtin.strftime(plan.backup.at)) ~ '.') -}}
+      {%- endfor -%}
+      {{- lines -}}
     __restore_flow: "{{ __restore_flow_plan.stdout | default('{}', true) | from_json }}"
     __restore_flow_lines: >-
       {{ ['Flow ' ~ __restore_flow.name ~ ' as of ' ~ '%Y-%m-%d %H:%M:%S%z' | ansible.builtin.strftime(__restore_flow.backup.at)

@@ -1,12 +1,15 @@
 ---
+# Empty for the whole site. choose_tenant.yml sets it.
+__restore_tenant: ""
+__restore_only: "{{ ['--tenant', __restore_tenant] if __restore_tenant else [] }}"
 __restore_selection: >-
-  {{ ['--type', restore_type] + (['--target', restore_target] if restore_target else [])
+  {{ __restore_only + ['--type', restore_type] + (['--target', restore_target] if restore_target else [])
      + (['--label', restore_backup] if restore_backup and restore_what in ['database', 'all'] else [])
      + (['--timeline', restore_timeline | string] if restore_timeline else []) }}
 # Restore the files to the same time as the database, or its rows and the files would not match.
 __restore_files_at: "{{ restore_at or (restore_target if restore_what == 'all' and restore_type == 'time' else '') }}"
 __restore_snapshot: >-
-  {{ (['--at', __restore_files_at] if __restore_files_at else [])
+  {{ __restore_only + (['--at', __restore_files_at] if __restore_files_at else [])
      + (['--label', restore_backup] if restore_backup and restore_what in ['files', 'flow'] else []) }}
 __restore_tries: "{{ restore_wait_seconds | int // 2 }}"
 __restore_configuration: /run/patroni-config.before-restore

@@ -29,9 +29,13 @@ def test_they_begin_after_the_restarts_that_turn_archiving_on() -> None:
 
 
 @pytest.mark.playbooks
-def test_only_kinds_without_one_begin(tmp_path: Path) -> None:
+@pytest.mark.parametrize("more", [(), ("files",)], ids=["plain", "new tenant"])
+def test_only_kinds_without_one_begin(tmp_path: Path, more: tuple[str, ...]) -> None:
     # `flows` could not be read, so its state is unknown.
-    states = [{"kind": kind, "newest": None} for kind in ("database", "config")]
+    states = [
+        {"kind": kind, "newest": None}
+        for kind in ("database", "config", *(f"{k}.acme" for k in more))
+    ]
     told = json.dumps({"states": [*states, {"kind": "files", "newest": {"label": "F1"}}]})
     tools = {
         "keeper": f"echo '{told}'",
@@ -50,5 +54,5 @@ def test_only_kinds_without_one_begin(tmp_path: Path) -> None:
     assert done.returncode == 0, said(done)
     begun = (tmp_path / "log").read_text().split()
     assert [word for word in begun if "@" in word] == [
-        f"langflow-ha-backup-run@{job}.service" for job in ("full", "config")
+        f"langflow-ha-backup-run@{job}.service" for job in ("full", *more, "config")
     ]

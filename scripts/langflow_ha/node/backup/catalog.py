@@ -11,8 +11,8 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha.node.backup import decide, metrics
-from langflow_ha.node.backup.config import Config
-from langflow_ha.node.backup.model import Backup, BackupError, Inventory, Kind
+from langflow_ha.node.backup.config import Config, Tenant
+from langflow_ha.node.backup.model import Backup, BackupError, Inventory, Kind, State, series
 from langflow_ha.node.backup.postgres import is_primary, live
 from langflow_ha.node.backup.repository import Repository, backups
 from langflow_ha.node.backup.shell import Run
@@ -34,6 +34,10 @@ def _intact(file: Path) -> list[Any]:
     return found
 
 
+def _listed(item: Backup | State) -> dict[str, Any]:
+    return asdict(item) | {"kind": series(item.kind, item.tenant)}
+
+
 class Catalog:
     """The target's pgBackRest and restic repositories, behind one interface."""
 
@@ -43,6 +47,10 @@ class Catalog:
         self.repository = Repository(config.database, run)
         self.snapshots = Snapshots(config, run)
 
+    def of(self, tenant: Tenant) -> Catalog:
+        """Return the catalog for work on one tenant's data."""
+        return Catalog(self.config.of(tenant), self.run)
+
     def inventory(self) -> Inventory:
         """Return all backups, and report an unreadable repository as a problem instead of raising."""
         found: list[Backup] = []
@@ -50,7 +58,7 @@ class Catalog:
         unread: set[Kind] = set()
         sources: list[tuple[set[Kind], Callable[[], list[Backup]]]] = [
             ({Kind.DATABASE}, lambda: backups(self.repository.info())),
-            ({Kind.FILES, Kind.FLOWS, Kind.CONFIG}, self.snapshots.saved),
+            ({Kind.FILES, Kind.FLOWS, Kind.CONFIG}, self.snapshots.of_site),
         ]
         for kinds, ask in sources:
             if not kinds & self.config.limits.keys():
@@ -115,15 +123,15 @@ class Catalog:
     def publish(self) -> dict[str, Any]:
         """Write the metrics and the status file, and return the status."""
         inventory = self.inventory()
-        states = decide.states(inventory, self.config.limits)
+        states = decide.states(inventory, self.config.limits, [t.name for t in self.config.tenants])
         proofs = _intact(self.config.work / LAST_TEST) or _intact(self.config.work / ALL_TESTS)
         figures: dict[str, Any] = proofs[-1] if proofs else {}
         told = {
             "at": inventory.at,
-            "states": [asdict(state) for state in states],
+            "states": [_listed(state) for state in states],
             "problems": list(inventory.problems),
             "complaints": decide.complaints(states, inventory.at),
-            "backups": [asdict(backup) for backup in inventory.backups],
+            "backups": [_listed(backup) for backup in inventory.backups],
             "proof": figures,
         }
         write_atomically(self.config.work / STATUS, json.dumps(told))

@@ -17,9 +17,17 @@ import time
 from collections.abc import Callable, Sequence
 from dataclasses import asdict
 from pathlib import Path
+from typing import Any
 from uuid import UUID
 
-from langflow_ha.node.backup import checksums, config, promotion, restore, restore_test
+from langflow_ha.node.backup import (
+    checksums,
+    config,
+    promotion,
+    restore,
+    restore_test,
+    tenant_restore,
+)
 from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.create import JOBS, bridge_gap, make
 from langflow_ha.node.backup.model import BackupError, LockedError
@@ -124,6 +132,8 @@ def _target(arguments: argparse.Namespace) -> Target:
 
 
 def _planned(catalog: Catalog, arguments: argparse.Namespace) -> restore.Plan:
+    if arguments.tenant:
+        catalog.config.find_tenant(arguments.tenant)
     return restore.plan(catalog, _target(arguments), arguments.label, arguments.timeline)
 
 
@@ -135,8 +145,20 @@ def _plan(catalog: Catalog, arguments: argparse.Namespace) -> int:
 def _stage(catalog: Catalog, arguments: argparse.Namespace) -> int:
     checksums.catch_up(live(catalog.config.database, catalog.run))
     chosen = _planned(catalog, arguments)
-    seconds = restore.stage(catalog, chosen)
+    if arguments.tenant:
+        seconds = tenant_restore.stage(
+            catalog, catalog.config.find_tenant(arguments.tenant), chosen
+        )
+    else:
+        seconds = restore.stage(catalog, chosen)
     print(json.dumps(chosen.as_data() | {"seconds": round(seconds, 1)}))
+    return OK
+
+
+def _swap(catalog: Catalog, arguments: argparse.Namespace) -> int:
+    tenant = catalog.config.find_tenant(arguments.tenant)
+    kept = tenant_restore.swap(live(catalog.config.database, catalog.run), tenant)
+    print(json.dumps({"kept_aside": kept}))
     return OK
 
 
@@ -149,19 +171,31 @@ def _moment(text: str) -> float | None:
     return restore.parsed_time(text) if text else None
 
 
+def _whose(catalog: Catalog, arguments: argparse.Namespace) -> Catalog:
+    return catalog.of(catalog.config.find_tenant(arguments.tenant)) if arguments.tenant else catalog
+
+
 def _files(catalog: Catalog, arguments: argparse.Namespace) -> int:
     at = _moment(arguments.at)
-    if arguments.plan:
-        chosen = restore.planned_files(catalog, at, arguments.label)
-        print(json.dumps({"backup": asdict(chosen)}))
-        return OK
-    print(json.dumps(restore.files(catalog, at, arguments.label)))
+
+    def act(one: Catalog) -> dict[str, Any]:
+        if arguments.plan:
+            return {"backup": asdict(restore.planned_files(one, at, arguments.label))}
+        return restore.files(one, at, arguments.label)
+
+    catalog = _whose(catalog, arguments)
+    # A label names the snapshot of one LangFlow.
+    print(json.dumps(act(catalog) if arguments.label else restore.site_files(catalog, act)))
     return OK
 
 
 def _flow(catalog: Catalog, arguments: argparse.Namespace) -> int:
     told = restore.flow(
-        catalog, str(arguments.id), _moment(arguments.at), arguments.label, write=not arguments.plan
+        _whose(catalog, arguments),
+        str(arguments.id),
+        _moment(arguments.at),
+        arguments.label,
+        write=not arguments.plan,
     )
     print(json.dumps(told))
     return OK
@@ -261,6 +295,7 @@ def _arguments() -> argparse.ArgumentParser:
         ("stage", _stage, "restore the database beside the running one, up to its opening"),
     ):
         made = command(name, act, text)
+        made.add_argument("--tenant", default="", help="only this tenant's databases")
         made.add_argument("--type", choices=TARGETS, default="default")
         made.add_argument("--target", default="", help="time (with offset), transaction id or name")
         made.add_argument("--label", default="", help="backup to use")
@@ -273,10 +308,14 @@ def _arguments() -> argparse.ArgumentParser:
     command(
         "fits", _fits, "see whether what was staged can still take the present database's place"
     )
+    command(
+        "swap", _swap, "replace a stopped tenant's databases with the staged ones"
+    ).add_argument("--tenant", required=True)
     files = command("files", _files, "bring back LangFlow's files that are gone or altered")
     flow = command("flow", _flow, "put one flow back as it was")
     flow.add_argument("id", type=UUID)
     for made in (files, flow):
+        made.add_argument("--tenant", default="", help="only this tenant's")
         made.add_argument("--at", default="", help="use the newest backup before this time")
         made.add_argument("--label", default="", help="backup to use")
         made.add_argument("--plan", action="store_true", help="only print the plan")

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
-from langflow_ha.node.backup.model import Kind
+from langflow_ha.node.backup.model import BackupError, Kind
 from langflow_ha.node.runtime.strict import ConfigError, build, read_json
 
 DEFAULT_PATH = Path("/etc/langflow-ha/backup.json")
@@ -42,6 +42,23 @@ class ObjectStore:
     access_key: str
     secret_key: str
     ca_file: str
+
+
+@dataclass(frozen=True, slots=True)
+class Tenant:
+    """A further LangFlow, with its own databases and bucket."""
+
+    name: str
+    role: str
+    """Owns both databases."""
+    database: str
+    vector_database: str
+    files_store: ObjectStore
+
+    @property
+    def databases(self) -> tuple[str, str]:
+        """The names of both databases."""
+        return self.database, self.vector_database
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,6 +99,30 @@ class Config:
     textfile_directory: str
     """The node exporter's textfile directory; empty disables the metrics."""
     scratch_port: int
+    tenants: tuple[Tenant, ...]
+    tenant: str
+    """Whose database and files the settings above name. Empty for the first LangFlow; only `of` sets it."""
+
+    def of(self, tenant: Tenant) -> Config:
+        """Return the settings for work on one tenant's data."""
+        return replace(
+            self,
+            database=replace(self.database, application=tenant.database, login=tenant.role),
+            files_store=tenant.files_store,
+            files_directory="",
+            tenants=(),
+            tenant=tenant.name,
+        )
+
+    def find_tenant(self, name: str) -> Tenant:
+        """Return the tenant of that name, or raise BackupError."""
+        for tenant in self.tenants:
+            if tenant.name == name:
+                return tenant
+        known = ", ".join(tenant.name for tenant in self.tenants) or "none"
+        raise BackupError(
+            f"this node knows no tenant {name!r} (it knows: {known}): add it to tenants and run site.yml"
+        )
 
     @property
     def limits(self) -> dict[Kind, float]:
@@ -101,7 +142,9 @@ def load(path: Path = DEFAULT_PATH) -> Config:
 
 def parse(raw: object) -> Config:
     """Build a `Config` from decoded JSON, or raise `ConfigError`."""
-    config: Config = build(Config, raw)
+    # The file of a site without tenants lacks the key.
+    given = {"tenants": [], **raw, "tenant": ""} if isinstance(raw, dict) else raw
+    config: Config = build(Config, given)
     if (config.target_store is None) == (not config.target_directory):
         raise ConfigError(
             "target_directory", config.target_directory, "give it or target_store, and not both"

@@ -8,10 +8,10 @@ from pathlib import Path
 
 from langflow_ha.node.backup import decide
 from langflow_ha.node.backup.catalog import Catalog
-from langflow_ha.node.backup.model import BackupError, Kind, LockedError
-from langflow_ha.node.backup.postgres import Server, live
+from langflow_ha.node.backup.model import PER_TENANT, BackupError, Kind, LockedError
+from langflow_ha.node.backup.postgres import TENANT_QUERY_S, Server, live
 from langflow_ha.node.backup.repository import backups
-from langflow_ha.node.backup.sources import Files, export_flows
+from langflow_ha.node.backup.sources import Files, export_flows, local_copy
 
 DATABASE_TYPES = ("full", "diff", "incr")
 FLOOR = 64 * 2**20
@@ -25,25 +25,45 @@ def make(catalog: Catalog, job: str, *pgbackrest_options: str) -> str:
     if job in DATABASE_TYPES:
         return _database(catalog, job, *pgbackrest_options)
     kind = Kind(job)
+    tenants = catalog.config.tenants if kind in PER_TENANT else ()
+    saved: list[str] = []
+    failed: list[str] = []
+    for one in (catalog, *map(catalog.of, tenants)):
+        whose = f" of tenant {one.config.tenant}" if one.config.tenant else ""
+        try:
+            saved.append(_snapshot(one, kind) + whose)
+        except Exception as error:
+            # A tenant controls its tables, so any error can come from its data. The lock concerns all.
+            if not tenants or (isinstance(error, LockedError) and not failed):
+                raise
+            failed.append(f"the {kind}{whose} were not saved: {error}")
+    if saved:
+        catalog.snapshots.thin_out(kind)
+    if failed:
+        raise BackupError("; ".join(failed))
+    return f"saved {', '.join(saved)}"
+
+
+def _snapshot(catalog: Catalog, kind: Kind) -> str:
+    """Save one LangFlow's data of a kind, and return what was saved."""
     config = catalog.config
+    directory = local_copy(config, kind)
     if kind is Kind.FILES:
-        files = Files(config, catalog.run)
-        files.gather()
-        directory, told = files.directory, "files"
+        Files(config, catalog.run).gather()
+        told = "files"
     elif kind is Kind.FLOWS:
-        directory = config.work / "flows"
+        limit_s = TENANT_QUERY_S if config.tenant else 0
         server = live(config.database, catalog.run)
         number = export_flows(
-            server, config.database.application, directory, config.langflow_version
+            server, config.database.application, directory, config.langflow_version, limit_s
         )
         told = f"{number} flows"
     else:
-        directory, told = config.work / "config", "the configuration"
+        told = "the configuration"
         if not directory.is_dir():
             raise BackupError(f"{directory} is not there: run site.yml, which puts it there")
     _save(catalog, kind, directory)
-    catalog.snapshots.thin_out(kind)
-    return f"saved {told}"
+    return told
 
 
 def _save(catalog: Catalog, kind: Kind, directory: Path) -> None:

@@ -6,7 +6,16 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from langflow_ha.node.backup import timelines
-from langflow_ha.node.backup.model import REPLACED, Backup, BackupError, Inventory, Kind, State
+from langflow_ha.node.backup.model import (
+    PER_TENANT,
+    REPLACED,
+    Backup,
+    BackupError,
+    Inventory,
+    Kind,
+    State,
+    series,
+)
 from langflow_ha.node.backup.repository import Target
 
 SEGMENTS_PER_LOG = 0x100
@@ -17,17 +26,26 @@ KEPT_SEGMENTS = 144
 HOUR_S = 3600.0
 
 
-def states(inventory: Inventory, limits: Mapping[Kind, float]) -> list[State]:
+def states(
+    inventory: Inventory, limits: Mapping[Kind, float], tenants: Sequence[str] = ()
+) -> list[State]:
     """Return the state of every configured kind whose repository was readable."""
     found = []
-    for kind, hours in limits.items():
+    wanted = [(kind, "") for kind in limits]
+    wanted += [(kind, tenant) for tenant in tenants for kind in limits if kind in PER_TENANT]
+    for kind, tenant in wanted:
         if kind in inventory.unread:
             continue
-        mine = [b for b in inventory.backups if b.kind is kind and b.type != REPLACED]
+        hours = limits[kind]
+        mine = [
+            b
+            for b in inventory.backups
+            if (b.kind, b.tenant) == (kind, tenant) and b.type != REPLACED
+        ]
         newest = max(mine, key=lambda backup: backup.at, default=None)
         young = newest is not None and inventory.at - newest.at <= hours * HOUR_S
         oldest_at = min((backup.at for backup in mine), default=0.0)
-        found.append(State(kind, newest, len(mine), hours, young, oldest_at))
+        found.append(State(kind, newest, len(mine), hours, young, oldest_at, tenant))
     return found
 
 
@@ -35,12 +53,13 @@ def complaints(states_now: Sequence[State], at: float) -> list[str]:
     """Return one message for every kind without a recent backup."""
     found = []
     for state in states_now:
+        name = series(state.kind, state.tenant)
         if state.newest is None:
-            found.append(f"there is no backup of the {state.kind}")
+            found.append(f"there is no backup of the {name}")
         elif not state.young:
             age = (at - state.newest.at) / HOUR_S
             found.append(
-                f"the newest backup of the {state.kind} is {age:.0f} hours old, "
+                f"the newest backup of the {name} is {age:.0f} hours old, "
                 f"{state.limit_hours:g} are allowed"
             )
     return found

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 
-from langflow_ha.node.backup.model import State
+from langflow_ha.node.backup.model import State, series
 from langflow_ha.node.runtime.prometheus import Sample, metric, page
 
 PREFIX = "langflow_backup"
@@ -48,7 +48,7 @@ def samples(
 ) -> Iterator[Sample]:
     """Yield every sample with its name without the prefix; `proof` holds the `verify_*` values and is empty before the first restore test."""
     for state in states:
-        label = {"kind": state.kind}
+        label = {"kind": series(state.kind, state.tenant)}
         newest = state.newest
         yield "last_success_timestamp_seconds", label, newest.at if newest else 0
         yield "oldest_timestamp_seconds", label, state.oldest_at

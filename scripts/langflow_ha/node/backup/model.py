@@ -19,12 +19,27 @@ REPLACED = "replaced"
 """Type of the snapshot that a restore takes of the files it replaces. It can be restored only by its label."""
 
 
+def series(kind: Kind, tenant: str) -> str:
+    """Return the name of one LangFlow's backups of a kind, such as `files` or `files.acme`.
+
+    It is the snapshots' tag, and the `kind` in metrics and listings. Nothing that selects `files` can therefore get a tenant's.
+    """
+    return f"{kind}.{tenant}" if tenant else kind
+
+
+PER_TENANT = (Kind.FILES, Kind.FLOWS)
+
+
 class BackupError(Exception):
     """An operation failed; the message says what, why and how to fix it."""
 
 
 class NoSpaceError(BackupError):
     """A local copy would fill this node's disk."""
+
+
+class NoSnapshotError(BackupError):
+    """No snapshot matches the time or label."""
 
 
 class LockedError(BackupError):
@@ -52,6 +67,7 @@ class Backup:
     database: str = ""
     """PostgreSQL's major version."""
     notes: dict[str, str] = field(default_factory=dict)
+    tenant: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,6 +82,7 @@ class State:
     """Whether the newest backup is within the age limit."""
     oldest_at: float
     """Completion time of the oldest backup; 0 if there is none."""
+    tenant: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -26,6 +26,8 @@ LAST_FREE = 256 * 2**20
 POLL_S = 0.5
 OWN = "postgres"
 """The maintenance database, in which applications cannot create objects."""
+TENANT_QUERY_S = 600
+"""Limits a query in a tenant's database, where the tenant's locks could otherwise hold up the work for all others."""
 NOT_YET = "not accepting connections"
 HBA = "pg_hba.scratch.conf"
 RECOVERY = re.compile(
@@ -111,9 +113,11 @@ class Server:
         # Not splitlines(): user text may contain Unicode line separators.
         return [line for line in done.out.split("\n") if line]
 
-    def stream(self, query: str, name: str, each_row: Callable[[str], None]) -> None:
-        """Pass the rows of a query to `each_row` as they arrive, however long that takes; raises BackupError like `lines`."""
-        script = f"SET statement_timeout = 0;\n\\set FETCH_COUNT 1\n{query}"
+    def stream(
+        self, query: str, name: str, each_row: Callable[[str], None], limit_s: int = 0
+    ) -> None:
+        """Pass the rows of a query to `each_row` as they arrive, for at most `limit_s` (0: no limit); raises BackupError like `lines`."""
+        script = f"SET statement_timeout = {limit_s * 1000};\n\\set FETCH_COUNT 1\n{query}"
         done = self.run(self.command(name), user=USER, stdin=script, each_line=each_row)
         if done.code:
             raise BackupError(f"database {name}: {done.reason}")

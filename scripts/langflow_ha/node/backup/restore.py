@@ -6,7 +6,7 @@ import fcntl
 import json
 import shutil
 import tempfile
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import asdict, dataclass, replace
 from datetime import datetime
@@ -15,7 +15,14 @@ from typing import Any
 
 from langflow_ha.node.backup import decide, disk_space, metrics, timelines
 from langflow_ha.node.backup.catalog import Catalog
-from langflow_ha.node.backup.model import REPLACED, Backup, BackupError, Kind, NoSpaceError
+from langflow_ha.node.backup.model import (
+    REPLACED,
+    Backup,
+    BackupError,
+    Kind,
+    NoSnapshotError,
+    NoSpaceError,
+)
 from langflow_ha.node.backup.postgres import Scratch, live
 from langflow_ha.node.backup.repository import Target, backups
 from langflow_ha.node.backup.sources import (
@@ -23,6 +30,7 @@ from langflow_ha.node.backup.sources import (
     columns_here,
     find_flow,
     home,
+    local_copy,
     refuse_newer,
     write_flow,
 )
@@ -129,7 +137,7 @@ def plan(catalog: Catalog, target: Target, label: str, timeline: int = 0) -> Pla
 
 
 @contextmanager
-def _only_one(catalog: Catalog) -> Iterator[None]:
+def only_one(catalog: Catalog) -> Iterator[None]:
     """Hold this node's restore lock, which is released when the process exits."""
     with (catalog.config.work / "stage.lock").open("w") as stream:
         try:
@@ -152,7 +160,7 @@ def stage(catalog: Catalog, chosen: Plan) -> float:
     scratch = Scratch(
         catalog.repository, Path(chosen.directory), catalog.config.scratch_port, catalog.run
     )
-    with _only_one(catalog):
+    with only_one(catalog):
         # A run that ended before the swap may have left a copy that is incomplete, outdated or for another target.
         scratch.remove()
         return _staged(scratch, chosen)
@@ -202,7 +210,7 @@ def snapshot_at(found: list[Backup], kind: Kind, at: float | None, label: str) -
     if not fitting:
         when = datetime.fromtimestamp(at).astimezone().isoformat(" ", "seconds") if at else ""
         which = f"called {label}" if label else f"from before {when}" if when else "at all"
-        raise BackupError(f"there is no backup of the {kind} {which}")
+        raise NoSnapshotError(f"there is no backup of the {kind} {which}")
     return max(fitting, key=lambda backup: backup.at)
 
 
@@ -264,12 +272,36 @@ def files(catalog: Catalog, at: float | None, label: str) -> dict[str, Any]:
     }
 
 
+def site_files(catalog: Catalog, act: Callable[[Catalog], dict[str, Any]]) -> dict[str, Any]:
+    """Plan or restore the files of the first LangFlow and of every tenant, and raise BackupError at the end if any failed.
+
+    A tenant without a snapshot from that time is left as it is, because it may have been added later.
+    """
+    if not catalog.config.tenants:
+        return act(catalog)
+    results: dict[str, dict[str, Any]] = {}
+    failed = []
+    for one in (catalog, *map(catalog.of, catalog.config.tenants)):
+        name = one.config.tenant
+        try:
+            results[name] = act(one)
+        except BackupError as error:
+            if name and isinstance(error, NoSnapshotError):
+                results[name] = {"skipped": str(error)}
+            else:
+                failed.append(f"tenant {name}: {error}" if name else str(error))
+    if failed:
+        raise BackupError("; ".join(failed))
+    first = results.pop("")
+    return first | {"tenants": results}
+
+
 def flow(
     catalog: Catalog, flow_id: str, at: float | None, label: str, *, write: bool
 ) -> dict[str, Any]:
     """Restore one flow, and save the replaced version as a file."""
     config = catalog.config
-    directory = config.work / "flows"
+    directory = local_copy(config, Kind.FLOWS)
     chosen = snapshot_at(catalog.snapshots.saved(), Kind.FLOWS, at, label)
     with _drawer(catalog, Kind.FLOWS, chosen.label, directory, f"{flow_id}.json") as drawer:
         wanted = find_flow(drawer, flow_id)
@@ -293,7 +325,8 @@ def flow(
     if there:
         aside = config.work / "replaced"
         aside.mkdir(mode=0o700, exist_ok=True)
-        kept = aside / f"{flow_id}-{datetime.now().astimezone():%Y%m%dT%H%M%S}.json"
+        prefix = f"{config.tenant}-" if config.tenant else ""
+        kept = aside / f"{prefix}{flow_id}-{datetime.now().astimezone():%Y%m%dT%H%M%S}.json"
         text = json.dumps(json.loads(there[0]), indent=2, sort_keys=True, ensure_ascii=False)
         write_atomically(kept, text + "\n", mode=0o600)
         told["kept_aside"] = str(kept)

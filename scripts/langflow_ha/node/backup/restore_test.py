@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from langflow_ha.node.backup import checksums, disk_space, metrics
+from langflow_ha.node.backup import checksums, disk_space, metrics, tenant_restore
 from langflow_ha.node.backup.catalog import ALL_TESTS, LAST_TEST, Catalog
 from langflow_ha.node.backup.model import BackupError
 from langflow_ha.node.backup.postgres import Scratch, cleared
@@ -97,7 +97,10 @@ def run_test(catalog: Catalog, point: str, claimed: checksums.Checksums) -> Resu
             rows=sum(int(value.partition(":")[0]) for value in restored.values()),
             size=int(size),
             seconds=watch.seconds,
-            differences=tuple(checksums.differences(claimed, restored)),
+            differences=(
+                *checksums.differences(claimed, restored),
+                *tenant_restore.unreadable(scratch.server, config.tenants),
+            ),
             integrity=langflows_verdict(catalog),
         )
 

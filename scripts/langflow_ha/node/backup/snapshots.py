@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha.node.backup.config import Config
-from langflow_ha.node.backup.model import REPLACED, Backup, BackupError, Kind, LockedError
+from langflow_ha.node.backup.model import REPLACED, Backup, BackupError, Kind, LockedError, series
 from langflow_ha.node.backup.shell import Done, Run
 
 NO_REPOSITORY = 10
@@ -58,21 +58,23 @@ def backups(raw: Sequence[Mapping[str, Any]]) -> list[Backup]:
     found = []
     for snapshot in raw:
         tags = snapshot.get("tags") or []
-        kinds = [tag for tag in tags if tag in list(Kind)]
+        kinds = [tag for tag in tags if tag.partition(".")[0] in list(Kind)]
         if not kinds:
             continue
+        kind, _, tenant = kinds[0].partition(".")
         summary = snapshot.get("summary") or {}
         begun, ended = summary.get("backup_start"), summary.get("backup_end")
         at = _seconds(str(ended or snapshot["time"]))
         found.append(
             Backup(
-                kind=Kind(kinds[0]),
+                kind=Kind(kind),
                 label=str(snapshot["short_id"]),
                 at=at,
                 size=int(summary.get("total_bytes_processed", 0)),
                 stored=int(summary.get("data_added_packed", 0)),
                 type=REPLACED if REPLACED in tags else "",
                 seconds=at - _seconds(str(begun)) if begun else 0.0,
+                tenant=tenant,
             )
         )
     return sorted(found, key=lambda backup: backup.at)
@@ -136,7 +138,11 @@ class Snapshots:
         return True
 
     def saved(self) -> list[Backup]:
-        """Return all snapshots of known kinds."""
+        """Return the snapshots of the LangFlow that the configuration names."""
+        return [backup for backup in self.of_site() if backup.tenant == self.config.tenant]
+
+    def of_site(self) -> list[Backup]:
+        """Return all snapshots of known kinds, including those of tenants."""
         # No lock: every node lists snapshots every few minutes, and a lock left by a crash would block writers.
         text = self.demand("listing snapshots", "snapshots", "--json", "--no-lock")
         return backups(json.loads(text))
@@ -148,21 +154,24 @@ class Snapshots:
     def save(self, kind: Kind, path: Path, *more_tags: str) -> None:
         """Take a snapshot of a directory."""
         self._unlock()
-        tag, host = f"--tag={','.join([kind, *more_tags])}", f"--host={self.config.site}"
+        tags = ",".join([series(kind, self.config.tenant), *more_tags])
+        tag, host = f"--tag={tags}", f"--host={self.config.site}"
         self.demand(f"saving {path}", "backup", "--quiet", tag, host, str(path))
 
     def thin_out(self, kind: Kind) -> None:
-        """Remove the snapshots that the retention policy does not keep."""
+        """Remove the snapshots that the retention policy does not keep. Those of a removed tenant stay."""
+        names = ["", *(tenant.name for tenant in self.config.tenants)]
         keep = self.config.retention
         # Expire these by age: restic counts only days that have a snapshot, and there may never be another restore.
         oldest = time.time() - keep.days * DAY_S
-        old = [b.label for b in self.saved() if b.type == REPLACED and b.at < oldest]
+        old = [b.label for b in self.of_site() if b.type == REPLACED and b.at < oldest]
         self._unlock()
         if old:
             self.demand("removing what restores replaced", "forget", "--quiet", *old)
         self.demand(
             "thinning out old snapshots",
-            *("forget", "--quiet", "--prune", f"--tag={kind}", "--group-by=tags"),
+            *("forget", "--quiet", "--prune", *(f"--tag={series(kind, name)}" for name in names)),
+            "--group-by=tags",
             *(f"--keep-daily={keep.days}", f"--keep-weekly={keep.weeks}"),
             *(f"--keep-monthly={keep.months}", "--keep-within=2d"),
             f"--keep-tag={REPLACED}",

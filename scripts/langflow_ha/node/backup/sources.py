@@ -12,7 +12,7 @@ from typing import Any
 from langflow_ha.node.backup import disk_space
 from langflow_ha.node.backup.config import Config, ObjectStore
 from langflow_ha.node.backup.decide import release
-from langflow_ha.node.backup.model import BackupError
+from langflow_ha.node.backup.model import BackupError, Kind, series
 from langflow_ha.node.backup.postgres import Server
 from langflow_ha.node.backup.shell import Run
 from langflow_ha.node.runtime.files import write_atomically
@@ -28,6 +28,11 @@ ADDED = frozenset({"project", "user", VERSION})
 """Keys that the export adds to a flow's columns."""
 BLOCK = 4096
 """What a file can take on disk beyond its size."""
+
+
+def local_copy(config: Config, kind: Kind) -> Path:
+    """Return the directory from which the snapshots of a kind are taken."""
+    return config.work / series(kind, config.tenant)
 
 
 def rclone_environment(store: ObjectStore) -> dict[str, str]:
@@ -68,7 +73,7 @@ class Files:
     @property
     def directory(self) -> Path:
         """The local copy, from which snapshots are taken."""
-        return self.config.work / "files"
+        return local_copy(self.config, Kind.FILES)
 
     @property
     def _place(self) -> str:
@@ -150,7 +155,9 @@ def flow_path(flow: Mapping[str, Any]) -> str:
     return f"{project.rstrip('-')}/{slug(str(flow['id']))}.json"
 
 
-def export_flows(server: Server, database: str, directory: Path, version: str) -> int:
+def export_flows(
+    server: Server, database: str, directory: Path, version: str, limit_s: int = 0
+) -> int:
     """Export every user's flows to one file each, delete obsolete files, and return the number of flows.
 
     Each file records the LangFlow `version`. The flows come from the database, because LangFlow's API (1.13) shows each user, even the superuser,
@@ -171,7 +178,7 @@ def export_flows(server: Server, database: str, directory: Path, version: str) -
             path.parent.mkdir(mode=0o700, exist_ok=True)
             write_atomically(path, text, mode=0o600)
 
-    server.stream(FLOWS, database, export)
+    server.stream(FLOWS, database, export, limit_s)
     for file in _files(directory):
         if file not in wanted:
             Path(file).unlink()
