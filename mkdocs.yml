@@ -78,7 +78,7 @@ nav:
       - switchover.yml: playbooks/switchover.md
       - replace_node.yml: playbooks/replace_node.md
       - remove_node.yml: playbooks/remove_node.md
-      - playbooks/remove_tenant.md
+      - remove_tenant.yml: playbooks/remove_tenant.md
       - upgrade_prepare.yml: playbooks/upgrade_prepare.md
       - canary.yml: playbooks/canary.md
       - upgrade.yml: playbooks/upgrade.md
@@ -90,6 +90,7 @@ nav:
       - flows.yml: playbooks/flows.md
       - flows_schedule.yml: playbooks/flows_schedule.md
       - restore.yml: playbooks/restore.md
+      - restore_tenant.yml: playbooks/restore_tenant.md
       - verify_backup.yml: playbooks/verify_backup.md
       - adopt.yml: playbooks/adopt.md
       - adopt_undo.yml: playbooks/adopt_undo.md
