@@ -82,12 +82,14 @@ print(*(path for path in (*homes, "/etc/langflow/tenants/beta.env") if os.access
 
 async def test_a_tenant_over_its_rate_limit_costs_another_nothing(acme, beta):
     async def flood():
-        return Counter([(await acme.http.get("/api/v1/version")).status_code for _ in range(100)])
+        return Counter(
+            [(await acme.http.get("/api/v1/version", timeout=60)).status_code for _ in range(20)]
+        )
 
     async def work():
         return Counter([await status_of(beta) for _ in range(100)])
 
-    *floods, served = await asyncio.gather(*(flood() for _ in range(6)), work())
+    *floods, served = await asyncio.gather(*(flood() for _ in range(40)), work())
     assert served == {200: 100}
     assert sum(floods, Counter())[429] > 0
     # Wait out the window for the next test.
@@ -108,9 +110,10 @@ async def test_a_tenant_out_of_memory_costs_another_nothing(acme, beta, on):
 
 async def test_the_standby_serves_when_the_active_instance_is_killed(beta, on, status):
     def beta_row():
-        return next(row for row in status()["summary"]["tenants"] if row["name"] == "beta")
+        # A busy balancer may miss one report.
+        return next((r for r in status()["summary"].get("tenants", []) if r["name"] == "beta"), {})
 
     on("n2", "systemctl kill --signal=KILL langflow@beta")
-    until(lambda: beta_row()["serving"] == "n3", "the standby serves")
+    until(lambda: beta_row().get("serving") == "n3", "the standby serves")
     assert await run_code(beta, "pass", "still here") == "still here"
-    until(lambda: beta_row()["ready"] == ["n2", "n3"], "the instance is back", 600)
+    until(lambda: beta_row().get("ready") == ["n2", "n3"], "the instance is back", 600)
