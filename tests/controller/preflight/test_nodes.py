@@ -135,7 +135,7 @@ DEVIATIONS: list[tuple[dict[str, Any], str]] = [
     (
         {"disks": [disk(9000, 8000, "/var/lib", "/opt/langflow")]},
         "/var/lib, /opt/langflow of n2 = 9000 MiB: 38912 MiB are needed for cluster, balancer, langflow, etcd, "
-        "postgresql, valkey, minio, monitoring",
+        "postgresql, valkey, minio, monitoring, sso",
     ),
     (
         {"disks": [disk(40000, 900, "/var/lib"), disk(7168, 1024, "/opt/langflow")]},
