@@ -19,7 +19,7 @@ from langflow_ha.controller.preflight.nodes import PORTS, from_result, notes, pr
 from langflow_ha.controller.secrets.authority import authority_certificate, new_authority_key
 
 DEFAULTS = yaml.safe_load((ROOT / "roles/preflight/defaults/main.yml").read_text())
-EVERYTHING = [component for component in PORTS if component not in {"nfs_server", "traces"}]
+EVERYTHING = [component for component in PORTS if component not in {"nfs_server", "traces", "sso"}]
 """Of a converged node with what is on by default; an NFS server is a machine of its own."""
 
 
@@ -135,7 +135,7 @@ DEVIATIONS: list[tuple[dict[str, Any], str]] = [
     (
         {"disks": [disk(9000, 8000, "/var/lib", "/opt/langflow")]},
         "/var/lib, /opt/langflow of n2 = 9000 MiB: 38912 MiB are needed for cluster, balancer, langflow, etcd, "
-        "postgresql, valkey, minio, monitoring, sso",
+        "postgresql, valkey, minio, monitoring",
     ),
     (
         {"disks": [disk(40000, 900, "/var/lib"), disk(7168, 1024, "/opt/langflow")]},
