@@ -21,6 +21,7 @@ FURTHER = {
     "minio": ("healed", "retire", "running"),
     "node_exporter": ("timed",),
     "preflight": ("address", "inventory"),
+    "tenant": ("check", "retire"),
 }
 STOPS = {
     "keepalived.service": "keepalived.service",
