@@ -48,7 +48,7 @@ def test_a_tag_deploys_its_component_unless_a_shared_setting_has_changed(site):
     assert "first password" not in (site.path / "nodes/n1/shared.json").read_text()
 
     out = run(site, "--tags=haproxy")
-    assert site.code == 0 and roles(site) == {"preflight", "haproxy", "verify"}, out
+    assert site.code == 0 and roles(site) == {"preflight", "tenant", "haproxy", "verify"}, out
 
     site.settings["secret_valkey_password"] = "second password"
     site.balancers = ("n1",)
