@@ -1,4 +1,4 @@
-"""restore_tenant.yml with the real role `restore`, and stand-ins for the backup tool, Patroni and the role `tenant`."""
+"""restore_tenant.yml with the real role `restore`, and stubs for the backup tool, Patroni and the role `tenant`."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The retention job's command, with a stand-in for psql."""
+"""The retention job's command, with a stub for psql."""
 
 from __future__ import annotations
 
