@@ -3,22 +3,12 @@
 import asyncio
 from collections import Counter
 
-import httpx
 import pytest
 from lab_code import run_code
 from lab_fixtures import until
+from lab_tenants import status_of
 
 pytestmark = pytest.mark.anyio
-
-WHOAMI = "/api/v1/users/whoami"
-
-
-async def status_of(client, headers=None):
-    headers = headers or {"x-api-key": client.api_key}
-    try:
-        return (await client.http.get(WHOAMI, headers=headers, timeout=60)).status_code
-    except httpx.TransportError as error:
-        return type(error).__name__
 
 
 async def test_each_tenant_runs_flows_as_its_own_user(acme, beta):

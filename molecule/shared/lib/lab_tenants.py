@@ -1,0 +1,92 @@
+"""Log in at a lab's tenants, change them, and watch them meanwhile."""
+
+from __future__ import annotations
+
+import asyncio
+import subprocess
+from collections import Counter
+from collections.abc import AsyncIterator, Callable, Iterator
+from contextlib import asynccontextmanager, contextmanager
+from dataclasses import replace
+from typing import Any
+
+import httpx
+import yaml
+from langflow_ha.controller.drill.clients.http import client
+from langflow_ha.controller.drill.session import logged_in
+from langflow_ha.controller.models.client import Client
+from langflow_ha.controller.site.inventory import Site
+from langflow_ha.dev.demo.steps import tool
+
+Answers = Counter[int | str]
+
+
+def inventory_of(site: Site) -> list[str]:
+    """Return the options that name the lab's inventory and its vault password."""
+    assert site.lab
+    return ["-i", str(site.inventory), "--vault-password-file", str(site.lab / "vault-password")]
+
+
+def run(site: Site, *command: str) -> str:
+    """Run a command against the lab's inventory, and return its output."""
+    done = subprocess.run(
+        [*command, *inventory_of(site)], capture_output=True, text=True, check=False
+    )
+    assert done.returncode == 0, done.stdout[-6000:] + done.stderr
+    return done.stdout
+
+
+@contextmanager
+def declared(site: Site) -> Iterator[dict[str, dict[str, Any]]]:
+    """Edit the inventory's tenants, by name."""
+    path = site.inventory / "group_vars/all/tenants.yml"
+    settings = yaml.safe_load(path.read_text())
+    tenants = {tenant["name"]: tenant for tenant in settings["tenants"]}
+    yield tenants
+    path.write_text(yaml.safe_dump(settings | {"tenants": list(tenants.values())}))
+
+
+@asynccontextmanager
+async def admin_of(site: Site, tenant: str) -> AsyncIterator[Client]:
+    """Log in. The lab has no DNS, so the client connects to the VIP and names the host in TLS and HTTP."""
+    host, secret = f"{tenant}.lab.test", f"tenant-{tenant}-superuser"
+    password = run(site, tool("langflow-ha"), "secrets", "show", secret).strip()
+
+    async def address(request: httpx.Request) -> None:
+        request.headers["host"] = request.extensions["sni_hostname"] = host
+
+    async with client(site.url, site.ca_file) as http:
+        http.event_hooks = {"request": [address]}
+        api = await logged_in(replace(site, credentials={"password": password}), http)
+        http.cookies.clear()
+        yield Client(http, api.token, api.key)
+
+
+async def status_of(user: Client, headers: dict[str, str] | None = None) -> int | str:
+    """Send a request that needs a login and the database; return its status or its error."""
+    headers = headers or {"x-api-key": user.api_key}
+    try:
+        answer = await user.http.get("/api/v1/users/whoami", headers=headers, timeout=60)
+    except httpx.TransportError as error:
+        return type(error).__name__
+    return answer.status_code
+
+
+async def answers_during(work: Callable[[], object], *users: Client) -> Answers:
+    """Count the answers that each user gets, twice a second, while `work` runs."""
+    task = asyncio.ensure_future(asyncio.to_thread(work))
+    answers: Answers = Counter()
+    while not task.done():
+        answers.update(await asyncio.gather(*map(status_of, users)))
+        await asyncio.sleep(0.5)
+    await task
+    return answers
+
+
+def invocations(site: Site, on: Callable[..., str]) -> set[str]:
+    """Return a line for each running daemon, which changes when it restarts."""
+    script = """
+for unit in $(systemctl list-units --type=service --state=running --plain --no-legend | cut -d' ' -f1 | grep -v ^user@); do
+  echo "$(hostname) $unit $(systemctl show -P InvocationID "$unit")"
+done"""
+    return {line for node in site.nodes for line in on(node.name, script).splitlines()}
