@@ -17,6 +17,12 @@ from langflow_ha.controller.drill.remote_scripts import node_watch
 MASTER = "# Replication\r\nrole:master\r\nconnected_slaves:2\r\nmin_slaves_good_slaves:{}\r\n"
 
 
+@pytest.fixture(autouse=True)
+def no_earlier_samples(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A sample that equals an earlier test's last one would wait in the batch."""
+    monkeypatch.setattr(node_watch, "_lines", node_watch.Lines())
+
+
 @pytest.mark.parametrize(
     ("replication", "wanted", "writable"),
     [
