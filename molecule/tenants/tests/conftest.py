@@ -1,4 +1,4 @@
-"""`LAB_NAME=molecule-tenants pytest molecule/tenants/tests/FILE` tests an existing lab. molecule.yml has the order of the files."""
+"""`LAB_NAME=molecule-tenants pytest molecule/tenants/tests/FILE` tests an existing lab. The files depend on their alphabetical order."""
 
 import pytest
 from lab_fixtures import *  # noqa: F403
