@@ -165,10 +165,11 @@ def drain(name: str, seconds: float) -> None:
 
 
 def undrain(name: str) -> None:
-    """Return the server to the control of its health checks."""
+    """Return the server to the control of its health checks. A tenant stays drained while its node is."""
     backends = servers(name)
     forced = sum(FORCED.values())
-    changed = any(flags & forced for flags in admin_states(name).values())
+    with_node = name != node_of(name) and admin_states(node_of(name))["langflow"] & forced
+    changed = not with_node and any(flags & forced for flags in admin_states(name).values())
     if changed:
         change(name, dict.fromkeys(backends, "ready"))
     print(json.dumps({"changed": changed}))

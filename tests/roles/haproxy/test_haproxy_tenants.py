@@ -50,6 +50,16 @@ def test_a_tenant_is_drained_alone_or_with_its_node(site):
         until(lambda: served_by(balancer, "acme.test") == "acme2", "the active node serves")
 
 
+def test_a_tenant_stays_drained_on_a_node_in_maintenance(site):
+    balancer, _ = site
+    balancer.command.drain("n2", 1)
+    balancer.command.undrain("n2/acme")
+    state = balancer.stats("langflow.acme", "n2")["status"]
+    balancer.command.undrain("n2")
+    until(lambda: served_by(balancer, "acme.test") == "acme2", "the active node serves")
+    assert state.startswith("DRAIN")
+
+
 def test_a_tenant_does_not_fill_the_cache_of_another(site):
     balancer, fakes = site
     for headers in (ACME, {}):
