@@ -86,6 +86,8 @@
       ansible.builtin.include_role:
         name: langflow
         tasks_from: stop
+      vars:
+        langflow_tenant_units: []
 
 - name: "4b. Cut over: swap the databases"
   hosts: postgresql

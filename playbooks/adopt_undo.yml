@@ -39,6 +39,8 @@
       ansible.builtin.include_role:
         name: langflow
         tasks_from: stop
+      vars:
+        langflow_tenant_units: []
 
 - name: "4. Swap the databases"
   hosts: postgresql

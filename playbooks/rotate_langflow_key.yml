@@ -71,6 +71,7 @@
         tasks_from: stop
       vars:
         langflow_keep_stopped: true
+        langflow_tenant_units: []
       when: __langflow_key_state.key | length > 0
 
 - name: "4. Re-encrypt the database with the new key"
