@@ -83,6 +83,16 @@
         name: background_runs
         tasks_from: await
 
+    - name: Wait until the queued background runs of the node's tenants are closed
+      ansible.builtin.include_role:
+        name: background_runs
+        tasks_from: await
+      vars:
+        background_runs_http_port: "{{ item.runs_port }}"
+      loop: "{{ __tenants_here | default([]) }}"
+      loop_control:
+        label: "{{ item.name }}"
+
     - name: Stop the kit's services on the departing node
       ansible.builtin.include_role:
         name: removal
