@@ -21,3 +21,17 @@
         name: verify
         tasks_from: providers
       when: __verify_providers | default(true)
+
+# Under the same condition, so that a broken tenant fails no maintenance or switchover.
+- name: "Verify: every tenant answers"
+  hosts: balancer[0]
+  tags: [langflow]
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Check the tenants' health through the VIP
+      ansible.builtin.include_role:
+        name: verify
+        tasks_from: tenants
+      when: __verify_providers | default(true) and __tenants | default([]) | length > 0 and not ansible_check_mode

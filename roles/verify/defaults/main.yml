@@ -1,6 +1,7 @@
 ---
 verify_balancers: []
 verify_ca_file: /etc/ssl/certs/ca-certificates.crt
+verify_tenant_hosts: []
 verify_superuser: admin
 verify_retries: 20
 verify_delay_seconds: 3

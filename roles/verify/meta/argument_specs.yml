@@ -54,3 +54,11 @@ argument_specs:
         description: A link that records the last release that passed, which is then not checked again. Empty means always check.
         type: str
         default: ""
+  tenants:
+    short_description: Checks on a balancer that each tenant is healthy behind the virtual IP
+    options:
+      verify_tenant_hosts:
+        description: Host names of the tenants.
+        type: list
+        elements: str
+        default: []
