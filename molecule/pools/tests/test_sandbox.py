@@ -193,3 +193,15 @@ async def test_a_background_run_ends_at_its_time_limit(user: Client, code: str) 
         assert "EXECUTION_TIMEOUT" in state.text
     finally:
         await user.call("DELETE", f"/api/v1/flows/{flow.id}")
+
+
+async def test_an_attached_run_ends_at_its_time_limit(user: Client, code: str) -> None:
+    data = flows.echo_that("import asyncio", "await asyncio.sleep(600)")["data"]
+    flow, key = await user.add({"name": code, "data": data}), {"x-api-key": user.api_key}
+    try:
+        answer = await user.http.post(
+            f"/api/v1/run/{flow.id}", headers=key, json={"input_value": code}, timeout=200
+        )
+        assert (answer.status_code, "time limit of 45 s" in answer.text) == (500, True), answer.text
+    finally:
+        await user.call("DELETE", f"/api/v1/flows/{flow.id}")

@@ -6,6 +6,7 @@ sandbox_allow:
   - "{{ vip_ipv4.split('.')[:3] | join('.') }}.1:11492"
   - "*.listed.test:11492"
 langflow_background_timeout_seconds: 20
+langflow_v1_timeout_seconds: 45
 
 gateway_verify_tokens: true
 gateway_requests_per_address: 100000

@@ -130,6 +130,7 @@ langflow_workers: 1
 langflow_run_timeout_seconds: 300
 # The longest background run; 0 for no limit.
 langflow_background_timeout_seconds: 0
+langflow_v1_timeout_seconds: 0
 langflow_worker_timeout: "{{ langflow_run_timeout_seconds }}"
 langflow_memory_max: 4G
 langflow_memory_high: 3G

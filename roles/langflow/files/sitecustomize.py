@@ -100,6 +100,26 @@ def route_through(proxy: str, transport: Any, method: str) -> None:
     setattr(transport, method, handle)
 
 
+def with_run_deadline(module: ModuleType) -> None:
+    """The v1 routes have no deadline, so a run would go on after the balancer has ended its request."""
+    if not (seconds := float(os.environ.get("LANGFLOW_HA_V1_TIMEOUT", "0"))):
+        return
+    import asyncio
+
+    run = module.run_graph_internal
+
+    async def limited(*arguments: Any, **options: Any) -> Any:
+        try:
+            async with asyncio.timeout(seconds) as deadline:
+                return await run(*arguments, **options)
+        except TimeoutError:
+            if not deadline.expired():
+                raise
+            raise TimeoutError(f"The run exceeded its time limit of {seconds:g} s") from None
+
+    vars(module)["run_graph_internal"] = wraps(run)(limited)
+
+
 def with_quick_manifest_search(module: ModuleType) -> None:
     """The search for extensions checks that every file of every installed package exists. Most packages list no manifest."""
     search, otherwise = (
@@ -139,6 +159,7 @@ ADJUSTMENTS = {
     "langflow.services.storage.s3": with_private_storage_keys,
     "lfx.utils.ssrf_transport": with_outbound_proxy,
     "langflow.services.knowledge_base_storage.runtime": with_tested_connections,
+    "langflow.api.v1.endpoints": with_run_deadline,
     "langflow.utils.version": without_version_check,
     "langflow.server": with_shared_health_checks,
 }

@@ -369,6 +369,10 @@ argument_specs:
         type: int
         default: 0
         description: The longest background run, without the time it waits for a person's input. 0 means no limit.
+      langflow_v1_timeout_seconds:
+        type: int
+        default: 0
+        description: The longest run through /api/v1/run, a webhook, the responses API or MCP. 0 means no limit.
       langflow_workers:
         type: int
         default: 1

@@ -223,5 +223,6 @@ __langflow_environment: >-
      | combine(__langflow_environment_traces if langflow_trace_ids or langflow_trace_endpoint else {})
      | combine(__langflow_environment_proxy if __langflow_proxy else {})
      | combine({'LANGFLOW_BACKGROUND_JOB_TIMEOUT': langflow_background_timeout_seconds} if langflow_background_timeout_seconds | int else {})
+     | combine({'LANGFLOW_HA_V1_TIMEOUT': langflow_v1_timeout_seconds | int} if langflow_v1_timeout_seconds | int else {})
      | combine(langflow_sso_environment)
      | combine(langflow_extra_environment) }}

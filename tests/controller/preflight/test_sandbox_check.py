@@ -41,7 +41,11 @@ def test_a_malformed_or_local_entry_is_refused(entry: Any) -> None:
 
 @pytest.mark.parametrize(
     ("name", "good", "bad"),
-    [("sandbox_mode", "log", False), (sandbox.TIMEOUT, 0, -1), (sandbox.TIMEOUT, "60", "1h")],
+    [
+        ("sandbox_mode", "log", False),
+        (sandbox.TIMEOUTS[0], 0, -1),
+        (sandbox.TIMEOUTS[1], "60", "1h"),
+    ],
 )
 def test_the_mode_and_the_time_limit_are_checked(name: str, good: Any, bad: Any) -> None:
     assert refused(name, bad) and not refused(name, good)

@@ -134,3 +134,21 @@ for record in ("a/extension.json,,", "a/pyproject.toml,,", None, "a/b.py,,"):
 """
     printed = printed_by(tmp_path, "lfx.extension.loader._plugins", source, program)
     assert printed.split() == ["files", "files", "files", "editable"]
+
+
+@pytest.mark.parametrize(
+    ("limit", "run", "printed"),
+    [
+        ("0.01", "await asyncio.Event().wait()", "The run exceeded its time limit of 0.01 s"),
+        ("600", "raise TimeoutError('the model is slow')", "the model is slow"),
+        ("0", "await asyncio.sleep(0.01)", "done"),
+    ],
+)
+def test_a_v1_run_ends_at_its_deadline(tmp_path: Path, limit: str, run: str, printed: str) -> None:
+    source = f"import asyncio\nasync def run_graph_internal():\n    {run}\n    return 'done'\n"
+    program = "try: print(asyncio.run(asyncio.wait_for(run_graph_internal(), 20)))\nexcept TimeoutError as e: print(e)"
+    module = "langflow.api.v1.endpoints"
+    assert (
+        printed_by(tmp_path, module, source, program, LANGFLOW_HA_V1_TIMEOUT=limit).strip()
+        == printed
+    )

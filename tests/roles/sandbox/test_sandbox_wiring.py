@@ -46,12 +46,14 @@ def test_langflow_gets_the_local_proxy_and_neither_the_companys_nor_valkeys_pass
         langflow_proxy_url="http://me:hidden@proxy.example.org:3128",
         langflow_no_proxy_hosts=[".corp.example.org"],
         langflow_background_timeout_seconds=60,
+        langflow_v1_timeout_seconds=30,
     )
     assert found["https_proxy"] == found["LANGFLOW_HA_PROXY_URL"] == "http://127.0.0.1:3129"
     assert found["NO_PROXY"] == "localhost,127.0.0.1,::1,x"
     assert values["sandbox_web_services"] == [found["AWS_ENDPOINT_URL_S3"]]
     assert found["LANGFLOW_SSRF_ALLOWED_HOSTS"] == "*.example.org,10.1.0.0/24"
     assert found["LANGFLOW_BACKGROUND_JOB_TIMEOUT"] == "60"
+    assert found["LANGFLOW_HA_V1_TIMEOUT"] == "30"
     for name in ("LANGFLOW_REDIS_QUEUE_URL", "LANGFLOW_RATE_LIMIT_STORAGE_URI"):
         url = urlsplit(found[name])
         assert (url.username, url.password) == ("langflow", values["valkey_client_password"])
