@@ -12,6 +12,12 @@
         name: postgresql
         tasks_from: reload
 
+    - name: Reload the PgBouncer certificate
+      ansible.builtin.include_role:
+        name: pgbouncer
+        tasks_from: reload
+      when: __pgbouncer
+
 - name: "Reload: HAProxy"
   hosts: certificate_renewed:&balancer
   become: true

@@ -134,6 +134,18 @@
   roles:
     - role: postgresql
 
+- name: "Data: deploy PgBouncer"
+  hosts: postgresql:langflow
+  tags: [postgresql]
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Deploy PgBouncer
+      ansible.builtin.include_role:
+        name: pgbouncer
+      when: __pgbouncer
+
 - name: "Data: deploy Valkey and Sentinel"
   hosts: valkey
   tags: [valkey]
@@ -350,6 +362,17 @@
       ansible.builtin.include_role:
         name: tenant
         tasks_from: retire
+
+# Skipped with --limit or tags: a LangFlow that was left out still uses PgBouncer.
+- name: "Rollout: retire a disabled PgBouncer"
+  hosts: postgresql:langflow
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Retire PgBouncer
+      ansible.builtin.include_tasks: tasks/retire_pgbouncer.yml
+      when: __pgbouncer_open and not __pgbouncer and ansible_limit is not defined and __all_tags
 
 - name: "Rollout: remove departed members from Sentinel"
   hosts: valkey

@@ -10,7 +10,7 @@ from typing import Any
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "scripts"))
 
-from langflow_ha.controller.filters import egress, members, scrapes, tenants, values
+from langflow_ha.controller.filters import egress, members, pgbouncer, scrapes, tenants, values
 from langflow_ha.controller.secrets.token_key import token_public_key
 
 
@@ -31,6 +31,7 @@ class FilterModule:
             "is_address": members.is_address,
             "member_name": members.member_name,
             "node_address": members.node_address,
+            "pgbouncer_pools": pgbouncer.pools,
             "resolve_tenants": tenants.resolve_all,
             "tenant_scrapes": scrapes.tenant_scrapes,
             "token_public_key": token_public_key,

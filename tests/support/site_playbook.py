@@ -20,6 +20,7 @@ FURTHER = {
     "valkey": ("forget", "remove_client"),
     "minio": ("healed", "retire", "running"),
     "node_exporter": ("timed",),
+    "pgbouncer": ("reload", "retire"),
     "preflight": ("address", "inventory"),
     "tenant": ("check", "retire"),
 }

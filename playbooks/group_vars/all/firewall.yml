@@ -23,6 +23,7 @@ __firewall_map:
   - {name: etcd peers, ports: [2379, 2380], from: etcd, at: etcd}
   - {name: postgresql members, ports: [5432, 8008], from: postgresql, at: postgresql}
   - {name: postgresql clients, ports: [5432, 8008], from: langflow, at: postgresql}
+  - {name: pgbouncer clients, ports: [6432], from: langflow, at: "{{ 'postgresql' if __pgbouncer_open else '' }}"}
   - {name: valkey members, ports: [6379, 26379], from: valkey, at: valkey}
   - {name: valkey clients, ports: [6379], from: langflow, at: valkey}
   - {name: minio members, ports: [9000], from: minio, at: minio}

@@ -5,7 +5,8 @@ preflight_tenants: "{{ __tenants_here | map('combine', {'environment': {}}) | li
 preflight_balanced_tenants: "{{ __tenants | map('combine', {'environment': {}}) | list }}"
 preflight_components: >-
   {{ __is | dict2items | selectattr('value') | map(attribute='key') | list + ['cluster'] + (['traces'] if trace_collector_enabled else [])
-     + (['sso'] if __sso and __is.balancer else []) }}
+     + (['sso'] if __sso and __is.balancer else [])
+     + (['pgbouncer'] if __pgbouncer and __is.postgresql else []) + (['pgbouncer_client'] if __pgbouncer and __is.langflow else []) }}
 preflight_address: "{{ __address }}"
 preflight_host_name: "{{ __given_address }}"
 preflight_virtual_addresses: "{{ __vip_addresses }}"
@@ -82,7 +83,7 @@ bundle_components: >-
   {{ (__members | dict2items | selectattr('value') | map(attribute='key') | list)
      + (['backup'] if __backup_target != 'none' else []) + (['nfs'] if __storage == 'nfs' else [])
      + (['logs'] if __central_logs else []) + (['traces'] if __traces else [])
-     + (['sandbox'] if __sandboxed else []) + (['sso'] if __sso else [])
+     + (['sandbox'] if __sandboxed else []) + (['sso'] if __sso else []) + (['pgbouncer'] if __pgbouncer else [])
      + (['dns'] if groups['dns'] | default([]) else []) }}
 bundle_langflow_versions: "{{ [__langflow_version] }}"
 bundle_inventory: "{{ __packages_inventory }}"

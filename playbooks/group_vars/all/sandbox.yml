@@ -6,7 +6,7 @@ __external_store: "{{ [langflow_s3_endpoint] if __storage == 's3' else [] }}"
 sandbox_web_services: "{{ __external_store + __sso_web_services }}"
 sandbox_local_services:
   # The backend proxy, the trace collector and the database of the backup's restore test.
-  - {address: 127.0.0.1, ports: [5432, 6379, 9010, 4318, "{{ backup_scratch_port | default(5499) }}"]}
+  - {address: 127.0.0.1, ports: "{{ [5432, 6379, 9010, 4318, backup_scratch_port | default(5499)] + __pgbouncer_ports }}"}
   # LangFlow's unit waits for its own health check.
   - {address: "{{ __address }}", ports: [7860]}
 sandbox_node_addresses: "{{ __members.cluster | map(attribute='address') | list }}"

@@ -6,7 +6,7 @@ tenant_list: "{{ __tenants_here }}"
 tenant_known: "{{ __tenants | map(attribute='name') | list + __removed_tenants | default([]) }}"
 tenant_address: "{{ __address }}"
 # The backend proxy without Valkey, and the trace collector.
-tenant_local_ports: [5432, 9010, 4318]
+tenant_local_ports: "{{ [5432, 9010, 4318] + __pgbouncer_ports }}"
 tenant_web_services: "{{ __external_store }}"
 tenant_signs_with_rsa: "{{ __verify_tokens }}"
 langflow_tenant_units: "{{ __tenants_here | map(attribute='unit') | list }}"

@@ -63,7 +63,7 @@ __secret_names: "{{ query('ansible.builtin.varnames', '^(secret_.+|database_logi
 shared_settings_values:
   members: "{{ __members }}"
   virtual IP: "{{ __vips + [__public_name] }}"
-  storage: "{{ [__storage, __backup_target] }}"
+  storage: "{{ [__storage, __backup_target] + (['pgbouncer'] if __pgbouncer else []) }}"
   upload limit: "{{ langflow_max_upload_megabytes }}"
   fast failover: "{{ __fast_failover }}"
   central logs and traces: "{{ [__central_logs, __traces] }}"

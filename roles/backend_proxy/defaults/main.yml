@@ -12,6 +12,8 @@ backend_proxy_minio_members: []
 backend_proxy_postgresql_port: 5432
 # A second port to the primary for health checks, which must not wait during a failover.
 backend_proxy_postgresql_probe_port: 5431
+# Port of PgBouncer, on the members and on loopback; 0 = none.
+backend_proxy_pooler_port: 0
 # How long new connections wait for a new primary after the old one is lost; 0 = fail immediately.
 backend_proxy_database_wait_seconds: 15
 backend_proxy_patroni_port: 8008

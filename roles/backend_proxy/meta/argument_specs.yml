@@ -65,6 +65,10 @@ argument_specs:
         type: int
         default: 5431
         description: Loopback port to the primary for health checks. Connections to it never wait for a primary.
+      backend_proxy_pooler_port:
+        type: int
+        default: 0
+        description: Port of PgBouncer, on the members and on loopback. With 0 the proxy does not listen for it.
       backend_proxy_database_wait_seconds:
         type: int
         default: 15

@@ -24,3 +24,8 @@
     unread_files: [/etc/backend-proxy/haproxy.cfg, /etc/backend-proxy/wait.lua]
     unread_since: /run/backend-proxy/haproxy.pid
     unread_notify: Reload the backend proxy
+
+# A LangFlow that starts later in this play needs the port.
+- name: Open the backend proxy's port for PgBouncer
+  ansible.builtin.meta: flush_handlers
+  when: backend_proxy_pooler_port | int > 0

@@ -22,7 +22,7 @@ argument_specs:
         elements: str
         default: [debian13]
       bundle_components:
-        description: Components to include packages and binaries for. Empty means all except the log store, the trace collector, DNS and the sandbox.
+        description: Components to include packages and binaries for. Empty means all except the log store, the trace collector, DNS, the sandbox and PgBouncer.
         type: list
         elements: str
         default: []

@@ -46,6 +46,8 @@ langflow_trace_ids: false
 # --- Database, through the local backend proxy -------------------------------
 langflow_database_host: 127.0.0.1
 langflow_database_port: 5432
+# Port of PgBouncer, which replaces the port above and LangFlow's own pools; 0 = none.
+langflow_database_pooler_port: 0
 langflow_database_name: langflow
 langflow_database_user: langflow
 langflow_database_sslmode: verify-full

@@ -16,7 +16,8 @@ import sys
 TABLES = ("transaction", "vertex_build")
 NAME = "langflow_ha_known_rows"
 # Serialises nodes that start at the same time. The lock number is arbitrary.
-ONE_AT_A_TIME = "SELECT pg_advisory_xact_lock(7860001)"
+# PgBouncer ignores the timeouts of a connection's options, so the lock timeout is repeated here.
+ONE_AT_A_TIME = "SET LOCAL lock_timeout = 3000; SELECT pg_advisory_xact_lock(7860001)"
 MISSING = """
 SELECT t.relname, k.attname
 FROM pg_class t

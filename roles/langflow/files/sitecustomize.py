@@ -8,6 +8,7 @@ import os
 import sys
 from collections.abc import Callable, Sequence
 from functools import cache, partial, wraps
+from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from types import ModuleType
 from typing import Any
@@ -20,6 +21,8 @@ STORAGE_VARIABLES = (
 )
 # Flows cannot read variables that start with LANGFLOW_. Child processes, such as the listeners, inherit them.
 HIDDEN = "LANGFLOW_HA_STORAGE_"
+# Set only behind PgBouncer.
+LOCK_POOL = "LANGFLOW_HA_LOCK_POOL"
 
 
 def without_version_check(module: ModuleType) -> None:
@@ -36,9 +39,27 @@ def with_shared_health_checks(module: ModuleType) -> None:
     server.load = lambda self: SharedHealthChecks(load(self))
 
 
+def without_pool(module: ModuleType, **connect: str) -> None:
+    """Behind PgBouncer, the idle connections of an engine that ignores LangFlow's pool settings would fill the shared pool."""
+    create = vars(module).get("create_async_engine")
+    if not create or LOCK_POOL not in os.environ:
+        return
+
+    def unpooled(url: Any, **options: Any) -> Any:
+        for name in ("pool_size", "max_overflow", "pool_timeout", "pool_pre_ping"):
+            options.pop(name, None)
+        options["connect_args"] = options.get("connect_args", {}) | connect
+        return create(url, poolclass=import_module("sqlalchemy.pool").NullPool, **options)
+
+    vars(module)["create_async_engine"] = unpooled
+
+
 def with_tested_connections(module: ModuleType) -> None:
     """The pool for knowledge base locks does not test its connections: each node's first search after a failover would fail."""
-    if create := vars(module).get("create_async_engine"):
+    if pool := os.environ.get(LOCK_POOL):
+        # A lock's holder needs a second connection. In one pool, the holders could all wait for each other.
+        without_pool(module, dbname=pool)
+    elif create := vars(module).get("create_async_engine"):
         vars(module)["create_async_engine"] = partial(create, pool_pre_ping=True)
 
 
@@ -160,6 +181,7 @@ ADJUSTMENTS = {
     "lfx.utils.ssrf_transport": with_outbound_proxy,
     "langflow.services.knowledge_base_storage.runtime": with_tested_connections,
     "langflow.api.v1.endpoints": with_run_deadline,
+    "langflow.services.telemetry_writer.service": without_pool,
     "langflow.utils.version": without_version_check,
     "langflow.server": with_shared_health_checks,
 }

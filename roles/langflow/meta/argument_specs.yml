@@ -144,6 +144,10 @@ argument_specs:
         type: path
         default: /etc/ssl/certs/ca-certificates.crt
         description: Trust store for all other client libraries (object storage, model providers).
+      langflow_database_pooler_port:
+        type: int
+        default: 0
+        description: Port of PgBouncer. Unless it is 0, LangFlow connects there and keeps no pools of its own.
       langflow_database_pool_size:
         type: int
         default: 10

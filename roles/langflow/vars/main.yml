@@ -35,7 +35,7 @@ __langflow_database_options: >-
   langflow_database_sslmode }}&sslrootcert={{ langflow_ca_file }}&fallback_application_name=langflow-{{ langflow_node_name }}
 __langflow_database_authority: >-
   {{ langflow_database_user }}:{{ langflow_database_password | urlencode | replace('/', '%2F') }}@{{
-  langflow_database_host }}:{{ langflow_database_port }}
+  langflow_database_host }}:{{ langflow_database_pooler_port | int or langflow_database_port }}
 __langflow_valkey_authority: >-
   {{ langflow_valkey_user }}:{{ langflow_valkey_password | urlencode | replace('/', '%2F') }}@{{ langflow_valkey_host }}:{{ langflow_valkey_port }}
 
@@ -146,6 +146,12 @@ __langflow_environment_common:
   SSL_CERT_FILE: "{{ langflow_ca_bundle }}"
   REQUESTS_CA_BUNDLE: "{{ langflow_ca_bundle }}"
 
+# In session mode, an idle connection of LangFlow's would occupy one of PgBouncer's.
+__langflow_environment_pooler:
+  LANGFLOW_DB_CONNECTION_SETTINGS: "{{ {'poolclass': 'NullPool', 'echo': false} | to_json }}"
+  # For sitecustomize.py: PgBouncer's pool for knowledge base locks.
+  LANGFLOW_HA_LOCK_POOL: "{{ langflow_database_name }}_locks"
+
 __langflow_environment_redis:
   # No socket_timeout here: the queue's blocking reads would log an error every few seconds.
   LANGFLOW_REDIS_QUEUE_URL: >-
@@ -215,6 +221,7 @@ __langflow_environment_tokens:
 
 __langflow_environment: >-
   {{ __langflow_environment_common
+     | combine(__langflow_environment_pooler if langflow_database_pooler_port | int else {})
      | combine(__langflow_environment_redis if langflow_job_queue == 'redis' else {})
      | combine(__langflow_environment_s3 if langflow_storage == 's3' else __langflow_environment_nfs)
      | combine({'LANGFLOW_COMPONENTS_PATH': __langflow_components_path} if langflow_components_directory else {})

@@ -33,6 +33,7 @@ postgresql_begins_as_standby: false
 postgresql_pre_promote: ""
 # Lines for pg_hba.conf ahead of the role's own.
 postgresql_extra_hba: []
+postgresql_pooler_user: ""
 
 # ttl must be at least 20 and at least loop_wait + 2 * retry_timeout, the time that Patroni gives a leader to renew
 # its lock. Without fast failover, losing the leader's host causes an outage of about ttl.

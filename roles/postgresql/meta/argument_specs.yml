@@ -150,6 +150,10 @@ argument_specs:
         elements: str
         default: []
         description: Lines for pg_hba.conf ahead of the role's own.
+      postgresql_pooler_user:
+        type: str
+        default: ""
+        description: System user and role of a connection pooler, which may read the password hashes of applications. Empty for none.
       postgresql_patroni_ttl:
         type: int
         default: 20

@@ -50,6 +50,10 @@
   # In check mode the role may not be there yet.
   when: not ansible_check_mode
 
+- name: Create the PostgreSQL objects of the connection pooler
+  ansible.builtin.include_tasks: pooler.yml
+  when: postgresql_pooler_user | length > 0
+
 - name: Create the PostgreSQL databases
   community.postgresql.postgresql_db:
     name: "{{ item.name }}"

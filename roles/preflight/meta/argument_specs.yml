@@ -469,6 +469,14 @@ argument_specs:
           bundle build --only logs`. See docs/logs.md.
         type: bool
         default: false
+      pgbouncer_enabled:
+        description: Whether all LangFlow workers share their database connections through PgBouncer. See docs/sizing.md.
+        type: bool
+        default: false
+      pgbouncer_pool_size:
+        description: Connections that PgBouncer opens for the requests of the first LangFlow, at least 10. Knowledge bases get as many again.
+        type: int
+        default: 80
       sandbox_mode:
         description: Whether the connections of flows to unlisted destinations are not watched, only recorded, or refused. See docs/sandbox.md.
         type: str

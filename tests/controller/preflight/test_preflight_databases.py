@@ -44,6 +44,30 @@ def test_connections_are_added_up(variables: dict[str, Any], refused: bool, note
 def test_the_refusal_says_what_to_set() -> None:
     (problem,) = databases.connections(site(langflow_workers=4))
     assert "postgresql_max_connections to 640" in problem.fix
+    assert "pgbouncer_enabled: true" in problem.fix
+
+
+@pytest.mark.parametrize("workers", [1, 40])
+def test_with_pgbouncer_its_pools_count_and_not_the_workers(workers: int) -> None:
+    def with_limit(limit: int) -> Site:
+        return site(
+            pgbouncer_enabled=True,
+            langflow_workers=workers,
+            postgresql_max_connections=limit,
+            tenants=[{"name": "acme", "number": 1, "host": "acme.example.org"}],
+        )
+
+    # Requests: 80 + 22. The kit: 10 + 3 * 2 + 3 + 4. Knowledge bases: 80 + 20.
+    (problem,) = databases.connections(with_limit(124))
+    assert "to 225 or more, or lower pgbouncer_pool_size" in problem.fix
+    assert not list(databases.connections(with_limit(125)))
+    assert list(databases.notes(with_limit(224))) and not list(databases.notes(with_limit(225)))
+
+
+@pytest.mark.parametrize(("size", "refused"), [(9, True), ("10", False), ("many", False)])
+def test_a_tiny_pgbouncer_pool_is_refused(size: object, refused: bool) -> None:
+    pooled = site(pgbouncer_enabled=True, pgbouncer_pool_size=size)
+    assert bool([*databases.pool_size(pooled), *databases.connections(pooled)]) is refused
 
 
 @pytest.mark.parametrize(

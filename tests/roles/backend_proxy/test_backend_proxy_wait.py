@@ -19,7 +19,7 @@ ROLE = ROOT / "roles/backend_proxy"
 
 
 @contextmanager
-def proxy(directory, wait_seconds):
+def proxy(directory, wait_seconds, pooler_port=0):
     """The fake on 127.0.0.2 is both Patroni and the database behind the proxy."""
     port, probe_port, stats_port = free_port(), free_port(), free_port()
     values = yaml.safe_load((ROLE / "defaults/main.yml").read_text()) | {
@@ -29,6 +29,7 @@ def proxy(directory, wait_seconds):
         "backend_proxy_postgresql_port": port,
         "backend_proxy_patroni_port": port,
         "backend_proxy_postgresql_probe_port": probe_port,
+        "backend_proxy_pooler_port": pooler_port,
         "backend_proxy_stats_port": stats_port,
         "backend_proxy_database_wait_seconds": wait_seconds,
         "backend_proxy_check_interval_ms": 200,
@@ -68,6 +69,25 @@ def test_a_connection_waits_for_the_next_primary_but_a_health_check_does_not(tmp
             database.primary = True
             link.settimeout(20)
             assert b" 200 " in link.recv(100)
+
+
+def test_the_way_to_pgbouncer_follows_the_primary(tmp_path):
+    port = free_port()
+    with (
+        socket.create_server(("127.0.0.2", port)) as pgbouncer,
+        proxy(tmp_path, 60, port) as (database, _, _),
+        socket.create_connection(("127.0.0.1", port), timeout=20) as link,
+    ):
+        link.sendall(b"x")
+        pgbouncer.settimeout(0.5)
+        with pytest.raises(TimeoutError):
+            pgbouncer.accept()
+        database.primary = True
+        pgbouncer.settimeout(20)
+        with pgbouncer.accept()[0] as session:
+            assert session.recv(1) == b"x"
+            database.primary = False
+            assert link.recv(1) == b""
 
 
 def test_the_wait_is_bounded(tmp_path):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import random
 import string
 import subprocess
@@ -47,6 +48,16 @@ def test_by_default_there_is_no_proxy_and_mcp_is_locked():
     assert found["LANGFLOW_MCP_SSE_ENABLED"] == found["LANGFLOW_HA_SHARE_STORAGE_KEYS"] == "false"
     assert found["LANGFLOW_LISTENERS_MODE"] == "off"
     assert (found["LANGFLOW_WORKER_TIMEOUT"], found["LANGFLOW_REDIS_QUEUE_TTL"]) == ("600", "900")
+
+
+def test_behind_pgbouncer_langflow_keeps_no_pool():
+    direct, pooled = environment(), environment(langflow_database_pooler_port=6432)
+    for name in ("LANGFLOW_DATABASE_URL", "PGVECTOR_CONNECTION_STRING"):
+        assert ":5432/" in direct[name] and pooled[name] == direct[name].replace(":5432/", ":6432/")
+    settings = json.loads(pooled["LANGFLOW_DB_CONNECTION_SETTINGS"])
+    assert settings == {"poolclass": "NullPool", "echo": False}
+    assert pooled.keys() - direct.keys() == {"LANGFLOW_HA_LOCK_POOL"}
+    assert pooled["LANGFLOW_HA_LOCK_POOL"] == "langflow_locks"
 
 
 def test_the_cluster_and_its_object_store_are_reached_without_the_proxy():

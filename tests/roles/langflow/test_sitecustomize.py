@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import subprocess
 import sys
 from pathlib import Path
@@ -42,6 +43,42 @@ def test_the_pool_for_knowledge_base_locks_tests_its_connections(tmp_path: Path)
     environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
     printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
     assert printed == "{'pool_pre_ping': True, 'pool_size': 20}\n"
+
+
+@pytest.mark.parametrize(
+    ("module", "pooled", "options"),
+    [
+        (
+            "telemetry_writer.service",
+            False,
+            {"pool_size": 2, "max_overflow": 0, "connect_args": {"a": 1}},
+        ),
+        ("telemetry_writer.service", True, {"poolclass": "null", "connect_args": {"a": 1}}),
+        (
+            "knowledge_base_storage.runtime",
+            True,
+            {"poolclass": "null", "connect_args": {"a": 1, "dbname": "x_locks"}},
+        ),
+    ],
+)
+def test_behind_pgbouncer_the_side_engines_keep_no_pool(
+    tmp_path: Path, module: str, pooled: bool, options: dict[str, object]
+) -> None:
+    for name, text in {
+        "sqlalchemy/__init__": "",
+        "sqlalchemy/pool": "NullPool = 'null'",
+        f"langflow/services/{module.replace('.', '/')}": (
+            "def create_async_engine(url, **options): return options\n"
+            "def engine(): return create_async_engine('url', pool_size=2, max_overflow=0, connect_args={'a': 1})"
+        ),
+    }.items():
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / f"{name}.py").write_text(text)
+    program = f"from langflow.services.{module} import *; import json; print(json.dumps(engine()))"
+    environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
+    environment |= {"LANGFLOW_HA_LOCK_POOL": "x_locks"} if pooled else {}
+    printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
+    assert json.loads(printed) == options
 
 
 STORAGE = """

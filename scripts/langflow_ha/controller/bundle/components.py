@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 CONTROLLER = "controller"
-BY_CHOICE = ("logs", "traces", "dns", "sandbox", "sso")
+BY_CHOICE = ("logs", "traces", "dns", "sandbox", "sso", "pgbouncer")
 """Optional components, included only on request."""
 
 # The packages that each component's roles install. tests/controller/bundle/test_archive.py compares this with the roles.
@@ -38,6 +38,7 @@ PACKAGES: dict[str, tuple[str, ...]] = {
         "python3-psycopg2",
         "python3-pythonjsonlogger",
     ),
+    "pgbouncer": ("pgbouncer",),
     "backup": ("pgbackrest", "rclone", "restic"),
     "valkey": ("prometheus-redis-exporter", "valkey-sentinel", "valkey-server", "valkey-tools"),
     "minio": ("minio-client",),
@@ -56,6 +57,7 @@ _OTHERS: dict[str, dict[str, tuple[str, ...]]] = {
     "debian12": {
         "valkey": ("prometheus-redis-exporter", "redis-sentinel", "redis-server", "redis-tools"),
         "postgresql": (),
+        "pgbouncer": (),
         "backup": (),
         "minio": (),
     }

@@ -73,6 +73,8 @@ PORTS: dict[str, tuple[Port, ...]] = {
         Port(7957, OWN, _TRACES),
         Port(7957, LOOPBACK, _TRACES),
     ),
+    "pgbouncer": (Port(6432, OWN, ("langflow-ha-pooler.service",)),),
+    "pgbouncer_client": (Port(6432, LOOPBACK, _PROXY),),
     "sso": (Port(4180, LOOPBACK, ("langflow-ha-sso.service",)),),
     "nfs_server": (Port(2049, OWN, ("nfs-server.service",), in_kernel=True),),
 }

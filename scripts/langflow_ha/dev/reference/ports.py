@@ -29,6 +29,7 @@ EXPRESSIONS = {
     r"\{\{ '(\w+)' if grafana_package \| default\(''\) else '' \}\}": r"\1, with a `grafana_package`",
     r"\{\{ '(\w+)' if __central_logs else '' \}\}": r"\1, with `central_logs`",
     r"\{\{ '(\w+)' if __traces else '' \}\}": r"\1, with `traces_enabled`",
+    r"\{\{ '(\w+)' if __pgbouncer_open else '' \}\}": r"\1, with `pgbouncer_enabled`",
     r"\{\{ '(\w+)' if __rate_limits else '' \}\}": r"\1, with a rate limit",
     r"\{\{ __peer\.members\.(\w+) \| map\(attribute='address'\) \}\}": r"\1 of the other site",
     r"\{\{ __dns_of_both_sites \| map\(attribute='address'\) \}\}": "dns of both sites",

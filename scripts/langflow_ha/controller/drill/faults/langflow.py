@@ -5,16 +5,19 @@ from __future__ import annotations
 from langflow_ha.controller.drill.faults.common import NO_TABLE, frozen, killed, lost
 from langflow_ha.controller.drill.faults.script import TABLE, Fault
 
-# Traffic of user postgres (Patroni and PostgreSQL) still passes. Packets from this node's database clients are dropped silently, so their
-# connections hang instead of failing.
+# Traffic of user postgres (Patroni and PostgreSQL) and of PgBouncer still passes. Packets from this node's database clients are dropped
+# silently, so their connections hang instead of failing.
 _DATABASE_CUT = f"""\
 owner=$(id -u postgres 2>/dev/null || echo 4294967294)
+pooler=$(id -u langflow-ha-pooler 2>/dev/null || echo 4294967294)
 nft -f - <<RULES
 table inet {TABLE} {{
   chain output {{
     type filter hook output priority -200;
     ip daddr 127.0.0.0/8 accept
+    meta skuid $pooler accept
     tcp dport 5432 meta skuid != $owner drop
+    tcp dport 6432 drop
   }}
 }}
 RULES"""

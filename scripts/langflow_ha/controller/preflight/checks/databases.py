@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from langflow_ha.controller.filters import pgbouncer
 from langflow_ha.controller.preflight.checks.names import shown
 from langflow_ha.controller.preflight.checks.secret_values import ROTATE
 from langflow_ha.controller.preflight.checks.tenant_entries import resolved
@@ -21,6 +22,10 @@ KIT_PER_NODE = 2
 """Connections of a LangFlow node's exporter and background-run daemon."""
 KIT_PER_TENANT_NODE = 1
 """The connection of a tenant's background-run daemon."""
+PGBOUNCER_LOGINS = 4
+"""The connections on which PgBouncer looks up logins."""
+SMALLEST_POOL = 10
+"""A request or a start of LangFlow can hold one connection and wait for another."""
 
 NOT_A_HASH = r"(?!md5[0-9a-f]{32}\Z|SCRAM-SHA-256\$)"
 PATRONI_LOGIN = (
@@ -53,22 +58,29 @@ class Connections:
 
     workers: int
     main_pools: int
+    side_pools: int
     kit: int
     limit: int
     tenants: bool
+    pooled: bool
 
     @property
     def peak(self) -> int:
         """The connections when every pool is full."""
-        return self.main_pools + self.workers * SIDE_POOLS + self.kit
+        return self.main_pools + self.side_pools + self.kit
 
     @property
     def fix(self) -> str:
         """What to set."""
+        more = f"set postgresql_max_connections to {self.peak} or more, or lower "
+        if self.pooled:
+            tenants = " or the tenants' database_connections" if self.tenants else ""
+            return f"{more}pgbouncer_pool_size{tenants}"
+        tenants = ", or give tenants fewer nodes or database_connections" if self.tenants else ""
         return (
-            f"set postgresql_max_connections to {self.peak} or more, or lower langflow_workers "
-            "or langflow_database_max_overflow"
-        ) + (", or give tenants fewer nodes or database_connections" if self.tenants else "")
+            f"{more}langflow_workers or langflow_database_max_overflow{tenants}, "
+            "or share the connections with pgbouncer_enabled: true (docs/sizing.md)"
+        )
 
 
 def _setting(site: Site, host: str, role: str, name: str) -> Any:
@@ -105,7 +117,30 @@ def _connections(site: Site) -> Connections | None:
         workers += count
         main_pools += count * 2 * int(tenant["database_connections"])
         kit += count * KIT_PER_TENANT_NODE
-    return None if limit is None else Connections(workers, main_pools, kit, limit, bool(tenants))
+    side_pools = workers * SIDE_POOLS
+    if pooled := bool(site.value("pgbouncer_enabled")):
+        if (size := site.value("pgbouncer_pool_size")) is None:
+            return None
+        pools = pgbouncer.pools(size, tenants)
+        main_pools = sum(pool["size"] for pool in pools if pgbouncer.for_requests(pool))
+        side_pools = sum(pool["size"] for pool in pools) - main_pools
+        kit += PGBOUNCER_LOGINS
+    if limit is None:
+        return None
+    return Connections(workers, main_pools, side_pools, kit, limit, bool(tenants), pooled)
+
+
+def pool_size(site: Site) -> Iterator[Problem]:
+    """Reject a PgBouncer pool that a few requests can block."""
+    size = site.value("pgbouncer_pool_size")
+    if site.value("pgbouncer_enabled") and size is not None and size < SMALLEST_POOL:
+        yield Problem(
+            "connections",
+            "pgbouncer_pool_size",
+            str(size),
+            "a request can hold one connection and wait for another, so a few would block each other",
+            f"set it to {SMALLEST_POOL} or more",
+        )
 
 
 def connections(site: Site) -> Iterator[Problem]:
@@ -143,4 +178,4 @@ def passwords(site: Site) -> Iterator[Problem]:
             yield Problem("secret", name, shown(name, value), reason, ROTATE.format(name=name))
 
 
-CHECKS = (connections, passwords)
+CHECKS = (connections, pool_size, passwords)

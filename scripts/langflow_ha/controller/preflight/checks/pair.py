@@ -68,6 +68,10 @@ def _equal_settings(site: Site) -> dict[str, tuple[str | None, str]]:
             name: (site.value(name), "a session must be valid at both sites")
             for name in ("sso_issuer_url", "sso_client_id")
         },
+        "pgbouncer_enabled": (
+            str(site.value("pgbouncer_enabled")).lower(),
+            "the writing site creates what PgBouncer needs in the database",
+        ),
         "gateway_verify_tokens": (
             str(site.value("gateway_verify_tokens")).lower(),
             "the balancers of each site see the tokens of both",

@@ -1,0 +1,66 @@
+"""With `pgbouncer_enabled`, every LangFlow uses the database through the primary's PgBouncer."""
+
+import pytest
+from lab_code import run_code
+from lab_fixtures import until
+
+pytestmark = pytest.mark.anyio
+
+SESSION = """
+import os, psycopg
+with psycopg.connect(os.environ["LANGFLOW_DATABASE_URL"]) as link:
+    query = "SELECT current_user, ssl, inet_client_port() FROM pg_stat_ssl WHERE pid = pg_backend_pid()"
+    message.text = " ".join(map(str, (link.info.port, *link.execute(query).fetchone())))
+"""
+
+
+def psql(on, node, query):
+    return on(node, f'runuser -u postgres -- psql -XAtc "{query}"').split()
+
+
+def sockets(on, node, selection, unit):
+    """Return the local ports of a unit's established connections."""
+    lines = on(node, f"ss -Htn --cgroup state established '{selection}'").splitlines()
+    return {line.split()[2].rpartition(":")[2] for line in lines if f"/{unit}" in line}
+
+
+@pytest.fixture
+def primary(site, on):
+    members = [node.name for node in site.nodes if "postgresql" in node.groups]
+    (found,) = (n for n in members if psql(on, n, "SELECT pg_is_in_recovery()") == ["f"])
+    return found
+
+
+def pooled(on, primary):
+    return sockets(on, primary, "dport = :5432", "langflow-ha-pooler.service")
+
+
+async def test_flows_run_through_pgbouncer(user, acme, on, primary):
+    for client, owner in ((user, "langflow"), (acme, "tenant_acme")):
+        port, role, tls, origin = (await run_code(client, SESSION)).split()
+        assert (port, role, tls) == ("6432", owner, "True")
+        assert origin in pooled(on, primary)
+
+
+@pytest.mark.parametrize("unit", ["langflow.service", "langflow@acme.service"])
+async def test_an_idle_langflow_holds_no_connection(user, acme, on, unit):
+    # A run also uses the engine for telemetry.
+    for client in (user, acme):
+        assert await run_code(client, "message.text = 'ran'") == "ran"
+    for node in ("n1", "n2"):
+        assert unit in on(node, "ss -Htln --cgroup"), "ss does not name the unit's sockets"
+        assert not sockets(on, node, "dport = :5432", unit)
+        # Health checks and LangFlow's timers connect for moments.
+        until(
+            lambda node=node: not sockets(on, node, "dport = :6432", unit),
+            f"{unit} on {node} has no database connection",
+            60,
+        )
+
+
+async def test_systemd_restarts_a_dead_pgbouncer(user, on, primary):
+    show = "systemctl show -P MainPID langflow-ha-pooler"
+    before = on(primary, show).strip()
+    on(primary, "systemctl kill --signal=KILL langflow-ha-pooler")
+    until(lambda: on(primary, show).strip() not in (before, "0"), "a new PgBouncer runs")
+    assert await run_code(user, "message.text = 'ran'") == "ran"
