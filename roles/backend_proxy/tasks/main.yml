@@ -25,7 +25,6 @@
     unread_since: /run/backend-proxy/haproxy.pid
     unread_notify: Reload the backend proxy
 
-# A LangFlow that starts later in this play needs the port.
 - name: Open the backend proxy's port for PgBouncer
-  ansible.builtin.meta: flush_handlers
+  ansible.builtin.import_tasks: pooler.yml
   when: backend_proxy_pooler_port | int > 0

@@ -19,7 +19,8 @@ from langflow_ha.controller.preflight.nodes import PORTS, from_result, notes, pr
 from langflow_ha.controller.secrets.authority import authority_certificate, new_authority_key
 
 DEFAULTS = yaml.safe_load((ROOT / "roles/preflight/defaults/main.yml").read_text())
-EVERYTHING = [component for component in PORTS if component not in {"nfs_server", "traces", "sso"}]
+OPTIONAL = {"nfs_server", "traces", "sso", "pgbouncer", "pgbouncer_client"}
+EVERYTHING = [component for component in PORTS if component not in OPTIONAL]
 """Of a converged node with what is on by default; an NFS server is a machine of its own."""
 
 
