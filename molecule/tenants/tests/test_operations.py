@@ -41,7 +41,8 @@ async def test_a_changed_setting_restarts_only_that_tenant(site, on, playbook, a
     answers = await answers_during(lambda: playbook("site.yml", "--tags=langflow"), acme, beta)
 
     restarted = {line.split()[1] for line in before - invocations(site, on)}
-    assert (set(answers), restarted) == ({200}, {"langflow@beta.service"}), answers
+    assert set(answers) == {200}, answers
+    assert restarted == {"langflow@beta.service", "langflow-ha-egress@beta.service"}
     assert await run_code(beta, "import os\nmessage.text = os.environ['GREETING']") == code
 
 
