@@ -1,5 +1,5 @@
 ---
-# A site with two tenants: isolation, limits, failover and monitoring.
+# A site with two tenants: addition, isolation, monitoring, a lost node, restore and removal.
 # Not part of `make test`: `make molecule S=tenants`.
 ansible:
   env:

@@ -3,7 +3,7 @@
   hosts: localhost
   gather_facts: false
   vars:
-    lab_inventory: "{{ playbook_dir }}/../../.lab/molecule-tenants/inventory"
+    lab_inventory: "{{ playbook_dir }}/../../.lab/molecule-{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}/inventory"
   tasks:
     - name: Add the tenants to the lab's inventory
       ansible.builtin.copy:

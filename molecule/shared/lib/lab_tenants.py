@@ -11,7 +11,9 @@ from dataclasses import replace
 from typing import Any
 
 import httpx
+import pytest
 import yaml
+from langflow_ha import ROOT
 from langflow_ha.controller.drill.clients.http import client
 from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.models.client import Client
@@ -90,3 +92,16 @@ for unit in $(systemctl list-units --type=service --state=running --plain --no-l
   echo "$(hostname) $unit $(systemctl show -P InvocationID "$unit")"
 done"""
     return {line for node in site.nodes for line in on(node.name, script).splitlines()}
+
+
+@pytest.fixture(scope="session")
+async def acme(site: Site) -> AsyncIterator[Client]:
+    async with admin_of(site, "acme") as admin:
+        yield admin
+
+
+@pytest.fixture(scope="session")
+def playbook(site: Site) -> Callable[..., str]:
+    """Ansible shares the cores with the nodes, so it runs behind them."""
+    command = str(ROOT / "scripts/behind"), tool("ansible-playbook")
+    return lambda name, *more: run(site, *command, str(ROOT / "playbooks" / name), *more)

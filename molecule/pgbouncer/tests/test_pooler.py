@@ -1,8 +1,11 @@
-"""With `pgbouncer_enabled`, every LangFlow uses the database through the primary's PgBouncer."""
+"""With `pgbouncer_enabled`, every LangFlow uses the database through the primary's PgBouncer. The tests run in order."""
+
+import re
 
 import pytest
 from lab_code import run_code
 from lab_fixtures import until
+from lab_tenants import answers_during
 
 pytestmark = pytest.mark.anyio
 
@@ -35,6 +38,23 @@ def pooled(on, primary):
     return sockets(on, primary, "dport = :5432", "langflow-ha-pooler.service")
 
 
+@pytest.fixture
+def switch(site, playbook, user, acme):
+    """Sets the switch and deploys it; returns what the users got meanwhile."""
+
+    def deploy(value):
+        settings = site.inventory / "group_vars/all/pgbouncer.yml"
+        settings.write_text(f"pgbouncer_enabled: {value}\n")
+        return answers_during(lambda: playbook("site.yml"), user, acme)
+
+    return deploy
+
+
+async def test_turning_it_on_fails_no_request(switch):
+    answers = await switch("true")
+    assert set(answers) == {200}, answers
+
+
 async def test_flows_run_through_pgbouncer(user, acme, on, primary):
     for client, owner in ((user, "langflow"), (acme, "tenant_acme")):
         port, role, tls, origin = (await run_code(client, SESSION)).split()
@@ -64,3 +84,14 @@ async def test_systemd_restarts_a_dead_pgbouncer(user, on, primary):
     on(primary, "systemctl kill --signal=KILL langflow-ha-pooler")
     until(lambda: on(primary, show).strip() not in (before, "0"), "a new PgBouncer runs")
     assert await run_code(user, "message.text = 'ran'") == "ran"
+
+
+def test_a_second_run_changes_nothing(playbook):
+    assert set(re.findall(r"changed=(\d+)", playbook("site.yml"))) == {"0"}
+
+
+async def test_turning_it_off_fails_no_request(switch, user, on, primary):
+    answers = await switch("false")
+    assert set(answers) == {200}, answers
+    assert (await run_code(user, SESSION)).startswith("5432 ")
+    assert not on(primary, "ss -Htln 'sport = :6432'")
