@@ -86,10 +86,10 @@ async def answers_during(work: Callable[[], object], *users: Client) -> Answers:
 
 
 def invocations(site: Site, on: Callable[..., str]) -> set[str]:
-    """Return a line for each running daemon, which changes when it restarts."""
+    """Return a line for each running daemon, which changes when it restarts. A timer's job is no daemon."""
     script = """
 for unit in $(systemctl list-units --type=service --state=running --plain --no-legend | cut -d' ' -f1 | grep -v ^user@); do
-  echo "$(hostname) $unit $(systemctl show -P InvocationID "$unit")"
+  systemctl show -P TriggeredBy "$unit" | grep -qF .timer || echo "$(hostname) $unit $(systemctl show -P InvocationID "$unit")"
 done"""
     return {line for node in site.nodes for line in on(node.name, script).splitlines()}
 
