@@ -60,8 +60,8 @@ def knows(on: On, node: str, key: str) -> bool:
 def spent_key(site: Site, on: On) -> str:
     """An invented key that has used up its limit."""
     code = secrets.token_hex(8)
-    rules = on(balancers(site)[0], "grep gpc0_rate /etc/haproxy/haproxy.cfg")
-    (limit,) = {int(found) for found in re.findall(r"str\(credential\).* ge (\d+)", rules)}
+    rules = on(balancers(site)[0], "grep -E 'gpc0_rate|credential_limit' /etc/haproxy/haproxy.cfg")
+    (limit,) = {int(found) for found in re.findall(r"credential_limit\) int\((\d+)\)", rules)}
     assert int(re.findall(r"gpc0_rate\((\d+)s\)", rules)[0]) >= 300, "the window is too short"
     with connect(site) as http:
         answers = [http.get(VERSION, headers={"x-api-key": code}) for _ in range(limit + 1)]
