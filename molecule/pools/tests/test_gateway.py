@@ -1,4 +1,4 @@
-"""The gateway of a lab with `gateway_verify_tokens`, an enforced limit per credential, and a window of 300 s or more."""
+"""The gateway of a lab with `gateway_verify_tokens`, an enforced limit per credential, and a window of an hour or more."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def spent_key(site: Site, on: On) -> str:
     code = secrets.token_hex(8)
     rules = on(balancers(site)[0], "grep -E 'gpc0_rate|credential_limit' /etc/haproxy/haproxy.cfg")
     (limit,) = {int(found) for found in re.findall(r"credential_limit\) int\((\d+)\)", rules)}
-    assert int(re.findall(r"gpc0_rate\((\d+)s\)", rules)[0]) >= 300, "the window is too short"
+    assert int(re.findall(r"gpc0_rate\((\d+)s\)", rules)[0]) >= 3600, "the window is too short"
     with connect(site) as http:
         answers = [http.get(VERSION, headers={"x-api-key": code}) for _ in range(limit + 1)]
     assert [answer.status_code for answer in answers] == [200] * limit + [429]
