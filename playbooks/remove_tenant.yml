@@ -15,6 +15,8 @@
     - name: Allow the removal of the tenant
       ansible.builtin.set_fact:
         __removed_tenants: ["{{ tenant }}"]
+        # Preflight would take it for a misspelling of `tenants`.
+        preflight_foreign_variables: "{{ preflight_foreign_variables | default([]) | as_list + ['tenant'] }}"
 
 - name: Deploy the site without the tenant
   ansible.builtin.import_playbook: site.yml

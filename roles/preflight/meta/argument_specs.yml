@@ -611,9 +611,6 @@ argument_specs:
         description: The site's client secret at the provider. Encrypt it with ansible-vault.
         type: str
         default: ""
-      tenant:
-        description: For the command line only. The tenant that remove_tenant.yml or restore_tenant.yml works on.
-        type: str
       tenants:
         description: Further LangFlows behind the virtual IP, each with its own users and data. See tenants.md.
         type: list
