@@ -22,7 +22,10 @@ async def test_a_removed_tenant_keeps_its_data(site, on, status, playbook, user,
     assert {line.split()[1] for line in before - invocations(site, on)} == {
         f"{unit}@beta.service" for unit in ("langflow", "langflow-ha-runs", "langflow-ha-egress")
     }
-    assert await status_of(beta) in {401, 403}
+    # The balancers no longer have a certificate for its name.
+    assert await status_of(beta) == "ConnectError"
+    for node in site.nodes:
+        assert on(node.name, "find /etc/langflow /etc/langflow-ha/tls -name 'beta.*'") == ""
     summary = status()["summary"]
     assert [row["name"] for row in summary["tenants"]] == ["acme"]
     query = "runuser -u postgres -- psql -XAtq -U tenant_beta -c 'SELECT name FROM flow'"

@@ -12,6 +12,7 @@ tenant_signs_with_rsa: "{{ __verify_tokens }}"
 langflow_tenant_units: "{{ __tenants_here | map(attribute='unit') | list }}"
 sandbox_squid_shared: "{{ __tenants_here | length > 0 }}"
 tls_tenants: "{{ __tenants }}"
+tls_removed_tenants: "{{ __removed_tenants | default([]) }}"
 verify_tenant_hosts: "{{ __tenants | map(attribute='host') | list }}"
 
 haproxy_tenants: >-

@@ -13,3 +13,4 @@ tls_shown_at: []
 tls_shown_within_seconds: 120
 tls_no_log: true
 tls_tenants: []
+tls_removed_tenants: []

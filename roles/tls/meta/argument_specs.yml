@@ -42,6 +42,11 @@ argument_specs:
         type: list
         elements: dict
         default: []
+      tls_removed_tenants:
+        description: Names of tenants whose certificate and key are deleted from the node.
+        type: list
+        elements: str
+        default: []
       tls_edge_enabled:
         description: Whether this node also needs the certificate that users see.
         type: bool

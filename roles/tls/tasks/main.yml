@@ -27,5 +27,11 @@
     loop_var: __tls_tenant
     label: "{{ __tls_tenant.name }}"
 
+- name: Delete the certificates and keys of removed tenants
+  ansible.builtin.file:
+    path: "{{ tls_directory }}/tenants/{{ item }}.pem"
+    state: absent
+  loop: "{{ tls_removed_tenants }}"
+
 - name: Mark the node if a certificate reload is pending
   ansible.builtin.import_tasks: mark.yml
