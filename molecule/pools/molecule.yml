@@ -1,5 +1,5 @@
 ---
-# Pools, the gateway with single sign-on, and the sandbox together, on three nodes. Needs npm and Chromium (`make setup-browser`).
+# Pools, the gateway with single sign-on, and the sandbox together, on three nodes. Needs npm.
 # Not part of `make test`: `make molecule S=pools`.
 ansible:
   env:
@@ -15,6 +15,8 @@ scenario:
     - converge
     - idempotence
     - verify
+    - side_effect worker.yml
+    - verify tests/routing
     - destroy
 verifier:
   directory: tests

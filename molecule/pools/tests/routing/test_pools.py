@@ -1,6 +1,6 @@
 """Pools on a lab with one editor and two runners, or one runner and one worker.
 
-`LAB_NAME=demo pytest molecule/pools/tests/test_pools.py` tests an existing lab.
+`LAB_NAME=demo pytest molecule/pools/tests/routing` tests an existing lab.
 """
 
 from __future__ import annotations

@@ -1,0 +1,12 @@
+---
+all:
+  children:
+    langflow_editor:
+      hosts:
+        n1:
+    langflow_runner:
+      hosts:
+        n2:
+    langflow_worker:
+      hosts:
+        n3:
