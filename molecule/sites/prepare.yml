@@ -14,7 +14,7 @@
 
     - name: Set longer probe intervals for both sites
       ansible.builtin.copy:
-        src: vars/pace.yml
+        src: ../shared/vars/two_sites.yml
         dest: "{{ item }}/group_vars/all/pace.yml"
         mode: "0644"
       loop: ["{{ inventory }}", "{{ inventory }}-south"]

@@ -14,7 +14,7 @@ import httpx
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.controller.drill.clients.http import client
+from langflow_ha.controller.drill.clients.http import Api, client
 from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.site.inventory import Site
@@ -49,7 +49,7 @@ def declared(site: Site) -> Iterator[dict[str, dict[str, Any]]]:
 
 
 @asynccontextmanager
-async def admin_of(site: Site, tenant: str) -> AsyncIterator[Client]:
+async def api_of(site: Site, tenant: str) -> AsyncIterator[Api]:
     """Log in. The lab has no DNS, so the client connects to the VIP and names the host in TLS and HTTP."""
     host, secret = f"{tenant}.lab.test", f"tenant-{tenant}-superuser"
     password = run(site, tool("langflow-ha"), "secrets", "show", secret).strip()
@@ -61,7 +61,13 @@ async def admin_of(site: Site, tenant: str) -> AsyncIterator[Client]:
         http.event_hooks = {"request": [address]}
         api = await logged_in(replace(site, credentials={"password": password}), http)
         http.cookies.clear()
-        yield Client(http, api.token, api.key)
+        yield api
+
+
+@asynccontextmanager
+async def admin_of(site: Site, tenant: str) -> AsyncIterator[Client]:
+    async with api_of(site, tenant) as api:
+        yield Client(api.http, api.token, api.key)
 
 
 async def status_of(user: Client, headers: dict[str, str] | None = None) -> int | str:

@@ -5,9 +5,8 @@ from __future__ import annotations
 import asyncio
 
 import pytest
+from lab_pair import Pair, until
 from langflow_ha.controller.drill.sites.state import State, database_nodes
-
-from ..lib.pair import Pair, until
 
 pytestmark = pytest.mark.anyio
 WATCH_S = 15

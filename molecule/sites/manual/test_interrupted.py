@@ -9,9 +9,8 @@ import re
 import signal
 
 import pytest
+from lab_pair import Pair
 from langflow_ha.controller.drill.sites import command
-
-from ..lib.pair import Pair
 
 pytestmark = pytest.mark.anyio
 MOST_RUNS = 40

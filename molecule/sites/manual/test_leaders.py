@@ -5,10 +5,9 @@ from __future__ import annotations
 import time
 
 import pytest
+from lab_pair import CLONED, Pair, until
 from langflow_ha.controller.drill.faults import FAULTS
 from langflow_ha.controller.drill.sites.state import State
-
-from ..lib.pair import CLONED, Pair, until
 
 pytestmark = pytest.mark.anyio
 

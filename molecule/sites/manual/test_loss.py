@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import pytest
-
-from ..lib.pair import Pair
+from lab_pair import Pair
 
 pytestmark = pytest.mark.anyio
 

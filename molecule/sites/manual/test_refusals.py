@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import pytest
+from lab_pair import Pair
 from langflow_ha.controller.drill.sites.command import CommandError
-
-from ..lib.pair import Pair
 
 pytestmark = pytest.mark.anyio
 

@@ -8,11 +8,10 @@ import time
 
 import httpx
 import pytest
+from lab_pair import Pair, until
 from langflow_ha.controller.drill.clients.http import Api
 from langflow_ha.controller.drill.sites.clients import public_api
 from langflow_ha.controller.drill.sites.state import database_nodes
-
-from ..lib.pair import Pair, until
 
 pytestmark = pytest.mark.anyio
 WATCH_S = 120

@@ -6,11 +6,10 @@ import os
 import re
 
 import pytest
+from lab_pair import Pair
 from langflow_ha import ROOT
 from langflow_ha.controller.site.remote import execute
 from langflow_ha.dev.demo.steps import tool
-
-from ..lib.pair import Pair
 
 pytestmark = pytest.mark.anyio
 

@@ -5,10 +5,9 @@ from __future__ import annotations
 import re
 
 import pytest
+from lab_pair import Pair, until
 from langflow_ha.controller.site.inventory import Node
 from langflow_ha.node.runtime.drills import COLLECTED
-
-from ..lib.pair import Pair, until
 
 pytestmark = pytest.mark.anyio
 SMALL = {"max_slot_wal_keep_size": "64MB", "wal_keep_size": "0"}

@@ -5,8 +5,7 @@ from __future__ import annotations
 import time
 
 import pytest
-
-from ..lib.pair import CLONED, LIGHT, REWOUND, Pair
+from lab_pair import CLONED, LIGHT, REWOUND, Pair
 
 pytestmark = pytest.mark.anyio
 

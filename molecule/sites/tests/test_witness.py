@@ -6,9 +6,8 @@ import asyncio
 import time
 
 import pytest
+from lab_pair import Pair, serving, until
 from langflow_ha.controller.drill.sites.state import State
-
-from ..lib.pair import Pair, serving, until
 
 pytestmark = pytest.mark.anyio
 WATCH_S = 180

@@ -9,6 +9,7 @@ import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from typing import TypeVar
 
+import pytest
 from langflow_ha.controller.drill import measure
 from langflow_ha.controller.drill.clients import leftovers
 from langflow_ha.controller.drill.clients.load import Load
@@ -19,7 +20,7 @@ from langflow_ha.controller.drill.sites.old_data import ERRORS
 from langflow_ha.controller.drill.sites.runner import watchers_of
 from langflow_ha.controller.drill.sites.state import State, database_nodes
 from langflow_ha.controller.drill.watch import Watchers
-from langflow_ha.controller.site.inventory import Node, Site
+from langflow_ha.controller.site.inventory import Node, Site, load_site
 from langflow_ha.controller.site.remote import RemoteError, SshRemote
 from langflow_ha.dev.lab.model import Lab
 
@@ -30,6 +31,11 @@ LIGHT = 0.2
 TABLE = "inet lab_cut"
 CLONED, REWOUND = "created using basebackup", "running pg_rewind"
 """What Patroni logs."""
+
+
+@pytest.fixture(scope="session")
+def sites(lab: Lab) -> list[Site]:
+    return [load_site(inventory=inventory) for inventory in (lab.inventory, lab.peer_inventory)]
 
 
 async def until(look: Callable[[], Awaitable[T]], what: str, seconds: float = 900) -> T:

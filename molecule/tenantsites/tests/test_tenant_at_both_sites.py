@@ -1,0 +1,74 @@
+"""A tenant's rows, files and keys follow it to the other site. The last test leaves one site off."""
+
+import time
+
+import pytest
+from lab_pair import Pair, until
+from lab_tenants import api_of
+from langflow_ha.controller.drill.sites.old_data import OldData
+
+pytestmark = pytest.mark.anyio
+
+
+@pytest.fixture
+def pair(lab, sites):
+    return Pair(lab, sites)
+
+
+@pytest.fixture(scope="module")
+async def api(site):
+    async with api_of(site, "acme") as found:
+        found.http.timeout = 60
+        yield found
+
+
+async def store(api, site, writer):
+    """Store an encrypted variable, a file and a starter flow."""
+    api.http.base_url = writer.site.url
+    data = OldData(api)
+    await data.store(site, pytest.fail)
+    return data
+
+
+async def unusable(api, data, side):
+    api.http.base_url = side.site.url
+    return [check for check in await data.checks(600) if not check.ok]
+
+
+async def runs_at(pair, side):
+    nodes = [node for node in side.site.nodes if "langflow" in node.groups]
+    script = "systemctl is-active langflow@acme || true"
+    return "active" in [await pair.on(node, script) for node in nodes]
+
+
+async def test_the_standby_site_forwards_to_the_tenant(site, pair, api):
+    writer, standby = await pair.healthy()
+    data = await store(api, site, writer)
+
+    assert await unusable(api, data, standby) == []
+    assert [await runs_at(pair, side) for side in (writer, standby)] == [True, False]
+
+
+async def test_a_switchover_moves_the_tenant_with_its_newest_data(site, pair, api):
+    writer, standby = await pair.healthy()
+    data = await store(api, site, writer)
+
+    await pair.run("switchover", standby)
+
+    assert await unusable(api, data, standby) == []
+    assert [await runs_at(pair, side) for side in (writer, standby)] == [False, True]
+
+
+async def test_the_tenant_survives_the_loss_of_its_site(site, pair, api):
+    writer, standby = await pair.healthy()
+    data = await store(api, site, writer)
+    stored_at = time.time()
+
+    async def copied():
+        return (await pair.state_of(standby)).files_copied_at > stored_at
+
+    await until(copied, "a complete copy of the files")
+    await pair.power(writer, on=False)
+    await pair.run("failover", standby, writer.name)
+
+    assert await unusable(api, data, standby) == []
