@@ -31,6 +31,10 @@ argument_specs:
         description: Whether tenants sign their tokens with RS256.
         type: bool
         default: false
+      tenant_standby_marker:
+        description: File that exists while the node is at a standby site, where tenants are enabled but not started. Empty without a second site.
+        type: str
+        default: ""
       tenant_name:
         description: The tenant that the entry points `start`, `stop` and `restart` act on.
         type: str

@@ -1,9 +1,17 @@
 ---
-# Parameter: tenant_name. One node at a time, because two starts on an empty database duplicate LangFlow's seed data.
+# Parameter: tenant_name.
+- name: Check whether the tenant is at a standby site
+  ansible.builtin.stat:
+    path: "{{ tenant_standby_marker }}"
+    get_checksum: false
+  register: __tenant_marker
+  when: tenant_standby_marker | length > 0
+
+# One node at a time, because two starts on an empty database duplicate LangFlow's seed data.
 - name: Start and enable the LangFlow of {{ tenant_name }}
   systemd_service:
     name: langflow@{{ tenant_name }}.service
-    state: started
+    state: "{{ omit if __tenant_marker.stat.exists | default(false) else 'started' }}"
     enabled: true
     daemon_reload: true
   throttle: 1
