@@ -28,10 +28,7 @@
     label: "{{ __tls_tenant.name }}"
 
 - name: Delete the certificates and keys of removed tenants
-  ansible.builtin.file:
-    path: "{{ tls_directory }}/tenants/{{ item }}.pem"
-    state: absent
-  loop: "{{ tls_removed_tenants }}"
+  ansible.builtin.import_tasks: remove_tenants.yml
 
 - name: Mark the node if a certificate reload is pending
   ansible.builtin.import_tasks: mark.yml
