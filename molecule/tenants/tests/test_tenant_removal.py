@@ -28,5 +28,5 @@ async def test_a_removed_tenant_keeps_its_data(site, on, status, playbook, user,
         assert on(node.name, "find /etc/langflow /etc/langflow-ha/tls -name 'beta.*'") == ""
     summary = status()["summary"]
     assert [row["name"] for row in summary["tenants"]] == ["acme"]
-    query = "runuser -u postgres -- psql -XAtq -U tenant_beta -c 'SELECT name FROM flow'"
+    query = "runuser -u postgres -- psql -XAtq tenant_beta -c 'SELECT name FROM flow'"
     assert code in on(summary["postgresql_primaries"][0], f"cd /; {query}").split()
