@@ -149,7 +149,7 @@ def test_a_former_balancer_gives_up_the_address_before_anybody_shuts_it_out(site
 
 def test_a_replaced_node_is_deployed_with_the_whole_site(site: Leaving) -> None:
     """What its own loss has opened is no reason to refuse; that it is still open at the end is one to fail."""
-    site.because = ("without n2: no balancer fit to hold the VIP",)
+    site.because = ("without n2: no balancer that can take the VIP",)
     out = site.run("replace_node.yml", "-e", "replacement_yes=blue replacement_node=n1")
     assert position(site, "n1 preflight main") < position(site, "n1 etcd main")
     assert position(site, "n1 valkey forget") < position(site, "n1 minio healed")

@@ -146,7 +146,7 @@ def test_damaged_wal_is_not_taken_for_the_end_of_the_archive(lab: Lab, how: str)
     with damaged(lab, "*/archive/*/0*/0*.zst", how):
         on_node(lab, "langflow-ha-backup", "check")
         said = refused(lab, 1, "stage")
-    assert "the restored database lacks what came last" in said
+    assert "the restored database lacks the latest changes" in said
 
 
 def test_a_lost_file_comes_back_from_the_backup(

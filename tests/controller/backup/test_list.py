@@ -90,13 +90,13 @@ def test_page() -> None:
         "database full  20261124-231205F  2026-11-24 21:12:16+00:00  2 h  43.2 MiB  8.5 MiB  4 s"
         in text
     )
-    assert "last proof here: passed 3 days ago" in text
-    assert "young enough" in text
+    assert "last restore test here: passed 3 days ago" in text
+    assert "every backup is recent" in text
     unmade = {"passed": False, "at": AT - 7200, "backup": "", "differences": ["no room"]}
-    assert "last proof here: FAILED 2 h ago, no room" in shown(proof=unmade)
+    assert "last restore test here: FAILED 2 h ago, no room" in shown(proof=unmade)
     bad = shown(complaints=["there is no backup of the files"])
     assert "wrong: there is no backup of the files" in bad
-    assert "young enough" not in bad
+    assert "every backup is recent" not in bad
 
 
 @pytest.mark.parametrize(("problems", "code"), [([], 0), (["x"], 1)])

@@ -161,7 +161,7 @@ def test_a_program_of_the_kit_is_compiled_where_it_lies(
 
     monkeypatch.setattr(container, "run", run)
     monkeypatch.setattr(artefacts, "DIRECTORY", tmp_path)
-    with pytest.raises(BuildError, match="has the digest"):
+    with pytest.raises(BuildError, match="has the checksum"):
         collector.build(lambda _: None)
     assert seen["inputs"] == {"module": collector.MODULE}
     assert seen["environment"]["TOOLCHAIN"] == "go1.27.3"
@@ -193,7 +193,7 @@ def test_an_operators_binary_must_have_the_stated_digest(
     monkeypatch.setattr(artefacts, "DIRECTORY", tmp_path / "artefacts")
     binary = tmp_path / "minio"
     binary.write_bytes(b"binary")
-    with pytest.raises(BuildError, match="has the digest"):
+    with pytest.raises(BuildError, match="has the checksum"):
         minio.supply(binary, "0" * 64, lambda _: None)
     assert list((tmp_path / "artefacts").iterdir()) == []
     supplied = minio.supply(binary, artefacts.sha256(binary), lambda _: None)

@@ -107,8 +107,8 @@ def test_what_only_adds_lets_the_old_version_go_on(body: str) -> None:
         ("conn.execute(sa.text('SELECT 1 INTO y'))", "runs SQL of its own"),
         ("conn.execute(sa.text(QUERY))", "runs SQL of its own"),
         ("conn.execute(sa.update(table).values(x=1))", "runs SQL of its own"),
-        ("c = op.get_bind()\nbackfill(c)", "gives the database to backfill"),
-        ("Session(bind=op.get_bind())", "gives the database to Session"),
+        ("c = op.get_bind()\nbackfill(c)", "passes the database connection to backfill"),
+        ("Session(bind=op.get_bind())", "passes the database connection to Session"),
         ("o = op\no.drop_table('x')", "uses op in a way"),
         ("getattr(op, 'drop_' + 'table')('x')", "uses op in a way"),
         ("f = op.drop_table\nf('x')", "uses op in a way"),
@@ -128,7 +128,7 @@ def test_a_helper_of_the_script_is_read_too() -> None:
     beside = "\n\ndef _more(x):\n    op.drop_table(TABLE)\n    fill(x)\n"
     assert judged(script("_more(op.get_bind())", beside=beside)) == [
         "drop table (flow)",
-        "gives the database to fill",
+        "passes the database connection to fill",
     ]
     assert judged(script("pass", beside=beside)) == [], "what upgrade() does not name is not run"
 
@@ -250,7 +250,7 @@ def test_an_altered_bundle_is_not_judged(tmp_path: Path) -> None:
     with path.open("ab") as stream:
         stream.write(b"x")
     result = CliRunner().invoke(app, ["migrations", "a", "--bundle", str(path)])
-    assert result.exit_code == 1 and "with the digest beside it" in result.output
+    assert result.exit_code == 1 and "does not match its checksum file" in result.output
 
 
 def test_a_bundle_of_something_else_is_said_to_be_one(tmp_path: Path) -> None:

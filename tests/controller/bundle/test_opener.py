@@ -125,7 +125,7 @@ def test_an_altered_byte(world: World) -> None:
     text = world.refused()
     assert "a.tar is refused, nothing was changed" in text
     assert "artefacts/minio: expected sha256 " in text and ", found " in text
-    assert "carry the archive over again" in text
+    assert "copy the archive again" in text
     assert text.count("\n") == 1, "only the file that was altered is named"
 
 
@@ -159,7 +159,7 @@ def test_an_unknown_signer(world: World) -> None:
     text = world.refused(key=other.with_name("other.pub"))
     fingerprints = [word for word in text.split() if word.startswith("SHA256:")]
     assert len(set(fingerprints)) == 2
-    assert "ask who made the archive for the public key" in text
+    assert "get the signer's public key" in text
     both = world.directory / "both.pub"
     both.write_text(other.with_name("other.pub").read_text() + world.public.read_text())
     assert world.open(key=both)
@@ -185,13 +185,13 @@ def test_another_machine(world: World) -> None:
 @pytest.mark.parametrize("content", [b"", b"no archive", b"\0" * 10240])
 def test_something_that_is_no_archive(world: World, content: bytes) -> None:
     world.file.write_bytes(content)
-    assert "carry the archive over again" in world.refused()
+    assert "copy the archive again" in world.refused()
 
 
 def test_an_archive_that_ends_early(world: World) -> None:
     content = world.file.read_bytes()
     world.file.write_bytes(content[: content.index(b"program") + 3])
-    assert "carry the archive over again" in world.refused()
+    assert "copy the archive again" in world.refused()
 
 
 def test_a_link_or_a_file_twice(world: World) -> None:
@@ -219,7 +219,7 @@ def test_a_later_format_is_not_guessed_at() -> None:
 def test_too_little_room(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
     usage = shutil.disk_usage(world.directory)
     monkeypatch.setattr(shutil, "disk_usage", lambda _: usage._replace(free=10))
-    assert "MB free, found 0 MB: make room" in world.refused()
+    assert "MB free, found 0 MB: free some space" in world.refused()
 
 
 def test_a_key_that_cannot_sign_is_refused_before_anything_is_built(tmp_path: Path) -> None:

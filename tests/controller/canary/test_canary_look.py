@@ -154,7 +154,7 @@ def test_a_quiet_site_is_undecided() -> None:
     [
         ((), "", "0 nodes are canaries"),
         (("n2", "n3"), "", "2 nodes are canaries (n2, n3): name one with --node"),
-        (("n3",), "n9", "--node n9: this is no node with LangFlow"),
+        (("n3",), "n9", "--node n9: this is not a LangFlow node"),
     ],
 )
 def test_without_one_canary_there_is_nothing_to_compare(

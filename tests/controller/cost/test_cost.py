@@ -123,7 +123,7 @@ def test_a_look_can_be_parsed() -> None:
 
 @pytest.mark.parametrize("text", ["", "[]", "{}", '{"at": 1, "units": 3, "ended": 0}', "bash: no"])
 def test_something_else_is_refused(text: str) -> None:
-    with pytest.raises(ValueError, match=r"not a look|Expecting"):
+    with pytest.raises(ValueError, match=r"unexpected output|Expecting"):
         parsed(text)
 
 

@@ -119,7 +119,7 @@ def test_all_but_the_long_ones_are_tried_and_any_by_name() -> None:
 @pytest.mark.parametrize(("text", "value"), [("5s", 5), ("1h30m", 5400), ("2d", 172800)])
 def test_durations(text: str, value: float) -> None:
     assert seconds(text) == value
-    with pytest.raises(ValueError, match="no duration"):
+    with pytest.raises(ValueError, match="not a duration"):
         seconds(f"{text} or so")
 
 
@@ -185,10 +185,10 @@ RESULT = Result(
     [
         ({}, ""),
         ({"ended_s": None, "end_limit_s": None}, ""),
-        ({"told_s": None}, "not told within 10 s"),
-        ({"told_s": 11.0}, "told too late: at most 10 s"),
-        ({"ended_s": None}, "its end was not told within 20 s"),
-        ({"ended_s": 21}, "its end was not told within 20 s"),
+        ({"told_s": None}, "no notification within 10 s"),
+        ({"told_s": 11.0}, "notified too late: at most 10 s"),
+        ({"ended_s": None}, "no resolution notice within 20 s"),
+        ({"ended_s": 21}, "no resolution notice within 20 s"),
     ],
 )
 def test_verdicts(changes: dict[str, Any], reason: str) -> None:
@@ -201,9 +201,9 @@ def test_the_table_never_shows_as_passed_what_was_not_injected() -> None:
     skipped = judge.left_out(chosen([])[1][0], "B", Rule("seconds", 0), "takes an hour")
     text = show.markdown([judge.judged(RESULT), skipped])
     assert "| A | c | 8 s | 10 s | 3 s |" in text
-    assert "(made-up metric) | not injected: takes an hour | - | - |" in text
+    assert "(synthetic metric) | not injected: takes an hour | - | - |" in text
     assert text.splitlines()[1] == "|---|---|---|---|---|"
-    assert show.summary([skipped]) == "0 alerts told in time, 0 failed, 1 not injected"
+    assert show.summary([skipped]) == "0 alerts delivered in time, 0 failed, 1 not injected"
 
 
 def test_the_ear_on_a_node_passes_on_and_refuses_what_it_shall(tmp_path: Path) -> None:
@@ -341,7 +341,7 @@ def test_an_alert_that_comes_sooner_than_its_rule_allows_is_not_passed(tmp_path:
     world = World(tmp_path)
     asyncio.run(world.sound("LangflowUnitFailed"))
     early = world.results["LangflowUnitFailed"]
-    assert early.outcome is Outcome.SKIPPED and "something else set it off" in early.reason
+    assert early.outcome is Outcome.SKIPPED and "another cause triggered it" in early.reason
 
 
 def test_a_cause_is_injected_told_undone_and_its_end_told(world: World) -> None:
@@ -428,7 +428,7 @@ def test_a_plan_says_where_and_what_and_breaks_nothing(tmp_path: Path) -> None:
     assert "A unit that fails: n1" in lines
     assert "A node cut off from the others: not here: there is no node without monitoring" in text
     assert "A flow that fails, every two seconds: failing runs" in lines
-    assert "told when it has lasted 120 s" in text
+    assert "notified after it has lasted 120 s" in text
     assert "/bin/false" in text
     assert world.remote.active == set()
 

@@ -281,6 +281,6 @@ def test_alerts_that_nobody_gets_are_worth_a_note(good: Inventory) -> None:
     good.groups["monitoring"] = ["n1", "n2"]
     assert good.problems() == []
     (note,) = good.notes()
-    assert "nobody is told of alerts" in note.text
+    assert "no alert receiver is set" in note.text
     good.set("alert_webhook_urls", ["https://alerts.example.org/x"])
     assert (good.notes(), good.problems()) == ([], [])

@@ -115,7 +115,7 @@ def test_a_fourth_node_may_come_and_not_into_the_store(told: Told) -> None:
     assert judge(told, wanted("n1", "n2", "n3", "n4", etcd=outside, minio=outside)) == []
     (found,) = judge(told, wanted("n1", "n2", "n3", "n4", etcd=outside))
     assert (found.check, found.variable) == ("store_layout", "group minio")
-    assert "laid out over n1, n2, n3" in found.reason
+    assert "formatted on n1, n2, n3" in found.reason
     assert "pools" in found.reason
     assert "replace_node.yml" in found.fix
 
@@ -158,7 +158,7 @@ def test_a_store_of_one_member_has_its_drives_by_path(told: Told) -> None:
     told["n1"]["members"]["minio"] |= {"data": True, "members": []}
     assert judge(told, wanted("n1", "n2", "n3", minio=("n1",))) == []
     (found,) = judge(told, wanted("n1", "n2", "n3"), skip=("quorum",))
-    assert "laid out over one member" in found.reason
+    assert "formatted on one member" in found.reason
 
 
 def test_an_inventory_that_lost_a_node_is_refused(told: Told) -> None:

@@ -130,7 +130,7 @@ DEVIATIONS: list[tuple[dict[str, Any], str]] = [
     ),
     (
         {"cpus": 1},
-        "processors of n2 = 1: cluster, balancer, langflow, etcd, postgresql, valkey, minio, "
+        "CPUs of n2 = 1: cluster, balancer, langflow, etcd, postgresql, valkey, minio, "
         "monitoring need 2",
     ),
     (
@@ -216,8 +216,8 @@ def test_packet_filters_that_the_kits_own_cannot_open(module: ModuleType, record
     ]
     records["n2"]["observation"]["closed_chains"] = module.closed_chains(rules)
     assert messages(judge(records)) == [
-        "packet filter of n2 = ip filter INPUT, inet firewalld filter_INPUT, ip6 filter INPUT: lets in only what it "
-        "names itself, whatever the kit's own filter admits: the nodes would not reach each other"
+        "firewall of n2 = ip filter INPUT, inet firewalld filter_INPUT, ip6 filter INPUT: blocks traffic that "
+        "the kit's firewall allows, so the nodes would not reach each other"
     ]
 
 
@@ -442,7 +442,7 @@ def test_a_processor_that_the_hypervisor_emulates(module: ModuleType, records: R
     missing = module.missing_instructions(qemu64)
     records["n2"]["observation"]["missing_instructions"] = missing
     assert messages(judge(records)) == [
-        "processor of n2 = without ssse3, sse4_1, sse4_2, popcnt: LangFlow's libraries (numpy) need x86-64-v2, so it "
+        "CPU of n2 = without ssse3, sse4_1, sse4_2, popcnt: LangFlow's libraries (numpy) need x86-64-v2, so it "
         "would never start"
     ]
     records["n2"]["node"]["components"] = ["cluster", "etcd"]
@@ -463,7 +463,7 @@ def test_a_proxy_between_the_nodes(
     records["n2"]["observation"].update(seen)
     (problem,) = judge(records)
     assert messages([problem]) == [
-        "no_proxy of n2 = 198.18.0.0/16: a login there has a proxy in its environment, and would ask it for "
+        "no_proxy of n2 = 198.18.0.0/16: its login environment sets a proxy, which would be used for "
         "198.18.10.11, 198.18.10.12"
     ]
     assert " no_proxy=198.18.0.0/16,198.18.10.11,198.18.10.12 " in problem.fix
@@ -585,7 +585,7 @@ def test_artefacts(tmp_path: Path) -> None:
     assert manifest_problems(manifest) == []
     manifest.write_text(f"{digest}  whole\n{digest} *changed\n{digest}  gone\nnonsense\n")
     assert [problem.reason.partition(",")[0] for problem in manifest_problems(manifest)] == [
-        f"has the digest {hashlib.sha256(b'other').hexdigest()[:12]}…",
+        f"has the checksum {hashlib.sha256(b'other').hexdigest()[:12]}…",
         "is named in all.sha256 but missing",
         "is not in sha256sum format: nonsense",
     ]

@@ -59,7 +59,10 @@ def test_valid_tenants_pass(good: Inventory) -> None:
         ({"environment": {"A B": "x"}}, "A B: is not the name of an environment variable"),
         ({"environment": ["KEY=hidden"]}, "= (list): is not a mapping"),
         (OWN | {"certificate_file": "/pki/none"}, "no such file"),
-        (OWN | {"certificate_file": "/pki/good.crt"}, "not made out for beta.example.org"),
+        (
+            OWN | {"certificate_file": "/pki/good.crt"},
+            "not valid for the public name beta.example.org",
+        ),
         (OWN | {"private_key_file": "/pki/other.key"}, "is not the key of the first certificate"),
         ({"database_connections": 30}, "8 LangFlow workers open 310 connections and the kit 21"),
     ],

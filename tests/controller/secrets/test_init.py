@@ -224,12 +224,12 @@ def test_the_same_value_again_keeps_what_was_before_it(site: tuple[Path, Path]) 
 @pytest.mark.parametrize(
     ("arguments", "stdin", "words"),
     [
-        ((KEY, "--from-file", "-"), "too-short", "no Fernet key"),
+        ((KEY, "--from-file", "-"), "too-short", "not a Fernet key"),
         (("valkey", "--from-file", "-"), "", "not empty"),
         (("superuser", "--from-file", "-"), "Summer-2026!", "on the old instance first"),
         (("valkey", "--from-file", "/nowhere"), "", "No such file"),
         ((KEY,), "", "give one of"),
-        ((KEY, "--previous"), "", "no earlier value"),
+        ((KEY, "--previous"), "", "no previous value"),
         (("nothing-like-it", "--previous"), "", "no single secret fits"),
     ],
 )

@@ -73,14 +73,14 @@ def test_a_new_key_of_langflows_store_is_under_way_until_it_has_ended() -> None:
 
 @pytest.mark.parametrize("name", sorted(REFUSED))
 def test_what_cannot_change_under_load_is_refused_with_the_way(name: str) -> None:
-    with pytest.raises(RotationError, match=f"(?s){name}: .*The way: "):
+    with pytest.raises(RotationError, match=f"(?s){name}: .*(See docs/|Use another target)"):
         decide(PRESENT, [VALKEY, name], {}, MAKE)
 
 
 @pytest.mark.parametrize("name", sorted(GIVEN_BY_OTHERS))
 def test_keys_of_a_foreign_store_are_refused(name: str) -> None:
     setting = GIVEN_BY_OTHERS[name][0]
-    assert "not the kit's" in refusal(name, {setting: "s3"})
+    assert "external object storage" in refusal(name, {setting: "s3"})
     assert refusal(name, {setting: "minio"}) == ""
     assert name not in all_rotatable({setting: "s3"})
 
@@ -171,7 +171,7 @@ def test_command_line(site: tuple[Path, Path]) -> None:
     assert (code, "not ended: database_login" in output) == (0, True)
     code, output = command(site, "forget")
     assert code == 0 and output.startswith("changed: ")
-    assert command(site, "forget") == (0, "nothing to forget\n")
+    assert command(site, "forget") == (0, "no previous value to delete\n")
 
 
 def test_langflows_key_changes_alone_and_the_former_one_stays_for_backups(
@@ -179,7 +179,7 @@ def test_langflows_key_changes_alone_and_the_former_one_stays_for_backups(
 ) -> None:
     before = read(site)[LANGFLOW_KEY]
     code, output = command(site, "rotate", "langflow-secret-key", "valkey")
-    assert code == 1 and "changes alone" in output
+    assert code == 1 and "must be rotated alone" in output
     for words in (["rotate", "langflow-secret-key"], ["rotate"]):
         code, output = command(site, *words)
         assert code == 0 and "playbooks/rotate_langflow_key.yml" in output

@@ -96,7 +96,7 @@ def test_healing_is_a_no_that_does_not_block_a_replacement() -> None:
 def test_standby_balancers_in_fault() -> None:
     fault = {"agent": {"standing": "unfit", "reasons": ["eth1 is down"]}}
     assert view(n2=fault, n3=fault).verdict.because == (
-        "without n1: no balancer fit to hold the VIP (n2: eth1 is down; n3: eth1 is down)",
+        "without n1: no balancer that can take the VIP (n2: eth1 is down; n3: eth1 is down)",
     )
     one = view(n2=fault).verdict
     assert one.can_fail_over and one.warnings == ("n2: it cannot hold the VIP: eth1 is down",)
@@ -105,7 +105,7 @@ def test_standby_balancers_in_fault() -> None:
 def test_balancers_with_an_expired_certificate_cannot_take_over() -> None:
     expired = {"certificates": {"edge.pem": "Dec 24 00:00:00 2029 GMT"}}
     verdict = view(n2=expired, n3=expired).verdict
-    assert verdict.because == ("without n1: no balancer fit to hold the VIP",)
+    assert verdict.because == ("without n1: no balancer that can take the VIP",)
     assert verdict.warnings[0] == "n2: its certificate has expired. Run playbooks/site.yml"
 
 

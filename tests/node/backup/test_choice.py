@@ -88,7 +88,7 @@ def test_the_newest_backup_before_the_target_is_chosen() -> None:
 @pytest.mark.parametrize(
     ("target", "at", "label", "message"),
     [
-        (Target("time", "then"), 99.0, "", "the oldest backup is younger"),
+        (Target("time", "then"), 99.0, "", "the oldest backup is newer"),
         (Target(), None, "z", "there is no backup z; there are a, b"),
     ],
 )

@@ -83,11 +83,11 @@ def test_a_healthy_cluster_can_fail_over() -> None:
         ),
         (
             {"n2": {"standing": "unfit"}, "n3": {"standing": "isolated"}},
-            "without n1: no balancer fit",
+            "without n1: no balancer that can take",
         ),
         (
             {"n2": {"keepalived": False}, "n3": {"keepalived": False}},
-            "without n1: no balancer fit",
+            "without n1: no balancer that can take",
         ),
         (
             {"n1": {"valkey_link": False}, "n3": {"valkey_link": False}},
@@ -99,7 +99,10 @@ def test_a_healthy_cluster_can_fail_over() -> None:
         ),
         ({"n3": {"valkey": "master"}}, "2 Valkey masters (n2, n3)"),
         ({"n3": {"patroni_paused": True}}, "Patroni is paused: it promotes no standby until"),
-        ({"n2": {"standing": "unknown"}, "n3": {"standing": "unknown"}}, "no balancer fit"),
+        (
+            {"n2": {"standing": "unknown"}, "n3": {"standing": "unknown"}},
+            "no balancer that can take",
+        ),
     ],
 )
 def test_every_hole_is_seen(changes: dict[str, dict[str, object]], reason: str) -> None:

@@ -31,7 +31,7 @@ def test_a_typed_secret_is_refused_by_flow_node_and_field_without_its_value(tmp_
     ("name", "content", "words"),
     [
         ("support/a.json", "{", "is not JSON"),
-        ("support/a.json", "[]", "is no flow"),
+        ("support/a.json", "[]", "is not a flow"),
         ("support/a.json", '{"name": "a", "data": {}}', "data.nodes"),
         ("support/a.json", '{"name": "a", "data": {"nodes": []}}', "no UUID"),
         ("a.json", "{}", "one directory a project"),
@@ -41,7 +41,7 @@ def test_a_typed_secret_is_refused_by_flow_node_and_field_without_its_value(tmp_
         ("smoke.toml", '["support/z"]', "names no flow"),
         ("smoke.toml", '["support/ok"]\nwhat = 1', "nothing else"),
         ("smoke.toml", '["support/ok"]\nskip = "yes"', "must be bool"),
-        ("smoke.toml", '["support/ok"]\nexpect = "("', "no regular expression"),
+        ("smoke.toml", '["support/ok"]\nexpect = "("', "not a regular expression"),
     ],
 )
 def test_what_is_wrong_is_said_with_its_place(

@@ -59,10 +59,10 @@ def page(told: Mapping[str, Any], node: str) -> RenderableType:
             else proof["differences"][0]
         )
         parts.append(
-            Text(f"last proof here: {outcome} {age(told['at'] - proof['at'])} ago, {what}")
+            Text(f"last restore test here: {outcome} {age(told['at'] - proof['at'])} ago, {what}")
         )
     if found := wrong(told):
         parts += [Text(f"wrong: {problem}", style="red") for problem in found]
     else:
-        parts.append(Text("every kind is young enough, the archive has no gap", style="green"))
+        parts.append(Text("every backup is recent, and the WAL archive has no gap", style="green"))
     return Group(*parts)

@@ -90,9 +90,7 @@ def visit(
             failed = screenshot.with_name(f"{screenshot.stem}-failed.png")
             page.screenshot(path=failed)
             first = str(error).splitlines()[0]
-            raise BrowserError(
-                f"{step}: {first}; what the browser showed is in {failed}"
-            ) from error
+            raise BrowserError(f"{step}: {first}; a screenshot is in {failed}") from error
         finally:
             context.close()
 

@@ -122,7 +122,7 @@ def _git(*arguments: str) -> str:
         raise BuildError("there is no git command; run `make setup`") from error
     if done.returncode:
         raise BuildError(
-            f"{ROOT} is no checkout of the kit ({done.stderr.strip()}): make archives where it was cloned"
+            f"{ROOT} is not a git checkout of the kit ({done.stderr.strip()}): build archives in a clone"
         )
     return done.stdout.rstrip()
 
@@ -163,7 +163,7 @@ def check_locks(plan: Plan) -> None:
     if found := uncommitted(*locks):
         raise ValueError(
             f"{', '.join(found)}: not committed, so the archive's kit could not install that LangFlow; "
-            "`git add` and `git commit` it, then make the archive"
+            "`git add` and `git commit` it, then build the archive"
         )
 
 
@@ -265,8 +265,8 @@ def check_key(key: Path) -> None:
     """Raise ValueError unless the key can sign, so that a bad key fails before the long build."""
     if not key.is_file():
         raise ValueError(
-            f"--key {key}: there is no such file; make a key with `ssh-keygen -t ed25519 -f {key}` and "
-            "carry its .pub to the site by a way that you trust"
+            f"--key {key}: there is no such file; make a key with `ssh-keygen -t ed25519 -f {key}` and take its .pub file "
+            "to the site over a trusted channel"
         )
     with tempfile.TemporaryDirectory(prefix="langflow-ha-") as directory:
         file = Path(directory, "probe")

@@ -212,7 +212,7 @@ def migrations(
         file = bundle or langflow.bundle_file(_known([system])[0], version, site)
         if not artefacts.is_sealed(file):
             raise ValueError(
-                f"{file} is not there with the digest beside it; make it with "
+                f"{file} is missing or does not match its checksum file; build it with "
                 f"`{langflow.build_command(system, version, site)}`"
             )
         known = release.migrations(file)
@@ -220,8 +220,8 @@ def migrations(
             waiting = pending(known, schema)
         except UnknownRevisionError as error:
             raise ValueError(
-                f"LangFlow {version} does not know the database's revision {error}: a newer LangFlow made it. "
-                "A schema cannot be taken back; playbooks/upgrade_undo.yml restores the one from before"
+                f"LangFlow {version} does not know the database's revision {error}: a newer LangFlow created it. "
+                "A schema cannot be downgraded; playbooks/upgrade_undo.yml restores the previous one"
             ) from error
         harmful = harms(waiting)
     if as_json:

@@ -40,7 +40,7 @@ def accept(source: Path, target: Path, expected: str, say: Say) -> None:
     """Move a binary into place and write its checksum; BuildError unless its digest is the expected one."""
     digest = artefacts.sha256(source)
     if expected and digest != expected:
-        raise BuildError(f"{source.name} has the digest {digest}, not {expected}")
+        raise BuildError(f"{source.name} has the checksum {digest}, not {expected}")
     source.chmod(0o755)
     source.replace(target)
     artefacts.seal(target)

@@ -221,7 +221,9 @@ class _Reader:
         elif callee not in READERS and callee not in self.functions:
             for argument in (*call.args, *(keyword.value for keyword in call.keywords)):
                 if self._is_connection(argument):
-                    self.harms.append(Harm(f"gives the database to {ast.unparse(call.func)}"))
+                    self.harms.append(
+                        Harm(f"passes the database connection to {ast.unparse(call.func)}")
+                    )
 
     def _is_connection(self, node: ast.expr) -> bool:
         if isinstance(node, ast.Name):

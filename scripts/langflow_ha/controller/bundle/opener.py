@@ -30,7 +30,7 @@ KIT = "kit/kit.tar"
 ARTEFACTS = "artefacts/"
 OPENED = ".artefacts/archive.json"
 """Manifest of the archive that a directory was unpacked from. If it exists, scripts/bootstrap works offline."""
-AGAIN = "carry the archive over again; if it fails again, make it again on the connected machine"
+AGAIN = "copy the archive again; if that fails too, rebuild it on the connected machine"
 _BLOCK = 1 << 20
 _MOST_TEXT = 16 << 20
 
@@ -75,7 +75,7 @@ def entries(manifest: Mapping[str, Any]) -> dict[str, Entry]:
     if manifest.get("format") != FORMAT:
         raise OpenError(
             f"{MANIFEST}: format {manifest.get('format')!r} was found, {FORMAT} is expected: open the archive "
-            "with the opener that was made beside it"
+            "with the opener that was built with it"
         )
     found = {}
     for raw in manifest["files"]:
@@ -141,8 +141,8 @@ def public_keys(file: Path) -> list[str]:
     keys = [" ".join(line.split()[:2]) for line in lines if line.strip() and line[0] != "#"]
     if not keys or not all(key.startswith(("ssh-", "ecdsa-", "sk-")) for key in keys):
         raise OpenError(
-            f"--key {file}: expected public keys as in a .pub file of ssh-keygen, one a line; "
-            "take the .pub file of who made the archive"
+            f"--key {file}: expected public keys as in a .pub file of ssh-keygen, one per line; "
+            "use the .pub file of the archive's signer"
         )
     return keys
 
@@ -170,7 +170,7 @@ def verify(signed: bytes, signature: bytes, key_file: Path, name: str = MANIFEST
     expected = ", ".join(line.split()[1] for line in listed.splitlines())
     raise OpenError(
         f"{name}: expected a signature by {expected} ({key_file}), found one by "
-        f"{any_signer.stdout.decode().split()[-1]}: ask who made the archive for the public key, by a way that you trust"
+        f"{any_signer.stdout.decode().split()[-1]}: get the signer's public key over a trusted channel"
     )
 
 
@@ -309,7 +309,7 @@ def unpack(path: Path, key: Path, into: Path, machine: Machine, say: Say) -> dic
     free = shutil.disk_usage(parent).free
     if free < needed:
         raise OpenError(
-            f"{parent}: expected {needed / 1e6:.0f} MB free, found {free / 1e6:.0f} MB: make room, or name another --into"
+            f"{parent}: expected {needed / 1e6:.0f} MB free, found {free / 1e6:.0f} MB: free some space, or choose another --into"
         )
     partial = Path(tempfile.mkdtemp(prefix=f".{into.name}.", dir=parent))
     try:

@@ -47,7 +47,7 @@ def the_canary(view: ClusterView, wanted: str) -> NodeStatus:
         )
     found = next((node for node in view.nodes if node.name == (wanted or names[0])), None)
     if found is None or "langflow" not in found.groups:
-        raise NoCanaryError(f"--node {wanted}: this is no node with LangFlow")
+        raise NoCanaryError(f"--node {wanted}: this is not a LangFlow node")
     if found.error:
         raise NoCanaryError(f"{found.name} does not answer: {found.error}")
     return found
@@ -78,7 +78,7 @@ async def _age(remote: Remote, node: Node) -> float:
     """Return the uptime of the node's LangFlow in seconds, or 0 if it has not started."""
     told = (await remote.run(node, AGE)).stdout.split()
     if len(told) != 2:
-        raise RemoteError(f"{node.name}: cannot tell since when its LangFlow runs")
+        raise RemoteError(f"{node.name}: the start time of its LangFlow is unknown")
     began, now = float(told[0]) / 1e6, float(told[1])
     return max(0.0, now - began) if began else 0.0
 
@@ -105,5 +105,5 @@ def _added(looks: Iterable[dict[str, dict[str, object]]]) -> dict[str, Traffic]:
 def _parsed(told: dict[str, object]) -> Traffic:
     requests, errors, times = told["requests"], told["errors"], told["times"]
     if not isinstance(requests, int) or not isinstance(errors, int) or not isinstance(times, dict):
-        raise ValueError(f"not a look at a balancer: {told}")
+        raise ValueError(f"unexpected output from a balancer: {told}")
     return Traffic(requests, errors, {int(step): int(number) for step, number in times.items()})

@@ -81,7 +81,7 @@ def parsed(text: str) -> Sample:
         children = {name: float(cpu) for name, cpu in found["children"].items()}
         return Sample(float(found["at"]), units, float(found["ended"]), children)
     except (KeyError, TypeError, AttributeError) as error:
-        raise ValueError(f"not a look at a node: {text[:200]}") from error
+        raise ValueError(f"unexpected output from a node: {text[:200]}") from error
 
 
 def group_of(unit: str) -> str:

@@ -85,7 +85,7 @@ def manifest_problems(manifest: Path, fix: str = FIX) -> list[Problem]:
             found.append(
                 problem(
                     path,
-                    f"has the digest {digest[:12]}…, but {manifest.name} says "
+                    f"has the checksum {digest[:12]}…, but {manifest.name} says "
                     f"{match['digest'][:12]}…",
                 )
             )

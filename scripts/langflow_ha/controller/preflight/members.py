@@ -105,9 +105,9 @@ def layout(site: Members) -> Iterator[Problem]:
             "store_layout",
             "group minio",
             listing(site.wanted["minio"]),
-            f"the store was laid out over {listing(before)}, in this order: which drives an object is on follows from "
-            "it. MinIO grows by whole pools of further members, which this kit does not do",
-            f"put it back to {listing(before)}; a machine that is lost is replaced by an empty one of the same name "
+            f"MinIO was formatted on {listing(before)}, and this order determines where each object is stored. "
+            "MinIO grows only by whole server pools, which this kit does not support",
+            f"put it back to {listing(before)}; replace a lost machine with an empty one of the same name "
             f"and address: {REPLACE}",
         )
         return
@@ -123,9 +123,9 @@ def drives(site: Members) -> Iterator[Problem]:
                 "store_layout",
                 "minio_drives",
                 listing(wanted),
-                f"the store was laid out over {listing(before)}, in this order, and MinIO takes no drive more or less. "
-                "Others are empty, or in another's place",
-                f"put it back to {listing(before)}; a new disk is mounted at the path of the one that it replaces",
+                f"MinIO was formatted on {listing(before)}, in this order, and cannot add or remove drives. "
+                "The listed drives would be empty or in the wrong position",
+                f"put it back to {listing(before)}; mount a new disk at the path of the one that it replaces",
             )
 
 
@@ -167,7 +167,7 @@ def limited(site: Members) -> Iterator[Problem]:
             listing(site.told),
             f"{listing(new)} is not deployed yet, and {listing(site.left_out)} would not learn of it: their packet "
             "filters and member lists keep it out",
-            "run it without --limit; what is right already is not changed",
+            "run it without --limit; nodes that are up to date do not change",
         )
 
 

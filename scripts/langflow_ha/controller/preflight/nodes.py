@@ -142,7 +142,7 @@ def from_result(result: Mapping[str, Any]) -> Node:
     if result.get("unreachable"):
         return Node(unreachable=True, error=str(result.get("msg", "")))
     if "observation" not in result:
-        message = result.get("msg") or result.get("module_stderr") or "no observation was made"
+        message = result.get("msg") or result.get("module_stderr") or "no facts were gathered"
         return Node(node=result.get("node", {}), error=str(message))
     return Node(
         node=result["node"],
@@ -182,8 +182,8 @@ def reachable(host: str, node: Node) -> Iterator[Problem]:
             host,
             "",
             f"{host} could not be examined: {detail}",
-            f"see what fails there: ansible {host} -m ansible.builtin.setup -b (Python 3.11 or "
-            "newer, and root rights, are needed)",
+            f"find the cause with: ansible {host} -m ansible.builtin.setup -b (Python 3.11 or "
+            "newer, and root access, are required)",
         )
 
 
@@ -252,16 +252,16 @@ def resources(host: str, node: Node) -> Iterator[Problem]:
     if node.seen["cpus"] < cpus:
         yield Problem(
             "cpus",
-            f"processors of {host}",
+            f"CPUs of {host}",
             str(node.seen["cpus"]),
             f"{listing(node.components)} need {cpus}",
-            "give the machine more processors (preflight_minimum_cpus sets the limits)",
+            "give the machine more CPUs (preflight_minimum_cpus sets the limits)",
         )
     missing = node.seen["missing_instructions"]
     if missing and "langflow" in node.components:
         yield Problem(
             "cpu_type",
-            f"processor of {host}",
+            f"CPU of {host}",
             f"without {listing(missing)}",
             "LangFlow's libraries (numpy) need x86-64-v2, so it would never start",
             "set the machine's CPU type to host or x86-64-v2-AES in the hypervisor, then switch it off and on",
@@ -288,7 +288,7 @@ def room(host: str, node: Node) -> Iterator[Problem]:
                 f"{listing(disk['places'])} of {host}",
                 f"{disk['free_mb']} MiB free",
                 f"at least {free} MiB have to be free",
-                "make room or enlarge the file system",
+                "free some space or enlarge the file system",
             )
 
 
@@ -300,9 +300,9 @@ def proxy(host: str, node: Node) -> Iterator[Problem]:
             "proxy",
             f"no_proxy of {host}",
             known,
-            f"a login there has a proxy in its environment, and would ask it for {listing(hosts)}",
-            "in /etc/environment there, one by one, for networks do not count: "
-            f"no_proxy={','.join(filter(None, [known, *hosts]))} (it holds for new logins: Ansible keeps its own for two minutes)",
+            f"its login environment sets a proxy, which would be used for {listing(hosts)}",
+            "list each address in the node's /etc/environment, because networks are not supported: "
+            f"no_proxy={','.join(filter(None, [known, *hosts]))} (this applies to new logins; Ansible reuses its connection for two minutes)",
         )
 
 
@@ -327,7 +327,7 @@ def store(host: str, node: Node) -> Iterator[Problem]:
             f"minio_drives of {host}",
             listing(drives),
             "would be on the file system of / or /var/lib, and a full store would stop the node",
-            "mount a file system of its own (XFS) there or above; where you watch its room closely: "
+            "mount a file system of its own (XFS) there or above; or, if you monitor its free space, set "
             "minio_allow_root_disk: true",
         )
 
@@ -432,7 +432,7 @@ def share(host: str, node: Node) -> Iterator[Problem]:
             "external_nfs_server",
             server,
             f"{host} cannot connect to TCP 2049 there: {node.seen['share']['error']}",
-            f"check the address, and that the filer and what is between let {host} in",
+            f"check the address, and that the NFS server and all firewalls admit {host}",
         )
     if directory and not node.seen["share"]["mounted"]:
         yield Problem(
@@ -496,11 +496,11 @@ def packet_filter(host: str, node: Node) -> Iterator[Problem]:
     if chains := node.seen["closed_chains"]:
         yield Problem(
             "packet_filter",
-            f"packet filter of {host}",
+            f"firewall of {host}",
             listing(chains),
-            "lets in only what it names itself, whatever the kit's own filter admits: the nodes would not reach each other",
-            "switch it off, the kit brings its own (ufw disable; systemctl disable --now firewalld, or nftables); or admit there "
-            "what docs/ports.md lists, and set preflight_skip: [packet_filter]",
+            "blocks traffic that the kit's firewall allows, so the nodes would not reach each other",
+            "disable it, because the kit installs its own (ufw disable; systemctl disable --now firewalld, or nftables); or open "
+            "the ports of docs/ports.md in it, and set preflight_skip: [packet_filter]",
         )
 
 
@@ -606,8 +606,8 @@ def successors(nodes: Mapping[str, Node]) -> Iterator[Problem]:
             "successors",
             "group balancer",
             listing(balancers),
-            f"{listing(former)} holds the virtual address and is no balancer any more, and none of these serves yet: users "
-            "would reach nobody until the end of the run",
+            f"{listing(former)} owns the virtual IP but is no longer a balancer, and no new balancer serves yet, "
+            "so the site would be down until the end of the run",
             f"keep {listing(former)} in the group balancer for one run, and take it out for the next",
         )
 

@@ -71,7 +71,7 @@ def _tenants(inventory: Path, vault_password_file: Path) -> list[str]:
     try:
         return tenant_names(inventory, vault_password_file)
     except ValueError as error:
-        typer.secho(f"warning: no secrets are made for tenants: {error}", fg="yellow", err=True)
+        typer.secho(f"warning: no secrets are created for tenants: {error}", fg="yellow", err=True)
         return []
 
 
@@ -99,7 +99,9 @@ def init(
     try:
         names = rotated_together([full_name(name) for name in rotate or []])
         if create_vault_password_file and create_password_file(vault_password_file):
-            typer.echo(f"made {vault_password_file}: keep a copy, without it the vault stays shut")
+            typer.echo(
+                f"made {vault_password_file}: keep a copy, because the vault cannot be opened without it"
+            )
         settings = _settings(inventory)
         if peer := settings.get("peer_inventory"):
             if not (peer_dir := locate(inventory, str(peer))).is_dir():
@@ -236,5 +238,7 @@ def forget_(inventory: InventoryOption, vault_password_file: PasswordOption) -> 
     except VaultError as error:
         raise _fail(str(error.args[0])) from error
     typer.echo(
-        f"changed: forgot the former values of {', '.join(names)}" if names else "nothing to forget"
+        f"changed: deleted the previous values of {', '.join(names)}"
+        if names
+        else "no previous value to delete"
     )

@@ -159,11 +159,11 @@ def set_secret(
     if value is None:
         value = str(present.get(PREVIOUS + name) or "")
         if not value:
-            raise VaultError(f"{vault.path} holds no earlier value of {name}")
+            raise VaultError(f"{vault.path} has no previous value of {name}")
     is_key = name == "secret_langflow_secret_key" or secret_kind(name) == "key"
     if is_key and not is_fernet_key(value):
         raise ValueError(
-            f"{name}: this is no Fernet key (32 bytes in URL-safe base64); an instance with a key of another form "
+            f"{name}: this is not a Fernet key (32 bytes in URL-safe base64); an instance with a key of another form "
             "has to get a new one first, as LangFlow's documentation says under key rotation"
         )
     if not value or "\n" in value:

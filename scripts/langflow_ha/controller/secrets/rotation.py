@@ -43,12 +43,12 @@ STORE_USER = "secret_object_store_access_key"
 
 REFUSED = {
     "secret_backup_passphrase": (
-        "pgBackRest and restic encrypt a repository with the passphrase that it was made with. The way: another target with "
-        "a new passphrase (backup_target), and the old one kept as long as its backups"
+        "pgBackRest and restic encrypt a repository with its initial passphrase. Use another target "
+        "(backup_target) with a new passphrase, and keep the old one as long as its backups"
     ),
-    "secret_tls_ca_key": 'every node trusts this authority. The way: docs/secrets.md, "Replace the CA"',
-    SSO_COOKIE_KEY: 'a new key ends every single sign-on session. The way: docs/gateway.md, "Single sign-on"',
-    TOKEN_KEY: 'LangFlow accepts one key at a time, so a new one logs every user out. The way: docs/gateway.md, "Replace the key"',
+    "secret_tls_ca_key": 'every node trusts this CA. See docs/secrets.md, "Replace the CA"',
+    SSO_COOKIE_KEY: 'a new key ends every single sign-on session. See docs/gateway.md, "Single sign-on"',
+    TOKEN_KEY: 'LangFlow accepts one key at a time, so a new one logs every user out. See docs/gateway.md, "Replace the key"',
 }
 """Secrets that cannot change under load: why, and what to do instead."""
 
@@ -85,12 +85,12 @@ def refusal(name: str, settings: Mapping[str, Any]) -> str:
     if name in REFUSED:
         return REFUSED[name]
     if secret_kind(name):
-        return 'a tenant\'s secrets do not change under load. The way: docs/secrets.md, "Tenants"'
+        return 'a tenant\'s secrets do not change under load. See docs/secrets.md, "Tenants"'
     setting, wanted = GIVEN_BY_OTHERS.get(name, ("", ""))
     if setting and settings.get(setting, wanted) != wanted:
         return (
-            f"with {setting}: {settings[setting]} it belongs to a store that is not the kit's. Make another key there, "
-            "`langflow-ha secrets set` it, run site.yml, and take the old one away there"
+            f"with {setting}: {settings[setting]} it belongs to external object storage. Create another key there, "
+            "store it with `langflow-ha secrets set`, run site.yml, and then delete the old key"
         )
     return ""
 
@@ -121,7 +121,7 @@ def decide(
     if refused:
         raise RotationError("\n".join(refused))
     if LANGFLOW_KEY in wanted and len(wanted) > 1:
-        raise RotationError(f"{LANGFLOW_KEY} changes alone: LangFlow stops for it")
+        raise RotationError(f"{LANGFLOW_KEY} must be rotated alone, because LangFlow stops for it")
     if absent := [name for name in wanted if name != ROOT_USER and is_missing(present.get(name))]:
         raise RotationError(
             f"{', '.join(absent)}: not in the vault yet; `langflow-ha secrets init` makes it"

@@ -43,7 +43,7 @@ class Vault:
         if not password_file.is_file():
             raise VaultError(
                 f"vault password file {password_file} does not exist; "
-                "add --create-vault-password-file to have one made"
+                "add --create-vault-password-file to create one"
             )
         # An absolute path: Ansible would look a relative one up from its own base directory.
         try:
@@ -76,7 +76,7 @@ class Vault:
             # "from None": the parser quotes the offending text, which is a secret here.
             raise VaultError(f"{self.path} is not valid YAML once decrypted") from None
         if not isinstance(values, dict):
-            raise VaultError(f"{self.path} holds no YAML mapping once decrypted")
+            raise VaultError(f"{self.path} does not decrypt to a YAML mapping")
         return values
 
     def is_encrypted(self) -> bool:

@@ -191,7 +191,7 @@ def _inventory_variables(
             }
     except AnsibleError as error:
         fix = (
-            "; set ANSIBLE_VAULT_PASSWORD_FILE (a playbook asks this command too, and cannot hand on what was typed)"
+            "; set ANSIBLE_VAULT_PASSWORD_FILE (playbooks run this command too, and cannot pass on a typed password)"
             if "vault password" in str(error).lower() and not vault_password_file
             else ""
         )
@@ -233,7 +233,7 @@ def build_site(
     vip4 = _bare(shared.get("vip_ipv4"))
     if not vip4:
         raise SiteError(
-            f"{inventory}: vip_ipv4 is not set; give the virtual address, as in 192.0.2.10/24"
+            f"{inventory}: vip_ipv4 is not set; give the virtual IP, as in 192.0.2.10/24"
         )
     credentials = {}
     for kind, name in {"password": "", "former": FORMER}.items():
@@ -329,7 +329,7 @@ def lab_description(file: Path) -> dict[str, Any]:
     """Return `lab.json` as `langflow-ha lab info --json` prints it, with the defaults filled in."""
     description = json.loads(file.read_text("utf-8"))
     if not isinstance(description, dict):
-        raise SiteError(f"{file} holds no JSON object; run `langflow-ha lab up` again")
+        raise SiteError(f"{file} does not contain a JSON object; run `langflow-ha lab up` again")
     description.setdefault("name", file.parent.name)
     description.setdefault("inventory", str(file.parent / "inventory"))
     return description

@@ -114,7 +114,9 @@ class Steps:
             deadline = time.monotonic() + GUARD_SECONDS
             while not self._has_yielded():
                 if time.monotonic() > deadline:
-                    raise StepError(f"{there.name} answers, but does not give way. Power it off")
+                    raise StepError(
+                        f"{there.name} answers, but does not stop writing. Power it off"
+                    )
                 await here.look(beyond=True)
 
     def _has_yielded(self) -> bool:

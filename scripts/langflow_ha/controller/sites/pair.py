@@ -95,5 +95,5 @@ async def wait(
         if done():
             return
         if time.monotonic() > deadline:
-            raise StepError(f"waited {seconds:g} s in vain until {what}")
+            raise StepError(f"waited {seconds:g} s without success until {what}")
         await asyncio.sleep(pause)

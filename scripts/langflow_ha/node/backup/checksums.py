@@ -195,7 +195,7 @@ def at_restore_point(server: Server, point: str) -> Checksums:
             time.sleep(PAUSE_S)
             continue
         if not found:
-            raise BackupError("there is no table yet that could be compared")
+            raise BackupError("there is no table to compare yet")
         _archived(server)
         return found
     raise BackupError(f"no moment without writers in {TRIES} tries: {refusal}")

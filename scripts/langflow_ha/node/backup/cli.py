@@ -255,7 +255,7 @@ def _reach(catalog: Catalog, _: argparse.Namespace) -> int:
     """Fail if this node sees no repository in the target."""
     if all(stanza["status"]["code"] in UNMADE for stanza in catalog.repository.info()):
         raise BackupError(
-            "the target holds no repository as this node sees it: mount backup_directory here as on the "
+            "this node finds no repository in the target: mount backup_directory here as on the "
             "other database nodes"
         )
     return OK
@@ -280,16 +280,16 @@ def _arguments() -> argparse.ArgumentParser:
 
     make_ = command("run", _make, "make a backup, if this node is the primary")
     make_.add_argument("job", choices=[str(job) for job in JOBS])
-    command("list", _list, "all that the target holds, as JSON; also writes the metrics")
+    command("list", _list, "list the target's contents as JSON; also writes the metrics")
     command("check", _check, "test archiving, look for old backups and gaps; back up after a gap")
     command("verify", _verify, "read and check every byte of the target")
-    init = command("init", _init, "make the repositories in the target")
+    init = command("init", _init, "create the repositories in the target")
     init.add_argument(
         "--check", action="store_true", help="only report whether anything would change"
     )
     command("reach", _reach, "see whether this node reads the same target as the primary")
     command("resume", _resume, "after the promotion of this site: make a backup of every kind")
-    command("rehearse", _rehearse, "on the primary: figures and prove in one")
+    command("rehearse", _rehearse, "on the primary: run `figures`, then `prove`")
     for name, act, text in (
         ("plan", _plan, "what a restore of the database would do, as JSON"),
         ("stage", _stage, "restore the database beside the running one, up to its opening"),
@@ -305,9 +305,7 @@ def _arguments() -> argparse.ArgumentParser:
             default=0,
             help="timeline to follow; default: the one active at the target time, or the current one",
         )
-    command(
-        "fits", _fits, "see whether what was staged can still take the present database's place"
-    )
+    command("fits", _fits, "check that the staged database can still replace the current one")
     command(
         "swap", _swap, "replace a stopped tenant's databases with the staged ones"
     ).add_argument("--tenant", required=True)
@@ -326,7 +324,9 @@ def _arguments() -> argparse.ArgumentParser:
         "figures", _checksums, "write a restore point; rows and checksum of every table there"
     )
     proved = command(
-        "prove", _restore_test, "restore to that point, compare with the figures on standard input"
+        "prove",
+        _restore_test,
+        "restore to that point, compare with the row counts and checksums on standard input",
     )
     for made in (marked, proved):
         made.add_argument("--point", required=True, type=_named)

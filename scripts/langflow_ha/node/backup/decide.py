@@ -187,8 +187,8 @@ def chosen(
     fitting = [b for b in databases if at is None or b.at <= at]
     if not fitting:
         raise BackupError(
-            f"restore_target {target.value}: the oldest backup is younger "
-            f"({databases[0].label}); a restore can go back to its end only"
+            f"restore_target {target.value}: the oldest backup is newer "
+            f"({databases[0].label}); a restore can go back only to its end"
         )
     leading = [b for b in fitting if line is None or line.holds(b)]
     if line and not leading:
@@ -245,5 +245,5 @@ def lacking(needed: int, free: int, where: str) -> list[str]:
     if needed * 1.1 <= free:
         return []
     return [
-        f"{where} has {free / 2**20:.0f} MiB free, the restore needs {needed * 1.1 / 2**20:.0f} MiB: make room"
+        f"{where} has {free / 2**20:.0f} MiB free, the restore needs {needed * 1.1 / 2**20:.0f} MiB: free some space"
     ]

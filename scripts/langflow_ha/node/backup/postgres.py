@@ -50,8 +50,8 @@ def cut_short(log: str) -> str:
     last = LAST.search(log)
     before = f"before {last[1]}" if last else "before it"
     return (
-        f"WAL in the archive cannot be read (pgBackRest: {ungiven[1].rstrip(':')}). If the target was away, try again. "
-        f"Else that file is damaged: restore to a time {before} (restore_type time), or to the end of a backup that was made "
+        f"WAL in the archive cannot be read (pgBackRest: {ungiven[1].rstrip(':')}). If the target was unavailable, "
+        f"try again. Otherwise that file is damaged: restore to a time {before} (restore_type time), or to the end of a backup that was made "
         "after it (restore_backup), and make a full backup"
     )
 
@@ -158,8 +158,8 @@ class Scratch:
         """Create empty directories owned by postgres, or raise BackupError if the data directory has files."""
         if self.directory.exists() and any(self.directory.iterdir()):
             raise BackupError(
-                f"{self.directory} is not empty: a restore is under way there or was given up; "
-                f"look at {self.log}, then remove the directory"
+                f"{self.directory} is not empty: another database restore is running there "
+                f"or was abandoned; read {self.log}, then remove the directory"
             )
         for path in (self.directory, self.socket):
             path.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -217,7 +217,7 @@ class Scratch:
         while done.code == 0:
             if self.server.psql("SELECT 1 WHERE NOT pg_is_in_recovery()", OWN).out.strip():
                 if reason := cut_short(self._logged()):
-                    raise BackupError(f"the restored database lacks what came last: {reason}")
+                    raise BackupError(f"the restored database lacks the latest changes: {reason}")
                 return time.monotonic() - begun
             if not self.running():
                 break

@@ -39,7 +39,7 @@ def explained(done: Done, doing: str) -> BackupError:
     if UNOPENED in said and NOISE.search(said):
         return BackupError(
             f"{doing}: the passphrase does not open the repository. Give the secret_backup_passphrase that the backups were "
-            "made with. If this is the one, the repository's own list is damaged: begin another beside it "
+            "made with. If it is correct, the repository's index is damaged: start a new repository "
             f"(backup_directory or bucket; pgBackRest: {text})"
         )
     if done.code in DAMAGED or BEYOND in text:

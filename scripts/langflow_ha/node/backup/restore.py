@@ -188,7 +188,7 @@ def refuse_overtaken(catalog: Catalog) -> None:
     staged = Path(catalog.config.database.data_directory + STAGED)
     history = max(staged.glob("pg_wal/*.history"), default=None)
     if history is None:
-        raise BackupError(f"{staged} holds no restored database: run the restore again")
+        raise BackupError(f"{staged} contains no restored database: run the restore again")
     begun, at = int(history.stem, 16), history.stat().st_mtime
     births = catalog.repository.births(catalog.repository.info())
     taken = [n for n, born in births.items() if n == begun or (n > begun and born > at)]

@@ -167,7 +167,7 @@ class Snapshots:
         old = [b.label for b in self.of_site() if b.type == REPLACED and b.at < oldest]
         self._unlock()
         if old:
-            self.demand("removing what restores replaced", "forget", "--quiet", *old)
+            self.demand("removing the data that restores replaced", "forget", "--quiet", *old)
         self.demand(
             "thinning out old snapshots",
             *("forget", "--quiet", "--prune", *(f"--tag={series(kind, name)}" for name in names)),

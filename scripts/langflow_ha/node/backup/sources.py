@@ -126,7 +126,7 @@ class Files:
             ask = ["df", "--output=avail", "--block-size=1", self.config.files_directory]
             done = self._run([*as_owner(self.config.files_owner_id, "dac_read_search"), *ask])
             if done.code:
-                raise BackupError(f"asking {self._place} for its room: {done.reason}")
+                raise BackupError(f"reading the free space of {self._place}: {done.reason}")
             found[self._place] = int(done.out.split()[-1])
         return found
 
@@ -217,7 +217,9 @@ def _quoted(flow: Mapping[str, Any], *columns: str) -> str:
     fence = "$lfha$"
     text = json.dumps({column: flow[column] for column in columns})
     if fence in text:
-        raise BackupError(f"flow {flow['id']} holds the text {fence}, which cannot be written back")
+        raise BackupError(
+            f"flow {flow['id']} contains the text {fence}, which cannot be written back"
+        )
     return f"{fence}{text}{fence}"
 
 

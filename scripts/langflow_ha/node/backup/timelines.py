@@ -95,8 +95,8 @@ def doubts(transaction: str, line: Line, backup: Backup) -> list[str]:
     if not left:
         return []
     return [
-        f"transaction {transaction} may be one of timeline {', '.join(left)} or {line.timeline}, for a restore lies "
-        "between them: say which with restore_timeline"
+        f"transaction {transaction} may be one of timeline {', '.join(left)} or {line.timeline}, because a restore "
+        "lies between them: choose one with restore_timeline"
     ]
 
 

@@ -76,7 +76,7 @@ def _balancer(members: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:
         for n in alive
     ):
         reasons = "; ".join(f"{n.name}: {n.standing_reason}" for n in members if n.standing_reason)
-        yield "no balancer fit to hold the VIP" + (f" ({reasons})" if reasons else "")
+        yield "no balancer that can take the VIP" + (f" ({reasons})" if reasons else "")
 
 
 def _langflow(members: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:

@@ -95,7 +95,7 @@ def _only_pair(response: Mapping[str, Any], key: str) -> Mapping[str, Any] | Non
     if not isinstance(pairs, list) or len(pairs) > 1:
         raise ValueError("not one pair")
     if pairs and pairs[0]["key"] != key:
-        raise ValueError("another key than asked for")
+        raise ValueError("a different key than requested")
     return pairs[0] if pairs else None
 
 

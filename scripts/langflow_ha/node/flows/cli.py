@@ -84,7 +84,7 @@ def _pull(langflow: Langflow, arguments: argparse.Namespace) -> dict[str, Any]:
         try:
             there[path.parts[0], str(json.loads(file.read_text("utf-8"))["id"])] = path
         except (ValueError, TypeError, KeyError) as error:
-            raise FlowsError(f"{path}: is no flow with an id: {error!r}") from error
+            raise FlowsError(f"{path}: is not a flow with an id: {error!r}") from error
     live = langflow.flows()
     written, notes = {}, []
     for (project, identity), path in there.items():

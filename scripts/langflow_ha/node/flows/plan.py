@@ -64,7 +64,7 @@ def refusals(
         for name, field in variables(flow.document).items():
             if name not in known:
                 found.append(
-                    f"{flow.path}: node {field.node}, field {field.name}: {user} has no global variable {name}: make it in LangFlow"
+                    f"{flow.path}: node {field.node}, field {field.name}: {user} has no global variable {name}: create it in LangFlow"
                 )
     return found
 

@@ -57,14 +57,14 @@ def _flow(path: Path, relative: Path) -> Flow:
     except ValueError as error:
         raise FlowsError(f"{relative}: is not JSON: {error}") from error
     if not isinstance(document, dict):
-        raise FlowsError(f"{relative}: is no flow: an object with id, name and data is one")
+        raise FlowsError(f"{relative}: is not a flow: expected an object with id, name and data")
     data = document.get("data")
     if (
         not document.get("name")
         or not isinstance(data, dict)
         or not isinstance(data.get("nodes"), list)
     ):
-        raise FlowsError(f"{relative}: is no flow: name, data and data.nodes must be there")
+        raise FlowsError(f"{relative}: is not a flow: name, data and data.nodes are required")
     try:
         identity = str(UUID(str(document.get("id"))))
     except ValueError as error:
@@ -81,13 +81,13 @@ def judge(flows: list[Flow]) -> Iterator[str]:
         for flow in flows:
             value = str(flow.document.get(of) or "")
             if value and value in seen:
-                yield f"{flow.path}: {what} {value} is that of {seen[value]} too: LangFlow has one of each for a user"
+                yield f"{flow.path}: {what} {value} is that of {seen[value]} too, but must be unique for a user"
             seen.setdefault(value, flow.path)
     for flow in flows:
         for field in typed_secrets(flow.document):
             yield (
-                f"{flow.path}: node {field.node}, field {field.name}: a secret is typed into it. Make it a global variable in "
-                "LangFlow and choose that in the field; if it was ever committed, it is known: change it"
+                f"{flow.path}: node {field.node}, field {field.name}: it contains a secret. Store that as a global variable "
+                "in LangFlow and select it in the field. If it was ever committed, change it"
             )
 
 
@@ -119,6 +119,6 @@ def _smoke(name: str, values: Any, known: set[str]) -> Smoke:
         re.compile(str(values.get("expect", "")))
     except re.error as error:
         raise FlowsError(
-            f'{SMOKE_FILE}: ["{name}"] expect is no regular expression: {error}'
+            f'{SMOKE_FILE}: ["{name}"] expect is not a regular expression: {error}'
         ) from error
     return Smoke(**values)

@@ -65,7 +65,7 @@ def parse(text: str) -> Answer:
     """
     rows = list(csv.reader(text.splitlines(), skipinitialspace=True))
     if not rows or tuple(rows[0]) != _TITLES:
-        raise ValueError(f"nvidia-smi: not the columns that were asked for: {text[:200].strip()}")
+        raise ValueError(f"nvidia-smi: unexpected columns: {text[:200].strip()}")
     found = {}
     for row in rows[1:]:
         values = dict(zip(_TITLES, row, strict=False))

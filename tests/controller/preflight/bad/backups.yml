@@ -62,8 +62,8 @@
   set:
     backup_target: minio
   expect:
-    - message: "backup_target = minio: is the store of LangFlow's files too: whoever loses it loses the files and their backup at once"
-      fix: use a directory or another object store; or set backup_live_store_accepted to true if the store has a second copy elsewhere
+    - message: "backup_target = minio: also stores LangFlow's files, so its loss would destroy both the files and their backup"
+      fix: use a directory or another object store; or set backup_live_store_accepted to true if that store is replicated elsewhere
 
 - name: the cluster's own store where there is none
   set:
@@ -88,5 +88,5 @@
   groups:
     minio: []
   expect:
-    - message: "backup_s3_endpoint = https://s3.example.org/: is the store of LangFlow's files too: whoever loses it loses the files and their backup at once"
-      fix: use a directory or another object store; or set backup_live_store_accepted to true if the store has a second copy elsewhere
+    - message: "backup_s3_endpoint = https://s3.example.org/: also stores LangFlow's files, so its loss would destroy both the files and their backup"
+      fix: use a directory or another object store; or set backup_live_store_accepted to true if that store is replicated elsewhere

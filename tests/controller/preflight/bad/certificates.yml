@@ -54,16 +54,16 @@
     edge_certificate_file: /pki/good.crt
     edge_private_key_file: /pki/locked.key
   expect:
-    - message: 'edge_private_key_file = /pki/locked.key: holds no private key in PEM form that opens without a passphrase'
+    - message: 'edge_private_key_file = /pki/locked.key: contains no unencrypted private key in PEM format'
       fix: 'convert it: openssl pkey -in OLD -out NEW'
 
-- name: made out for another name
+- name: issued for another name
   set:
     edge_certificate_file: /pki/other-name.crt
     edge_private_key_file: /pki/good.key
   expect:
-    - message: 'edge_certificate_file = /pki/other-name.crt: is not made out for langflow.example.org, which users
-        will type, so browsers would refuse it'
+    - message: 'edge_certificate_file = /pki/other-name.crt: is not valid for the public name langflow.example.org,
+        so browsers would reject it'
       fix: have langflow.example.org added to its subject alternative names, or correct vip_fqdn
 
 - name: not PEM
@@ -71,9 +71,9 @@
     edge_certificate_file: /pki/garbage
     edge_private_key_file: /pki/garbage
   expect:
-    - message: 'edge_private_key_file = /pki/garbage: holds no private key in PEM form that opens without a passphrase'
+    - message: 'edge_private_key_file = /pki/garbage: contains no unencrypted private key in PEM format'
       fix: 'convert it: openssl pkey -in OLD -out NEW'
-    - message: 'edge_certificate_file = /pki/garbage: holds no certificate in PEM form'
+    - message: 'edge_certificate_file = /pki/garbage: contains no certificate in PEM format'
       fix: 'convert it: openssl x509 -in OLD -inform der -out NEW'
 
 - name: extra authorities missing, not PEM, expired
@@ -85,7 +85,7 @@
   expect:
     - message: 'extra_ca_certificates = /pki/gone.pem: there is no such file on the controller'
       fix: correct the file or its path; start that with "{{ inventory_dir }}/" or "/"
-    - message: 'extra_ca_certificates = /pki/garbage: holds no certificate in PEM form'
+    - message: 'extra_ca_certificates = /pki/garbage: contains no certificate in PEM format'
       fix: correct the file or its path; start that with "{{ inventory_dir }}/" or "/"
     - message: 'extra_ca_certificates = /pki/expired.crt: expired on 2026-10-22 (CN=edge)'
       fix: correct the file or its path; start that with "{{ inventory_dir }}/" or "/"

@@ -5,21 +5,21 @@
   set:
     alert_webhook_urls: ["https://alerts.example.org/x"]
   expect:
-    - message: "alert_webhook_urls = ['https://alerts.example.org/x']: no host is in the group monitoring, so nobody would send an alert"
+    - message: "alert_webhook_urls = ['https://alerts.example.org/x']: no host is in the group monitoring, so no Alertmanager would send alerts"
       fix: put one or two hosts into the group monitoring, or remove it
 
 - name: logs without anybody who keeps them
   set:
     central_logs: true
   expect:
-    - message: "central_logs = true: no host is in the group monitoring, so there is no store for logs"
+    - message: "central_logs = true: no host is in the group monitoring, so there is no log store"
       fix: put one or two hosts into the group monitoring, or set it to false
 
 - name: traces without anybody who keeps them
   set:
     traces_enabled: true
   expect:
-    - message: "traces_enabled = true: no host is in the group monitoring and trace_forward_url is empty, so nobody would keep a trace"
+    - message: "traces_enabled = true: no host is in the group monitoring and trace_forward_url is empty, so traces would be discarded"
       fix: put one or two hosts into the group monitoring, set trace_forward_url, or set it to false
 
 - name: traces with settings that are none
@@ -29,7 +29,7 @@
     trace_flows: [good-one, 'my flow', /api/v2/workflows, '"}']
     trace_forward_url: otel.example.org:4318
   expect:
-    - message: "trace_sample_percent = 101: is no share of requests"
+    - message: "trace_sample_percent = 101: is not a percentage"
       fix: use a number from 0 to 100, such as 1 or 0.1
     - message: "trace_flows = my flow: is neither a flow's id or name as it stands in a path, nor the beginning of a path"
       fix: write it like my-flow or /api/v2/workflows

@@ -46,7 +46,7 @@
     vip_ipv4: CHANGE_ME
   expect:
     - message: 'vip_ipv4 = CHANGE_ME: the value is still the placeholder'
-      fix: fill it in; the comment beside it says what belongs there
+      fix: fill it in; the comment beside it explains the value
 
 - name: host value not filled in
   hosts:
@@ -54,7 +54,7 @@
       ansible_host: CHANGE_ME
   expect:
     - message: 'ansible_host of n2 = CHANGE_ME: the value is still the placeholder'
-      fix: fill it in; the comment beside it says what belongs there
+      fix: fill it in; the comment beside it explains the value
 
 - name: unknown timing
   set:

@@ -5,9 +5,9 @@
   set:
     overload_enabled: true
   expect:
-    - message: 'overload_enabled = true: no host is in the group monitoring, so nobody would send an alert'
+    - message: 'overload_enabled = true: no host is in the group monitoring, so no Alertmanager would send alerts'
       fix: put one or two hosts into the group monitoring, or set it to false
-    - message: 'group spare = empty: overload_enabled is true, and there is nobody to add'
+    - message: 'group spare = empty: overload_enabled is true, but there is no spare node to add'
       fix: put a prepared machine into it, with its ansible_host, or set overload_enabled to false
     - message: 'overload_url: is not where a receiver could be'
       fix: write it like https://controller.example.org:8790/overload
@@ -31,4 +31,4 @@
     - message: 'overload_token = 3 characters: could be guessed'
       fix: put 24 or more into the vault (openssl rand -hex 24)
     - message: 'overload_cooldown_minutes = 0: would add one spare after the other'
-      fix: set it to the minutes in which a new node shows its effect, 60 say
+      fix: set it to the minutes that a new node needs to take effect, such as 60

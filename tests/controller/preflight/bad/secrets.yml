@@ -31,21 +31,21 @@
     - secret_valkey_password
   expect:
     - message: 'secret_valkey_password: is not set'
-      fix: 'run: langflow-ha secrets init --inventory <directory of this inventory>; it adds what is missing'
+      fix: 'run: langflow-ha secrets init --inventory <directory of this inventory>; it adds the missing secrets'
 
 - name: empty secret
   set:
     secret_valkey_password: ''
   expect:
     - message: 'secret_valkey_password: is not set'
-      fix: 'run: langflow-ha secrets init --inventory <directory of this inventory>; it adds what is missing'
+      fix: 'run: langflow-ha secrets init --inventory <directory of this inventory>; it adds the missing secrets'
 
 - name: placeholder secret
   set:
     secret_valkey_password: CHANGE_ME
   expect:
     - message: 'secret_valkey_password = CHANGE_ME: the value is still the placeholder'
-      fix: fill it in; the comment beside it says what belongs there
+      fix: fill it in; the comment beside it explains the value
 
 - name: short secret
   set:
@@ -89,7 +89,7 @@
   set:
     secret_valkey_password: 83761029475610293847
   expect:
-    - message: 'secret_valkey_password: is of type int, so YAML changed what was typed'
+    - message: 'secret_valkey_password: is of type int, so YAML has altered the value'
       fix: put the value in quotes
 
 - name: a new key of LangFlow that the database does not have yet

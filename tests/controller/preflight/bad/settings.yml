@@ -48,7 +48,7 @@
     packages_from_archive: true
     apt_mirror: http://mirror.example.org/debian
   expect:
-    - message: 'apt_mirror = http://mirror.example.org/debian: is never asked while packages_from_archive is true'
+    - message: 'apt_mirror = http://mirror.example.org/debian: is not used while packages_from_archive is true'
       fix: empty it, or set packages_from_archive to false
 
 - name: a mirror without Debian's security updates
@@ -98,7 +98,7 @@
   set:
     client_networks: []
   expect:
-    - message: 'client_networks = []: nobody could use the service'
+    - message: 'client_networks = []: no client could use the service'
       fix: list the networks of its users, or remove it to admit all
 
 - name: time server with options
@@ -129,10 +129,10 @@
   groups:
     etcd: [n1]
   expect:
-    - message: 'group etcd = n1: with fewer than three etcd members none can be lost (found 1, needed 3)'
+    - message: 'group etcd = n1: with fewer than three etcd members, one failure loses the quorum (found 1, needed 3)'
       fix: put at least 3 hosts into the group etcd
-    - message: 'fast_failover = true: with 1 host in the group etcd nobody is left who could tell a dead host from a
-        cut cable'
+    - message: 'fast_failover = true: with 1 host in the group etcd no majority can distinguish a dead host from a
+        network partition'
       fix: have at least 3 there, or set fast_failover to false
 
 - name: further addresses that are none of this node's
@@ -164,7 +164,7 @@
     haproxy_https_port: 8443
     langflow_port: "7860"
   expect:
-    - message: 'haproxy_https_port = 8443: the firewall, the probes and the other roles know this port as 443'
+    - message: 'haproxy_https_port = 8443: the firewall, the probes and the other roles expect port 443'
       fix: 'remove it: docs/ports.md has the kit''s ports, which are the same on every site'
 
 - name: memory above where the kernel kills
@@ -183,5 +183,5 @@
   set:
     http_proxy_url: http://ops:a"b@proxy.example.org:3128
   expect:
-    - message: "http_proxy_url = (37 characters): has a character that apt's configuration cannot hold"
+    - message: "http_proxy_url = (37 characters): contains a character that apt's configuration does not allow"
       fix: in a URL write %20 for a space and %22 for a quote; list hosts one by one

@@ -24,7 +24,7 @@
       - n2
       - n3
   expect:
-    - message: 'group balancers = n1, n2, n3: no component goes by this group name'
+    - message: 'group balancers = n1, n2, n3: no component uses this group name'
       fix: did you mean balancer?
     - message: 'group balancer = none: with fewer than two balancers the virtual IP cannot move (found 0, needed
         2)'
@@ -63,7 +63,7 @@
     etcd:
       - n1
   expect:
-    - message: 'group etcd = n1: with fewer than three etcd members none can be lost (found 1, needed 3)'
+    - message: 'group etcd = n1: with fewer than three etcd members, one failure loses the quorum (found 1, needed 3)'
       fix: put at least 3 hosts into the group etcd
 
 - name: too many etcd members
@@ -94,8 +94,8 @@
       - n6
       - n7
   expect:
-    - message: 'group etcd = n1, n2, n3, n4, n5, n6, n7: more than 5 etcd members make every write slower and
-        nothing safer'
+    - message: 'group etcd = n1, n2, n3, n4, n5, n6, n7: more than 5 etcd members slow down every write
+        for little gain'
       fix: use three or five
 
 - name: even number of Sentinels
@@ -140,7 +140,7 @@
   drop_hosts:
     - n3
   expect:
-    - message: 'group etcd = n1, n2: with fewer than three etcd members none can be lost (found 2, needed 3)'
+    - message: 'group etcd = n1, n2: with fewer than three etcd members, one failure loses the quorum (found 2, needed 3)'
       fix: put at least 3 hosts into the group etcd
     - message: 'group valkey = n1, n2: active_active shares queue and cache in Valkey, whose Sentinels need a majority
         (found 2, needed 3)'
@@ -154,7 +154,7 @@
     - message: 'group valkey = n1, n2: 2 is an even number of Sentinels: it survives no more losses than 1, and
         a split in the middle stops both halves'
       fix: add one or take one away; a small witness node will do as the extra Sentinel
-    - message: 'group cluster = n1, n2: two nodes cannot tell a dead partner from a cut cable'
+    - message: 'group cluster = n1, n2: two nodes cannot distinguish a dead peer from a network partition'
       fix: add a witness node (etcd and Sentinel only) as inventories/minimal shows
 
 - name: hosts given by name
@@ -180,8 +180,8 @@
   expect:
     - message: 'cluster_address of n2 = 127.0.0.1: other nodes cannot reach this address'
       fix: use the address that the node has in the cluster's network
-    - message: 'vip_ipv4 = 198.18.10.100/24: its subnet 198.18.10.0/24 does not hold the address of n2 127.0.0.1,
-        so the network would not deliver to the virtual address there'
+    - message: 'vip_ipv4 = 198.18.10.100/24: its subnet 198.18.10.0/24 does not contain the address of n2 127.0.0.1,
+        so the virtual IP would be unreachable there'
       fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
 
 - name: same address twice

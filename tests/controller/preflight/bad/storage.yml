@@ -46,7 +46,7 @@
   groups:
     minio: []
   expect:
-    - message: 'storage_backend = nfs: nothing says where it is'
+    - message: 'storage_backend = nfs: its location is not set'
       fix: either put one host into the group nfs_server, or name your filer (external_nfs_server and
         external_nfs_export), or a directory that you mount (external_shared_directory)
 
@@ -72,7 +72,7 @@
     nfs_server: [n1, n2]
   expect:
     - message: 'group nfs_server = n1, n2: two servers do not have the same files'
-      fix: leave one; for files without a single point of failure use minio or a filer (docs/storage.md)
+      fix: keep one; to avoid a single point of failure, use minio or an NFS appliance (docs/storage.md)
     - message: 'group nfs_server = n1: a machine that mounts its own export can lock up when memory runs short, and
         its loss would take a LangFlow or a database along'
       fix: use a machine without either, such as the witness
@@ -102,8 +102,8 @@
   expect:
     - message: 'external_shared_directory = mnt/filer: is not an absolute path of letters, digits and ._- below the root'
       fix: write it like /srv/langflow
-    - message: 'shared_files_owner_id = 0: servers take root''s number for nobody''s'
-      fix: use one between 1 and 65533 that nobody else has on the nodes, such as 860
+    - message: 'shared_files_owner_id = 0: NFS servers map root to nobody'
+      fix: use one between 1 and 65533 that no other user has on the nodes, such as 860
 
 - name: shared directory that is the root, of nobody
   set:
@@ -115,5 +115,5 @@
   expect:
     - message: 'external_shared_directory = /: is not an absolute path of letters, digits and ._- below the root'
       fix: write it like /srv/langflow
-    - message: 'shared_files_owner_id = 65534: is no user''s number'
-      fix: use one between 1 and 65533 that nobody else has on the nodes, such as 860
+    - message: 'shared_files_owner_id = 65534: is not a valid user ID'
+      fix: use one between 1 and 65533 that no other user has on the nodes, such as 860

@@ -39,8 +39,8 @@
   set:
     vip_ipv4: 198.18.99.100/24
   expect:
-    - message: 'vip_ipv4 = 198.18.99.100/24: its subnet 198.18.99.0/24 does not hold the address of n1 198.18.10.11,
-        n2 198.18.10.12, n3 198.18.10.13, so the network would not deliver to the virtual address there'
+    - message: 'vip_ipv4 = 198.18.99.100/24: its subnet 198.18.99.0/24 does not contain the address of n1 198.18.10.11,
+        n2 198.18.10.12, n3 198.18.10.13, so the virtual IP would be unreachable there'
       fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
 
 - name: one balancer in another subnet
@@ -48,8 +48,8 @@
     n3:
       ansible_host: 198.18.20.13
   expect:
-    - message: 'vip_ipv4 = 198.18.10.100/24: its subnet 198.18.10.0/24 does not hold the address of n3 198.18.20.13,
-        so the network would not deliver to the virtual address there'
+    - message: 'vip_ipv4 = 198.18.10.100/24: its subnet 198.18.10.0/24 does not contain the address of n3 198.18.20.13,
+        so the virtual IP would be unreachable there'
       fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
 
 - name: another subnet is good where the interface is named
@@ -61,8 +61,8 @@
   set:
     vip_ipv4: 198.18.99.100/24
   expect:
-    - message: 'vip_ipv4 = 198.18.99.100/24: its subnet 198.18.99.0/24 does not hold the address of n3 198.18.10.13,
-        so the network would not deliver to the virtual address there'
+    - message: 'vip_ipv4 = 198.18.99.100/24: its subnet 198.18.99.0/24 does not contain the address of n3 198.18.10.13,
+        so the virtual IP would be unreachable there'
       fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
 
 - name: broadcast address
@@ -105,7 +105,7 @@
     vip_fqdn: 203.0.113.7
   expect:
     - message: 'vip_fqdn = 203.0.113.7: is an address, but not a virtual one (198.18.10.100, fd00:198:18:10::100)'
-      fix: use the name that users type, or leave it empty
+      fix: use the site's public host name, or leave it empty
 
 - name: two sites with one virtual address and router id
   add_hosts:

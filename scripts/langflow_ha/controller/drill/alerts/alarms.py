@@ -114,7 +114,9 @@ class Alarms(Engine):
         undo = Undo()
         try:
             if deaf := await self.receivers.start():
-                raise SessionError(f"nobody can listen on {', '.join(deaf)}: is python3 there?")
+                raise SessionError(
+                    f"the test receiver cannot start on {', '.join(deaf)}: is python3 installed?"
+                )
             async with self._reverting(undo):
                 for node in self._watchers:
                     config = await configuration(self.remote, node)
@@ -207,7 +209,7 @@ class Alarms(Engine):
                 )
                 if one.message:
                     one.result = replace(one.result, told_s=one.message.at - began)
-                    self.say(f"{one.result.alert}: told after {one.result.told_s:.0f} s")
+                    self.say(f"{one.result.alert}: notified after {one.result.told_s:.0f} s")
         return found
 
     async def _ended(self, cause: Cause, found: list[Told], undone: float) -> list[Result]:

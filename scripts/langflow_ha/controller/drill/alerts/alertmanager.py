@@ -26,7 +26,7 @@ def seconds(text: str) -> float:
     """Convert a Prometheus duration ("1h30m") to seconds; raises ValueError if it is invalid."""
     parts = re.findall(r"(\d+)(ms|[smhdwy])", text)
     if not parts or "".join(number + unit for number, unit in parts) != text:
-        raise ValueError(f"{text!r} is no duration")
+        raise ValueError(f"{text!r} is not a duration")
     return float(sum(int(number) * _UNITS[unit] for number, unit in parts))
 
 

@@ -13,12 +13,12 @@ from langflow_ha.controller.drill.alerts.model import Cause, Expected
 
 SWITCH = Cause(
     "always",
-    "none: it fires always",
+    "none: it always fires",
     (Expected("LangflowDeadMansSwitch", seen_s=60, ends_s=None),),
 )
 """Runs first. If its notification does not arrive, no fault is injected."""
 
-_LONG = "lasts {} before it is told"
+_LONG = "lasts {} before the notification"
 
 CAUSES: tuple[Cause, ...] = (
     SWITCH,
@@ -57,7 +57,7 @@ CAUSES: tuple[Cause, ...] = (
     ),
     Cause(
         "two-vips",
-        "The virtual IP added by hand on all balancers",
+        "The virtual IP added manually on all balancers",
         (Expected("LangflowVipTwoOwners", seen_s=15),),
         "vip_by_hand",
         "all of balancer",
@@ -211,7 +211,7 @@ CAUSES: tuple[Cause, ...] = (
     ),
     Cause(
         "processors",
-        "All processors of the LangFlow nodes busy",
+        "All CPUs of the LangFlow nodes busy",
         # The five-minute rate reaches the threshold only near the end of its window. With other load on the machine, such as this drill, it
         # drops below only when the fault has left the window.
         (
@@ -320,7 +320,7 @@ CAUSES: tuple[Cause, ...] = (
     ),
     Cause(
         "flows-unwatched",
-        "Flows that nobody has compared with Git for 17 days",
+        "No flow drift check for 17 days",
         (Expected("LangflowFlowsUnwatched"),),
         "flows_unwatched",
         "all of cluster",
@@ -338,7 +338,7 @@ CAUSES: tuple[Cause, ...] = (
     ),
     Cause(
         "proof-failed",
-        "A proof of a backup that failed",
+        "A failed restore test",
         (Expected("LangflowBackupProofFailed"),),
         "proof_failed",
         "one of monitoring",
@@ -346,7 +346,7 @@ CAUSES: tuple[Cause, ...] = (
     ),
     Cause(
         "proof-old",
-        "A last proof of a backup 17 days ago",
+        "No restore test for 17 days",
         (Expected("LangflowBackupUnproven"),),
         "proof_old",
         "all of postgresql",
@@ -376,7 +376,7 @@ CAUSES: tuple[Cause, ...] = (
     ),
     Cause(
         "backups-unknown",
-        "Nobody looks at the backups, or tells of them",
+        "No backup metrics are reported",
         (Expected("LangflowBackupUnknown"),),
         "backups_unknown",
         "all of postgresql",

@@ -76,16 +76,16 @@ def judged(result: Result) -> Result:
     An alert that fires sooner than its rule allows was pending before the cause. It proves nothing and is skipped.
     """
     if result.told_s is not None and result.told_s < result.soonest_s:
-        reason = f"something else set it off: told after {result.told_s:.0f} s"
+        reason = f"another cause triggered it: notified after {result.told_s:.0f} s"
         return replace(result, outcome=Outcome.SKIPPED, reason=reason)
     if result.told_s is None:
-        reason = f"not told within {result.limit_s:.0f} s"
+        reason = f"no notification within {result.limit_s:.0f} s"
     elif result.told_s > result.limit_s:
-        reason = f"told too late: at most {result.limit_s:.0f} s"
+        reason = f"notified too late: at most {result.limit_s:.0f} s"
     elif result.end_limit_s is not None and (
         result.ended_s is None or result.ended_s > result.end_limit_s
     ):
-        reason = f"its end was not told within {result.end_limit_s:.0f} s"
+        reason = f"no resolution notice within {result.end_limit_s:.0f} s"
     else:
         return replace(result, outcome=Outcome.PASSED)
     return replace(result, outcome=Outcome.FAILED, reason=reason)

@@ -29,10 +29,10 @@ async def planned(
             where = ", ".join(names) or cause.traffic.replace("_", " ")
         except NoTarget as none:
             names, where = (), f"not here: {none}"
-        lines.append(f"{cause.title}{' (made-up metric)' if cause.made_up else ''}: {where}")
+        lines.append(f"{cause.title}{' (synthetic metric)' if cause.made_up else ''}: {where}")
         lines += [
             f"  {expected.name}, {rules[expected.name].level}, seen within {expected.seen_s:g} s"
-            f" and told when it has lasted {rules[expected.name].lasts_s:g} s"
+            f" and notified after it has lasted {rules[expected.name].lasts_s:g} s"
             for expected in cause.alerts
         ]
         for orders in phases(site, FAULTS[cause.fault], names, 0) if commands else ():

@@ -38,7 +38,7 @@ def _time(seconds: float | None) -> str:
 
 def cells(result: Result) -> tuple[str, str, str, str, str]:
     """Return the alert, the cause, the time to the firing notification, its limit and the time to the resolved notification."""
-    cause = f"{result.cause} (made-up metric)" if result.made_up else result.cause
+    cause = f"{result.cause} (synthetic metric)" if result.made_up else result.cause
     if result.outcome is Outcome.SKIPPED:
         return result.alert, cause, f"not injected: {result.reason}", "-", "-"
     told = _time(result.told_s) if result.told_s is not None else "never"
@@ -48,7 +48,7 @@ def cells(result: Result) -> tuple[str, str, str, str, str]:
     return result.alert, cause, told, _time(result.limit_s), ended
 
 
-HEAD = ("alert", "cause", "told after", "at most", "end told after")
+HEAD = ("alert", "cause", "told after", "at most", "resolved after")
 
 
 def table(results: Sequence[Result]) -> Table:
@@ -72,7 +72,7 @@ def summary(results: Sequence[Result]) -> str:
     """Return one line with the number of alerts per outcome."""
     counts = Counter(result.outcome for result in results)
     return (
-        f"{counts[Outcome.PASSED]} alerts told in time, {counts[Outcome.FAILED]} failed, "
+        f"{counts[Outcome.PASSED]} alerts delivered in time, {counts[Outcome.FAILED]} failed, "
         f"{counts[Outcome.SKIPPED]} not injected"
     )
 

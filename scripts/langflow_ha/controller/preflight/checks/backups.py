@@ -83,10 +83,12 @@ def live_store(site: Site) -> Iterator[Problem]:
     if site.value("site_environment") != "production" or site.value("backup_live_store_accepted"):
         return
     fix = (
-        "use a directory or another object store; or set backup_live_store_accepted to true if the store has a "
-        "second copy elsewhere"
+        "use a directory or another object store; or set backup_live_store_accepted to true if that store "
+        "is replicated elsewhere"
     )
-    reason = "is the store of LangFlow's files too: whoever loses it loses the files and their backup at once"
+    reason = (
+        "also stores LangFlow's files, so its loss would destroy both the files and their backup"
+    )
     if site.value("backup_target") == "minio" and site.value("storage_backend") == "minio":
         yield Problem("backup", "backup_target", "minio", reason, fix)
     if site.value("backup_target") != "s3" or site.value("storage_backend") != "s3":

@@ -106,14 +106,14 @@ def _contents(
         yield Problem(
             "certificate",
             *key_file,
-            "holds no private key in PEM form that opens without a passphrase",
+            "contains no unencrypted private key in PEM format",
             "convert it: openssl pkey -in OLD -out NEW",
         )
     if not chain:
         yield Problem(
             "certificate",
             *chain_file,
-            "holds no certificate in PEM form",
+            "contains no certificate in PEM format",
             "convert it: openssl x509 -in OLD -inform der -out NEW",
         )
         return
@@ -134,7 +134,7 @@ def _contents(
         yield Problem(
             "certificate",
             *chain_file,
-            f"is not made out for {name}, which users will type, so browsers would refuse it",
+            f"is not valid for the public name {name}, so browsers would reject it",
             f"have {name} added to its subject alternative names, or correct {source}",
         )
 
@@ -191,7 +191,7 @@ def extra_authorities(site: Site) -> Iterator[Problem]:
         if data is None:
             reason = "there is no such file on the controller"
         elif not (chain := _certificates(data)):
-            reason = "holds no certificate in PEM form"
+            reason = "contains no certificate in PEM format"
         elif expired := [c for c in chain if c.not_valid_after_utc <= site.world.now]:
             reason = f"{_out_of_date(site, expired[0])} ({expired[0].subject.rfc4514_string()})"
         else:

@@ -37,7 +37,7 @@ def token_key(site: Site) -> Iterator[Problem]:
         return
     if not (key := site.value(TOKEN_KEY)):
         reason = "is not set, and gateway_verify_tokens needs it"
-        yield Problem("gateway", TOKEN_KEY, "", reason, INIT + "; it adds what is missing")
+        yield Problem("gateway", TOKEN_KEY, "", reason, INIT + "; it adds the missing secrets")
         return
     try:
         token_public_key(key)

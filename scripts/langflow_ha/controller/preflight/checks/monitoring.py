@@ -26,7 +26,7 @@ def nobody_sends(site: Site) -> Iterator[Problem]:
                 "alert",
                 name,
                 shown(name, str(value)),
-                "no host is in the group monitoring, so nobody would send an alert",
+                "no host is in the group monitoring, so no Alertmanager would send alerts",
                 "put one or two hosts into the group monitoring, or remove it",
             )
 
@@ -38,7 +38,7 @@ def nobody_keeps_logs(site: Site) -> Iterator[Problem]:
             "logs",
             "central_logs",
             "true",
-            "no host is in the group monitoring, so there is no store for logs",
+            "no host is in the group monitoring, so there is no log store",
             "put one or two hosts into the group monitoring, or set it to false",
         )
 
@@ -51,7 +51,7 @@ def traces(site: Site) -> Iterator[Problem]:
             "traces",
             "traces_enabled",
             "true",
-            "no host is in the group monitoring and trace_forward_url is empty, so nobody would keep a trace",
+            "no host is in the group monitoring and trace_forward_url is empty, so traces would be discarded",
             "put one or two hosts into the group monitoring, set trace_forward_url, or set it to false",
         )
     percent = site.value("trace_sample_percent")
@@ -60,7 +60,7 @@ def traces(site: Site) -> Iterator[Problem]:
             "traces",
             "trace_sample_percent",
             str(percent),
-            "is no share of requests",
+            "is not a percentage",
             "use a number from 0 to 100, such as 1 or 0.1",
         )
     for flow in site.value("trace_flows") or []:
@@ -132,7 +132,7 @@ def notes(site: Site) -> Iterator[Note]:
         yield Note(
             "alert_mail_to",
             "",
-            "nobody is told of alerts: they are on the status page only. Set alert_mail_to, "
+            "no alert receiver is set, so alerts appear only on the status page. Set alert_mail_to, "
             "alert_webhook_urls or alert_slack_url",
         )
 

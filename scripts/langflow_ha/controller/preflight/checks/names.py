@@ -175,7 +175,7 @@ def placeholders(site: Site) -> Iterator[Problem]:
             name,
             shown(name, value),
             "the value is still the placeholder",
-            "fill it in; the comment beside it says what belongs there",
+            "fill it in; the comment beside it explains the value",
         )
 
     for name, hosts, first in _set_variables(site):

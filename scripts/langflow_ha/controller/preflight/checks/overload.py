@@ -21,14 +21,14 @@ def hook(site: Site) -> Iterator[Problem]:
         yield _problem(
             "overload_enabled",
             "true",
-            "no host is in the group monitoring, so nobody would send an alert",
+            "no host is in the group monitoring, so no Alertmanager would send alerts",
             "put one or two hosts into the group monitoring, or set it to false",
         )
     if not site.members(SPARE):
         yield _problem(
             f"group {SPARE}",
             "empty",
-            "overload_enabled is true, and there is nobody to add",
+            "overload_enabled is true, but there is no spare node to add",
             "put a prepared machine into it, with its ansible_host, or set overload_enabled to false",
         )
     if not URL.fullmatch(url):
@@ -52,7 +52,7 @@ def hook(site: Site) -> Iterator[Problem]:
             "overload_cooldown_minutes",
             str(minutes),
             "would add one spare after the other",
-            "set it to the minutes in which a new node shows its effect, 60 say",
+            "set it to the minutes that a new node needs to take effect, such as 60",
         )
 
 

@@ -168,7 +168,7 @@ def distinct(site: Site, other: Site, own: Side, peer: Side) -> Iterator[Problem
                 "pair",
                 "inventory_hostname",
                 host,
-                "is a node of both sites, and PostgreSQL tells its standbys apart by name",
+                "is a node of both sites, but PostgreSQL identifies its standbys by name",
                 "give the new site's nodes their own names",
             )
         if address in owners:
@@ -214,7 +214,7 @@ def witness(own: Side, peer: Side) -> Iterator[Problem]:
         if host in nodes or own.addresses[host] in filter(None, nodes.values()):
             yield problem(
                 f"{host} is also in the group cluster of a site, so it would be lost with that site",
-                "use a machine at a third place, or remove the group and promote by hand",
+                "use a machine at a third place, or remove the group and promote manually",
             )
 
 

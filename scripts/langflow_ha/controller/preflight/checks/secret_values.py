@@ -39,7 +39,7 @@ def missing(site: Site) -> Iterator[Problem]:
         )
         return
     for name in absent:
-        yield Problem("secret", name, "", "is not set", INIT + "; it adds what is missing")
+        yield Problem("secret", name, "", "is not set", INIT + "; it adds the missing secrets")
 
 
 def weak(site: Site) -> Iterator[Problem]:
@@ -109,7 +109,7 @@ def text_only(site: Site) -> Iterator[Problem]:
                 "secret",
                 name,
                 "",
-                f"is of type {type(raw).__name__}, so YAML changed what was typed",
+                f"is of type {type(raw).__name__}, so YAML has altered the value",
                 "put the value in quotes",
             )
 

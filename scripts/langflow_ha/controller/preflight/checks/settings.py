@@ -139,7 +139,7 @@ def proxy_text(site: Site) -> Iterator[Problem]:
                 "url",
                 name,
                 shown(name, value),
-                "has a character that apt's configuration cannot hold",
+                "contains a character that apt's configuration does not allow",
                 "in a URL write %20 for a space and %22 for a quote; list hosts one by one",
             )
 
@@ -153,7 +153,7 @@ def networks(site: Site) -> Iterator[Problem]:
                 "network",
                 name,
                 "[]",
-                "nobody could use the service",
+                "no client could use the service",
                 "list the networks of its users, or remove it to admit all",
             )
         for item in value or []:
@@ -181,7 +181,7 @@ def package_sources(site: Site) -> Iterator[Problem]:
                 "packages",
                 name,
                 shown(name, site.value(name)),
-                "is never asked while packages_from_archive is true",
+                "is not used while packages_from_archive is true",
                 "empty it, or set packages_from_archive to false",
             )
         elif not site.value(other):
@@ -210,7 +210,7 @@ def ports(site: Site) -> Iterator[Problem]:
                     "port_moved",
                     name,
                     shown(name, variables[name]),
-                    f"the firewall, the probes and the other roles know this port as {options[name].default}",
+                    f"the firewall, the probes and the other roles expect port {options[name].default}",
                     "remove it: docs/ports.md has the kit's ports, which are the same on every site",
                 )
 
@@ -240,8 +240,8 @@ def fast_failover(site: Site) -> Iterator[Problem]:
                 "fast_failover",
                 "fast_failover",
                 "true",
-                f"with {count} host{'s' if count > 1 else ''} in the group {group} nobody is left "
-                "who could tell a dead host from a cut cable",
+                f"with {count} host{'s' if count > 1 else ''} in the group {group} no majority can distinguish "
+                "a dead host from a network partition",
                 f"have at least {FEWEST_SURVIVORS + 1} there, or set fast_failover to false",
             )
 

@@ -74,7 +74,7 @@ def membership(site: Site) -> Iterator[Problem]:
                 "membership",
                 f"group {REMOVED}",
                 host,
-                f"{host} is to leave, and in {group} too",
+                f"{host} is marked for removal, but is also in {group}",
                 f"take {host} out of every other group; is it to stay, out of {REMOVED}",
             )
     for group in sorted(set(site.groups) - {*GROUPS, REMOVED, "all", "ungrouped"}):
@@ -84,7 +84,7 @@ def membership(site: Site) -> Iterator[Problem]:
                 "membership",
                 f"group {group}",
                 listing(site.members(group)),
-                "no component goes by this group name",
+                "no component uses this group name",
                 f"did you mean {close[0]}?",
             )
 
@@ -93,9 +93,9 @@ def _needed(site: Site) -> Iterator[tuple[str, int, str]]:
     """Yield (group, minimum size, reason) for the groups that this site's settings require."""
     yield "cluster", 1, "the cluster has no node"
     yield "balancer", 2, "with fewer than two balancers the virtual IP cannot move"
-    yield "langflow", 2, "with fewer than two LangFlow nodes none can be lost"
+    yield "langflow", 2, "with fewer than two LangFlow nodes, one failure stops the service"
     yield "postgresql", 2, "with fewer than two database nodes there is no standby"
-    yield "etcd", 3, "with fewer than three etcd members none can be lost"
+    yield "etcd", 3, "with fewer than three etcd members, one failure loses the quorum"
     if site.value("langflow_ha_mode") == "active_active":
         why = "active_active shares queue and cache in Valkey, whose Sentinels need a majority"
         yield "valkey", 3, why
@@ -135,7 +135,7 @@ def sizes(site: Site) -> Iterator[Problem]:
             "sizes",
             "group etcd",
             listing(site.members("etcd")),
-            f"more than {LARGEST_ETCD} etcd members make every write slower and nothing safer",
+            f"more than {LARGEST_ETCD} etcd members slow down every write for little gain",
             "use three or five",
         )
     if len(site.members("cluster")) == 2:
@@ -143,7 +143,7 @@ def sizes(site: Site) -> Iterator[Problem]:
             "sizes",
             "group cluster",
             listing(site.members("cluster")),
-            "two nodes cannot tell a dead partner from a cut cable",
+            "two nodes cannot distinguish a dead peer from a network partition",
             "add a witness node (etcd and Sentinel only) as inventories/minimal shows",
         )
 

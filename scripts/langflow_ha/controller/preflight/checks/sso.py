@@ -50,7 +50,7 @@ def cookie_key(site: Site) -> Iterator[Problem]:
     name, key = SSO_COOKIE_KEY, site.value(SSO_COOKIE_KEY)
     if not key:
         reason = "is not set, and single sign-on needs it"
-        yield Problem("sso", name, "", reason, INIT + "; it adds what is missing")
+        yield Problem("sso", name, "", reason, INIT + "; it adds the missing secrets")
     elif len(key.encode()) != 32:
         reason = "does not have 32 characters"
         yield Problem("sso", name, shown(name, key), reason, ROTATE.format(name=name))

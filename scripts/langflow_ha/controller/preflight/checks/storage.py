@@ -65,7 +65,7 @@ def share(site: Site) -> Iterator[Problem]:
             "storage",
             "storage_backend",
             "nfs",
-            f"the files are in {' and in '.join(named)}" if named else "nothing says where it is",
+            f"the files are in {' and in '.join(named)}" if named else "its location is not set",
             "either put one host into the group nfs_server, or name your filer (external_nfs_server and "
             "external_nfs_export), or a directory that you mount (external_shared_directory)",
         )
@@ -75,7 +75,7 @@ def share(site: Site) -> Iterator[Problem]:
             "group nfs_server",
             listing(servers),
             "two servers do not have the same files",
-            "leave one; for files without a single point of failure use minio or a filer (docs/storage.md)",
+            "keep one; to avoid a single point of failure, use minio or an NFS appliance (docs/storage.md)",
         )
     for host in sorted({*servers} & {*site.members("langflow"), *site.members("postgresql")}):
         yield Problem(
@@ -123,8 +123,8 @@ def _share_words(site: Site) -> Iterator[Problem]:
             "storage",
             "shared_files_owner_id",
             str(owner),
-            "servers take root's number for nobody's" if owner == 0 else "is no user's number",
-            f"use one between 1 and {NOBODY - 1} that nobody else has on the nodes, such as 860",
+            "NFS servers map root to nobody" if owner == 0 else "is not a valid user ID",
+            f"use one between 1 and {NOBODY - 1} that no other user has on the nodes, such as 860",
         )
 
 
@@ -136,9 +136,9 @@ def notes(site: Site) -> Iterator[Note]:
         "storage_backend",
         "nfs",
         "LangFlow's production profile refuses every local directory, because it cannot know that all nodes see "
-        "the same one. So LangFlow runs in its profile dev, and the kit proves the share itself: at every run, "
-        "before every start and once a second. `langflow-admin preflight` on a node makes all other checks of "
-        "the production profile. What dev allows beyond it, knowledge bases in files of one node, is switched "
+        "the same one. So LangFlow runs in its profile dev, and the kit checks the share: in every playbook run, "
+        "before every start and once a second. `langflow-admin preflight` on a node runs all other checks of "
+        "the production profile. The profile dev also allows node-local knowledge bases, which the kit turns "
         "off. See docs/storage.md.",
     )
     if servers := site.members("nfs_server"):

@@ -94,7 +94,7 @@ def secrets(site: Site) -> Iterator[Problem]:
                     yield Problem("secret", name, shown(name, value), reason, fix)
         if absent:
             yield Problem(
-                "secret", listing(absent), "", "is not set", INIT + "; it adds what is missing"
+                "secret", listing(absent), "", "is not set", INIT + "; it adds the missing secrets"
             )
 
 

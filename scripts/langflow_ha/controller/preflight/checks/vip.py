@@ -52,7 +52,7 @@ def well_formed(site: Site) -> Iterator[Problem]:
             continue
         address, network = interface.ip, interface.network
         if address.is_multicast or address.is_loopback or address.is_unspecified:
-            reason = "is not an address that a node can hold for others to reach"
+            reason = "is not a usable unicast address"
         elif "/" not in text:
             continue
         elif network.prefixlen == network.max_prefixlen:
@@ -104,8 +104,8 @@ def in_subnet(site: Site) -> Iterator[Problem]:
                 "vip_subnet",
                 variable,
                 str(interface),
-                f"its subnet {interface.network} does not hold the address of {listing(outside)}, "
-                "so the network would not deliver to the virtual address there",
+                f"its subnet {interface.network} does not contain the address of {listing(outside)}, "
+                "so the virtual IP would be unreachable there",
                 "choose the virtual address and its prefix from the balancers' subnet, "
                 "or set vip_interface to their interface in the other one",
             )
@@ -138,7 +138,7 @@ def public_name(site: Site) -> Iterator[Problem]:
                 "vip_fqdn",
                 name,
                 f"is an address, but not a virtual one ({listing(str(vip) for vip in own)})",
-                "use the name that users type, or leave it empty",
+                "use the site's public host name, or leave it empty",
             )
     elif not FQDN.fullmatch(name):
         yield Problem(
