@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import subprocess
 from collections import Counter
 from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager, contextmanager
@@ -13,7 +12,7 @@ from typing import Any
 import httpx
 import pytest
 import yaml
-from langflow_ha import ROOT
+from lab_commands import run
 from langflow_ha.controller.drill.clients.http import Api, client
 from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.models.client import Client
@@ -21,21 +20,6 @@ from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.demo.steps import tool
 
 Answers = Counter[int | str]
-
-
-def inventory_of(site: Site) -> list[str]:
-    """Return the options that name the lab's inventory and its vault password."""
-    assert site.lab
-    return ["-i", str(site.inventory), "--vault-password-file", str(site.lab / "vault-password")]
-
-
-def run(site: Site, *command: str) -> str:
-    """Run a command against the lab's inventory, and return its output."""
-    done = subprocess.run(
-        [*command, *inventory_of(site)], capture_output=True, text=True, check=False
-    )
-    assert done.returncode == 0, done.stdout[-6000:] + done.stderr
-    return done.stdout
 
 
 @contextmanager
@@ -104,10 +88,3 @@ done"""
 async def acme(site: Site) -> AsyncIterator[Client]:
     async with admin_of(site, "acme") as admin:
         yield admin
-
-
-@pytest.fixture(scope="session")
-def playbook(site: Site) -> Callable[..., str]:
-    """Ansible shares the cores with the nodes, so it runs behind them."""
-    command = str(ROOT / "scripts/behind"), tool("ansible-playbook")
-    return lambda name, *more: run(site, *command, str(ROOT / "playbooks" / name), *more)

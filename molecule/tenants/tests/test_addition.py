@@ -2,7 +2,8 @@
 
 import pytest
 from lab_code import run_code
-from lab_tenants import admin_of, answers_during, declared, invocations, run
+from lab_commands import run
+from lab_tenants import admin_of, answers_during, declared, invocations
 from langflow_ha.dev.demo.steps import tool
 
 pytestmark = pytest.mark.anyio
