@@ -6,10 +6,10 @@ import json
 from collections.abc import Callable
 
 from lab_fixtures import until
+from lab_valkey import VALKEY, valkey
 
 On = Callable[..., str]
 PSQL = "cd /; runuser -u postgres -- psql -XAtq"
-VALKEY = "$(ls -d /var/lib/valkey /var/lib/redis 2>/dev/null | head -1)"
 
 
 def members(on: On, node: str) -> dict[str, tuple[str, str]]:
@@ -64,14 +64,6 @@ def test_a_standby_whose_wal_is_gone_streams_again(on: On, code: str) -> None:
         if not streams():
             on(primary, f"patronictl reinit --force {scope} {standby}", check=False)
         until(streams, "the standby to stream")
-
-
-def valkey(on: On, node: str, command: str) -> str:
-    script = f"""
-        etc=/etc/$(basename {VALKEY})
-        address=$(sed -n 's/^bind //p' $etc/langflow-ha-start.conf)
-        /usr/local/lib/langflow-ha/valkey-ask $etc/langflow-ha.password -h $address {command}"""
-    return on(node, script, check=False)
 
 
 def test_valkey_starts_with_zeros_at_the_end_of_its_append_only_file(on: On, code: str) -> None:
