@@ -1,4 +1,4 @@
-"""Every alert has a cause, the drill's receivers hear what the site's hear, and the drill always reverts its faults."""
+"""Every alert has a cause, the test receivers get the same notifications as the site's, and the drill always reverts its faults."""
 
 from __future__ import annotations
 
@@ -243,7 +243,7 @@ NAMES = ("n1", "n2", "n3")
 
 
 class FakeRemote:
-    """Three nodes whose Alertmanager tells of every fault at once, and of its end; what is undone is noted."""
+    """Three nodes whose Alertmanager fires and resolves an alert immediately. `active` holds the faults not yet reverted."""
 
     def __init__(self) -> None:
         self.active: set[tuple[str, str]] = set()
@@ -410,7 +410,7 @@ def test_an_interrupted_drill_fixes_everything(world: World) -> None:
 
     async def interrupted() -> None:
         task = asyncio.create_task(world.sound(*world.remote.silent))
-        while len(world.remote.active) < 5:  # both, and three Alertmanagers
+        while len(world.remote.active) < 5:  # two causes and three reconfigured Alertmanagers
             await asyncio.sleep(0.01)
         task.cancel()
         with pytest.raises(asyncio.CancelledError):

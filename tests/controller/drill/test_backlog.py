@@ -1,4 +1,4 @@
-"""Slow runs in a LangFlow that goes: how they get there, and how the judge sees what became of them."""
+"""Slow background runs on a LangFlow node that fails: how they are submitted, and how their outcomes are evaluated."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def test_the_slow_flow_is_the_echo_flow_that_waits() -> None:
 
 
 class Cluster:
-    """LangFlows that execute `AT_ONCE` runs each, and the nodes' shells."""
+    """Fakes the nodes' shells and their LangFlow instances, each of which executes `AT_ONCE` runs concurrently."""
 
     def __init__(self) -> None:
         self.queues: dict[str, list[str]] = {"n1": [], "n2": [], "n3": []}
@@ -49,7 +49,7 @@ class Cluster:
         self.closed = False
         self.forgetful = False
         self.refusals = 0
-        """How many submissions find no database."""
+        """Number of submissions to reject because the database has no primary."""
 
     def answer(self, request: httpx.Request) -> httpx.Response:
         if request.method == "GET" and request.url.path == "/api/v2/workflows":
@@ -169,7 +169,7 @@ def test_runs_that_do_not_begin_are_a_reason_to_skip(tmp_path: Path) -> None:
 
 
 def runs() -> list[BackgroundRun]:
-    """What a good repetition leaves: n1 is the target, n2 went on."""
+    """Return the runs of a passing repetition in which n1 is the target and n2 keeps running."""
 
     def run(number: int, state: str, at: float, **more: Any) -> BackgroundRun:
         job = f"job-{number}"
@@ -226,7 +226,7 @@ def test_a_good_run_passes_with_the_time_of_its_last_run() -> None:
 def test_a_retry_goes_on_while_the_database_has_no_primary(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, refusals: int, found: bool
 ) -> None:
-    # Only one that finds nobody is to run out of it, however slow the machine is.
+    # Only the case that never gets a primary may time out, however slow the machine is.
     monkeypatch.setattr(module, "TIMEOUT_S", 60.0 if found else 0.5)
 
     async def story() -> LangflowBacklog:

@@ -1,4 +1,4 @@
-"""The table in docs/drills.md says what the catalogue does, no more and no less."""
+"""The table in docs/drills.md matches the drill catalogue exactly."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from langflow_ha.controller.drill.faults import FAULTS
 from langflow_ha.controller.drill.model import Budget, BudgetKind
 
 SECTIONS = {"A": 7, "L": 9, "D": 14, "R": 4, "S": 3, "N": 2, "O": 3, "B": 3, "X": 3, "U": 2}
-"""How many faults each section of the project's catalogue has."""
+"""Number of faults in each section of the project's fault catalogue."""
 
 
 def shown(budget: Budget) -> str:

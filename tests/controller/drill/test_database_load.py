@@ -1,4 +1,4 @@
-"""Clients of the databases alone, against nodes that are not there."""
+"""The client load for database-only clusters, against fake nodes."""
 
 from __future__ import annotations
 
@@ -130,7 +130,7 @@ def connect(**_): return Connection()
 def test_the_writer_tells_only_what_was_committed(tmp_path: Path) -> None:
     source = remote_scripts.source("node_writer")
     (tmp_path / "psycopg2.py").write_text(DRIVER)
-    # No user is changed into in a test.
+    # The test must not switch to the postgres user.
     source = source.replace('    entry = pwd.getpwnam("postgres")\n', "").replace(
         "    os.setgroups([])\n    os.setgid(entry.pw_gid)\n    os.setuid(entry.pw_uid)\n", ""
     )

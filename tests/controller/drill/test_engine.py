@@ -1,4 +1,4 @@
-"""The whole skeleton against a fake cluster: a local HTTP server, fake nodes, seconds per run."""
+"""The drill engine end to end, against a local HTTP server and fake nodes. Each run takes seconds."""
 
 from __future__ import annotations
 
@@ -159,7 +159,7 @@ class FakeLangflow:
 
 
 class FakeRemote:
-    """Three nodes; n1 holds the VIP until its power goes, then n2 does."""
+    """Three nodes; n1 owns the VIP until it loses power, then n2 takes over."""
 
     def __init__(self, langflow: FakeLangflow) -> None:
         self.langflow = langflow
@@ -175,10 +175,10 @@ class FakeRemote:
         self.unprepared = ""
         self.promotes = False
         self.starting_for = 0
-        """Questions until the LangFlow of a target has started."""
+        """Number of polls until LangFlow has started on a target."""
         self.log: list[str] = []
         self.last: dict[str, float] = {}
-        """When each node's watcher spoke last."""
+        """Time of the last sample from each node's watcher."""
         self.returned = 0.0
 
     async def run(self, node: Node, script: str, *, timeout: float = 20.0) -> Completed:
@@ -231,7 +231,7 @@ class FakeRemote:
         self.off.add(node.name)
         await self._outage()
         self.owner = "n2"
-        # The others are heard until the silent node's last word has lost its weight.
+        # Wait until the other nodes' samples make the powered-off node's last sample stale.
         while self.last["n2"] - self.last[node.name] <= 2 * STALE_S:
             await asyncio.sleep(0.05)
         return time.time()
@@ -244,7 +244,7 @@ class FakeRemote:
             self.owner = node.name
 
     def unheard(self, name: str) -> bool:
-        """Whether a node is off, or back without its watcher having spoken since."""
+        """Return whether a node is off, or its watcher has sent no sample since power was restored."""
         return name in self.off or self.last.get(name, 0.0) < self.returned
 
 
@@ -314,7 +314,7 @@ class World:
 def world(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> World:
     monkeypatch.setattr(engine_module, "WARM_UP_S", 0.4)
     monkeypatch.setattr(engine_module, "POLL_S", 0.1)
-    # A busy machine is slow to connect and to answer; what the tests break answers at once, or never.
+    # A busy machine needs long timeouts. They hide nothing: injected faults fail at once or never respond.
     monkeypatch.setattr(engine_module, "WARM_UP_MAX_S", 120.0)
     for name in ("CONNECT_S", "REQUEST_S", "PAGE_S"):
         monkeypatch.setattr(http, name, 60.0)
@@ -323,7 +323,7 @@ def world(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> World:
 
 def quick(id_: str, **changes: Any) -> Drill:
     (drill,) = (drill for drill in CATALOGUE if drill.id == id_)
-    # The bounds are only there to end a test that hangs: a busy machine must not fail one.
+    # These limits only end a test that hangs, so they are high enough for a busy machine.
     values = {"hold_s": 1.0, "hold_max_s": 60.0, "steady_s": 60.0, **changes}
     return replace(drill, **values)
 
@@ -339,7 +339,7 @@ def test_a_power_drill_from_end_to_end(world: World) -> None:
     assert record.classes["ui"].failed > 0
     assert isinstance(record, TimedRecord)
     assert sum(record.timeline.classes["ui"].failed) >= record.classes["ui"].failed
-    # What the drill wrote has been removed again; the echo flow stays for the next one.
+    # The drill's writes are cleaned up; the echo and webhook flows stay for the next drill.
     assert list(world.langflow.flows.values()) == ["drill-echo", "drill-webhook"]
 
 
@@ -379,7 +379,7 @@ def test_over_budget_fails(world: World) -> None:
 
 
 def test_successes_before_an_outage_do_not_end_the_hold(world: World) -> None:
-    """The fault shows late, as a primary without its Patroni does, and for longer than the hold."""
+    """The outage starts late, as it does for a primary whose Patroni was killed, and outlasts `hold_s`."""
     world.remote.harmless = True
 
     async def late() -> Record:
@@ -448,7 +448,7 @@ def test_what_clients_were_told_must_be_true(
 
 def test_a_run_that_never_ends_fails(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(engine_module, "SETTLE_S", 0.3)
-    # The drill begins only after a later run has succeeded, so it always has the stuck one.
+    # The drill starts only after a later run has succeeded, so the stuck run is always included.
     world.langflow.first_job_state = "queued"
     record = asyncio.run(world.drill(quick("none")))
     assert record.runs_wrong > 0
@@ -524,7 +524,7 @@ def test_a_failed_injection_is_undone_and_fails(world: World) -> None:
 
 
 async def ctrl_c(world: World, silent: str = "") -> None:
-    """Interrupt a drill while its fault lasts; the node `silent` answers no more by then."""
+    """Interrupt a drill while its fault is active and the node `silent` is unreachable."""
     task = asyncio.create_task(world.drill(quick("haproxy-kill", hold_s=30, hold_max_s=30)))
     while not any("systemd-run" in script for _, script in world.remote.scripts):
         assert not task.done(), task.result().reason
@@ -557,7 +557,7 @@ def test_what_could_not_be_undone_after_ctrl_c_is_told(world: World) -> None:
 def test_load_without_an_answer_is_no_base_for_a_drill(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    # Nothing will come, and the load of this world has asked many times by then.
+    # No request will succeed, and one second is enough for the test load to send many.
     monkeypatch.setattr(engine_module, "WARM_UP_MAX_S", 1.0)
 
     async def deaf() -> Record:
@@ -648,7 +648,7 @@ def test_a_command_that_fails_fails(world: World) -> None:
 def test_an_outage_is_judged_by_what_was_announced(
     world: World, tmp_path: Path, allowed: float | None, outcome: Outcome
 ) -> None:
-    """Also the part of it that comes after the command's end."""
+    """The outage counts in full, including the part after the command has exited."""
     world.remote.outage_s = 1.5
 
     async def breaking() -> Record:
@@ -714,7 +714,7 @@ def test_an_interrupted_command_is_ended(world: World, tmp_path: Path) -> None:
         )
         while not (tmp_path / "on").exists():
             await asyncio.sleep(0.02)
-        await asyncio.sleep(0.2)  # the command may run before its starter knows it
+        await asyncio.sleep(0.2)  # the command may start before the caller has its process handle
         task.cancel()
         with contextlib.suppress(asyncio.CancelledError):
             await task

@@ -1,4 +1,4 @@
-"""The scripts run for real, under bash, with the node's commands replaced by ones that take notes."""
+"""The fault scripts, run under bash with the node's commands replaced by stubs that record their calls."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ COMMANDS = (
     *("mount", "umount", "langflow-ha-backup"),
 )
 RUNNING = ("ssh", "dbus", "systemd-journald", "etcd", "patroni", "langflow-ha-failover")
-# A cluster that is paused, or not.
+# Tracks whether the cluster is paused.
 PATRONICTL = """\
 #!/bin/sh
 echo "patronictl $*" >> "$NOTES"
@@ -34,7 +34,7 @@ case $3 in
   show-config) test ! -e "$NOTES.paused" || echo "pause: true" ;;
 esac
 """
-# HAProxy's unit refuses a reload with what the drill writes into its file.
+# Reloading HAProxy fails while its configuration contains the drill's invalid keyword.
 SYSTEMCTL = """\
 #!/bin/sh
 here=$(dirname "$0")
@@ -45,13 +45,13 @@ case $1 in
   show) echo "$here/drive1 $here/drive2" ;;
 esac
 """
-# Never the clock of the machine that runs the tests.
+# Never set the clock of the machine that runs the tests.
 DATE = """\
 #!/bin/sh
 test "$1" = -s || exec /bin/date "$@"
 echo "date $*" >> "$NOTES"
 """
-# A disk of 1000 blocks for the databases, of which 3 are never given to anybody; nothing of this machine's.
+# A fake database disk of 1000 blocks, 3 of which cannot be allocated. No real disk is touched.
 FINDMNT = """\
 #!/bin/sh
 case "$*" in *--mountpoint*) echo "7:1 {root} {type}" ;; *) printf "8:1\\n7:1\\n{more}" ;; esac
@@ -193,7 +193,7 @@ def test_every_fault_can_be_injected_and_undone_twice(node: Path, fault: faults.
         "kill -KILL $(", "true $("
     )
     assert run(shutdown).returncode == 0
-    for part in (node / PART, node / "drive2" / FORMAT):  # healed
+    for part in (node / PART, node / "drive2" / FORMAT):  # as after MinIO has healed them
         part.parent.mkdir(parents=True, exist_ok=True)
         part.write_bytes(bytes(range(256)) * 32)
     for _ in range(2):
@@ -254,7 +254,7 @@ def test_a_disk_that_others_live_on_is_never_filled(
 
 
 def test_an_interrupted_injection_ends_before_its_undo(node: Path) -> None:
-    """Its connection is gone, and it runs on: here in a child of a child."""
+    """An injection keeps running after its connection is lost, here in a grandchild process."""
     for real in ("pgrep", "sleep"):
         (node / real).unlink()
     begun, late = node / "begun", node / "late"
@@ -300,7 +300,7 @@ def test_a_host_name_with_dots_and_capitals_is_only_an_argument(node: Path) -> N
 
 
 def test_two_faults_of_one_drill_have_undos_of_their_own(node: Path) -> None:
-    """The node that restarts may be a balancer too: its drain must not lose its timer."""
+    """The restarting node may also be a balancer, and its drain must keep its own undo timer."""
     fault = faults.FAULTS["langflow_restarted"]
     assert fault.first
     for part in (fault.first, fault):
@@ -404,7 +404,7 @@ def test_a_frozen_host_is_silent_and_still_but_for_what_fixes_it(node: Path) -> 
 
 
 def test_the_watchers_of_a_frozen_host_stand_still_too() -> None:
-    """The pattern must mean the command that `watch.py` starts, and nothing else of the drill."""
+    """The pattern must match the command that `watch.py` starts, and no other process of the drill."""
     stop = next(
         line for line in faults.FAULTS["host_frozen"].inject.splitlines() if "pkill" in line
     )
@@ -445,7 +445,7 @@ def test_etcd_is_led_from_here(node: Path) -> None:
     assert "no etcd member on this node" in run(prepare).stderr
 
 
-# Three members, one of them named in a file: the leader. The synchronous standby is always the next one.
+# Three members, with the leader's name in a file. The next member is always the synchronous standby.
 ROLES = """\
 #!/bin/sh
 leader=$(cat "$NOTES.leader")
@@ -549,7 +549,7 @@ def test_a_file_of_somebody_else_never_rots(node: Path) -> None:
 
 @pytest.fixture
 def drives(node: Path) -> tuple[Path, Path]:
-    """Two drives of a MinIO with one object that was stored two minutes ago."""
+    """Two MinIO drives with one object that was stored two minutes ago."""
     found = (node / "drive1", node / "drive2")
     for drive in found:
         file = drive / "langflow/files/old.txt/xl.meta"
@@ -669,7 +669,7 @@ def test_a_clock_goes_wrong_and_right_again(node: Path, fault: str, shift: int) 
     notes = (node / "notes").read_text().splitlines()
     wrong, right = (float(line.split("@")[1]) for line in notes if line.startswith("date -s"))
     assert began - 0.1 <= wrong - shift <= ended
-    # What has passed meanwhile is in it.
+    # The restored time includes the time that elapsed during the fault.
     assert began + 0.4 <= right <= ended + 0.1
     units = [line.split()[1] for line in notes if line.startswith("systemctl st")]
     assert units[:3] == ["stop"] * 3

@@ -1,4 +1,4 @@
-"""Rates of uploads and downloads: what went well counts, what did not is told."""
+"""Upload and download rates: successful transfers are counted, and failures are reported."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def test_figures_are_of_what_went_well() -> None:
 
 
 class Store:
-    """A LangFlow that keeps files in memory, refuses the second upload and spoils what it is told to."""
+    """A fake LangFlow that keeps files in memory, rejects the second upload and corrupts the file `spoil`."""
 
     def __init__(self, spoil: str = "") -> None:
         self.files: dict[str, bytes] = {}

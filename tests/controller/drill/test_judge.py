@@ -37,7 +37,7 @@ def requests(failing: tuple[float, float] = (0, 0), cls: tuple[str, ...] = ALL) 
 
 
 def owners(moved_at: float = 100.9, back_at: float = 0, dead: bool = True) -> list[Sample]:
-    """n1 holds the VIP, loses power at FAULT, n2 takes it; all are watched otherwise."""
+    """Return VIP samples: n1 owns the VIP until it loses power at FAULT, then n2 takes over. Nodes with power send samples throughout."""
     samples = []
     for i in range(800):
         at = 90 + i * 0.05
@@ -194,7 +194,7 @@ def test_summary_judges_p95_from_ten_runs_and_the_maximum_below() -> None:
 
 
 def test_the_table_shows_everything_at_80_columns() -> None:
-    """The longest id and ten repetitions of the longest drill; rich marks what it cuts with an ellipsis."""
+    """Uses the longest drill id and ten repetitions with large values. Rich marks truncated cells with an ellipsis."""
     long = max(DRILLS.values(), key=lambda drill: len(drill.id))
     runs = [
         replace(judge(evidence()), drill=long.id, measured=123.45, limit=600.0, budget_kind="exposure",
@@ -245,7 +245,7 @@ def test_the_catalogue_is_sound() -> None:
 
 
 def test_a_fault_of_a_drawn_length_is_measured_beyond_its_end() -> None:
-    """The host thaws after 5 s, and writes come back only after 12 s more."""
+    """The host resumes after 5 s, and writes recover only 12 s later."""
     late = {"requests": requests((100.0, 117.0)), "undo_at": 105.0, "targets": ("n3",)}
     record = judge(evidence("host-freeze-5", without_power=frozenset(), **late))
     assert record.measured == pytest.approx(17.0, abs=0.1)
@@ -254,10 +254,10 @@ def test_a_fault_of_a_drawn_length_is_measured_beyond_its_end() -> None:
 @pytest.mark.parametrize(
     ("drill", "out", "measured"),
     [
-        # It began while the fault lasted, and was still there at the undo.
+        # The outage starts during the fault and continues after the undo.
         ("patroni-kill", (107.0, 114.0), 7.0),
         ("vip-power", (109.0, 114.0), 5.0),
-        # One that begins after the undo counts too.
+        # An outage that starts after the undo counts too.
         ("patroni-kill", (112.0, 118.0), 6.0),
         ("vip-power", (112.0, 113.0), 1.0),
     ],
@@ -269,7 +269,7 @@ def test_an_outage_counts_to_its_end(drill: str, out: tuple[float, float], measu
 
 
 def thawing(until: float) -> list[Sample]:
-    """n2 took the VIP over; n1, back at UNDO, believes until `until` that it still has it."""
+    """Return VIP samples in which n2 has taken over, but n1 resumes at UNDO and claims the VIP until `until`."""
     return owners() + [
         Sample("n1", UNDO + i * 0.05, "vip", True) for i in range(int((until - UNDO) / 0.05))
     ]

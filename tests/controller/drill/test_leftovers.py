@@ -1,4 +1,4 @@
-"""What killed drills have left is removed, and nothing else."""
+"""Cleanup removes the leftovers of killed drills, and nothing else."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from langflow_ha.controller.drill.clients import http, leftovers
 from langflow_ha.controller.drill.clients.http import Api
 from langflow_ha.controller.drill.clients.leftovers import Leftovers, left
 
-# Not drawn: they are in the names of tests, which have to be the same in each process that runs some of them.
+# Fixed values, because they appear in test ids, which must be the same in every pytest worker.
 UUID = "5b0f4a52-6c0e-4a8e-9d43-0e8a7c1f2b96"
 HEX = "c3d1e7a9504b4f6f8a2b6d90e1f7c845"
 

@@ -1,4 +1,4 @@
-"""Whatever becomes of a client, the schedule goes on and the request is counted."""
+"""However a client fails, the schedule continues and the request is counted."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def load(handler: Handler) -> Load:
 
 
 def sent(action: Callable[[], object], times: int) -> list[Request]:
-    """Run one class of clients that does `action` every 10 ms, until it has so many `times`."""
+    """Run one client class that calls `action` every 10 ms, until `times` requests are recorded."""
 
     async def running() -> list[Request]:
         clients = load(lambda _: httpx.Response(200))
@@ -33,7 +33,7 @@ def sent(action: Callable[[], object], times: int) -> list[Request]:
 
         clients.classes = {"x": (0.01, act)}
         clients.start(["x"])
-        # The bound is only there to end a schedule that stands still.
+        # The timeout only ends a stalled schedule.
         async with asyncio.timeout(20):
             while len(clients.requests) < times:
                 await asyncio.sleep(0.01)

@@ -1,4 +1,4 @@
-"""Each figure is shown on a case where it must speak up and on one where it must not."""
+"""Each measurement is tested on a case that it must detect and on one that it must not."""
 
 from __future__ import annotations
 
@@ -230,14 +230,14 @@ def test_changes_are_relative_and_merged() -> None:
 @pytest.mark.parametrize(
     ("others_pg", "by", "both"),
     [
-        # Its standby is a primary itself now, so it answers for nothing that the old one commits.
+        # The old primary's standby has been promoted, so it confirms none of that primary's commits.
         (True, ("n2",), False),
-        # A third node would answer for it.
+        # A third node would confirm its commits.
         (True, ("n3",), True),
         (True, ("n2", "n3"), True),
-        # It waits for nobody, or the watcher could not name whom.
+        # It waits for no standby, or the watcher could not identify one.
         (True, (), True),
-        # Not promoted: nothing is known of it but that it acknowledges.
+        # The standby is not promoted, so it is assumed to still confirm commits.
         (False, ("n2",), True),
     ],
 )

@@ -125,7 +125,7 @@ def test_a_node_reports_what_was_left_on_it(tmp_path: Path) -> None:
 
 
 class Shell:
-    """Runs what is meant for a node in a directory of its own; n3 is away."""
+    """Runs each node's scripts locally in a separate directory; n3 is unreachable."""
 
     def __init__(self, path: Path) -> None:
         self.path = path

@@ -1,4 +1,4 @@
-"""What the watcher makes of the words of Valkey and PostgreSQL."""
+"""How the node watcher interprets replies from Valkey and PostgreSQL."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ MASTER = "# Replication\r\nrole:master\r\nconnected_slaves:2\r\nmin_slaves_good_
 
 @pytest.fixture(autouse=True)
 def no_earlier_samples(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A sample that equals an earlier test's last one would wait in the batch."""
+    """A sample equal to an earlier test's last one would be batched instead of sent immediately."""
     monkeypatch.setattr(node_watch, "_lines", node_watch.Lines())
 
 
@@ -44,7 +44,7 @@ class Done(Exception):  # noqa: N818
 
 
 def test_one_connection_serves_all_samples(monkeypatch: pytest.MonkeyPatch) -> None:
-    """It asks for the password's and the setting's sake once, and for the role at every sample."""
+    """AUTH and CONFIG are sent once; the role is queried for every sample."""
     asked: list[str] = []
     server = socket.create_server(("127.0.0.1", 0))
 
@@ -95,7 +95,7 @@ def test_the_standbys_behind_an_acknowledgement_reach_the_controller(
 
 
 class Cursor:
-    """Answers as psycopg2 does: an array of names becomes a list."""
+    """Returns rows as psycopg2 does: an array of names becomes a list."""
 
     def __init__(self, answer: tuple[bool, bool, list[str]]) -> None:
         self.answer = answer

@@ -146,7 +146,7 @@ def test_duration(seconds: float, words: str) -> None:
 
 
 class Quiet:
-    """A remote that notes what it is told."""
+    """A remote that records the scripts it is asked to run."""
 
     def __init__(self) -> None:
         self.scripts: list[str] = []
@@ -171,7 +171,7 @@ def test_a_plan_only_asks(tmp_path: Path) -> None:
     drills = [(drill, 1) for drill in CATALOGUE]
     found = asyncio.run(plan.gathered(site(tmp_path), remote, drills, []))
     assert len(found) == len(CATALOGUE)
-    assert all(p.refused for p in found)  # nobody answered
+    assert all(p.refused for p in found)  # no node reported its status
     assert remote.scripts
     forbidden = ("systemctl kill", "systemd-run", "nft -f", "pkill", "systemctl stop")
     assert not [s for s in remote.scripts if any(word in s for word in forbidden)]

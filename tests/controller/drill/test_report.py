@@ -1,4 +1,4 @@
-"""The report: its figures, its pictures by their geometry, and the page as a parser sees it."""
+"""The drill report: its numbers, the geometry of its charts, and the parsed HTML page."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def record(repetition: int = 1, **changes: object) -> TimedRecord:
 
 
 class Page(HTMLParser):
-    """Collects what a browser would see, and every tag that is not closed in order."""
+    """Collects the page's text and tags, and every tag that is closed out of order."""
 
     def __init__(self, text: str) -> None:
         super().__init__()
@@ -218,7 +218,7 @@ def test_columns_are_bounded_and_lose_no_request(buckets: int) -> None:
 
 
 def numbers(svg: ElementTree.Element) -> tuple[list[float], list[float]]:
-    """Return every x and y that a picture uses."""
+    """Return all x and y coordinates in a chart."""
     xs, ys = [], []
     for element in svg.iter():
         for name in ("x", "x1", "x2", "cx"):
@@ -300,7 +300,7 @@ def luminance(colour: str) -> float:
 
 
 def test_contrast() -> None:
-    """WCAG 2.2: 4.5 for text (1.4.3), on both grounds and in node colours; 3 for shapes (1.4.11)."""
+    """WCAG 2.2 contrast: 4.5 for text (1.4.3), on both backgrounds and on node colours; 3 for shapes (1.4.11)."""
     text = page([record()], "demo", NOW)
     light, dark = (
         dict(re.findall(r"--(\w+): (#\w+)", block))

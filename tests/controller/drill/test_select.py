@@ -82,7 +82,7 @@ def test_refusals(nodes: tuple[NodeStatus, ...], drill: str, reason: str) -> Non
 
 @pytest.mark.parametrize("state", ["DRAIN", "MAINT/UP"])
 def test_no_drill_begins_beside_a_node_in_maintenance(state: str) -> None:
-    """But one that is under way, perhaps of the command that puts it there, may end beside it."""
+    """A drill that is already running may still finish, since its own command may have drained the node."""
     nodes = view(*HEALTHY[:2], replace(HEALTHY[2], traffic=state))
     assert "is drained on n3" in not_now(DRILLS["langflow-restart"], nodes, [])
     assert refusal(DRILLS["langflow-restart"], nodes, []) == ""

@@ -74,7 +74,7 @@ def test_a_refused_login_is_not_repeated(tmp_path: Path, monkeypatch: pytest.Mon
 def test_until_a_rotation_has_run_the_former_password_counts(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """And the new one afterwards: the session may be longer than the rotation."""
+    """The new password is used afterwards, because a session may outlast the rotation."""
     counts = "before"
 
     def answer(request: httpx.Request) -> httpx.Response:
@@ -105,7 +105,7 @@ def test_no_password_names_the_fix(tmp_path: Path) -> None:
 def test_a_session_outlives_its_first_token(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """And a renewal that fails, as it may while the cluster is broken."""
+    """It also survives a failed token renewal, which can happen during a fault."""
     tokens = iter(["first", "", "second"])
 
     def answer(request: httpx.Request) -> httpx.Response:
@@ -135,7 +135,7 @@ def test_a_session_outlives_its_first_token(
 def test_an_interrupted_drill_leaves_nothing_and_takes_nothing_of_another(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Whether its writes were answered or not; and the messages of its runs go too."""
+    """Cleanup covers acknowledged and unacknowledged writes, and the messages of the drill's runs."""
     kept = {
         "/api/v1/flows/": [{"id": "echo", "name": "drill-echo"}, {"id": "web", "name": "drill-webhook"}],
         "/api/v2/files/": [],
@@ -188,7 +188,7 @@ def test_one_drill_at_a_time(tmp_path: Path) -> None:
 
 @pytest.fixture
 def hangup() -> Iterator[Callable[[signal.Handlers], object]]:
-    """Sets what SIGHUP does to this process, which may have been started with it ignored."""
+    """Set the SIGHUP handler for one test, because this process may have been started with SIGHUP ignored."""
     before = signal.getsignal(signal.SIGHUP)
     yield partial(signal.signal, signal.SIGHUP)
     signal.signal(signal.SIGHUP, before)

@@ -1,4 +1,4 @@
-"""The drills of two sites, against a simulated pair."""
+"""The two-site drills, against a simulated pair of sites."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ SITES = (site("north", "192.0.2.100"), site("south", "192.0.2.101"))
 
 
 class Pair:
-    """The nodes, the command `sites` and LangFlow of two sites."""
+    """Fakes the nodes, the `sites` command and LangFlow for two sites."""
 
     def __init__(self) -> None:
         self.modes = {"north": "following", "south": "writing"}

@@ -1,4 +1,4 @@
-"""The order of a soak, its end, and its verdict; the runs themselves are the engine's (`test_engine.py`)."""
+"""A soak test's order, end and verdict. `test_engine.py` covers the individual runs."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def test_a_plan_holds_no_more_than_the_time_and_is_the_begin_of_the_run() -> Non
 
 
 class FakeEngine:
-    """Each run takes a minute of the clock."""
+    """Each run advances the fake clock by one minute."""
 
     def __init__(self, **bad: Record) -> None:
         self.bad = bad
@@ -96,7 +96,7 @@ def test_it_ends_when_nothing_could_run_for_a_whole_round() -> None:
     ("records", "outcome", "line"),
     [
         ([GOOD, END], Outcome.PASSED, "1 faults, 20 writes acknowledged, 0 lost, 0 unsafe"),
-        # A budget is another question.
+        # An exceeded budget is reported, but does not fail the soak test.
         (
             [record("x", Outcome.FAILED, within_budget=False), END],
             Outcome.PASSED,

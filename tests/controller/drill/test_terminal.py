@@ -39,7 +39,7 @@ def test_planned_work_tells_its_time_and_the_longest_gaps() -> None:
 
 
 def test_planned_work_becomes_rows_of_one_table(tmp_path: Path) -> None:
-    """A command that could not begin is tried again, and is no row."""
+    """A command that could not start gets no row, because it is retried."""
     classes = {"ui": ClassStats(10, 0, 0.14, 1, 2), "run": ClassStats(20, 3, 4.0, 1, 2)}
     for outcome, title in (
         (Outcome.PASSED, "a | b"),
