@@ -47,7 +47,7 @@ def site(*groups: str) -> Site:
 
 
 class FakeRemote:
-    """Answers by node's name; None raises."""
+    """Returns the response configured for each node name, or raises RemoteError if it is None."""
 
     def __init__(self, **answers: Completed | None) -> None:
         self.answers = answers

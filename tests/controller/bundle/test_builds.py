@@ -1,4 +1,4 @@
-"""Builds by an account that reaches the container engine through sudo alone."""
+"""Builds by a user who can access the container engine only through sudo."""
 
 from __future__ import annotations
 

@@ -134,7 +134,7 @@ def test_a_helper_of_the_script_is_read_too() -> None:
 
 
 def test_a_batch_is_of_the_table_that_it_was_opened_for() -> None:
-    """The same name twice in one function, as LangFlow's d42f18a9b760 has it."""
+    """One function reuses the batch variable's name, as LangFlow's migration d42f18a9b760 does."""
     body = (
         "op.create_table('new')\n"
         "with op.batch_alter_table('{0}') as b:\n    b.drop_column('x')\n"

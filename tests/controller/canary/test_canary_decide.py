@@ -25,12 +25,12 @@ WANTED = 200
 
 
 def times(*pairs: tuple[float, int]) -> dict[int, int]:
-    """Milliseconds and how many requests took them."""
+    """Build a latency histogram from (milliseconds, request count) pairs."""
     return {step_of(milliseconds): number for milliseconds, number in pairs}
 
 
 def traffic(requests: int, errors: int = 0, *pairs: tuple[float, int], like: int = 100) -> Traffic:
-    """Requests of which most take `like` ms, unless said otherwise."""
+    """Return traffic whose successful requests take `like` ms, unless `pairs` gives the latencies."""
     return Traffic(requests, errors, times(*(pairs or ((like, requests - errors),))))
 
 
@@ -108,7 +108,7 @@ def test_one_in_ten_that_hangs_does_not_show_in_the_middle_and_is_found() -> Non
 
 
 def test_a_few_long_flows_do_not_make_a_canary_slow() -> None:
-    """The mean would: it is 4 s against 0.1 s."""
+    """Two runs of 120 s raise the canary's mean to 0.9 s, but its median stays at 0.1 s."""
     rest = traffic(3000, 0, (100, 2980), (120000, 20))
     assert verdict(traffic(300, 0, (100, 298), (120000, 2)), rest).do == PROMOTE
 

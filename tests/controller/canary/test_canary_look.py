@@ -91,7 +91,7 @@ def site() -> Any:
 
 
 class Nodes:
-    """Three nodes of which some are canaries, and balancers with a log of their own."""
+    """Three nodes, some of them canaries. Each balancer has its own log."""
 
     def __init__(
         self, canaries: tuple[str, ...] = ("n3",), each: int = 100, age: float = 900.0

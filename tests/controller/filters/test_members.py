@@ -1,4 +1,4 @@
-"""cluster_members: order kept, the right address chosen, the host named when there is none."""
+"""cluster_members keeps the order, picks the right address, and names a host that has none."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""The scripted server, through its socket."""
+"""The scripted model server, tested through its socket."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A daemon that someone else has set up is named, and the kit's own never is."""
+"""Preflight reports a daemon that someone else has set up, and never one of the kit's own."""
 
 import hashlib
 import runpy
@@ -11,7 +11,7 @@ from langflow_ha.controller.preflight.daemons import problems
 
 @pytest.fixture
 def node(tmp_path: Path):
-    """Returns the evidence against a node's HAProxy, which is installed and has the package's configuration."""
+    """Return a function that looks for signs of a foreign HAProxy on a node that has the packaged configuration."""
     evidence = runpy.run_path(str(ROOT / "roles/preflight/library/preflight_daemons.py"))[
         "evidence"
     ]

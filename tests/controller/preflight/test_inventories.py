@@ -1,4 +1,4 @@
-"""The inventories in the repository, through ansible-playbook: good once filled in, refused before."""
+"""The repository's inventories, run through ansible-playbook: refused with placeholders, accepted once filled in."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def preflight(inventory: Path, *options: str | Path) -> subprocess.CompletedProc
 
 
 def filled_in(name: str, target: Path) -> list[str | Path]:
-    """Copy an inventory with the examples beside its CHANGE_ME as values, and make its secrets."""
+    """Copy an inventory, replace each CHANGE_ME with the example beside it, and generate the secrets."""
     shutil.copytree(ROOT / "inventories" / name, target)
     for path in target.rglob("*.yml"):
         path.write_text(EXAMPLE.sub(r"\1", path.read_text("utf-8")), "utf-8")
@@ -77,7 +77,7 @@ NFS = {
     "mounted": ("external_shared_directory",),
     "server": ("nfs_exported_directory",),
 }
-"""The ways to have files on NFS, by the lines of inventories/minimal that have to be uncommented."""
+"""The NFS setups, each with the variables to uncomment in inventories/minimal."""
 
 
 @pytest.mark.parametrize("way", NFS)
@@ -125,7 +125,7 @@ COMPANY = {
     "operator_networks": "198.18.10.0/24",
     "vip_ipv4": "198.18.10.100",
 }
-"""What a company has in group_vars/all, and the short forms of two settings."""
+"""A company's unrelated variables in group_vars/all, and the short forms of two settings."""
 
 
 def test_what_is_not_the_kits_is_left_alone(tmp_path: Path) -> None:

@@ -136,7 +136,7 @@ def good() -> Inventory:
 
 
 def apply(inventory: Inventory, case: dict[str, Any]) -> None:
-    """Change a good inventory as a case of bad/*.yml says."""
+    """Apply a case from bad/*.yml to a valid inventory."""
     for host in case.get("drop_hosts", []):
         del inventory.hosts[host]
         for members in inventory.groups.values():

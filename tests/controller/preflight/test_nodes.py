@@ -21,7 +21,7 @@ from langflow_ha.controller.secrets.authority import authority_certificate, new_
 DEFAULTS = yaml.safe_load((ROOT / "roles/preflight/defaults/main.yml").read_text())
 OPTIONAL = {"nfs_server", "traces", "sso", "pgbouncer", "pgbouncer_client"}
 EVERYTHING = [component for component in PORTS if component not in OPTIONAL]
-"""Of a converged node with what is on by default; an NFS server is a machine of its own."""
+"""The components of a converged node with default settings. An NFS server is a separate machine."""
 
 
 def record(number: int) -> dict[str, Any]:

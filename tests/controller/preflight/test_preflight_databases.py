@@ -1,4 +1,4 @@
-"""Preflight refuses what the databases cannot take, and what it accepts reaches Patroni unchanged."""
+"""Preflight refuses settings that the databases cannot support, and accepted ones reach Patroni unchanged."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""secrets init: complete, strong, merged, private, and openable by Ansible itself."""
+"""`secrets init` writes a complete, private vault of strong secrets that keeps existing values and that Ansible can decrypt."""
 
 import stat
 import subprocess
@@ -101,7 +101,7 @@ def test_second_run_changes_no_byte(site: tuple[Path, Path]) -> None:
 def test_merge_keeps_what_is_there_and_fills_placeholders(site: tuple[Path, Path]) -> None:
     vault_file, _ = paths(site[0])
     vault_file.parent.mkdir(parents=True)
-    # A plain file, as an operator may start with: it gets encrypted.
+    # An operator may start with a plaintext file, which then gets encrypted.
     vault_file.write_text(
         "secret_valkey_password: chosenByTheOperator42\n"
         "secret_haproxy_stats_password: CHANGE_ME\n"
@@ -191,7 +191,7 @@ def test_command_line(tmp_path: Path) -> None:
 
 KEY = "secret_langflow_secret_key"
 LANGFLOWS_OWN = "k" * 43
-"""What LangFlow generates: base64 of 32 bytes without its padding."""
+"""The format that LangFlow generates: 32 bytes in base64 without padding."""
 
 
 def set_by_command(site: tuple[Path, Path], *arguments: str, stdin: str = "") -> tuple[int, str]:

@@ -1,4 +1,4 @@
-"""secrets rotate: new values, what stays beside them, and what is refused."""
+"""`secrets rotate`: new values, the previous values kept beside them, and refusals."""
 
 from __future__ import annotations
 

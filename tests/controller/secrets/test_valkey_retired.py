@@ -52,7 +52,7 @@ SERVER = f'''\
 def test_the_former_password_ends_also_where_the_server_was_restarted_meanwhile(
     tmp_path: Path, requirepass: str
 ) -> None:
-    """Its file has the new `requirepass` by then, and its user both passwords."""
+    """After a restart, `requirepass` already has the new value from the file, and the user has both passwords."""
     state = tmp_path / "state"
     state.write_text(json.dumps({"requirepass": requirepass, "user": ["former", "new"]}))
     code, out = _retire(tmp_path)

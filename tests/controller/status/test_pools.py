@@ -1,4 +1,4 @@
-"""Pools in the status: what is shown, and which losses they rule out."""
+"""Pools in the status: what is shown, and which nodes a pool cannot afford to lose."""
 
 import csv
 from dataclasses import replace

@@ -345,7 +345,7 @@ def test_a_secret_may_come_from_a_collections_lookup(tmp_path: Path) -> None:
         "    vip_ipv4: 192.0.2.10/24\n"
         "    secret_langflow_superuser_password: \"{{ lookup('community.general.random_string', length=7) }}\"\n"
     )
-    # In a process of its own, as the commands are: other tests load collections in their own ways.
+    # Use a separate process, as the commands do, because other tests load Ansible collections differently.
     program = (
         "import sys, pathlib; from langflow_ha.controller.site.inventory import load_site; "
         "print(load_site(inventory=pathlib.Path(sys.argv[1])).credentials['password'])"

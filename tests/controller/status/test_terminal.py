@@ -1,4 +1,4 @@
-"""Tables in a log are not cut to the 80 columns of a terminal that is not there."""
+"""Tables are not truncated to 80 columns when the output is not a terminal."""
 
 import io
 import sys

@@ -1,4 +1,4 @@
-"""The overload benchmark counts honestly."""
+"""The overload benchmark's targets and its open-loop clients."""
 
 from __future__ import annotations
 

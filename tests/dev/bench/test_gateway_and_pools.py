@@ -1,4 +1,4 @@
-"""The rows `gateway` and `pools` measure what they say, and print a miss as a miss."""
+"""The benchmark rows `gateway` and `pools`: what they measure, and how they report a missed target."""
 
 from __future__ import annotations
 

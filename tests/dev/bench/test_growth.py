@@ -1,4 +1,4 @@
-"""The growth row runs the real playbooks, and judges the time per host."""
+"""The growth row runs the real playbooks and evaluates the time per host."""
 
 from __future__ import annotations
 

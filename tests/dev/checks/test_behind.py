@@ -21,7 +21,7 @@ while time.time() < float(sys.argv[2]):
     pass
 print(time.process_time() - began)
 """
-"""As a worker of Ansible, it begins a session."""
+"""The loop starts a new session, as an Ansible worker does."""
 
 
 @pytest.mark.skipif(not os.access(SHARES, os.W_OK), reason="not root with control groups v1")

@@ -1,4 +1,4 @@
-"""Links that hold in the repository hold in the site too."""
+"""Links that work in the repository also work on the documentation site."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Disks of the databases, with an engine that takes notes and a mkfs that makes nothing."""
+"""The lab's database disks, with a fake container engine and a stub for mkfs."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ LAB = plan("d", "tiers")
 
 
 class Notes(Engine):
-    """An engine that writes down what it is asked, and refuses what has `refuses` in it."""
+    """An engine that records its calls, and fails those that have `refuses` as an argument."""
 
     def __init__(self) -> None:
         self.asked: list[str] = []
@@ -99,7 +99,7 @@ def test_a_disk_that_is_there_is_attached_again_and_never_made_anew(lab: Lab) ->
     disk.make(engine, lab, lab.nodes, "image", print)
     assert (lab.directory / "disks/db1.ext4").read_text() == "rows"
     assert engine.about("losetup --find")[-1].endswith("disks db1")
-    # The engine may have lost it. One that it has stays as it is.
+    # The volume is created again in case the engine has lost it. An existing volume is not changed.
     assert len(engine.about("volume create")) == 1
 
 

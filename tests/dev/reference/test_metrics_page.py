@@ -70,7 +70,7 @@ def test_the_page_is_of_this_release() -> None:
 
 
 class Node:
-    """Answers one question."""
+    """Returns a fixed response and records the script."""
 
     def __init__(self, answer: Completed) -> None:
         self.answer, self.asked = answer, ""

@@ -1,4 +1,4 @@
-"""docs/reference.md is what the argument specs say."""
+"""docs/reference.md matches the argument specs."""
 
 from __future__ import annotations
 

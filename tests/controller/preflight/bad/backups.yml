@@ -1,6 +1,6 @@
 ---
-# Targets of backups.
-# Each case is a patch of good.yml and all that preflight has to say about it.
+# Backup targets.
+# Each case is a patch of good.yml, with every finding that preflight must report.
 - name: directory without a path
   set:
     backup_target: directory

@@ -1,6 +1,6 @@
 ---
 # Certificates. The files under /pki are made by the test.
-# Each case is a patch of good.yml and all that preflight has to say about it.
+# Each case is a patch of good.yml, with every finding that preflight must report.
 - name: certificate without key
   set:
     edge_certificate_file: /pki/good.crt

@@ -1,6 +1,6 @@
 ---
-# Alerts that nobody would get.
-# Each case is a patch of good.yml and all that preflight has to say about it.
+# Monitoring settings, such as alerts that would never be delivered.
+# Each case is a patch of good.yml, with every finding that preflight must report.
 - name: receivers without anybody who sends
   set:
     alert_webhook_urls: ["https://alerts.example.org/x"]

@@ -1,6 +1,6 @@
 ---
 # Variable names and values in general.
-# Each case is a patch of good.yml and all that preflight has to say about it.
+# Each case is a patch of good.yml, with every finding that preflight must report.
 - name: misspelt variable
   set:
     vip_timming: fast

@@ -1,6 +1,6 @@
 ---
 # An overload hook that could not work.
-# Each case is a patch of good.yml and all that preflight has to say about it.
+# Each case is a patch of good.yml, with every finding that preflight must report.
 - name: turned on and nothing else
   set:
     overload_enabled: true

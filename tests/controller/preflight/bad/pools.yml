@@ -1,6 +1,6 @@
 ---
-# Pools that do not divide the LangFlow nodes, or cannot lose one.
-# Each case is a patch of good.yml and all that preflight has to say about it.
+# Pools that do not partition the LangFlow nodes, or cannot tolerate the loss of a node.
+# Each case is a patch of good.yml, with every finding that preflight must report.
 - name: a host in two pools
   groups:
     langflow_editor: [n1, n2]

@@ -1,6 +1,6 @@
 ---
 # Secrets.
-# Each case is a patch of good.yml and all that preflight has to say about it.
+# Each case is a patch of good.yml, with every finding that preflight must report.
 - name: no vault at all
   unset:
     - secret_postgresql_superuser_password

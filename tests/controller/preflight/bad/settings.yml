@@ -1,6 +1,6 @@
 ---
 # Versions, networks, production.
-# Each case is a patch of good.yml and all that preflight has to say about it.
+# Each case is a patch of good.yml, with every finding that preflight must report.
 - name: version latest
   set:
     langflow_version: latest

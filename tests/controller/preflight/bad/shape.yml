@@ -1,6 +1,6 @@
 ---
 # Hosts, groups and addresses.
-# Each case is a patch of good.yml and all that preflight has to say about it.
+# Each case is a patch of good.yml, with every finding that preflight must report.
 - name: host in a group but not in the cluster
   add_hosts:
     n4:

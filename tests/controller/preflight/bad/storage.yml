@@ -1,6 +1,6 @@
 ---
 # Object stores and shared directories.
-# Each case is a patch of good.yml and all that preflight has to say about it.
+# Each case is a patch of good.yml, with every finding that preflight must report.
 - name: S3 without endpoint and bucket
   set:
     storage_backend: s3

@@ -1,6 +1,6 @@
 ---
 # Virtual addresses.
-# Each case is a patch of good.yml and all that preflight has to say about it.
+# Each case is a patch of good.yml, with every finding that preflight must report.
 - name: no prefix length
   set:
     vip_ipv4: 198.18.10.100
