@@ -3,12 +3,12 @@
 
     stand_in.py ADDRESS DIRECTORY
 
-- ``GET /health_check``: 200 whatever the directory does, as LangFlow answers
+- ``GET /health_check``: 200 regardless of the directory's state, like LangFlow
 - ``PUT /<name>``: write the body as LangFlow does (open, write, close; no fsync), then 200 with its SHA-256
 - ``GET /<name>``: the SHA-256 of the file's content, 404 when there is none
 - ``GET /``: the names of all files
 
-What fails is 500 with the error.
+A failed operation returns 500 with the error.
 """
 
 import hashlib
@@ -26,7 +26,7 @@ class Handler(BaseHTTPRequestHandler):
     directory: Path
 
     def do_GET(self) -> None:
-        """Ready, the list, or the digest of a file."""
+        """Serve the health check, the file list or a file's digest."""
         if self.path == "/health_check":
             self.answer(HTTPStatus.OK, "ok")
         elif self.path == "/":
@@ -35,7 +35,7 @@ class Handler(BaseHTTPRequestHandler):
             self.tried(lambda: hashlib.sha256(self.file().read_bytes()).hexdigest())
 
     def do_PUT(self) -> None:
-        """Write the body."""
+        """Write the request body to the file."""
         body = self.rfile.read(int(self.headers["Content-Length"]))
 
         def write() -> str:

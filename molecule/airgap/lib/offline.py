@@ -35,12 +35,10 @@ FORGET = "rm -rf /var/lib/apt/lists/* /var/cache/apt/*.bin /var/cache/apt/archiv
 
 
 def lab() -> Lab:
-    """Return the scenario's lab."""
     return service.load(f"molecule-{os.environ['MOLECULE_SCENARIO_NAME']}")
 
 
 def controller(site: Lab) -> str:
-    """Name of the controller's container."""
     return f"lfha-{site.name}-controller"
 
 

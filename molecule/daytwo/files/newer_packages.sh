@@ -1,6 +1,6 @@
 #!/bin/sh
-# newer_packages.sh PACKAGE…: give this node a repository with newer versions of packages that it has, as a mirror would have them.
-# They are the same but for their version.
+# newer_packages.sh PACKAGE…: give this node a repository with newer versions of installed packages, as a mirror would.
+# Only the version number differs from the installed package.
 set -eu
 repository=/srv/newer
 mkdir -p "$repository"

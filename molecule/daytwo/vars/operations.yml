@@ -1,8 +1,8 @@
 ---
 packages: [haproxy, keepalived, postgresql-17, valkey-server]
 update_packages: [update_packages.yml, "--extra-vars={{ {'update_packages_only': packages} | to_json }}"]
-# Nothing here announces a pause, so no request may fail. Operations with --allow-degraded start on a cluster that does not match
-# its inventory (a departing node may still have a duty). Operations that may leave the cluster with one node fewer come last.
+# No operation here has planned downtime, so no request may fail. Operations with --allow-degraded start on a cluster that does not match
+# its inventory (a departing node may still have a leader role). Operations that may leave the cluster with one node fewer come last.
 operations:
   - name: "`site.yml`: other settings of HAProxy, PostgreSQL and LangFlow"
     first: [[cp, "{{ scenario_directory }}/files/settings.yml", "{{ inventory }}/group_vars/all/"]]
@@ -35,7 +35,7 @@ operations:
   - name: "`flows.yml`: a changed flow"
     first: ["{{ commit_flow + ['pass'] }}"]
     run: [flows.yml, "--extra-vars=flows_verb=push flows_repository={{ flows }}"]
-  # Its canary makes the file that the flow itself then stumbles over.
+  # The canary creates the file, so the pushed flow then fails to create it.
   - name: "`flows.yml`: a flow that fails after its canary, and is put back"
     first: ["{{ commit_flow + ['open(\"/tmp/daytwo\", \"x\").close()'] }}"]
     fails_with: "put back: "

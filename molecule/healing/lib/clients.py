@@ -15,7 +15,7 @@ from langflow_ha.controller.site.inventory import Site
 
 CLASSES = ("ui", "api", "write", "run")
 SHARE = 0.2
-"""Of the drills' usual load, as in the other scenarios: the spare is installed by the processors that serve."""
+"""Fraction of the drills' usual load, as in the other scenarios. Installing the spare shares the CPUs with the serving node."""
 
 
 def during(

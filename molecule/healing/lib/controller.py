@@ -32,7 +32,6 @@ printf '%s' "$1" >/etc/systemd/system/{RECEIVER}.d/scenario.conf
 
 
 def lab() -> Lab:
-    """Return the scenario's lab."""
     return service.load(f"molecule-{os.environ['MOLECULE_SCENARIO_NAME']}")
 
 
@@ -57,7 +56,7 @@ def run(site: Lab, *command: str) -> str:
 
 
 def write_settings(site: Lab) -> None:
-    """Write what the operator sets for the hook, beside the lab's own file."""
+    """Write the operator's settings for the overload hook, beside the lab's own variables file."""
     here = machine(site)
     settings = {
         "overload_enabled": True,

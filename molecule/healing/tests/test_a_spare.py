@@ -15,7 +15,7 @@ from ..lib import clients, controller
 
 FIRES_S, JOINS_S = 480, 1500
 MADE_UP = "/var/lib/prometheus/node-exporter/scenario.prom"
-"""A card of which the node tells that it is busy: processors that are would keep the spare from joining."""
+"""Textfile with fake metrics of a busy GPU. Real CPU load would keep the spare from joining."""
 AMTOOL = ("amtool", "--http.config.file=/etc/prometheus/amtool-http.yml", "--output=json")
 
 

@@ -17,12 +17,12 @@ from ..lib import clients
 NODES = ("n1", "n2")
 HEAD = "    async def message_response(self) -> Message:\n"
 KEPT = 200 << 20
-"""Bytes that every run of the flow leaves in the process."""
+"""Bytes that each run of the flow leaks."""
 KEEPS = f"""        import lfx
         lfx.kept = [*getattr(lfx, "kept", []), b"x" * {KEPT}]
 """
 WAIT_S = 1800
-"""The agent waits for five minutes, and both have their turn."""
+"""Covers the agent's five-minute delay and the restarts of both nodes."""
 
 
 def leaky() -> dict[str, Any]:

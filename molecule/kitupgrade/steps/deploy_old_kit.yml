@@ -44,7 +44,7 @@
         chdir: "{{ old_kit }}"
       loop:
         - [langflow-ha, bundle, build]
-        # Today's lab may set variables that the earlier kit does not know.
+        # The current lab may set variables that the earlier kit does not know.
         - [ansible-playbook, "--inventory={{ inventory }}", playbooks/site.yml, '--extra-vars={"preflight_skip": ["unknown"]}']
       environment:
         PYTHONPATH: "{{ old_kit }}/scripts"

@@ -1,12 +1,12 @@
 ---
 # Operations with --allow-degraded start on a cluster that does not match its inventory.
 operations:
-  # Without a fourth LangFlow: with it, five nodes take more than half of two cores at rest.
+  # No fourth LangFlow: with it, five idle nodes use more than half of two cores.
   - name: "`site.yml`: two nodes for five members of etcd and Valkey"
     first:
       - [langflow-ha, lab, add, "--name={{ lab }}"]
       - [langflow-ha, lab, add, "--name={{ lab }}"]
-      # Machines have processors of their own. Here two that install packages would take two fifths of all from those that serve.
+      # Unlike real machines, the nodes share CPUs. Two that install packages would take 40 % of the CPU time from the serving nodes.
       - [docker, update, --cpu-shares=50, "lfha-{{ lab }}-n4", "lfha-{{ lab }}-n5"]
       - "{{ regroup + 'n4 cluster etcd valkey'.split() }}"
       - "{{ regroup + 'n5 cluster etcd valkey'.split() }}"

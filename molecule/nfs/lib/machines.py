@@ -24,7 +24,7 @@ CLIENTS = ("app1", "app2")
 SERVER = "nfs1"
 FILE_BYTES = 65536
 PATIENCE_S = 180.0
-"""For what has no bound of its own; machines on a busy host are slow."""
+"""Default timeout. It is generous because virtual machines on a busy host are slow."""
 
 
 @dataclass(frozen=True)
@@ -91,7 +91,7 @@ class Machines:
             return str(answer.read().decode()).strip()
 
     def view(self, name: str) -> View:
-        """Ask a node's agent."""
+        """Query a node's health agent."""
         status: dict[str, Any] = json.loads(self.get(name, "/status", port=7950))
         share = status["checks"].get("share", {})
         return View(

@@ -17,7 +17,7 @@ config = SimpleNamespace(
     files_store=None, files_directory="/srv/langflow/files", files_owner_id=860, work=Path("{COPY}").parent
 )
 Files(config, run)."""
-"""What `langflow-ha-backup` does with the share; the database, which it also needs, is not on these machines."""
+"""The part of `langflow-ha-backup` that uses the share. The whole tool needs a database, which these machines lack."""
 
 TIMEOUT_S = 180.0
 

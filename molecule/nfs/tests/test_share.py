@@ -12,11 +12,11 @@ from langflow_ha.dev.lab.model import Lab
 from ..lib.machines import CLIENTS, FILE_BYTES, SERVER, Machines, Write
 
 REPORT_BOUND_S = 5.0
-"""Within this the agent has to report a share that fails."""
+"""Time limit for the agent to report a failing share."""
 RETURN_BOUND_S = 30.0
-"""Within this writes go on once the server listens again: its grace time (15 s) and the clients' next try to connect."""
+"""Time limit for writes to resume once the server listens again: its grace period (15 s) plus the clients' next reconnect."""
 LATE_BOUND_S = 60.0
-"""Within this a node that booted without the server serves: grace time, a try to mount that is under way, start of LangFlow."""
+"""Time limit for a node that booted without the server to serve: the grace period, a mount attempt in progress and LangFlow's start."""
 NFS_PORT = 2049
 DOWN = "down #share failing only here"
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs in a container of Debian 13: the S3 server from its Go module, checked by the checksum database. Into /out/versitygw.
+# Runs in a Debian 13 container. Builds the S3 server into /out/versitygw from its Go module, verified against the checksum database.
 set -eu
 step() { printf 'step %s\n' "$*"; }
 

@@ -1,6 +1,6 @@
-"""The object store of the scenario: built, given a certificate, started, and asked from outside of the site.
+"""Build the scenario's object store, give it a certificate, start it, and query it from outside the site.
 
-Run as a program it starts the store, with two buckets and an owner for each; the keys are those of the site's vault.
+Run as a program, it starts the server with two buckets and an owner for each. The keys come from the site's vault.
 """
 
 from __future__ import annotations
@@ -48,7 +48,7 @@ class Account:
 
 
 def accounts(lab: Lab) -> tuple[Account, Account]:
-    """The owners of the bucket for files and of the one for backups, as the vault has them."""
+    """Return the owners of the files bucket and the backup bucket, with their keys from the vault."""
     secrets = Vault(paths(lab.inventory)[0], lab.vault_password_file).read()
     files, backups = (
         Account(bucket, secrets[f"secret_{name}_access_key"], secrets[f"secret_{name}_secret_key"])
@@ -58,7 +58,6 @@ def accounts(lab: Lab) -> tuple[Account, Account]:
 
 
 def container_name(lab: Lab) -> str:
-    """Name of the store's container."""
     return f"lfha-{lab.name}-store"
 
 
@@ -95,7 +94,7 @@ def certificates(directory: Path, address: str) -> None:
 
 
 def build() -> None:
-    """Compile the server unless it is there."""
+    """Compile the server unless the binary exists."""
     if not BINARY.exists():
         container.run(
             "debian13",
@@ -109,7 +108,7 @@ def build() -> None:
 
 
 def start(lab: Lab) -> None:
-    """Start the store with its buckets; the one for files keeps versions."""
+    """Start the object store and create its buckets. The files bucket is versioned."""
     engine = Engine()
     directory = lab.store_ca_file.parent.resolve()
     certificates(directory, lab.store_address)
@@ -141,7 +140,7 @@ def start(lab: Lab) -> None:
 
 
 def run(lab: Lab, *command: str) -> str:
-    """Run a command beside the store; RuntimeError when it fails."""
+    """Run a command in the object store's container, and raise RuntimeError if it fails."""
     code, output = Engine().execute(container_name(lab), *command)
     if code:
         raise RuntimeError(f"{command[0]} {command[1]}: {output}")

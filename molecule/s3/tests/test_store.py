@@ -1,4 +1,4 @@
-"""LangFlow and the backups with an object store that is not MinIO, seen from the user's side and from the store's."""
+"""LangFlow and the backups on an object store other than MinIO, checked through LangFlow's API and in the buckets."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def on_node(lab: Lab, *command: str) -> str:
 
 
 def listed(lab: Lab, account: Account, element: str, query: str = "?list-type=2") -> list[str]:
-    """Keys in a bucket, as the store's own listing has them."""
+    """Return the keys in a bucket, from the object store's own listing."""
     found = ElementTree.fromstring(ask(lab, account, query))
     return [str(entry.findtext(f"{NAMESPACE}Key")) for entry in found.iter(f"{NAMESPACE}{element}")]
 
@@ -80,7 +80,7 @@ def test_a_file_goes_in_comes_back_and_goes(
 
 
 def test_a_stranger_gets_nothing(lab: Lab, files: Account, backups: Account) -> None:
-    """The key of the backups does not open the files."""
+    """The backup key gives no access to the files bucket."""
     stranger = Account(files.bucket, backups.access_key, backups.secret_key)
     with pytest.raises(RuntimeError, match="403"):
         ask(lab, stranger, "?list-type=2")

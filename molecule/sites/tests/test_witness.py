@@ -11,7 +11,7 @@ from langflow_ha.controller.drill.sites.state import State
 
 pytestmark = pytest.mark.anyio
 WATCH_S = 180
-"""Three times what the standby site waits before it promotes itself."""
+"""Three times the standby site's delay before it promotes itself."""
 
 
 async def armed(pair: Pair) -> list[State]:

@@ -1,4 +1,4 @@
-"""The lab of the scenario."""
+"""Fixtures for the scenario's lab."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""After every step: each node runs the version that the inventory names, on a schema that it knows, and starts at boot."""
+"""After every step, each node runs the inventory's version on a schema that this version knows, and starts it at boot."""
 
 from __future__ import annotations
 

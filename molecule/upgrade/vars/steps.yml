@@ -1,3 +1,3 @@
 ---
-# What every step of this scenario says, besides ../../shared/vars/operator.yml.
+# Variables shared by this scenario's steps, in addition to ../../shared/vars/operator.yml.
 version_file: "{{ inventory }}/group_vars/all/version.yml"
