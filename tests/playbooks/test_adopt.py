@@ -1,4 +1,4 @@
-"""What could fail once the old instance has stopped is looked at before."""
+"""Whatever could fail after the old instance has stopped is checked beforehand."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def test_every_node_is_judged_before_the_first_copy_and_reached_before_the_stop(
 
 
 def test_a_key_that_the_vault_takes_is_one_that_the_nodes_take() -> None:
-    """Old instances may have one of `openssl rand -base64 32`."""
+    """An old instance may have a key from `openssl rand -base64 32`."""
     text = (ROOT / "roles/langflow/tasks/check.yml").read_text("utf-8")
     (pattern,) = re.findall(r"langflow_secret_key is match\('(.*?)'\)", text)
     for key in (
@@ -95,7 +95,7 @@ def test_a_copy_that_would_fill_a_disk_is_not_fetched(
 
 @pytest.mark.playbooks
 def test_the_old_instance_is_started_again_when_the_move_fails(tmp_path: Path) -> None:
-    """Its last copy cannot be made here: there is no such directory."""
+    """The final copy fails here, because the work directory does not exist."""
     log, copy = tmp_path / "log", tmp_path / "copy"
     copy.mkdir()
     specs = yaml.safe_load((ROOT / "roles/adopt/meta/argument_specs.yml").read_text("utf-8"))

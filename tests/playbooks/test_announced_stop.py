@@ -1,4 +1,4 @@
-"""The announced stop of an upgrade: who gets in, and what happens when a part of it goes wrong."""
+"""The offline upgrade: when traffic returns, and what happens when a step fails."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ HARMS = {"abc (Drop it)": ["drop column"]}
 
 
 def test_nobody_gets_in_before_every_node_is_proved(world: World) -> None:
-    """What is written on a node that is ready early would be gone with the restore."""
+    """A restore would lose the writes accepted by a node that was ready early."""
     world.fails = "n2 verify flow"
     out = world.run("upgrade.yml", "-e", "upgrade_way=stop")
     assert world.code != 0 and world.versions() == [OLD, OLD], out
@@ -22,12 +22,12 @@ def test_nobody_gets_in_before_every_node_is_proved(world: World) -> None:
             "langflow install",
             *("langflow stop", "haproxy drain n1", "haproxy drain n2"),
             *("langflow configure", "langflow start", "verify flow"),
-            # Before the restore, which may fail after it has started LangFlow.
+            # Undrain before the restore, which may fail after it has started LangFlow.
             *("langflow stop", "haproxy undrain n1", "haproxy undrain n2"),
             *("langflow go_back", "langflow start"),
             "verify main",
         ]
-    # A site that serves nobody calls somebody soon, also when the controller dies in the middle.
+    # The silence is short, so an outage pages soon even if the controller dies during the upgrade.
     felt = [line for line in world.silences if "LangflowApiTimeout" in line]
     assert {line.split(" alertname")[0] for line in felt} == {
         "silence 192.0.2.11 stop for an upgrade 30m"
@@ -39,7 +39,7 @@ def test_nobody_gets_in_before_every_node_is_proved(world: World) -> None:
 
 
 def test_a_stop_after_the_migration_of_an_earlier_run_keeps_the_new_version(world: World) -> None:
-    """The version before would refuse the schema, and a restore would take back what was done since."""
+    """The previous version would refuse the schema, and a restore would lose the writes since the migration."""
     world.upgraded()
     world.traffic, world.fails = {"n2": "DRAIN"}, "n2 langflow start"
     out = world.run("upgrade.yml", "-e", "upgrade_way=stop")
@@ -54,9 +54,9 @@ def test_a_stop_after_the_migration_of_an_earlier_run_keeps_the_new_version(worl
 
 
 def test_a_node_that_is_lost_when_the_others_are_through_takes_no_data_back(world: World) -> None:
-    """One failed connection would have restored the database around a member that may be alive."""
+    """Otherwise one failed connection would trigger a database restore while a member may still be running."""
     world.pending, world.harms, world.loses = ["new"], HARMS, "n2 langflow start"
-    # It held the database, and the other LangFlow was just starting.
+    # n2 had the primary, and n1's LangFlow was just starting.
     world.gives_up = "n1"
     out = world.run("upgrade.yml")
     assert world.code != 0 and f"{NEW} is not on every node. n2: became unreachable" in out, out

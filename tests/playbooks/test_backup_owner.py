@@ -1,4 +1,4 @@
-"""A node on which postgres has another number must not make the shared backups its own: the primary could archive no more."""
+"""A node where postgres has another UID must not take ownership of the shared backups, or the primary could no longer archive."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""bundle.yml asks for what the inventory needs, and for nothing else."""
+"""bundle.yml requests exactly the parts that the inventory needs."""
 
 from __future__ import annotations
 

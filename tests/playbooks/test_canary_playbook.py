@@ -1,4 +1,4 @@
-"""One node on another version: only it is touched, and it is promoted or goes back."""
+"""A canary upgrade changes only one node, which is then promoted or rolled back."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def canary(world: World, *options: str, node: str = "n2", version: str = NEW) ->
 
 
 def steps(world: World, node: str) -> list[str]:
-    """What changed a node, in order: without what is installed beside, and without proofs that the cluster answers."""
+    """Return the calls that changed a node, in order, without side-by-side installation and cluster checks."""
     calls = world.calls(node, "haproxy", "langflow", "verify")
     return [call for call in calls if call.split()[1] not in ("install", "main", "providers")]
 
@@ -60,7 +60,7 @@ def test_only_the_canary_changes_and_it_has_its_share(world: World) -> None:
 
 
 def test_a_canary_stays_until_it_is_promoted_and_all_can_still_go_back(world: World) -> None:
-    """One story, for a canary takes a while to come into being."""
+    """One test covers the whole sequence, because setting up a canary is slow."""
     world.verdict = (2, "")
     out = canary(world)
     assert world.code == 0 and "Verdict: not compared" in out, out
@@ -119,7 +119,7 @@ def test_a_canary_that_is_no_good_goes_back_and_nothing_else_is_touched(
 
 
 def test_a_node_without_a_share_gets_no_version(world: World) -> None:
-    """It would have a full one."""
+    """Otherwise the canary would get a full share of the traffic."""
     (world.path / "nodes/n2/share").mkdir()
     out = canary(world)
     assert world.code != 0 and "was not accepted. n2: Send the traffic share" in out
@@ -150,7 +150,7 @@ def test_without_a_verdict_it_stays_and_a_pipeline_fails(world: World) -> None:
     assert world.code != 0 and "the verdict is undecided: n2 stays a canary" in out, out
     assert world.versions() == [OLD, NEW] and world.shares() == {"n2": "11"}
 
-    # Of an earlier run: nothing in this one knows the way back.
+    # The canary is from an earlier run, so this run does not know what to roll back to.
     world.verdict = ABORT
     out = canary(world, "-e", "canary_decide=true")
     assert world.code != 0 and "the verdict is abort: n2 stays a canary" in out, out

@@ -1,4 +1,4 @@
-"""Whether a database member leads, asked while its Patroni restarts: PostgreSQL leads on all the while."""
+"""Detecting the primary while its Patroni restarts. PostgreSQL stays primary throughout."""
 
 from __future__ import annotations
 
@@ -30,7 +30,6 @@ class Restarting(BaseHTTPRequestHandler):
     answers = 0
 
     def do_GET(self) -> None:
-        """Answer, or hang up."""
         Restarting.answers += 1
         if Restarting.answers == 1:
             return
@@ -44,7 +43,7 @@ class Restarting(BaseHTTPRequestHandler):
 
 
 def ask(directory: Path, url: str) -> str:
-    """Run the question against a member with this address, and return what the playbook said."""
+    """Run the role check against the member at `url`, and return the playbook's output."""
     (directory / "play.yml").write_text(PLAY)
     settings = {
         "ansible_connection": "local",

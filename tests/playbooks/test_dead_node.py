@@ -1,4 +1,4 @@
-"""An upgrade while a node is dead: it names the way on, and goes it."""
+"""An upgrade with a dead node fails with advice on how to continue, and that advice works."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A LangFlow that is taken out of traffic and put back: by which balancers, and for whose restart."""
+"""Draining and undraining a LangFlow: which balancers take part, and for whose restart."""
 
 from __future__ import annotations
 
@@ -20,10 +20,10 @@ TOOL = "/usr/local/libexec/langflow-ha-haproxy"
 
 
 def run(path: Path, verb: str, tool: str) -> tuple[int, str]:
-    """Drain or undrain n1, or hold requests, on a dead balancer, on one without the tool, and on one with this tool."""
+    """Drain or undrain n1, or queue requests, on three balancers: a dead one, one without the tool, and one with `tool`."""
     shutil.copytree(ROOT / "roles/haproxy", path / "roles/haproxy")
     tasks = path / f"roles/haproxy/tasks/{verb}.yml"
-    # Each balancer of this machine with a directory of its own.
+    # All balancers are this machine, so each gets its own directory.
     text = tasks.read_text("utf-8")
     assert f"[{TOOL}" in text
     tasks.write_text(text.replace(f"[{TOOL}", f'["{path}/{{{{ balancer }}}}/tool"'), "utf-8")
@@ -83,7 +83,7 @@ def test_a_balancer_whose_haproxy_is_stopped_is_passed_over(tmp_path: Path, verb
     code, out = run(tmp_path, verb, "echo HAProxy does not run here >&2; exit 3")
     assert code == 0 and "it goes on" in out and "changed=0" in out, out
     assert "Skipped this balancer: its HAProxy is stopped" in out
-    # What was drained before it stopped is drained when it starts.
+    # A server that was drained before HAProxy stopped is still drained when it starts.
     assert out.count(f"{TOOL} undrain n1") == (2 if verb == "undrain" else 0)
 
 

@@ -1,4 +1,4 @@
-"""Restarts and moves of what leads or stores: what users wait for, and whose turn it is."""
+"""Restarts and switchovers of leaders and MinIO members: what requests wait for, and the order of the nodes."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.support.upgrade import DETAIL, World
 pytest_plugins = ["tests.support.upgrade_fixtures"]
 pytestmark = pytest.mark.playbooks
 
-# What it is asked for the second time has come to pass.
+# Each awaited state is reached at the second query.
 VALKEY = """later() { test -e $0.$1 || { touch $0.$1; false; }; }
 case "$*" in
 *192.0.2.12*role) echo master ;;
@@ -30,7 +30,7 @@ esac"""
 
 
 class Node(BaseHTTPRequestHandler):
-    """Patroni of both nodes, of whom n1 leads, and a store that is well."""
+    """A stub of both nodes' Patroni, with n1 as the primary, and of a healthy MinIO."""
 
     def do_GET(self) -> None:
         self.send_response(200)
@@ -40,7 +40,7 @@ class Node(BaseHTTPRequestHandler):
         self.wfile.write(json.dumps({"role": role}).encode())
 
     def log_message(self, *_: object) -> None:
-        """Say nothing among the tests' output."""
+        """Log nothing."""
 
 
 @pytest.fixture
@@ -52,7 +52,7 @@ def nodes() -> Iterator[str]:
 
 
 class Stores(World):
-    """Nodes whose MinIO is there to be restarted."""
+    """Nodes with a running MinIO unit that logs its restarts."""
 
     def tools(self) -> None:
         super().tools()
@@ -64,7 +64,7 @@ class Stores(World):
 
 
 def real(world: World, role: str, *entries: str) -> None:
-    """Take these entries of a role as they are, and the others from the stand-ins."""
+    """Use the role's real tasks for these entry points, and stubs for the others."""
     directory = world.path / "roles" / role
     (directory / "tasks").mkdir(parents=True)
     for part in ("defaults", "vars"):
@@ -111,7 +111,7 @@ def test_who_has_a_duty_is_restarted_last(tmp_path: Path, facts: Path, nodes: st
     world._tool("valkey", 'case "$*" in *192.0.2.11*) echo master ;; *) echo slave ;; esac')
     given = {
         "__postgresql_rest_url": f"{nodes}/{{{{ inventory_hostname }}}}",
-        # Read before anybody is asked, with TLS or without.
+        # The file is read before any request, even without TLS.
         "postgresql_tls_ca_file": certifi.where(),
         "__valkey_ask": f"{world.path}/valkey",
     }
@@ -134,7 +134,7 @@ def test_a_store_restarts_when_clients_have_found_the_one_before(
     servers = '{"state": "online", "uptime": 90}, {"state": "online"\'$up\'}, {"state": "offline"}'
     world._tool(
         "client",
-        # In its first second it says nothing of it.
+        # A member reports no uptime during its first second.
         f"""test -e $0.found && up=', "uptime": 40' || touch $0.found
 echo "found$up" >> {world.path}/log; echo '{{"info": {{"servers": [{servers}]}}}}'""",
     )

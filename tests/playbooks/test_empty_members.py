@@ -1,4 +1,4 @@
-"""Empty machines that took the place of lost members of etcd and of the database."""
+"""Empty machines that replace lost etcd and PostgreSQL members."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ pytestmark = pytest.mark.playbooks
 
 
 def test_all_lost_members_are_out_before_the_first_new_one_joins(tmp_path: Path) -> None:
-    """etcd adds nobody while a member that it lists is missing."""
+    """etcd refuses to add a member while a listed one is down."""
     log, role = tmp_path / "log", tmp_path / "roles/etcd"
     (role / "tasks").mkdir(parents=True)
     for part in ("defaults", "vars", "tasks/service.yml"):
@@ -60,7 +60,7 @@ def test_all_lost_members_are_out_before_the_first_new_one_joins(tmp_path: Path)
 
 
 class Patroni(BaseHTTPRequestHandler):
-    """Of a member that copies the database, which takes longer than anything else may."""
+    """The Patroni of a member that clones the database, which takes longer than any other step may."""
 
     states: ClassVar = ["stopped", *["creating replica"] * 4, "starting"]
 
@@ -74,7 +74,7 @@ class Patroni(BaseHTTPRequestHandler):
         self.wfile.write(json.dumps(told | {"role": "replica"}).encode())
 
     def log_message(self, *_: object) -> None:
-        """Say nothing among the tests' output."""
+        """Log nothing."""
 
 
 def test_a_large_database_has_the_time_that_its_copy_takes(tmp_path: Path) -> None:

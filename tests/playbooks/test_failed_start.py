@@ -1,4 +1,4 @@
-"""A LangFlow that cannot start is not waited for: an upgrade's way back begins only after that."""
+"""The playbook does not wait for a LangFlow that cannot start, because that would delay an upgrade's rollback."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ case "$1" in
   start) echo 'Job for langflow.service failed' >&2; exit 1 ;;
 esac
 """
-"""systemctl, between two starts of a unit that fails each time."""
+"""A stub of systemctl, between two starts of a unit that fails each time."""
 
 
 def test_a_unit_that_is_tried_again_is_not_taken_for_started(tmp_path: Path) -> None:

@@ -1,6 +1,8 @@
-"""Flows by playbook: what a timer runs fails when LangFlow is not what was pushed last, and leaves a figure on the node.
+"""The flow playbooks.
 
-A pull writes on the controller, and trusts the node with nothing but the text of flows."""
+The timer's drift check fails if LangFlow differs from the last push, and writes a metric on the node.
+A pull writes on the controller, and trusts the node only for the text of the flows.
+"""
 
 from __future__ import annotations
 
@@ -37,9 +39,9 @@ class Site:
     url: str
     flows: list[dict[str, Any]] = field(default_factory=list)
     asked: list[str] = field(default_factory=list)
-    """What LangFlow was asked."""
+    """The requests that LangFlow received."""
     down: tuple[str, ...] = ()
-    """Nodes before it."""
+    """Unreachable nodes that precede n1 in the inventory."""
 
     def commit(self, *flows: Flow) -> None:
         write(self.directory / "repository/flows", *flows)
@@ -52,7 +54,7 @@ class Site:
     def run(
         self, playbook: str, *further: str, **changes: object
     ) -> subprocess.CompletedProcess[str]:
-        """Run it; `changes` are for what an operator has in the inventory."""
+        """Run a playbook. `changes` overrides the operator's inventory variables."""
         site = {
             "flows_repository": str(self.directory / "repository"),
             "flows_schedule_enabled": True,
@@ -108,7 +110,7 @@ def site(tmp_path: Path) -> Iterator[Site]:
             self.rfile.read(int(self.headers.get("Content-Length", 0)))
             self.send_response(200 if path in answers else 404)
             body = json.dumps(answers.get(path)).encode()
-            if path == "/api/v1/flows/":  # as LangFlow 1.12 does, unasked
+            if path == "/api/v1/flows/":  # as LangFlow 1.12 does, even if not requested
                 self.send_header("Content-Encoding", "gzip")
                 body = gzip.compress(body)
             self.end_headers()
@@ -121,12 +123,13 @@ def site(tmp_path: Path) -> Iterator[Site]:
             self.do_GET()
 
         def log_message(self, *_: object) -> None:
-            """Say nothing."""
+            """Log nothing."""
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Langflow)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     found = Site(tmp_path, f"http://127.0.0.1:{server.server_port}")
-    # It is for root alone: `-u NAME -- COMMAND`, `--login NAME --shell=… --command=…`. The home is the user's, as with the real one.
+    # A stub, because only root may use runuser. It accepts `-u NAME -- COMMAND` and `--login NAME
+    # --shell=… --command=…`, and sets the user's home like the real one.
     runuser = tmp_path / "bin/runuser"
     runuser.parent.mkdir()
     runuser.write_text(
@@ -218,7 +221,7 @@ def test_a_repository_that_the_timer_could_not_use_is_refused(site: Site) -> Non
 
 
 def test_the_figure_begins_with_the_timer_and_goes_with_it(site: Site) -> None:
-    """Only the play on the nodes: the other one would write units on this machine."""
+    """Only the play on the nodes runs, because the other one would write units on this machine."""
     figure = site.directory / "langflow_ha_flows.prom"
     assert "changed=1" in said(site.run("flows_schedule.yml", "--limit=n1"))
     begun = figure.read_text()

@@ -1,4 +1,4 @@
-"""The names of the nodes are in the hosts file, also after cloud-init has made it anew."""
+"""The nodes' names stay in the hosts file after cloud-init regenerates it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""LangFlow's own key: the wrapper and the playbook, with a script that behaves like LangFlow's."""
+"""Rotation of LangFlow's secret key: the wrapper and the playbook, with a stub of LangFlow's script."""
 
 from __future__ import annotations
 
@@ -140,7 +140,7 @@ REAL = ("langflow_key", "rotate_secrets")
 
 
 class Site(World):
-    """The two nodes of a `World`; the vault has both keys, and `langflow-admin` the wrapper's Python."""
+    """The two nodes of a `World`. The vault has both keys, and `langflow-admin` runs the wrapper's Python."""
 
     def make(self) -> None:
         super().make()
@@ -201,7 +201,7 @@ def test_the_key_changes_while_langflow_is_stopped_everywhere(site: Site) -> Non
 @pytest.mark.playbooks
 def test_a_run_that_was_cut_off_after_the_commit_goes_on(site: Site) -> None:
     (site.path / "database").write_text(WANTED)
-    site.healthy = False  # for no LangFlow is ready
+    site.healthy = False  # no LangFlow is ready
     out = site.rotate()
     assert site.code == 0, out
     assert "An interrupted run already re-encrypted" in out
@@ -244,7 +244,7 @@ def test_a_check_and_a_site_without_a_former_key_change_nothing(site: Site) -> N
 
 @pytest.mark.playbooks
 def test_it_does_not_end_another_rotation(site: Site) -> None:
-    """Its last step takes all former values out of the vault."""
+    """The playbook's last step removes all previous secrets from the vault."""
     out = site.rotate(secret_langflow_secret_key_former=None, secret_valkey_password_former="old")
     assert site.code != 0 and "needs another playbook" in out
     assert site.log == []

@@ -1,4 +1,4 @@
-"""Ansible skips a play for one machine when --limit names another, and goes on with the next play."""
+"""Ansible skips a single-host play when --limit excludes that host, and continues with the next play."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.support.playbooks import run_playbook, said
 GUARD = "_refuse_limit.yml"
 ON_ONE_MACHINE = {"localhost", "langflow[0]"}
 APART = {"flows_schedule"}
-"""Its play on the nodes needs nothing of the one on the controller."""
+"""Exempt, because its play on the nodes does not depend on its play on the controller."""
 
 
 def plays(playbook: Path) -> list[dict[str, Any]]:

@@ -1,4 +1,4 @@
-"""A host that has left the group `monitoring` no longer alerts; what the kit did not configure there is left alone."""
+"""A host that has left the group `monitoring` stops alerting. Services that the kit did not configure are left alone."""
 
 from __future__ import annotations
 

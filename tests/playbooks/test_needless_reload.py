@@ -1,4 +1,4 @@
-"""When systemd need not read its units again."""
+"""When systemd's daemon-reload can be skipped."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A node that is replaced and one that leaves: what is refused, and in which order things are done."""
+"""Replacing and removing a node: the refusals and the order of the steps."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def test_a_node_hands_over_before_it_stops_and_leaves_etcd_before_it_is_shut_out
     assert site.code == 0, out
     order = [
         "n1 preflight main",
-        # Its own balancer is neither drained nor held.
+        # Its own balancer is neither drained nor told to queue requests.
         "keepalived stops",
         "n3 health_agent await_others",
         "n3 haproxy drain n1",
@@ -39,7 +39,7 @@ def test_a_node_hands_over_before_it_stops_and_leaves_etcd_before_it_is_shut_out
         "n3 postgresql hand_over",
         "n3 valkey hand_over",
         "langflow stops",
-        # While the daemon that closes them still runs.
+        # Wait while the daemon that closes queued runs is still running.
         "n3 background_runs await",
         "langflow-ha-runs stops",
         "n1 etcd forget",
@@ -114,7 +114,7 @@ def test_what_is_not_meant_is_refused(
 def test_a_dry_run_says_what_would_be_done_and_not_that_it_was(
     site: Leaving, playbook: str, options: str, would: str, did: str
 ) -> None:
-    """Who believes it wipes disks that are in use."""
+    """An operator who believed that the work was done would wipe disks that are in use."""
     out = site.run(playbook, "--check", "-e", options)
     assert site.code == 0 and would in out and did not in out, out
     assert site.log == []
@@ -137,7 +137,7 @@ def test_a_hole_in_what_is_left_is_refused(site: Leaving, playbook: str, options
 
 
 def test_a_former_balancer_gives_up_the_address_before_anybody_shuts_it_out(site: Leaving) -> None:
-    """Without the others' adverts it would take the virtual IP, beside its owner."""
+    """Without the other balancers' adverts it would take the VIP too, causing a split brain."""
     site.balancers = ("n1",)
     out = site.run("site.yml")
     assert site.code == 0, out
@@ -148,12 +148,12 @@ def test_a_former_balancer_gives_up_the_address_before_anybody_shuts_it_out(site
 
 
 def test_a_replaced_node_is_deployed_with_the_whole_site(site: Leaving) -> None:
-    """What its own loss has opened is no reason to refuse; that it is still open at the end is one to fail."""
+    """Lost redundancy due to the replaced node does not block the start, but fails the run if it remains at the end."""
     site.because = ("without n2: no balancer that can take the VIP",)
     out = site.run("replace_node.yml", "-e", "replacement_yes=blue replacement_node=n1")
     assert position(site, "n1 preflight main") < position(site, "n1 etcd main")
     assert position(site, "n1 valkey forget") < position(site, "n1 minio healed")
-    # It may have died while it was out of traffic.
+    # The node may have died while it was drained.
     assert site.calls("n1", "haproxy")[-2:] == ["haproxy undrain n1", "haproxy undrain n2"]
     assert "haproxy undrain n1" not in site.calls("n2")
     assert site.code != 0 and "n1 is deployed, but the cluster cannot fail over" in out, out

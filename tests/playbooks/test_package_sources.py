@@ -1,4 +1,7 @@
-"""Authorities, package sources and time servers: what a run did not get to use is used by the next one, and what left the inventory goes."""
+"""CAs, package sources and time servers.
+
+The next run applies what an interrupted run left unapplied, and entries that left the inventory are removed.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ pytestmark = pytest.mark.playbooks
 
 
 def plays(tmp_path: Path, tasks: list[dict[str, Any]], *cases: str, **variables: Any) -> str:
-    """Run the tasks on this machine, once for each case; returns what was printed."""
+    """Run the tasks on this machine once for each case, and return the output."""
     head = {"hosts": "localhost", "connection": "local", "gather_facts": False, "tasks": tasks}
     (tmp_path / "play.yml").write_text(
         yaml.safe_dump([{**head, "vars": {"here": f"{tmp_path}/{case}"}} for case in cases])

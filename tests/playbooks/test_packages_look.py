@@ -1,4 +1,4 @@
-"""What a node says of its packages, with stand-ins for the programs that it asks."""
+"""A node's report of its packages, with stubs for the programs that it calls."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ import pytest
 from langflow_ha import ROOT
 
 LOOK = ROOT / "roles/update_packages/files/packages_look.py"
-# As apt-get of Debian 13 writes it.
+# Output of Debian 13's apt-get.
 UPGRADE = """\
 The following packages have been kept back:
   patroni openjdk-21
@@ -79,7 +79,7 @@ def test_without_needrestart_it_says_that_it_cannot_tell(node: Path) -> None:
 def test_security_is_what_its_archive_has_and_a_full_one_may_remove(node: Path) -> None:
     found = look(node, "--scope", "security")
     assert [change["name"] for change in found["changes"]] == ["libssl3t64"]
-    # Neither haproxy, nor a kernel by its name: its metapackage brings that.
+    # Neither haproxy nor a versioned kernel package is named. The kernel comes through its metapackage.
     assert (node / "asked").read_text().splitlines()[-1] == (
         "-q --simulate install --only-upgrade libssl3t64"
     )

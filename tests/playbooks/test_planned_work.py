@@ -1,4 +1,4 @@
-"""A node out and back, and a duty that moves: what is refused, and in which order things are done."""
+"""Node maintenance and switchovers: the refusals and the order of the steps."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def test_a_node_gives_its_traffic_and_its_duties_away_and_gets_its_traffic_back(
     ]
     assert (world.path / "out").exists()
     assert world.calls("n2") == ["verify main"], "the others are left alone"
-    # Nobody is called for it until it is back; by the Alertmanager that stays.
+    # The node's alerts are silenced until it is back, on the Alertmanager that stays up.
     assert world.silences == [f"silence 192.0.2.12 maintenance of n1 4h {OUT}"]
 
     (world.path / "log").write_text("")

@@ -1,4 +1,4 @@
-"""Background runs that were queued on a node that leaves: its daemon has time to close them."""
+"""When a node leaves, its daemon gets time to close the background runs that were queued there."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ AWAIT = {"ansible.builtin.include_role": {"name": "background_runs", "tasks_from
 
 
 def daemon(told: Iterator[object]) -> ThreadingHTTPServer:
-    """Answer as the daemon's status page does, each time with the next of these."""
+    """Serve the daemon's status endpoint, with the next item of `told` for each request."""
 
     class Page(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
@@ -29,7 +29,7 @@ def daemon(told: Iterator[object]) -> ThreadingHTTPServer:
             self.wfile.write(json.dumps(next(told)).encode())
 
         def log_message(self, *_: object) -> None:
-            """Say nothing among the tests' output."""
+            """Log nothing."""
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Page)
     Thread(target=server.serve_forever, daemon=True).start()

@@ -1,4 +1,4 @@
-"""A restart that was cut off left its node out of traffic: the next run gives it back before it takes another one out."""
+"""After an interrupted restart has left a node drained, the next run undrains it before it drains another."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ pytest_plugins = ["tests.support.upgrade_fixtures"]
 
 @pytest.mark.playbooks
 def test_who_was_left_out_of_traffic_has_the_first_turn(world: World) -> None:
-    """The run had restarted n2, so nothing else marks that; n1 waits for its own restart."""
+    """The interrupted run had restarted n2, so only the marker file identifies it. n1's restart is still pending."""
     role = world.path / "roles/langflow"
     (role / "tasks").mkdir(parents=True)
     (role / "defaults").symlink_to(ROOT / "roles/langflow/defaults")

@@ -1,4 +1,4 @@
-"""The real role on this machine, with stand-ins for the keeper and for a cluster that does not answer."""
+"""The real role `restore` on this machine, with stubs for the backup tool and for an unresponsive cluster."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ esac
 
 
 class Node:
-    """One node, which is this machine, and what its keeper was asked."""
+    """One node, which is this machine, and the calls to its backup tool."""
 
     def __init__(self, path: Path) -> None:
         self.path = path
@@ -114,7 +114,7 @@ def test_a_dead_node_is_named_before_anything_is_done(node: Node) -> None:
 STAND_INS = {
     "keeper": """echo '{"seconds": 1}'""",
     "patronictl": 'case $1 in show-config) cat {path}/shown ;; edit-config) cat "$4" > {path}/given ;; esac',
-    # The module asks before it starts anything.
+    # The module queries the unit's state before it starts anything.
     "systemctl": "echo LoadState=loaded; echo ActiveState=active",
 }
 
@@ -123,7 +123,7 @@ STAND_INS = {
     ("kept", "shown", "given"),
     [
         ("ttl: 20", "ttl: 30", "ttl: 30"),
-        # Cut off while the cluster was founded: it has none.
+        # The first attempt was interrupted during the bootstrap, so the cluster has no configuration.
         ("ttl: 20", "", "ttl: 20"),
         ("", "", None),
     ],
@@ -156,7 +156,7 @@ def test_a_second_try_gives_the_cluster_the_configuration_of_before_the_first(
 
 
 class Patroni(BaseHTTPRequestHandler):
-    """A standby's, beside a member that only the controller does not reach."""
+    """A standby's Patroni, which lists a member that only the controller cannot reach."""
 
     def do_GET(self) -> None:
         self.send_response(503 if self.path == "/primary" else 200)
@@ -165,11 +165,11 @@ class Patroni(BaseHTTPRequestHandler):
         self.wfile.write(json.dumps({"members": [{"name": "n1"}, {"name": "n2"}]}).encode())
 
     def log_request(self, *_: object) -> None:
-        """Say nothing."""
+        """Log nothing."""
 
 
 class Leader(Patroni):
-    """The primary's."""
+    """The primary's Patroni."""
 
     def do_GET(self) -> None:
         self.send_response(200)
@@ -177,12 +177,12 @@ class Leader(Patroni):
 
 
 def test_a_member_that_lives_out_of_reach_is_named_before_anything_is_done(node: Node) -> None:
-    """It took over after the files had been exchanged, and the new cluster could not be founded."""
+    """That member would take over after the data directories are swapped, and the new cluster could not be bootstrapped."""
     with HTTPServer(("127.0.0.1", 0), Patroni) as server:
         Thread(target=server.serve_forever, daemon=True).start()
         url = f"http://127.0.0.1:{server.server_port}"
         node.variables |= {"restore_patroni_url": url, "restore_wait_seconds": 3}
-        # `uri` reads it, whether it is asked for or not.
+        # `uri` reads the file even when it is not needed.
         node.variables["restore_tls_ca_file"] = "/etc/ssl/certs/ca-certificates.crt"
         out = node.run(RESTORE, "--limit=!n2", dead=("n2",), restore_what="database")
         server.shutdown()
@@ -197,7 +197,7 @@ ALL = (
 
 
 def test_files_are_back_before_users_are(world: World) -> None:
-    """What they uploaded in between was removed."""
+    """Otherwise the file restore would remove what users uploaded in between."""
     out = world.run("restore.yml", *ALL)
     assert world.code == 0, out
     assert world.log.count("n1 restore files") == 1
@@ -213,7 +213,7 @@ def test_langflow_does_not_stay_away_for_its_files(world: World) -> None:
 
 
 def test_standbys_come_back_whatever_becomes_of_langflow(world: World) -> None:
-    """One LangFlow that gave up its first start left them stopped."""
+    """A LangFlow whose first start fails must not leave the standbys stopped."""
     world.fails = "n2 langflow start"
     assert "as wanted" in world.run("restore.yml", *ALL) and world.code != 0
     assert world.calls("n2", "restore")[-2:] == ["restore aside", "restore join"]
@@ -228,14 +228,14 @@ def test_a_start_that_langflow_gives_up_is_tried_again(world: World) -> None:
 
 
 class OfThree(Patroni):
-    """The members' on one port: n1 is the primary."""
+    """The Patroni of every member on one port. n1 is the primary."""
 
     def do_GET(self) -> None:
         self.send_response(200 if self.path == "/n1/primary" else 503)
         self.end_headers()
 
 
-# It reads its input as the real one does: Ansible fails when that pipe is closed before it has written.
+# The stub reads its input like the real tool, because Ansible fails if that pipe closes before it has written.
 PROVES = """#!/bin/sh
 [ "$1" != prove ] || cat >/dev/null
 echo "$(basename $0) $1" >> {log}

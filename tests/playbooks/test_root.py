@@ -1,4 +1,4 @@
-"""What root does where others may write, and which files only root may read."""
+"""Root's tasks in directories that other users can write to, and the files that only root may read."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ pytestmark = [
 
 
 def play(tmp_path: Path, tasks: list[dict[str, Any]], **variables: Any) -> tuple[int, str]:
-    """Run tasks on this machine; returns the exit code and what was printed."""
+    """Run tasks on this machine, and return the exit code and the output."""
     head = {"hosts": "localhost", "connection": "local", "gather_facts": False}
     (tmp_path / "play.yml").write_text(yaml.safe_dump([{**head, "tasks": tasks}]))
     (tmp_path / "variables.yml").write_text(yaml.safe_dump(variables))
@@ -43,7 +43,7 @@ def test_links_in_langflows_home_give_nothing_away(tmp_path: Path) -> None:
         for task in yaml.safe_load((ROOT / "roles/langflow/tasks/configure.yml").read_text("utf-8"))
         if task["name"] == "Create the LangFlow state directories"
     ]
-    # The user is on nodes only; who runs this takes its place.
+    # LangFlow's user exists only on nodes, so `nobody` replaces it.
     task["ansible.builtin.file"] |= {"owner": "nobody", "group": "nogroup"}
     home, victim = tmp_path / "home", tmp_path / "etc"
     home.mkdir()
@@ -92,7 +92,7 @@ def langflow_unit(tmp_path: Path, release: str, **variables: Any) -> list[str]:
     role, unit = ROOT / "roles/langflow", tmp_path / "langflow.service"
     template = {"src": str(role / "templates/langflow.service.j2"), "dest": str(unit)}
     tasks: list[dict[str, Any]] = [
-        # So it is a fact.
+        # `cacheable` puts the value into ansible_facts.
         {"ansible.builtin.set_fact": {"distribution_major_version": release, "cacheable": True}},
         {"ansible.builtin.include_vars": str(role / "defaults/main.yml")},
         {"ansible.builtin.include_vars": str(role / "vars/main.yml")},
@@ -110,7 +110,7 @@ def langflow_unit(tmp_path: Path, release: str, **variables: Any) -> list[str]:
 def test_a_langflow_that_crashes_again_is_started_later_and_later(
     tmp_path: Path, release: str, pauses: list[str]
 ) -> None:
-    """Where systemd can: that of Debian 12 would complain of what it does not know."""
+    """Only where systemd supports it: Debian 12's would warn about the unknown settings."""
     lines = langflow_unit(tmp_path, release, langflow_restart_sec=5)
     assert [line for line in lines if re.match(r"Restart\w+=", line)] == pauses
 

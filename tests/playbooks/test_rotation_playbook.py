@@ -19,12 +19,12 @@ def plays(playbook: str) -> list[dict[str, Any]]:
 
 PLAYS = plays("rotate_secrets.yml")
 WIRING: dict[str, Any] = wiring()
-# They have no secret of their own on a node: they use it while a playbook runs.
+# These roles store no secret on a node. They use it only while a playbook runs.
 ON_THE_WAY = {"adopt", "flows", "verify"}
 
 
 def entries(play: dict[str, Any]) -> list[tuple[str, str]]:
-    """Return role and entry point of what a play runs."""
+    """Return each role that a play runs, with its entry point."""
     included = [
         (task["ansible.builtin.include_role"], part)
         for task in play.get("tasks", [])
@@ -41,7 +41,7 @@ NAMES = [play["name"] for play in PLAYS]
 
 
 def wired_roles(found: set[str]) -> set[str]:
-    """Return the roles that get one of these secrets, through other variables too."""
+    """Return the roles that get one of these secrets, directly or through other variables."""
     text = {name: yaml.safe_dump(value) for name, value in WIRING.items()}
     size = -1
     while size != len(found):

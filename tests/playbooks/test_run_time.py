@@ -1,4 +1,4 @@
-"""How long site.yml takes is a metric, and no change of the site."""
+"""The duration of site.yml is written as a metric, which does not count as a change."""
 
 from __future__ import annotations
 

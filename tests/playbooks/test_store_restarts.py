@@ -1,4 +1,4 @@
-"""MinIO's members let in only who has the same binary and environment: what changes those restarts all at once."""
+"""MinIO members accept only peers with the same binary and environment, so changing either restarts all members at once."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ PLAY = """
 
 @pytest.fixture
 def site(tmp_path: Path) -> Iterator[Path]:
-    """Members that run a binary which has been replaced since, each with a setting of its own."""
+    """Members whose running binary has since been replaced, each with its own setting."""
     binary = Path(shutil.copy(shutil.which("sleep") or "", tmp_path / "minio"))
     everybody = {
         "ansible_connection": "local",

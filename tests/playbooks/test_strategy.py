@@ -1,4 +1,4 @@
-"""The kit's ansible.cfg runs playbooks through Mitogen, and says so where it cannot."""
+"""The kit's ansible.cfg runs playbooks through Mitogen, and reports when it cannot."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Packages, node by node: the order, what is restarted or booted, and where it stops."""
+"""Rolling package updates: the order, the restarts and reboots, and where a run stops."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ HERE = "{{ world }}/nodes/{{ inventory_hostname }}"
 
 @pytest.fixture
 def nodes(tmp_path: Path, facts: Path, monkeypatch: pytest.MonkeyPatch) -> World:
-    """Both nodes have an update. What they say of their packages is in a file, and another one after the update."""
+    """Both nodes have an update. Each node's package report is a file, which the update replaces."""
     monkeypatch.setitem(DOES, "update_packages change", f"cp {HERE}/after {HERE}/before")
     detail = " {{ __update_packages_restart | difference(update_packages_kit_units) | join(' ') }}"
     monkeypatch.setitem(DETAIL, "update_packages restart", detail)
@@ -97,7 +97,7 @@ def test_one_node_after_the_other_whoever_has_duties_last(nodes: World) -> None:
     ]
     assert calls(nodes, "n1") == [
         *("update_packages install", *OUT, "keepalived restart", "update_packages change"),
-        # LangFlow ends its work while all that it needs still runs.
+        # LangFlow finishes its work while its backends are still running.
         *("langflow stop", "update_packages boot", "update_packages restart", *WELL, *BACK),
         "verify main",
     ]
@@ -117,7 +117,7 @@ def test_one_node_after_the_other_whoever_has_duties_last(nodes: World) -> None:
 
 def test_the_primary_comes_after_the_holder_of_the_virtual_ip(nodes: World) -> None:
     nodes.primary = "n2"
-    # Updated by hand: what still runs with old files nobody can say yet.
+    # n2 was updated by hand, and cannot yet tell which services still use old files.
     say(nodes, "n2", "before", can_tell=False)
     out = update(nodes)
     assert nodes.code == 0, out
@@ -155,7 +155,7 @@ def test_what_cannot_be_is_refused(nodes: World, healthy: bool, name: str, words
 
 
 def test_no_node_is_taken_out_while_new_secrets_are_on_their_way(nodes: World) -> None:
-    """A flow is tried before it comes back, as a superuser whose new password LangFlow may not know."""
+    """Before a node is undrained, a test flow runs as the superuser, whose new password LangFlow may not know yet."""
     out = update(nodes, "-e", "secret_langflow_superuser_password_former=old")
     assert nodes.code != 0 and "not on all nodes yet (secret_langflow_superuser_password)" in out
     assert nodes.log == [] and nodes.silences == []
@@ -172,7 +172,7 @@ def test_the_first_failure_ends_it_and_the_next_run_begins_there(nodes: World) -
     assert calls(nodes, "n1") == [] and (nodes.path / "out").exists()
     assert [line.split()[0] for line in nodes.silences] == ["silence"]
 
-    # Its packages are changed, and the cluster is not whole because of it: it alone is gone on with.
+    # n2's packages are updated and the cluster is degraded because of n2, so the run resumes only that node.
     nodes.fails, nodes.healthy, nodes.traffic = "", False, {"n2": "DRAIN"}
     (nodes.path / "log").write_text("")
     out = update(nodes)
@@ -190,7 +190,7 @@ def test_a_node_of_which_no_balancer_knows_that_it_was_out_is_gone_on_with(nodes
     assert "Fail minio fill: as wanted" in out
     assert "maintenance_state=off. If the new kernel does not boot, start an older one" in out
 
-    # It has booted, and there is no LangFlow on it that would be drained.
+    # n2 has rebooted, and has no drained LangFlow that would mark it as unfinished.
     say(nodes, "n2", "before")
     nodes.fails, nodes.healthy = "", False
     (nodes.path / "log").write_text("")

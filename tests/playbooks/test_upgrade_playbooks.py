@@ -81,7 +81,7 @@ def test_nothing_is_restarted_where_only_the_drain_failed(world: World) -> None:
 
 
 def test_a_node_that_may_not_return_is_left_out_and_the_rest_goes_on_serving(world: World) -> None:
-    """Its release does not know the schema any more: a start would rewrite it."""
+    """Its release no longer knows the schema, and would rewrite it at startup."""
     world.pending, world.fails = ["new"], "n1 langflow start"
     out = world.run("upgrade.yml")
     assert world.code != 0 and "n1 is stopped and drained" in out
@@ -137,14 +137,14 @@ def test_a_stop_that_fails_restores_the_moment_of_the_stop(world: World, fails: 
     for node in NODES:
         calls = world.calls(node, "langflow")
         back = calls.index("langflow go_back")
-        # By the restore, and where that went well once more.
+        # The restore starts LangFlow, and a successful restore is followed by a second start.
         assert calls[back - 1] == "langflow stop" and set(calls[back + 1 :]) == {"langflow start"}
     restored = world.log.index("n1 restore found")
     assert restored < world.log.index("n1 langflow start", restored)
 
 
 def test_another_node_migrates_where_the_first_is_lost(world: World) -> None:
-    """The way back was a restore, around a database that may be alive."""
+    """A rollback would restore the database while a member may still be running."""
     world.pending, world.harms, world.loses = ["new"], HARMS, "first langflow migrate"
     out = world.run("upgrade.yml")
     assert world.code != 0 and "is not on every node" in out and "became unreachable" in out, out
@@ -156,7 +156,7 @@ def test_another_node_migrates_where_the_first_is_lost(world: World) -> None:
 
 
 def test_a_dead_database_node_is_named_before_a_stop_that_may_need_a_restore(world: World) -> None:
-    """Later the restore would refuse, with LangFlow stopped on every node."""
+    """Otherwise the restore would refuse later, with LangFlow stopped on every node."""
     world.pending, world.harms = ["new"], HARMS
     inventory = yaml.safe_load((world.path / "hosts.yml").read_text())
     dead = {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": 1}
@@ -185,7 +185,7 @@ def test_without_a_restore_point_nothing_is_migrated_and_nothing_restored(world:
 
 
 def test_over_a_migration_there_is_no_way_back_without_a_restore_point(world: World) -> None:
-    """Whoever took that on (upgrade_accept) is told; LangFlow is left to the version that fits the schema."""
+    """The operator who accepted that risk (upgrade_accept) is told, and LangFlow stays on the version that fits the schema."""
     world.pending, world.harms, world.fails = ["new"], HARMS, "n2 langflow start"
     without = (
         '{"backup_target": "none", "upgrade_backup_enabled": false, "upgrade_accept": ["backup"]}'
@@ -232,7 +232,7 @@ def test_what_speaks_against_it_is_refused_before_any_change(
 
 @pytest.mark.parametrize("playbook", ["upgrade.yml", "upgrade_undo.yml", "canary.yml"])
 def test_no_version_changes_while_new_secrets_are_on_their_way(world: World, playbook: str) -> None:
-    """LangFlow would get a login that the database does not know: a stop would end with a restore."""
+    """LangFlow would get a login that the database does not know, so an offline upgrade would end in a restore."""
     former = '{"database_login_former": "langflow", "canary_node": "n2"}'
     out = world.run(playbook, "-e", former)
     assert world.code != 0 and "not on all nodes yet (database_login)" in out, out
@@ -247,7 +247,7 @@ def test_what_is_known_can_be_taken(world: World) -> None:
 
 @pytest.mark.parametrize("links", [NEW, OLD])
 def test_what_an_interruption_left_stopped_is_started(world: World, links: str) -> None:
-    """The database is migrated, nothing runs, and the way back is still the one of the beginning."""
+    """The database is migrated and no LangFlow runs. The rollback record from the first run must be kept."""
     world.pending, world.harms = ["new"], HARMS
     world.run("upgrade.yml")
     records = [world.path / "nodes" / node / "upgrade.json" for node in NODES]
@@ -270,7 +270,7 @@ def test_what_an_interruption_left_stopped_is_started(world: World, links: str) 
 def test_a_node_that_an_interruption_left_drained_goes_first_and_gets_its_traffic(
     world: World, fails: str
 ) -> None:
-    """It has the new release already, and nobody has proved it. With the holder last, nobody would serve meanwhile."""
+    """The node already has the new release, unverified. If it went last as the VIP owner, no node would serve meanwhile."""
     world.run("upgrade.yml")
     link = world.path / "nodes/n2/current"
     link.unlink()

@@ -1,4 +1,4 @@
-"""The way back to the version before: what it is refused for, and which one it is."""
+"""Rolling back an upgrade: the refusals, and which rollback is chosen."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
 
 def test_a_restore_that_is_not_possible_is_refused_before_langflow_stops(world: World) -> None:
-    """It came to light with every node stopped, and on the release before."""
+    """Otherwise the refusal would come with every node stopped and already on the previous release."""
     world.upgraded()
     plan = {"backup": {"label": "B1", "size": 1, "at": 0}, "timeline": 1, "doubts": []}
     world.backups = json.dumps(plan | {"refusals": ["too little room"]})
@@ -35,10 +35,10 @@ def test_a_restore_that_is_not_possible_is_refused_before_langflow_stops(world: 
 
 
 def test_an_upgrade_that_failed_leaves_the_way_back_of_the_one_before(world: World) -> None:
-    """Its own record took the place of the only one that knew the restore point."""
+    """The failed upgrade's record must not replace the only record of the restore point."""
     later = "1.14.0"
     world.upgraded()
-    # A later one has failed there already.
+    # On n2, a later upgrade has already failed.
     failed = world.path / "nodes/n2/upgrade.json"
     record = json.loads(failed.read_text())
     after = {"version": NEW, "to": later, "schema": ["new"], "point": "later", "former": record}

@@ -26,7 +26,7 @@ from ansible.plugins.loader import filter_loader, init_plugin_loader, test_loade
 
 HERE = frozenset({"command", "copy", "file", "find", "getent", "ping", "setup", "slurp", "stat", "systemd", "systemd_service"})  # fmt: skip
 PROFILE = "legacy"
-"""How modules are told their arguments."""
+"""The serialisation profile for module arguments."""
 _build, _execute = ActionBase._configure_module, ActionBase._low_level_execute_command
 
 

@@ -67,7 +67,7 @@ def queued(job: str, node: str, number: int = 1, **changes: Any) -> Queued:
 
 
 class Node:
-    """A daemon's decisions on a clock of its own."""
+    """A daemon's decision logic with a simulated clock."""
 
     def __init__(self, settings: Config | None = None) -> None:
         self.config = settings or make()

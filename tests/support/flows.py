@@ -1,4 +1,4 @@
-"""Flows for the tests, and a LangFlow that is a dictionary."""
+"""Flows for the tests, and an in-memory fake of LangFlow."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def write(directory: Path, *flows: Flow, smoke: str = "") -> Path:
 
 
 class FakeLangflow(Langflow):
-    """Keeps what it is given, by the rules of LangFlow 1.13's API; flows whose name is in `broken` do not run.
+    """Stores flows by the rules of LangFlow 1.13's API. Flows whose name is in `broken` fail to run.
 
     A project's id is its name.
     """

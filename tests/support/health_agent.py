@@ -23,7 +23,7 @@ def pace(
     fall_timeout: int = 2,
     rise: int = 2,
 ) -> dict[str, float]:
-    """A pace as JSON has it."""
+    """Return a check's timing settings in their JSON form."""
     times = {"interval": interval, "timeout": timeout, "retry": retry}
     return {**times, "fall": fall, "fall_timeout": fall_timeout, "rise": rise}
 

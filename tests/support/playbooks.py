@@ -1,4 +1,4 @@
-"""Runs `ansible-playbook` as an operator does, with the roles of the project and an output that tests can read."""
+"""Runs `ansible-playbook` as an operator does, with the project's roles and with output that tests can parse."""
 
 from __future__ import annotations
 

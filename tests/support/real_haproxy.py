@@ -50,10 +50,10 @@ class Edge:
     log: Path
     nodes: list[LangFlow]
     command: ModuleType
-    """What an operator drains servers with."""
+    """The operator's command for draining servers."""
     plain_port: int
     inner: str
-    """Where the health agent asks."""
+    """The URL that the health agent probes."""
 
     @property
     def langflow(self) -> LangFlow:

@@ -1,4 +1,4 @@
-"""Renders the units that a role puts on a schedule, with the variables that its tasks hand to the role `schedule`."""
+"""Renders a role's scheduled units, with the variables that its tasks pass to the role `schedule`."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def defaults(role: str) -> dict[str, Any]:
 
 
 def handed(role: str, values: dict[str, Any]) -> dict[str, Any]:
-    """Return what the role hands to `schedule`, for these variables of its own."""
+    """Return the variables that the role passes to `schedule`, given its own `values`."""
     tasks = yaml.safe_load((ROOT / f"roles/{role}/tasks/main.yml").read_text())
     (task,) = (task for task in tasks if "ansible.builtin.import_role" in task)
     environment = NativeEnvironment(undefined=StrictUndefined)

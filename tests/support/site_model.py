@@ -28,9 +28,9 @@ from tests.support.node import view
 STEP = 0.1
 TTL, LOOP_WAIT = 20, 2.0
 ELECTION = 1.5
-"""Seconds that etcd needs for a new leader."""
+"""Seconds that etcd needs to elect a new leader."""
 AGENT_FALL = 0.9
-"""Seconds after which a health agent believes that a peer is gone."""
+"""Seconds after which a health agent considers a peer down."""
 
 
 @dataclass
@@ -96,9 +96,9 @@ class Site:
         self.election_ends = 0.0
         self.revoked: list[Revocation] = []
         self.reachable_at = dict.fromkeys(names, 0.0)
-        """When the leader's host was last in reach of a node."""
+        """When each node could last reach the leader's host."""
 
-    # --- the truth ---
+    # --- the true state ---
 
     def link(self, a: str, b: str) -> bool:
         """Return whether packets pass in both directions between two nodes."""

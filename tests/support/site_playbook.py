@@ -29,7 +29,7 @@ STOPS = {
     "langflow.service": "langflow.service",
     "langflow-ha-*.service": "langflow-ha-runs.service",
 }
-"""Pattern of units → what is there of it on the node that leaves."""
+"""Unit pattern → the matching unit on the departing node."""
 
 
 @dataclass
@@ -39,7 +39,7 @@ class Leaving(World):
     because: tuple[str, ...] = ()
     alive: bool = True
     units: tuple[str, ...] = ("langflow.service", "patroni.service", "valkey-server.service")
-    """What runs on those that leave."""
+    """The units that run on the departing nodes."""
     leaving: tuple[str, ...] = ("n3",)
     balancers: tuple[str, ...] = ("n1", "n2")
     settings: dict[str, str] = field(default_factory=dict)

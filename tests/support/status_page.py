@@ -1,4 +1,4 @@
-"""A cluster of three and its reports, as `langflow-ha report` prints them, whole and broken."""
+"""A three-node cluster and its reports in the format of `langflow-ha report`, healthy and degraded."""
 
 from __future__ import annotations
 
@@ -130,7 +130,7 @@ def healthy() -> dict[str, Answer]:
 
 
 def one_down() -> dict[str, Answer]:
-    """n1 has lost its power; n2 took over what it had; the backups are late."""
+    """n1 has lost power, n2 has taken over its leader roles, and the backups are overdue."""
     reports = {name: report(name) for name in ("n2", "n3")}
     members = [
         {"name": "n2", "role": "leader", "state": "running"},

@@ -1,4 +1,4 @@
-"""Real playbooks and roles on two nodes in a directory, with stand-ins for the roles that do the work."""
+"""Real playbooks and roles on two nodes in a directory, with stubs for the roles that do the work."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from langflow_ha import ROOT
 from tests.support.playbooks import run_playbook, said
 
 NODES = ("n1", "n2")
-"""The first holds the virtual address."""
+"""The first node owns the VIP."""
 OLD, NEW = "1.12.8", "1.13.0"
 ENTRIES = {
     "langflow": (
@@ -42,14 +42,14 @@ ENTRIES = {
     "restore": tuple(p.stem for p in (ROOT / "roles/restore/tasks").glob("*.yml")),
 }
 REAL = ("upgrade", "maintenance", "switchover", "canary", "confirm")
-"""Roles that are what is tested."""
+"""The roles under test."""
 DOES = {
     "langflow configure": "ln -sfn {{ upgrade_directory }}/releases/{{ upgrade_version }}-abc {{ upgrade_directory }}/current",
     "langflow go_back": "ln -sfn {{ langflow_former_release }} {{ upgrade_directory }}/current",
     "langflow migrate": "echo new > {{ world }}/schema",
     "restore found": "echo old > {{ world }}/schema",
 }
-"""What a stand-in does besides writing down that it was called."""
+"""What a stub does besides logging its call."""
 THROUGH = [
     "haproxy drain n1",
     "haproxy drain n2",
@@ -60,9 +60,9 @@ THROUGH = [
     "haproxy undrain n1",
     "haproxy undrain n2",
 ]
-"""A node that changes over in a roll."""
+"""The calls for one node in a rolling upgrade."""
 RETURNED = ["langflow stop", "langflow go_back", "langflow start", "haproxy undrain n1", "haproxy undrain n2"]  # fmt: skip
-"""One that is drained and goes back."""
+"""The calls for a drained node that is rolled back."""
 DETAIL = {
     "postgresql hand_over": " {{ postgresql_successor | default('') }}",
     "haproxy": " {{ balancer | default('') }}",
@@ -79,31 +79,31 @@ class World:
 
     path: Path
     facts: Path
-    """Where Ansible keeps what it has gathered: once for all worlds, for their nodes are this machine."""
+    """Ansible's fact cache. All worlds share it, because all their nodes are this machine."""
     pending: list[str] = field(default_factory=list)
     harms: dict[str, list[str]] = field(default_factory=dict)
     healthy: bool = True
     primary: str = "n1"
     backups: str = '{"refusals": []}'
     traffic: dict[str, str] = field(default_factory=dict)
-    """What the balancers say of a node's LangFlow."""
+    """The state of each node's LangFlow on the balancers."""
     monitoring: tuple[str, ...] = NODES
     further: tuple[str, ...] = ()
     """More groups, each with every node."""
     unasked: tuple[str, ...] = ()
-    """Nodes that `langflow-ha status` could not ask."""
+    """Nodes that `langflow-ha status` could not query."""
     point: str = '{"point": "\'"$2"\'", "backup": "B1"}'
     verdict: tuple[int, str] = (3, "undecided: not enough requests")
-    """Exit code of `langflow-ha canary`, and what it says."""
+    """Exit code and output of `langflow-ha canary`."""
     fails: str = ""
     """`node role entry` of the call that fails; `any` is any node."""
     entries: dict[str, tuple[str, ...]] = field(default_factory=ENTRIES.copy)
-    """What has a stand-in: role -> entries."""
+    """The stubbed entry points, by role."""
 
     loses: str = ""
-    """`node role entry` of the call in which the node is gone; `first` is the first that migrates."""
+    """`node role entry` of the call during which the node is lost; `first` is the first node that migrates."""
     gives_up: str = ""
-    """Node whose LangFlow gives up its first start."""
+    """The node whose LangFlow fails its first start."""
 
     def make(self) -> None:
         for node in NODES:
@@ -148,7 +148,7 @@ class World:
         self.tools()
 
     def upgraded(self, **noted: Any) -> None:
-        """Have both nodes as an upgrade over a migration leaves them; `noted` is added to the record."""
+        """Put both nodes in the state after an upgrade with a migration. `noted` is added to the upgrade record."""
         (self.path / "schema").write_text("new")
         for node in NODES:
             directory = self.path / "nodes" / node
@@ -201,7 +201,7 @@ class World:
             f""" canary) echo "$*" > {self.path}/compared; echo '{compared}'; exit {self.verdict[0]} ;; esac""",
         )
         for node in NODES:
-            # Its share is in a file, as on a node.
+            # The traffic share is stored in a file, as on a real node.
             share = f"{self.path}/nodes/{node}/share"
             self._tool(
                 f"nodes/{node}/agent",
@@ -226,7 +226,7 @@ class World:
         (self.path / name).chmod(0o755)
 
     def stand_ins(self) -> None:
-        """Write the roles that do nothing but note that they were called, and fail where they are to."""
+        """Write the stub roles, which only log their calls and fail where the test asks."""
         for role, entries in self.entries.items():
             for entry in entries:
                 self.stand_in(role, entry)
@@ -234,7 +234,7 @@ class World:
     def stand_in(self, role: str, entry: str) -> None:
         name = f"{role} {entry}"
         detail = DETAIL.get(name, DETAIL.get(role, ""))
-        # Run by the controller itself: a module for each would take the test a minute.
+        # A lookup runs on the controller. A module for each call would add a minute to the test.
         does = f"{DOES[name]}; " if name in DOES else ""
         line = f"{{{{ inventory_hostname }}}} {name}{detail}"
         command = f"{{% set command %}}{does}echo '{line}' >> {{{{ world }}}}/log{{% endset %}}"
@@ -243,7 +243,7 @@ class World:
             "ansible.builtin.debug": {"msg": f"{command}{{{{ lookup('pipe', command) }}}}"},
             "when": "not ansible_check_mode",
         }
-        # Only where one is wanted: a skipped task takes as long as one that runs.
+        # Added only where a failure is wanted, because a skipped task is as slow as one that runs.
         fail = {
             "name": f"Fail {name}",
             "ansible.builtin.fail": {"msg": "as wanted.\n"},
@@ -288,7 +288,7 @@ class World:
             },
         }
         directory = self.path / "roles" / role
-        # It would be written into the project.
+        # The stub would be written into the project's own role.
         assert not directory.is_symlink(), f"{role} is a real role"
         tasks = directory / "tasks"
         tasks.mkdir(parents=True, exist_ok=True)
@@ -297,7 +297,7 @@ class World:
         )
 
     def run(self, playbook: str, *options: str, version: str = NEW) -> str:
-        """Run a playbook; returns its output, and sets `code`."""
+        """Run a playbook, set `code` and return the output."""
         self.tools()
         self.stand_ins()
         extra = {
@@ -335,12 +335,12 @@ class World:
 
     @property
     def log(self) -> list[str]:
-        """What was called, in this order, besides silences."""
+        """The calls in order, except silences."""
         return [line for line in self._lines if " alertmanager " not in line]
 
     @property
     def silences(self) -> list[str]:
-        """What Alertmanager was told: entry, address, name of the work, and for a silence how long and which alerts."""
+        """The Alertmanager calls: entry point, address, name of the work, and for a silence its duration and alerts."""
         return [line.split(" alertmanager ")[1] for line in self._lines if " alertmanager " in line]
 
     @property
@@ -348,12 +348,12 @@ class World:
         return (self.path / "log").read_text().splitlines()
 
     def calls(self, node: str, *roles: str) -> list[str]:
-        """Return what was called for a node, without its name."""
+        """Return the calls for a node, without the node's name."""
         mine = [line.removeprefix(f"{node} ") for line in self.log if line.startswith(f"{node} ")]
         return [line for line in mine if not roles or line.split()[0] in roles]
 
     def shares(self) -> dict[str, str]:
-        """The nodes with less than a full share of traffic, and how many percent of one they have."""
+        """Return the nodes with a reduced traffic share, and that share as a percentage of a full one."""
         files = {node: self.path / "nodes" / node / "share" for node in NODES}
         return {node: file.read_text().strip() for node, file in files.items() if file.exists()}
 
