@@ -116,10 +116,10 @@ class Checkout:
                 yield f"{rule['alert']} severity={rule['labels']['severity']}"
 
     def metrics(self) -> Iterator[str]:
-        """Recording rules, and the metrics that a release names and the code spells, whole or in two parts."""
+        """Recording rules, and the metrics of a release whose names occur in the code, whole or in two parts."""
         yield from (rule["record"] for rule in self.rules if "record" in rule)
         if self.release:
-            # The manual lacks the metrics of drills and GPUs, which the site behind it did not have.
+            # docs/metrics.md lacks the drill and GPU metrics, because the site that it was generated from had none.
             users = text(
                 [*self.root.glob("roles/*/files/**/*"), *self.root.glob("tests/node/gpu_metrics/*")]
             )
@@ -154,7 +154,7 @@ class Checkout:
         yield from (path for path in found if not path.startswith(("/var/lib/apt", "/srv/flows")))
 
     def json_keys(self) -> Iterator[str]:
-        """A weak check, for documents that only a running site gives: some class or dictionary still has the key."""
+        """A weak check for documents that only a running site produces: some class or dictionary still has the key."""
         if self.release:
             nodes: list[ast.AST] = [
                 node
@@ -176,7 +176,7 @@ class Checkout:
         yield from self._ask("controller_commands.py", self.root / "scripts")
 
     def node_commands(self) -> Iterator[str]:
-        """Asked of the zip that the nodes get, with the standard library alone."""
+        """Query the zip that the nodes get, using only the standard library."""
         (packer,) = self.root.glob("roles/*/filter_plugins/health_agent_archive.py")
         sources = [
             source.replace("{{ __project }}", str(self.root))

@@ -1,4 +1,4 @@
-"""The scenarios find their tests: molecule calls a scenario without any verified."""
+"""Every scenario finds its tests, because molecule reports success for a scenario without any."""
 
 from __future__ import annotations
 

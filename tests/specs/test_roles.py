@@ -74,7 +74,7 @@ def defaults(role: str) -> dict[str, Any]:
 
 
 def code(role: str) -> dict[Path, str]:
-    """Return the text of the role's working files."""
+    """Return the text of the role's code files."""
     found = {}
     for directory in CODE:
         for path in sorted((ROOT / "roles" / role / directory).rglob("*")):
@@ -146,7 +146,7 @@ def test_role_knows_neither_groups_nor_other_roles(role: str) -> None:
     for path, text in code(role).items():
         if path.parts[2] == "files":
             continue
-        # Only expressions and conditions; prose in comments may name what it likes.
+        # Check only expressions and conditions, because comments may name anything.
         lines = [line for line in text.splitlines() if not line.lstrip().startswith("#")]
         body = "\n".join(lines)
         if re.search(r"\bgroups\s*[\[.]|\bgroup_names\b", body):
@@ -181,7 +181,7 @@ def test_wiring_sets_only_variables_that_exist() -> None:
 
 
 def handed_on() -> set[str]:
-    """Return the variables that a role hands to another one that is a part of it."""
+    """Return the variables that roles pass to the helper roles that they import."""
     tasks = [task for role in ROLES for task in load(ROOT / f"roles/{role}/tasks/main.yml") or []]
     return {n for t in tasks if "ansible.builtin.import_role" in t for n in t["vars"]}
 
@@ -195,7 +195,7 @@ def test_every_required_variable_is_wired() -> None:
 
 
 def test_wiring_does_not_override_what_an_operator_sets() -> None:
-    """Playbook group_vars win over the inventory's: one of an operator set there could not be changed for all hosts."""
+    """Playbook group_vars override the inventory's, so an operator's variable set there could not be changed for all hosts."""
     assert sorted(wiring_names() & {*SPECS.site, *SPECS.host, *SPECS.secrets}) == []
 
 
@@ -226,6 +226,6 @@ def apt_tasks(tasks: Any) -> Iterator[dict[str, Any]]:
 
 @pytest.mark.parametrize("role", ROLES)
 def test_apt_waits_for_the_updates_of_a_new_machine(role: str) -> None:
-    """A machine brings itself up to date after its first start, for minutes; Ansible's default is to wait for one."""
+    """A new machine updates itself for minutes after its first boot, and Ansible's default lock timeout is one minute."""
     for path in (ROOT / "roles" / role / "tasks").glob("*.yml"):
         assert all(task.get("lock_timeout", 0) >= 600 for task in apt_tasks(load(path))), path

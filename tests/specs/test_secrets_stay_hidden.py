@@ -1,6 +1,6 @@
-"""No task shows a secret: not in its output, not on a command line, not in a file for everybody.
+"""No task exposes a secret in its output, on a command line or in a world-readable file.
 
-`environment` counts as a command line: Ansible starts the module by a shell, with the variables in its arguments.
+`environment` counts as a command line, because Ansible starts the module through a shell with the variables in its arguments.
 """
 
 from __future__ import annotations
@@ -23,14 +23,14 @@ SECRET = re.compile(r"^secret_|_(password|passphrase|secret_key|private_key|sign
 EXPRESSION = re.compile(r"{{.*?}}|{%.*?%}", re.S)
 COMMANDS = ("ansible.builtin.command", "ansible.builtin.shell", "ansible.builtin.raw")
 WRITERS = ("ansible.builtin.template", "ansible.builtin.copy", "ansible.builtin.lineinfile")
-# They show conditions and messages, or nothing at all; what they include is looked at itself.
+# These modules print only conditions and messages, or nothing. Included tasks are checked separately.
 SHOW_NO_VALUES = re.compile(r"ansible\.builtin\.(assert|(include|import)_\w+|meta|group_by)$")
-# Names in a list of buckets or of roles, and how long something is.
+# Not secret: the names in a list of buckets or roles, and lengths.
 PUBLIC_PART = re.compile(
     r"\w+(\s*\|\s*(select|reject)attr\([^()]*\))*\s*\|\s*(map\(attribute='(name|alias)'\)|length)"
 )
 HIDES_ITSELF = "patroni_dynamic_config"
-"""Module of the kit whose own specification hides the password."""
+"""The kit's module whose own argument spec hides the password."""
 KEYWORDS = {
     *(
         "name",
@@ -61,7 +61,7 @@ def mentioned(value: Any) -> set[str]:
 
 
 def marked(option: Mapping[str, Any]) -> bool:
-    """Tell whether the specification hides a variable, or a part of it."""
+    """Return whether the argument spec hides a variable or a part of it."""
     return bool(option.get("no_log")) or any(map(marked, option.get("options", {}).values()))
 
 
@@ -75,7 +75,7 @@ def with_what_is_made_of(secret: set[str], made: Mapping[str, Any]) -> set[str]:
 
 
 def secrets_of(role: str) -> set[str]:
-    """Return the role's variables that hold a secret, or are made of one."""
+    """Return the role's variables that hold a secret or are derived from one."""
     directory = ROOT / "roles" / role
     entries = load(directory / "meta/argument_specs.yml")["argument_specs"].values()
     options = {n: option for entry in entries for n, option in entry.get("options", {}).items()}
@@ -95,7 +95,7 @@ Task = Mapping[str, Any]
 
 
 Found = Iterator[tuple[str, Task, bool, Mapping[str, Any]]]
-"""Tasks: where each is, itself, whether it is hidden, and the variables around it."""
+"""For each task: its location, the task, whether no_log hides it, and the variables in scope."""
 
 
 def walk(where: str, items: Any, hidden: bool, around: Mapping[str, Any]) -> Found:
@@ -130,12 +130,12 @@ def module_of(task: Task) -> tuple[str, Any]:
 
 
 def templates_of(directory: Path, task: Task) -> list[Path]:
-    """Return the templates that a task may write: the one it names, or those its loop does."""
+    """Return the templates that a task may write: the one that it names, or those in its loop."""
     text = yaml.safe_dump(dict(task), width=1 << 16)
     source = str(task["ansible.builtin.template"].get("src", ""))
     if "{{" not in source:
         return [directory / source]
-    # What the loop is, where it is written down; else any of them.
+    # Use the templates that a literal loop names, and otherwise all of them.
     named = [
         path for path in directory.glob("*") if re.search(rf"\b{re.escape(path.stem)}\b", text)
     ]
@@ -153,7 +153,7 @@ def findings(looked_at: Found, secret: set[str], templates: Path) -> list[str]:
             continue
         goes_through = bool(mentioned(task.get("loop", "")) & known)
         if SHOW_NO_VALUES.match(module):
-            # With -v an include does show what it goes through.
+            # With -v, an include prints its loop items.
             if "include" in module and goes_through and not hidden:
                 found.append(f"{where}: output")
             continue

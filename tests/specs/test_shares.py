@@ -1,4 +1,4 @@
-"""Who gets the processors of a busy node: what keeps the cluster together, then LangFlow, then what watches and saves."""
+"""CPU priority on a busy node: cluster services first, then LangFlow, then monitoring and backups."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from langflow_ha import ROOT
 
 ROLES = ROOT / "roles"
 SYSTEMD_DEFAULT = 100
-"""Of units that name no weight: Valkey, Sentinel, MinIO. systemd.resource-control(5)."""
+"""The weight of units that set none (Valkey, Sentinel, MinIO); see systemd.resource-control(5)."""
 GIVE_WAY = (
     *("alertmanager", "backup", "exporters", "gpu_metrics", "grafana", "langflow_exporter"),
     *("log_shipper", "log_store", "prometheus", "trace_collector"),

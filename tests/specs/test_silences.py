@@ -1,4 +1,4 @@
-"""Alertmanager is told of planned work from the node that it runs on."""
+"""Silences for planned work are set from the node that Alertmanager runs on."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def test_no_play_tells_alertmanager_of_the_controller() -> None:
         if "tasks/silence.yml" in str(play)
     ]
     assert silencing
-    # A play's own connection holds for what it delegates, too.
+    # A play's connection also applies to its delegated tasks.
     assert [play["name"] for play in silencing if "connection" in play] == []
 
 

@@ -1,4 +1,4 @@
-"""The superuser runs nothing that the owner of an application's database left there."""
+"""The superuser runs no code that the owner of an application's database planted there."""
 
 from __future__ import annotations
 

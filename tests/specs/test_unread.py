@@ -1,4 +1,4 @@
-"""A restart that a playbook was cut off before is made up for by the next one."""
+"""If a playbook is interrupted before a restart, the next run performs that restart."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def _load(path: Path) -> list[dict[str, Any]]:
 
 
 def _looks(role: Path) -> list[dict[str, Any]]:
-    """Return what the role hands to `unread`, once for each handler."""
+    """Return the variables that the role passes to `unread`, once for each handler."""
     ways = ("ansible.builtin.import_role", "ansible.builtin.include_role")
     tasks = _load(role / "tasks/main.yml")
     return [task["vars"] for task in tasks if {"name": "unread"} in map(task.get, ways)]
@@ -34,7 +34,7 @@ def _with_blocks(tasks: list[dict[str, Any]]) -> Iterator[dict[str, Any]]:
 
 
 def _destinations(task: dict[str, Any], destination: str) -> Iterator[str]:
-    # What only a run knows is looked at by the same loop.
+    # A loop that is known only at run time stays a template, because the check uses the same loop.
     items = task.get("loop", [""])
     for item in items if isinstance(items, list) else ["{{ item }}"]:
         yield destination.replace("{{ item }}", item)
@@ -45,7 +45,8 @@ ROLES = [role for role in sorted((ROOT / "roles").iterdir()) if _looks(role)]
 
 @pytest.mark.parametrize("role", ROLES, ids=lambda role: role.name)
 def test_every_file_whose_change_notifies_is_looked_at(role: Path) -> None:
-    # What a role applies before it goes on cannot be cut off much later; a mark can, for its restart comes in a later play.
+    # Handlers that a role flushes itself leave almost no time for an interruption. A restart mark
+    # does, because the restart comes in a later play.
     at_once = any(
         task.get("ansible.builtin.meta") == "flush_handlers"
         for task in _load(role / "tasks/main.yml")
@@ -76,7 +77,7 @@ def test_every_file_whose_change_notifies_is_looked_at(role: Path) -> None:
 @pytest.mark.parametrize("playbook", ["renew_certificates.yml", "rotate_secrets.yml"])
 def test_what_a_playbook_is_for_is_not_lost_with_a_handler(playbook: str) -> None:
     plays = _load(ROOT / "playbooks" / playbook)
-    # The status page reads its password at every question.
+    # The status page reads its password on every request.
     roles = {role["role"] for play in plays for role in play.get("roles", [])} - {"status_page"}
     assert roles
     for role in roles:
@@ -88,7 +89,7 @@ def test_what_a_playbook_is_for_is_not_lost_with_a_handler(playbook: str) -> Non
 
 
 def test_patroni_reads_its_settings_in_every_run() -> None:
-    """No file is as old as its last reload, so there is nothing to compare."""
+    """No file records the time of Patroni's last reload, so there is nothing to compare."""
     tasks = _load(ROOT / "roles/postgresql/tasks/main.yml")
     conditions = {task.get("ansible.builtin.import_tasks"): task.get("when") for task in tasks}
     assert list(conditions).index("configure.yml") < list(conditions).index("reload.yml")
@@ -101,7 +102,7 @@ def test_what_was_written_after_the_start_notifies(tmp_path: Path, check: bool) 
     (tmp_path / "settings").write_text("")
     os.utime(tmp_path / "settings", (2000, 2000))
     for start, at in {"before": 1000, "after": 3000}.items():
-        # Links to nothing, as systemd's.
+        # Dangling symlinks, like systemd's.
         (tmp_path / start).symlink_to("0123")
         os.utime(tmp_path / start, (at, at), follow_symlinks=False)
     plays = [

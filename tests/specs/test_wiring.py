@@ -1,4 +1,4 @@
-"""The wiring of playbooks has a value for every role whatever a site has chosen, as far as the inventory decides it."""
+"""The playbooks' wiring gives every role its values for any site settings, as far as they come from the inventory."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from langflow_ha.dev.lab.model import plan
 def hosts_of(
     topology: str, directory: Path, **settings: str
 ) -> Iterator[tuple[dict[str, Any], Templar]]:
-    """Yield each host's variables, and what renders them."""
+    """Yield each host's variables and its templar."""
     lab = plan("x", topology)
     secrets = dict.fromkeys(load_specs().secrets, "made up")
     hosts = inventory.hosts(lab)
@@ -52,7 +52,7 @@ def test_no_setting_is_needed_that_the_site_does_not_need(topology: str, tmp_pat
             try:
                 templar.template(found[name])
             except AnsibleError as error:
-                # Facts and built artefacts are not there.
+                # Facts and built artefacts are not available here.
                 for wanted in re.findall(r"'(\w+)' is undefined", str(error)):
                     if wanted in settings:
                         missing.add(f"{name} needs {wanted}")
@@ -70,7 +70,7 @@ def test_the_backups_know_where_files_are(topology: str, tmp_path: Path) -> None
 def lets_in(
     config: dict[str, Any], system_user: str, role: str, members: dict[str, set[str]]
 ) -> bool:
-    """Tell whether a system user gets in over the socket as a role; `members` are those of each role, itself too."""
+    """Return whether a system user can log in as a role over the socket. `members` maps each role to its members, itself included."""
     for line in config["pg_hba"]:
         kind, _, who, method, *options = line.split()
         if kind == "local" and (who in ("all", role) or role in members.get(who.lstrip("+"), ())):
@@ -90,7 +90,7 @@ def test_the_keeper_gets_in_as_the_application_whose_login_changes(
     own: dict[str, Any] = {}
     for file in ("defaults/main.yml", "vars/main.yml"):
         own |= loader.load_from_file(str(role / file), trusted_as_template=True)
-    # What follows from other hosts decides nothing about the socket.
+    # Values derived from other hosts do not affect socket logins.
     lists = ("postgresql_members", "postgresql_client_networks", "postgresql_etcd_hosts")
     elsewhere = dict.fromkeys(lists, ()) | {"ansible_managed": "", "backup_enabled": False}
     text = trust_as_template((role / "templates/config.yml.j2").read_text("utf-8"))

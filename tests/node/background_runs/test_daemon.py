@@ -92,7 +92,7 @@ def test_the_start_that_runs(tmp_path: Path) -> None:
 
 
 class Langflow(BaseHTTPRequestHandler):
-    """Answers as `answers` says, and remembers what it was asked."""
+    """A fake LangFlow that responds with the statuses in `answers` and records the requests."""
 
     answers: ClassVar[list[int]] = []
     asked: ClassVar[list[tuple[str, str, Any]]] = []

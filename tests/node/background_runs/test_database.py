@@ -1,4 +1,4 @@
-"""The daemon's side of LangFlow's table, with a driver that answers as the test says."""
+"""The daemon's queries of LangFlow's job table, with a scripted driver."""
 
 from __future__ import annotations
 

@@ -46,7 +46,7 @@ def test_a_dead_nodes_runs_are_closed_after_the_silence_and_in_turn() -> None:
         for name, node in (("first", first), ("second", second)):
             if closed(node.without("n1", runs)) == ["dead"] and not seconds[name]:
                 seconds[name] = node.now - 1000.0
-    # From the first silent answer: silent_for, and for the second living node the stagger.
+    # Counted from the first unanswered probe: silent_for, plus the stagger on the second surviving node.
     assert 8.0 <= seconds["first"] <= 9.5 and 10.0 <= seconds["second"] <= 11.5
 
 

@@ -1,5 +1,8 @@
-"""Whatever happens on a site, a run that a living LangFlow still has in its queue is never closed, and every
-run whose LangFlow was killed on a living node is."""
+"""Invariants of a site under any sequence of faults.
+
+A run that is still queued in a running LangFlow is never closed. Every run whose LangFlow was killed
+on a running node is closed.
+"""
 
 from __future__ import annotations
 
@@ -16,13 +19,13 @@ from tests.support.background_runs import NAMES, make, start
 from tests.support.node import view
 
 POLL = 0.7
-# Read once: a story asks for them thousands of times.
+# Parsed once, because one example needs them thousands of times.
 CONFIGS = {name: make(node=name) for name in NAMES}
 
 
 @dataclass
 class Machine:
-    """A node: its power, and which start of LangFlow runs there with which queue in its memory."""
+    """A node: its power state, its LangFlow's start count and that process's in-memory queue."""
 
     powered: bool = True
     agent: bool = True
@@ -67,7 +70,7 @@ class Site:
             machine.memory.add(job)
 
     def begin(self, name: str) -> None:
-        """The oldest run of a queue gets its turn: its row is not queued any more."""
+        """Start the oldest run of a node's queue, so that its row is no longer queued."""
         machine = self.machines[name]
         if machine.awake and machine.runs and machine.memory and self.readable:
             job = min(machine.memory)
@@ -87,7 +90,7 @@ class Site:
         return [other for other in NAMES if other != name and self.talk(name, other)]
 
     def step(self) -> None:
-        """Every daemon that is awake looks and acts once."""
+        """Run one iteration of every daemon that is awake."""
         self.now += POLL
         for name, machine in self.machines.items():
             if machine.awake:
@@ -160,8 +163,10 @@ def one_is_paused(site: Site) -> set[str]:
 def test_what_a_living_langflow_holds_is_never_closed(
     story: list[tuple[str, str, int]], cut: set[tuple[str, str]]
 ) -> None:
-    """A paused machine may come back, but while it stands still its host is silent like a dead one: the only
-    runs that are closed although some memory has them are those of a machine that was silent all that time."""
+    """A paused machine may resume, but meanwhile it is indistinguishable from a dead one.
+
+    So a run that is still in an in-memory queue may be closed only if its machine was silent throughout.
+    """
     site = Site()
     site.cut = cut
     for action, name, steps in story:

@@ -37,7 +37,7 @@ def test_format() -> None:
 
 
 def test_a_backup_that_was_never_proven_is_told() -> None:
-    """By a value: of a series that is not there no rule can say that it is old."""
+    """The timestamp is 0, because no alert rule can tell that a missing series is old."""
     lines = text({}).splitlines()
     assert "langflow_backup_verify_timestamp_seconds 0" in lines
     assert 'langflow_backup_oldest_timestamp_seconds{kind="database"} 1700000000.5' in lines

@@ -37,7 +37,7 @@ LOCKING = {"backup", "check", "forget", "restore"}
 SAME = Done(
     0, '{"message_type":"summary","total_files":1,"files_skipped":1,"bytes_skipped":77}', ""
 )
-"""What restic 0.18.0 says of a snapshot that is there already, asked what its restore would write."""
+"""Output of restic 0.18.0 for a dry-run restore of a snapshot whose files are already in place."""
 
 
 def test_snapshots_of_other_tags_are_not_ours() -> None:

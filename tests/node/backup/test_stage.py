@@ -23,7 +23,7 @@ from tests.support.backup import FakeRun, configured
 
 
 class Restoring(FakeRun):
-    """Writes what `pgbackrest restore` would, and the server that starts on it its log."""
+    """Writes the files that `pgbackrest restore` would, and the log of the server that starts on them."""
 
     log = ""
 
@@ -36,7 +36,7 @@ class Restoring(FakeRun):
             Path(path, "PG_VERSION").write_text("17\n")
             status = Path(path, "pg_wal", "archive_status")
             status.mkdir(parents=True)
-            # Two came from the archive; the third began with the opening of these files.
+            # Timelines 2 and 3 came from the archive. Timeline 4 began when the restored database was opened.
             for number in (2, 3, 4):
                 (status.parent / f"{number:08}.history").touch()
             for number in (2, 3):
@@ -70,7 +70,7 @@ def test_what_an_interrupted_run_left_is_not_taken_for_the_new_one(
 
 
 def test_the_timeline_that_it_began_is_archived_later(tmp_path: Path, catalog: Catalog) -> None:
-    """Else the next restore takes its number again."""
+    """Otherwise the next restore reuses its number."""
     stage(catalog, planned(tmp_path / "data.restored"))
     waiting = (tmp_path / "data.restored/pg_wal/archive_status").glob("*.ready")
     assert [path.name for path in waiting] == ["00000004.history.ready"]
@@ -96,7 +96,7 @@ UNREAD = """\
 2026-12-22 10:02:41.018 UTC [22324] LOG:  redo done at 0/5000090 system usage: CPU: user: 0.01 s, system: 0.01 s, elapsed: 1.17 s
 2026-12-22 10:02:41.018 UTC [22324] LOG:  last completed transaction was at log time 2026-12-22 10:00:42.351297+00
 """
-"""PostgreSQL 17.12 with pgBackRest 2.55.1 on an archive whose last segment but one was truncated."""
+"""Log of PostgreSQL 17.12 with pgBackRest 2.55.1, for an archive whose second-to-last segment is truncated."""
 OPEN = """\
 2026-12-22 10:02:41.836 UTC [22295] LOG:  database system is ready to accept connections
 """
@@ -106,7 +106,7 @@ OPEN = """\
 def test_a_segment_that_cannot_be_read_is_not_the_end_of_the_archive(
     tmp_path: Path, catalog: Catalog, opens: bool
 ) -> None:
-    """PostgreSQL opens there, without all that came after it."""
+    """PostgreSQL would end its recovery there, and lose all later changes."""
     run = catalog.repository._run
     assert isinstance(run, Restoring)
     run.log = READ + OPEN
@@ -161,14 +161,14 @@ LATER = 4e9
         ({2: 0, 3: 0}, 0),
         ({2: 0, 3: 0, 4: LATER}, 4),
         ({2: 0, 3: 0, 5: LATER}, 5),
-        # A gap from long ago: another run would take the same number.
+        # An old gap in the timeline numbers is no conflict: a retry would take the same number.
         ({2: 0, 3: 0, 5: 0}, 0),
     ],
 )
 def test_a_failover_meanwhile_is_seen_before_the_exchange(
     tmp_path: Path, catalog: Catalog, births: dict[int, float], taken: int
 ) -> None:
-    """The cluster's new timeline has the number of the restored one, and came into the archive first."""
+    """The cluster's new timeline has the same number as the restored one, and was archived first."""
     stage(catalog, planned(tmp_path / "data.restored"))
     info = [{"status": {"code": 0}, "db": [{"id": 1, "version": "17"}], "backup": []}]
     files = {f"{n:08X}.history": {"type": "file", "time": born} for n, born in births.items()}

@@ -21,7 +21,7 @@ HISTORY = (
     "2\t0/5000000\tbefore 2026-11-24 11:00:00+00\n\n\n"
     "3\t0/5000100\tno recovery target specified\n"
 )
-"""A failover, then a restore to an earlier moment: it opens the files once itself, and Patroni once more."""
+"""A failover, then a point-in-time restore, which starts two timelines: one by itself and one through Patroni."""
 BIRTHS = {2: 200.0, 3: 500.0, 4: 501.0}
 
 
@@ -54,7 +54,7 @@ def test_a_history_tells_a_failover_from_a_restore() -> None:
         # This includes the seconds before the failover reached the archive.
         (199, 2),
         (350, 2),
-        # Undone by the restore at 500, and asked for again.
+        # The restore at 500 undid this moment, and it is now requested again.
         (450, 2),
         (550, 4),
         (None, 4),
@@ -82,7 +82,7 @@ def test_a_backup_leads_only_to_what_came_of_it() -> None:
 
 
 def archive(timelines: Iterable[int], segments: Iterable[int]) -> Done:
-    """Return the listing of these; each was archived a hundred seconds after the one before."""
+    """Return the archive listing of these segments, each archived 100 s after the previous one."""
     files = {f"{n:08X}00000000{s:08X}-a": {"time": s * 100} for n in timelines for s in segments}
     return Done(0, json.dumps(files), "")
 
@@ -150,7 +150,7 @@ def test_the_plan(
     ("target", "refused", "doubted"),
     [
         (Target(), True, False),
-        # Segment 3 was archived at 300: what happened later is not in it.
+        # Segment 3 was archived at 300, so it contains no later changes.
         (at(320), True, False),
         (at(290), False, False),
         # The WAL position of these targets is unknown. A gap from after an upgrade must not block

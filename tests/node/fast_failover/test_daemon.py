@@ -1,4 +1,4 @@
-"""The daemon's loop with everything real but the network, and the configuration's refusals."""
+"""The daemon's main loop with only the network faked, and the validation of its configuration."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from tests.support.node import check_by_command, view, with_value
 
 
 class FakeEtcd(Gateway):
-    """Remembers what it was asked, and that its connection was closed."""
+    """Records the requests and the closing of its connection."""
 
     def __init__(self) -> None:
         super().__init__(make().etcd, 0.1)
@@ -38,7 +38,7 @@ class FakeEtcd(Gateway):
 
 
 class World:
-    """A daemon on a clock of its own, whose probes say what the test says."""
+    """A daemon with a simulated clock and scripted probe results."""
 
     def __init__(self, directory: Path) -> None:
         paths = {"journal": str(directory / "events"), "fence_request": str(directory / "fence")}

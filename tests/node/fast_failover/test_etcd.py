@@ -1,4 +1,4 @@
-"""The client of etcd's JSON gateway: what lacks something, or is of another form, is an error."""
+"""The client of etcd's JSON gateway: an incomplete or malformed response is an error."""
 
 from __future__ import annotations
 
@@ -188,11 +188,11 @@ def test_a_broken_connection_is_made_anew(gateway: Start) -> None:
 
 
 def test_nobody_there_is_an_error() -> None:
-    with pytest.raises(OSError):  # noqa: PT011 which one, the machine's network decides
+    with pytest.raises(OSError):  # noqa: PT011 the subclass depends on the host's network
         Gateway(make().etcd, 0.2).post(TXN, {})
 
 
-# --- ending a lease ----------------------------------------------------------------------------
+# --- revoking a lease --------------------------------------------------------------------------
 
 MEANT = lease(15, id="7587886")
 

@@ -14,7 +14,7 @@ from tests.support.fast_failover import Node, cluster, lease, make
 from tests.support.node import view
 
 LONG = 20
-"""Rounds of 0.41 s; 2.0 s of silence are over after six of them."""
+"""In rounds of 0.41 s. Six rounds exceed the required 2.0 s of silence."""
 
 
 def test_the_lease_of_a_dead_leader_is_ended_after_the_silence() -> None:

@@ -13,7 +13,7 @@ links = st.tuples(st.sampled_from(NAMES), st.sampled_from(NAMES)).filter(lambda 
 conditions = st.sampled_from(["on", "off", "paused", "stopped"])
 phases = st.floats(0.0, 2.0).map(lambda x: round(x, 1))
 NOTICED = 1.2
-"""Seconds after which a daemon has noticed a sign of life: a poll, a time-out and some steps."""
+"""Seconds that a daemon needs to notice a sign of life: one poll, one timeout and a few steps."""
 
 
 def apply(site: Site, name: str, condition: str) -> None:

@@ -1,4 +1,4 @@
-"""The directory of flows, and what is refused in it."""
+"""Reading and validating the directory of flows."""
 
 from __future__ import annotations
 

@@ -11,7 +11,7 @@ BOTH = parse(said(T4, CONSUMER))
 
 
 def samples(*arguments: object) -> dict[str, float]:
-    """Metric and index of the card → value."""
+    """Return the values, keyed by metric name and GPU index."""
     found = {}
     for line in lines(*arguments):  # type: ignore[arg-type]
         if not line.startswith("#"):

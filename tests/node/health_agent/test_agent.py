@@ -66,7 +66,7 @@ def started(settings: config.Config, clock: Clock) -> tuple[agent.Agent, Board]:
 
 
 def holder(settings: config.Config, clock: Clock) -> agent.Agent:
-    """An agent that holds the VIP, with the weight 40."""
+    """Return an agent that owns the VIP, with weight 40."""
     one, board = started(settings, clock)
     all_well(board, settings, clock.now)
     one.step(lambda: HELD)

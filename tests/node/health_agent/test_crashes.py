@@ -1,4 +1,4 @@
-"""A LangFlow that ends again after every start gets no requests, while one that does not can have them."""
+"""A LangFlow in a crash loop gets no requests as long as a stable one can take them."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ STEP = 1.9
 
 
 def crash(node: Node, times: int = 1, serves: int = 30, **more: Any) -> list[Decision]:
-    """Let LangFlow end, start again and serve for some seconds, so many times."""
+    """Simulate `times` cycles in which LangFlow crashes, restarts and serves for `serves` seconds."""
     decisions = []
     for _ in range(times):
         decisions += [node.round(STEP, langflow=FAILED, **more) for _ in range(3)]
@@ -116,7 +116,7 @@ def test_it_serves_when_no_steady_one_does(more: dict[str, Any]) -> None:
 
 
 def test_a_database_that_is_away_makes_no_crash_loop() -> None:
-    """LangFlow gives up every start meanwhile, on one node once more than on another."""
+    """Every start of LangFlow fails during the outage, and the restart counts can differ by one between nodes."""
     node = started()
     node.rounds(2, postgresql=FAILED)
     crash(node, times=5, postgresql=FAILED)

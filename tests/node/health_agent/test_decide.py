@@ -170,7 +170,7 @@ def test_the_word_outlives_a_thaw_until_langflow_is_seen_again() -> None:
     assert node.see().verdict.agent_word.startswith("down")
 
 
-# --- an unfit holder --------------------------------------------------------------------------
+# --- an unfit VIP owner -----------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(

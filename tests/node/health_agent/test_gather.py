@@ -1,4 +1,4 @@
-"""Probes over fake and real transports: whatever goes wrong is a failed observation."""
+"""Probes over fake and real transports: every error becomes a failed observation."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.support.health_agent import FAILED, OK, RAW, TIMED_OUT, make, raw, vi
 
 
 class Fake:
-    """Answers with what it was given: a reply, or an exception to raise."""
+    """A transport that returns the given reply or raises the given exception."""
 
     def __init__(self, answer: probes.Reply | Exception | None = None) -> None:
         self.answer = answer

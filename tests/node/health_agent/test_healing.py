@@ -1,4 +1,4 @@
-"""Restarts: patient, few, and never for a trouble that is shared."""
+"""Restarts of a hung LangFlow: delayed, limited in number, and never for a failure that all nodes share."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.support.health_agent import FAILED, TIMED_OUT, Node, make, two_member
 
 
 def hang(node: Node, seconds: float, **more: object) -> list[float]:
-    """Let LangFlow time out for that long; the moments at which a restart was asked for."""
+    """Let LangFlow time out for `seconds`, and return the times at which a restart was requested."""
     end, asked = node.now + seconds, []
     while node.now < end:
         if node.round(step=0.5, langflow=TIMED_OUT, **more).verdict.restart_langflow:  # type: ignore[arg-type]
@@ -71,7 +71,7 @@ def test_only_a_hang_or_an_end_has_the_window_begin_anew(
 def test_one_that_hangs_after_every_start_is_left_alone_for_good(start: int, serves: int) -> None:
     node, asked = ready(), 0
     for _ in range(5):
-        # Until it is killed; one that is left alone is examined for ten minutes, and then started by hand.
+        # Hang until the agent kills LangFlow. If it does not within ten minutes, an operator restarts it.
         end = node.now + 600
         while node.now < end and not node.round(1.9, langflow=TIMED_OUT).verdict.restart_langflow:
             pass

@@ -94,7 +94,7 @@ balancers = st.fixed_dictionaries({name: st.sampled_from(Outcome) for name in ("
 
 @given(st.lists(st.tuples(balancers, st.integers(1, 6)), max_size=12))
 def test_three_nodes_pass_the_vip_on(history: list[tuple[dict[str, Outcome], int]]) -> None:
-    """A whole cluster, with Keepalived as the highest priority that is not in fault."""
+    """Simulate a cluster in which Keepalived gives the VIP to the highest priority that is not in the fault state."""
     nodes = {name: Node(make(node=name)) for name in ("n1", "n2", "n3")}
     last = {name: node.rounds(3) for name, node in nodes.items()}
     holder = "n1"

@@ -1,4 +1,4 @@
-"""Gentle restarts of a LangFlow that leaks: patient, one node at a time, never without the others."""
+"""Graceful restarts of a LangFlow that leaks memory: delayed, one node at a time, and only while other nodes serve."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from tests.support.health_agent import FAILED, OK, RAW, TIMED_OUT, Node, make, v
 
 STEP = 0.9
 LEAKS, FITS = 1001, 1000
-"""Bytes just above and at the bound of `helpers.RAW`."""
+"""Memory use in bytes, just above and at the threshold in `RAW`."""
 
 
 def wait(node: Node, seconds: float, **more: Any) -> list[Decision]:
@@ -32,7 +32,7 @@ def wait(node: Node, seconds: float, **more: Any) -> list[Decision]:
 
 
 def stages(decisions: list[Decision]) -> list[Stage]:
-    """The stages in their order, each once."""
+    """Return the stages in order, without consecutive repeats."""
     found: list[Stage] = []
     for decision in decisions:
         if not found or found[-1] is not decision.state.recycling.stage:
@@ -48,7 +48,7 @@ def leaking(**changes: Any) -> Node:
 
 
 def drained(**changes: Any) -> Node:
-    """A node that has just left the traffic, with work in flight."""
+    """Return a node that has just been drained, with work in flight."""
     node = leaking(**changes)
     node.in_flight = 2
     assert stages(wait(node, 335)) == [Stage.IDLE, Stage.CLAIM, Stage.DRAIN]
@@ -133,7 +133,7 @@ def test_nothing_in_flight_counts_only_when_the_balancers_have_heard() -> None:
     assert 5 <= asked.state.decided_at - begun.state.decided_at < 7
 
 
-# --- what speaks against it --------------------------------------------------------------------
+# --- restart blockers --------------------------------------------------------------------------
 
 
 def _others(**changes: Any) -> dict[str, PeerView]:
@@ -243,7 +243,7 @@ def test_of_two_claims_the_lower_number_goes_first() -> None:
 
 
 def once(node: Node) -> list[Decision]:
-    """Let it leak until it is restarted, or ten minutes."""
+    """Let LangFlow leak until it is restarted, for at most ten minutes."""
     node.memory = LEAKS
     decisions = wait(node, 600)
     if decisions[-1].state.recycling.stage is Stage.RESTART:
@@ -301,7 +301,7 @@ QUICK = RAW["recycling"] | {"after": 5.0, "claim": 13.0, "drain": 20.0, "restart
 
 
 class Three:
-    """Three whole agents with clocks of their own, that see each other late, or not for a while."""
+    """Three agents with separate clocks, whose views of each other are delayed or temporarily missing."""
 
     def __init__(self, offsets: tuple[float, ...] = (0.0, 0.4, 0.7)) -> None:
         starts = {name: 1000 * i + offsets[i] for i, name in enumerate(NAMES)}
@@ -310,7 +310,7 @@ class Three:
         self.restarted: list[str] = []
 
     def round(self, deaf: AbstractSet[str] = frozenset(), late: int = 1) -> None:
-        """Let each decide on what the others showed `late` rounds ago; never are two out."""
+        """Let each agent decide on its peers' views from `late` rounds ago, and assert that at most one is drained."""
         views = {name: pages[-min(late, len(pages))] for name, pages in self.shown.items()}
         for name, node in self.nodes.items():
             cut_off = set(NAMES) if name in deaf else deaf

@@ -16,7 +16,7 @@ Answer = int | bytes | Exception
 
 
 def told(monkeypatch: pytest.MonkeyPatch, of: str, answers: Mapping[str, Answer]) -> dict[str, Any]:
-    """Return the report of a node where the service behind the setting `of` answers so by path."""
+    """Return a node's report when the service of the setting `of` responds with `answers`, keyed by path."""
 
     class Connection:
         def __init__(self, _address: str, **_options: object) -> None:

@@ -1,4 +1,4 @@
-"""The reporter as a process on a socket that it was handed, as by systemd."""
+"""The reporter as a process with an inherited socket, as under systemd's socket activation."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ Ask = Callable[[str], bytes]
 
 @pytest.fixture
 def ask(tmp_path: Path) -> Iterator[Ask]:
-    """Returns what the reporter answers when an expression is its report."""
+    """Returns the reporter's response when its report is the result of a Python expression."""
 
     def answer(expression: str) -> bytes:
         (tmp_path / "report").write_text(expression)

@@ -1,5 +1,5 @@
 ---
-# Lines as they are logged, and what may leave the node. `same`: nothing in it may be touched.
+# Log lines, and their masked form that may leave the node. `same`: the line must stay unchanged.
 - {line: 'Connecting to redis://:Vq3xWmT9@127.0.0.1:6379/1', masked: 'Connecting to redis://:[masked]@127.0.0.1:6379/1'}
 - {line: 'url=postgresql://langflow:p%2Fw0rd@127.0.0.1:5432/langflow?sslmode=verify-full', masked: 'url=postgresql://langflow:[masked]@127.0.0.1:5432/langflow?sslmode=verify-full'}
 - {line: 'GET /x HTTP/1.1 Authorization: Bearer abc.def-ghi_123', masked: 'GET /x HTTP/1.1 Authorization: Bearer [masked]'}

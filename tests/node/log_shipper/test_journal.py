@@ -1,4 +1,4 @@
-"""When a batch of the journal's lines leaves."""
+"""When a batch of journal lines is sent."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Any answer of a host is a sign of life; trouble of one's own is none, and no silence either."""
+"""Any response from a host is a sign of life. A local error counts neither as that nor as silence."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ import pytest
 from langflow_ha.node.probing.reach import who_answers
 
 NOWHERE = ("192.0.2.1", 9)
-"""TEST-NET-1: no route, or silence, on any machine."""
+"""TEST-NET-1, which is unroutable or silent on any machine."""
 
 
 @pytest.fixture
@@ -44,7 +44,7 @@ def test_silence_takes_the_time_out_at_most() -> None:
     with socket.create_server(("127.0.0.1", 0), backlog=1) as full:
         port = full.getsockname()[1]
         waiting = []
-        for _ in range(4):  # a full backlog drops what comes, like a dead host
+        for _ in range(4):  # a full backlog drops packets, like a dead host
             link = socket.socket()
             link.setblocking(False)
             link.connect_ex(("127.0.0.1", port))

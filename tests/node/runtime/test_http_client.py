@@ -1,4 +1,4 @@
-"""The client shows its certificate, and believes only a member that the site's CA vouches for."""
+"""The client presents its certificate, and trusts only members whose certificate the site's CA signed."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ KEY = ec.generate_private_key(ec.SECP256R1())
 
 
 def certificate(file: Path, address: str) -> None:
-    """A certificate that vouches for itself, so that its file is CA and certificate at once."""
+    """Write a self-signed certificate, so that one file serves as both CA and certificate."""
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "node")])
     now = datetime.now(UTC)
     signed = (

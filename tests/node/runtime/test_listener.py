@@ -12,7 +12,7 @@ from langflow_ha.node.runtime import listener
 from langflow_ha.node.runtime.http import LONGEST_REQUEST, MOST_CONNECTIONS
 
 LARGE = bytes(range(256)) * 65536
-"""More than the buffers of a connection take."""
+"""Larger than a connection's socket buffers."""
 PAGES = {b"/small": b"small", b"/large": LARGE}
 Say = Callable[[bytes], socket.socket]
 

@@ -1,4 +1,4 @@
-"""The page as a browser gets it: one well-formed file that needs nothing else."""
+"""The rendered page is one well-formed, self-contained file."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ PAGES = {
 
 
 class Reader(HTMLParser):
-    """Reads a page strictly: every element is closed where it should be."""
+    """A strict parser that requires every element to be closed in the right place."""
 
     def __init__(self, text: bytes) -> None:
         super().__init__()
@@ -91,7 +91,7 @@ def test_landmarks_and_names(read: Reader) -> None:
 
 def test_nothing_from_outside(read: Reader) -> None:
     assert read.values("src") == []
-    # A link to a runbook is followed by who clicks it, and loads nothing.
+    # A runbook link loads nothing until it is clicked.
     links = [h for h in read.values("href") if not h.startswith(("data:", RUNBOOKS))]
     assert links == ["status.json"]
     style, script = read.texts["style"], read.texts["script"]
@@ -160,7 +160,7 @@ def test_alerts_or_that_there_is_nobody_to_tell() -> None:
     ],
 )
 def test_an_alert_leads_to_its_runbook(runbook: str, shown: str) -> None:
-    """To a file of the kit, when the site publishes none, there is no link."""
+    """If the site publishes no runbooks, the page shows the path in the kit without a link."""
     told = firing([[alert("X", "critical", "gone", annotations={"runbook_url": runbook})]])
     assert shown in render.html(made(healthy(), told)).decode()
 
@@ -187,7 +187,7 @@ def test_drills_against_their_budget_the_failed_first() -> None:
 
 
 def test_of_a_drill_the_last_run_counts_that_any_node_knows() -> None:
-    """n2 was away when the drill ran again."""
+    """n2 was down when the drill ran again."""
     newer = drill("vip-power", 60, 3.0, success=0.0, failed=1.0)
     answers = healthy() | {"n2": report("n2", drills=DRILLS), "n1": report("n1", drills=[newer])}
     assert _drills(answers).count("vip-power") == 1

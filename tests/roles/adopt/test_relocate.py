@@ -1,4 +1,4 @@
-"""Files go into a shared directory whole or not at all."""
+"""Files are written to a shared directory atomically."""
 
 from __future__ import annotations
 

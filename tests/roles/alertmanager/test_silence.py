@@ -69,7 +69,7 @@ class _Api(BaseHTTPRequestHandler):
         self.wfile.write(body)
 
     def log_message(self, *_: object) -> None:
-        """Stay silent."""
+        """Log nothing."""
 
 
 @pytest.fixture
@@ -141,7 +141,7 @@ def test_what_alertmanager_refuses_is_said(tmp_path: Path, alertmanager: Alertma
 
 @pytest.mark.parametrize("gone", [False, True])
 def test_no_node_is_dropped_where_alertmanager_does_not_answer(tmp_path: Path, gone: bool) -> None:
-    """With any_errors_fatal, as the plays of an upgrade."""
+    """The play sets any_errors_fatal, like the plays of an upgrade."""
     tasks = [
         {
             "ansible.builtin.include_tasks": str(ROOT / "playbooks/tasks/silence.yml"),

@@ -1,4 +1,4 @@
-"""The first backups begin when PostgreSQL archives, for each kind that has none."""
+"""The first backups start once PostgreSQL archives WAL, for each kind that has no backup."""
 
 from __future__ import annotations
 

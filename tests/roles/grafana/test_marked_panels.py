@@ -74,7 +74,7 @@ def marked() -> list[str]:
 
 
 def asked(samples: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Every query, and whether it finds anything."""
+    """Return a check for each query of whether it has any result."""
     return [
         {"expr": f"count({expression}) > bool 0", "eval_time": "30m", "exp_samples": samples}
         for expression in marked()

@@ -1,4 +1,4 @@
-"""The edge: shares by weight, and requests that name their node."""
+"""The edge: weighted traffic shares, and requests that name their node."""
 
 from __future__ import annotations
 

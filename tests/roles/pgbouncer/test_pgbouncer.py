@@ -1,4 +1,4 @@
-"""PgBouncer's files and the ways to it, as a site's wiring renders them."""
+"""PgBouncer's files and the network paths to it, as a site's wiring renders them."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ ACME = {"name": "acme", "number": 1, "host": "acme.example.org", "nodes": ["n1"]
 
 
 def database_node(directory, facts=(), **settings):
-    """Return what renders text on a database node whose only LangFlow node is another host."""
+    """Return a template renderer for a database node whose only LangFlow node is another host."""
     found, templar = next(hosts_of("standard", directory, **settings))
     defaults = DataLoader().load_from_file(str(ROLE / "defaults/main.yml"))
     node = {

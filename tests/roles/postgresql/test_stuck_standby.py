@@ -1,4 +1,4 @@
-"""Which standby is restarted or cloned because it would never stream again."""
+"""Which standby is restarted or re-cloned because it would never resume streaming."""
 
 from __future__ import annotations
 

@@ -209,7 +209,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowGpuLost",severity="critical",alertstate="firing"})
         eval_time: 15m
         exp_samples: [{labels: '{severity="critical"}', value: 2}]
-  # No card was ever known.
+  # No GPU was ever detected.
   - name: LangflowGpuLost (critical) fires
     interval: 15s
     input_series:
@@ -241,7 +241,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowGpuLost",severity="critical",alertstate="firing"})
         eval_time: 15m
         exp_samples: []
-  # A node without a card, whose other files are old.
+  # A node without a GPU, whose other textfiles are old.
   - name: LangflowGpuLost (critical) does not
     interval: 15s
     input_series:

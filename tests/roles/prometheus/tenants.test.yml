@@ -54,7 +54,7 @@ tests:
       - expr: count by (tenant) (ALERTS{alertname="LangflowTenantWithoutStandby",alertstate="firing",severity="warning"})
         eval_time: 15m
         exp_samples: [{labels: '{tenant="acme"}', value: 1}]
-  # The standby has been away for five minutes.
+  # The standby has been down for five minutes.
   - name: LangflowTenantWithoutStandby (warning) does not
     interval: 15s
     input_series:

@@ -75,7 +75,7 @@ class _Post(BaseHTTPRequestHandler):
         self.end_headers()
 
     def log_message(self, *_: object) -> None:
-        """Stay silent."""
+        """Log nothing."""
 
 
 class Alertmanager:
@@ -91,7 +91,7 @@ class Alertmanager:
         httpx.post(f"{self.url}/api/v2/alerts", json=told, trust_env=False).raise_for_status()
 
     def heard_at(self, *places: str) -> dict[str, Any]:
-        """Return the first message at each of these places."""
+        """Return the first notification at each of these destinations."""
         found: dict[str, Any] = {}
         while not found.keys() >= set(places):
             place, message = self._heard.get(timeout=PATIENCE_S)

@@ -1,4 +1,4 @@
-"""Every alert has a case in which it fires, one in which it does not, and a page that says what to do."""
+"""Every alert has a case in which it fires, one in which it does not, and a runbook."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ CASES = sorted(HERE.glob("*.test.yml"))
 RUNBOOKS = ROOT / "docs/runbooks"
 LIST = (ROOT / "docs/monitoring.md").read_text("utf-8")
 WITHOUT_QUIET = {("LangflowDeadMansSwitch", "none")}
-"""Fires always: that is what it is for."""
+"""This alert always fires, by design."""
 
 
 def rules() -> list[dict[str, Any]]:

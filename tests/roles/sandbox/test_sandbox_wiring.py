@@ -1,4 +1,4 @@
-"""What the inventory's two settings come to in LangFlow's environment and in Valkey."""
+"""The effect of the inventory's two sandbox settings on LangFlow's environment and on Valkey."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The units of the scheduled drill: what systemd makes of them, and when they may run."""
+"""The units of the scheduled drill: how systemd parses them, and when they may run."""
 
 from __future__ import annotations
 

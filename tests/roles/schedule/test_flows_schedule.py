@@ -1,4 +1,4 @@
-"""The units that compare flows with Git: what they run, and what systemd makes of them."""
+"""The units that compare flows with Git: what they run, and how systemd parses them."""
 
 from __future__ import annotations
 

@@ -39,7 +39,7 @@ def rendered() -> str:
 
 
 def test_what_is_delivered_runs_by_itself(tmp_path: Path) -> None:
-    """From the archive, without site-packages."""
+    """The daemon runs from the archive, without site-packages."""
     (tmp_path / "page.json").write_text(rendered(), "utf-8")
     command = [sys.executable, "-S", "-m", "langflow_ha.page", "--check-config"]
     environment = {**os.environ, "PYTHONPATH": packed(tmp_path)}
@@ -102,7 +102,7 @@ def test_nobody_passes_both_locks_before_the_status_page() -> None:
         "default_backend langflow",
     ]
     assert "http-request del-header authorization" in lines, "the password goes no further"
-    # This node's own page first, the others' when it is dead.
+    # This node's own status page comes first, and the other nodes' are backups.
     own = lines.index("server n2 b:7954 check")
     assert lines[own + 1] == "server n1 a:7954 check backup"
 

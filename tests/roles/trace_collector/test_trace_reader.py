@@ -1,4 +1,4 @@
-"""langflow-ha-trace: one trace as a tree, the newest as a list, from files as the collector writes them."""
+"""langflow-ha-trace shows one trace as a tree and the newest as a list, from files in the collector's format."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def kept(tmp_path: Path) -> Path:
         "status": {"code": 2},
         "attributes": [{"key": "flow_id", "value": {"stringValue": "my-flow"}}],
     }
-    # The child came first, in an older file, and the balancer's span is nowhere.
+    # The child span arrived first, in an older file, and the balancer's span is missing.
     (tmp_path / "spans-2026-11-28T07-00-00.000.json").write_text(
         batch("n1", span(A, 2, f"{1:016x}", 3, 10, **failed), span(B, 3, "", 60_000, 7000))
     )
