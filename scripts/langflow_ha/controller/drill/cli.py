@@ -301,8 +301,8 @@ def during_command(
     """Run a command under the drills' client load. Exit codes are those of `run`; 1 also when the command fails."""
     site = site_or_exit(name, inventory, vault_password_file)
     confirm_production(site, yes_production)
-    judged = during.drill(command, outage, title)
-    result = carry_out(_during(site, command, judged, load, allow_degraded=allow_degraded))
+    drill = during.drill(command, outage, title)
+    result = carry_out(_during(site, command, drill, load, allow_degraded=allow_degraded))
     if table:
         add_row(table, result)
     summaries = record.summarise([result])
@@ -316,12 +316,12 @@ def during_command(
 
 
 async def _during(
-    site: Site, command: list[str], judged: Drill, load: float, *, allow_degraded: bool
+    site: Site, command: list[str], drill: Drill, load: float, *, allow_degraded: bool
 ) -> Record:
     async with session(site, speaker(), load=load) as engine:
         # Skip `check-integrity`, which LangFlow versions before 1.13 lack.
         return await during.During(engine, command, allow_degraded=allow_degraded).run(
-            judged, integrity=False
+            drill, integrity=False
         )
 
 

@@ -75,11 +75,11 @@ def _recovered(drill: Drill, load: Clients, classes: Sequence[str], since: float
 
 async def _poll(condition: Callable[[], Awaitable[bool]], until: float) -> bool:
     """Tell whether a condition came true before the time `until`."""
-    while (asked := time.time()) < until:
+    while (polled_at := time.time()) < until:
         if await condition():
             return True
         # Polling costs CPU on the nodes. Back off so that services can start on a small machine.
-        await asyncio.sleep(max(POLL_S, 3 * (time.time() - asked)))
+        await asyncio.sleep(max(POLL_S, 3 * (time.time() - polled_at)))
     return False
 
 
@@ -97,17 +97,17 @@ async def read_back(load: Clients, wait_s: float) -> tuple[list[Acknowledged], s
 
 async def restore_power(undo: Undo, remote: Remote) -> list[str]:
     """Power the nodes on and stop their timers; return the errors."""
-    trouble = []
+    errors = []
     for node in undo.without_power:
         try:
             await remote.power_on(node)
         except RemoteError as error:
-            trouble.append(str(error))
+            errors.append(str(error))
     for guard in undo.guards:
         with contextlib.suppress(ProcessLookupError):
             os.killpg(guard.pid, signal.SIGTERM)
         guard.wait()
-    return trouble
+    return errors
 
 
 class Engine:
@@ -211,10 +211,10 @@ class Engine:
         watchers: Watchers,
         backlog: Backlog,
     ) -> Evidence:
-        trouble, steady = "", None
+        failure, steady = "", None
         fault_at = undo_at = time.time()
         undo = Undo()
-        unsteady = ""
+        unsteady_reason = ""
         before = await self._invocations(drill)
         async with self._reverting(undo):
             try:
@@ -223,17 +223,17 @@ class Engine:
                 await self._hold(drill, load, fault_at, backlog)
                 await backlog.start_over()
             except (RemoteError, OSError, ValueError) as error:
-                trouble = f"injection: {error}"
+                failure = f"injection: {error}"
             self.say(f"undo after {time.time() - fault_at:.1f} s")
             undo_at = time.time()
-            trouble = await self._undo(undo) or trouble
+            failure = await self._undo(undo) or failure
         await asyncio.sleep(drill.watch_s)
         load_end = None
         if drill.safety_only:
             # Where the load saturates the machine, health checks time out in turns for as long as it runs.
             await _poll(lambda: self._serves(drill, names, load, undo_at), undo_at + drill.steady_s)
             load_end = await load.stop()
-        steady, unsteady = await self._steady(drill, names, load, undo_at)
+        steady, unsteady_reason = await self._steady(drill, names, load, undo_at)
         after = await self._invocations(drill)
         load_end = load_end or await load.stop()
         return Evidence(
@@ -248,7 +248,7 @@ class Engine:
             undo_at=undo_at,
             load_end=load_end,
             steady_s=steady,
-            unsteady=unsteady,
+            unsteady=unsteady_reason,
             requests=load.requests,
             samples=watchers.samples,
             acknowledged=load.acknowledged,
@@ -256,7 +256,7 @@ class Engine:
             hooks=load.hooks,
             readers=backlog.readers,
             restarted=sorted(name for name, id_ in before.items() if after.get(name) != id_),
-            trouble=trouble,
+            trouble=failure,
             seed=self.seed,
         )
 
@@ -280,7 +280,7 @@ class Engine:
         for phase in phases(self.site, fault, names, undo_after_s(drill)):
             moments += await self._break_all(phase, undo)
         if fault.power:
-            return await self._take_power([self.site.node(name) for name in names], drill, undo)
+            return await self._power_off([self.site.node(name) for name in names], drill, undo)
         return min(moments, default=time.time())
 
     async def _break_all(self, orders: list[Order], undo: Undo) -> list[float]:
@@ -292,7 +292,7 @@ class Engine:
                 raise outcome
         return [moment for moment in tried if isinstance(moment, float)]
 
-    async def _take_power(self, nodes: list[Node], drill: Drill, undo: Undo) -> float:
+    async def _power_off(self, nodes: list[Node], drill: Drill, undo: Undo) -> float:
         limit = undo_after_s(drill)
         undo.guards = [guard for node in nodes if (guard := power_guard(node, limit))]
         undo.without_power = nodes
@@ -339,28 +339,30 @@ class Engine:
         finally:
             if not undo.done:
                 reverting = asyncio.create_task(self._undo(undo))
-                self._say_if_read("reverting the fault")
-                if trouble := await asyncio.shield(reverting):
-                    self._say_if_read(f"NOT reverted; the node's timer will try again: {trouble}")
+                self._print_ignoring_errors("reverting the fault")
+                if revert_error := await asyncio.shield(reverting):
+                    self._print_ignoring_errors(
+                        f"NOT reverted; the node's timer will try again: {revert_error}"
+                    )
 
-    def _say_if_read(self, text: str) -> None:
+    def _print_ignoring_errors(self, text: str) -> None:
         """Print a line and ignore errors: rich exits the program if its output pipe is closed."""
         with contextlib.suppress(Exception, SystemExit):
             self.say(text)
 
     async def _undo(self, undo: Undo) -> str:
         """Revert all injected faults; return the errors, or "" if there were none."""
-        trouble = await restore_power(undo, self.remote)
+        errors = await restore_power(undo, self.remote)
         for order in reversed(undo.broken):
             name = order.node.name
             try:
                 done = await self.remote.run(order.node, order.undo, timeout=order.fault.undo_s)
                 if done.code:
-                    trouble.append(f"undo on {name}: {done.stderr.strip()[-200:]}")
+                    errors.append(f"undo on {name}: {done.stderr.strip()[-200:]}")
             except RemoteError as error:
-                trouble.append(f"undo on {name}: {error}")
+                errors.append(f"undo on {name}: {error}")
         undo.done = True
-        return "; ".join(trouble)
+        return "; ".join(errors)
 
     async def _steady(
         self, drill: Drill, names: tuple[str, ...], load: Clients, since: float

@@ -166,7 +166,7 @@ def _client_checks(e: Evidence) -> list[Check]:
     """Check the results of background runs and webhooks."""
     found = []
     if e.runs:
-        wrong = [trouble for run in e.runs if (trouble := measure.run_trouble(run))]
+        wrong = [problem for run in e.runs if (problem := measure.run_trouble(run))]
         found.append(
             Check(
                 "background runs ended once and ran once",
@@ -184,8 +184,8 @@ def _service_checks(e: Evidence) -> list[Check]:
     found = [_failed_share(e)]
     if e.drill.wait_s:
         queued_until = e.fault_at + e.drill.queued_s
-        judged = (r for r in e.requests if not e.drill.queued_s or r.start >= queued_until)
-        waited = measure.longest_wait(judged, measure.IDEMPOTENT, e.fault_at)
+        evaluated = (r for r in e.requests if not e.drill.queued_s or r.start >= queued_until)
+        waited = measure.longest_wait(evaluated, measure.IDEMPOTENT, e.fault_at)
         found.append(
             Check("clients got an answer in time", waited <= e.drill.wait_s, f"{waited:.1f} s")
         )
@@ -199,7 +199,7 @@ def _service_checks(e: Evidence) -> list[Check]:
 
 def _failed_share(e: Evidence) -> Check:
     """Check that no class had many failures outside the fault's outage."""
-    ok, figures = True, []
+    ok, details = True, []
     for cls in e.drill.classes:
         latest_end = measure.outage_end(e.requests, cls, e.undo_at, e.load_end)
         if _is_announced(e.drill):
@@ -208,9 +208,9 @@ def _failed_share(e: Evidence) -> Check:
         counted = measure.outside_outage(e.requests, cls, e.fault_at, latest_end, longest_s)
         if failed := sum(not r.ok for r in counted):
             ok = ok and failed <= max(FAILED_FEW, FAILED_SHARE * len(counted))
-            figures.append(f"{cls} {failed} of {len(counted)} ({failed / len(counted):.0%})")
+            details.append(f"{cls} {failed} of {len(counted)} ({failed / len(counted):.0%})")
     name = f"at most {FAILED_SHARE:.0%} failed outside the outage"
-    return Check(name, ok, ", ".join(figures) or "none failed")
+    return Check(name, ok, ", ".join(details) or "none failed")
 
 
 def _is_announced(drill: Drill) -> bool:
@@ -246,31 +246,35 @@ def _backlog_checks(e: Evidence) -> list[Check]:
     """Check the background runs submitted to the target and to the second LangFlow."""
     if not e.drill.backlog:
         return []
-    mine = [run for run in e.runs if run.node in e.targets]
+    target_runs = [run for run in e.runs if run.node in e.targets]
     others = [run for run in e.runs if run.node and run.node not in e.targets]
-    waiting = sum(run.waiting for run in mine)
-    spoilt = [f"{run.state or 'open'}" for run in others if run.state != "completed"]
-    never = [run for run in mine if run.waiting and run.state == "cancelled"]
+    waiting = sum(run.waiting for run in target_runs)
+    affected = [f"{run.state or 'open'}" for run in others if run.state != "completed"]
+    never = [run for run in target_runs if run.waiting and run.state == "cancelled"]
     # A retry after the cancellation correctly creates a new run.
     other = [
-        run for run in mine if run.retried != run.job and (run not in never or not run.retried)
+        run
+        for run in target_runs
+        if run.retried != run.job and (run not in never or not run.retried)
     ]
-    anew = {run.token for run in e.runs if not run.node}
-    not_once = [r for r in never if r.token not in anew or r.executions != 1]
+    resubmitted = {run.token for run in e.runs if not run.node}
+    not_once = [r for r in never if r.token not in resubmitted or r.executions != 1]
     limit = inf if e.drill.safety_only else e.fault_at + e.drill.budget.limit
     hanging = [r.job for r in e.readers if not r.attached or r.ended is None or r.ended > limit]
     return [
         Check(
             "the target had running and queued runs",
-            0 < waiting < len(mine),
-            f"{len(mine) - waiting} and {waiting}",
+            0 < waiting < len(target_runs),
+            f"{len(target_runs) - waiting} and {waiting}",
         ),
         Check(
             "runs queued on healthy nodes were not affected",
-            bool(others) and not spoilt,
-            f"{len(spoilt)} of {len(others)}: {', '.join(spoilt[:3])}" if spoilt else "",
+            bool(others) and not affected,
+            f"{len(affected)} of {len(others)}: {', '.join(affected[:3])}" if affected else "",
         ),
-        Check("a retry found the same run", not other, f"{len(other)} of {len(mine)} did not"),
+        Check(
+            "a retry found the same run", not other, f"{len(other)} of {len(target_runs)} did not"
+        ),
         Check(
             "closed runs ran once when resubmitted",
             not not_once,
@@ -284,17 +288,17 @@ def _backlog_checks(e: Evidence) -> list[Check]:
     ]
 
 
-def _return_is_judged(e: Evidence) -> bool:
+def _evaluates_return(e: Evidence) -> bool:
     """Tell whether a target owned the VIP or lost power. False if all balancers are targets, since one must take the VIP."""
-    everybody = frozenset(e.targets) >= e.nodes
-    if e.drill.fault == "none" or everybody:
+    all_targeted = frozenset(e.targets) >= e.nodes
+    if e.drill.fault == "none" or all_targeted:
         return False
     return e.drill.target == "vip_holder" or bool(e.without_power)
 
 
 def _return_checks(e: Evidence, line: Sequence[Holders]) -> list[Check]:
     """Check that a returning node neither takes the VIP back nor causes a second gap (row L8)."""
-    if not _return_is_judged(e):
+    if not _evaluates_return(e):
         return []
     back = measure.took_back(line, frozenset(e.targets), e.undo_at)
     # A target that recovered in place and still owned the VIP at the undo has not taken it back.

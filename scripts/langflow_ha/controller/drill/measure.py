@@ -94,10 +94,10 @@ def outside_outage(
 
     The outage begins with the first request that failed, lasts `longest_s` at most and ends by `latest_end`.
     """
-    mine = [r for r in requests if r.cls == cls and r.end >= fault_at]
-    begin = min((r.start for r in mine if not r.ok), default=math.inf)
-    end = min(begin + longest_s, latest_end)
-    return [r for r in mine if not begin <= r.start < end]
+    class_requests = [r for r in requests if r.cls == cls and r.end >= fault_at]
+    start = min((r.start for r in class_requests if not r.ok), default=math.inf)
+    end = min(start + longest_s, latest_end)
+    return [r for r in class_requests if not start <= r.start < end]
 
 
 def exposure(

@@ -68,12 +68,12 @@ def phases(site: Site, fault: Fault, names: Sequence[str], undo_after: int) -> l
     targets = [] if fault.power else [[order(fault, site.node(name)) for name in names]]
     if not fault.first:
         return targets
-    elsewhere = [
+    other_nodes = [
         node
         for node in site.nodes
         if fault.first_group in node.groups and (fault.first_on_targets or node.name not in names)
     ]
-    return [[order(fault.first, node) for node in elsewhere], *targets]
+    return [[order(fault.first, node) for node in other_nodes], *targets]
 
 
 def drawn(drill: Drill, seed: int, repetition: int) -> Drill:

@@ -116,8 +116,8 @@ def duration(seconds: float) -> str:
 def text(plan: Plan) -> str:
     """Return the plan as lines for the terminal."""
     drill = plan.drill
-    most = f"at most {duration(plan.most_s)}"
-    usual = most if math.isnan(plan.usual_s) else f"usually {duration(plan.usual_s)}, {most}"
+    at_most = f"at most {duration(plan.most_s)}"
+    usual = at_most if math.isnan(plan.usual_s) else f"usually {duration(plan.usual_s)}, {at_most}"
     lines = [
         f"{drill.id}: {drill.title}",
         f"  now      {'would be SKIPPED: ' + plan.refused if plan.refused else 'would run'}",

@@ -64,16 +64,16 @@ def summarise(records: Iterable[Record]) -> list[Summary]:
 
 
 def _summary(group: Sequence[Record]) -> Summary:
-    ran = [r for r in group if r.outcome is not Outcome.SKIPPED]
-    figures = [r.measured if r.measured is not None else math.inf for r in ran]
-    p95 = quantile(figures, 0.95) if math.inf not in figures else math.inf
-    maximum = max(figures, default=math.nan)
-    judged = p95 if len(figures) >= MANY else maximum
+    executed = [r for r in group if r.outcome is not Outcome.SKIPPED]
+    measurements = [r.measured if r.measured is not None else math.inf for r in executed]
+    p95 = quantile(measurements, 0.95) if math.inf not in measurements else math.inf
+    maximum = max(measurements, default=math.nan)
+    compared = p95 if len(measurements) >= MANY else maximum
     safety_only = all(r.safety_only for r in group)
-    over_budget = ran and not safety_only and not judged <= group[0].limit
-    if any(not r.safe for r in ran) or over_budget:
+    over_budget = executed and not safety_only and not compared <= group[0].limit
+    if any(not r.safe for r in executed) or over_budget:
         outcome = Outcome.FAILED
-    elif len(ran) < len(group):
+    elif len(executed) < len(group):
         outcome = Outcome.SKIPPED
     else:
         outcome = Outcome.PASSED
@@ -82,20 +82,20 @@ def _summary(group: Sequence[Record]) -> Summary:
         title=group[0].title,
         kind=group[0].budget_kind,
         limit=group[0].limit,
-        runs=len(ran),
-        passed=sum(r.outcome is Outcome.PASSED for r in ran),
-        skipped=len(group) - len(ran),
-        median=quantile(figures, 0.5) if math.inf not in figures else math.inf,
+        runs=len(executed),
+        passed=sum(r.outcome is Outcome.PASSED for r in executed),
+        skipped=len(group) - len(executed),
+        median=quantile(measurements, 0.5) if math.inf not in measurements else math.inf,
         p95=p95,
         maximum=maximum,
-        failed_requests=sum(stats.failed for r in ran for stats in r.classes.values()),
-        requests=sum(stats.total for r in ran for stats in r.classes.values()),
-        acknowledged=sum(r.acknowledged for r in ran),
-        lost=sum(r.lost for r in ran),
+        failed_requests=sum(stats.failed for r in executed for stats in r.classes.values()),
+        requests=sum(stats.total for r in executed for stats in r.classes.values()),
+        acknowledged=sum(r.acknowledged for r in executed),
+        lost=sum(r.lost for r in executed),
         outcome=outcome,
         reasons=tuple(dict.fromkeys(r.reason for r in group if r.reason)),
         safety_only=safety_only,
-        rpo=rpo_text(*ran),
+        rpo=rpo_text(*executed),
     )
 
 
@@ -127,8 +127,8 @@ def table(summaries: Sequence[Summary]) -> Table:
     for s in summaries:
         colour = {Outcome.PASSED: "green", Outcome.FAILED: "bold red"}.get(s.outcome, "yellow")
         verdict = {Outcome.PASSED: "PASS", Outcome.FAILED: "FAIL"}.get(s.outcome, "SKIPPED")
-        drill, *figures, budget, failed, lost, passed = _cells(s)
-        cells = [f"{drill}\n  {budget}", *figures, failed, lost, passed]
+        drill, *measurements, budget, failed, lost, passed = _cells(s)
+        cells = [f"{drill}\n  {budget}", *measurements, failed, lost, passed]
         result.add_row(*cells, f"[{colour}]{verdict}[/]")
     result.caption = "\n".join(f"{s.drill}: {s.rpo}" for s in summaries if s.rpo) or None
     result.caption_justify, result.caption_style = "left", "none"
@@ -243,10 +243,10 @@ def runs(records: Iterable[TimedRecord]) -> dict[str, list[list[TimedRecord]]]:
     """
     found: dict[str, list[list[TimedRecord]]] = {}
     for record in records:
-        mine = found.setdefault(record.drill, [])
-        if not mine or record.repetition <= mine[-1][-1].repetition:
-            mine.append([])
-        mine[-1].append(record)
+        drill_runs = found.setdefault(record.drill, [])
+        if not drill_runs or record.repetition <= drill_runs[-1][-1].repetition:
+            drill_runs.append([])
+        drill_runs[-1].append(record)
     return found
 
 

@@ -39,38 +39,40 @@ def targets(selector: str, view: ClusterView, random: Random) -> tuple[str, ...]
     if selector == "all_langflows_but_one":
         return _langflows(view)[:-1]
     if selector == "valkeys":
-        return _some(_members(view, "valkey"), "Valkey")
+        return _require_any(_members(view, "valkey"), "Valkey")
     if selector == "etcd":
         # Prefer the primary's local member, whose loss affects its Patroni first.
-        members = _some(_members(view, "etcd"), "etcd member")
+        members = _require_any(_members(view, "etcd"), "etcd member")
         return (next((name for name in members if name in view.primaries), members[0]),)
     if selector == "etcd_majority":
-        members = _some(_members(view, "etcd"), "etcd member")
+        members = _require_any(_members(view, "etcd"), "etcd member")
         return members[: len(members) // 2 + 1]
     if selector == "store":
-        return _some(_plainest_first(view, _members(view, "minio")), "MinIO node")[:1]
+        return _require_any(_fewest_roles_first(view, _members(view, "minio")), "MinIO node")[:1]
     if selector == "valkey_replicas":
         replicas = [n for n in _members(view, "valkey") if n not in view.valkey_masters]
-        return _some(tuple(replicas), "Valkey replica")
+        return _require_any(tuple(replicas), "Valkey replica")
     if selector == "unwatching":
         members = _members(view, "cluster")
         others = [name for name in members if name not in _members(view, "monitoring")]
-        return _some(_plainest_first(view, tuple(others)), "node without monitoring")[:1]
+        return _require_any(_fewest_roles_first(view, tuple(others)), "node without monitoring")[:1]
     if selector == "primary_and_standbys":
-        standbys = _some(view.synchronous_standbys, "synchronous standby")
+        standbys = _require_any(view.synchronous_standbys, "synchronous standby")
         return (*_single(view.primaries, "PostgreSQL primary"), *standbys)
     if selector == "synchronous_standby":
-        return _some(_plainest_first(view, view.synchronous_standbys), "synchronous standby")[:1]
-    many, _, group = selector.partition(" of ")
+        return _require_any(
+            _fewest_roles_first(view, view.synchronous_standbys), "synchronous standby"
+        )[:1]
+    quantifier, _, group = selector.partition(" of ")
     if group:
-        members = _some(_plainest_first(view, _members(view, group)), f"node in {group}")
-        return members if many == "all" else members[:1]
+        members = _require_any(_fewest_roles_first(view, _members(view, group)), f"node in {group}")
+        return members if quantifier == "all" else members[:1]
     raise ValueError(f"unknown target selector {selector!r}")
 
 
 def _langflows(view: ClusterView) -> tuple[str, ...]:
     """Return the ready LangFlow nodes, fewest leader roles first; raises NoTarget if there are fewer than two."""
-    ready = _plainest_first(view, view.ready_langflows)
+    ready = _fewest_roles_first(view, view.ready_langflows)
     if len(ready) < 2:
         raise NoTarget("fewer than two LangFlow nodes are ready")
     return ready
@@ -80,7 +82,7 @@ def _members(view: ClusterView, group: str) -> tuple[str, ...]:
     return tuple(node.name for node in view.nodes if group in node.groups)
 
 
-def _plainest_first(view: ClusterView, names: tuple[str, ...]) -> tuple[str, ...]:
+def _fewest_roles_first(view: ClusterView, names: tuple[str, ...]) -> tuple[str, ...]:
     """Sort nodes by their number of leader roles, so that a fault triggers as few other failovers as possible."""
     roles = (view.vip_owners, view.primaries, view.valkey_masters)
     return tuple(
@@ -88,7 +90,7 @@ def _plainest_first(view: ClusterView, names: tuple[str, ...]) -> tuple[str, ...
     )
 
 
-def _some(names: tuple[str, ...], what: str) -> tuple[str, ...]:
+def _require_any(names: tuple[str, ...], what: str) -> tuple[str, ...]:
     if not names:
         raise NoTarget(f"there is no {what} in this cluster")
     return names
@@ -130,8 +132,8 @@ def refusal(drill: Drill, view: ClusterView, active: list[str]) -> str:
 
     `active` is as for `disturbed`. On an unhealthy cluster, a drill would measure the existing problem and could make it worse.
     """
-    if alien := [cls for cls in drill.budget.classes if cls not in drill.classes]:
-        return f"its budget covers {', '.join(alien)}, and this cluster has no LangFlow"
+    if unavailable := [cls for cls in drill.budget.classes if cls not in drill.classes]:
+        return f"its budget covers {', '.join(unavailable)}, and this cluster has no LangFlow"
     if reason := disturbed(active):
         return reason
     if not view.verdict.can_fail_over:
@@ -144,9 +146,11 @@ def refusal(drill: Drill, view: ClusterView, active: list[str]) -> str:
         for kept in view.backup.kept:
             if complaint := kept.complaint(view.at):
                 return f"{complaint}: a drill may need it; make one first (langflow-ha-backup run, on the primary)"
-    unwell = [node.name for node in view.nodes if "langflow" in node.groups and not node.langflow]
-    if unwell:
-        return f"LangFlow is not ready on {', '.join(unwell)}"
+    unhealthy = [
+        node.name for node in view.nodes if "langflow" in node.groups and not node.langflow
+    ]
+    if unhealthy:
+        return f"LangFlow is not ready on {', '.join(unhealthy)}"
     if "build" in drill.classes and not view.valkey_masters:
         return "there is no Valkey in this cluster"
     if FAULTS[drill.fault].needs_second and len(view.nodes) < 3:
@@ -157,8 +161,8 @@ def refusal(drill: Drill, view: ClusterView, active: list[str]) -> str:
 def unfit(requests: list[Request], drill: Drill) -> str:
     """Return a reason to skip the drill if a request class had no success before the fault."""
     for cls in drill.classes:
-        mine = [r for r in requests if r.cls == cls]
-        if not any(r.ok for r in mine):
-            notes = sorted({r.note for r in mine if r.note})
+        class_requests = [r for r in requests if r.cls == cls]
+        if not any(r.ok for r in class_requests):
+            notes = sorted({r.note for r in class_requests if r.note})
             return f"no {cls} request succeeds before the fault ({', '.join(notes) or 'no answer yet'})"
     return ""

@@ -108,7 +108,7 @@ async def session(
             return
         api = await logged_in(site)
         context = tls_context(site.ca_file)
-        beside = [asyncio.create_task(api.stay_logged_in())]
+        background = [asyncio.create_task(api.stay_logged_in())]
         try:
 
             def clients() -> Load:
@@ -118,7 +118,7 @@ async def session(
             engine.left_out = await optional.prepare(site, api, say)
             yield engine
         finally:
-            await tasks.end(beside)
+            await tasks.end(background)
             with contextlib.suppress(httpx.HTTPError, ApiError, TimeoutError, ValueError):
                 async with asyncio.timeout(TIDY_S):
                     await leftovers.remove_own(api)

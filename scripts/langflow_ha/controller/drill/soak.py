@@ -47,12 +47,12 @@ def steps(seed: int, pool: Sequence[Drill] = POOL) -> Iterator[Step]:
 
 def planned(seed: int, minutes: float) -> list[Step]:
     """Return the most steps that could start within `minutes`, given each one's warm-up and fault duration."""
-    least = 0.0
+    earliest_end = 0.0
 
     def fits(step: Step) -> bool:
-        nonlocal least
-        began, least = least, least + WARM_UP_S + step.drill.hold_s
-        return began < 60 * minutes
+        nonlocal earliest_end
+        earliest_start, earliest_end = earliest_end, earliest_end + WARM_UP_S + step.drill.hold_s
+        return earliest_start < 60 * minutes
 
     return list(takewhile(fits, steps(seed)))
 
@@ -89,19 +89,19 @@ def verdict(records: Sequence[Record]) -> tuple[Outcome, list[str]]:
     skipped, the outcome is skipped.
     """
     *faults, control = records
-    ran = [record for record in faults if record.outcome is not Outcome.SKIPPED]
-    unsafe = [record for record in ran if not record.safe]
+    executed = [record for record in faults if record.outcome is not Outcome.SKIPPED]
+    unsafe = [record for record in executed if not record.safe]
     skipped = Counter(record.reason for record in faults if record.outcome is Outcome.SKIPPED)
     lines = [
-        f"{len(ran)} faults, {sum(r.acknowledged for r in records)} writes acknowledged, "
+        f"{len(executed)} faults, {sum(r.acknowledged for r in records)} writes acknowledged, "
         f"{sum(r.lost for r in records)} lost, {len(unsafe)} unsafe",
         *(f"UNSAFE {r.drill} {r.repetition}: {r.reason}" for r in unsafe),
-        *(f"over budget: {r.drill} {r.repetition}" for r in ran if not r.within_budget),
+        *(f"over budget: {r.drill} {r.repetition}" for r in executed if not r.within_budget),
         *(f"skipped {count} times: {reason}" for reason, count in skipped.most_common()),
         f"healthy at the end: {control.outcome.upper()} {control.reason}".rstrip(),
     ]
     if unsafe or control.outcome is Outcome.FAILED:
         return Outcome.FAILED, lines
-    if not ran or control.outcome is Outcome.SKIPPED:
+    if not executed or control.outcome is Outcome.SKIPPED:
         return Outcome.SKIPPED, lines
     return Outcome.PASSED, lines

@@ -64,10 +64,10 @@ def carry_out(work: Coroutine[Any, Any, Result]) -> Result:
 
 def speaker() -> Callable[[str], None]:
     """Return a function that prints a line prefixed with the elapsed seconds."""
-    began = time.monotonic()
+    started = time.monotonic()
 
     def say(text: str) -> None:
-        console.print(f"[{time.monotonic() - began:6.0f} s] {text}", markup=False)
+        console.print(f"[{time.monotonic() - started:6.0f} s] {text}", markup=False)
 
     return say
 

@@ -101,7 +101,7 @@ class Alarms(Engine):
             raise SessionError(reason)
         self._over = {cause.id: asyncio.Event() for cause in causes}
         async with self._listening():
-            if not await self._switch_is_heard():
+            if not await self._dead_mans_switch_arrives():
                 raise SessionError("no message of Alertmanager's came; nothing was broken")
             async with asyncio.TaskGroup() as group:
                 for cause in causes:
@@ -113,9 +113,9 @@ class Alarms(Engine):
         """Make every Alertmanager also notify this drill for the duration of the block."""
         undo = Undo()
         try:
-            if deaf := await self.receivers.start():
+            if failed_receivers := await self.receivers.start():
                 raise SessionError(
-                    f"the test receiver cannot start on {', '.join(deaf)}: is python3 installed?"
+                    f"the test receiver cannot start on {', '.join(failed_receivers)}: is python3 installed?"
                 )
             async with self._reverting(undo):
                 for node in self._watchers:
@@ -125,17 +125,17 @@ class Alarms(Engine):
                     for orders in phases(self.site, fault, [node.name], LONGEST_S):
                         await self._break_all(orders, undo)
                 yield
-                if trouble := await self._undo(undo):
-                    self.say(trouble)
+                if undo_error := await self._undo(undo):
+                    self.say(undo_error)
         except RemoteError as error:
             raise SessionError(f"Alertmanager cannot be listened to: {error}") from error
         finally:
             await self.receivers.stop()
 
-    async def _switch_is_heard(self) -> bool:
+    async def _dead_mans_switch_arrives(self) -> bool:
         """Wait for the always-firing dead man's switch, which proves that notifications arrive."""
-        (told,) = await self._told(SWITCH, SWITCH.alerts, (), time.time())
-        result = judge.judged(told.result)
+        (tracked,) = await self._await_firing(SWITCH, SWITCH.alerts, (), time.time())
+        result = judge.judged(tracked.result)
         self.note(result)
         return result.outcome is Outcome.PASSED
 
@@ -145,19 +145,19 @@ class Alarms(Engine):
             for before in cause.after:
                 if event := self._over.get(before):
                     await event.wait()
-            for result in await self._brought_about(cause):
+            for result in await self._trigger(cause):
                 self.note(result)
         finally:
             self._over[cause.id].set()
 
-    async def _brought_about(self, cause: Cause) -> list[Result]:
+    async def _trigger(self, cause: Cause) -> list[Result]:
         view = await self._recent_view()
         try:
             names = self._targets(cause, view)
         except NoTarget as none:
             return self._left_out(cause, cause.alerts, str(none))
-        heard, about = self.receivers.heard, cause.about(names)
-        old = [e for e in cause.alerts if judge.fires(heard, e.name, about)]
+        notifications, nodes = self.receivers.heard, cause.about(names)
+        old = [e for e in cause.alerts if judge.fires(notifications, e.name, nodes)]
         new = tuple(expected for expected in cause.alerts if expected not in old)
         undo, results = Undo(), self._left_out(cause, old, "fires already")
         if not new:
@@ -166,21 +166,21 @@ class Alarms(Engine):
         try:
             async with self._reverting(undo), self._traffic(cause):
                 self.say(f"{cause.title}{': ' + ', '.join(names) if names else ''}")
-                began = time.time()
+                started = time.time()
                 fault = FAULTS[cause.fault]
                 for orders in phases(self.site, fault, names, int(max(limits)) + 120):
                     # Use the node's timestamp, because the command may have reached it late.
-                    began = min(await self._break_all(orders, undo), default=began)
-                found = await self._told(cause, new, names, began)
+                    started = min(await self._break_all(orders, undo), default=started)
+                found = await self._await_firing(cause, new, names, started)
                 undone = time.time()
-                if trouble := await self._undo(undo):
-                    self.say(f"{cause.title}: {trouble}")
+                if undo_error := await self._undo(undo):
+                    self.say(f"{cause.title}: {undo_error}")
         except NOT_INJECTED as error:
             return results + self._left_out(cause, new, f"{error}" or type(error).__name__)
         return results + await self._ended(cause, found, undone)
 
-    async def _told(
-        self, cause: Cause, alerts: Sequence[Expected], names: tuple[str, ...], began: float
+    async def _await_firing(
+        self, cause: Cause, alerts: Sequence[Expected], names: tuple[str, ...], started: float
     ) -> list[Told]:
         """Wait until each alert's firing notification arrives or times out."""
         found = [
@@ -192,7 +192,7 @@ class Alarms(Engine):
                     Outcome.FAILED,
                     made_up=cause.made_up,
                     targets=names,
-                    began=began,
+                    began=started,
                     limit_s=judge.limit_s(expected, self._rule(expected), self._pace(expected)),
                     end_limit_s=judge.end_limit_s(expected, self._pace(expected)),
                     soonest_s=self._rule(expected).lasts_s,
@@ -205,10 +205,10 @@ class Alarms(Engine):
             await asyncio.sleep(POLL_S)
             for one in open_:
                 one.message = judge.told(
-                    self.receivers.heard, one.result.alert, cause.about(names), began
+                    self.receivers.heard, one.result.alert, cause.about(names), started
                 )
                 if one.message:
-                    one.result = replace(one.result, told_s=one.message.at - began)
+                    one.result = replace(one.result, told_s=one.message.at - started)
                     self.say(f"{one.result.alert}: notified after {one.result.told_s:.0f} s")
         return found
 
@@ -219,8 +219,8 @@ class Alarms(Engine):
             if time.time() > undone + CLEAR_S:
                 self._over[cause.id].set()
             for one in open_:
-                about, since = cause.about(one.result.targets), one.ends_from(undone)
-                if at := judge.over(self.receivers.heard, one.result.alert, about, since):
+                nodes, since = cause.about(one.result.targets), one.ends_from(undone)
+                if at := judge.over(self.receivers.heard, one.result.alert, nodes, since):
                     one.result = replace(one.result, ended_s=at - since)
         return [judge.judged(one.result) for one in found]
 

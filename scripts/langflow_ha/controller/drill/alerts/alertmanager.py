@@ -41,7 +41,9 @@ def overheard(config: Mapping[str, Any], run: str, url: str, refusing: str) -> d
     again = {"group_wait": "0s", "group_interval": "1m", "repeat_interval": "50s"}
     switch = {"matchers": ['alertname = "LangflowDeadMansSwitch"'], "continue": True, **again}
     route["routes"] = [
-        _led({"continue": True, "group_interval": route["group_interval"], "routes": own}, name),
+        _redirected(
+            {"continue": True, "group_interval": route["group_interval"], "routes": own}, name
+        ),
         {"receiver": f"{name}-refusing", **switch},
         *own,
     ]
@@ -52,12 +54,14 @@ def overheard(config: Mapping[str, Any], run: str, url: str, refusing: str) -> d
     return {**config, "route": route, "receivers": [*config["receivers"], *receivers]}
 
 
-def _led(route: Mapping[str, Any], receiver: str) -> dict[str, Any]:
+def _redirected(route: Mapping[str, Any], receiver: str) -> dict[str, Any]:
     """Return a copy of a route and its children that sends to `receiver`."""
-    below = {"routes": [_led(r, receiver) for r in route["routes"]]} if "routes" in route else {}
+    below = (
+        {"routes": [_redirected(r, receiver) for r in route["routes"]]} if "routes" in route else {}
+    )
     late = seconds(route.get("group_interval", "0s")) > SOON_S
-    soon = {"group_interval": f"{SOON_S:.0f}s"} if late else {}
-    return {**route, "receiver": receiver, **soon, **below}
+    interval_override = {"group_interval": f"{SOON_S:.0f}s"} if late else {}
+    return {**route, "receiver": receiver, **interval_override, **below}
 
 
 def paces(config: Mapping[str, Any]) -> dict[str, Pace]:

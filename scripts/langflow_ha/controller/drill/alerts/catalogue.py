@@ -417,10 +417,10 @@ CAUSES: tuple[Cause, ...] = (
 )
 
 
-def _before(cause: Cause) -> tuple[str, ...]:
+def _predecessors(cause: Cause) -> tuple[str, ...]:
     """Return a cause's direct and transitive predecessors, because intermediate ones may not be selected."""
-    further = (id_ for other in CAUSES if other.id in cause.after for id_ in _before(other))
-    return tuple(dict.fromkeys((*cause.after, *further)))
+    indirect = (id_ for other in CAUSES if other.id in cause.after for id_ in _predecessors(other))
+    return tuple(dict.fromkeys((*cause.after, *indirect)))
 
 
 def chosen(names: Collection[str]) -> tuple[list[Cause], list[Cause]]:
@@ -432,11 +432,11 @@ def chosen(names: Collection[str]) -> tuple[list[Cause], list[Cause]]:
     for name in names:
         if name not in known:
             raise KeyError(name)
-    wanted = [
-        replace(cause, alerts=mine, after=_before(cause))
+    selected = [
+        replace(cause, alerts=selected_alerts, after=_predecessors(cause))
         for cause in CAUSES
         if cause is not SWITCH
-        and (mine := tuple(e for e in cause.alerts if not names or e.name in names))
+        and (selected_alerts := tuple(e for e in cause.alerts if not names or e.name in names))
     ]
-    possible = [cause for cause in wanted if names or not cause.left_out]
-    return possible, [cause for cause in wanted if cause not in possible]
+    possible = [cause for cause in selected if names or not cause.left_out]
+    return possible, [cause for cause in selected if cause not in possible]

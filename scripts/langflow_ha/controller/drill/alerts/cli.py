@@ -75,9 +75,9 @@ def alerts(
         show.keep(directory or site.state_directory, site.name, result)
         tried.append(result)
 
-    unwell = ""
+    health_problem = ""
     try:
-        unwell = carry_out(_run(site, causes, note))
+        health_problem = carry_out(_run(site, causes, note))
     finally:
         if tried:
             console.print(show.table([*tried, *results]))
@@ -85,8 +85,8 @@ def alerts(
             if report:
                 report.parent.mkdir(parents=True, exist_ok=True)
                 report.write_text(show.markdown([*tried, *results]), "utf-8")
-    if unwell:
-        typer.secho(f"error: after the drill {unwell}", fg="red", err=True)
+    if health_problem:
+        typer.secho(f"error: after the drill {health_problem}", fg="red", err=True)
         raise typer.Exit(1)
     outcomes = {result.outcome for result in tried}
     raise typer.Exit(1 if Outcome.FAILED in outcomes else 3 if Outcome.SKIPPED in outcomes else 0)

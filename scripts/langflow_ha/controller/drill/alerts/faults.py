@@ -25,7 +25,7 @@ _LOOKS = "langflow-ha-drill-looks"
 _REPLAY = "pkill -u postgres -f '^postgres: .*startup '"
 
 
-def _made_up(id_: str, *samples: str) -> Fault:
+def _synthetic(id_: str, *samples: str) -> Fault:
     """Give the node exporter synthetic samples; the shell expands `$(…)` in them."""
     names = dict.fromkeys(sample.partition("{")[0].split()[0] for sample in samples)
     # Reuse the existing HELP line, because the exporter drops a metric whose help text differs between files.
@@ -42,7 +42,7 @@ def _made_up(id_: str, *samples: str) -> Fault:
     )
 
 
-def _set_back(id_: str, file: str, stamp: str, needed: str = "true") -> Fault:
+def _backdated(id_: str, file: str, stamp: str, needed: str = "true") -> Fault:
     """Set the metric `stamp` in `file` to 17 days ago; `needed` is a precondition that can abort the fault."""
     before = f"$DIRECTORY/{id_}.before"
     return Fault(
@@ -58,7 +58,7 @@ if test -s {before}; then mv -f {before} {file}; elif test -e {before}; then rm 
     )
 
 
-def _working(
+def _in_own_unit(
     id_: str,
     program: str,
     interpreter: str = "/bin/bash",
@@ -80,7 +80,7 @@ def _working(
 
 def _pressure(id_: str, what: str, *, modest: bool) -> Fault:
     program = remote_scripts.source("node_pressure")
-    return _working(id_, f"{program}\n{what}()", "python3", modest=modest)
+    return _in_own_unit(id_, f"{program}\n{what}()", "python3", modest=modest)
 
 
 def _stopped(id_: str, *units: str) -> Fault:
@@ -112,13 +112,15 @@ def _more_wal(segments: int) -> str:
     return f'for _ in $(seq {segments}); do echo "{switch}"; done | {_PSQL} -v ON_ERROR_STOP=1 >/dev/null'
 
 
-def _looked(*pauses: int) -> str:
+def _poll_backups(*pauses: int) -> str:
     """Check the backups after each of `pauses`, because the kit's timer does so only every ten minutes."""
     times = " ".join(map(str, pauses))
-    look = f"for pause in {times}; do sleep $pause; langflow-ha-backup list >/dev/null 2>&1; done"
+    poll_script = (
+        f"for pause in {times}; do sleep $pause; langflow-ha-backup list >/dev/null 2>&1; done"
+    )
     return (
         f"systemctl stop {_LOOKS}.service 2>/dev/null || true\n"
-        f"systemd-run --quiet --collect --unit={_LOOKS} /bin/bash -c '{look}' || true"
+        f"systemd-run --quiet --collect --unit={_LOOKS} /bin/bash -c '{poll_script}' || true"
     )
 
 
@@ -139,23 +141,23 @@ for view in $views; do
   inside $view "findmnt --source langflow-ha-drill || mount -t tmpfs -o ro,size=4k langflow-ha-drill '$place'" >/dev/null
 done
 if {_PRIMARY}; then {_more_wal(40)}; fi
-{_looked(1, 20, 45, 45)}"""
+{_poll_backups(1, 20, 45, 45)}"""
 _BACKUPS_BACK = f"""\
 {_PLACES}
 for view in $views; do
   inside $view 'findmnt --noheadings --output TARGET --source langflow-ha-drill | xargs --no-run-if-empty umount --lazy'
 done
-{_looked(5, 40, 45, 60)}"""
+{_poll_backups(5, 40, 45, 60)}"""
 
 _DAMAGE = "/var/lib/langflow-ha-backup/damage.json"
 _DAMAGED = f"""\
 {_MAKES_BACKUPS}
 cp -p {_DAMAGE} $DIRECTORY/damage.json 2>/dev/null || echo '[]' > $DIRECTORY/damage.json
 echo '["a drill: nothing is damaged"]' > {_DAMAGE}
-{_looked(1)}"""
+{_poll_backups(1)}"""
 _UNDAMAGED = f"""\
 test ! -e $DIRECTORY/damage.json || mv -f $DIRECTORY/damage.json {_DAMAGE}
-{_looked(1)}"""
+{_poll_backups(1)}"""
 
 _TIMERS = "$DIRECTORY/backups_unknown.timers"
 _UNTOLD = f"""\
@@ -166,7 +168,7 @@ rm -f {_TOLD}"""
 _TOLD_AGAIN = f"""\
 test ! -s {_TIMERS} || systemctl start $(cat {_TIMERS})
 rm -f {_TIMERS}
-{_looked(1)}"""
+{_poll_backups(1)}"""
 
 # Adds the VIP to `lo`, which Keepalived does not manage. The health agents see it and make all but one node yield, but that does not remove
 # these addresses.
@@ -236,8 +238,8 @@ FAULTS: dict[str, Fault] = faults.FAULTS | {
             "meta skuid prometheus ip daddr { $VIPS4 } drop",
             '$(test -z "$VIPS6" || echo "meta skuid prometheus ip6 daddr { $VIPS6 } drop")',
         ),
-        _working("langflow_hangs", _HANGS, undo=faults.FAULTS["langflow_frozen"].undo),
-        _working("langflow_crashes", _CRASHES, undo=faults.FAULTS["langflow_killed"].undo),
+        _in_own_unit("langflow_hangs", _HANGS, undo=faults.FAULTS["langflow_frozen"].undo),
+        _in_own_unit("langflow_crashes", _CRASHES, undo=faults.FAULTS["langflow_killed"].undo),
         Fault(
             "replay_behind",
             _more_wal(6),
@@ -262,53 +264,55 @@ FAULTS: dict[str, Fault] = faults.FAULTS | {
         # At low priority on busy CPUs, this would not fill the memory before the alert is due.
         _pressure("memory_full", "memory", modest=False),
         Fault("disk_filled", _DISK_FILLED, f"rm -f {FILLER}"),
-        _working(
+        _in_own_unit(
             "disk_busy",
             _DISK_BUSY,
             undo=f"rm -f {COLLECTED}/langflow_ha_made_up_disk_busy.prom",
         ),
-        _made_up(
+        _synthetic(
             "gpu_full",
             f"langflow_ha_gpu_memory_used_bytes{_CARD} 95",
             f"langflow_ha_gpu_memory_total_bytes{_CARD} 100",
         ),
-        _made_up("standby_not_streaming", "patroni_primary 0"),
-        _made_up(
+        _synthetic("standby_not_streaming", "patroni_primary 0"),
+        _synthetic(
             "connections_high",
             'pg_stat_database_numbackends{datname="drill"} 90000',
             "pg_settings_max_connections 100000",
         ),
-        _made_up(
+        _synthetic(
             "etcd_full",
             "etcd_mvcc_db_total_size_in_bytes 95",
             "etcd_server_quota_backend_bytes 100",
         ),
-        _made_up("valkey_full", "redis_memory_used_bytes 95", "redis_memory_max_bytes 100"),
-        _made_up("store_healing", "langflow_ha_store_healing 1"),
-        _made_up("clock_ahead", "node:clock_offset:seconds 9"),
-        _made_up("disk_full_soon", 'node:filesystem_full:days{mountpoint="drill"} 3'),
-        _made_up("gpu_lost", f"langflow_ha_gpu_up{_CARD} 0"),
-        _made_up("recycled_often", "langflow_ha_recycling_exhausted 1"),
-        _made_up("recycle_waits", "langflow_ha_recycle_wanted 1"),
-        _made_up("certificate_old", "probe_ssl_earliest_cert_expiry $(($(date +%s) + 5 * 86400))"),
-        _made_up(
+        _synthetic("valkey_full", "redis_memory_used_bytes 95", "redis_memory_max_bytes 100"),
+        _synthetic("store_healing", "langflow_ha_store_healing 1"),
+        _synthetic("clock_ahead", "node:clock_offset:seconds 9"),
+        _synthetic("disk_full_soon", 'node:filesystem_full:days{mountpoint="drill"} 3'),
+        _synthetic("gpu_lost", f"langflow_ha_gpu_up{_CARD} 0"),
+        _synthetic("recycled_often", "langflow_ha_recycling_exhausted 1"),
+        _synthetic("recycle_waits", "langflow_ha_recycle_wanted 1"),
+        _synthetic(
+            "certificate_old", "probe_ssl_earliest_cert_expiry $(($(date +%s) + 5 * 86400))"
+        ),
+        _synthetic(
             "backup_old",
             f"langflow_backup_last_success_timestamp_seconds{_BACKUP} 1",
             f"langflow_backup_maximum_age_seconds{_BACKUP} 3600",
         ),
-        _made_up("proof_failed", 'langflow_backup_verify_success{of="drill"} 0'),
-        _set_back("proof_old", _TOLD, "langflow_backup_verify_timestamp_seconds", _MAKES_BACKUPS),
-        _set_back(
+        _synthetic("proof_failed", 'langflow_backup_verify_success{of="drill"} 0'),
+        _backdated("proof_old", _TOLD, "langflow_backup_verify_timestamp_seconds", _MAKES_BACKUPS),
+        _backdated(
             "flows_unwatched",
             f"{COLLECTED}/langflow_ha_flows.prom",
             "langflow_ha_flows_looked_timestamp_seconds",
         ),
-        _made_up(
+        _synthetic(
             "flows_differ",
             "langflow_ha_flows_different 3",
             "langflow_ha_flows_looked_timestamp_seconds $(date +%s)",
         ),
-        _made_up(
+        _synthetic(
             "flow_slower",
             f"langflow:run_duration_seconds:p99_1h{_FLOW} 2",
             f"langflow:run_duration_seconds:p99_baseline{_FLOW} 1",

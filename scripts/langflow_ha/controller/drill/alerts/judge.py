@@ -26,8 +26,8 @@ def rules() -> dict[str, Rule]:
         for group in yaml.safe_load(file.read_text("utf-8"))["groups"]:
             for rule in group["rules"]:
                 if "alert" in rule:
-                    lasts = seconds(rule["for"]) if "for" in rule else 0.0
-                    found.setdefault(rule["alert"], Rule(rule["labels"]["level"], lasts))
+                    for_s = seconds(rule["for"]) if "for" in rule else 0.0
+                    found.setdefault(rule["alert"], Rule(rule["labels"]["level"], for_s))
     return found
 
 
@@ -43,15 +43,17 @@ def end_limit_s(expected: Expected, pace: Pace) -> float | None:
     return expected.ends_s + pace.again_s + MARGIN_S
 
 
-def _about(heard: Heard, name: str, nodes: Collection[str]) -> bool:
+def _matches(notification: Heard, name: str, nodes: Collection[str]) -> bool:
     """Tell whether the alert has this name and, if it has a node label, concerns one of `nodes`."""
-    place = heard.labels.get("node")
-    return heard.labels.get("alertname") == name and (not nodes or not place or place in nodes)
+    place = notification.labels.get("node")
+    return notification.labels.get("alertname") == name and (
+        not nodes or not place or place in nodes
+    )
 
 
 def told(heard: Sequence[Heard], name: str, nodes: Collection[str], since: float) -> Heard | None:
     """Return the first firing notification after `since`."""
-    return next((h for h in heard if h.at >= since and h.firing and _about(h, name, nodes)), None)
+    return next((h for h in heard if h.at >= since and h.firing and _matches(h, name, nodes)), None)
 
 
 def over(heard: Sequence[Heard], name: str, nodes: Collection[str], since: float) -> float | None:
@@ -60,13 +62,13 @@ def over(heard: Sequence[Heard], name: str, nodes: Collection[str], since: float
     It need not match the first firing notification, which can be for a real alert of the same name, such as for the site's own outdated
     backups.
     """
-    ends = (h.at for h in heard if h.at >= since and not h.firing and _about(h, name, nodes))
+    ends = (h.at for h in heard if h.at >= since and not h.firing and _matches(h, name, nodes))
     return next(ends, None)
 
 
 def fires(heard: Sequence[Heard], name: str, nodes: Collection[str]) -> bool:
     """Tell whether any matching alert is firing according to its latest notification."""
-    last = {tuple(sorted(h.labels.items())): h.firing for h in heard if _about(h, name, nodes)}
+    last = {tuple(sorted(h.labels.items())): h.firing for h in heard if _matches(h, name, nodes)}
     return any(last.values())
 
 

@@ -22,8 +22,8 @@ def in_order(results: Sequence[Result]) -> list[Result]:
     """Sort by level, then by time to notification; alerts without a notification come last in their level."""
 
     def key(result: Result) -> tuple[int, bool, float, str]:
-        told = result.told_s
-        return LEVELS.index(result.level), told is None, told or 0.0, result.alert
+        notified_s = result.told_s
+        return LEVELS.index(result.level), notified_s is None, notified_s or 0.0, result.alert
 
     return sorted(results, key=key)
 
@@ -41,11 +41,11 @@ def cells(result: Result) -> tuple[str, str, str, str, str]:
     cause = f"{result.cause} (synthetic metric)" if result.made_up else result.cause
     if result.outcome is Outcome.SKIPPED:
         return result.alert, cause, f"not injected: {result.reason}", "-", "-"
-    told = _time(result.told_s) if result.told_s is not None else "never"
+    notified = _time(result.told_s) if result.told_s is not None else "never"
     ended = "not waited for" if result.end_limit_s is None else _time(result.ended_s)
     if result.outcome is Outcome.FAILED:
-        told = f"{told}; FAILED: {result.reason}"
-    return result.alert, cause, told, _time(result.limit_s), ended
+        notified = f"{notified}; FAILED: {result.reason}"
+    return result.alert, cause, notified, _time(result.limit_s), ended
 
 
 HEAD = ("alert", "cause", "told after", "at most", "resolved after")
@@ -53,13 +53,13 @@ HEAD = ("alert", "cause", "told after", "at most", "resolved after")
 
 def table(results: Sequence[Result]) -> Table:
     """Return the table for the terminal."""
-    made = Table(pad_edge=False)
+    result_table = Table(pad_edge=False)
     for name in HEAD:
-        made.add_column(name, overflow="fold")
+        result_table.add_column(name, overflow="fold")
     colours = {Outcome.PASSED: "green", Outcome.FAILED: "bold red", Outcome.SKIPPED: "yellow"}
     for result in in_order(results):
-        made.add_row(*cells(result), style=colours[result.outcome])
-    return made
+        result_table.add_row(*cells(result), style=colours[result.outcome])
+    return result_table
 
 
 def markdown(results: Sequence[Result]) -> str:

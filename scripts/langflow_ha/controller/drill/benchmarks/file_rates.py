@@ -98,8 +98,8 @@ def _uploader(api: Api, size: int, stored: list[Acknowledged]) -> Operation:
         answer = await api.upload(f"drill-rate-{uuid.uuid4().hex}.bin", content)
         if answer.status_code != 201:
             return False
-        proof = hashlib.sha256(content).hexdigest()
-        stored.append(Acknowledged("file", str(answer.json()["id"]), time.time(), proof))
+        checksum = hashlib.sha256(content).hexdigest()
+        stored.append(Acknowledged("file", str(answer.json()["id"]), time.time(), checksum))
         return True
 
     return upload

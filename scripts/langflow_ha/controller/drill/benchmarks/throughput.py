@@ -69,14 +69,14 @@ def parse(output: list[str], clients: int) -> list[Throughput]:
         raise ThroughputError(f"no measurements from the node: {''.join(output)[-300:]}") from None
     return [
         Throughput(
-            way,
+            route,
             clients,
             len(total["latencies"]) / total["seconds"] if total["seconds"] else 0.0,
             1000 * quantile(total["latencies"], 0.5),
             1000 * quantile(total["latencies"], 0.99),
             total["failed"],
         )
-        for way, total in totals.items()
+        for route, total in totals.items()
     ]
 
 
@@ -87,12 +87,12 @@ def table(results: list[Throughput]) -> Table:
     for name in ("clients", "runs/s", "p50 ms", "p99 ms", "failed"):
         shown.add_column(name, justify="right")
     for r in results:
-        figures = (
+        values = (
             r.concurrency,
             f"{r.per_second:.1f}",
             f"{r.p50_ms:.0f}",
             f"{r.p99_ms:.0f}",
             r.failed,
         )
-        shown.add_row(WAYS.get(r.way, r.way), *map(str, figures))
+        shown.add_row(WAYS.get(r.way, r.way), *map(str, values))
     return shown

@@ -42,5 +42,5 @@ def chosen(ids: list[str], profile: str) -> tuple[Drill, ...]:
     known = {drill.id: drill for drill in KNOWN}
     if ids:
         return tuple(known[id_] for id_ in ids)
-    wanted = ("short", "full") if profile == "full" else (profile,)
-    return tuple(drill for drill in KNOWN if drill.profile in wanted)
+    profiles = ("short", "full") if profile == "full" else (profile,)
+    return tuple(drill for drill in KNOWN if drill.profile in profiles)

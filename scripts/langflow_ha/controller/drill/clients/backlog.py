@@ -60,7 +60,7 @@ class Backlog:
         self.readers: list[Reader] = []
 
     async def fill(self, target: str) -> None:
-        """Submit the runs, wait until the first ones have begun, and attach the readers.
+        """Submit the runs, wait until the first ones have started, and attach the readers.
 
         Raises BacklogError.
         """
@@ -104,7 +104,7 @@ class LangflowBacklog(Backlog):
             )
             places = (self.site.node(target), other)
             await asyncio.gather(*(self._submit(node) for node in places))
-            await self._begun()
+            await self._await_started()
         except (ApiError, httpx.HTTPError, RemoteError, ValueError) as error:
             raise BacklogError(f"{error}" or type(error).__name__) from error
         self.mine = [run for run in self.runs if run.node == target]
@@ -131,7 +131,7 @@ class LangflowBacklog(Backlog):
             with contextlib.suppress(ValueError):
                 yield json.loads(line)
 
-    async def _begun(self) -> None:
+    async def _await_started(self) -> None:
         """Wait until both LangFlows execute `AT_ONCE` runs, and mark the queued runs."""
         places = {run.node for run in self.runs}
         limit = time.monotonic() + BEGIN_S
@@ -163,11 +163,11 @@ class LangflowBacklog(Backlog):
 
     async def retry(self) -> None:
         """See `Backlog.retry`."""
-        jobs = await asyncio.gather(*(self._again(run) for run in self.mine))
+        jobs = await asyncio.gather(*(self._resubmit(run) for run in self.mine))
         for run, job in zip(self.mine, jobs, strict=True):
             run.retried = job
 
-    async def _again(self, run: BackgroundRun) -> str:
+    async def _resubmit(self, run: BackgroundRun) -> str:
         """Resubmit a run until it is accepted; return the job id, or "" on timeout."""
         limit = time.monotonic() + TIMEOUT_S
         while time.monotonic() < limit:
@@ -185,7 +185,7 @@ class LangflowBacklog(Backlog):
         for run in self.mine:
             if run.waiting and run.state == "cancelled":
                 same = run.retried in (run.job, "", None)
-                job = await self._again(run) if same else str(run.retried)
+                job = await self._resubmit(run) if same else str(run.retried)
                 if job:
                     self.runs.append(BackgroundRun(job, run.token, time.time()))
 

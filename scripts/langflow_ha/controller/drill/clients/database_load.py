@@ -82,19 +82,19 @@ class DatabaseLoad:
 
     async def _primary(self, statement: str) -> frozenset[str]:
         """Try a statement on each node until it succeeds; on a standby it returns no rows or fails."""
-        asked = shlex.quote(statement)
-        command = f"cd / && runuser -u postgres -- psql -XAtqc {asked} postgres"
-        trouble = "no database node"
+        quoted = shlex.quote(statement)
+        command = f"cd / && runuser -u postgres -- psql -XAtqc {quoted} postgres"
+        last_error = "no database node"
         for node in self._nodes:
             try:
                 done = await self._remote.run(node, command)
             except RemoteError as error:
-                trouble = str(error)
+                last_error = str(error)
                 continue
             if done.code == 0 and (done.stdout or not statement.startswith("select")):
                 return frozenset(done.stdout.split())
-            trouble = f"{node.name}: {done.stderr.strip() or 'a standby'}"
-        raise RemoteError(f"no primary answers: {trouble}")
+            last_error = f"{node.name}: {done.stderr.strip() or 'a standby'}"
+        raise RemoteError(f"no primary answers: {last_error}")
 
 
 def parse(line: str) -> tuple[str, float, float] | None:

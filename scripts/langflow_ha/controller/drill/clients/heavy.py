@@ -97,9 +97,9 @@ class HeavyClients:
                 content = secrets.token_hex(LARGE_BYTES // 2).encode()
                 created = await self.api.upload(f"{LARGE_PREFIX}{uuid.uuid4().hex}.txt", content)
                 if created.status_code == 201:
-                    proof = hashlib.sha256(content).hexdigest()
+                    checksum = hashlib.sha256(content).hexdigest()
                     id_ = str(created.json()["id"])
-                    self._large = Acknowledged("file", id_, time.time(), proof)
+                    self._large = Acknowledged("file", id_, time.time(), checksum)
                     self.acknowledged.append(self._large)
                 return judged(created)
         answer = await self.api.http.get(f"/api/v2/files/{self._large.id}", headers=self.api.bearer)
@@ -112,17 +112,17 @@ class HeavyClients:
     async def stream(self) -> Answer:
         """Run the echo flow as a stream and read it to its last event."""
         token = f"stream-{uuid.uuid4().hex}"
-        heard = False
+        token_seen = False
         async with asyncio.timeout(STREAM_S), self.api.stream_echo(token) as answer:
             if answer.status_code != 200:
                 return judged(answer)
             async for line in answer.aiter_lines():
-                heard = heard or token in line
+                token_seen = token_seen or token in line
                 event = json.loads(line)["event"] if line.strip() else ""
                 if event == "error":
                     return Answer(False, 200, "error in the stream")
                 if event == "end":
-                    return judged(answer) if heard else Answer(False, 200, "wrong answer")
+                    return judged(answer) if token_seen else Answer(False, 200, "wrong answer")
         return Answer(False, 200, "the stream was interrupted")
 
     async def webhook(self) -> Answer:

@@ -291,8 +291,8 @@ class Api:
             headers=self.bearer,
             params={"session_id": token},
         )
-        speakers = Counter(str(message.get("sender")) for message in answer.json())
-        return max(speakers.values(), default=0)
+        per_sender = Counter(str(message.get("sender")) for message in answer.json())
+        return max(per_sender.values(), default=0)
 
     async def forget_sessions(self, tokens: Sequence[str]) -> None:
         """Delete the messages of the given sessions."""
@@ -394,8 +394,8 @@ class Api:
         for kind, path in (("flow", "/api/v1/flows/"), ("file", "/api/v2/files/batch/")):
             ids = [write.id for write in writes if write.kind == kind]
             for start in range(0, len(ids), DELETED_AT_ONCE):
-                some = ids[start : start + DELETED_AT_ONCE]
-                await self._call("DELETE", path, headers=self.bearer, json=some)
+                batch = ids[start : start + DELETED_AT_ONCE]
+                await self._call("DELETE", path, headers=self.bearer, json=batch)
 
     async def close(self) -> None:
         """Delete the API key and close the connections, ignoring an unreachable cluster."""

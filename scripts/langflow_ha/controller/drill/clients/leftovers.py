@@ -34,11 +34,11 @@ def left(flows: Mapping[str, str], files: Mapping[str, str], keys: Mapping[str, 
     Use only while no drill is running, because its objects look like leftovers.
     """
 
-    def made(named: Mapping[str, str]) -> tuple[str, ...]:
+    def own_ids(named: Mapping[str, str]) -> tuple[str, ...]:
         return tuple(id_ for id_, name in named.items() if _MADE.fullmatch(name))
 
     return Leftovers(
-        made(flows), made(files), tuple(id_ for id_, n in keys.items() if n == KEY_NAME)
+        own_ids(flows), own_ids(files), tuple(id_ for id_, n in keys.items() if n == KEY_NAME)
     )
 
 

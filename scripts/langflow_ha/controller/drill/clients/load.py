@@ -231,9 +231,9 @@ class Load:
         content = secrets.token_hex(512).encode()
         answer = await self.api.upload(f"{FLOW_PREFIX}{uuid.uuid4().hex}.txt", content)
         if answer.status_code == 201:
-            proof = hashlib.sha256(content).hexdigest()
+            checksum = hashlib.sha256(content).hexdigest()
             self.acknowledged.append(
-                Acknowledged("file", str(answer.json()["id"]), time.time(), proof)
+                Acknowledged("file", str(answer.json()["id"]), time.time(), checksum)
             )
         return judged(answer)
 

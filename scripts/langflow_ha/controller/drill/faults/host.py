@@ -6,7 +6,7 @@ from langflow_ha.controller.drill.faults.common import NO_TABLE
 from langflow_ha.controller.drill.faults.script import TABLE, Fault
 
 
-def _cut(*ways: str) -> str:
+def _cut(*directions: str) -> str:
     """Drop packets from the peers (`input`), to the peers (`output`), or both.
 
     This includes established connections. Clients and SSH are unaffected.
@@ -14,13 +14,13 @@ def _cut(*ways: str) -> str:
     side = {"input": "saddr", "output": "daddr"}
     chains = "".join(
         f"""\
-  chain {way} {{
-    type filter hook {way} priority -200;
-    ip {side[way]} {{ $PEERS4 }} drop
-    $(six {side[way]})
+  chain {direction} {{
+    type filter hook {direction} priority -200;
+    ip {side[direction]} {{ $PEERS4 }} drop
+    $(six {side[direction]})
   }}
 """
-        for way in ways
+        for direction in directions
     )
     return f"""\
 six() {{ test -z "$PEERS6" || echo "ip6 $1 {{ $PEERS6 }} drop"; }}

@@ -5,15 +5,17 @@ from __future__ import annotations
 from langflow_ha.controller.drill.faults.script import Fault
 
 
-def _poor_link(emulation: str, *ports: int) -> str:
+def _degraded_link(emulation: str, *ports: int) -> str:
     """Apply `emulation` (tc-netem) to packets sent to the peers, limited to TCP `ports` if any are given.
 
     Only these packets use the fourth band, so clients and SSH are unaffected.
     """
-    ways = [f"match ip {side} {port} 0xffff" for port in ports for side in ("sport", "dport")]
+    port_matches = [
+        f"match ip {side} {port} 0xffff" for port in ports for side in ("sport", "dport")
+    ]
     matches = "\n".join(
-        f'  tc filter add dev "$device" parent 1: protocol ip u32 match ip dst "$peer" {way} flowid 1:4'
-        for way in ways or [""]
+        f'  tc filter add dev "$device" parent 1: protocol ip u32 match ip dst "$peer" {match} flowid 1:4'
+        for match in port_matches or [""]
     )
     return f"""\
 peers=$(echo "$PEERS4" | tr -d ,)
@@ -56,9 +58,12 @@ if test -e $DIRECTORY/clock; then
 fi"""
 
 FAULTS: tuple[Fault, ...] = (
-    Fault("links_poor", _poor_link("delay 100ms loss 10%"), _GOOD_LINK, needs_second=True),
+    Fault("links_poor", _degraded_link("delay 100ms loss 10%"), _GOOD_LINK, needs_second=True),
     Fault(
-        "etcd_slow", _poor_link("delay 200ms loss 5%", 2379, 2380), _GOOD_LINK, needs_second=True
+        "etcd_slow",
+        _degraded_link("delay 200ms loss 5%", 2379, 2380),
+        _GOOD_LINK,
+        needs_second=True,
     ),
     Fault("clock_ahead", _clock(60), _CLOCK_RIGHT),
     Fault("clock_behind", _clock(-60), _CLOCK_RIGHT),

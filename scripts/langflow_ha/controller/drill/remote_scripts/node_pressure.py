@@ -20,7 +20,7 @@ CHUNK = 64 * 1024 * 1024
 
 def _ticks() -> tuple[int, int]:
     """Return the total and idle ticks of all CPUs since boot."""
-    numbers = [int(word) for word in Path("/proc/stat").read_text().split("\n")[0].split()[1:9]]
+    numbers = [int(field) for field in Path("/proc/stat").read_text().split("\n")[0].split()[1:9]]
     return sum(numbers), numbers[3]
 
 
@@ -29,17 +29,17 @@ def processors() -> None:
     for _ in range((os.cpu_count() or 1) - 1):
         if os.fork() == 0:
             break
-    mine, (total, idle) = 0.0, _ticks()
+    own_share, (total, idle) = 0.0, _ticks()
     while True:
-        began = time.monotonic()
-        while time.monotonic() - began < mine * STEP_S:
+        started = time.monotonic()
+        while time.monotonic() - started < own_share * STEP_S:
             pass
-        time.sleep(max(0.0, began + STEP_S - time.monotonic()))
+        time.sleep(max(0.0, started + STEP_S - time.monotonic()))
         before, idle_before = total, idle
         total, idle = _ticks()
         others_leave = (idle - idle_before) / max(1, total - before) - (1 - BUSY)
         # Correct by only a third, because several instances may share the CPUs and react to the same reading.
-        mine = min(1.0, max(0.0, mine + others_leave / 3))
+        own_share = min(1.0, max(0.0, own_share + others_leave / 3))
 
 
 def memory() -> None:

@@ -26,17 +26,17 @@ def one(url: str, options: dict[str, Any], context: ssl.SSLContext) -> tuple[flo
         headers={"Content-Type": "application/json", "x-api-key": options["key"]},
     )
     secure = context if url.startswith("https") else None
-    began = time.monotonic()
+    started = time.monotonic()
     try:
         with urllib.request.urlopen(request, timeout=30, context=secure) as answer:  # noqa: S310
             good = b"throughput" in answer.read()
     except OSError:
         good = False
-    return time.monotonic() - began, good
+    return time.monotonic() - started, good
 
 
 def block(url: str, options: dict[str, Any], count: int) -> tuple[float, list[float], int]:
-    """Run `count` times with the wanted concurrency; return the time, the latencies, the failures."""
+    """Run `count` times with the requested concurrency; return the time, the latencies, the failures."""
     context = ssl.create_default_context()
     left = list(range(count))
     results: list[tuple[float, bool]] = []
@@ -52,30 +52,30 @@ def block(url: str, options: dict[str, Any], count: int) -> tuple[float, list[fl
             with lock:
                 results.append(result)
 
-    began = time.monotonic()
+    started = time.monotonic()
     threads = [threading.Thread(target=work) for _ in range(options["concurrency"])]
     for thread in threads:
         thread.start()
     for thread in threads:
         thread.join()
     latencies = [seconds for seconds, good in results if good]
-    return time.monotonic() - began, latencies, count - len(latencies)
+    return time.monotonic() - started, latencies, count - len(latencies)
 
 
 def main(text: str) -> None:
     """Measure and print one JSON line: route → seconds, latencies, failures."""
     options = json.loads(text)
     totals: dict[str, dict[str, Any]] = {
-        way: {"seconds": 0.0, "latencies": [], "failed": 0} for way in options["urls"]
+        route: {"seconds": 0.0, "latencies": [], "failed": 0} for route in options["urls"]
     }
     for url in options["urls"].values():
         one(url, options, ssl.create_default_context())
     left = options["count"]
     while left > 0:
-        for way, url in options["urls"].items():
+        for route, url in options["urls"].items():
             seconds, latencies, failed = block(url, options, min(BLOCK, left))
-            totals[way]["seconds"] += seconds
-            totals[way]["latencies"] += latencies
-            totals[way]["failed"] += failed
+            totals[route]["seconds"] += seconds
+            totals[route]["latencies"] += latencies
+            totals[route]["failed"] += failed
         left -= BLOCK
     print(json.dumps(totals), flush=True)

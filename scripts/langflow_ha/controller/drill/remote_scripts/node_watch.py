@@ -99,12 +99,12 @@ def holds(vips: list[str]) -> bool:
 def watch_vip(vips: list[str]) -> None:
     """Sample VIP ownership at a fixed rate; never returns."""
     while True:
-        began = time.monotonic()
+        started = time.monotonic()
         try:
             emit("vip", holds(vips))
         except OSError:
             emit("vip", None)
-        time.sleep(max(0.0, VIP_INTERVAL_S - (time.monotonic() - began)))
+        time.sleep(max(0.0, VIP_INTERVAL_S - (time.monotonic() - started)))
 
 
 def postgres_by_socket(directory: str) -> None:
@@ -184,7 +184,7 @@ def takes_writes(replication: str, wanted: int) -> bool:
 def watch_valkey(host: str, password: str) -> None:
     """Sample over a persistent connection whether this server is a writable master."""
     link: socket.socket | None = None
-    wanted = 0
+    min_replicas = 0
     while True:
         try:
             if link is None:
@@ -194,12 +194,12 @@ def watch_valkey(host: str, password: str) -> None:
                     link.recv(256)
                 link.sendall(b"CONFIG GET min-replicas-to-write\r\n")
                 found = re.findall(r"^\d+\r$", link.recv(256).decode(), re.MULTILINE)
-                wanted = int(found[-1]) if found else 0
+                min_replicas = int(found[-1]) if found else 0
             link.sendall(b"INFO replication\r\n")
             answer = link.recv(4096)
             if not answer:
                 raise OSError("closed")
-            emit("valkey", takes_writes(answer.decode(), wanted))
+            emit("valkey", takes_writes(answer.decode(), min_replicas))
         except (OSError, ValueError):
             if link is not None:
                 link.close()

@@ -49,20 +49,20 @@ def main() -> None:
     threading.Timer(LIFETIME_S, os._exit, [0]).start()
     connection: Any = None
     while True:
-        began = time.monotonic()
+        started = time.monotonic()
         row = str(uuid.uuid4())
         try:
             connection = connection or primary(psycopg2, options["create"])
             if connection:
                 with connection.cursor() as cursor:
                     cursor.execute(options["insert"], [row])
-                commit = {"start": CLOCK_S + began, "end": CLOCK_S + time.monotonic(), "id": row}
+                commit = {"start": CLOCK_S + started, "end": CLOCK_S + time.monotonic(), "id": row}
                 os.write(1, (json.dumps(commit) + "\n").encode())
         except psycopg2.Error:
             with contextlib.suppress(Exception):
                 connection.close()
             connection = None
-        time.sleep(max(0.0, options["interval_s"] - (time.monotonic() - began)))
+        time.sleep(max(0.0, options["interval_s"] - (time.monotonic() - started)))
 
 
 if __name__ == "__main__":

@@ -187,8 +187,8 @@ def axis(low: float, high: float, wanted: int = 6) -> Axis:
     if not high > low:
         high = low + 1.0
     raw = (high - low) / wanted
-    power = 10.0 ** math.floor(math.log10(raw))
-    step = next(power * m for m in (1, 2, 5, 10) if power * m >= raw * (1 - 1e-9))
+    magnitude = 10.0 ** math.floor(math.log10(raw))
+    step = next(magnitude * m for m in (1, 2, 5, 10) if magnitude * m >= raw * (1 - 1e-9))
     first, last = math.ceil(low / step - 1e-9), math.floor(high / step + 1e-9)
     return Axis(low, high, tuple(round(i * step, 6) for i in range(first, last + 1)))
 
@@ -258,11 +258,13 @@ def timeline_figure(record: TimedRecord, nodes: tuple[str, ...]) -> TimelineFigu
 
 def history(past: Sequence[Sequence[TimedRecord]], now: float) -> History | None:
     """Return the drill's measurements, including the latest run; None if there are none."""
-    ran = [r for run in past for r in run if r.outcome is not Outcome.SKIPPED][-MOST_POINTS:]
-    if not ran:
+    executed = [r for run in past for r in run if r.outcome is not Outcome.SKIPPED][-MOST_POINTS:]
+    if not executed:
         return None
     limit, kind = past[-1][-1].limit, past[-1][-1].budget_kind
-    points = tuple(Point(r.started, _finite(r.measured), r.outcome is Outcome.PASSED) for r in ran)
+    points = tuple(
+        Point(r.started, _finite(r.measured), r.outcome is Outcome.PASSED) for r in executed
+    )
     highest = max([p.value for p in points if p.value is not None] + [limit])
     first, last = points[0].at, points[-1].at
     margin = max((last - first) * 0.04, 1800.0)

@@ -45,7 +45,7 @@ def exposition(records: Sequence[TimedRecord], site: str) -> str:
     summaries = summarise(latest(records))
     timed = [s for s in summaries if s.kind not in UNITS]
     counted = [s for s in summaries if s.kind in UNITS]
-    began = {drill: past[-1][0].started for drill, past in runs(records).items()}
+    last_started = {drill: past[-1][0].started for drill, past in runs(records).items()}
     good = {
         drill: max((run[0].started for run in past if _passed(run)), default=0.0)
         for drill, past in runs(records).items()
@@ -66,11 +66,11 @@ def exposition(records: Sequence[TimedRecord], site: str) -> str:
         return lambda s: max(r.rpo[what].seconds for r in runs(records)[s.drill][-1] if r.rpo)
 
     paired = [s for s in summaries if s.rpo]
-    ran = [s for s in timed if s.runs], [s for s in counted if s.runs]
+    executed = [s for s in timed if s.runs], [s for s in counted if s.runs]
     lines = [
-        *family("measured_seconds", "Judged figure of the last run.", ran[0], judged),
+        *family("measured_seconds", "Judged figure of the last run.", executed[0], judged),
         *family("budget_seconds", "Most that the drill may measure.", timed, lambda s: s.limit),
-        *family("measured_requests", "Judged count of the last run.", ran[1], judged),
+        *family("measured_requests", "Judged count of the last run.", executed[1], judged),
         *family("budget_requests", "Most that the drill may count.", counted, lambda s: s.limit),
         *family(
             "success",
@@ -102,7 +102,7 @@ def exposition(records: Sequence[TimedRecord], site: str) -> str:
             "last_run_timestamp_seconds",
             "When the last run began.",
             summaries,
-            lambda s: began[s.drill],
+            lambda s: last_started[s.drill],
         ),
         *family(
             "last_success_timestamp_seconds",

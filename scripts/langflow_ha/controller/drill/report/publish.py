@@ -71,5 +71,5 @@ async def send_metrics(journal: Journal, site: Site, remote: Remote) -> dict[str
             return str(error)
         return (done.stderr.strip() or f"exit code {done.code}") if done.code else ""
 
-    told = await asyncio.gather(*(send(node) for node in site.nodes))
-    return {node.name: why for node, why in zip(site.nodes, told, strict=True) if why}
+    errors = await asyncio.gather(*(send(node) for node in site.nodes))
+    return {node.name: why for node, why in zip(site.nodes, errors, strict=True) if why}

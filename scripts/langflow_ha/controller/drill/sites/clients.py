@@ -88,11 +88,11 @@ async def public_api(sites: Sequence[Site]) -> AsyncIterator[Api]:
     timeout = httpx.Timeout(REQUEST_S, connect=CONNECT_S)
     http = httpx.AsyncClient(base_url=url, transport=transport, timeout=timeout, trust_env=False)
     api = await logged_in(site, http)
-    beside = [asyncio.create_task(w) for w in (api.stay_logged_in(), transport.keep_choosing())]
+    background = [asyncio.create_task(w) for w in (api.stay_logged_in(), transport.keep_choosing())]
     try:
         yield api
     finally:
-        await tasks.end(beside)
+        await tasks.end(background)
         await api.close()
 
 

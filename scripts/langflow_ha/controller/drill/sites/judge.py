@@ -13,7 +13,7 @@ from langflow_ha.controller.drill.judge import Evidence
 from langflow_ha.controller.drill.model import Acknowledged, Check, Record, Rpo
 
 KINDS = {"rows": "flow", "files": "file"}
-"""What an RPO is about -> `Acknowledged.kind`."""
+"""Data type of an RPO -> `Acknowledged.kind`."""
 
 
 @dataclass(slots=True)
@@ -57,14 +57,14 @@ def judge(e: Evidence, course: Course, new_nodes: Sequence[str]) -> Record:
     forbidden: list[Acknowledged] = [
         write for write in e.lost if not course.confirmed_at or write.at >= promoted_at
     ]
-    whose = "the new site's" if course.confirmed_at else "acknowledged"
+    scope = "the new site's" if course.confirmed_at else "acknowledged"
     checks = [
         Check("drill execution", not course.trouble, course.trouble),
         Check("steady state afterwards", e.steady_s is not None, e.unsteady),
         Check("the other site became writable", promoted_at < math.inf),
         single_site.one_database(e),
         Check(
-            f"{whose} writes are intact",
+            f"{scope} writes are intact",
             not forbidden and not e.unverified,
             e.unverified or f"{len(forbidden)} lost",
         ),
@@ -72,8 +72,12 @@ def judge(e: Evidence, course: Course, new_nodes: Sequence[str]) -> Record:
     ]
     if course.confirmed_at and not e.drill.safety_only:
         checks += [
-            Check(f"RPO of {what} within {most:g} s", rpos[what].seconds <= most, str(rpos[what]))
-            for what, most in RPO_S.items()
+            Check(
+                f"RPO of {what} within {limit_s:g} s",
+                rpos[what].seconds <= limit_s,
+                str(rpos[what]),
+            )
+            for what, limit_s in RPO_S.items()
         ]
     record = single_site.recorded(e, rto(e, course), tuple(checks))
     return replace(record, rpo={} if e.unverified else rpos)

@@ -90,8 +90,8 @@ class Runner:
             if reason := await self._prepare(drill, repetition, watchers, load, old):
                 return skipped(drill, name, repetition, started, reason)
             course = await self._switch(drill, writer, other, old)
-            unsteady = await self._steady(drill, load, course)
-            steady_s = None if unsteady else time.time() - course.undo_at
+            unsteady_reason = await self._steady(drill, load, course)
+            steady_s = None if unsteady_reason else time.time() - course.undo_at
             load_end = await load.stop()
             lost, unverified = await read_back(load, _wait_s(drill))
         finally:
@@ -112,7 +112,7 @@ class Runner:
             undo_at=course.undo_at,
             load_end=load_end,
             steady_s=steady_s,
-            unsteady=unsteady,
+            unsteady=unsteady_reason,
             requests=load.requests,
             samples=watchers.samples,
             acknowledged=load.acknowledged,
@@ -192,8 +192,8 @@ class Runner:
             yield
         finally:
             undo = Undo(without_power=list(site.nodes), guards=guards)
-            if trouble := await asyncio.shield(restore_power(undo, self.remote)):
-                self.say(f"NOT powered on: {'; '.join(trouble)}")
+            if errors := await asyncio.shield(restore_power(undo, self.remote)):
+                self.say(f"NOT powered on: {'; '.join(errors)}")
 
     async def _not_switchable(self) -> str:
         return state.not_switchable(*await state.read(self.sites, self.remote))
@@ -202,7 +202,7 @@ class Runner:
         """Wait until the clients have recovered and the other site follows or, after a loss, has stopped; return why not."""
         rule = state.not_awaiting_rejoin if drill.id == LOSS.id else state.not_switchable
 
-        async def unsteady() -> str:
+        async def unsteady_reason() -> str:
             in_a_row = not drill.safety_only
             if not measure.recovered(
                 load.requests, drill.classes, course.undo_at, in_a_row=in_a_row
@@ -212,7 +212,7 @@ class Runner:
 
         if course.trouble:
             return "the sites were not switched"
-        reason = await until(unsteady, drill.steady_s)
+        reason = await until(unsteady_reason, drill.steady_s)
         return f"not within {drill.steady_s:g} s: {reason}" if reason else ""
 
 
@@ -221,7 +221,7 @@ def _wait_s(drill: Drill) -> float:
 
 
 async def until(objection: Callable[[], Awaitable[str]], seconds: float) -> str:
-    """Poll until there is no objection; return the last one after `seconds`."""
+    """Poll until no blocker is reported; return the last one after `seconds`."""
     end = time.monotonic() + seconds
     while (reason := await objection()) and time.monotonic() < end:
         await asyncio.sleep(POLL_S)

@@ -28,7 +28,7 @@ class State:
     because: str = "no site guard answers"
     automatic: bool = False
     files_copied_at: float = 0.0
-    """When the last complete copy of the files began; 0 if unknown."""
+    """When the last complete copy of the files started; 0 if unknown."""
 
 
 def database_nodes(*sites: Site) -> tuple[Node, ...]:
@@ -44,10 +44,10 @@ async def read(sites: Sequence[Site], remote: Remote) -> list[State]:
 
 async def _state(site: Site, remote: Remote) -> State:
     nodes = [node for node in site.nodes if node.groups & {"postgresql", "langflow"}]
-    told = await asyncio.gather(*(_status(node, remote) for node in nodes))
-    known = [(n, s) for n, s in zip(nodes, told, strict=True) if s and s["pair"]]
+    statuses = await asyncio.gather(*(_status(node, remote) for node in nodes))
+    known = [(n, s) for n, s in zip(nodes, statuses, strict=True) if s and s["pair"]]
     # A rejoin needs every guard, so a returning site does not count as stopped while a node boots.
-    if not known or (known[0][1]["mode"] == "stopped" and not all(told)):
+    if not known or (known[0][1]["mode"] == "stopped" and not all(statuses)):
         return State(site, site.name)
     leaders = [(n, s) for n, s in known if s["database_role"] in ("primary", "standby_leader")]
     node, status = (leaders or known)[0]
@@ -79,8 +79,8 @@ def not_switchable(writer: State, other: State) -> str:
         return f"{other.name} waits for its rejoin: run the drill site-failback or site_rejoin.yml"
     if (writer.mode, other.mode) != ("writing", "following"):
         return _modes(writer, other)
-    objecting = [state for state in (other, writer) if not state.can_switch]
-    return f"the sites cannot switch now: {objecting[0].because}" if objecting else ""
+    blocked = [state for state in (other, writer) if not state.can_switch]
+    return f"the sites cannot switch now: {blocked[0].because}" if blocked else ""
 
 
 def not_awaiting_rejoin(writer: State, other: State) -> str:
