@@ -43,13 +43,13 @@ def list_(
     """List all backups. Exit code 0: healthy; 1: a backup is missing, too old or damaged; 2: no node answers."""
     site = site_or_exit(name, inventory, vault_password_file)
     try:
-        node, told = asyncio.run(ask(site, SshRemote()))
+        node, report = asyncio.run(ask(site, SshRemote()))
     except NoAnswer as error:
         typer.secho(f"error: {error}", fg="red", err=True)
         raise typer.Exit(2) from error
     if as_json:
-        typer.echo(json.dumps({"node": node, **told}, indent=2))
+        typer.echo(json.dumps({"node": node, **report}, indent=2))
     else:
         # Let a narrow terminal wrap lines, because a truncated label is useless.
-        terminal.console(FEWEST_COLUMNS).print(page(told, node))
-    raise typer.Exit(1 if wrong(told) else 0)
+        terminal.console(FEWEST_COLUMNS).print(page(report, node))
+    raise typer.Exit(1 if wrong(report) else 0)

@@ -50,16 +50,18 @@ def page(told: Mapping[str, Any], node: str) -> RenderableType:
             f"{backup['seconds']:.0f} s",
         )
     parts: list[RenderableType] = [table, Text(f"as {node} sees the target")]
-    if proof := told.get("proof"):
-        outcome = "passed" if proof["passed"] else "FAILED"
+    if restore_test := told.get("proof"):
+        outcome = "passed" if restore_test["passed"] else "FAILED"
         # No backup means that the test failed before the comparison; its only "difference" is the reason.
         what = (
-            f"backup {proof['backup']}, {size(proof['bytes'])} in {proof['seconds']:.0f} s"
-            if proof["backup"]
-            else proof["differences"][0]
+            f"backup {restore_test['backup']}, {size(restore_test['bytes'])} in {restore_test['seconds']:.0f} s"
+            if restore_test["backup"]
+            else restore_test["differences"][0]
         )
         parts.append(
-            Text(f"last restore test here: {outcome} {age(told['at'] - proof['at'])} ago, {what}")
+            Text(
+                f"last restore test here: {outcome} {age(told['at'] - restore_test['at'])} ago, {what}"
+            )
         )
     if found := wrong(told):
         parts += [Text(f"wrong: {problem}", style="red") for problem in found]

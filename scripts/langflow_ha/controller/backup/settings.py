@@ -33,8 +33,8 @@ SECRET = ("passphrase", "_key", "endpoint")
 
 def advice(form: str, value: object) -> str:
     """Return what to use instead of `value`, or "" if it has that form or is unset."""
-    pattern, wanted = FORMS[form]
-    return "" if value in ("", None) or re.fullmatch(pattern, str(value)) else f"use {wanted}"
+    pattern, expected = FORMS[form]
+    return "" if value in ("", None) or re.fullmatch(pattern, str(value)) else f"use {expected}"
 
 
 def refusals(forms: Mapping[str, Mapping[str, object]]) -> Iterator[str]:

@@ -296,7 +296,7 @@ def pack(tree: Path, made: Mapping[str, Any], key: Path, target: Path) -> None:
     partial.replace(target)
 
 
-def _carry(source: Path, target: Path) -> None:
+def _link_or_copy(source: Path, target: Path) -> None:
     """Hard-link a file into the tree, or copy it if linking fails."""
     target.parent.mkdir(parents=True, exist_ok=True)
     try:
@@ -318,11 +318,11 @@ def gather(plan: Plan, extra: Sequence[Path], tree: Path, say: Say) -> dict[str,
         found = controller_wheels(system, inside, say)
         say(f"{len(found)} wheels for a controller with {system}")
     for _, file, version in plan.files():
-        _carry(file, inside / file.name)
+        _link_or_copy(file, inside / file.name)
         contents[f"{opener.ARTEFACTS}{file.name}"] = {"version": version}
     # The site's controller cannot resolve dependencies offline, so it needs the same locks beside its inventory.
     for file in [*extra, *plan.site_locks()]:
-        _carry(file, inside / file.name)
+        _link_or_copy(file, inside / file.name)
     kit(tree / opener.KIT)
     contents[opener.KIT] = {"version": plan.kit}
     return contents
@@ -332,9 +332,9 @@ def is_current(target: Path, plan: Plan, key: Path) -> bool:
     """Tell whether the archive is intact, was signed with this key and contains the current artefacts."""
     if not artefacts.is_sealed(target):
         return False
-    made = opener.read_manifest(target)
-    inside = {entry["path"]: entry["sha256"] for entry in made["files"]}
-    return made.get("signer") == fingerprint(key) and all(
+    manifest_data = opener.read_manifest(target)
+    inside = {entry["path"]: entry["sha256"] for entry in manifest_data["files"]}
+    return manifest_data.get("signer") == fingerprint(key) and all(
         inside.get(f"{opener.ARTEFACTS}{file.name}") == artefacts.sha256(file)
         for _, file, _ in plan.files()
         if file.is_file()
@@ -349,9 +349,11 @@ def make(plan: Plan, extra: Sequence[Path], key: Path, target: Path, say: Say) -
     with tempfile.TemporaryDirectory(prefix=".tree-", dir=target.parent) as directory:
         tree = Path(directory)
         contents = gather(plan, extra, tree, say)
-        made = manifest(plan, tree, contents, datetime.now(UTC)) | {"signer": fingerprint(key)}
-        say(f"signing and writing {len(made['files'])} files")
-        pack(tree, made, key, target)
+        manifest_data = manifest(plan, tree, contents, datetime.now(UTC)) | {
+            "signer": fingerprint(key)
+        }
+        say(f"signing and writing {len(manifest_data['files'])} files")
+        pack(tree, manifest_data, key, target)
     script = target.with_name(OPENER)
     shutil.copyfile(opener.__file__, script)
     script.chmod(0o755)

@@ -111,13 +111,13 @@ def build(
     """Build missing artefacts. Existing ones with a valid checksum are kept."""
     started = time.monotonic()
     with _errors():
-        wanted = _known(systems or ["debian13"])
+        selected = _known(systems or ["debian13"])
         parts = set(only or ("langflow", "minio"))
         if unknown := parts - {"langflow", "minio", "logs", "traces", "sso"}:
             raise ValueError(f"--only {min(unknown)!r}: it is langflow, minio, logs, traces or sso")
         if "langflow" in parts:
             default, site = _site(inventory)
-            for system in wanted:
+            for system in selected:
                 langflow.build(system, _say, version or default, site)
         if "minio" in parts:
             minio.build(_say)
@@ -150,7 +150,7 @@ def lock(
     With --version and --before: pin a release of stock LangFlow in the kit. The same version and date give the same lock.
     """
     with _errors():
-        wanted = _known(systems or list(langflow.PYTHON))
+        selected = _known(systems or list(langflow.PYTHON))
         if before:
             if inventory or not version:
                 raise ValueError(
@@ -162,7 +162,7 @@ def lock(
                     "run it in a checkout, and install that"
                 )
             date.fromisoformat(before)
-            for system in wanted:
+            for system in selected:
                 langflow.make_lock(system, version, before, _say)
             return
         default, site = _site(inventory)
@@ -171,7 +171,7 @@ def lock(
                 f"nothing to lock: give --inventory of a site that sets {REQUIREMENTS}, "
                 "or --version and --before for a release of stock LangFlow"
             )
-        site_lock.make(site, wanted, version or default, _say)
+        site_lock.make(site, selected, version or default, _say)
 
 
 @app.command()
@@ -225,8 +225,8 @@ def migrations(
             ) from error
         harmful = harms(waiting)
     if as_json:
-        told = {"pending": [m.revision for m in waiting], "harms": harmful}
-        typer.echo(json.dumps(told | {"heads": heads(known)}))
+        report = {"pending": [m.revision for m in waiting], "harms": harmful}
+        typer.echo(json.dumps(report | {"heads": heads(known)}))
     else:
         _say(
             f"{len(waiting)} migrations wait, {len(harmful)} forbid two versions beside each other"

@@ -71,10 +71,10 @@ def components() -> list[str]:
 
 def checked(names: Iterable[str]) -> list[str]:
     """Return the names in table order; raise ValueError for an unknown name."""
-    wanted = set(names)
-    if unknown := sorted(wanted - set(components())):
+    selected = set(names)
+    if unknown := sorted(selected - set(components())):
         raise ValueError(f"--component {unknown[0]!r}: there are {', '.join(components())}")
-    return [name for name in components() if name in wanted]
+    return [name for name in components() if name in selected]
 
 
 def packages(system: str, names: Iterable[str]) -> list[str]:

@@ -86,9 +86,9 @@ def run(
     mounts["/in/build.sh"] = Path(__file__).parent / script
     for source, target in pip_configurations(os.environ, Path.home()).items():
         mounts[target] = source
-    authorities = Path(os.environ.get("SSL_CERT_FILE") or CONTAINER_CAS)
-    if authorities.is_file():
-        mounts[CONTAINER_CAS] = authorities
+    ca_bundle = Path(os.environ.get("SSL_CERT_FILE") or CONTAINER_CAS)
+    if ca_bundle.is_file():
+        mounts[CONTAINER_CAS] = ca_bundle
     links = os.environ.get("PIP_FIND_LINKS", "")
     if links and Path(links).is_dir():
         mounts[links] = Path(links)

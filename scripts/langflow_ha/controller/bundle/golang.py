@@ -1,4 +1,4 @@
-"""Programs that are compiled from their Go module, because no binaries of the wanted version are published."""
+"""Programs that are compiled from their Go module, because no binaries of the pinned version are published."""
 
 from __future__ import annotations
 

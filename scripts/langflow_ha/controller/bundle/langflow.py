@@ -94,9 +94,9 @@ def make_lock(system: str, version: str, before: str, say: Say) -> Path:
     command = lock_command(system, before)
     target = lock_file(system, version)
     say(f"resolving {target.name} as of {before}")
-    wanted = requirement(version)
-    pins = run_resolver(command, [wanted], target.name, {})
-    head = f"# {wanted} for CPython {command[4]} on {ARCHITECTURE} Linux (glibc 2.36 or newer).\n"
+    langflow_requirement = requirement(version)
+    pins = run_resolver(command, [langflow_requirement], target.name, {})
+    head = f"# {langflow_requirement} for CPython {command[4]} on {ARCHITECTURE} Linux (glibc 2.36 or newer).\n"
     target.write_text(lock.checked(f"{head}# {' '.join(command)}\n{pins}", version), "utf-8")
     say(f"{target.name}: sha256 {artefacts.sha256(target)}")
     return target

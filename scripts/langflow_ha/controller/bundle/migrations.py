@@ -142,7 +142,7 @@ class _Reader:
             for name in _imports(self.module)
             if not UNDERSTOOD.fullmatch(name) and name.split(".")[0] not in sys.stdlib_module_names
         ]
-        bodies = [node for function in self._reached() for node in ast.walk(function)]
+        bodies = [node for function in self._reachable_functions() for node in ast.walk(function)]
         calls = [node for node in bodies if isinstance(node, ast.Call)]
         for node in bodies:
             if isinstance(node, ast.With):
@@ -153,13 +153,17 @@ class _Reader:
             self._parameters(call)
         for call in calls:
             self._call(call)
-        self._unread(bodies, {id(call.func) for call in calls})
+        self._flag_indirect_uses(bodies, {id(call.func) for call in calls})
 
-    def _unread(self, bodies: list[ast.AST], called: set[int]) -> None:
+    def _flag_indirect_uses(self, bodies: list[ast.AST], called: set[int]) -> None:
         """Flag every use of `op` or a batch that is not a direct method call."""
         plain = set()
         for node in bodies:
-            if isinstance(node, ast.Attribute) and self._works(node) and id(node) in called:
+            if (
+                isinstance(node, ast.Attribute)
+                and self._is_schema_operation(node)
+                and id(node) in called
+            ):
                 plain.add(id(node.value))
         for node in bodies:
             if isinstance(node, ast.Name) and self._is_operations(node) and id(node) not in plain:
@@ -174,7 +178,7 @@ class _Reader:
             given += [(keyword.arg or "", keyword.value) for keyword in call.keywords]
             self.connections |= {name for name, value in given if self._is_connection(value)}
 
-    def _reached(self) -> list[ast.FunctionDef]:
+    def _reachable_functions(self) -> list[ast.FunctionDef]:
         """Return upgrade() and the functions that it refers to, transitively, in order of discovery."""
         found = [self.functions["upgrade"]]
         for function in found:
@@ -199,7 +203,7 @@ class _Reader:
                 ):
                     self.batches[id(node)] = table
 
-    def _works(self, node: ast.Attribute) -> bool:
+    def _is_schema_operation(self, node: ast.Attribute) -> bool:
         """Return whether this is a schema operation on `op` or on a table's batch."""
         return isinstance(node.value, ast.Name) and self._is_operations(node.value)
 
@@ -213,7 +217,7 @@ class _Reader:
 
     def _call(self, call: ast.Call) -> None:
         callee = _callee(call)
-        if isinstance(call.func, ast.Attribute) and self._works(call.func):
+        if isinstance(call.func, ast.Attribute) and self._is_schema_operation(call.func):
             self._operation(call, callee, self.batches.get(id(call.func.value)))
         elif isinstance(call.func, ast.Attribute) and callee in RUNS_SQL:
             if not _only_reads(call):

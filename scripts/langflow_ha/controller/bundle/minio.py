@@ -70,8 +70,8 @@ def supply(binary: Path, sha256: str, say: Say) -> Path:
 
 def build(say: Say) -> Path:
     """Compile MinIO unless it exists; return its path."""
-    wanted = pin()
+    pinned = pin()
     recipe = golang.Recipe(
-        wanted.module, wanted.version, wanted.ldflags, wanted.compiler, wanted.sha256
+        pinned.module, pinned.version, pinned.ldflags, pinned.compiler, pinned.sha256
     )
-    return golang.build(recipe, binary_file(wanted), "ten minutes", say)
+    return golang.build(recipe, binary_file(pinned), "ten minutes", say)

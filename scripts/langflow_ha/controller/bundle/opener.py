@@ -244,12 +244,12 @@ def check(path: Path, key: Path, machine: Machine, say: Say) -> dict[str, Any]:
         signed, signature = _head(archive)
         say(f"signed by {verify(signed, signature, key)}")
         manifest: dict[str, Any] = json.loads(signed)
-        promised = entries(manifest)
-        problems = unfit(manifest, machine) or differences(promised, _measure(archive))
+        expected = entries(manifest)
+        problems = unfit(manifest, machine) or differences(expected, _measure(archive))
     if problems:
         raise OpenError("\n".join([f"{path.name} is refused, nothing was changed:", *problems]))
     say(
-        f"{len(promised)} files are as signed, {sum(e.size for e in promised.values()) / 1e6:.0f} MB"
+        f"{len(expected)} files are as signed, {sum(e.size for e in expected.values()) / 1e6:.0f} MB"
     )
     return manifest
 
@@ -272,13 +272,13 @@ def _unpack_kit(file: Path, into: Path) -> None:
                 target.chmod(0o755 if member.mode & 0o100 else 0o644)
 
 
-def _extract(path: Path, promised: Mapping[str, Entry], into: Path) -> None:
+def _extract(path: Path, expected: Mapping[str, Entry], into: Path) -> None:
     """Write the files and verify them again, because the archive may have changed since the first read."""
     written: dict[str, tuple[int, str]] = {}
     with _archive(path) as archive:
         _head(archive)
         while member := archive.next():
-            entry = promised.get(member.name)
+            entry = expected.get(member.name)
             if entry is None:
                 raise OpenError(f"{path.name} changed while it was read: {AGAIN}")
             name = member.name.removeprefix(ARTEFACTS)
@@ -290,7 +290,7 @@ def _extract(path: Path, promised: Mapping[str, Entry], into: Path) -> None:
             if name != member.name and "/" not in name:
                 line = f"{entry.sha256}  {target.name}\n"
                 target.with_name(f"{target.name}.sha256").write_text(line, "ascii")
-    if problems := differences(promised, written):
+    if problems := differences(expected, written):
         raise OpenError("\n".join([f"{path.name} changed while it was read:", *problems]))
 
 
@@ -302,10 +302,10 @@ def unpack(path: Path, key: Path, into: Path, machine: Machine, say: Say) -> dic
             "name a new one, and keep your inventory outside of it"
         )
     manifest = check(path, key, machine, say)
-    promised = entries(manifest)
+    expected = entries(manifest)
     parent = into.absolute().parent
     parent.mkdir(parents=True, exist_ok=True)
-    needed = sum(entry.size for entry in promised.values()) + promised[KIT].size
+    needed = sum(entry.size for entry in expected.values()) + expected[KIT].size
     free = shutil.disk_usage(parent).free
     if free < needed:
         raise OpenError(
@@ -314,7 +314,7 @@ def unpack(path: Path, key: Path, into: Path, machine: Machine, say: Say) -> dic
     partial = Path(tempfile.mkdtemp(prefix=f".{into.name}.", dir=parent))
     try:
         partial.chmod(0o755)
-        _extract(path, promised, partial)
+        _extract(path, expected, partial)
         _unpack_kit(partial / ".kit" / KIT, partial)
         shutil.rmtree(partial / ".kit")
         text = json.dumps(manifest, indent=2) + "\n"

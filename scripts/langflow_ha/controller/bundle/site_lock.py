@@ -29,15 +29,15 @@ def _resolve(site: SitePackages, system: str, version: str) -> str:
     kit_lock = langflow.needed_lock(system, version)
     previous = site.directory / kit_lock.name
     local = {lock.wheel_project(wheel.name): wheel for wheel in site.wheels}
-    wanted = [langflow.requirement(version), *site.requirements]
-    wanted += [f"{name} @ {wheel.as_uri()}" for (name, _), wheel in local.items()]
+    requirements = [langflow.requirement(version), *site.requirements]
+    requirements += [f"{name} @ {wheel.as_uri()}" for (name, _), wheel in local.items()]
     with tempfile.TemporaryDirectory(prefix="langflow-ha-") as directory:
         # uv keeps the versions of an existing output file wherever the requirements allow it.
         output = Path(directory, "requirements.txt")
         output.write_text(_preferences(kit_lock, previous, {name for name, _ in local}), "utf-8")
         command = [*langflow.lock_command(system), "--no-annotate", f"--output-file={output}"]
         try:
-            langflow.run_resolver(command, wanted, kit_lock.name, site.uv_environment())
+            langflow.run_resolver(command, requirements, kit_lock.name, site.uv_environment())
         except BuildError as error:
             raise BuildError(
                 f"{site.redact(str(error))}\nNo lock was changed. Check {REQUIREMENTS} against this reason; "

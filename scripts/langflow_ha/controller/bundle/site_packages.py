@@ -64,10 +64,10 @@ class SitePackages:
             raise ValueError(f"{REQUIREMENTS} is set, but the lock {file} is missing: {fix}")
         lines = file.read_text("utf-8").splitlines()
         locked = {line.removeprefix(INPUT) for line in lines if line.startswith(INPUT)}
-        wanted = set(self.inputs(kit_lock))
-        if locked != wanted:
-            changes = [f"it lacks {name}" for name in sorted(wanted - locked)]
-            changes += [f"it was made with {name}" for name in sorted(locked - wanted)]
+        expected = set(self.inputs(kit_lock))
+        if locked != expected:
+            changes = [f"it lacks {name}" for name in sorted(expected - locked)]
+            changes += [f"it was made with {name}" for name in sorted(locked - expected)]
             raise ValueError(f"the lock {file} is stale ({'; '.join(changes)}): {fix}")
         return file
 

@@ -88,9 +88,9 @@ def table(found: Comparison) -> Table:
 def lines(found: Comparison) -> list[str]:
     """Return the measurements and the verdict as plain lines, for output that would garble a table."""
     versions = ", ".join(f"{node} {version}" for node, version in found.versions.items())
-    figures = "; ".join(
+    measurements = "; ".join(
         "{}: {} requests, {} errors, median {}, 95 % within {}".format(name, *_row(traffic))
         for name, traffic in ((found.node, found.canary), ("the rest", found.rest))
     )
-    because = "; ".join(found.verdict.because)
-    return [figures, f"LangFlow: {versions}", f"verdict: {found.verdict.do}: {because}"]
+    reasons = "; ".join(found.verdict.because)
+    return [measurements, f"LangFlow: {versions}", f"verdict: {found.verdict.do}: {reasons}"]

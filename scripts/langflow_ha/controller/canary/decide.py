@@ -76,17 +76,19 @@ def decide(canary: Traffic, rest: Traffic, troubles: tuple[str, ...], wanted: in
     bad += _slower(canary.times, rest.times)
     if bad:
         return Verdict(ABORT, tuple(bad))
-    doubts = [
+    caveats = [
         f"not enough requests to {name}: {traffic.requests} of {wanted} wanted"
         for name, traffic in (("the canary", canary), ("the rest", rest))
         if traffic.requests < wanted
     ]
     if errors < SUSPICIOUS:
-        doubts.append(f"more errors than the rest, which may be chance{_chance(errors)}")
+        caveats.append(f"more errors than the rest, which may be chance{_chance(errors)}")
     if rest.errors > UNHEALTHY * rest.requests:
-        doubts.append(f"{rest.errors / rest.requests:.0%} of the requests to the rest fail as well")
-    if doubts:
-        return Verdict(UNDECIDED, tuple(doubts))
+        caveats.append(
+            f"{rest.errors / rest.requests:.0%} of the requests to the rest fail as well"
+        )
+    if caveats:
+        return Verdict(UNDECIDED, tuple(caveats))
     return Verdict(PROMOTE, ("neither more errors than the rest nor slower",))
 
 
@@ -103,13 +105,17 @@ def troubles_of(canary: NodeStatus, rest: Iterable[NodeStatus]) -> tuple[str, ..
 def at_least_as_many(few: int, of_few: int, others: int, of_others: int) -> float:
     """Return the p-value of `few` or more errors among `of_few` requests (one-sided Fisher's exact test)."""
     errors, requests = few + others, of_few + of_others
-    ways = _log_ways(requests, errors)
-    most = min(errors, of_few)
+    log_combinations = _log_combinations(requests, errors)
+    max_errors = min(errors, of_few)
     return min(
         1.0,
         math.fsum(
-            math.exp(_log_ways(of_few, k) + _log_ways(of_others, errors - k) - ways)
-            for k in range(few, most + 1)
+            math.exp(
+                _log_combinations(of_few, k)
+                + _log_combinations(of_others, errors - k)
+                - log_combinations
+            )
+            for k in range(few, max_errors + 1)
             if errors - k <= of_others
         ),
     )
@@ -125,10 +131,10 @@ def slower_in_pairs(canary: Mapping[int, int], rest: Mapping[int, int]) -> tuple
         return 0.5, 1.0
     won, below, tied = 0.0, 0, 0
     for step in sorted({*canary, *rest}):
-        here, there = canary.get(step, 0), rest.get(step, 0)
-        won += here * (below + there / 2)
-        below += there
-        tied += (here + there) ** 3 - (here + there)
+        here, rest_count = canary.get(step, 0), rest.get(step, 0)
+        won += here * (below + rest_count / 2)
+        below += rest_count
+        tied += (here + rest_count) ** 3 - (here + rest_count)
     total = m + n
     variance = m * n / 12 * (total + 1 - tied / (total * (total - 1)))
     if variance <= 0:
@@ -143,10 +149,10 @@ def _slower(canary: Mapping[int, int], rest: Mapping[int, int]) -> list[str]:
     if not m or limit is None:
         return []
     found = []
-    often, chance = slower_in_pairs(canary, rest)
-    if often > SLOWER_OFTEN and chance < CERTAIN:
+    slower_share, chance = slower_in_pairs(canary, rest)
+    if slower_share > SLOWER_OFTEN and chance < CERTAIN:
         found.append(
-            f"slower than the rest in {often:.0%} of all pairs of requests{_chance(chance)}"
+            f"slower than the rest in {slower_share:.0%} of all pairs of requests{_chance(chance)}"
         )
     slow = sum(number for step, number in canary.items() if step > limit)
     usual = sum(number for step, number in rest.items() if step > limit)
@@ -159,15 +165,15 @@ def _slower(canary: Mapping[int, int], rest: Mapping[int, int]) -> list[str]:
 
 
 def _quantile(times: Mapping[int, int], share: float) -> int | None:
-    wanted, seen = share * sum(times.values()), 0
+    target_count, seen = share * sum(times.values()), 0
     for step in sorted(times):
         seen += times[step]
-        if seen >= wanted > 0:
+        if seen >= target_count > 0:
             return step
     return None
 
 
-def _log_ways(of: int, choose: int) -> float:
+def _log_combinations(of: int, choose: int) -> float:
     return math.lgamma(of + 1) - math.lgamma(choose + 1) - math.lgamma(of - choose + 1)
 
 

@@ -76,34 +76,34 @@ async def compare(
 
 async def _age(remote: Remote, node: Node) -> float:
     """Return the uptime of the node's LangFlow in seconds, or 0 if it has not started."""
-    told = (await remote.run(node, AGE)).stdout.split()
-    if len(told) != 2:
+    fields = (await remote.run(node, AGE)).stdout.split()
+    if len(fields) != 2:
         raise RemoteError(f"{node.name}: the start time of its LangFlow is unknown")
-    began, now = float(told[0]) / 1e6, float(told[1])
-    return max(0.0, now - began) if began else 0.0
+    started, now = float(fields[0]) / 1e6, float(fields[1])
+    return max(0.0, now - started) if started else 0.0
 
 
 async def _traffic(site: Site, remote: Remote, seconds: float) -> dict[str, Traffic]:
     """Return each node's traffic summed over all balancers, so that VIP moves do not matter."""
     script = f"python3 - {seconds:.0f} <<'END_OF_LOOK'\n{LOOK.read_text('utf-8')}\nEND_OF_LOOK\n"
     balancers = [node for node in site.nodes if "balancer" in node.groups]
-    looks = await asyncio.gather(*(remote.run(b, script, timeout=TIMEOUT_S) for b in balancers))
-    for node, done in zip(balancers, looks, strict=True):
+    results = await asyncio.gather(*(remote.run(b, script, timeout=TIMEOUT_S) for b in balancers))
+    for node, done in zip(balancers, results, strict=True):
         if done.code:
             raise RemoteError(f"{node.name}: {done.stderr.strip()}")
-    return _added(json.loads(done.stdout) for done in looks)
+    return _sum_by_server(json.loads(done.stdout) for done in results)
 
 
-def _added(looks: Iterable[dict[str, dict[str, object]]]) -> dict[str, Traffic]:
+def _sum_by_server(reports: Iterable[dict[str, dict[str, object]]]) -> dict[str, Traffic]:
     parts: dict[str, list[Traffic]] = {}
-    for look in looks:
-        for server, told in look.items():
-            parts.setdefault(server, []).append(_parsed(told))
+    for report in reports:
+        for server, stats in report.items():
+            parts.setdefault(server, []).append(_parsed(stats))
     return {server: together(of_server) for server, of_server in parts.items()}
 
 
-def _parsed(told: dict[str, object]) -> Traffic:
-    requests, errors, times = told["requests"], told["errors"], told["times"]
+def _parsed(stats: dict[str, object]) -> Traffic:
+    requests, errors, times = stats["requests"], stats["errors"], stats["times"]
     if not isinstance(requests, int) or not isinstance(errors, int) or not isinstance(times, dict):
-        raise ValueError(f"unexpected output from a balancer: {told}")
+        raise ValueError(f"unexpected output from a balancer: {stats}")
     return Traffic(requests, errors, {int(step): int(number) for step, number in times.items()})

@@ -90,10 +90,10 @@ def _certificates(text: str) -> dict[str, str]:
 
 def extra_certificates(bundle: str, distribution: Iterable[str]) -> list[str]:
     """Return the PEM certificates of a bundle that the distribution does not ship."""
-    shipped: set[str] = set()
+    distribution_cas: set[str] = set()
     for text in distribution:
-        shipped |= _certificates(text).keys()
-    return [pem for digest, pem in _certificates(bundle).items() if digest not in shipped]
+        distribution_cas |= _certificates(text).keys()
+    return [pem for digest, pem in _certificates(bundle).items() if digest not in distribution_cas]
 
 
 def extra_cas() -> list[str]:
@@ -101,8 +101,8 @@ def extra_cas() -> list[str]:
     bundle = Path(os.environ.get("SSL_CERT_FILE", ""))
     if not bundle.is_file() or not DISTRIBUTION_CAS.is_dir():
         return []
-    shipped = (file.read_text("utf-8") for file in DISTRIBUTION_CAS.glob("*.crt"))
-    return extra_certificates(bundle.read_text("utf-8", errors="replace"), shipped)
+    distribution_cas = (file.read_text("utf-8") for file in DISTRIBUTION_CAS.glob("*.crt"))
+    return extra_certificates(bundle.read_text("utf-8", errors="replace"), distribution_cas)
 
 
 def proxy(environment: Mapping[str, str]) -> tuple[str, list[str]]:

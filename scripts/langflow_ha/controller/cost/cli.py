@@ -55,7 +55,7 @@ def cost(
         typer.secho(f"error: {error}", fg="red", err=True)
         raise typer.Exit(2) from error
     console.print(table(found, seconds))
-    dear = []
+    over_limit = []
     for node, of_node in found.items():
         groups = watching(of_node)
         core, megabytes = (sum(taken) for taken in zip(*groups.values(), strict=True))
@@ -63,12 +63,12 @@ def cost(
         each = (f"{name} {of_core:.1%}, {mib:.0f} MiB" for name, (of_core, mib) in groups.items())
         console.print(f"    {'; '.join(each)}")
         if core * 100 > most_core or megabytes > most_megabytes:
-            dear.append(node)
-    if dear:
+            over_limit.append(node)
+    if over_limit:
         console.print(
-            f"[bold red]over[/] {most_core:g} % or {most_megabytes:g} MiB: {', '.join(dear)}"
+            f"[bold red]over[/] {most_core:g} % or {most_megabytes:g} MiB: {', '.join(over_limit)}"
         )
-    raise typer.Exit(1 if dear else 0)
+    raise typer.Exit(1 if over_limit else 0)
 
 
 async def measured(site: Site, remote: Remote, seconds: float) -> dict[str, list[Cost]]:
@@ -89,7 +89,7 @@ async def _samples(site: Site, remote: Remote) -> dict[str, Sample]:
         return parsed(done.stdout)
 
     found = await asyncio.gather(*(one(node) for node in site.nodes))
-    return {node.name: look for node, look in zip(site.nodes, found, strict=True)}
+    return {node.name: sample for node, sample in zip(site.nodes, found, strict=True)}
 
 
 def table(found: dict[str, list[Cost]], seconds: float) -> Table:

@@ -103,8 +103,8 @@ def costs(node: str, before: Sample, after: Sample) -> list[Cost]:
     found = [Cost(node, "rest", JOBS, ended / seconds, 0.0)]
     for unit, (cpu, kib) in after.units.items():
         if group := group_of(unit):
-            began = before.units.get(unit, (0.0, 0.0))[0]
-            used = cpu - began if cpu >= began else cpu
+            cpu_before = before.units.get(unit, (0.0, 0.0))[0]
+            used = cpu - cpu_before if cpu >= cpu_before else cpu
             found.append(Cost(node, group, unit, used / seconds, kib / 1024))
     order = list(GROUPS)
     return sorted(found, key=lambda cost: (order.index(cost.group), cost.unit))

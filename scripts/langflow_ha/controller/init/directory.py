@@ -56,8 +56,8 @@ def foreign(site: Path, kit: Path) -> list[str]:
 
 def outdated(site: Path, kit: Path) -> list[str]:
     """Return the kit's Ansible settings that the site's ansible.cfg lacks or has changed."""
-    wanted = layout.config((kit / CONFIG).read_text("utf-8"), "")
-    return layout.differences((site / CONFIG).read_text("utf-8"), wanted)
+    expected = layout.config((kit / CONFIG).read_text("utf-8"), "")
+    return layout.differences((site / CONFIG).read_text("utf-8"), expected)
 
 
 def is_site(directory: Path) -> bool:

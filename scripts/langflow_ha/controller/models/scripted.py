@@ -101,11 +101,11 @@ async def _chat(writer: asyncio.StreamWriter, request: Mapping[str, Any]) -> Non
     id_ = uuid.uuid4().hex
     common = {"id": f"chatcmpl-{id_}", "created": int(time.time()), "model": request["model"]}
     tokens = re.findall(r"\S+\s*", reply.text)
-    asked = len(json.dumps(request["messages"]).split())
+    prompt_tokens = len(json.dumps(request["messages"]).split())
     usage = {
-        "prompt_tokens": asked,
+        "prompt_tokens": prompt_tokens,
         "completion_tokens": len(tokens),
-        "total_tokens": asked + len(tokens),
+        "total_tokens": prompt_tokens + len(tokens),
     }
     message: dict[str, Any] = {"role": "assistant", "content": reply.text}
     if reply.tool:

@@ -54,7 +54,7 @@ class Hook:
                 used = read_spares(self._spares_file)
                 verdict = judge(self._config, self._last, used, message, self._clock())
                 if verdict.spare:
-                    self._begin(verdict.spare, verdict.pool)
+                    self._start_run(verdict.spare, verdict.pool)
             except (OSError, ValueError) as error:
                 verdict = Verdict(500, f"{type(error).__name__}: {error}")
         level = PAGE if verdict.status >= 500 else INFO
@@ -67,7 +67,7 @@ class Hook:
             Event(WARNING, "overload_refused", f"{who} sent a missing or wrong token")
         )
 
-    def _begin(self, spare: str, pool: str) -> None:
+    def _start_run(self, spare: str, pool: str) -> None:
         self._note(Run(self._clock(), spare, Outcome.RUNNING))
         self.running = threading.Thread(target=self._work, args=(spare, pool), name="run")
         self.running.start()
@@ -75,15 +75,15 @@ class Hook:
     def _work(self, spare: str, pool: str) -> None:
         try:
             with self._log.open("wb") as log:
-                how, well = self._add(spare, pool, log)
+                how, succeeded = self._add(spare, pool, log)
         except (OSError, ValueError) as error:
-            how, well = str(error), False
+            how, succeeded = str(error), False
         with self._lock:
-            began = self._last.began if self._last else self._clock()
-            self._note(Run(began, spare, Outcome.DONE if well else Outcome.FAILED))
+            started = self._last.began if self._last else self._clock()
+            self._note(Run(started, spare, Outcome.DONE if succeeded else Outcome.FAILED))
         detail = f"{spare}: {how}; the output is in {self._log}"
-        event = "overload_run_done" if well else "overload_run_failed"
-        self.journal.record(Event(INFO if well else PAGE, event, detail))
+        event = "overload_run_done" if succeeded else "overload_run_failed"
+        self.journal.record(Event(INFO if succeeded else PAGE, event, detail))
 
     def _add(self, spare: str, pool: str, log: IO[bytes]) -> tuple[str, bool]:
         """Add the spare if preflight passes, and return a description of the result and whether it succeeded.

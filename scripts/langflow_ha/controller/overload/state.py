@@ -27,8 +27,8 @@ def read_run(file: Path) -> Run | None:
 
 def write_run(file: Path, run: Run) -> None:
     """Save a run."""
-    told = {"began": run.began, "spare": run.spare, "outcome": run.outcome}
-    write_atomically(file, json.dumps(told) + "\n")
+    data = {"began": run.began, "spare": run.spare, "outcome": run.outcome}
+    write_atomically(file, json.dumps(data) + "\n")
 
 
 def read_groups(file: Path) -> dict[str, tuple[str, ...]]:

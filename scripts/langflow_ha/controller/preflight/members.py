@@ -41,22 +41,22 @@ class Members:
 
     def name(self, component: str, member: str) -> str:
         """Return the host name of a component's member, or the member's identifier if no host matches."""
-        everybody = {**self.wanted["cluster"], **self.removed}
-        by_key = {self.key(component, name, address): name for name, address in everybody.items()}
+        all_members = {**self.wanted["cluster"], **self.removed}
+        by_key = {self.key(component, name, address): name for name, address in all_members.items()}
         return by_key.get(member, member)
 
     def running(self, component: str) -> list[str]:
         """Return the member names of the running component; empty if no node reported any."""
-        told = [answer[component]["members"] or [] for answer in self.told.values()]
+        member_lists = [answer[component]["members"] or [] for answer in self.told.values()]
         # Every node reports every member, so each is looked up only once.
-        members = dict.fromkeys(member for each in told for member in each if member)
+        members = dict.fromkeys(member for each in member_lists for member in each if member)
         return list(dict.fromkeys(self.name(component, member) for member in members))
 
     def holders(self, component: str) -> list[str]:
         """Return the nodes that have the component's data. Nodes excluded by --limit are assumed to have it."""
         members = set(self.wanted[component])
-        asked = [host for host, answer in self.told.items() if answer[component]["data"]]
-        return [host for host in (*asked, *self.left_out) if host in members]
+        with_data = [host for host, answer in self.told.items() if answer[component]["data"]]
+        return [host for host in (*with_data, *self.left_out) if host in members]
 
 
 def strangers(site: Members) -> Iterator[Problem]:
@@ -95,12 +95,16 @@ def renamed(site: Members) -> Iterator[Problem]:
 
 def layout(site: Members) -> Iterator[Problem]:
     """Reject MinIO members that differ from the existing layout."""
-    wanted = list(site.wanted["minio"].values())
-    for laid_out in (answer["minio"]["members"] for answer in site.told.values()):
+    expected = list(site.wanted["minio"].values())
+    for current_layout in (answer["minio"]["members"] for answer in site.told.values()):
         # A single-node MinIO lists only drive paths, and a site that no longer uses MinIO has no members.
-        if laid_out is None or not wanted or laid_out == (wanted if len(wanted) > 1 else []):
+        if (
+            current_layout is None
+            or not expected
+            or current_layout == (expected if len(expected) > 1 else [])
+        ):
             continue
-        before = [site.name("minio", address) for address in laid_out] or ["one member"]
+        before = [site.name("minio", address) for address in current_layout] or ["one member"]
         yield Problem(
             "store_layout",
             "group minio",
@@ -116,13 +120,13 @@ def layout(site: Members) -> Iterator[Problem]:
 def drives(site: Members) -> Iterator[Problem]:
     """Reject MinIO drives that differ from the existing layout."""
     for store in (answer["minio"] for answer in site.told.values()):
-        before, wanted = store["drives"], store["drives_wanted"]
+        before, configured = store["drives"], store["drives_wanted"]
         # A node that has left MinIO has no drives configured.
-        if wanted and before != wanted:
+        if configured and before != configured:
             yield Problem(
                 "store_layout",
                 "minio_drives",
-                listing(wanted),
+                listing(configured),
                 f"MinIO was formatted on {listing(before)}, in this order, and cannot add or remove drives. "
                 "The listed drives would be empty or in the wrong position",
                 f"put it back to {listing(before)}; mount a new disk at the path of the one that it replaces",

@@ -87,10 +87,10 @@ def truth(value: Any) -> bool | None:
     """Return a YAML or command-line boolean; None when it is neither."""
     if isinstance(value, bool):
         return value
-    word = str(value).lower()
-    if word in {"true", "yes", "on", "1"}:
+    text = str(value).lower()
+    if text in {"true", "yes", "on", "1"}:
         return True
-    return False if word in {"false", "no", "off", "0"} else None
+    return False if text in {"false", "no", "off", "0"} else None
 
 
 def whole(value: Any) -> int | None:

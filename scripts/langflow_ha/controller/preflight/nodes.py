@@ -356,8 +356,8 @@ def network(host: str, node: Node) -> Iterator[Problem]:
             f"add it to /etc/hosts there: 127.0.1.1 {node.seen['hostname']}",
         )
     address = node.node["address"]
-    carrier = node.holds(address) if address else ""
-    if address and not carrier:
+    address_interface = node.holds(address) if address else ""
+    if address and not address_interface:
         found = [str(ip_interface(text).ip) for _, text in node.addresses()]
         yield Problem(
             "node_address",
@@ -368,7 +368,7 @@ def network(host: str, node: Node) -> Iterator[Problem]:
         )
     if "balancer" not in node.components:
         return
-    name = node.node["vip_interface"] or carrier
+    name = node.node["vip_interface"] or address_interface
     interface = next((i for i in node.seen["interfaces"] if i["name"] == name), None)
     if name and interface is None:
         yield Problem(
@@ -445,15 +445,15 @@ def share(host: str, node: Node) -> Iterator[Problem]:
         )
 
 
-def _wanted(node: Node) -> Iterator[tuple[Port, set[str]]]:
+def _required_ports(node: Node) -> Iterator[tuple[Port, set[str]]]:
     """Yield each port of the node with the literal addresses it will be opened on."""
-    wanted = [port for component in node.components for port in PORTS.get(component, ())]
-    wanted += [
+    ports = [port for component in node.components for port in PORTS.get(component, ())]
+    ports += [
         Port(int(tenant[key]), where, (f"langflow*{tenant['name']}.service",))
         for tenant in node.tenants
         for key, where in TENANT_PORTS.items()
     ]
-    for port in wanted:
+    for port in ports:
         if port.where == ANY:
             yield port, {"0.0.0.0", "::"}  # noqa: S104 - compared, not bound
         elif port.where == LOOPBACK:
@@ -462,32 +462,32 @@ def _wanted(node: Node) -> Iterator[tuple[Port, set[str]]]:
             yield port, {str(node.node["address"])}
 
 
-def _overlap(listening: str, wanted: Collection[str]) -> bool:
+def _overlap(listening: str, addresses: Collection[str]) -> bool:
     wildcards = {"0.0.0.0", "::"}  # noqa: S104 - compared, not bound
-    return listening in wildcards or bool(wildcards & set(wanted)) or listening in wanted
+    return listening in wildcards or bool(wildcards & set(addresses)) or listening in addresses
 
 
 def ports(host: str, node: Node) -> Iterator[Problem]:
     """Report ports of the kit that are in use by anything other than the kit's own units."""
-    wanted = list(_wanted(node))
+    required = list(_required_ports(node))
     seen: set[tuple[int, str]] = set()
     for listener in node.seen["listeners"]:
         number, unit = listener["port"], listener["unit"]
-        same = [(port, places) for port, places in wanted if port.number == number]
+        same = [(port, places) for port, places in required if port.number == number]
         own = any(fnmatch(unit, pattern) for port, _ in same for pattern in port.units)
         own = own or (not listener["process"] and any(port.in_kernel for port, _ in same))
-        who = unit or listener["process"] or "an unknown process"
+        owner = unit or listener["process"] or "an unknown process"
         clash = any(_overlap(listener["address"], places) for _, places in same)
-        if own or not clash or (number, who) in seen:
+        if own or not clash or (number, owner) in seen:
             continue
-        seen.add((number, who))
+        seen.add((number, owner))
         needed_by = sorted({pattern for port, _ in same for pattern in port.units})
         yield Problem(
             "port",
             f"port {number} of {host}",
-            who,
-            f"{who} listens on {listener['address']}:{number}, which {listing(needed_by)} needs",
-            f"stop and disable {who} on {host}, or move it to another port",
+            owner,
+            f"{owner} listens on {listener['address']}:{number}, which {listing(needed_by)} needs",
+            f"stop and disable {owner} on {host}, or move it to another port",
         )
 
 
@@ -542,11 +542,11 @@ def clocks(nodes: Mapping[str, Node]) -> Iterator[Problem]:
         )
     for one, other in pairs:
         if one not in wrong and other not in wrong:
-            apart = abs(nodes[one].offset - nodes[other].offset)
+            skew = abs(nodes[one].offset - nodes[other].offset)
             yield Problem(
                 "clock",
                 f"clocks of {one} and {other}",
-                f"{apart:.1f} s",
+                f"{skew:.1f} s",
                 f"differ by more than {limit:g} s; leases depend on the time",
                 fix,
             )
@@ -595,20 +595,20 @@ def successors(nodes: Mapping[str, Node]) -> Iterator[Problem]:
     """Reject removing the VIP owner from the balancers while no other balancer is serving yet."""
     balancers = {h: n for h, n in nodes.items() if "balancer" in n.components}
     vips = {str(ip_interface(vip).ip) for node in balancers.values() for vip in node.node["vips"]}
-    former = [h for h, n in nodes.items() if h not in balancers and any(map(n.holds, vips))]
+    removed_owners = [h for h, n in nodes.items() if h not in balancers and any(map(n.holds, vips))]
     serving = [
         host
         for host, node in balancers.items()
         if any(listener["unit"] == "haproxy.service" for listener in node.seen["listeners"])
     ]
-    if former and not serving:
+    if removed_owners and not serving:
         yield Problem(
             "successors",
             "group balancer",
             listing(balancers),
-            f"{listing(former)} owns the virtual IP but is no longer a balancer, and no new balancer serves yet, "
+            f"{listing(removed_owners)} owns the virtual IP but is no longer a balancer, and no new balancer serves yet, "
             "so the site would be down until the end of the run",
-            f"keep {listing(former)} in the group balancer for one run, and take it out for the next",
+            f"keep {listing(removed_owners)} in the group balancer for one run, and take it out for the next",
         )
 
 

@@ -111,11 +111,11 @@ SHORT = {
 
 def rotated_together(names: Sequence[str]) -> list[str]:
     """Return the names plus the secrets that rotate with them, in the order of GENERATORS, tenants' last."""
-    wanted = set(names)
+    selected = set(names)
     for pair in TOGETHER:
-        if pair & wanted:
-            wanted |= pair
-    return [name for name in GENERATORS if name in wanted] + sorted(wanted - set(GENERATORS))
+        if pair & selected:
+            selected |= pair
+    return [name for name in GENERATORS if name in selected] + sorted(selected - set(GENERATORS))
 
 
 def full_name(name: str) -> str:
@@ -125,16 +125,20 @@ def full_name(name: str) -> str:
     """
     if name in GENERATORS or secret_kind(name):
         return name
-    wanted = name.replace("-", "_")
-    wanted = SHORT.get(wanted, wanted)
-    for exact in (f"secret_{wanted}", f"secret_{wanted}_password", f"secret_{wanted}_key"):
+    normalized = name.replace("-", "_")
+    normalized = SHORT.get(normalized, normalized)
+    for exact in (
+        f"secret_{normalized}",
+        f"secret_{normalized}_password",
+        f"secret_{normalized}_key",
+    ):
         if exact in GENERATORS or secret_kind(exact):
             return exact
-    fitting = [candidate for candidate in GENERATORS if wanted in candidate]
-    if fitting == [ROOT_USER, ROOT_PASSWORD]:
+    matches = [candidate for candidate in GENERATORS if normalized in candidate]
+    if matches == [ROOT_USER, ROOT_PASSWORD]:
         return ROOT_PASSWORD
-    if len(fitting) == 1:
-        return fitting[0]
+    if len(matches) == 1:
+        return matches[0]
     raise KeyError(
-        f"no single secret fits {name!r}; the candidates are: " + ", ".join(fitting or GENERATORS)
+        f"no single secret fits {name!r}; the candidates are: " + ", ".join(matches or GENERATORS)
     )

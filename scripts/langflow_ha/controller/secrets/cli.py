@@ -218,14 +218,14 @@ def rotate(
             )
             return
         settings = _settings(inventory)
-        wanted = all_rotatable(settings) if every else [full_name(name) for name in names or []]
-        rotation = rotate_secrets(inventory, vault_password_file, wanted, settings, dry_run=check)
+        selected = all_rotatable(settings) if every else [full_name(name) for name in names or []]
+        rotation = rotate_secrets(inventory, vault_password_file, selected, settings, dry_run=check)
     except (VaultError, RotationError, KeyError) as error:
         raise _fail(str(error.args[0])) from error
-    would = "would get a new value" if check else "new value"
+    action = "would get a new value" if check else "new value"
     for name in rotation.names:
         pause = ", with a pause: docs/secrets.md" if name in WITH_A_PAUSE else ""
-        typer.echo(f"{name}: {would}{pause}")
+        typer.echo(f"{name}: {action}{pause}")
     if not check:
         typer.echo(f"next: ansible-playbook -i {inventory} {playbook(rotation.names)}")
 

@@ -86,8 +86,8 @@ def refusal(name: str, settings: Mapping[str, Any]) -> str:
         return REFUSED[name]
     if secret_kind(name):
         return 'a tenant\'s secrets do not change under load. See docs/secrets.md, "Tenants"'
-    setting, wanted = GIVEN_BY_OTHERS.get(name, ("", ""))
-    if setting and settings.get(setting, wanted) != wanted:
+    setting, required = GIVEN_BY_OTHERS.get(name, ("", ""))
+    if setting and settings.get(setting, required) != required:
         return (
             f"with {setting}: {settings[setting]} it belongs to external object storage. Create another key there, "
             "store it with `langflow-ha secrets set`, run site.yml, and then delete the old key"
@@ -116,13 +116,13 @@ def decide(
     Raises RotationError if a secret cannot be rotated or is missing, or if another rotation is unfinished:
     a third value would displace one that is still in use.
     """
-    wanted = rotated_together(names)
-    refused = [f"{name}: {why}" for name in wanted if (why := refusal(name, settings))]
+    selected = rotated_together(names)
+    refused = [f"{name}: {why}" for name in selected if (why := refusal(name, settings))]
     if refused:
         raise RotationError("\n".join(refused))
-    if LANGFLOW_KEY in wanted and len(wanted) > 1:
+    if LANGFLOW_KEY in selected and len(selected) > 1:
         raise RotationError(f"{LANGFLOW_KEY} must be rotated alone, because LangFlow stops for it")
-    if absent := [name for name in wanted if name != ROOT_USER and is_missing(present.get(name))]:
+    if absent := [name for name in selected if name != ROOT_USER and is_missing(present.get(name))]:
         raise RotationError(
             f"{', '.join(absent)}: not in the vault yet; `langflow-ha secrets init` makes it"
         )
@@ -131,7 +131,7 @@ def decide(
             f"a rotation of {', '.join(unfinished)} has not ended: run {playbook(unfinished)} first"
         )
     values: dict[str, str] = {}
-    for name in wanted:
+    for name in selected:
         values[name] = make[name]()
         if name in (*TWO_VALUES, ROOT_PASSWORD, LANGFLOW_KEY, STORE_USER):
             values[name + FORMER] = str(present[name])
@@ -139,7 +139,7 @@ def decide(
             login = str(present.get(DATABASE_LOGIN, "langflow"))
             values[DATABASE_LOGIN] = LOGINS[0] if login != LOGINS[0] else LOGINS[1]
             values[DATABASE_LOGIN + FORMER] = login
-    return Rotation(tuple(wanted), values)
+    return Rotation(tuple(selected), values)
 
 
 def rotate_secrets(

@@ -155,7 +155,7 @@ def _inventory_variables(
     # Variables need the plugin loader to look up secrets through a collection, such as the one for HashiCorp Vault.
     if AnsibleCollectionConfig.collection_finder is None:
         init_plugin_loader()
-    wanted = re.compile(
+    pattern = re.compile(
         r"ansible_(host|port|user|become|sudo_pass|ssh_|private_key)|(vip_(ipv4|ipv6|fqdn)|site_name|cluster_address)$"
     )
     more = {"site_environment", "langflow_ha_mode", "langflow_superuser", "tls_ca_certificate"}
@@ -180,7 +180,7 @@ def _inventory_variables(
             return {
                 name: templar.template(value)
                 for name, value in values.items()
-                if wanted.match(name) or name in more
+                if pattern.match(name) or name in more
             } | {"group_names": [group.name for group in host.get_groups()]}
 
         # The inventory's other hosts may have variables that cannot be evaluated here.

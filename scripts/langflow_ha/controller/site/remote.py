@@ -101,7 +101,7 @@ class SshRemote:
         """
         ssh, *rest = node.command("/bin/bash -s")
         shared = ("ControlMaster=auto", f"ControlPath={self._sockets.name}/%C", "ControlPersist=20")
-        options = [word for option in shared for word in ("-o", option)]
+        options = [argument for option in shared for argument in ("-o", option)]
         return await execute(
             [ssh, *options, *rest], node.stdin(f"{SEARCH_PATH}\n{script}"), timeout
         )

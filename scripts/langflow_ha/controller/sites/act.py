@@ -27,7 +27,7 @@ from langflow_ha.node.site_guard.model import (
 )
 
 GUARD_SECONDS = 60.0
-"""For the guards to act on a record."""
+"""Timeout for the guards to act on a record."""
 DATABASE_SECONDS = 180.0
 LANGFLOW_SECONDS = 900.0
 """Longer than LangFlow's own limits for a stop and a start."""
@@ -100,8 +100,10 @@ class Steps:
 
     async def _fence(self) -> None:
         here, there = self._here, self._there
-        told = (there.run(name, COMMAND, "fence", here.record) for name in there.view.reports)
-        await asyncio.gather(*told)
+        fence_calls = (
+            there.run(name, COMMAND, "fence", here.record) for name in there.view.reports
+        )
+        await asyncio.gather(*fence_calls)
 
         def stopped() -> bool:
             return there.view.mode == FOLLOWING or not any(
@@ -228,7 +230,7 @@ class Steps:
         return not view.errors and all(r.peer_primary for r in view.database_reports.values())
 
     async def _rename_epoch(self, kind: str) -> Side:
-        """Begin an epoch with the same writer, and wait until every guard acts on it. Return the writer."""
+        """Start an epoch with the same writer, and wait until every guard acts on it. Return the writer."""
         here, there = self._here, self._there
         await asyncio.gather(here.look(), there.look())
         writer = here if here.record.writer == here.name else there

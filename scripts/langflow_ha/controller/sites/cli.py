@@ -35,7 +35,7 @@ _HEARTBEAT_SECONDS = 6.0
 """Long enough for a round of a guard that waits for a timeout."""
 
 
-def _simply(decide: Callable[[SiteView, SiteView], Plan]) -> Planner:
+def _as_planner(decide: Callable[[SiteView, SiteView], Plan]) -> Planner:
     async def planner(here: Side, there: Side) -> Plan:
         return decide(here.view, there.view)
 
@@ -91,11 +91,14 @@ async def _execute(
         if not confirm:  # the operator may have taken minutes to answer
             await _execute(here, there, planner, question, named, check=False, as_json=False)
             return
-    began, steps = time.monotonic(), Steps(here, there, lambda line: typer.echo(f"        {line}"))
+    started, steps = (
+        time.monotonic(),
+        Steps(here, there, lambda line: typer.echo(f"        {line}")),
+    )
     for step, text in zip(todo.steps, texts, strict=True):
-        typer.echo(f"{time.monotonic() - began:5.0f} s {text}")
+        typer.echo(f"{time.monotonic() - started:5.0f} s {text}")
         await steps.run(step)
-    typer.echo(f"{time.monotonic() - began:5.0f} s Done")
+    typer.echo(f"{time.monotonic() - started:5.0f} s Done")
 
 
 def _register(name: str, planner: Planner, summary: str, question: str = "") -> None:
@@ -129,7 +132,7 @@ def _register(name: str, planner: Planner, summary: str, question: str = "") -> 
 
 _register(
     "switchover",
-    _simply(plan.switchover),
+    _as_planner(plan.switchover),
     "Make the inventory's site the writer. Nothing is lost.",
     "LangFlow is unavailable until it has started at {here}.",
 )
@@ -141,9 +144,9 @@ _register(
 )
 _register(
     "rejoin",
-    _simply(plan.rejoin),
+    _as_planner(plan.rejoin),
     "Make the inventory's site a standby again, and keep a copy of what only it has.",
     "The database at {here} will be replaced by that of {there}.",
 )
-_register("arm", _simply(plan.arm), "Turn automatic failover on. This needs a witness.")
-_register("disarm", _simply(plan.disarm), "Turn automatic failover off.")
+_register("arm", _as_planner(plan.arm), "Turn automatic failover on. This needs a witness.")
+_register("disarm", _as_planner(plan.disarm), "Turn automatic failover off.")

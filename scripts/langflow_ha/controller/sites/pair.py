@@ -18,7 +18,7 @@ from langflow_ha.node.site_guard.report import Report
 
 COMMAND = "langflow-ha-site"
 UNBOUNDED = 7 * 86400.0
-"""For work whose time depends on the amount of data."""
+"""Timeout for work whose duration depends on the amount of data."""
 
 
 class StepError(Exception):
@@ -40,11 +40,13 @@ class Side:
         lost = {} if beyond else self.view.errors
         nodes = [node for name, node in self._nodes.items() if name not in lost]
         answers = await asyncio.gather(*(self._report(node, beyond=beyond) for node in nodes))
-        told = {node.name: answer for node, answer in zip(nodes, answers, strict=True)}
+        by_node = {node.name: answer for node, answer in zip(nodes, answers, strict=True)}
         self.view = replace(
             self.view,
-            reports={name: r for name, r in told.items() if isinstance(r, Report)},
-            errors={name: r for name, r in told.items() if isinstance(r, str)} if beyond else lost,
+            reports={name: r for name, r in by_node.items() if isinstance(r, Report)},
+            errors={name: r for name, r in by_node.items() if isinstance(r, str)}
+            if beyond
+            else lost,
         )
         return self.view
 

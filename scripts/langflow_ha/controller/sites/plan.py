@@ -152,12 +152,12 @@ def still_writes(here: SiteView, there: SiteView) -> list[str]:
 def failover(here: SiteView, there: SiteView, *, witness_hears_it: bool) -> Plan:
     """Plan to make `here` write without `there`. `witness_hears_it`: new heartbeats arrive at the witness."""
     record = _record(here)
-    mine = record.writer == here.name
-    if mine and record.mode == WRITING and here.holder("primary"):
+    is_writer = record.writer == here.name
+    if is_writer and record.mode == WRITING and here.holder("primary"):
         return Plan(() if here.serves else (Step.SERVE,), (f"{here.name} is the writer.",))
     reached = there.record or any(report.peer_record for report in here.reports.values())
     evidence = still_writes(here, there)
-    if witness_hears_it and not reached and not mine:
+    if witness_hears_it and not reached and not is_writer:
         evidence.append(f"{there.name} is cut off but alive (the witness hears it)")
     if evidence:
         raise RefusedError(

@@ -35,7 +35,7 @@ class SiteView:
 
     @property
     def members(self) -> dict[str, Member]:
-        """What Patroni says on each database node that answered."""
+        """Patroni's status on each database node that answered."""
         return {name: report.member or Member() for name, report in self.database_reports.items()}
 
     @property
@@ -53,7 +53,7 @@ class SiteView:
         return next((name for name, member in self.members.items() if member.role == role), "")
 
     def last_primary(self) -> str:
-        """Return the node whose data goes furthest; "" if none has data."""
+        """Return the node with the most advanced WAL position; "" if none has data."""
         ranks = {
             name: (len(data.history), "recovery" not in data.state, data.checkpoint)
             for name, report in self.database_reports.items()
@@ -87,7 +87,7 @@ def streams(standby: SiteView, writer: SiteView) -> bool:
 
 
 def can_rewind(returning: SiteView, writer: SiteView) -> bool:
-    """Tell whether every member's history is a beginning of the writer's.
+    """Tell whether every member's history is a prefix of the writer's.
 
     If the sites had failovers while apart, they reuse each other's timeline numbers, which Patroni takes for equal histories.
     """

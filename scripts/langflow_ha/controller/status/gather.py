@@ -50,8 +50,8 @@ async def gather(site: Site, remote: Remote, *, inventory_names: bool = False) -
 
     Nodes have their member names, or with `inventory_names` the names that playbooks take.
     """
-    told = await asyncio.gather(*(ask(remote, node) for node in site.nodes))
+    responses = await asyncio.gather(*(ask(remote, node) for node in site.nodes))
     names = {n.name: n.inventory_name for n in site.nodes if inventory_names and n.inventory_name}
     groups = {names.get(node.name, node.name): node.groups for node in site.nodes}
-    answers = dict(zip(groups, _renamed(list(told), names), strict=True))
+    answers = dict(zip(groups, _renamed(list(responses), names), strict=True))
     return cluster_view(site.name, site.vips, groups, answers, time.time())

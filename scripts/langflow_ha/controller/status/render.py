@@ -12,7 +12,7 @@ from langflow_ha.node.cluster_status.sites import is_standby
 from langflow_ha.node.cluster_status.words import age, site_facts, slots, tenant_facts
 
 
-def _yes(value: bool | None) -> str:
+def _ok_or_bad(value: bool | None) -> str:
     return "-" if value is None else "ok" if value else "BAD"
 
 
@@ -41,7 +41,7 @@ def _row(node: NodeStatus) -> list[str]:
     if not node.reachable:
         return [node.name, "DOWN", *["?"] * 7]
     days = "-" if node.certificate_days is None else f"{node.certificate_days:.0f} d"
-    store = _yes(node.share if node.store is None else node.store)
+    store = _ok_or_bad(node.share if node.store is None else node.store)
     if node.store and node.store_healing:
         store = "heals"
     langflow = "-" if node.langflow is None else ("ready" if node.langflow else "BAD")
@@ -54,7 +54,7 @@ def _row(node: NodeStatus) -> list[str]:
         langflow,
         (node.traffic or "-") + ("" if node.canary is None else f" {node.canary}%"),
         _database(node),
-        _yes(node.etcd),
+        _ok_or_bad(node.etcd),
         _valkey(node),
         store,
         days,
@@ -110,8 +110,10 @@ def page(view: ClusterView) -> RenderableType:
     if view.sites:
         parts += _sites(view.sites)
     if view.verdict.can_fail_over:
-        but = "".join(f", except for the NFS server {name}" for name in view.verdict.except_for)
-        parts.append(Text(f"can fail over now: yes{but}", style="bold green"))
+        exceptions = "".join(
+            f", except for the NFS server {name}" for name in view.verdict.except_for
+        )
+        parts.append(Text(f"can fail over now: yes{exceptions}", style="bold green"))
     else:
         parts.append(Text("can fail over now: NO, because", style="bold red"))
         parts += [Text(f"  {reason}") for reason in view.verdict.because]

@@ -16,7 +16,7 @@ Send = Callable[[], Awaitable[httpx.Response]]
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """One request. Status 0 means that the client got no answer."""
+    """One request. Status 0 means that the client got no response."""
 
     seconds: float
     status: int
@@ -30,7 +30,7 @@ class Result:
 async def post_fresh(
     url: str, context: ssl.SSLContext, headers: Mapping[str, str], body: bytes
 ) -> httpx.Response:
-    """POST over a connection of its own; the answer's body is left as it came.
+    """POST over a new connection; the response body is not decoded.
 
     On bare streams: in a lab the clients share the cluster's CPUs, and httpx needs several times as much.
     """
@@ -58,21 +58,21 @@ async def post_fresh(
 
 async def one(send: Send, timeout: float) -> Result:
     """Send one request; give up after `timeout` seconds."""
-    began = time.monotonic()
+    started = time.monotonic()
     try:
         async with asyncio.timeout(timeout):
             answer = await send()
     except (httpx.HTTPError, OSError, EOFError):
-        return Result(time.monotonic() - began, 0)
-    return Result(time.monotonic() - began, answer.status_code, "retry-after" in answer.headers)
+        return Result(time.monotonic() - started, 0)
+    return Result(time.monotonic() - started, answer.status_code, "retry-after" in answer.headers)
 
 
 async def open_loop(send: Send, rate: float, seconds: float, timeout: float) -> list[Result]:
     """Start `rate` requests a second, whether or not the earlier ones have been answered."""
-    began = time.monotonic()
+    start_time = time.monotonic()
     started = []
     for number in range(max(1, round(rate * seconds))):
-        await asyncio.sleep(began + number / rate - time.monotonic())
+        await asyncio.sleep(start_time + number / rate - time.monotonic())
         started.append(asyncio.create_task(one(send, timeout)))
     return await asyncio.gather(*started)
 

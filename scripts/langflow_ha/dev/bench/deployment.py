@@ -1,4 +1,4 @@
-"""Times a site.yml that changes nothing, and judges it and the cold demo."""
+"""Times a site.yml that changes nothing, and evaluates it and the cold demo."""
 
 from __future__ import annotations
 
@@ -26,9 +26,9 @@ def time_site(steps: Steps, lab: Lab, repeat: int) -> list[float]:
     times: list[float] = []
     may_change = True
     while len(times) < repeat:
-        began = time.monotonic()
+        started = time.monotonic()
         stages.run_playbook(steps, lab, lab.inventory, "site.yml", LOG)
-        took = time.monotonic() - began
+        took = time.monotonic() - started
         changed = [int(count) for count in RECAP.findall(log.read_text("utf-8"))]
         if changed and not any(changed):
             times.append(took)

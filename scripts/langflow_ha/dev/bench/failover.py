@@ -34,8 +34,8 @@ FAILOVERS = (
 
 def newest(records: Iterable[Record], drill: str, count: int) -> list[Record]:
     """Return the last `count` runs of a drill that were not skipped, oldest first."""
-    ran = (r for r in records if r.drill == drill and r.outcome is not Outcome.SKIPPED)
-    return sorted(ran, key=lambda r: r.started)[-count:]
+    executed = (r for r in records if r.drill == drill and r.outcome is not Outcome.SKIPPED)
+    return sorted(executed, key=lambda r: r.started)[-count:]
 
 
 def judge(row: Failover, kit: Sequence[Record], plain: Sequence[Record]) -> list[Target]:
@@ -59,12 +59,14 @@ def judge(row: Failover, kit: Sequence[Record], plain: Sequence[Record]) -> list
 def _gaps(records: Sequence[Record], cls: str) -> list[float]:
     # A fault that was not injected causes no gap, and must not count as a fast failover.
     return [
-        r.classes[cls].gap_s if cls in r.classes and _held(r, "drill execution") else math.inf
+        r.classes[cls].gap_s
+        if cls in r.classes and _check_passed(r, "drill execution")
+        else math.inf
         for r in records
     ]
 
 
-def _held(record: Record, check: str) -> bool:
+def _check_passed(record: Record, check: str) -> bool:
     return any(each.name == check and each.ok for each in record.checks)
 
 
@@ -87,13 +89,13 @@ def _failed_writes(row: Failover, records: Sequence[Record]) -> Target:
 
 
 def _failed_after_takeover(record: Record) -> bool:
-    moved = [at for at, who in record.owners if at > 0 and set(who) - set(record.targets)]
+    moved = [at for at, owners in record.owners if at > 0 and set(owners) - set(record.targets)]
     writes = record.classes.get("write")
     return not moved or not writes or writes.last_failed_at > record.fault_at + moved[0]
 
 
 def _safety(row: Failover, records: Sequence[Record]) -> Target:
-    broken = [name for name in SAFETY_CHECKS if not all(_held(r, name) for r in records)]
+    broken = [name for name in SAFETY_CHECKS if not all(_check_passed(r, name) for r in records)]
     lost = f"{sum(r.lost for r in records)} of {sum(r.acknowledged for r in records)} lost"
     return Target(
         f"{row.event}: no acknowledged write is lost, never two writable databases",

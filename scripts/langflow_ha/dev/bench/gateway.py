@@ -58,19 +58,25 @@ def measure(pairs: int = PAIRS) -> tuple[list[float], list[float]]:
         stack.callback(backend.shutdown)
         settings = _gateway(directory, key, WARM_UP + pairs + 1)
         plain = stack.enter_context(_balancer(directory / "plain", backend.server_port))
-        gated = stack.enter_context(_balancer(directory / "gated", backend.server_port, **settings))
-        times: dict[httpx.Client, list[float]] = {plain: [], gated: []}
+        with_gateway = stack.enter_context(
+            _balancer(directory / "gated", backend.server_port, **settings)
+        )
+        times: dict[httpx.Client, list[float]] = {plain: [], with_gateway: []}
         for number in range(WARM_UP + pairs):
-            for client in (plain, gated) if number % 2 else (gated, plain):
-                began = time.perf_counter()
+            for client in (plain, with_gateway) if number % 2 else (with_gateway, plain):
+                started = time.perf_counter()
                 answer = _post(client, token)
-                times[client].append(time.perf_counter() - began)
+                times[client].append(time.perf_counter() - started)
                 answer.raise_for_status()
-        # The limit leaves room for one more request. So these show that every request was counted, and that signatures are checked.
-        answers = [_post(gated, _token(new_token_key())), _post(gated, token), _post(gated, token)]
+        # The limit allows one more request. So these show that every request was counted, and that signatures are checked.
+        answers = [
+            _post(with_gateway, _token(new_token_key())),
+            _post(with_gateway, token),
+            _post(with_gateway, token),
+        ]
         if (statuses := [answer.status_code for answer in answers]) != [401, 200, 429]:
             raise local_haproxy.HaproxyError(f"the gateway was not in effect: {statuses}")
-    return times[plain][WARM_UP:], times[gated][WARM_UP:]
+    return times[plain][WARM_UP:], times[with_gateway][WARM_UP:]
 
 
 def judge(plain: list[float], gated: list[float]) -> Target:

@@ -87,17 +87,17 @@ def cpu_seconds(kit: Path, playbook: str) -> float:
     }
     argv = [sys.executable, "-m", "langflow_ha.dev.bench.stubbed", "--connection=local"]
     argv += ["-i", f"{kit}/inventory", "-e", f"@{kit}/extra.yml", f"{kit}/playbooks/{playbook}"]
-    before = _used()
+    before = _child_cpu_seconds()
     done = subprocess.run(
         argv, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False
     )
     if done.returncode:
         output = done.stdout.partition("PLAY RECAP")[0] + done.stderr
         raise StepError(f"{playbook} failed with stubbed nodes:\n{output[-2000:]}")
-    return _used() - before
+    return _child_cpu_seconds() - before
 
 
-def _used() -> float:
+def _child_cpu_seconds() -> float:
     usage = resource.getrusage(resource.RUSAGE_CHILDREN)
     return usage.ru_utime + usage.ru_stime
 

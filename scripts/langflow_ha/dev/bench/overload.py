@@ -87,9 +87,9 @@ async def capacity(send: Send, nodes: int) -> float:
     await closed_loop(send, nodes, 10 * nodes, TIMEOUT_S)
     rates = []
     for clients in (nodes, 2 * nodes, 4 * nodes):
-        began = time.monotonic()
+        started = time.monotonic()
         results = await closed_loop(send, clients, 40 * nodes, TIMEOUT_S)
-        rates.append(sum(result.ok for result in results) / (time.monotonic() - began))
+        rates.append(sum(result.ok for result in results) / (time.monotonic() - started))
     if not max(rates):
         raise httpx.HTTPError("no echo run succeeded; see langflow-ha status")
     return max(rates)

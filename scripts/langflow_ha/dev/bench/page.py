@@ -18,12 +18,12 @@ class PageError(Exception):
 
 def split(page: str, block: str) -> tuple[str, str, str]:
     """Return the text up to the end of a block's first marker, the block, and the rest."""
-    begin, end = f"<!-- bench: {block} -->\n", f"<!-- end of bench: {block} -->"
-    before, _, rest = page.partition(begin)
+    start, end = f"<!-- bench: {block} -->\n", f"<!-- end of bench: {block} -->"
+    before, _, rest = page.partition(start)
     inside, found, after = rest.partition(end)
     if not found:
-        raise PageError(f"add the lines {begin.strip()} and {end}")
-    return before + begin, inside, end + after
+        raise PageError(f"add the lines {start.strip()} and {end}")
+    return before + start, inside, end + after
 
 
 def with_table(page: str, block: str, cells: Cells, run: str) -> str:
@@ -35,7 +35,7 @@ def with_table(page: str, block: str, cells: Cells, run: str) -> str:
 def with_targets(
     page: str, row: str, targets: Iterable[Target], run: str, order: Sequence[str]
 ) -> str:
-    """Return the page with one row's results replaced. The other rows keep their figures and their run."""
+    """Return the page with one row's results replaced. The other rows keep their measurements and their run."""
     before, inside, after = split(page, TARGETS)
     runs = dict(re.findall(r"^(\d+)\. (.+)$", inside, re.MULTILINE))
     old = [line[2:-2].split(" | ") for line in inside.splitlines() if line.startswith("| ")][1:]

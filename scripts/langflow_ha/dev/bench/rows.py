@@ -29,7 +29,7 @@ SLOW_REPEAT = 3
 
 
 class NotMeasuredError(Exception):
-    """A row has no figure; the text says why."""
+    """A row could not be measured; the message says why."""
 
 
 @dataclass(frozen=True)
@@ -55,7 +55,7 @@ class Report:
     details: Cells = ()
     """A table for the page's block that has the row's name."""
     source: str = ""
-    """Which earlier records the figures come from."""
+    """The earlier records that the measurements come from."""
 
 
 def _overload(options: Options) -> Report:
@@ -108,15 +108,18 @@ def _failover(row: failover.Failover, options: Options) -> Report:
         plain = runs.journal(site, runs.PLAIN).read() if with_plain else []
     else:
         kit, plain = asyncio.run(_drills(site, row.drill, count, with_plain=with_plain))
-    ran, beside = failover.newest(kit, row.drill, count), failover.newest(plain, row.drill, count)
-    if not ran:
+    kit_runs, plain_runs = (
+        failover.newest(kit, row.drill, count),
+        failover.newest(plain, row.drill, count),
+    )
+    if not kit_runs:
         skips = [r.reason for r in kit if r.drill == row.drill]
         raise NotMeasuredError(
             f"skipped: {skips[-1]}" if skips else f"no record in {site.state_directory}"
         )
-    period = _period([r.started for r in (*ran, *beside)])
+    period = _period([r.started for r in (*kit_runs, *plain_runs)])
     source = f"From drills recorded {period}; a record does not state its client load."
-    return Report(failover.judge(row, ran, beside), source=source * options.recorded)
+    return Report(failover.judge(row, kit_runs, plain_runs), source=source * options.recorded)
 
 
 async def _drills(

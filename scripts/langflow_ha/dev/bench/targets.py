@@ -1,4 +1,4 @@
-"""The overload benchmark's figures, and whether they meet the targets. Pure."""
+"""The overload benchmark's measurements, and whether they meet the targets. Pure."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ class Step:
 
     @property
     def shed(self) -> int:
-        """Runs that were refused in time and told when to try again."""
+        """Runs that were rejected in time, with a hint when to retry."""
         return sum(
             run.status in (429, 503) and run.retry_after and run.seconds <= SHED_WITHIN_S
             for run in self.runs
@@ -69,7 +69,7 @@ class Target:
     met: bool | None
     """None if it could not be measured."""
     plain: str = ""
-    """The same figure with the tutorial setup."""
+    """The same measurement with the tutorial setup."""
 
     @property
     def verdict(self) -> str:

@@ -29,17 +29,17 @@ def journal(site: Site, setup: str) -> Journal:
 
 async def everywhere(site: Site, remote: Remote, scripts: dict[str, str]) -> None:
     """Run each balancer's script, or the restore script if it has none; raise RemoteError listing all failures."""
-    trouble = []
+    errors = []
     for node in (n for n in site.nodes if "balancer" in n.groups):
         try:
             done = await remote.run(node, scripts.get(node.name, restore_script()), timeout=60)
             if done.code:
-                trouble.append(f"{node.name}: {done.stderr.strip()[-300:]}")
+                errors.append(f"{node.name}: {done.stderr.strip()[-300:]}")
         except RemoteError as error:
-            trouble.append(str(error))
-    if trouble:
+            errors.append(str(error))
+    if errors:
         raise RemoteError(
-            f"{'; '.join(trouble)}. Run `langflow-ha compare --restore` when the nodes answer again"
+            f"{'; '.join(errors)}. Run `langflow-ha compare --restore` when the nodes answer again"
         )
 
 

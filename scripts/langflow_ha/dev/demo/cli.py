@@ -74,7 +74,7 @@ def demo(
 
 
 def _demo(steps: Steps, name: str, drill: str, own: ModelServer | None, *, deploy: bool) -> Record:
-    from_nothing = cold.is_cold(name)
+    is_cold = cold.is_cold(name)
     download = None if own else model.prefetch()
     lab = stages.start_lab(steps, "Start three nodes as containers", name)
     if own:
@@ -90,9 +90,9 @@ def _demo(steps: Steps, name: str, drill: str, own: ModelServer | None, *, deplo
     stages.show_result(steps, result)
     with steps.step("Run the flow again"):
         flow = asyncio.run(stages.ask(steps, site, server, stages.QUESTIONS[1]))
-    if from_nothing:
+    if is_cold:
         cold.add(steps.times, passed=result.outcome is Outcome.PASSED)
-    _farewell(steps, site, lab.directory, name, flow)
+    _print_summary(steps, site, lab.directory, name, flow)
     return result
 
 
@@ -122,7 +122,7 @@ async def _drill(steps: Steps, site: Site, id_: str) -> Record:
     return result
 
 
-def _farewell(steps: Steps, site: Site, directory: Path, name: str, flow: str) -> None:
+def _print_summary(steps: Steps, site: Site, directory: Path, name: str, flow: str) -> None:
     show(asyncio.run(gather(site, SshRemote())), steps.console)
     total = sum(took for _, took in steps.times)
     lines = (

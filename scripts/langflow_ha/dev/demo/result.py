@@ -15,7 +15,8 @@ def timeline(changes: tuple[tuple[float, tuple[str, ...]], ...]) -> str:
     before = [change for change in changes if change[0] <= -1]
     shown = [f"{', '.join(before[-1][1]) or 'nobody'} before"] if before else []
     shown += [
-        f"{' and '.join(who) or 'nobody'} from {at:+.2f} s" for at, who in relevant[:SHOWN_CHANGES]
+        f"{' and '.join(names) or 'nobody'} from {at:+.2f} s"
+        for at, names in relevant[:SHOWN_CHANGES]
     ]
     return "; ".join(shown) or "not seen"
 

@@ -51,9 +51,9 @@ class Steps:
         """Announce and time one step."""
         number = len(self.times) + 1
         self.console.print(f"[bold]{number}. {title}[/]")
-        began = time.monotonic()
+        started = time.monotonic()
         yield
-        took = time.monotonic() - began
+        took = time.monotonic() - started
         self.times.append((title, took))
         self.console.print(f"    done in {duration(took)}")
 
@@ -133,5 +133,5 @@ class Progress:
 
 def tool(name: str) -> str:
     """Return the path of a command in the current Python environment, or its bare name if it is not there."""
-    beside = Path(sys.executable).parent / name
-    return str(beside) if beside.exists() else name
+    path = Path(sys.executable).parent / name
+    return str(path) if path.exists() else name

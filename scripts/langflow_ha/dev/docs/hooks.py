@@ -15,7 +15,7 @@ from langflow_ha.dev.docs.links import beyond, for_site, site_path
 log = logging.getLogger("mkdocs.hooks.handbook")
 
 
-def _made(text: str, source: str) -> str:
+def _rewrite_links(text: str, source: str) -> str:
     for target in beyond(text, source):
         if not (ROOT / target).exists():
             log.warning("%s leads to %s, which is not there", source, target)
@@ -27,7 +27,7 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
     outside = [ROOT / "README.md", ROOT / "CHANGELOG.md", *sorted(ROOT.glob("roles/*/README.md"))]
     for file in outside:
         source = str(file.relative_to(ROOT))
-        text = _made(file.read_text("utf-8"), source)
+        text = _rewrite_links(file.read_text("utf-8"), source)
         files.append(File.generated(config, site_path(source), content=text))
     return files
 
@@ -36,4 +36,4 @@ def on_page_markdown(markdown: str, page: Page, config: MkDocsConfig, files: Fil
     """Rewrite the links of the pages in docs/."""
     if page.file.generated_by:
         return markdown
-    return _made(markdown, f"docs/{page.file.src_uri}")
+    return _rewrite_links(markdown, f"docs/{page.file.src_uri}")

@@ -45,7 +45,7 @@ def for_site(text: str, source: str) -> str:
     """
     here = posixpath.dirname(site_path(source))
 
-    def made(link: re.Match[str]) -> str:
+    def rewrite(link: re.Match[str]) -> str:
         if "://" in link[2]:
             return link[0]
         found = site_path(_target(link, source))
@@ -53,4 +53,4 @@ def for_site(text: str, source: str) -> str:
             return link[1]
         return f"[{link[1]}]({posixpath.relpath(found, here or '.')}{link[3] or ''})"
 
-    return LINK.sub(made, text)
+    return LINK.sub(rewrite, text)

@@ -79,9 +79,9 @@ def make(
         for node in new:
             _format(_file(lab, node))
         # Include existing disks: if their volumes are lost, Docker would create unlabelled ones that `lab down` does not remove.
-        there = [node for node in nodes if exists(lab, node)]
-        attach(engine, lab, there, image)
-        for node in there:
+        existing = [node for node in nodes if exists(lab, node)]
+        attach(engine, lab, existing, image)
+        for node in existing:
             _name(engine, lab, node)
     except LabError as error:
         say(f"the databases share this machine's disk, which no drill may fill: {error}")

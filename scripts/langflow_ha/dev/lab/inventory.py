@@ -203,8 +203,8 @@ def write(lab: Lab, say: Callable[[str], None]) -> None:
     if lab.paired:
         _write_peer(lab)
     vault_file, ca_file = paths(lab.inventory)
-    authority = yaml.safe_load(ca_file.read_text("utf-8"))["tls_ca_certificate"]
-    lab.ca_file.write_text(authority, "utf-8")
+    ca_certificate = yaml.safe_load(ca_file.read_text("utf-8"))["tls_ca_certificate"]
+    lab.ca_file.write_text(ca_certificate, "utf-8")
     secrets = Vault(vault_file, lab.vault_password_file).read()
     credentials = f"username=admin\npassword={secrets['secret_langflow_superuser_password']}\n"
     write_private(lab.credentials_file, credentials.encode("utf-8"))

@@ -282,12 +282,12 @@ def _layout(topology: str, nodes: int, systems: Sequence[str]) -> list[_Place]:
         raise LabError(f"unknown topology {topology!r}; there are {', '.join(TOPOLOGIES)}")
     if not 1 <= nodes <= 9:
         raise LabError(f"--nodes {nodes}: a lab has 1 to 9 nodes")
-    wanted = list(systems) or ["debian13"]
-    if len(wanted) == 1:
-        wanted *= nodes
-    if len(wanted) != nodes:
+    selected = list(systems) or ["debian13"]
+    if len(selected) == 1:
+        selected *= nodes
+    if len(selected) != nodes:
         raise LabError(
-            f"--os was given {len(wanted)} times for {nodes} nodes; give it once or {nodes} times"
+            f"--os was given {len(selected)} times for {nodes} nodes; give it once or {nodes} times"
         )
     groups, kind = {
         "vms": (VM_GROUPS, VM),
@@ -296,7 +296,7 @@ def _layout(topology: str, nodes: int, systems: Sequence[str]) -> list[_Place]:
     watching = MONITORS if topology == "standard" else 0
     return [
         _Place(f"n{i}", system, (*groups, "monitoring") if i <= watching else groups, kind)
-        for i, system in enumerate(wanted, start=1)
+        for i, system in enumerate(selected, start=1)
     ]
 
 

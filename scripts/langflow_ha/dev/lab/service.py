@@ -95,7 +95,7 @@ def _provide_disks(engine: Engine, lab: Lab, states: Mapping[str, str], say: Say
         disk.attach(engine, lab, off, image.ensure(engine, off[0].os, say))
 
 
-def _unready(engine: Engine, lab: Lab, node: NodeSpec) -> str:
+def _not_ready_reason(engine: Engine, lab: Lab, node: NodeSpec) -> str:
     """Return why a node is not ready, or an empty string."""
     if node.kind == VM:
         return vm.unready(lab, node)
@@ -227,7 +227,7 @@ def wait(lab: Lab, say: Say, timeout: float = 0.0) -> None:
     waiting = {node.name: "" for node in lab.nodes}
     while waiting:
         for node in [node for node in lab.nodes if node.name in waiting]:
-            reason = _unready(engine, lab, node)
+            reason = _not_ready_reason(engine, lab, node)
             if reason:
                 waiting[node.name] = reason
             else:

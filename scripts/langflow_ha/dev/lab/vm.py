@@ -130,12 +130,12 @@ def unready(lab: Lab, node: NodeSpec) -> str:
     command += ["-o", "ConnectTimeout=3", "-o", "LogLevel=ERROR", f"root@{node.address}"]
     command += ["systemctl is-system-running; systemctl --failed --plain --no-legend --no-pager"]
     try:
-        asked = subprocess.run(command, capture_output=True, text=True, timeout=SSH_S, check=False)
+        result = subprocess.run(command, capture_output=True, text=True, timeout=SSH_S, check=False)
     except subprocess.TimeoutExpired:
         return "SSH does not answer yet"
-    state, _, failed = asked.stdout.partition("\n")
+    state, _, failed = result.stdout.partition("\n")
     if state == "degraded":
         return f"failed units: {failed.strip()}"
     if state != "running":
-        return f"systemd is {state}" if state else f"SSH: {asked.stderr.strip()}"
+        return f"systemd is {state}" if state else f"SSH: {result.stderr.strip()}"
     return ""

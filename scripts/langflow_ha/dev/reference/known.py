@@ -25,15 +25,15 @@ def main(address: str) -> None:
     trust = ssl.create_default_context(cafile=CA)
     host = f"[{address}]" if ":" in address else address
 
-    def ask(path: str, **parameters: str) -> Any:
+    def get(path: str, **parameters: str) -> Any:
         url = f"https://{host}:9090/api/v1/{path}?{urllib.parse.urlencode(parameters)}"
         headers = {"Authorization": f"Basic {login}"}
         request = urllib.request.Request(url, headers=headers)
         with urllib.request.urlopen(request, timeout=30, context=trust) as answer:  # noqa: S310
             return json.load(answer)["data"]
 
-    series = ask("query", query='group by (job, __name__) ({job!=""})')["result"]
-    print(json.dumps({"told": ask("targets/metadata"), "kept": [one["metric"] for one in series]}))
+    series = get("query", query='group by (job, __name__) ({job!=""})')["result"]
+    print(json.dumps({"told": get("targets/metadata"), "kept": [one["metric"] for one in series]}))
 
 
 if __name__ == "__main__":

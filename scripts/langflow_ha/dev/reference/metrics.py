@@ -52,11 +52,11 @@ _PARTS = ("", "_total", "_bucket", "_sum", "_count", "_info")
 def metrics(known: str) -> str:
     """Return the page. `known` is what `known.py` printed; ValueError for anything else."""
     try:
-        told, kept = (json.loads(known)[part] for part in ("told", "kept"))
+        metadata, kept = (json.loads(known)[part] for part in ("told", "kept"))
         # Nodes on different releases may have different help texts. Sorting makes the choice deterministic.
         families = {
             (one["target"]["job"], one["metric"]): (one["type"], one["help"])
-            for one in sorted(told, key=lambda one: (one["help"], one["type"]))
+            for one in sorted(metadata, key=lambda one: (one["help"], one["type"]))
         }
         # The tenants' jobs repeat the metrics of `langflow` and `runs`.
         series = {(one["job"], one["__name__"]) for one in kept if one["job"] not in JOBS}

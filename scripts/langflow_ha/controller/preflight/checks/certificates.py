@@ -54,13 +54,13 @@ def _covers(certificate: x509.Certificate, name: str) -> bool:
         return False
     if parse_address(name) is not None:
         return ip_address(name) in names.get_values_for_type(x509.IPAddress)
-    wanted = name.lower()
+    expected = name.lower()
     for pattern in names.get_values_for_type(x509.DNSName):
         lower = pattern.lower()
-        if lower == wanted:
+        if lower == expected:
             return True
         # A wildcard stands for exactly one label (RFC 6125, 6.4.3).
-        if lower.startswith("*.") and wanted.partition(".")[2] == lower[2:]:
+        if lower.startswith("*.") and expected.partition(".")[2] == lower[2:]:
             return True
     return False
 

@@ -69,10 +69,10 @@ def forms(site: Site) -> Iterator[Problem]:
         for value in _values(site, name):
             if value is None or not re.fullmatch(pattern, str(value), re.ASCII):
                 yield _problem(name, value, "does not have the right form", fix)
-    for name, least in MINIMUMS.items():
+    for name, minimum in MINIMUMS.items():
         for value in _values(site, name):
-            if (whole(value) or 0) < least:
-                reason = f"is not a whole number of {least} or more"
+            if (whole(value) or 0) < minimum:
+                reason = f"is not a whole number of {minimum} or more"
                 yield _problem(name, value, reason, "correct it, or remove it for the default")
     for name in SWITCHES:
         for value in _values(site, name):
@@ -114,7 +114,7 @@ def urls(site: Site) -> Iterator[Problem]:
             if text and (
                 bad_url(text) or re.search(r"[\s#?]", text) or urlsplit(text).path.strip("/")
             ):
-                # A malformed login cannot be told from the rest, so none of it is shown.
+                # A malformed login cannot be distinguished from the rest, so none of it is shown.
                 visible = f"({len(text)} characters)" if "@" in text else value
                 yield _problem(name, visible, "is not an HTTP or HTTPS URL without a path", fix)
 

@@ -24,10 +24,10 @@ def _problem(name: str, value: object, reason: str, fix: str) -> Problem:
 
 def numbers(site: Site) -> Iterator[Problem]:
     """Reject limits and windows that are out of range."""
-    for name, (least, most) in RANGES.items():
+    for name, (minimum, maximum) in RANGES.items():
         value = site.value(name)
-        if value is not None and not least <= value <= most:
-            reason = f"is not a whole number from {least} to {most}"
+        if value is not None and not minimum <= value <= maximum:
+            reason = f"is not a whole number from {minimum} to {maximum}"
             yield _problem(name, value, reason, "correct it, or remove it for the default")
 
 

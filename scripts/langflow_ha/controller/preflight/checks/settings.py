@@ -298,17 +298,17 @@ def memory_ceilings(site: Site) -> Iterator[Problem]:
     """Reject a soft memory limit that is not below the limit at which the kernel kills the daemon."""
     for variables in site.hosts.values():
         for role, (name, ceiling, reason) in CEILINGS.items():
-            wanted, most = (
+            threshold, maximum = (
                 variables.get(each, site.specs.roles[role]["main"][each].default)
                 for each in (name, ceiling)
             )
-            used, killed_at = _bytes(wanted), _bytes(most)
+            used, killed_at = _bytes(threshold), _bytes(maximum)
             if used is not None and killed_at is not None and used >= killed_at:
                 yield Problem(
                     "memory_ceiling",
                     name,
-                    str(wanted),
-                    f"is not below {ceiling} ({most}): {reason}",
+                    str(threshold),
+                    f"is not below {ceiling} ({maximum}): {reason}",
                     f"raise {ceiling} too, or lower {name}",
                 )
 

@@ -43,13 +43,13 @@ def host_names(site: Site) -> Iterator[Problem]:
     slots: dict[str, str] = {}
     for host in site.hosts:
         # Patroni derives the name of a member's replication slot like this.
-        twin = slots.setdefault(re.sub(r"[.-]", "_", member_name(host).lower()), host)
-        if twin != host:
+        first_host = slots.setdefault(re.sub(r"[.-]", "_", member_name(host).lower()), host)
+        if first_host != host:
             yield Problem(
                 "host_name",
                 "inventory_hostname",
                 host,
-                f"differs from {twin} only in case or punctuation, which PostgreSQL's replication slots ignore",
+                f"differs from {first_host} only in case or punctuation, which PostgreSQL's replication slots ignore",
                 "give the host another name in the inventory, and put this one into ansible_host",
             )
 

@@ -59,7 +59,7 @@ def share(site: Site) -> Iterator[Problem]:
         f"external_nfs_server ({filer})": filer,
         f"external_shared_directory ({directory})": directory,
     }
-    named = [place for place, there in places.items() if there]
+    named = [place for place, configured in places.items() if configured]
     if len(named) != 1:
         yield Problem(
             "storage",
@@ -86,10 +86,10 @@ def share(site: Site) -> Iterator[Problem]:
             "take a LangFlow or a database along",
             "use a machine without either, such as the witness",
         )
-    yield from _share_words(site)
+    yield from _share_settings(site)
 
 
-def _share_words(site: Site) -> Iterator[Problem]:
+def _share_settings(site: Site) -> Iterator[Problem]:
     filer, export = site.value("external_nfs_server"), site.value("external_nfs_export")
     if filer and not FILER.fullmatch(filer):
         yield Problem(

@@ -22,11 +22,11 @@ def _text(pattern: str | re.Pattern[str]) -> Callable[[Any], bool]:
     return lambda value: isinstance(value, str) and re.fullmatch(pattern, value) is not None
 
 
-def _number(least: int, most: int, example: str) -> Rule:
+def _number(minimum: int, maximum: int, example: str) -> Rule:
     def fits(value: Any) -> bool:
-        return (number := whole(value)) is not None and least <= number <= most
+        return (number := whole(value)) is not None and minimum <= number <= maximum
 
-    return fits, f"a whole number from {least} to {most}", example
+    return fits, f"a whole number from {minimum} to {maximum}", example
 
 
 def _is_texts(value: Any) -> bool:

@@ -56,7 +56,7 @@ def object_storage(site: Site) -> Iterator[Problem]:
         yield Problem("tenants", "storage_backend", "nfs", reason, "use minio or s3, or no tenants")
 
 
-def _flaw(site: Site, kind: str, value: str) -> str:
+def _secret_problem(site: Site, kind: str, value: str) -> str:
     """Return why a value cannot be this secret of a tenant, or ""."""
     if kind == "key":
         return "" if is_fernet_key(value) else "is not a Fernet key (32 bytes in URL-safe base64)"
@@ -89,7 +89,7 @@ def secrets(site: Site) -> Iterator[Problem]:
             else:
                 owner = owners.setdefault(value, name)
                 shared = f"has the same value as {owner}" if owner != name else ""
-                if reason := shared or _flaw(site, kind, value):
+                if reason := shared or _secret_problem(site, kind, value):
                     fix = ROTATE.format(name=name)
                     yield Problem("secret", name, shown(name, value), reason, fix)
         if absent:

@@ -155,10 +155,10 @@ def between_sites(sites: Sequence[Site]) -> Iterator[Problem]:
     for index, one in enumerate(sites):
         for other in sites[index + 1 :]:
             for variable, interface in parsed(one).items():
-                rival = parsed(other).get(variable)
-                if rival is None:
+                other_vip = parsed(other).get(variable)
+                if other_vip is None:
                     continue
-                if interface.ip == rival.ip:
+                if interface.ip == other_vip.ip:
                     yield Problem(
                         "vip_clash",
                         variable,
@@ -169,7 +169,7 @@ def between_sites(sites: Sequence[Site]) -> Iterator[Problem]:
                 shared = one.value("vip_router_id")
                 if (
                     variable == "vip_ipv4"
-                    and interface.network.overlaps(rival.network)
+                    and interface.network.overlaps(other_vip.network)
                     and shared is not None
                     and shared == other.value("vip_router_id")
                 ):
