@@ -74,10 +74,10 @@ class Database:
         """
         with self._connection.cursor() as cursor:
             cursor.execute(_MARKED)
-            standby, there, mark = cursor.fetchone()
+            standby, table_exists, mark = cursor.fetchone()
             if standby:
                 raise OSError("it is a standby")
-            if not there:
+            if not table_exists:
                 return ()
             if mark != VERSION:
                 self._mark(cursor)

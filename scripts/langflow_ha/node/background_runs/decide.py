@@ -109,8 +109,8 @@ def accepted(config: Config, run: Queued) -> tuple[str, str]:
     if match is None:
         return "", ""
     start = match[1]
-    fitting = [h.name for h in config.langflows if belongs_to(run, start, h.name)]
-    return (fitting[0], start) if len(fitting) == 1 else ("", "")
+    matches = [h.name for h in config.langflows if belongs_to(run, start, h.name)]
+    return (matches[0], start) if len(matches) == 1 else ("", "")
 
 
 def noted(start: str, node: str) -> str:
@@ -136,12 +136,12 @@ def _why_never(
             return ""
         return "LangFlow was restarted" if start else "LangFlow is not running"
     since = state.gone_since.get(node)
-    if since is None or now - since < config.limits.silent_for + _turn(config, state, now):
+    if since is None or now - since < config.limits.silent_for + _stagger_delay(config, state, now):
         return ""
     return f"{node} has been dead for {now - since:.1f} s"
 
 
-def _turn(config: Config, state: State, now: float) -> float:
+def _stagger_delay(config: Config, state: State, now: float) -> float:
     """Return the seconds that this node waits so that other nodes can act first."""
     views = fresh_views(state, config.limits.fresh, now)
     earlier = [h for h in config.langflows if h.name < config.node and h.name in views]

@@ -107,15 +107,15 @@ class Closer:
 
     def close(self, closing: Closing) -> Observation:
         """Try each LangFlow in turn. The one that succeeds is tried first next time."""
-        began, trouble = self._clock(), []
+        started, errors = self._clock(), []
         for address in tuple(self._addresses):
             try:
                 token = self._sign(closing.user)
                 words = stop(address, self._port, token, closing.job, self._limits.call)
             except OSError as error:
-                trouble.append(f"{address}: {error}")
+                errors.append(f"{address}: {error}")
                 continue
             self._addresses.remove(address)
             self._addresses.insert(0, address)
-            return Observation(CLOSE, began, Outcome.OK, f"{address}: {words}", found=closing)
-        return Observation(CLOSE, began, Outcome.FAILED, "; ".join(trouble), found=closing)
+            return Observation(CLOSE, started, Outcome.OK, f"{address}: {words}", found=closing)
+        return Observation(CLOSE, started, Outcome.FAILED, "; ".join(errors), found=closing)

@@ -55,25 +55,25 @@ class Catalog:
         """Return all backups, and report an unreadable repository as a problem instead of raising."""
         found: list[Backup] = []
         problems: list[str] = []
-        unread: set[Kind] = set()
+        unreadable: set[Kind] = set()
         sources: list[tuple[set[Kind], Callable[[], list[Backup]]]] = [
             ({Kind.DATABASE}, lambda: backups(self.repository.info())),
             ({Kind.FILES, Kind.FLOWS, Kind.CONFIG}, self.snapshots.of_site),
         ]
-        for kinds, ask in sources:
+        for kinds, list_backups in sources:
             if not kinds & self.config.limits.keys():
                 continue
             try:
-                found += ask()
+                found += list_backups()
             except BackupError as error:
                 problems.append(str(error))
-                unread |= kinds
+                unreadable |= kinds
         try:
             problems += [] if problems else self._missing_wal(found)
         except BackupError as error:
             problems.append(str(error))
         problems += self.known_damage()
-        return Inventory(time.time(), tuple(found), tuple(problems), frozenset(unread))
+        return Inventory(time.time(), tuple(found), tuple(problems), frozenset(unreadable))
 
     def _missing_wal(self, found: list[Backup]) -> list[str]:
         """Return the WAL gaps since the start of the newest full backup."""
@@ -124,22 +124,24 @@ class Catalog:
         """Write the metrics and the status file, and return the status."""
         inventory = self.inventory()
         states = decide.states(inventory, self.config.limits, [t.name for t in self.config.tenants])
-        proofs = _intact(self.config.work / LAST_TEST) or _intact(self.config.work / ALL_TESTS)
-        figures: dict[str, Any] = proofs[-1] if proofs else {}
-        told = {
+        restore_tests = _intact(self.config.work / LAST_TEST) or _intact(
+            self.config.work / ALL_TESTS
+        )
+        last_test: dict[str, Any] = restore_tests[-1] if restore_tests else {}
+        status = {
             "at": inventory.at,
             "states": [_listed(state) for state in states],
             "problems": list(inventory.problems),
             "complaints": decide.complaints(states, inventory.at),
             "backups": [_listed(backup) for backup in inventory.backups],
-            "proof": figures,
+            "proof": last_test,
         }
-        write_atomically(self.config.work / STATUS, json.dumps(told))
+        write_atomically(self.config.work / STATUS, json.dumps(status))
         if self.config.textfile_directory:
-            numbers = {k: float(v) for k, v in figures.get("metrics", {}).items()}
+            numbers = {k: float(v) for k, v in last_test.get("metrics", {}).items()}
             samples = metrics.samples(
                 states, not inventory.unread, len(inventory.problems), self.archive(), numbers
             )
             path = Path(self.config.textfile_directory, "langflow_ha_backup.prom")
             write_atomically(path, metrics.rendered(samples))
-        return told
+        return status

@@ -71,11 +71,11 @@ def _check(catalog: Catalog, _: argparse.Namespace) -> int:
         if done.code:
             print(explained(done, "checking the archive"), file=sys.stderr)
             code = UNSOUND
-    told = catalog.publish()
-    problems = told["problems"] + told["complaints"]
+    status = catalog.publish()
+    problems = status["problems"] + status["complaints"]
     for problem in problems:
         print(problem, file=sys.stderr)
-    if primary and code == OK and told["problems"]:
+    if primary and code == OK and status["problems"]:
         try:
             if bridge_gap(catalog):
                 print("started a differential backup, so that later changes can be restored")
@@ -171,7 +171,7 @@ def _moment(text: str) -> float | None:
     return restore.parsed_time(text) if text else None
 
 
-def _whose(catalog: Catalog, arguments: argparse.Namespace) -> Catalog:
+def _selected_catalog(catalog: Catalog, arguments: argparse.Namespace) -> Catalog:
     return catalog.of(catalog.config.find_tenant(arguments.tenant)) if arguments.tenant else catalog
 
 
@@ -183,21 +183,21 @@ def _files(catalog: Catalog, arguments: argparse.Namespace) -> int:
             return {"backup": asdict(restore.planned_files(one, at, arguments.label))}
         return restore.files(one, at, arguments.label)
 
-    catalog = _whose(catalog, arguments)
+    catalog = _selected_catalog(catalog, arguments)
     # A label names the snapshot of one LangFlow.
     print(json.dumps(act(catalog) if arguments.label else restore.site_files(catalog, act)))
     return OK
 
 
 def _flow(catalog: Catalog, arguments: argparse.Namespace) -> int:
-    told = restore.flow(
-        _whose(catalog, arguments),
+    report = restore.flow(
+        _selected_catalog(catalog, arguments),
         str(arguments.id),
         _moment(arguments.at),
         arguments.label,
         write=not arguments.plan,
     )
-    print(json.dumps(told))
+    print(json.dumps(report))
     return OK
 
 
@@ -214,7 +214,7 @@ def _point(catalog: Catalog, arguments: argparse.Namespace) -> int:
     return OK
 
 
-def _named(text: str) -> str:
+def _restore_point_name(text: str) -> str:
     """Validate a restore point name, which PostgreSQL limits to 63 characters."""
     if not re.fullmatch(r"[A-Za-z0-9._-]{1,63}", text):
         raise argparse.ArgumentTypeError("use up to 63 of letters, digits, dot, hyphen, underscore")
@@ -251,7 +251,7 @@ def _run_restore_test(catalog: Catalog, point: str, claimed: checksums.Checksums
     return OK if data["passed"] else UNSOUND
 
 
-def _reach(catalog: Catalog, _: argparse.Namespace) -> int:
+def _check_reachable(catalog: Catalog, _: argparse.Namespace) -> int:
     """Fail if this node sees no repository in the target."""
     if all(stanza["status"]["code"] in UNMADE for stanza in catalog.repository.info()):
         raise BackupError(
@@ -274,9 +274,9 @@ def _arguments() -> argparse.ArgumentParser:
     def command(
         name: str, act: Callable[[Catalog, argparse.Namespace], int], text: str
     ) -> argparse.ArgumentParser:
-        made = commands.add_parser(name, help=text)
-        made.set_defaults(act=act)
-        return made
+        subparser = commands.add_parser(name, help=text)
+        subparser.set_defaults(act=act)
+        return subparser
 
     make_ = command("run", _make, "make a backup, if this node is the primary")
     make_.add_argument("job", choices=[str(job) for job in JOBS])
@@ -287,19 +287,21 @@ def _arguments() -> argparse.ArgumentParser:
     init.add_argument(
         "--check", action="store_true", help="only report whether anything would change"
     )
-    command("reach", _reach, "see whether this node reads the same target as the primary")
+    command("reach", _check_reachable, "see whether this node reads the same target as the primary")
     command("resume", _resume, "after the promotion of this site: make a backup of every kind")
     command("rehearse", _rehearse, "on the primary: run `figures`, then `prove`")
     for name, act, text in (
         ("plan", _plan, "what a restore of the database would do, as JSON"),
         ("stage", _stage, "restore the database beside the running one, up to its opening"),
     ):
-        made = command(name, act, text)
-        made.add_argument("--tenant", default="", help="only this tenant's databases")
-        made.add_argument("--type", choices=TARGETS, default="default")
-        made.add_argument("--target", default="", help="time (with offset), transaction id or name")
-        made.add_argument("--label", default="", help="backup to use")
-        made.add_argument(
+        subparser = command(name, act, text)
+        subparser.add_argument("--tenant", default="", help="only this tenant's databases")
+        subparser.add_argument("--type", choices=TARGETS, default="default")
+        subparser.add_argument(
+            "--target", default="", help="time (with offset), transaction id or name"
+        )
+        subparser.add_argument("--label", default="", help="backup to use")
+        subparser.add_argument(
             "--timeline",
             type=int,
             default=0,
@@ -312,24 +314,24 @@ def _arguments() -> argparse.ArgumentParser:
     files = command("files", _files, "bring back LangFlow's files that are gone or altered")
     flow = command("flow", _flow, "put one flow back as it was")
     flow.add_argument("id", type=UUID)
-    for made in (files, flow):
-        made.add_argument("--tenant", default="", help="only this tenant's")
-        made.add_argument("--at", default="", help="use the newest backup before this time")
-        made.add_argument("--label", default="", help="backup to use")
-        made.add_argument("--plan", action="store_true", help="only print the plan")
+    for subparser in (files, flow):
+        subparser.add_argument("--tenant", default="", help="only this tenant's")
+        subparser.add_argument("--at", default="", help="use the newest backup before this time")
+        subparser.add_argument("--label", default="", help="backup to use")
+        subparser.add_argument("--plan", action="store_true", help="only print the plan")
     command(
         "point", _point, "on the primary: name this moment, and wait until a restore can end there"
-    ).add_argument("name", type=_named)
+    ).add_argument("name", type=_restore_point_name)
     marked = command(
         "figures", _checksums, "write a restore point; rows and checksum of every table there"
     )
-    proved = command(
+    prove_parser = command(
         "prove",
         _restore_test,
         "restore to that point, compare with the row counts and checksums on standard input",
     )
-    for made in (marked, proved):
-        made.add_argument("--point", required=True, type=_named)
+    for subparser in (marked, prove_parser):
+        subparser.add_argument("--point", required=True, type=_restore_point_name)
     return parser
 
 

@@ -29,14 +29,14 @@ def make(catalog: Catalog, job: str, *pgbackrest_options: str) -> str:
     saved: list[str] = []
     failed: list[str] = []
     for one in (catalog, *map(catalog.of, tenants)):
-        whose = f" of tenant {one.config.tenant}" if one.config.tenant else ""
+        tenant_suffix = f" of tenant {one.config.tenant}" if one.config.tenant else ""
         try:
-            saved.append(_snapshot(one, kind) + whose)
+            saved.append(_snapshot(one, kind) + tenant_suffix)
         except Exception as error:
             # A tenant controls its tables, so any error can come from its data. The lock concerns all.
             if not tenants or (isinstance(error, LockedError) and not failed):
                 raise
-            failed.append(f"the {kind}{whose} were not saved: {error}")
+            failed.append(f"the {kind}{tenant_suffix} were not saved: {error}")
     if saved:
         catalog.snapshots.thin_out(kind)
     if failed:
@@ -50,20 +50,20 @@ def _snapshot(catalog: Catalog, kind: Kind) -> str:
     directory = local_copy(config, kind)
     if kind is Kind.FILES:
         Files(config, catalog.run).gather()
-        told = "files"
+        description = "files"
     elif kind is Kind.FLOWS:
         limit_s = TENANT_QUERY_S if config.tenant else 0
         server = live(config.database, catalog.run)
         number = export_flows(
             server, config.database.application, directory, config.langflow_version, limit_s
         )
-        told = f"{number} flows"
+        description = f"{number} flows"
     else:
-        told = "the configuration"
+        description = "the configuration"
         if not directory.is_dir():
             raise BackupError(f"{directory} is not there: run site.yml, which puts it there")
     _save(catalog, kind, directory)
-    return told
+    return description
 
 
 def _save(catalog: Catalog, kind: Kind, directory: Path) -> None:
@@ -121,9 +121,11 @@ def _database(catalog: Catalog, type_: str, *options: str) -> str:
 
 def _schema(server: Server, database: str) -> str:
     """Return the revision of LangFlow's schema, "" before its first start."""
-    there = server.lines("SELECT 1 WHERE to_regclass('alembic_version') IS NOT NULL", database)
+    has_table = server.lines("SELECT 1 WHERE to_regclass('alembic_version') IS NOT NULL", database)
     return (
-        "".join(server.lines("SELECT version_num FROM alembic_version", database)) if there else ""
+        "".join(server.lines("SELECT version_num FROM alembic_version", database))
+        if has_table
+        else ""
     )
 
 

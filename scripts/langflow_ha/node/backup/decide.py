@@ -31,21 +31,21 @@ def states(
 ) -> list[State]:
     """Return the state of every configured kind whose repository was readable."""
     found = []
-    wanted = [(kind, "") for kind in limits]
-    wanted += [(kind, tenant) for tenant in tenants for kind in limits if kind in PER_TENANT]
-    for kind, tenant in wanted:
+    expected = [(kind, "") for kind in limits]
+    expected += [(kind, tenant) for tenant in tenants for kind in limits if kind in PER_TENANT]
+    for kind, tenant in expected:
         if kind in inventory.unread:
             continue
         hours = limits[kind]
-        mine = [
+        matching = [
             b
             for b in inventory.backups
             if (b.kind, b.tenant) == (kind, tenant) and b.type != REPLACED
         ]
-        newest = max(mine, key=lambda backup: backup.at, default=None)
-        young = newest is not None and inventory.at - newest.at <= hours * HOUR_S
-        oldest_at = min((backup.at for backup in mine), default=0.0)
-        found.append(State(kind, newest, len(mine), hours, young, oldest_at, tenant))
+        newest = max(matching, key=lambda backup: backup.at, default=None)
+        recent = newest is not None and inventory.at - newest.at <= hours * HOUR_S
+        oldest_at = min((backup.at for backup in matching), default=0.0)
+        found.append(State(kind, newest, len(matching), hours, recent, oldest_at, tenant))
     return found
 
 
@@ -119,7 +119,7 @@ def replay_bytes(wal: Iterable[str], backup: Backup, target: Target) -> int:
     return min(len(numbers), KEPT_SEGMENTS) * SEGMENT_BYTES
 
 
-def _in_the_way(
+def _blocks_recovery(
     gap: Gap, backup: Backup, target: Target, at: float | None, archived: float
 ) -> bool:
     """Return whether this gap certainly stops recovery from reaching its target.
@@ -139,19 +139,21 @@ def lost(
     `wal` maps the segments on the recovery path to the time when each was archived.
     """
     found = gaps(wal, backup.wal_start)
-    sure = [gap for gap in found if _in_the_way(gap, backup, target, at, wal.get(gap.after, 0))]
+    blocking = [
+        gap for gap in found if _blocks_recovery(gap, backup, target, at, wal.get(gap.after, 0))
+    ]
     refusals = [
         f"WAL that this restore needs is missing in the archive: {gap}; restore to a time before the gap, to the "
         "end of a backup itself (restore_type immediate), or from another backup (restore_backup)"
-        for gap in sure
+        for gap in blocking
     ]
-    unsure = [gap for gap in found if target.type in ("xid", "name") and gap not in sure]
-    doubts = [
+    unsure = [gap for gap in found if target.type in ("xid", "name") and gap not in blocking]
+    warnings = [
         f"WAL is missing in the archive: {gap}. What came after it cannot be reached from this backup, and it is not known "
         f"whether {target.type} {target.value} did: if so, the restore fails beside the running database"
         for gap in unsure
     ]
-    return refusals, doubts
+    return refusals, warnings
 
 
 def _name(timeline: str, number: int) -> str:
@@ -184,17 +186,17 @@ def chosen(
                 return backup
         known = ", ".join(backup.label for backup in databases)
         raise BackupError(f"there is no backup {label}; there are {known}")
-    fitting = [b for b in databases if at is None or b.at <= at]
-    if not fitting:
+    candidates = [b for b in databases if at is None or b.at <= at]
+    if not candidates:
         raise BackupError(
             f"restore_target {target.value}: the oldest backup is newer "
             f"({databases[0].label}); a restore can go back only to its end"
         )
-    leading = [b for b in fitting if line is None or line.holds(b)]
+    leading = [b for b in candidates if line is None or line.holds(b)]
     if line and not leading:
         raise BackupError(
             f"no backup leads to timeline {line.timeline}: choose another restore_timeline "
-            f"({', '.join(map(str, sorted({timelines.of(b) for b in fitting})))})"
+            f"({', '.join(map(str, sorted({timelines.of(b) for b in candidates})))})"
         )
     return max(leading, key=lambda backup: backup.at)
 
@@ -218,16 +220,18 @@ def misfits(backup: Backup, postgresql: str, langflow: str, backups: Sequence[Ba
             f"backup {backup.label} is of PostgreSQL {backup.database}, here is {postgresql}: "
             f"install postgresql_version {backup.database}"
         )
-    made_by = backup.notes.get("langflow-version", "")
-    if release(made_by) > release(langflow) and not _has_had(langflow, backup, backups):
+    backup_version = backup.notes.get("langflow-version", "")
+    if release(backup_version) > release(langflow) and not _has_used_schema(
+        langflow, backup, backups
+    ):
         found.append(
-            f"backup {backup.label} is of LangFlow {made_by}, here is {langflow}: an older LangFlow cannot "
-            f"use a newer schema; set langflow_version to {made_by} or later and run upgrade.yml, then site.yml"
+            f"backup {backup.label} is of LangFlow {backup_version}, here is {langflow}: an older LangFlow cannot "
+            f"use a newer schema; set langflow_version to {backup_version} or later and run upgrade.yml, then site.yml"
         )
     return found
 
 
-def _has_had(langflow: str, backup: Backup, backups: Sequence[Backup]) -> bool:
+def _has_used_schema(langflow: str, backup: Backup, backups: Sequence[Backup]) -> bool:
     """Return whether this LangFlow version, or an older one, has used the backup's schema.
 
     During the rollback of an upgrade the database has the old schema, but its backup still names the newer version.

@@ -87,6 +87,6 @@ class Watch:
 @contextmanager
 def stopwatch() -> Iterator[Watch]:
     """Measure a block's time by the monotonic clock."""
-    watch, begun = Watch(), time.monotonic()
+    watch, started = Watch(), time.monotonic()
     yield watch
-    watch.seconds = time.monotonic() - begun
+    watch.seconds = time.monotonic() - started

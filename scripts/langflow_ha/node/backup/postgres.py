@@ -44,13 +44,13 @@ def cut_short(log: str) -> str:
 
     PostgreSQL treats unreadable WAL as the end of the archive and starts up, which would silently lose all later transactions.
     """
-    ungiven = UNGIVEN.search(log)
-    if not ungiven:
+    read_error = UNGIVEN.search(log)
+    if not read_error:
         return ""
     last = LAST.search(log)
     before = f"before {last[1]}" if last else "before it"
     return (
-        f"WAL in the archive cannot be read (pgBackRest: {ungiven[1].rstrip(':')}). If the target was unavailable, "
+        f"WAL in the archive cannot be read (pgBackRest: {read_error[1].rstrip(':')}). If the target was unavailable, "
         f"try again. Otherwise that file is damaged: restore to a time {before} (restore_type time), or to the end of a backup that was made "
         "after it (restore_backup), and make a full backup"
     )
@@ -211,14 +211,14 @@ class Scratch:
 
     def recover(self) -> float:
         """Start the server, wait until recovery ends, and return the seconds taken."""
-        begun = time.monotonic()
+        started = time.monotonic()
         done = self._start()
         seen, progressed = 0, time.monotonic()
         while done.code == 0:
             if self.server.psql("SELECT 1 WHERE NOT pg_is_in_recovery()", OWN).out.strip():
                 if reason := cut_short(self._logged()):
                     raise BackupError(f"the restored database lacks the latest changes: {reason}")
-                return time.monotonic() - begun
+                return time.monotonic() - started
             if not self.running():
                 break
             if shutil.disk_usage(self.directory).free < LAST_FREE:
@@ -233,27 +233,27 @@ class Scratch:
                     f"the recovery got no WAL for {STALLED_S:.0f} s: check that the backup target answers"
                 )
             time.sleep(POLL_S)
-        raise BackupError(f"the restored database does not open: {self._why(done)}")
+        raise BackupError(f"the restored database does not open: {self._failure_reason(done)}")
 
     def _logged(self) -> str:
         return self.log.read_text("utf-8", "replace") if self.log.exists() else ""
 
-    def _why(self, done: Done) -> str:
+    def _failure_reason(self, done: Done) -> str:
         text = self._logged()
         if reason := cut_short(text):
             return reason
         lines = [line.split("] ", 1)[-1].strip() for line in text.splitlines()]
-        told = [
+        errors = [
             line
             for line in lines
             if any(level in line for level in ("FATAL", "ERROR", "PANIC")) and NOT_YET not in line
         ]
-        if any("before configured recovery target was reached" in line for line in told):
-            told.append(
+        if any("before configured recovery target was reached" in line for line in errors):
+            errors.append(
                 "the archive ends, or lacks a WAL segment, before the target; all that a timeline has comes with "
                 "restore_type=default and its restore_timeline"
             )
-        return "; ".join(told[-3:]) or done.reason
+        return "; ".join(errors[-3:]) or done.reason
 
     def running(self) -> bool:
         """Return whether the postmaster is running."""

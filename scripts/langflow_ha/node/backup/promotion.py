@@ -26,7 +26,7 @@ NO_EXPIRY = "--repo1-retention-full=36500"
 
 
 def abandoned(archived: Mapping[str, float], timeline: int, followed: float) -> list[str]:
-    """Return the archived files in the way of `timeline`, which began after the time `followed`.
+    """Return the archived files that conflict with `timeline`, which started after the time `followed`.
 
     The timeline's own history file is left out, because the archiver overwrites it. Partial segments go too, and no restore reads them.
     """

@@ -33,10 +33,10 @@ BEYOND = "416 (Requested Range Not Satisfiable)"
 
 def explained(done: Done, doing: str) -> BackupError:
     """Return the error for a failed pgBackRest run, with the fix if the cause is known."""
-    text, said = done.reason, done.error + done.out
-    if UNOPENED in said and "FileMissingError" in said:
+    text, output = done.reason, done.error + done.out
+    if UNOPENED in output and "FileMissingError" in output:
         return BackupError(f"{doing}: there is no repository in the target yet; run site.yml")
-    if UNOPENED in said and NOISE.search(said):
+    if UNOPENED in output and NOISE.search(output):
         return BackupError(
             f"{doing}: the passphrase does not open the repository. Give the secret_backup_passphrase that the backups were "
             "made with. If it is correct, the repository's index is damaged: start a new repository "
@@ -101,12 +101,17 @@ class Target:
     @property
     def options(self) -> list[str]:
         """Options of `pgbackrest restore`: promote at the target, so that the new timeline forks there."""
-        along = [f"--target-timeline={self.timeline}"] if self.timeline else []
+        timeline_options = [f"--target-timeline={self.timeline}"] if self.timeline else []
         if self.type == "default":
-            return ["--type=default", *along]
+            return ["--type=default", *timeline_options]
         if self.type == "immediate":
-            return ["--type=immediate", "--target-action=promote", *along]
-        return [f"--type={self.type}", f"--target={self.value}", "--target-action=promote", *along]
+            return ["--type=immediate", "--target-action=promote", *timeline_options]
+        return [
+            f"--type={self.type}",
+            f"--target={self.value}",
+            "--target-action=promote",
+            *timeline_options,
+        ]
 
 
 class Repository:

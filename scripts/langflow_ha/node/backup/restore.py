@@ -85,20 +85,20 @@ def _line(
     catalog: Catalog, info: Sequence[Mapping[str, Any]], at: float | None, timeline: int
 ) -> timelines.Line:
     """Return the timeline to follow: `timeline` if set, else the one for time `at` (None: now)."""
-    found, births = backups(info), catalog.repository.births(info)
+    found, timeline_starts = backups(info), catalog.repository.births(info)
 
     def line(number: int) -> timelines.Line:
-        text = catalog.repository.history(info, number) if number in births else ""
+        text = catalog.repository.history(info, number) if number in timeline_starts else ""
         return timelines.Line(number, timelines.forks(text))
 
     if timeline:
-        timelines.refuse_unknown(timeline, found, births)
+        timelines.refuse_unknown(timeline, found, timeline_starts)
         return line(timeline)
-    newest = line(timelines.live(found, births, None))
+    newest = line(timelines.live(found, timeline_starts, None))
     if at is None:
         return newest
-    wanted = timelines.towards(newest, timelines.live(found, births, at))
-    return newest if wanted == newest.timeline else line(wanted)
+    target_timeline = timelines.towards(newest, timelines.live(found, timeline_starts, at))
+    return newest if target_timeline == newest.timeline else line(target_timeline)
 
 
 def plan(catalog: Catalog, target: Target, label: str, timeline: int = 0) -> Plan:
@@ -119,20 +119,27 @@ def plan(catalog: Catalog, target: Target, label: str, timeline: int = 0) -> Pla
     refusals = decide.misfits(
         backup, database.version, catalog.config.langflow_version, backups(info)
     )
-    way = line or timelines.Line(timelines.of(backup))
-    wal = {name: when for name, when in catalog.repository.wal().items() if way.has(name)}
+    recovery_line = line or timelines.Line(timelines.of(backup))
+    wal = {name: when for name, when in catalog.repository.wal().items() if recovery_line.has(name)}
     needed = backup.size + decide.replay_bytes(wal, backup, target)
     refusals += [
         f"{line} (older *.replaced-* directories there are from earlier restores, *.restored is from one that was interrupted)"
         for line in decide.lacking(needed, free, str(data.parent))
     ]
-    in_the_way, doubts = decide.lost(wal, backup, target, at)
-    refusals += in_the_way
+    blockers, warnings = decide.lost(wal, backup, target, at)
+    refusals += blockers
     if line and target.type == "xid" and not timeline:
         refusals += timelines.doubts(target.value, line, backup)
     directory = str(data) + STAGED
     return Plan(
-        backup, target, directory, free, tuple(refusals), way.timeline, tuple(doubts), needed
+        backup,
+        target,
+        directory,
+        free,
+        tuple(refusals),
+        recovery_line.timeline,
+        tuple(warnings),
+        needed,
     )
 
 
@@ -189,33 +196,37 @@ def refuse_overtaken(catalog: Catalog) -> None:
     history = max(staged.glob("pg_wal/*.history"), default=None)
     if history is None:
         raise BackupError(f"{staged} contains no restored database: run the restore again")
-    begun, at = int(history.stem, 16), history.stat().st_mtime
-    births = catalog.repository.births(catalog.repository.info())
-    taken = [n for n, born in births.items() if n == begun or (n > begun and born > at)]
+    staged_timeline, at = int(history.stem, 16), history.stat().st_mtime
+    timeline_starts = catalog.repository.births(catalog.repository.info())
+    taken = [
+        n
+        for n, started in timeline_starts.items()
+        if n == staged_timeline or (n > staged_timeline and started > at)
+    ]
     if taken:
         raise BackupError(
             f"the cluster failed over while the database was restored beside it: timeline {max(taken)} is in the archive, "
-            f"and the restored one began {begun}. No database was replaced: run it again"
+            f"and the restored one began {staged_timeline}. No database was replaced: run it again"
         )
 
 
 def snapshot_at(found: list[Backup], kind: Kind, at: float | None, label: str) -> Backup:
     """Return the snapshot `label`, or the newest one that was complete at time `at` (None: now)."""
-    mine = [
+    of_kind = [
         backup
         for backup in found
         if backup.kind is kind and (backup.label == label if label else backup.type != REPLACED)
     ]
-    fitting = [backup for backup in mine if at is None or backup.at <= at]
-    if not fitting:
+    candidates = [backup for backup in of_kind if at is None or backup.at <= at]
+    if not candidates:
         when = datetime.fromtimestamp(at).astimezone().isoformat(" ", "seconds") if at else ""
-        which = f"called {label}" if label else f"from before {when}" if when else "at all"
-        raise NoSnapshotError(f"there is no backup of the {kind} {which}")
-    return max(fitting, key=lambda backup: backup.at)
+        criterion = f"called {label}" if label else f"from before {when}" if when else "at all"
+        raise NoSnapshotError(f"there is no backup of the {kind} {criterion}")
+    return max(candidates, key=lambda backup: backup.at)
 
 
 @contextmanager
-def _drawer(catalog: Catalog, kind: Kind, label: str, path: Path, name: str) -> Iterator[Path]:
+def _extracted(catalog: Catalog, kind: Kind, label: str, path: Path, name: str) -> Iterator[Path]:
     """Extract the file `name` of a snapshot into a temporary directory for the duration of the block."""
     directory = Path(tempfile.mkdtemp(dir=catalog.config.work, prefix=f".{kind}."))
     try:
@@ -303,33 +314,36 @@ def flow(
     config = catalog.config
     directory = local_copy(config, Kind.FLOWS)
     chosen = snapshot_at(catalog.snapshots.saved(), Kind.FLOWS, at, label)
-    with _drawer(catalog, Kind.FLOWS, chosen.label, directory, f"{flow_id}.json") as drawer:
-        wanted = find_flow(drawer, flow_id)
+    with _extracted(catalog, Kind.FLOWS, chosen.label, directory, f"{flow_id}.json") as extracted:
+        saved_flow = find_flow(extracted, flow_id)
     server = live(config.database, catalog.run)
     columns = columns_here(server, config.database.application)
-    refuse_newer(wanted, columns, config.langflow_version)
-    there = server.lines(
+    refuse_newer(saved_flow, columns, config.langflow_version)
+    existing = server.lines(
         f"SELECT to_jsonb(f) FROM flow f WHERE id = '{flow_id}'",  # noqa: S608 - a UUID, read strictly
         config.database.application,
     )
-    project = home(server, config.database.application, wanted)
-    told = {
+    project = home(server, config.database.application, saved_flow)
+    report = {
         "backup": asdict(chosen),
-        "name": wanted["name"],
-        "replaces": bool(there),
+        "name": saved_flow["name"],
+        "replaces": bool(existing),
         "project": project["name"],
-        "moves": project["id"] != wanted["folder_id"],
+        "moves": project["id"] != saved_flow["folder_id"],
     }
     if not write:
-        return told
-    if there:
-        aside = config.work / "replaced"
-        aside.mkdir(mode=0o700, exist_ok=True)
+        return report
+    if existing:
+        replaced_directory = config.work / "replaced"
+        replaced_directory.mkdir(mode=0o700, exist_ok=True)
         prefix = f"{config.tenant}-" if config.tenant else ""
-        kept = aside / f"{prefix}{flow_id}-{datetime.now().astimezone():%Y%m%dT%H%M%S}.json"
-        text = json.dumps(json.loads(there[0]), indent=2, sort_keys=True, ensure_ascii=False)
+        kept = (
+            replaced_directory
+            / f"{prefix}{flow_id}-{datetime.now().astimezone():%Y%m%dT%H%M%S}.json"
+        )
+        text = json.dumps(json.loads(existing[0]), indent=2, sort_keys=True, ensure_ascii=False)
         write_atomically(kept, text + "\n", mode=0o600)
-        told["kept_aside"] = str(kept)
-    wanted["folder_id"] = project["id"]
-    write_flow(server, config.database.application, wanted, columns)
-    return told
+        report["kept_aside"] = str(kept)
+    saved_flow["folder_id"] = project["id"]
+    write_flow(server, config.database.application, saved_flow, columns)
+    return report

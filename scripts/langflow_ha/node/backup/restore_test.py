@@ -67,9 +67,9 @@ class Result:
 
 def unfinished(point: str, reason: str, at: float) -> dict[str, Any]:
     """Return the record of a restore test that failed before the comparison, without measurements."""
-    nothing = Result(point, "", 0, 0, 0, 0.0, (reason,), None).as_data(at)
+    empty_result = Result(point, "", 0, 0, 0, 0.0, (reason,), None).as_data(at)
     measured = {"verify_timestamp_seconds": at, "verify_success": 0.0}
-    return nothing | {"integrity": "not run", "metrics": measured}
+    return empty_result | {"integrity": "not run", "metrics": measured}
 
 
 def run_test(catalog: Catalog, point: str, claimed: checksums.Checksums) -> Result:
@@ -126,10 +126,10 @@ def langflows_verdict(catalog: Catalog) -> str | None:
         done = catalog.run([ADMIN, "--environment", str(override), "check-integrity"])
     finally:
         override.unlink()
-    said = (done.out + done.error).strip()
-    if done.code and UNKNOWN in said:
+    output = (done.out + done.error).strip()
+    if done.code and UNKNOWN in output:
         return None
-    return "" if done.code == 0 else said[-400:] or f"exit {done.code}"
+    return "" if done.code == 0 else output[-400:] or f"exit {done.code}"
 
 
 def judge(catalog: Catalog, point: str, claimed: checksums.Checksums) -> dict[str, Any]:

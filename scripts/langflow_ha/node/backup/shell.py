@@ -37,8 +37,8 @@ class Done:
         """The reason for a failure: the first error or hint lines, or else the last lines of output."""
         lines = [line.strip() for line in (self.error or self.out).splitlines() if line.strip()]
         marked = [STAMP.sub("", line) for line in lines if MARKED.search(line)]
-        telling = marked[:TELLING_LINES] or lines[-TELLING_LINES:]
-        return "; ".join(telling) or f"exit code {self.code}"
+        relevant = marked[:TELLING_LINES] or lines[-TELLING_LINES:]
+        return "; ".join(relevant) or f"exit code {self.code}"
 
     @property
     def full(self) -> bool:

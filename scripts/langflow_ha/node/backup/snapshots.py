@@ -63,7 +63,7 @@ def backups(raw: Sequence[Mapping[str, Any]]) -> list[Backup]:
             continue
         kind, _, tenant = kinds[0].partition(".")
         summary = snapshot.get("summary") or {}
-        begun, ended = summary.get("backup_start"), summary.get("backup_end")
+        started, ended = summary.get("backup_start"), summary.get("backup_end")
         at = _seconds(str(ended or snapshot["time"]))
         found.append(
             Backup(
@@ -73,7 +73,7 @@ def backups(raw: Sequence[Mapping[str, Any]]) -> list[Backup]:
                 size=int(summary.get("total_bytes_processed", 0)),
                 stored=int(summary.get("data_added_packed", 0)),
                 type=REPLACED if REPLACED in tags else "",
-                seconds=at - _seconds(str(begun)) if begun else 0.0,
+                seconds=at - _seconds(str(started)) if started else 0.0,
                 tenant=tenant,
             )
         )
@@ -180,8 +180,8 @@ class Snapshots:
     def missing(self, label: str, path: Path, into: Path) -> int:
         """Return how many bytes a restore of the snapshot of `path` would write to `into`."""
         command = ["restore", "--dry-run", "--json", "--quiet", "--no-lock"]
-        doing = f"comparing with snapshot {label}"
-        text = self.demand(doing, *command, f"{label}:{path}", f"--target={into}")
+        action = f"comparing with snapshot {label}"
+        text = self.demand(action, *command, f"{label}:{path}", f"--target={into}")
         return int(json.loads(text).get("bytes_restored", 0))
 
     def restore(self, label: str, path: Path, into: Path, only: str = "") -> None:

@@ -91,8 +91,8 @@ class Files:
             environment = {"RCLONE_CONFIG": "/dev/null"}
         done = self._run(command, environment=environment)
         if done.code:
-            doing = {"size": "listing", "sync": "copying", "copy": "writing"}[verb]
-            raise BackupError(f"{doing} {self._place}: {done.reason}")
+            action = {"size": "listing", "sync": "copying", "copy": "writing"}[verb]
+            raise BackupError(f"{action} {self._place}: {done.reason}")
         return done.out
 
     @property
@@ -102,9 +102,9 @@ class Files:
 
     def require_space(self) -> None:
         """Raise NoSpaceError if this node lacks the space to update the local copy."""
-        there = json.loads(self._rclone("size", ("dac_read_search",), "--json", self._place))
+        source_size = json.loads(self._rclone("size", ("dac_read_search",), "--json", self._place))
         here = sum(os.lstat(file).st_size + BLOCK for file in _files(self.directory))
-        needed = there["bytes"] + there["count"] * BLOCK - here
+        needed = source_size["bytes"] + source_size["count"] * BLOCK - here
         disk_space.require(self.disk, needed, "the local copy of LangFlow's files")
 
     def gather(self) -> None:
@@ -123,8 +123,8 @@ class Files:
         found = {str(self.directory): disk_space.spare(self.directory)}
         if not self.config.files_store:
             # On an NFS share, root may be unable to see the directory.
-            ask = ["df", "--output=avail", "--block-size=1", self.config.files_directory]
-            done = self._run([*as_owner(self.config.files_owner_id, "dac_read_search"), *ask])
+            command = ["df", "--output=avail", "--block-size=1", self.config.files_directory]
+            done = self._run([*as_owner(self.config.files_owner_id, "dac_read_search"), *command])
             if done.code:
                 raise BackupError(f"reading the free space of {self._place}: {done.reason}")
             found[self._place] = int(done.out.split()[-1])
@@ -164,13 +164,13 @@ def export_flows(
     only their own.
     """
     directory.mkdir(mode=0o700, parents=True, exist_ok=True)
-    wanted: set[str] = set()
+    expected: set[str] = set()
 
     def export(row: str) -> None:
         flow: dict[str, Any] = json.loads(row) | {VERSION: version}
         text = json.dumps(flow, indent=2, sort_keys=True, ensure_ascii=False) + "\n"
         path, content = directory / flow_path(flow), text.encode()
-        wanted.add(str(path))
+        expected.add(str(path))
         # Compare bytes, because a damaged file may not be valid UTF-8.
         before = path.read_bytes() if path.exists() else b""
         if before != content:
@@ -180,9 +180,9 @@ def export_flows(
 
     server.stream(FLOWS, database, export, limit_s)
     for file in _files(directory):
-        if file not in wanted:
+        if file not in expected:
             Path(file).unlink()
-    return len(wanted)
+    return len(expected)
 
 
 def _files(directory: Path) -> Iterator[str]:
@@ -237,12 +237,12 @@ def refuse_newer(flow: Mapping[str, Any], columns: Sequence[str], version: str) 
 
     An older flow is accepted, because an upgrade would have dropped its obsolete columns too.
     """
-    made_by = str(flow.get(VERSION, ""))
+    flow_version = str(flow.get(VERSION, ""))
     lost = sorted(name for name in flow.keys() - ADDED - {*columns} if flow[name] is not None)
-    if lost and release(made_by) > release(version):
+    if lost and release(flow_version) > release(version):
         raise BackupError(
-            f"flow {flow['id']} was saved under LangFlow {made_by}, and {version} here cannot keep its {', '.join(lost)}: "
-            f"set langflow_version to {made_by} or later and run upgrade.yml, or choose a backup from before the upgrade"
+            f"flow {flow['id']} was saved under LangFlow {flow_version}, and {version} here cannot keep its {', '.join(lost)}: "
+            f"set langflow_version to {flow_version} or later and run upgrade.yml, or choose a backup from before the upgrade"
         )
 
 

@@ -139,8 +139,10 @@ def swap(server: Server, tenant: Tenant) -> list[str]:
             f"no complete copy of the databases of tenant {tenant.name} is staged: run restore_tenant.yml again"
         )
     stamp = f"{datetime.now(UTC):%Y%m%d_%H%M%S}"
-    aside = {name: f"{name}_replaced_{stamp}" for name in tenant.databases if name in comments}
-    renames = aside | {name + STAGED: name for name in tenant.databases}
+    replaced_names = {
+        name: f"{name}_replaced_{stamp}" for name in tenant.databases if name in comments
+    }
+    renames = replaced_names | {name + STAGED: name for name in tenant.databases}
     script = ["BEGIN;"]
     for old, new in renames.items():
         script += [
@@ -153,6 +155,6 @@ def swap(server: Server, tenant: Tenant) -> list[str]:
     for _ in range(SWAP_TRIES):
         done = server.psql("\n".join([*script, "COMMIT;"]), OWN)
         if not done.code:
-            return list(aside.values())
+            return list(replaced_names.values())
         time.sleep(1)
     raise BackupError(f"swapping the databases of tenant {tenant.name}: {done.reason}")

@@ -33,17 +33,18 @@ class Line:
 
     def holds(self, backup: Backup) -> bool:
         """Return whether recovery from this backup can reach the timeline."""
-        mine = of(backup)
-        return mine == self.timeline or any(
-            fork.timeline == mine and _number(backup.lsn_stop) <= fork.lsn for fork in self.forks
+        backup_timeline = of(backup)
+        return backup_timeline == self.timeline or any(
+            fork.timeline == backup_timeline and _number(backup.lsn_stop) <= fork.lsn
+            for fork in self.forks
         )
 
     def has(self, segment: str) -> bool:
         """Return whether a WAL segment belongs to this timeline, or to an ancestor before its fork."""
         number = int(segment[:8], 16)
-        begin = (int(segment[8:16], 16) << 32) + (int(segment[16:24], 16) << 24)
+        start_lsn = (int(segment[8:16], 16) << 32) + (int(segment[16:24], 16) << 24)
         return number == self.timeline or any(
-            fork.timeline == number and begin < fork.lsn for fork in self.forks
+            fork.timeline == number and start_lsn < fork.lsn for fork in self.forks
         )
 
 
@@ -71,7 +72,7 @@ def live(found: Sequence[Backup], births: Mapping[int, float], at: float | None)
 
     `births` says when each history file was archived. The oldest timeline has no such file and is known only from its backups.
     """
-    known = [number for number, born in births.items() if at is None or born <= at]
+    known = [number for number, started in births.items() if at is None or started <= at]
     known += [of(backup) for backup in found if at is None or backup.at <= at]
     return max(known, default=1)
 
@@ -104,7 +105,7 @@ def refuse_unknown(wanted: int, found: Sequence[Backup], births: Mapping[int, fl
     """Raise BackupError for a timeline that the archive does not have."""
     known = sorted({*births, *map(of, found)})
     if wanted not in known:
-        told = ", ".join(map(str, known))
+        known_text = ", ".join(map(str, known))
         raise BackupError(
-            f"restore_timeline {wanted}: the archive has no such timeline, but {told}"
+            f"restore_timeline {wanted}: the archive has no such timeline, but {known_text}"
         )

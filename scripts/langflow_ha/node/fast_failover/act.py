@@ -21,18 +21,18 @@ def end_lease(
     Deleting the leader key could be made conditional on its revision, but would cause split brain. A leader that resumes only renews its
     lease, so it would keep leading without the key.
     """
-    began = clock()
+    started = clock()
     try:
-        objection = _objection(cluster_state(post, key_prefix), lease, not_renewed_for)
-        if objection:
-            return Observation(END, began, Outcome.FAILED, objection)
+        blocker = _blocker(cluster_state(post, key_prefix), lease, not_renewed_for)
+        if blocker:
+            return Observation(END, started, Outcome.FAILED, blocker)
         revoke(post, lease.id)
     except OSError as error:
-        return Observation(END, began, Outcome.FAILED, str(error) or type(error).__name__)
-    return Observation(END, began, Outcome.OK, f"lease {lease.id}", found=Ended(lease.id))
+        return Observation(END, started, Outcome.FAILED, str(error) or type(error).__name__)
+    return Observation(END, started, Outcome.OK, f"lease {lease.id}", found=Ended(lease.id))
 
 
-def _objection(now: ClusterState, lease: Lease, not_renewed_for: float) -> str:
+def _blocker(now: ClusterState, lease: Lease, not_renewed_for: float) -> str:
     if now.lease is None or (now.lease.id, now.lease.mod_revision, now.lease.leader) != (
         lease.id,
         lease.mod_revision,

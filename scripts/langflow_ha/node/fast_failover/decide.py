@@ -1,6 +1,6 @@
 """Decide whether to revoke the lease or fence this node. Pure: no clock, socket or file access.
 
-- `_objections`: does all evidence show that the leader's host is dead, so that its lease only delays Patroni?
+- `_blockers`: does all evidence show that the leader's host is dead, so that its lease only delays Patroni?
 - `_cut_off`: is this node the leader and isolated from the majority, which may soon elect another?
 
 Missing, stale or contradictory evidence counts as no. docs/fast-failover.md gives the reasons for each rule.
@@ -32,26 +32,26 @@ def decide(
     """Merge `observations` (oldest first) into the state and return the decision at time `now`."""
     state, stall = before, config.limits.stall
     if before.decided_at is not None and now - before.decided_at > stall:
-        state = _forget(before)
+        state = _discard_observations(before)
         observations = [o for o in observations if o.check == END or now - o.at <= stall]
     for observation in observations:
         state = _note(state, observation)
     state = replace(state, decided_at=now)
     lease = _lease(config, state, now)
-    objections = tuple(_objections(config, state, now))
-    state = _settle_suspicion(state, None if objections else lease, now)
+    blockers = tuple(_blockers(config, state, now))
+    state = _settle_suspicion(state, None if blockers else lease, now)
     state = _settle_cut(state, cut=_cut_off(config, state, now), now=now)
-    waits = tuple(_waits(config, state, now)) if not objections else ()
+    waits = tuple(_waits(config, state, now)) if not blockers else ()
     fence = _fence_now(config, state, now)
     if fence:
         state = replace(state, fenced_at=now)
     return Decision(
         state,
         Verdict(
-            end=None if objections or waits else lease,
+            end=None if blockers or waits else lease,
             fence=fence,
             suspects=_suspects(config, state, lease),
-            why_not=objections + waits,
+            why_not=blockers + waits,
             evidence=_evidence(config, state, now),
         ),
     )
@@ -60,7 +60,7 @@ def decide(
 # --- state updates ---------------------------------------------------------------------------
 
 
-def _forget(state: State) -> State:
+def _discard_observations(state: State) -> State:
     """Discard the stale observations from before a freeze of the process or the machine.
 
     The node's own history is kept: the leases it revoked, and when it last acted.
@@ -118,7 +118,7 @@ def _settle_cut(state: State, *, cut: bool, now: float) -> State:
 # --- lease revocation ------------------------------------------------------------------------
 
 
-def _objections(config: Config, state: State, now: float) -> Iterator[str]:
+def _blockers(config: Config, state: State, now: float) -> Iterator[str]:
     """Yield the objections to revoking the lease. Any objection restarts the `silent_for` timer."""
     cluster = _fresh_cluster(config, state, now)
     if cluster is None:
@@ -187,8 +187,8 @@ def _cut_off(config: Config, state: State, now: float) -> bool:
     An outage of etcd alone does not count, because Patroni's failsafe mode may then keep the leader.
     """
     last = _cluster(state.cluster)
-    led = last is not None and last.lease is not None and last.lease.leader == config.node
-    if not led or last is None or last.paused or _fresh_cluster(config, state, now):
+    was_leader = last is not None and last.lease is not None and last.lease.leader == config.node
+    if not was_leader or last is None or last.paused or _fresh_cluster(config, state, now):
         return False
     own = fresh_views(state, config.limits.fresh, now).get(config.node)
     return own is not None and own.isolated
@@ -224,7 +224,7 @@ def _evidence(config: Config, state: State, now: float) -> dict[str, object]:
     cluster, views = _cluster(state.cluster), fresh_views(state, config.limits.fresh, now)
     lease = cluster.lease if cluster else None
     leader = lease.leader if lease else ""
-    reach = state.reach.get(leader)
+    reachability = state.reach.get(leader)
     return {
         "leader": leader,
         "lease": lease.id if lease else "",
@@ -233,7 +233,7 @@ def _evidence(config: Config, state: State, now: float) -> dict[str, object]:
         "remaining_s": lease.remaining if lease else None,
         "etcd_age_s": round(now - state.cluster.at, 3) if state.cluster else None,
         "silent_s": round(now - state.since, 3) if state.since is not None else None,
-        "tried_age_s": round(now - reach.at, 3) if reach else None,
+        "tried_age_s": round(now - reachability.at, 3) if reachability else None,
         "members": len(config.members),
         "blind": blind(config.node, views, leader),
         "seers": sorted(n for n, v in views.items() if leader in v.sees),

@@ -117,9 +117,9 @@ class Langflow:
     @contextmanager
     def api_key(self) -> Iterator[str]:
         """Provide a temporary API key, which LangFlow requires to run flows."""
-        made = self._send("POST", "api_key/", {"name": KEY_NAME})
-        with afterwards(lambda: self._remove_key(str(made["id"]))):
-            yield str(made["api_key"])
+        created = self._send("POST", "api_key/", {"name": KEY_NAME})
+        with afterwards(lambda: self._remove_key(str(created["id"]))):
+            yield str(created["api_key"])
 
     def _remove_key(self, identity: str) -> None:
         try:
@@ -157,9 +157,9 @@ class Langflow:
 
     def put(self, flow: Flow, project: str, before: Flow | None = None) -> None:
         """Create a flow under its id in the project with id `project`, or replace the existing flow `before`."""
-        had = before.document if before else {}
+        previous = before.document if before else {}
         # Clear only settings that were set: the editor shows no icon for an empty value, but the default icon for an unset one.
-        document = {key: empty for key, empty in EMPTY.items() if had.get(key)}
+        document = {key: empty for key, empty in EMPTY.items() if previous.get(key)}
         document |= {
             key: flow.document[key] for key in KEPT if key != "id" and flow.document.get(key)
         }
@@ -192,10 +192,10 @@ class Langflow:
             timeout=timeout,
         )
         # Use only the outputs: the rest of the response repeats the input, for example in an agent's steps.
-        said = [
+        messages = [
             output["message"]
             for run in answer["outputs"]
             for part in run["outputs"]
             for output in ((part or {}).get("outputs") or {}).values()
         ]
-        return json.dumps(said, ensure_ascii=False)
+        return json.dumps(messages, ensure_ascii=False)

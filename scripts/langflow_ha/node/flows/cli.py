@@ -78,16 +78,16 @@ def _log_in(arguments: argparse.Namespace) -> Langflow:
 
 def _pull(langflow: Langflow, arguments: argparse.Namespace) -> dict[str, Any]:
     """Return LangFlow's flows as text by file path, with secrets cleared and existing file names kept."""
-    there = {}
+    existing = {}
     for file in sorted(arguments.tree.glob("*/*.json")):
         path = file.relative_to(arguments.tree)
         try:
-            there[path.parts[0], str(json.loads(file.read_text("utf-8"))["id"])] = path
+            existing[path.parts[0], str(json.loads(file.read_text("utf-8"))["id"])] = path
         except (ValueError, TypeError, KeyError) as error:
             raise FlowsError(f"{path}: is not a flow with an id: {error!r}") from error
     live = langflow.flows()
     written, notes = {}, []
-    for (project, identity), path in there.items():
+    for (project, identity), path in existing.items():
         if identity not in live:
             notes.append(f"{path}: is not in LangFlow: git rm it, or a push creates it")
         elif live[identity].project != project:
@@ -97,7 +97,7 @@ def _pull(langflow: Langflow, arguments: argparse.Namespace) -> dict[str, Any]:
             arguments.project and flow.project not in arguments.project
         ):
             continue
-        path = str(there.get((flow.project, flow.id)) or _file(flow))
+        path = str(existing.get((flow.project, flow.id)) or _file(flow))
         notes += [
             f"{path}: node {field.node}, field {field.name}: the secret typed into it was left out"
             for field in typed_secrets(flow.document)
@@ -125,16 +125,16 @@ def work(arguments: argparse.Namespace, lines: list[str]) -> dict[str, Any]:
         tree = read(arguments.tree)
     else:
         tree, notes = judged(arguments.tree, arguments.lfx)
-    said: dict[str, Any] = {"flows": len(tree.flows), "notes": notes}
+    result: dict[str, Any] = {"flows": len(tree.flows), "notes": notes}
     if arguments.verb == "check":
-        return said
+        return result
     langflow = _log_in(arguments)
     live = langflow.flows()
     planned = steps(tree, live)
-    said["steps"] = [shown(step) for step in planned if step.state is not State.SAME]
-    said["different"] = different(planned, prune=arguments.prune)
+    result["steps"] = [shown(step) for step in planned if step.state is not State.SAME]
+    result["different"] = different(planned, prune=arguments.prune)
     if arguments.verb == "drift":
-        return said
+        return result
     no = refusals(planned, live, langflow.variables(), arguments.user, prune=arguments.prune)
     if no:
         raise FlowsError("\n".join(no))
@@ -142,7 +142,7 @@ def work(arguments: argparse.Namespace, lines: list[str]) -> dict[str, Any]:
         push(
             langflow, tree, planned, arguments.canary_project, prune=arguments.prune, tell=lines.append
         )  # fmt: skip
-    return said
+    return result
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -153,9 +153,9 @@ def main(argv: Sequence[str] | None = None) -> int:
         return USAGE
     lines: list[str] = []
     try:
-        said = work(arguments, lines)
+        result = work(arguments, lines)
     except (FlowsError, ConfigError, OSError) as error:
         print(json.dumps({"refused": str(error).splitlines(), "lines": lines}))
         return FAILED
-    print(json.dumps(said | {"lines": lines}))
+    print(json.dumps(result | {"lines": lines}))
     return OK

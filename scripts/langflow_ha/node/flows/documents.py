@@ -140,5 +140,5 @@ def _shown(value: Any, *, hidden: bool) -> str:
         return HIDDEN
     if isinstance(value, dict | list):
         return f"({len(value)} entries)"
-    told = json.dumps(value, ensure_ascii=False)
-    return told if len(told) <= LONGEST_VALUE else told[: LONGEST_VALUE - 1] + "…"
+    encoded = json.dumps(value, ensure_ascii=False)
+    return encoded if len(encoded) <= LONGEST_VALUE else encoded[: LONGEST_VALUE - 1] + "…"

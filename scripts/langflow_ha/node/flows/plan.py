@@ -24,8 +24,8 @@ def steps(tree: Tree, live: Mapping[str, Flow]) -> list[Step]:
         if before.project != flow.project:
             lines.insert(0, f"project: {before.project} -> {flow.project}")
         found.append(Step(State.CHANGE if lines else State.SAME, flow, before, tuple(lines)))
-    mine, projects = {flow.id for flow in tree.flows}, {flow.project for flow in tree.flows}
-    extra = [flow for flow in live.values() if flow.project in projects and flow.id not in mine]
+    tree_ids, projects = {flow.id for flow in tree.flows}, {flow.project for flow in tree.flows}
+    extra = [flow for flow in live.values() if flow.project in projects and flow.id not in tree_ids]
     return found + [
         Step(State.EXTRA, flow, flow) for flow in sorted(extra, key=lambda flow: flow.name)
     ]
@@ -52,13 +52,13 @@ def refusals(
     """Return the reasons why LangFlow would reject the flows or fail to run them."""
     found = []
     ours = {step.flow.id for step in planned if prune or step.state is not State.EXTRA}
-    staying = [flow for flow in live.values() if flow.id not in ours]
+    remaining = [flow for flow in live.values() if flow.id not in ours]
     changing = [step.flow for step in planned if step.state in (State.CREATE, State.CHANGE)]
     for flow in changing:
         found += [
             f"{flow.path}: LangFlow has another flow with the {key} {flow.document[key]!r} ({other.id}, project {other.project}): "
             "change it or remove the flow there, or take it into the tree"
-            for other in staying
+            for other in remaining
             for key in shared(flow, other)
         ]
         for name, field in variables(flow.document).items():

@@ -20,7 +20,7 @@ def try_out(langflow: Langflow, key: str, tree: Tree, flow: Flow, as_: Flow, tel
     if smoke.skip:
         tell(f"not run, as smoke.toml says: {as_.name}")
         return
-    begun = time.monotonic()
+    started = time.monotonic()
     try:
         answer = langflow.run(as_.id, key, smoke.input, smoke.timeout)
     except FlowsError as error:
@@ -29,7 +29,7 @@ def try_out(langflow: Langflow, key: str, tree: Tree, flow: Flow, as_: Flow, tel
         raise FlowsError(
             f"{flow.path}: {as_.name!r} ran, but {smoke.expect!r} is not in its answer: {answer[:400]}"
         )
-    tell(f"runs, {time.monotonic() - begun:.1f} s: {as_.name}")
+    tell(f"runs, {time.monotonic() - started:.1f} s: {as_.name}")
 
 
 @contextmanager
@@ -38,9 +38,9 @@ def _canaries(langflow: Langflow, project: str) -> Iterator[str]:
     for identity, name in langflow.projects().items():
         if name == project:
             langflow.remove_project(identity)
-    made = langflow.make_project(project)
-    with afterwards(lambda: langflow.remove_project(made)):
-        yield made
+    project_id = langflow.make_project(project)
+    with afterwards(lambda: langflow.remove_project(project_id)):
+        yield project_id
 
 
 def _rehearse(

@@ -110,8 +110,8 @@ def _smoke(name: str, values: Any, known: set[str]) -> Smoke:
     if not isinstance(values, dict) or values.keys() - keys.keys():
         raise FlowsError(f'{SMOKE_FILE}: ["{name}"] may have {", ".join(keys)}, nothing else')
     for key, value in values.items():
-        wanted = (int, float) if keys[key] is float else keys[key]
-        if not isinstance(value, wanted):
+        expected_type = (int, float) if keys[key] is float else keys[key]
+        if not isinstance(value, expected_type):
             raise FlowsError(
                 f'{SMOKE_FILE}: ["{name}"] {key} is {value!r}: must be {keys[key].__name__}'
             )

@@ -91,16 +91,16 @@ def learn(known: Iterable[Card], answer: Answer) -> list[Card]:
 
 def lines(known: Iterable[Card], answer: Answer | None) -> Iterator[str]:
     """Yield the metrics; `answer` is None if `nvidia-smi` failed."""
-    told = answer or {}
-    labels = {c: {"gpu": c.index, "uuid": c.uuid, "model": c.model} for c in (*known, *told)}
+    readings = answer or {}
+    labels = {c: {"gpu": c.index, "uuid": c.uuid, "model": c.model} for c in (*known, *readings)}
     yield from gauge("gpu_readable", "1 if nvidia-smi responds.", int(answer is not None))
-    up = [("", who, int(bool(told.get(card)))) for card, who in labels.items()]
+    up = [("", card_labels, int(bool(readings.get(card)))) for card, card_labels in labels.items()]
     yield from metric(f"{PREFIX}_up", "gauge", "1 if this known GPU responds; 0 if it is lost.", up)
     for spec in _METRICS.values():
         samples = [
-            ("", labels[card], figures[spec.name])
-            for card, figures in told.items()
-            if spec.name in figures
+            ("", labels[card], values[spec.name])
+            for card, values in readings.items()
+            if spec.name in values
         ]
         if samples:
             yield from metric(f"{PREFIX}_{spec.name}", spec.kind, spec.text, samples)

@@ -65,27 +65,27 @@ class Database:
 
     def look(self, question: Question) -> Poll:
         """Poll the database, and return an error in the result instead of raising it."""
-        began = self._clock()
+        started = self._clock()
         try:
             with self._connection.cursor() as cursor:
-                began = self._clock()  # connecting does not count as query time
+                started = self._clock()  # connecting does not count as query time
                 cursor.execute(_THERE)
-                there, now, size = cursor.fetchone()
+                table_exists, now, size = cursor.fetchone()
                 timeout = self._timeout * (1 + size // BYTES_PER_TIMEOUT)
                 cursor.execute("SET statement_timeout = %s", (round(1000 * timeout),))
                 runs: tuple[Run, ...] = ()
                 pending: tuple[Pending, ...] = ()
-                if there and question.since is not None:
+                if table_exists and question.since is not None:
                     since = datetime.fromtimestamp(question.since, UTC).isoformat()
                     cursor.execute(_RUNS, (since, self._most_runs))
                     runs = tuple(Run(*row) for row in cursor.fetchall())
-                if there:
+                if table_exists:
                     cursor.execute(PENDING)
                     pending = tuple(Pending(*row) for row in cursor.fetchall())
         except ConnectionError as error:
             # Waiting for a connection puts no load on the database, so it does not delay the next poll.
             return Poll(self._clock(), 0.0, error=str(error))
         except OSError as error:
-            return Poll(began, self._clock() - began, error=str(error))
+            return Poll(started, self._clock() - started, error=str(error))
         full = len(runs) >= self._most_runs
-        return Poll(began, self._clock() - began, "", now, runs, full, pending)
+        return Poll(started, self._clock() - started, "", now, runs, full, pending)

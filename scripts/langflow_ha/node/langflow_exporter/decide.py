@@ -37,8 +37,8 @@ LONGEST_PAUSE = 240.0
 
 def decide(config: Config, state: State, looks: Sequence[Poll], now: float) -> Decision:
     """Return the state after these polls, and the next query if one is due."""
-    for look in looks:
-        state = _taken(config.limits, replace(state, asked_at=None), look)
+    for poll in looks:
+        state = _apply_poll(config.limits, replace(state, asked_at=None), poll)
     if state.asked_at is not None or now < state.next_at:
         return Decision(state, None)
     return Decision(replace(state, asked_at=now), _question(config.limits, state))
@@ -51,34 +51,34 @@ def _question(limits: Limits, state: State) -> Question:
     return Question(max(since, state.began))
 
 
-def _taken(limits: Limits, state: State, look: Poll) -> State:
-    pause = min(look.took / limits.share, LONGEST_PAUSE)
+def _apply_poll(limits: Limits, state: State, poll: Poll) -> State:
+    pause = min(poll.took / limits.share, LONGEST_PAUSE)
     rest = max(limits.interval, pause)
-    state = replace(state, next_at=look.at + look.took + rest, took=look.took, error=look.error)
-    if look.error:
+    state = replace(state, next_at=poll.at + poll.took + rest, took=poll.took, error=poll.error)
+    if poll.error:
         return replace(state, failures=state.failures + 1)
     if state.began is None:
-        state = replace(state, began=look.now, cursor=look.now)
-    new = [run for run in look.runs if run.id not in state.seen]
+        state = replace(state, began=poll.now, cursor=poll.now)
+    new = [run for run in poll.runs if run.id not in state.seen]
     flows = _counted(limits, state.flows, new)
     recent = [*state.recent, *(Recent(r.ended, _place(flows, r.flow), r.ok) for r in new)]
-    cursor = max(state.cursor, look.runs[-1].ended) if look.full else look.now
-    met_again = cursor - limits.overlap
+    cursor = max(state.cursor, poll.runs[-1].ended) if poll.full else poll.now
+    overlap_start = cursor - limits.overlap
     return replace(
         state,
         cursor=cursor,
-        behind=look.full,
+        behind=poll.full,
         seen={
             id_: ended
             for id_, ended in [*state.seen.items(), *((run.id, run.ended) for run in new)]
-            if ended >= met_again
+            if ended >= overlap_start
         },
         flows=flows,
-        recent=tuple(run for run in recent if run.ended > look.now - limits.window),
-        pending=_folded(flows, limits, look.pending),
-        looked_at=look.at,
+        recent=tuple(run for run in recent if run.ended > poll.now - limits.window),
+        pending=_folded(flows, limits, poll.pending),
+        looked_at=poll.at,
         # With a backlog, skip the interval and pause only as long as `share` requires.
-        next_at=look.at + pause if look.full else state.next_at,
+        next_at=poll.at + pause if poll.full else state.next_at,
     )
 
 
@@ -87,16 +87,16 @@ def _counted(limits: Limits, before: dict[str, Flow], runs: Iterable[Run]) -> di
     for run in runs:
         _ensure_entry(flows, limits.flows, run)
         key = _place(flows, run.flow)
-        flows[key] = _with(flows[key], run, run.name if key == run.flow else flows[key].name)
+        flows[key] = _add_run(flows[key], run, run.name if key == run.flow else flows[key].name)
     return flows
 
 
-def _ensure_entry(flows: dict[str, Flow], most: int, run: Run) -> None:
+def _ensure_entry(flows: dict[str, Flow], max_flows: int, run: Run) -> None:
     """Ensure that a run has an entry to be counted in: its flow's, which may replace an idle flow, or OTHER."""
     if run.flow in flows:
         return
     own = [key for key in flows if key != OTHER]
-    if len(own) >= most:
+    if len(own) >= max_flows:
         idle = min(own, key=lambda key: flows[key].last)
         if run.ended - flows[idle].last < IDLE:
             flows.setdefault(OTHER, Flow(OTHER))
@@ -109,7 +109,7 @@ def _place(flows: dict[str, Flow], flow: str) -> str:
     return flow if flow in flows else OTHER
 
 
-def _with(flow: Flow, run: Run, name: str) -> Flow:
+def _add_run(flow: Flow, run: Run, name: str) -> Flow:
     buckets = list(flow.buckets)
     if (index := bisect_left(BUCKETS, run.seconds)) < len(BUCKETS):
         buckets[index] += 1

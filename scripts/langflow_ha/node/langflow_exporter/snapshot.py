@@ -44,11 +44,11 @@ def metrics_text(snap: Snapshot, now: float) -> bytes:
     """Return the metrics in Prometheus's text format."""
     # Omit stale gauges after a failed poll, because they could mask the other exporter's current values in a maximum. Counters stay, and catch up
     # later.
-    present = [*_window(snap), *_pending(snap)] if _knows(snap.state) else []
-    return page([*_flows(snap), *present, *_itself(snap, now)])
+    present = [*_window(snap), *_pending(snap)] if _last_poll_succeeded(snap.state) else []
+    return page([*_flows(snap), *present, *_exporter_metrics(snap, now)])
 
 
-def _knows(state: State) -> bool:
+def _last_poll_succeeded(state: State) -> bool:
     return state.looked_at is not None and not state.error
 
 
@@ -77,9 +77,11 @@ def _window(snap: Snapshot) -> Iterator[str]:
     flows = sorted(state.flows.items())
     ended = Counter(run.flow for run in state.recent)
     failed = Counter(run.flow for run in state.recent if not run.ok)
-    pace = [("", _labels(key, flow), ended[key] / window) for key, flow in flows]
+    throughput = [("", _labels(key, flow), ended[key] / window) for key, flow in flows]
     over = f"over the last {window:g} s"
-    yield from metric("langflow_throughput", "gauge", f"Finished runs per second, {over}.", pace)
+    yield from metric(
+        "langflow_throughput", "gauge", f"Finished runs per second, {over}.", throughput
+    )
     # A rate is undefined for a flow without runs.
     rates = [
         (_labels(key, flow), failed[key] / ended[key]) for key, flow in flows if ended[key] > 0
@@ -116,11 +118,16 @@ def _pending(snap: Snapshot) -> Iterator[str]:
     yield from metric("langflow_oldest_queued_run_seconds", "gauge", text, [("", {}, queued)])
 
 
-def _itself(snap: Snapshot, now: float) -> Iterator[str]:
+def _exporter_metrics(snap: Snapshot, now: float) -> Iterator[str]:
     state = snap.state
     age = float("inf") if state.looked_at is None else now - state.looked_at
     for name, kind, text, value in (
-        ("up", "gauge", "1 if the last database poll succeeded.", float(_knows(state))),
+        (
+            "up",
+            "gauge",
+            "1 if the last database poll succeeded.",
+            float(_last_poll_succeeded(state)),
+        ),
         ("look_seconds", "gauge", "Duration of the last database poll.", state.took),
         ("look_age_seconds", "gauge", "Age of the last successful database poll.", age),
         ("look_failures_total", "counter", "Failed database polls.", state.failures),

@@ -43,8 +43,8 @@ def run(config: Config) -> None:
             raise RuntimeError("a sender thread has died; see the error above")
         snap = {name: sender.shown for name, sender in senders.items()}
         server.publish(snap)
-        away = [f"{name}: {shown.error}" for name, shown in snap.items() if shown.error]
-        return "; ".join(away) or f"shipping to {', '.join(snap)}"
+        errors = [f"{name}: {shown.error}" for name, shown in snap.items() if shown.error]
+        return "; ".join(errors) or f"shipping to {', '.join(snap)}"
 
     loop.run(step, _PULSE)
     # The sender threads end with the process, and journalctl with the cgroup. Batches not yet durable are resent after a restart.

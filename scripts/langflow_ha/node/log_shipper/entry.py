@@ -55,12 +55,12 @@ def _record(
     priority = _text(fields.get("PRIORITY"))
     trace, flow = _TRACE.search(text), _FLOW.search(text)
     # Trust the UNIT field only in systemd's own messages, because any process can set it.
-    about = fields.get("UNIT") if fields.get("_PID") == "1" else None
+    subject_unit = fields.get("UNIT") if fields.get("_PID") == "1" else None
     found = {
         "_time": f"{micros}000",
         "_msg": shown or " ",
         "node": node,
-        "unit": _text(about or fields.get("_SYSTEMD_UNIT")),
+        "unit": _text(subject_unit or fields.get("_SYSTEMD_UNIT")),
         "identifier": _text(fields.get("SYSLOG_IDENTIFIER")),
         "pid": _text(fields.get("_PID")),
         "priority": priority,

@@ -38,7 +38,7 @@ class _Rule:
     replacement: str | Callable[[re.Match[str]], str]
 
 
-def _in_its_quotes(match: re.Match[str]) -> str:
+def _quoted_mask(match: re.Match[str]) -> str:
     """Return the name and the mask with the value's original quotes, so that JSON stays valid."""
     value = match["value"]
     quote = next((q for q in ('\\"', '"', "'") if value.startswith(q)), "")
@@ -74,13 +74,13 @@ _RULES = (
     # name: value, name=value, "name": "value", 'name': 'value'
     _rule(
         rf"(?P<name>{_BEGINS}{_NAME_OF_ONE}\\?[\"']?\s*+(?>=>|[:=])\s*+)(?P<value>{_VALUE})",
-        _in_its_quotes,
+        _quoted_mask,
         re.I,
     ),
     # --name value on a command line. In JSON, a line's first word follows a quote or an escape.
     _rule(
         rf"(?P<name>(?:^|[\s\"'{_BREAK}])--?[\w-]*{_NAME_OF_ONE}\s++)(?!-)(?P<value>{_VALUE})",
-        _in_its_quotes,
+        _quoted_mask,
         re.I,
     ),
 )

@@ -19,7 +19,7 @@ class Progress:
 
 
 def acknowledged(progress: Progress, cursor: str, now: float) -> Progress:
-    """Record that the store acknowledged a batch that ends at the cursor."""
+    """Record that the log store acknowledged a batch that ends at the cursor."""
     return replace(progress, fresh=(*progress.fresh, (now, cursor)))
 
 

@@ -27,7 +27,7 @@ class Deliver(Protocol):
     """The interface of a log store."""
 
     def deliver(self, body: bytes) -> None:
-        """Return once the store has acknowledged the batch, or raise `OSError`."""
+        """Return once the log store has acknowledged the batch, or raise `OSError`."""
 
     def life(self) -> str:
         """Return a value that identifies the store's current process, or raise `OSError`."""
@@ -77,7 +77,7 @@ class Sender:
     def step(self) -> None:
         """Deliver one batch, or after a failure pause and rewind to the last durable cursor."""
         try:
-            self._carry()
+            self._send_next_batch()
             self._advance_cursor()
         except OSError as error:
             self._fail(str(error))
@@ -89,7 +89,7 @@ class Sender:
             self._journal.close()
         self._journal = None
 
-    def _carry(self) -> None:
+    def _send_next_batch(self) -> None:
         lines = self._read_journal()
         entries = self._entries(lines)
         if not entries:

@@ -9,7 +9,7 @@ from langflow_ha.node.runtime.pages import as_json
 from langflow_ha.node.runtime.prometheus import Sample, metric, page
 
 Snapshot = Mapping[str, Shown]
-"""By the store's name."""
+"""Keyed by the log store's name."""
 
 
 def lag(shown: Shown, wall: float) -> float:

@@ -20,7 +20,7 @@ _MOST_OF_AN_ERROR = 300
 
 
 class RejectedError(ConnectionError):
-    """The store answered 400: it objects to the request itself."""
+    """The log store returned 400: it rejects the request itself."""
 
 
 class Store:
@@ -34,7 +34,7 @@ class Store:
         self._used_at = 0.0
 
     def deliver(self, body: bytes) -> None:
-        """Return once the store has acknowledged, or raise `OSError`, in which case delivery is uncertain."""
+        """Return once the log store has acknowledged, or raise `OSError`, in which case delivery is uncertain."""
         self._ask("POST", PATH, body)
 
     def life(self) -> str:
@@ -52,15 +52,15 @@ class Store:
         try:
             self._connection.request(method, path, body)
             answer = self._connection.getresponse()
-            said = answer.read()
+            response_body = answer.read()
         except http.client.HTTPException as error:
             raise ConnectionError(f"no HTTP answer: {error!r}") from error
         if not 200 <= answer.status < 300:
-            text = " ".join(said[:_MOST_OF_AN_ERROR].decode("utf-8", "replace").split())
+            text = " ".join(response_body[:_MOST_OF_AN_ERROR].decode("utf-8", "replace").split())
             kind = RejectedError if answer.status == 400 else ConnectionError
             raise kind(f"refused with {answer.status}: {text}")
         self._used_at = self._clock()
-        return said
+        return response_body
 
     def close(self) -> None:
         """Close the connection."""

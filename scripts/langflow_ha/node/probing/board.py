@@ -40,20 +40,20 @@ def observe(probe: Probe, clock: Clock) -> Observation:
 
     The observation carries the probe's start time, so it never appears newer than it is.
     """
-    asked = clock()
+    started = clock()
     try:
         found = probe.ask()
     except TimeoutError:
         detail = f"no answer in {probe.pace.timeout:g} s"
-        return Observation(probe.check, asked, Outcome.TIMED_OUT, detail)
+        return Observation(probe.check, started, Outcome.TIMED_OUT, detail)
     except ConnectionRefusedError as error:
-        return Observation(probe.check, asked, Outcome.FAILED, str(error), refused=True)
+        return Observation(probe.check, started, Outcome.FAILED, str(error), refused=True)
     except HttpError as error:
-        return Observation(probe.check, asked, Outcome.FAILED, str(error), answered=True)
+        return Observation(probe.check, started, Outcome.FAILED, str(error), answered=True)
     except Exception as error:  # a bug in a probe must not count as healthy
-        return Observation(probe.check, asked, Outcome.FAILED, str(error) or type(error).__name__)
+        return Observation(probe.check, started, Outcome.FAILED, str(error) or type(error).__name__)
     peer = found if isinstance(found, PeerView) else None
-    return Observation(probe.check, asked, Outcome.OK, peer=peer, found=found)
+    return Observation(probe.check, started, Outcome.OK, peer=peer, found=found)
 
 
 class Board:
@@ -101,11 +101,11 @@ def start(all_probes: tuple[Probe, ...], board: Board, clock: Clock) -> None:
 def _keep_asking(probe: Probe, board: Board, clock: Clock) -> None:
     failures = 0
     while True:
-        begun = clock()
+        started = clock()
         observation = observe(probe, clock)
         board.post(observation)
         failures = 0 if observation.ok else failures + 1
-        time.sleep(max(0.01, begun + next_after(probe.pace, failures) - clock()))
+        time.sleep(max(0.01, started + next_after(probe.pace, failures) - clock()))
 
 
 def next_after(pace: Pace, failures: int) -> float:

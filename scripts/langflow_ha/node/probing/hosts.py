@@ -39,16 +39,16 @@ def try_hosts(hosts: Iterable[Host], suspects: Suspects, timeout: float) -> Iter
 def evenly(questions: Iterable[Question], poll: float, timeout: float) -> tuple[Probe, ...]:
     """Run each probe every `poll` seconds regardless of its result, without rise or fall thresholds."""
     pace = Pace(poll, timeout, poll, fall=1, fall_timeout=1, rise=1)
-    return tuple(Probe(check, pace, ask) for check, ask in questions)
+    return tuple(Probe(check, pace, query) for check, query in questions)
 
 
 def every_way(host: Host, suspects: Suspects, timeout: float) -> Callable[[], Reach]:
     """Build a probe of all the host's addresses and ports. Only suspects are probed, to keep healthy hosts' logs clean."""
 
-    def ask() -> Reach:
+    def query() -> Reach:
         if host.name not in suspects.names:
             return Reach(asked=False)
-        ways = [(address, port) for address in host.addresses for port in host.ports]
-        return Reach(asked=True, answered=who_answers(ways, timeout))
+        endpoints = [(address, port) for address in host.addresses for port in host.ports]
+        return Reach(asked=True, answered=who_answers(endpoints, timeout))
 
-    return ask
+    return query

@@ -21,7 +21,7 @@ def ask_peer(net: Http, peer: Member, port: int, timeout: float) -> Callable[[],
     """Build the probe that fetches the view of `peer`'s health agent. `timeout` is in seconds."""
     url = f"http://{url_host(peer.address)}:{port}/peer"
 
-    def ask() -> PeerView:
+    def query() -> PeerView:
         reply = net.http_get(url, timeout, want_body=True)
         if reply.status != 200:
             raise ConnectionError(f"HTTP {reply.status}")
@@ -30,7 +30,7 @@ def ask_peer(net: Http, peer: Member, port: int, timeout: float) -> Callable[[],
             raise ConnectionError(f"{url} is {view.name}, not {peer.name}")
         return view
 
-    return ask
+    return query
 
 
 def parse_peer(body: bytes) -> PeerView:

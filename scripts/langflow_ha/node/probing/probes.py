@@ -127,9 +127,9 @@ def link_up(interface: str) -> bool:
         return False
 
 
-def _has_ipv6(table: str, wanted: str) -> bool:
+def _has_ipv6(table: str, address: str) -> bool:
     try:
         lines = read_small(table).splitlines()
     except FileNotFoundError:  # IPv6 is disabled
         return False
-    return any(line.startswith(wanted + " ") for line in lines)
+    return any(line.startswith(address + " ") for line in lines)

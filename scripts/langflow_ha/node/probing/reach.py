@@ -29,11 +29,11 @@ def who_answers(ways: Iterable[tuple[str, int]], timeout: float) -> str:
                 family = socket.AF_INET6 if ":" in address else socket.AF_INET
                 link = socket.socket(family, socket.SOCK_STREAM)
                 link.setblocking(False)
-                way = f"{address} port {port}"
-                waiting.register(link, selectors.EVENT_WRITE, way)
+                endpoint = f"{address} port {port}"
+                waiting.register(link, selectors.EVENT_WRITE, endpoint)
                 code = link.connect_ex((address, port))
                 if code != errno.EINPROGRESS and _settled(waiting, link, code):
-                    return way
+                    return endpoint
             while waiting.get_map() and (left := end - time.monotonic()) > 0:
                 for key, _ in waiting.select(left):
                     link = key.fileobj  # type: ignore[assignment]

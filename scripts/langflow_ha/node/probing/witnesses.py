@@ -65,13 +65,13 @@ def signs_of_life(
     if about not in hosts.unanswered:
         yield f"{about}: its health agent answers, or was not probed yet"
     seen = hosts.reach.get(about)
-    reach = seen.what if seen and now - seen.at <= fresh else None
-    if not isinstance(reach, Reach) or not reach.asked:
+    reachability = seen.what if seen and now - seen.at <= fresh else None
+    if not isinstance(reachability, Reach) or not reachability.asked:
         yield f"{about}: no recent probe of all its addresses and ports"
-    elif reach.answered:
-        yield f"{about}: answers at {reach.answered}"
+    elif reachability.answered:
+        yield f"{about}: answers at {reachability.answered}"
     views = fresh_views(hosts, fresh, now)
-    if seers := sorted(name for name, view in views.items() if about in view.sees):
-        yield f"{about}: seen by {', '.join(seers)}"
+    if observers := sorted(name for name, view in views.items() if about in view.sees):
+        yield f"{about}: seen by {', '.join(observers)}"
     if len(blind(node, views, about)) < majority:
         yield f"fewer than {majority} members report that they cannot reach {about}"

@@ -44,12 +44,12 @@ class Listener:
 
     def listen(self, address: str, port: int) -> int:
         """Bind a port as `bound` does, and return its number. Call this before `run`."""
-        door = bound(address, port)
-        door.setblocking(False)
+        server_socket = bound(address, port)
+        server_socket.setblocking(False)
         # Wake the thread only once, when the request has arrived too.
-        door.setsockopt(socket.IPPROTO_TCP, socket.TCP_DEFER_ACCEPT, 1)
-        self._selector.register(door, selectors.EVENT_READ, door)
-        return int(door.getsockname()[1])
+        server_socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_DEFER_ACCEPT, 1)
+        self._selector.register(server_socket, selectors.EVENT_READ, server_socket)
+        return int(server_socket.getsockname()[1])
 
     def run(self) -> None:
         """Start the server thread."""
@@ -67,25 +67,27 @@ class Listener:
             next_late = min((one.until - now for one in self._waiting), default=None)
             for key, _ in self._selector.select(next_late):
                 if isinstance(key.data, _Conversation):
-                    self._go_on(self._take(key.data))
+                    self._advance(self._take(key.data))
                 else:
                     self._accept(key.data)
 
-    def _accept(self, door: socket.socket) -> None:
+    def _accept(self, server_socket: socket.socket) -> None:
         try:
-            link, _ = door.accept()
+            link, _ = server_socket.accept()
         except OSError:  # the client disconnected, or no file descriptors are left
             time.sleep(0.01)
             return
         link.setblocking(False)
-        self._go_on(_Conversation(link, self._converse(link), time.monotonic() + REQUEST_TIMEOUT))
+        self._advance(
+            _Conversation(link, self._handle_connection(link), time.monotonic() + REQUEST_TIMEOUT)
+        )
 
     def _take(self, conversation: _Conversation) -> _Conversation:
         self._waiting.remove(conversation)
         self._selector.unregister(conversation.link)
         return conversation
 
-    def _go_on(self, conversation: _Conversation) -> None:
+    def _advance(self, conversation: _Conversation) -> None:
         """Advance a connection. Only waiting connections are capped, so slow clients cannot lock out complete requests."""
         try:
             event = next(conversation.waits, None)
@@ -100,7 +102,7 @@ class Listener:
         else:
             conversation.link.close()
 
-    def _converse(self, link: socket.socket) -> Iterator[int]:
+    def _handle_connection(self, link: socket.socket) -> Iterator[int]:
         head = b""
         while END_OF_HEAD not in head:
             try:

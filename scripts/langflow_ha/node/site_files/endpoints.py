@@ -58,17 +58,19 @@ class Endpoints:
     @contextmanager
     def watch(self, endpoints: Sequence[str]) -> Iterator[Callable[[], list[str]]]:
         """Probe in the background, and yield a function that returns the silent endpoints."""
-        heard = dict.fromkeys(endpoints, time.monotonic())
+        last_response = dict.fromkeys(endpoints, time.monotonic())
         done = threading.Event()
 
         def probe(endpoint: str) -> None:
             while not done.wait(INTERVAL):
                 if self.status(endpoint):
-                    heard[endpoint] = time.monotonic()
+                    last_response[endpoint] = time.monotonic()
 
         for endpoint in endpoints:
             threading.Thread(target=probe, args=[endpoint], daemon=True).start()
         try:
-            yield lambda: [e for e in endpoints if time.monotonic() - heard[e] > SILENT_SECONDS]
+            yield lambda: [
+                e for e in endpoints if time.monotonic() - last_response[e] > SILENT_SECONDS
+            ]
         finally:
             done.set()

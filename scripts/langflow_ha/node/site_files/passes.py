@@ -21,7 +21,7 @@ from langflow_ha.node.site_files.rclone import IncompleteError, Rclone, in_share
 DELETED = ".langflow-ha-deleted"
 PROBE = ".langflow-ha-probe-"
 LOCAL = (*KEY_FILES, "alembic/**", f"{DELETED}/**", f"{PROBE}*")
-"""What each site has for itself. LangFlow writes its migration log to alembic/."""
+"""Paths that are local to each site. LangFlow writes its migration log to alembic/."""
 FILTER = tuple(f"--exclude=/{name}" for name in LOCAL)
 NO_UPLOADS = ("--exclude=/*", "--exclude=/profile_pictures/**", "--exclude=/migrations/**")
 """LangFlow puts these into an empty share when it starts."""
@@ -44,7 +44,7 @@ def run(config: Config, work: Callable[[Rclone], None], refusal: Callable[[], st
 def _run_one(
     config: Config, tenant: str, work: Callable[[Rclone], None], refusal: Callable[[], str]
 ) -> None:
-    """Do the work with the live endpoints in turn until it succeeds. Nothing is done if both sites use one store."""
+    """Do the work with the live endpoints in turn until it succeeds. Nothing is done if both sites use the same storage."""
     if reason := refusal():
         raise IncompleteError(reason)
     if not config.directory and _bucket(config.own) == _bucket(config.peer):
@@ -106,14 +106,14 @@ def move_deleted(rclone: Rclone, today: date, days: int) -> None:
     if not json.loads(rclone("size", "--json", *FILTER, *NO_UPLOADS, rclone.peer))["count"]:
         print("The other site has no files, so none is moved aside here.", file=sys.stderr)
         return
-    aside = f"{rclone.own}/{DELETED}"
-    rclone("sync", *FILTER, f"--backup-dir={aside}/{today}", rclone.peer, rclone.own)
+    deleted_directory = f"{rclone.own}/{DELETED}"
+    rclone("sync", *FILTER, f"--backup-dir={deleted_directory}/{today}", rclone.peer, rclone.own)
     found = rclone(
         "lsf", "-R", "--max-depth=2", "--dirs-only", f"--include=/{DELETED}/*/**", rclone.own
     )
     names = [Path(line).name for line in found.splitlines() if line.startswith(DELETED)]
     for name in decide.expired(names, today, days):
-        rclone("delete", "--rmdirs", f"--include=/{name}/**", aside)
+        rclone("delete", "--rmdirs", f"--include=/{name}/**", deleted_directory)
 
 
 def keep(rclone: Rclone, directory: Path) -> None:

@@ -1,4 +1,4 @@
-"""Run rclone between one endpoint of each site, and kill it when it must not go on."""
+"""Run rclone between one endpoint of each site, and kill it when it must stop."""
 
 from __future__ import annotations
 

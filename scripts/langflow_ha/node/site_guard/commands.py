@@ -112,14 +112,14 @@ def change(config: Config, expected: tuple[int, str], record: Record, *, clone: 
 
 
 def fence(record: Record) -> None:
-    """Tell this node's guard about a newer record. This needs no etcd."""
+    """Notify this node's guard of a newer record. This needs no etcd."""
     saved = gather.saved_record()
     if saved is None or saved.term < record.term:
         act.save(replace(record, mode=STOPPED))
 
 
 def arm(config: Config, record: Record) -> None:
-    """Give the witness the writer's record, which lets the standby take over by itself."""
+    """Give the witness the writer's record, which lets the standby take over automatically."""
     store = stores(config)[WITNESS]
     witness = store.read_any()
     if witness.record and witness.record.term > record.term:
@@ -143,7 +143,7 @@ def _require_stopped(config: Config) -> None:
 
 
 def keep_once(config: Config, epoch: int, fork_xid: int) -> str:
-    """Keep the former writer's data unless that is done, and return the report as JSON."""
+    """Keep the previous writer's data unless that is done, and return the report as JSON."""
     # An interrupted controller can leave the previous command running.
     with (RUNTIME / "keep.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)

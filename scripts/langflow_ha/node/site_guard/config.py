@@ -43,7 +43,7 @@ class Limits:
     lease: float
     """With automatic failover, the writer stops after this long without an acknowledgement from the other site or the witness."""
     silence: float
-    """The standby is promoted after it and the witness have heard nothing for this long."""
+    """The standby is promoted after it and the witness have received no heartbeat for this long."""
     automatic_loss: float
     """No automatic failover if it would lose more than this."""
     switchover_database_lag: float
@@ -89,7 +89,7 @@ def load(path: Path) -> Config:
     if config.first_writer not in (config.site.name, config.peer.name):
         fix = f"must be {config.site.name} or {config.peer.name}"
         raise ConfigError("first_writer", config.first_writer, fix)
-    if config.limits.silence < (least := config.limits.lease + STOP_SECONDS):
-        fix = f"must be at least {least:g}, or both sites could write at once"
+    if config.limits.silence < (minimum := config.limits.lease + STOP_SECONDS):
+        fix = f"must be at least {minimum:g}, or both sites could write at once"
         raise ConfigError("limits.silence", config.limits.silence, fix)
     return config

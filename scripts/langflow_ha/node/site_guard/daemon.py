@@ -43,7 +43,7 @@ class Guard:
 
     def step(self) -> str:
         """Run one round, and return a line that describes the site."""
-        config, began = self._config, time.time()
+        config, started = self._config, time.time()
         seen = self._gather()
         decision = decide(config, self._memory, seen, boottime(), time.time())
         # Fence first: the writes below may wait for timeouts.
@@ -65,7 +65,7 @@ class Guard:
             text = page(status.metrics(document, may_write=may_write)).decode()
             write_atomically(Path(config.metrics_file), text)
         self._memory = decision.memory
-        self._write_all(seen, decision, began)
+        self._write_all(seen, decision, started)
         waits = config.has_database and document["mode"] == WRITING and not may_write
         return f"{document['mode']}, writer {document['writer']}" + (", unconfirmed" * waits)
 
@@ -90,16 +90,18 @@ class Guard:
         self._writers.append(self._writers.pop(0))
         return None
 
-    def _write_all(self, seen: Seen, decision: Decision, began: float) -> None:
+    def _write_all(self, seen: Seen, decision: Decision, started: float) -> None:
         sent_at = boottime()
-        jobs = {p: self._pool.submit(self._write, p, seen, decision, began) for p in seen.registers}
+        jobs = {
+            p: self._pool.submit(self._write, p, seen, decision, started) for p in seen.registers
+        }
         for place, job in jobs.items():
             with suppress(OSError):
                 if job.result():
                     self._memory = acknowledged(self._memory, place, sent_at)
         write_atomically(_LEASE, repr(self._memory.acknowledged_at))
 
-    def _write(self, place: str, seen: Seen, decision: Decision, began: float) -> bool:
+    def _write(self, place: str, seen: Seen, decision: Decision, started: float) -> bool:
         """Make this round's write to one etcd. Return True if it was a heartbeat that succeeded."""
         store, register = self._stores[place], seen.registers[place]
         if record := decision.writes.get(place):
@@ -112,10 +114,10 @@ class Guard:
                 print(f"stored in the {place} etcd: {record}")
             return False
         if place == OWN:
-            self._publish(register, seen, began)
+            self._publish(register, seen, started)
         return place in decision.heartbeat_to and store.beat(register)
 
-    def _publish(self, own: Register, seen: Seen, began: float) -> None:
+    def _publish(self, own: Register, seen: Seen, started: float) -> None:
         config, store = self._config, self._stores[OWN]
         release = gather.release() if config.has_langflow else None
         if release and release != own.releases.get(config.node):
@@ -127,7 +129,7 @@ class Guard:
             store.write(own, own.record)
         elif seen.member.role == "standby_leader":
             files_at = gather.files_copied_at()
-            self._samples, progress = status.track(config, self._samples, seen, began, files_at)
+            self._samples, progress = status.track(config, self._samples, seen, started, files_at)
             if progress != own.progress:
                 store.publish_progress(own, progress)
 

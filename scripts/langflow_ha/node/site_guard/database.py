@@ -18,14 +18,14 @@ RESERVE_BYTES = 2 << 30
 
 @dataclass(frozen=True, slots=True)
 class Data:
-    """What a data directory says about itself."""
+    """The state recorded in a data directory."""
 
     system: str
     state: str
     """As pg_controldata prints it: `shut down`, `in production`, `shut down in recovery`, …"""
     checkpoint: int
     history: tuple[int, ...]
-    """The WAL positions at which its timelines began, oldest first."""
+    """The WAL positions at which its timelines started, oldest first."""
 
 
 def program(

@@ -102,7 +102,7 @@ def decide(config: Config, before: Memory, seen: Seen, now: float, wall: float) 
     if writer and record.mode != FOLLOWING and lease_end is not None and now >= lease_end:
         fence = KILL
 
-    beating = writer and record.mode != FOLLOWING
+    sends_heartbeat = writer and record.mode != FOLLOWING
     return Decision(
         memory,
         record,
@@ -112,7 +112,7 @@ def decide(config: Config, before: Memory, seen: Seen, now: float, wall: float) 
         heartbeat_to=tuple(
             place
             for place in seen.registers
-            if beating
+            if sends_heartbeat
             and _holds(seen, place, record)
             and (place != OWN or (confirmed and permit > now))
         ),
@@ -132,9 +132,9 @@ def valid_record(config: Config, seen: Seen) -> Record | None:
     newest = max([current, *others, seen.saved or current], key=lambda record: record.term)
     if newest.term == current.term:
         return current
-    # A former writer does not follow by itself: that would rewind the writes that only it has.
-    stays = current.mode == FOLLOWING or newest.writer == config.site.name == current.writer
-    return replace(newest, mode=current.mode if stays else STOPPED)
+    # A previous writer does not follow automatically: that would rewind the writes that only it has.
+    keeps_mode = current.mode == FOLLOWING or newest.writer == config.site.name == current.writer
+    return replace(newest, mode=current.mode if keeps_mode else STOPPED)
 
 
 def silence(memory: Memory, seen: Seen, place: str, now: float) -> float:
@@ -200,9 +200,9 @@ def _writes(
 def promotion_obstacle(config: Config, memory: Memory, seen: Seen, now: float, wall: float) -> str:
     """Return why an automatic failover would do harm; "" if it would not."""
     own = seen.registers[OWN]
-    last_heard = wall - min(silence(memory, seen, place, now) for place in (OWN, WITNESS))
+    last_heartbeat = wall - min(silence(memory, seen, place, now) for place in (OWN, WITNESS))
     complete = own.progress.database_at
-    if complete is None or last_heard - complete > config.limits.automatic_loss:
+    if complete is None or last_heartbeat - complete > config.limits.automatic_loss:
         return f"it could lose more than {config.limits.automatic_loss:g} s of writes"
     here = {(r.version, r.key) for n, r in own.releases.items() if n in config.site.langflows}
     if here != {(r.version, r.key) for r in own.progress.writer_releases}:

@@ -22,18 +22,18 @@ _FILES_PASS = Path("/var/lib/langflow-ha-site-files/last.json")
 def member(address: str, tls: ssl.SSLContext) -> Member:
     """Ask one Patroni about its server."""
     try:
-        told = json.loads(request("GET", f"https://{address}:8008/patroni", TIMEOUT, tls=tls)[1])
+        status = json.loads(request("GET", f"https://{address}:8008/patroni", TIMEOUT, tls=tls)[1])
     except (OSError, ValueError):
         return Member()
-    wal = told.get("xlog") or {}
+    wal = status.get("xlog") or {}
     return Member(
-        role=told.get("role", "") if wal else "",
-        state=told.get("state", ""),
-        streaming=told.get("replication_state") == "streaming",
-        timeline=told.get("timeline") or 0,
+        role=status.get("role", "") if wal else "",
+        state=status.get("state", ""),
+        streaming=status.get("replication_state") == "streaming",
+        timeline=status.get("timeline") or 0,
         received=wal.get("location") or wal.get("received_location") or 0,
         replayed=wal.get("location") or wal.get("replayed_location") or 0,
-        paused=bool(told.get("pause")),
+        paused=bool(status.get("pause")),
     )
 
 
@@ -58,7 +58,7 @@ def release() -> Release | None:
 
 
 def files_copied_at() -> float | None:
-    """Return when this node's last complete copy of the files began."""
+    """Return when this node's last complete copy of the files started."""
     try:
         return float(json.loads(_FILES_PASS.read_bytes())["started"])
     except (OSError, ValueError, KeyError):

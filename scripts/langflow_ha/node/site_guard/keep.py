@@ -1,4 +1,4 @@
-"""Keep what only a former writer has, before it is rewound: a dump of each database, its own rows, and its own files."""
+"""Keep what only a previous writer has, before it is rewound: a dump of each database, its own rows, and its own files."""
 
 from __future__ import annotations
 

@@ -8,7 +8,7 @@ WRITING = "writing"
 DRAINING = "draining"
 """LangFlow is stopped for a switchover, and the database still has a primary."""
 STOPPED = "stopped"
-"""PostgreSQL is stopped and its data is left alone: in a switchover, or until a former writer rejoins."""
+"""PostgreSQL is stopped and its data is left alone: in a switchover, or until a previous writer rejoins."""
 FOLLOWING = "following"
 """Patroni runs a standby cluster."""
 MODES = (WRITING, DRAINING, STOPPED, FOLLOWING)
@@ -30,7 +30,7 @@ class Record:
     epoch: int
     writer: str
     kind: str
-    """How the epoch began: MANUAL, SWITCHOVER, FAILOVER, ARMED or GRANTED."""
+    """How the epoch started: MANUAL, SWITCHOVER, FAILOVER, ARMED or GRANTED."""
     mode: str
     """The state of the site whose etcd holds this copy."""
     fork_xid: int = 0
@@ -100,7 +100,7 @@ class Member:
     role: str = ""
     """`primary`, `standby_leader` or `replica`; "" unless PostgreSQL runs."""
     state: str = ""
-    """Patroni's word for it, such as `creating replica`; "" if Patroni does not answer."""
+    """Patroni's name for the state, such as `creating replica`; "" if Patroni does not answer."""
     streaming: bool = False
     timeline: int = 0
     received: int = 0

@@ -28,23 +28,25 @@ _RECORD, _HEARTBEAT = _PREFIX + "record", _PREFIX + "heartbeat"
 _PROGRESS, _RELEASES = _PREFIX + "progress", _PREFIX + "releases/"
 _ALL = {"key": encode(_PREFIX), "range_end": encode(_PREFIX[:-1] + "0")}
 _OF_A_PRIMARY = ("leader", "status", "sync", "history", "failover")
-"""Patroni's keys that describe a former primary. They would keep a rewound member from becoming the standby leader, and an emptied one
+"""Patroni's keys that describe a previous primary. They would keep a rewound member from becoming the standby leader, and an emptied one
 from cloning."""
 
 
 def patroni_settings(config: Config, current: Mapping[str, Any], mode: str) -> dict[str, Any]:
     """Return Patroni's dynamic configuration for a mode, or for a single site if that is "". Pure."""
-    wanted = {key: value for key, value in current.items() if key != "standby_cluster"}
-    slots = {name: slot for name, slot in (wanted.pop("slots", None) or {}).items() if name != SLOT}
+    settings = {key: value for key, value in current.items() if key != "standby_cluster"}
+    slots = {
+        name: slot for name, slot in (settings.pop("slots", None) or {}).items() if name != SLOT
+    }
     if mode == FOLLOWING:
-        wanted["standby_cluster"] = {
+        settings["standby_cluster"] = {
             "host": ",".join(config.peer.databases),
             "port": 5432,
             "primary_slot_name": SLOT,
         }
     elif mode:
         slots[SLOT] = {"type": "physical"}
-    return wanted | ({"slots": slots} if slots else {})
+    return settings | ({"slots": slots} if slots else {})
 
 
 class Store:
@@ -91,16 +93,16 @@ class Store:
     ) -> bool:
         """Store a record, together with the Patroni settings that follow from it, unless either has changed since `before`.
 
-        `silent` also requires an unchanged heartbeat. `clone` makes Patroni forget its cluster, so that it clones the other site.
+        `silent` also requires an unchanged heartbeat. `clone` clears Patroni's cluster state, so that it clones the other site.
         """
         unchanged = {_RECORD: before.revision} | ({_HEARTBEAT: before.heartbeat} if silent else {})
         changes = [_put(_RECORD, asdict(record))]
         if self._patroni:
             unchanged[self._patroni + "config"] = before.patroni_revision
         if before.patroni is not None:
-            wanted = patroni_settings(self._config, before.patroni, record.mode)
-            changes += [_put(self._patroni + "config", wanted)]
-            demoted = "standby_cluster" in wanted and "standby_cluster" not in before.patroni
+            settings = patroni_settings(self._config, before.patroni, record.mode)
+            changes += [_put(self._patroni + "config", settings)]
+            demoted = "standby_cluster" in settings and "standby_cluster" not in before.patroni
             stale = (*_OF_A_PRIMARY, *(["initialize"] if clone else [])) if demoted else ()
             changes += [{"request_delete_range": {"key": encode(self._patroni + k)}} for k in stale]
         return self._if_unchanged(unchanged, changes)

@@ -1,4 +1,4 @@
-"""What a node tells the controller during a switchover, failover or rejoin."""
+"""What a node reports to the controller during a switchover, failover or rejoin."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ class Report:
     """A rewind or clone is in progress."""
     data: Data | None = None
     kept: tuple[int, ...] = ()
-    """The epochs for which this node has kept the former writer's data."""
+    """The epochs for which this node has kept the previous writer's data."""
     has_witness: bool = False
     witness_record: Record | None = None
     witness_heartbeat: int = 0
@@ -66,16 +66,16 @@ def report(config: Config, *, beyond: bool) -> Report:
     registers = {}
     guard: dict[str, Any] = {}
     with ThreadPoolExecutor(8) as pool:
-        asked = {place: s for place, s in stores(config).items() if beyond or place == OWN}
-        reads = {place: pool.submit(store.read_any) for place, store in asked.items()}
+        queried = {place: s for place, s in stores(config).items() if beyond or place == OWN}
+        reads = {place: pool.submit(store.read_any) for place, store in queried.items()}
         peers = {a: pool.submit(gather.member, a, tls) for a in config.peer.databases if beyond}
         member = gather.member(config.address, tls) if config.has_database else None
         for place, read in reads.items():
             with suppress(OSError):
                 registers[place] = read.result()
     with suppress(OSError):
-        told = json.loads(STATUS.read_bytes())
-        guard = told if time.time() - told["at"] < _FRESH_SECONDS else {}
+        status = json.loads(STATUS.read_bytes())
+        guard = status if time.time() - status["at"] < _FRESH_SECONDS else {}
     own, peer, witness = (registers.get(place) for place in (OWN, PEER, WITNESS))
     # Before the control file is read, so that the file of a stopped server is final.
     runs = gather.postgres_runs(config)

@@ -83,7 +83,7 @@ def _lags(progress: Progress, wall: float) -> list[float | None]:
     return [None if at is None else round(max(wall - at, 0.0), 1) for at in times]
 
 
-def _obstacles(
+def _blockers(
     config: Config, record: Record, seen: Seen, lags: Sequence[float | None]
 ) -> Iterator[str]:
     own, peer = seen.registers.get(OWN), seen.registers.get(PEER)
@@ -130,7 +130,7 @@ def _pair(config: Config, record: Record, seen: Seen, wall: float) -> dict[str, 
     peer, witness = seen.registers.get(PEER), seen.registers.get(WITNESS)
     standby = peer if record.writer == config.site.name else seen.registers.get(OWN)
     lags = _lags(standby.progress if standby else Progress(), wall)
-    because = list(_obstacles(config, record, seen, lags))
+    blockers = list(_blockers(config, record, seen, lags))
     armed = witness is None or (witness.record is not None and witness.record.term == record.term)
     return {
         "peer_mode": peer.record.mode if peer and peer.record else UNKNOWN,
@@ -138,8 +138,8 @@ def _pair(config: Config, record: Record, seen: Seen, wall: float) -> dict[str, 
         "files_lag_seconds": lags[1],
         "automatic": record.kind == ARMED and armed,
         "witness_reachable": witness is not None if config.witness else None,
-        "can_switch": not because,
-        "because": because,
+        "can_switch": not blockers,
+        "because": blockers,
     }
 
 

@@ -138,21 +138,19 @@ def grouped(lost: Mapping[str, Sequence[str]]) -> tuple[Loss, ...]:
 def out_of_sight(nodes: Sequence[NodeStatus], answers: Mapping[str, Answer]) -> Iterator[str]:
     """Yield a message for each unresponsive node, including whether other health agents reach it."""
     for name, text in silent(nodes).items():
-        asked = {other: _sees(told, name) for other, told in answers.items()}
-        seen = [other for other, sees in asked.items() if sees]
-        blind = [other for other, sees in asked.items() if sees is False]
+        reachability = {other: _sees(report, name) for other, report in answers.items()}
+        seen = [other for other, reachable in reachability.items() if reachable]
+        not_seen_by = [other for other, reachable in reachability.items() if reachable is False]
         if seen:
             text += f"; the node is up, because {_names(seen)} reached its health agent"
-        elif blind:
-            text += (
-                f"; {_names(blind)} cannot reach its health agent either, so it is down or cut off"
-            )
+        elif not_seen_by:
+            text += f"; {_names(not_seen_by)} cannot reach its health agent either, so it is down or cut off"
         yield text
 
 
-def _sees(told: Answer, name: str) -> bool | None:
+def _sees(report: Answer, name: str) -> bool | None:
     """Return whether a report's agent reaches the agent of node `name`, or None if unknown."""
-    value: Any = told
+    value: Any = report
     for key in ("agent", "checks", PEER + name, "up"):
         value = value.get(key) if isinstance(value, dict) else None
     return value if isinstance(value, bool) else None
@@ -165,8 +163,8 @@ def _names(names: Sequence[str]) -> str:
 def events(answers: Mapping[str, Answer]) -> tuple[Event, ...]:
     """Return the last events of all nodes, newest first."""
     found = []
-    for node, told in answers.items():
-        rows = told.get("events") if isinstance(told, dict) else None
+    for node, report in answers.items():
+        rows = report.get("events") if isinstance(report, dict) else None
         for row in filter(_is_object, rows if isinstance(rows, list) else []):
             words = (str(row.get(key, "")) for key in ("time", "level", "event", "detail"))
             time, level, event, detail = words
@@ -182,11 +180,11 @@ def firing(answers: Sequence[Any]) -> Alerting:
     Duplicates are merged. Silenced and inhibited alerts are omitted, as is the dead man's switch (severity none).
     """
     found: dict[str, Alert] = {}
-    fed = False
-    told = (alert for answer in answers if isinstance(answer, list) for alert in answer)
-    for alert in map(without_paths, filter(_is_object, told)):
+    switch_fires = False
+    alerts = (alert for answer in answers if isinstance(answer, list) for alert in answer)
+    for alert in map(without_paths, filter(_is_object, alerts)):
         labels, notes = alert.get("labels", {}), alert.get("annotations", {})
-        fed = fed or labels.get("alertname") == ALWAYS_FIRES
+        switch_fires = switch_fires or labels.get("alertname") == ALWAYS_FIRES
         if alert.get("status", {}).get("state") != "active":
             continue
         if labels.get("severity") == "none":
@@ -200,14 +198,16 @@ def firing(answers: Sequence[Any]) -> Alerting:
             since=str(alert.get("startsAt", "")),
             runbook=str(notes.get("runbook_url", "")),
         )
-    return Alerting(configured=True, firing=tuple(sorted(found.values(), key=_gravity)), fed=fed)
+    return Alerting(
+        configured=True, firing=tuple(sorted(found.values(), key=_severity_order)), fed=switch_fires
+    )
 
 
 def _is_object(value: object) -> bool:
     return isinstance(value, dict)
 
 
-def _gravity(alert: Alert) -> tuple[int, str]:
+def _severity_order(alert: Alert) -> tuple[int, str]:
     known = alert.severity in _SEVERITIES
     return (_SEVERITIES.index(alert.severity) if known else 0, alert.name)
 
@@ -223,8 +223,8 @@ def layers(cluster: ClusterView) -> list[Layer]:
         ("minio", "Object storage", "files", lambda n: _up(n.store, "up", "NO answer")),
     ]
     found = [
-        Layer(title, note, tuple(_chip(n, say) for n in cluster.nodes if group in n.groups))
-        for group, title, note, say in rows
+        Layer(title, note, tuple(_chip(n, describe) for n in cluster.nodes if group in n.groups))
+        for group, title, note, describe in rows
     ]
     if cluster.admission:
         after_langflow = [layer.title for layer in found].index("LangFlow") + 1
@@ -269,8 +269,8 @@ def _admission(admission: Admission) -> Layer:
     return Layer("Flow runs", "in flight/limit", chips)
 
 
-def _chip(node: NodeStatus, say: Callable[[NodeStatus], tuple[str, Level]]) -> Chip:
-    text, level = ("no answer", Level.UNKNOWN) if node.error else say(node)
+def _chip(node: NodeStatus, describe: Callable[[NodeStatus], tuple[str, Level]]) -> Chip:
+    text, level = ("no answer", Level.UNKNOWN) if node.error else describe(node)
     return Chip(node.name, text, level)
 
 
@@ -312,8 +312,8 @@ def _database(node: NodeStatus) -> tuple[str, Level]:
         return f"{role}, NOT streaming", Level.BAD
     if not node.lag_bytes:
         return role, Level.OK
-    behind = node.lag_bytes > LAG_WARNING_BYTES
-    return f"{role}, lag {node.lag_bytes / 1048576:.0f} MiB", Level.WARN if behind else Level.OK
+    lagging = node.lag_bytes > LAG_WARNING_BYTES
+    return f"{role}, lag {node.lag_bytes / 1048576:.0f} MiB", Level.WARN if lagging else Level.OK
 
 
 def _valkey(node: NodeStatus) -> tuple[str, Level]:
@@ -332,8 +332,8 @@ def _days(node: NodeStatus) -> tuple[str, Level]:
         return "unknown", Level.UNKNOWN
     if node.certificate_days <= 0:
         return "EXPIRED", Level.BAD
-    soon = node.certificate_days < CERTIFICATE_WARNING_DAYS
-    return f"{node.certificate_days:.0f} days", Level.WARN if soon else Level.OK
+    expires_soon = node.certificate_days < CERTIFICATE_WARNING_DAYS
+    return f"{node.certificate_days:.0f} days", Level.WARN if expires_soon else Level.OK
 
 
 def _backups(cluster: ClusterView) -> tuple[Chip, ...]:
@@ -350,8 +350,8 @@ def _backups(cluster: ClusterView) -> tuple[Chip, ...]:
         )
         for kept in backup.kept
     ]
-    told = backup_warnings(cluster.nodes, cluster.at)
+    warnings = backup_warnings(cluster.nodes, cluster.at)
     complaints = sum(bool(kept.complaint(cluster.at)) for kept in backup.kept)
-    if more := len(told) - complaints:
+    if more := len(warnings) - complaints:
         chips.append(Chip("check", f"{more} warning{'s' * (more > 1)}, see above", Level.WARN))
     return tuple(chips)

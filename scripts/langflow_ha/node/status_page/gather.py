@@ -51,7 +51,7 @@ def age_of(config: Config, path: str) -> float:
     return _LATELY_S if path == LATE_REPORT else config.limits.fresh
 
 
-async def _all_of(reader: asyncio.StreamReader) -> bytes:
+async def _read_all(reader: asyncio.StreamReader) -> bytes:
     answer = b""
     while piece := await reader.read(65536):
         answer += piece
@@ -62,10 +62,10 @@ async def _all_of(reader: asyncio.StreamReader) -> bytes:
 
 def _object(body: bytes) -> Answer:
     try:
-        told = json.loads(body)
+        report = json.loads(body)
     except ValueError:
         return "the report is not valid JSON"
-    return told if isinstance(told, dict) else "the report is not a JSON object"
+    return report if isinstance(report, dict) else "the report is not a JSON object"
 
 
 async def own_report(config: Config) -> Answer:
@@ -74,7 +74,7 @@ async def own_report(config: Config) -> Answer:
         async with asyncio.timeout(config.limits.report):
             reader, writer = await asyncio.open_unix_connection(config.report_socket)
             try:
-                body = await _all_of(reader)
+                body = await _read_all(reader)
             finally:
                 writer.transport.abort()
     except TimeoutError:
@@ -106,7 +106,7 @@ async def http_get(config: Config, url: str, login: str = "", seconds: float = 0
     try:
         async with asyncio.timeout_at(deadline):
             writer.write("\r\n".join([*lines, "", ""]).encode())
-            head, _, body = (await _all_of(reader)).partition(b"\r\n\r\n")
+            head, _, body = (await _read_all(reader)).partition(b"\r\n\r\n")
     except TimeoutError:
         raise TimeoutError(f"no answer in {seconds:g} s") from None
     finally:
@@ -141,11 +141,11 @@ async def ask_node(config: Config, member: Member, path: str) -> Answer:
         return "connection refused (the node is up, but its status daemon is not)"
     except (OSError, ValueError) as error:
         return reason(error)
-    told = _object(body)
+    report = _object(body)
     # A node without a report returns {"error": …}, like a failed section of a report.
-    if isinstance(told, dict) and set(told) == {"error"}:
-        return str(told["error"])
-    return told
+    if isinstance(report, dict) and set(report) == {"error"}:
+        return str(report["error"])
+    return report
 
 
 async def ask_alertmanagers(config: Config) -> Alerting:
@@ -157,12 +157,12 @@ async def ask_alertmanagers(config: Config) -> Alerting:
         login = credentials(config)
     except (OSError, ValueError) as error:
         return Alerting(configured=True, error=f"cannot read the Alertmanager password: {error}")
-    told = await asyncio.gather(
+    responses = await asyncio.gather(
         *(http_get(config, url, login) for url in urls), return_exceptions=True
     )
     lists: list[Sequence[Any]] = []
     errors = []
-    for url, answer in zip(config.alertmanagers, told, strict=True):
+    for url, answer in zip(config.alertmanagers, responses, strict=True):
         try:
             if isinstance(answer, BaseException):
                 raise answer

@@ -97,7 +97,7 @@ class Page:
     broken: bool
     """Whether something is failing now; "no failover" alone may not affect users."""
     wrong: tuple[str, ...]
-    """What is wrong now."""
+    """The current problems."""
     losses: tuple[Loss, ...]
     """What one more loss would break."""
     layers: tuple[Layer, ...]

@@ -87,8 +87,10 @@ def _ceiling(peak: float) -> float:
     """Return the top of the axis: a round number whose half is round too."""
     if peak <= 0:
         return 1.0
-    power = 10.0 ** math.floor(math.log10(max(peak, 0.01)))
-    return next(power * factor for factor in (1, 2, 4, 6, 8, 10, 20) if power * factor >= peak)
+    magnitude = 10.0 ** math.floor(math.log10(max(peak, 0.01)))
+    return next(
+        magnitude * factor for factor in (1, 2, 4, 6, 8, 10, 20) if magnitude * factor >= peak
+    )
 
 
 def _chart(chart: _Chart, window: Window, known: History) -> str:
@@ -113,11 +115,11 @@ def _chart(chart: _Chart, window: Window, known: History) -> str:
         parts.append(_text(min(x(at), _WIDTH - 16), _HEIGHT - 2, _clock(at), "middle"))
     parts += [_marker(failover, x(failover.at)) for failover in known.failovers[-_MOST_MARKED:]]
     for points, _, style in lines:
-        for stretch in _stretches(points, window.step):
+        for segment in _segments(points, window.step):
             # "h0" with a round cap draws a single sample as a dot.
-            path = "M" + " ".join(f"{x(at):.1f},{y(value):.1f}" for at, value in stretch)
-            if style in ("blue", "red") and len(stretch) > 1:
-                area = f"{path}V{_BOTTOM}H{x(stretch[0][0]):.1f}z"
+            path = "M" + " ".join(f"{x(at):.1f},{y(value):.1f}" for at, value in segment)
+            if style in ("blue", "red") and len(segment) > 1:
+                area = f"{path}V{_BOTTOM}H{x(segment[0][0]):.1f}z"
                 parts.append(f'<path class="area {style}" d="{area}"/>')
             parts.append(f'<path class="line {style}" d="{path}h0"/>')
     if not values:
@@ -142,7 +144,7 @@ def _latest(points: Points, end: int, unit: str) -> str:
     return f" <b>{_number(points[-1][1])}{unit}</b>" if points and points[-1][0] >= end else ""
 
 
-def _stretches(points: Points, step: int) -> list[list[tuple[float, float]]]:
+def _segments(points: Points, step: int) -> list[list[tuple[float, float]]]:
     """Split the points where samples are missing, so that a gap stays visible."""
     found: list[list[tuple[float, float]]] = []
     for point in points:

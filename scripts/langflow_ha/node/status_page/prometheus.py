@@ -74,8 +74,8 @@ async def fetch(config: Config, window: Window, end: int) -> History | str:
     for url in sorted((url for url in urls if url not in errors), key=lambda url: -counts[url]):
         try:
             # One query at a time leaves Prometheus free to evaluate its alert rules.
-            wanted = requests(window, end, config.run_window).items()
-            results = {name: await _ask(config, url, one, _QUERY_S) for name, one in wanted}
+            queries = requests(window, end, config.run_window).items()
+            results = {name: await _ask(config, url, one, _QUERY_S) for name, one in queries}
             return history(window, end, results)
         except _FAILURES as error:
             errors[url] = reason(error)

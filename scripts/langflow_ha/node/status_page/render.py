@@ -41,7 +41,7 @@ def html(page: Page, windows: Sequence[Plots] = ()) -> bytes:
 
 def data(page: Page) -> bytes:
     """Return the page's content as JSON."""
-    told = {
+    document = {
         **as_data(page.cluster),
         "served_by": page.served_by,
         "addresses": dict(page.addresses),
@@ -52,7 +52,7 @@ def data(page: Page) -> bytes:
         "events": [asdict(event) for event in page.events],
         "alerting": asdict(page.alerting),
     }
-    return json.dumps(told).encode()
+    return json.dumps(document).encode()
 
 
 def metrics(page: Page) -> bytes:
@@ -70,10 +70,12 @@ def metrics(page: Page) -> bytes:
 
 
 def _document(page: Page, windows: Sequence[Plots]) -> Iterator[str]:
-    cluster, yes = page.cluster, page.cluster.verdict.can_fail_over
+    cluster, can_fail_over = page.cluster, page.cluster.verdict.can_fail_over
     site, at = escape(cluster.site), datetime.fromtimestamp(cluster.at, UTC)
-    title = f"{'✓ ok' if yes else '✗ BROKEN' if page.broken else '✗ NO failover'} – {site}"
-    colour = "#116329" if yes else "#a40e26"
+    title = (
+        f"{'✓ ok' if can_fail_over else '✗ BROKEN' if page.broken else '✗ NO failover'} – {site}"
+    )
+    colour = "#116329" if can_fail_over else "#a40e26"
     icon = f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 8 8"><circle cx="4" cy="4" r="4" fill="{colour}"/></svg>'
     yield '<!doctype html><html lang="en"><head><meta charset="utf-8">'
     yield '<meta name="viewport" content="width=device-width,initial-scale=1">'
@@ -113,16 +115,20 @@ def _items(texts: Iterable[str]) -> str:
 
 def _verdict(page: Page) -> Iterator[str]:
     verdict = page.cluster.verdict
-    yes = verdict.can_fail_over
-    yield f'<section class="verdict {"yes" if yes else "no"}" aria-labelledby="verdict">'
-    sign = _HIDDEN.format(SIGNS[Level.OK if yes else Level.BAD])
-    said = "Yes: a failover is possible now" if yes else "No: a failover is not possible now"
+    can_fail_over = verdict.can_fail_over
+    yield f'<section class="verdict {"yes" if can_fail_over else "no"}" aria-labelledby="verdict">'
+    sign = _HIDDEN.format(SIGNS[Level.OK if can_fail_over else Level.BAD])
+    headline = (
+        "Yes: a failover is possible now" if can_fail_over else "No: a failover is not possible now"
+    )
     if page.broken:
-        said = "Broken now, and no failover is possible"
-    yield f'<h1 id="verdict">{sign}{said}</h1><p class="service">{escape(page.service)}</p>'
-    if yes:
-        but = "".join(f" except the NFS server {escape(name)}" for name in verdict.except_for)
-        yield f"<p>The cluster recovers by itself from the loss of any one node{but}.</p>"
+        headline = "Broken now, and no failover is possible"
+    yield f'<h1 id="verdict">{sign}{headline}</h1><p class="service">{escape(page.service)}</p>'
+    if can_fail_over:
+        exceptions = "".join(
+            f" except the NFS server {escape(name)}" for name in verdict.except_for
+        )
+        yield f"<p>The cluster recovers by itself from the loss of any one node{exceptions}.</p>"
     if page.wrong:
         yield f"<h2>Current problems</h2>{_items(page.wrong)}"
     if page.losses:
@@ -242,12 +248,12 @@ def _drills(drills: tuple[DrillStatus, ...]) -> Iterator[str]:
 
 def _drill(drill: DrillStatus) -> str:
     level = {"passed": Level.OK, "failed": Level.BAD}.get(drill.outcome, Level.UNKNOWN)
-    began = datetime.fromtimestamp(drill.at, UTC)
+    started = datetime.fromtimestamp(drill.at, UTC)
     missing = "no recovery" if drill.outcome == "failed" else "nothing measured"
     measured = missing if drill.measured is None else figure(drill.measured, drill.kind)
     lost = f"; {drill.lost_writes} acknowledged writes lost" if drill.lost_writes else ""
     return (
-        f'<li><time datetime="{began:%Y-%m-%dT%H:%MZ}" class="dim">{began:%Y-%m-%d %H:%M}</time> '
+        f'<li><time datetime="{started:%Y-%m-%dT%H:%MZ}" class="dim">{started:%Y-%m-%d %H:%M}</time> '
         f'<span class="tag {level}">{escape(drill.outcome)}</span> <span><b>{escape(drill.drill)}</b> '
         f"{escape(_MEASURES.get(drill.kind, drill.kind))}: {measured} (budget {figure(drill.budget, drill.kind)}){lost}</span></li>"
     )

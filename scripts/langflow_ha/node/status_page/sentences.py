@@ -103,21 +103,21 @@ def sentence(node: str, kind: str, detail: str, nodes: Collection[str]) -> str:
         template, text = _STANDINGS[standing], detail.partition(": ")[2]
     elif kind == "agent_word":
         word, _, text = detail.partition(" #")
-        template, other = _agent_word(word), word.removeprefix("up ")
+        template, other = _agent_check_template(word), word.removeprefix("up ")
     elif kind in KINDS:
         template = KINDS[kind]
     else:
         template, other = "{node} reports {other}{why}", kind.replace("_", " ")
     text = _ERRNO.sub(lambda match: match[1].lower(), text)
-    said = template.format(
+    message = template.format(
         node=node,
         other=other,
         why=f": {text}" if text else "",
         leader=fields.get("leader", ""),
         job=str(fields.get("job", ""))[:8],
     )
-    said = " ".join(said.split()).replace(" ,", ",").replace(" :", ":").rstrip(".")
-    return f"{said}." if len(said) <= _LONGEST else f"{said[:_LONGEST]}…"
+    message = " ".join(message.split()).replace(" ,", ",").replace(" :", ":").rstrip(".")
+    return f"{message}." if len(message) <= _LONGEST else f"{message[:_LONGEST]}…"
 
 
 def _split(detail: str) -> tuple[str, dict[str, object]]:
@@ -145,7 +145,7 @@ def _check(check: str, *, up: bool) -> tuple[str, str]:
     return "{node} reaches {other}" if up else "{node} cannot reach {other}{why}", other
 
 
-def _agent_word(word: str) -> str:
+def _agent_check_template(word: str) -> str:
     if word.startswith("down"):
         return "{node} took its LangFlow out of the pool{why}"
     if word == "up 0%":

@@ -61,9 +61,11 @@ class Server:
 
     def start(self) -> None:
         """Listen. Raises `OSError` when the port is taken."""
-        door = bound(self._config.listen_address, self._config.port)
-        self.port = door.getsockname()[1]
-        serving = asyncio.start_server(self._converse, sock=door, limit=LONGEST_REQUEST)
+        server_socket = bound(self._config.listen_address, self._config.port)
+        self.port = server_socket.getsockname()[1]
+        serving = asyncio.start_server(
+            self._handle_connection, sock=server_socket, limit=LONGEST_REQUEST
+        )
         self._loop.run_until_complete(serving)
         threading.Thread(target=self._loop.run_forever, name="server", daemon=True).start()
 
@@ -77,7 +79,9 @@ class Server:
         self._loop.call_soon_threadsafe(turned.set)
         return turned.wait(timeout)
 
-    async def _converse(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def _handle_connection(
+        self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
+    ) -> None:
         """Handle one connection, with a timeout and a limit on concurrent connections."""
         if self._connections >= MOST_CONNECTIONS:
             writer.transport.abort()
@@ -113,8 +117,10 @@ class Server:
             return PLAIN, b"yes\n"
         fresh = self._config.limits.fresh
         if path in (REPORT, LATE_REPORT):
-            told = await self._report.get(age_of(self._config, path))
-            return JSON, json.dumps({"error": told} if isinstance(told, str) else told).encode()
+            report = await self._report.get(age_of(self._config, path))
+            return JSON, json.dumps(
+                {"error": report} if isinstance(report, str) else report
+            ).encode()
         if self._config.page and path == _PAGE:
             for cache in self._plots:
                 cache.refresh()
