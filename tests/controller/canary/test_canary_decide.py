@@ -108,8 +108,8 @@ def test_one_in_ten_that_hangs_does_not_show_in_the_middle_and_is_found() -> Non
 
 
 def test_a_few_long_flows_do_not_make_a_canary_slow() -> None:
-    """Two runs of 120 s raise the canary's mean to 0.9 s, but its median stays at 0.1 s."""
-    rest = traffic(3000, 0, (100, 2980), (120000, 20))
+    """Two runs of 120 s make the canary's mean four times that of the rest, but the medians are equal."""
+    rest = traffic(3000, 0, (100, 2997), (120000, 3))
     assert verdict(traffic(300, 0, (100, 298), (120000, 2)), rest).do == PROMOTE
 
 
