@@ -270,7 +270,7 @@ def test_the_graph_has_every_script() -> None:
     ("version", "words"),
     [
         ("9.9.9", "make one with `langflow-ha bundle lock --version 9.9.9"),
-        ("1.12.7", "does not know the database's revision old: a newer LangFlow made it"),
+        ("1.12.7", "does not know the database's revision old: a newer LangFlow created it"),
     ],
 )
 def test_an_upgrade_to_what_cannot_be_is_refused_before_any_change(
