@@ -59,9 +59,15 @@ def rendered(**changes: Any) -> str:
 
 
 def free_port() -> int:
-    """Return a TCP port that is free on the loopback address."""
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
+    """Reserve a loopback TCP port for a server that sets SO_REUSEADDR.
+
+    The port is left in TIME_WAIT, so the kernel gives it to no other caller for a minute. HAProxy would share a duplicate port without an error.
+    """
+    with (
+        socket.create_server(("127.0.0.1", 0)) as probe,
+        socket.create_connection(probe.getsockname()),
+    ):
+        probe.accept()[0].close()
         return int(probe.getsockname()[1])
 
 
