@@ -82,12 +82,18 @@ def test_etcd_catches_up_from_a_snapshot(on, node, code):
     assert "applied snapshot" in on(node, f"journalctl --sync; journalctl {started}")
 
 
-def test_etcd_with_a_damaged_database_is_rebuilt_as_status_says(on, status, playbook, node, code):
+def test_a_damaged_etcd_rebuilds_itself_once_and_then_as_status_says(
+    on, status, playbook, node, code
+):
     on(other_than(node), f"{LOCAL_ETCD}etcdctl put {code} kept")
     data = "/var/lib/etcd/langflow-ha"
-    on(node, f"systemctl stop etcd; truncate -s 9000 {data}/member/snap/db")
-    on(node, "systemctl start --no-block etcd")
+    damage = f"systemctl stop etcd; truncate -s 9000 {data}/member/snap/db; systemctl start --no-block etcd"
 
+    on(node, damage)
+    until(lambda: etcd_has(on, node, code) == "kept", "the rebuilt member")
+    assert on(node, f"stat -c %s {data}/member.damaged/snap/db").strip() == "9000"
+
+    on(node, damage)
     assert "move its data directory" in advice(status, node, "etcd does not start")
     assert not status()["verdict"]["can_fail_over"]
     on(node, f"systemctl stop etcd; mv {data} /var/lib/etcd/{code}")

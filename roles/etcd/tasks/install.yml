@@ -31,6 +31,14 @@
     lock_timeout: 600
   when: etcd_packages is not subset(ansible_facts['packages'] | default({}))
 
+- name: Install the script that rebuilds a damaged etcd member
+  ansible.builtin.copy:
+    src: etcd_rebuild.py
+    dest: "{{ __etcd_rebuild }}"
+    owner: root
+    group: root
+    mode: "0755"
+
 - name: Check whether etcd is installed
   ansible.builtin.stat:
     path: /usr/lib/systemd/system/etcd.service

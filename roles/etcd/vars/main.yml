@@ -1,4 +1,5 @@
 ---
+__etcd_rebuild: /usr/local/sbin/langflow-ha-etcd-rebuild
 __etcd_peer_url: "https://{{ ('[' ~ etcd_address ~ ']') if ':' in etcd_address else etcd_address }}:{{ etcd_peer_port }}"
 __etcd_client_url: "https://{{ ('[' ~ etcd_address ~ ']') if ':' in etcd_address else etcd_address }}:{{ etcd_client_port }}"
 __etcd_all_peers: >-
