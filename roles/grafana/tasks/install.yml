@@ -43,6 +43,14 @@
     lock_timeout: 600
   when: not ansible_check_mode
 
+- name: Install the script that sets aside a damaged Grafana database
+  ansible.builtin.copy:
+    src: grafana_repair.py
+    dest: /usr/local/sbin/langflow-ha-grafana-repair
+    owner: root
+    group: root
+    mode: "0755"
+
 - name: Check whether Grafana is installed
   ansible.builtin.stat:
     path: /usr/lib/systemd/system/grafana-server.service

@@ -40,6 +40,14 @@
   register: __log_store_installed
   notify: Restart the log store
 
+- name: Install the script that sets aside damaged logs
+  ansible.builtin.copy:
+    src: set-aside-damaged-day
+    dest: "{{ __log_store_repair }}"
+    owner: root
+    group: root
+    mode: "0755"
+
 # haproxy.service stays disabled unless another role needs it.
 - name: Check whether HAProxy is already installed
   ansible.builtin.stat:

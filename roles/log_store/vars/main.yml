@@ -1,6 +1,7 @@
 ---
 __log_store_host: "{{ '[%s]' | format(log_store_address) if ':' in log_store_address else log_store_address }}"
 __log_store_program: /usr/local/bin/victoria-logs
+__log_store_repair: /usr/local/sbin/langflow-ha-log-store-repair
 __log_store_flags:
   - -httpListenAddr=127.0.0.1:{{ log_store_inner_port }}
   # Keep connections open: a shipper treats a closed connection as a failed delivery and resends the batch.
