@@ -143,3 +143,28 @@ async def test_a_node_that_missed_a_rotation_is_repaired_as_status_says(
     playbook("site.yml")
 
     assert await run_code(user.on(node), "pass", "back") == "back"
+
+
+def test_a_node_boots_with_torn_configuration_files(on, node):
+    cut = "/etc/patroni/config.yml /etc/langflow/langflow.env /etc/minio/minio.env"
+    empty = "/etc/langflow-ha/firewall.nft /etc/systemd/system/langflow-ha-agent.service"
+    padded = "/etc/etcd/etcd.env /etc/haproxy/haproxy.cfg /etc/langflow-ha/tls/node.crt"
+    files = f"{cut} {empty} {padded}"
+    copied = f'for file in {files}; do cmp "$file" "/var/lib/langflow-ha-config$file"; done'
+    until(
+        lambda: not on(node, f"systemctl start langflow-ha-config-copy; {copied}", False), "a copy"
+    )
+    before = on(node, f"sha256sum {files}; stat -c '%U %G %a' {files}")
+
+    on(node, f"truncate -s 20 {cut}; truncate -s 0 {empty}; truncate -s +512 {padded}")
+    for action in ("power-off", "power-on"):
+        subprocess.run([tool("langflow-ha"), "lab", action, "--name", lab_name(), node], check=True)
+
+    units = "langflow-ha-agent etcd patroni haproxy minio langflow"
+    until(
+        lambda: set(on(node, f"systemctl is-active {units}", False).split()) == {"active"},
+        units,
+        300,
+    )
+    assert on(node, f"sha256sum {files}; stat -c '%U %G %a' {files}") == before
+    assert "policy drop" in on(node, "nft list table inet langflow_ha")

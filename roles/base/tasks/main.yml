@@ -14,3 +14,6 @@
 
 - name: Start the base services
   ansible.builtin.import_tasks: service.yml
+
+- name: Protect the configuration against a power cut
+  ansible.builtin.import_tasks: config_copy.yml
