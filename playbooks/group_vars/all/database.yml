@@ -18,7 +18,11 @@ postgresql_after_hand_over: "{{ playbook_dir }}/tasks/resume_requests.yml"
 postgresql_etcd_hosts: "{{ __members.etcd | map(attribute='address') | map('regex_replace', '$', ':2379') | list }}"
 # Patroni must not wait for a timeout on a lost host's etcd member, or fast failover would gain nothing.
 postgresql_etcd_own_member_alone: "{{ __fast_failover }}"
-postgresql_archive_command: "{{ 'pgbackrest --stanza=%s archive-push %%p' | format(backup_site_name) if backup_enabled else '' }}"
+# pg_rewind can leave a standby with its own copy of the segment in which a timeline ended. If that standby is promoted, pgBackRest rejects the
+# copy with code 45, which would block the archive for ever. No restore needs it, so that error is ignored for earlier timelines.
+postgresql_archive_command: "{{ __archive_push if backup_enabled else '' }}"
+__archive_push: >-
+  pgbackrest --stanza={{ backup_site_name }} archive-push %p || { [ $? = 45 ] && [ "$(ls pg_wal/*.history | tail -n 1)" ">" %p ]; }
 postgresql_writable_paths: "{{ [backup_directory] if __backup_target == 'directory' else [] }}"
 postgresql_superuser_password: "{{ secret_postgresql_superuser_password }}"
 postgresql_replication_password: "{{ secret_postgresql_replication_password }}"
