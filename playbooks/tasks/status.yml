@@ -3,7 +3,7 @@
 # Parameter: awaited, whether to wait until a failover is possible and the current node gets traffic. At a standby site no node does.
 - name: Query the cluster status
   ansible.builtin.command:
-    argv: "{{ [__controller_command, 'status', '--json', '--inventory', ansible_inventory_sources | first] }}"
+    argv: "{{ [__controller_command, 'status', '--json', '--inventory', __inventory_source] }}"
   # Tasks run in the playbook's directory, but the operator may have given a path relative to their own.
   environment:
     ANSIBLE_VAULT_PASSWORD_FILE: "{{ lookup('ansible.builtin.config', 'DEFAULT_VAULT_PASSWORD_FILE') | default('', true) }}"

@@ -26,7 +26,7 @@ flows_password: "{{ flows_owner_password if flows_owner | default('') else secre
 flows_watched: "{{ flows_schedule_enabled | default(false) | bool }}"
 flows_schedule_site: "{{ __site_name }}"
 flows_schedule_repository: "{{ flows_repository | default('') }}"
-flows_schedule_inventory: "{{ ansible_inventory_sources | first }}"
+flows_schedule_inventory: "{{ __inventory_source }}"
 flows_schedule_playbook: "{{ playbook_dir }}/flows.yml"
 flows_schedule_command: "{{ ansible_playbook_python | dirname }}/ansible-playbook"
 
@@ -99,7 +99,7 @@ rotate_secrets_pauses:
 rotate_secrets_elsewhere: [secret_langflow_secret_key_former]
 rotate_secrets_status: "{{ __cluster_status.stdout | from_json }}"
 rotate_secrets_command: "{{ __controller_command }}"
-rotate_secrets_inventory: "{{ ansible_inventory_sources | first }}"
+rotate_secrets_inventory: "{{ __inventory_source }}"
 # A pair shares one vault. This directory has a file for each site that runs with this state of the vault (tasks/rotation_order.yml).
 __rotation_records: >-
   {{ __artefacts }}/rotations/{{ [hostvars['localhost'].__rotation_vault.stat.checksum | default(''), rotate_secrets_former | sort,
@@ -114,13 +114,13 @@ langflow_key_former_secret_key: "{{ secret_langflow_secret_key_former | default(
 # --- drills: they run on the controller ---
 __controller_command: "{{ ansible_playbook_python | dirname }}/langflow-ha"
 drill_command: "{{ __controller_command }}"
-drill_inventory: "{{ ansible_inventory_sources | first }}"
+drill_inventory: "{{ __inventory_source }}"
 drill_schedule_command: "{{ __controller_command }}"
 drill_schedule_environment: "{{ __controller_environment }}"
-drill_schedule_inventory: "{{ ansible_inventory_sources | first }}"
+drill_schedule_inventory: "{{ __inventory_source }}"
 overload_command: "{{ __controller_command }}"
 overload_environment: "{{ __controller_environment }}"
-overload_inventory: "{{ ansible_inventory_sources | first }}"
+overload_inventory: "{{ __inventory_source }}"
 overload_preflight: "{{ playbook_dir }}/preflight.yml"
 overload_playbook: "{{ playbook_dir }}/site.yml"
 overload_spares: "{{ groups['spare'] | default([]) }}"
@@ -132,7 +132,12 @@ drill_schedule_vip: "{{ vip_ipv4 | split('/') | first }}"
 
 # --- certificate renewal on a timer ---
 certificate_schedule_site: "{{ __site_name }}"
-certificate_schedule_inventory: "{{ ansible_inventory_sources | first }}"
+certificate_schedule_inventory: "{{ __inventory_source }}"
 certificate_schedule_playbook: "{{ playbook_dir }}/renew_certificates.yml"
 certificate_schedule_command: "{{ ansible_playbook_python | dirname }}/ansible-playbook"
 certificate_schedule_environment: "{{ __controller_environment }}"
+
+# The kit's commands take one inventory. If Ansible has several, this is the one that lists the nodes.
+__inventory_source: >-
+  {{ ansible_inventory_sources | first if ansible_inventory_sources | length == 1
+     else ansible_inventory_sources | select('in', hostvars[groups['cluster'] | first]['inventory_file']) | first }}

@@ -18,7 +18,7 @@ site_guard_first_writer: "{{ first_writing_site | default('') }}"
 site_guard_data_directory: "{{ backup_database_directory }}"
 site_guard_database_version: "{{ backup_database_version }}"
 site_change_command: "{{ __controller_command }}"
-site_change_inventory: "{{ ansible_inventory_sources | first }}"
+site_change_inventory: "{{ __inventory_source }}"
 site_change_confirmed: "{{ site_confirm | default('') }}"
 
 # --- the witness ---

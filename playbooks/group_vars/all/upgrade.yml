@@ -48,5 +48,5 @@ __upgrade_way_back: "{{ hostvars[groups['upgrade_restore'] | default(['localhost
 canary_nodes: "{{ groups['langflow'] | default([]) }}"
 canary_policy: "{{ haproxy_backend_policy }}"
 canary_command: "{{ __controller_command }}"
-canary_inventory: "{{ ansible_inventory_sources | first }}"
+canary_inventory: "{{ __inventory_source }}"
 __canary_decides: "{{ canary_decide | default(false) | bool }}"
