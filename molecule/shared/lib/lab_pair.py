@@ -35,7 +35,7 @@ CLONED, REWOUND = "created using basebackup", "running pg_rewind"
 
 @pytest.fixture(scope="session")
 def sites(lab: Lab) -> list[Site]:
-    return [load_site(inventory=inventory) for inventory in (lab.inventory, lab.peer_inventory)]
+    return list(Pair.of(lab).sites)
 
 
 async def until(look: Callable[[], Awaitable[T]], what: str, seconds: float = 900) -> T:
@@ -62,6 +62,10 @@ async def serving(load: Load) -> None:
 class Pair:
     def __init__(self, lab: Lab, sites: Sequence[Site]) -> None:
         self.lab, self.sites, self.remote = lab, sites, SshRemote()
+
+    @classmethod
+    def of(cls, lab: Lab) -> Pair:
+        return cls(lab, [load_site(inventory=each) for each in (lab.inventory, lab.peer_inventory)])
 
     async def on(self, node: Node, script: str) -> str:
         """Return the output of a script; raises RemoteError if it fails."""
@@ -138,6 +142,18 @@ class Pair:
         if other.mode == "stopped":
             await self.run("rejoin", other)
         await self.healthy()
+        await self.archives()
+
+    async def archives(self) -> None:
+        """Wait until the writer has archived all its WAL. The checkpoint hands leftover segments to the archiver."""
+        primary = (await self.states())[0].leader
+        await self.sql(primary, "checkpoint")
+        waiting = "select count(*) from pg_ls_archive_statusdir() where name like '%.ready'"
+
+        async def archived() -> bool:
+            return await self.sql(primary, waiting) == "0"
+
+        await until(archived, f"an empty WAL archive queue on {primary.name}", 300)
 
     @contextlib.asynccontextmanager
     async def cut(self, nodes: Sequence[Node], others: Sequence[Node]) -> AsyncIterator[None]:

@@ -1,0 +1,20 @@
+---
+# Day-two operations on two sites, as docs/sites.md orders them: an upgrade, certificates, secrets, flows, a restore, and backups after a switchover.
+# Not part of `make test`: `make molecule S=sitesdaytwo`.
+ansible:
+  env:
+    LAB_OPTIONS: --topology sites --subnet 198.18.51.0/24
+  playbooks:
+    prepare: prepare.yml
+scenario:
+  name: sitesdaytwo
+  test_sequence:
+    - destroy
+    - create
+    - prepare
+    - converge
+    - side_effect standby.yml
+    - verify
+    - destroy
+verifier:
+  directory: tests

@@ -1,0 +1,16 @@
+"""`LAB_NAME=molecule-sitesdaytwo pytest -s molecule/sitesdaytwo/tests` tests an existing lab. Either site may be the writer."""
+
+from __future__ import annotations
+
+import pytest
+from lab_fixtures import *  # noqa: F403
+from lab_pair import Pair
+from langflow_ha.dev.lab.model import Lab
+
+
+@pytest.fixture
+async def pair(lab: Lab) -> Pair:
+    """Two healthy sites. The inventories are read for each test, because a rotation changes the superuser's password."""
+    made = Pair.of(lab)
+    await made.healthy()
+    return made

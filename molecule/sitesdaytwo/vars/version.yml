@@ -1,0 +1,2 @@
+---
+langflow_version: 1.12.8
