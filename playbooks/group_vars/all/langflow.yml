@@ -39,7 +39,7 @@ langflow_bundle_directory: "{{ __artefacts }}"
 langflow_lock_directory: "{{ inventory_dir }}"
 # The inventory for `langflow-ha bundle`, if the site has packages of its own.
 __packages_inventory: >-
-  {{ ansible_inventory_sources | first
+  {{ __inventory_source
      if groups['langflow'] | default([]) and hostvars[groups['langflow'] | first].langflow_extra_requirements | default([]) | as_list else '' }}
 
 # --- background runs ---
