@@ -9,8 +9,10 @@ from langflow_ha.dev.lab.model import Lab
 
 
 @pytest.fixture
-async def pair(lab: Lab) -> Pair:
+async def pair(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> Pair:
     """Two healthy sites. The inventories are read for each test, because a rotation changes the superuser's password."""
+    # rotate_secrets.yml needs it to delete the previous values from the vault.
+    monkeypatch.setenv("ANSIBLE_VAULT_PASSWORD_FILE", str(lab.vault_password_file))
     made = Pair.of(lab)
     await made.healthy()
     return made
