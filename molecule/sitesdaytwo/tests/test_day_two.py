@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import os
 from pathlib import Path
 
 import commit_flow
@@ -12,13 +11,12 @@ from lab_commands import run
 from lab_pair import Pair, until
 from langflow_ha import ROOT
 from langflow_ha.controller.bundle.langflow import VERSION
+from langflow_ha.controller.drill.sites import command
 from langflow_ha.controller.drill.sites.clients import public_api
-from langflow_ha.controller.drill.sites.command import CommandError
 from langflow_ha.controller.drill.sites.state import State
 from langflow_ha.dev.demo.steps import tool
 
 pytestmark = pytest.mark.anyio
-NEWER = os.environ.get("UPGRADE_TO", VERSION)
 
 
 async def kit(side: State, *words: str) -> str:
@@ -50,19 +48,19 @@ async def test_after_an_upgrade_the_standby_site_takes_over_only_with_the_same_r
     pair: Pair,
 ) -> None:
     writer, standby = await pair.states()
-    await kit(writer, "bundle", "build", "--only", "langflow", "--version", NEWER)
+    await command.run(["bundle", "build", "--only", "langflow"], print)
     for site in pair.sites:
-        (site.inventory / "group_vars/all/version.yml").write_text(f"langflow_version: {NEWER}\n")
+        (site.inventory / "group_vars/all/version.yml").unlink()
     assert "Run next" in await playbook(writer, "upgrade.yml", f"upgrade_yes={writer.name}")
-    assert "different LangFlow versions" in (await pair.state_of(standby)).because
-    with pytest.raises(CommandError, match="exit code 1"):
+    assert "LangFlow's releases differ" in (await pair.state_of(standby)).because
+    with pytest.raises(command.CommandError, match="exit code 1"):
         await pair.run("switchover", standby)
 
     for side in (writer, standby):
         await playbook(side, "site.yml")
     await pair.healthy()
     async with public_api([standby.site]) as forwarded:
-        assert (await forwarded.http.get("/api/v1/version")).json()["version"] == NEWER
+        assert (await forwarded.http.get("/api/v1/version")).json()["version"] == VERSION
 
 
 async def test_both_sites_renew_their_certificates_without_a_failed_write(pair: Pair) -> None:
