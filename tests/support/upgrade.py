@@ -18,6 +18,7 @@ NODES = ("n1", "n2")
 OLD, NEW = "1.12.8", "1.13.0"
 ENTRIES = {
     "langflow": (
+        "retire",
         "check",
         "install",
         "stop",
