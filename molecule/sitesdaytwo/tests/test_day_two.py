@@ -56,8 +56,7 @@ async def test_after_an_upgrade_the_standby_site_takes_over_only_with_the_same_r
     with pytest.raises(command.CommandError, match="exit code 1"):
         await pair.run("switchover", standby)
 
-    for side in (writer, standby):
-        await playbook(side, "site.yml")
+    await playbook(standby, "site.yml")
     await pair.healthy()
     async with public_api([standby.site]) as forwarded:
         assert (await forwarded.http.get("/api/v1/version")).json()["version"] == VERSION
