@@ -1,4 +1,7 @@
-"""A lost site returns with its link cut, so it cannot learn of the failover."""
+"""A lost site returns with its link cut, so it cannot learn of the failover.
+
+The failover and the rejoin first run in check mode, and are then killed once after every step.
+"""
 
 from __future__ import annotations
 
@@ -8,6 +11,7 @@ import time
 
 import httpx
 import pytest
+from lab_interrupt import run_interrupted
 from lab_pair import Pair, until
 from langflow_ha.controller.drill.clients.http import Api
 from langflow_ha.controller.drill.sites.clients import public_api
@@ -41,13 +45,17 @@ async def test_it_accepts_no_write_and_its_rejoin_keeps_what_only_it_had(
             (await at_lost.post_flow(f"row-{code}")).raise_for_status()
             (await at_lost.upload(f"{code}.txt", f"file-{code}".encode())).raise_for_status()
             await pair.power(lost, on=False)
-            await pair.run("failover", standby, lost.name)
+            await pair.run("failover", standby, lost.name, "--check")
+            await pair.reaches(standby, "following")
+            await run_interrupted("failover", standby, lost.name)
             returned = time.time()
             await pair.power(lost, on=True)
             await until(booted, f"the site guards of {lost.name}")
             assert await accepted_writes(at_lost, f"late-{code}") == 0
         await pair.reaches(lost, "stopped")
-        await pair.run("rejoin", lost)
+        await pair.run("rejoin", lost, lost.name, "--check")
+        await pair.reaches(lost, "stopped")
+        await run_interrupted("rejoin", lost)
     names = {node.name for node in databases}
     samples = [s for s in watchers.samples if s.node in names and s.at > returned]
     assert {s.node for s in samples} == names
