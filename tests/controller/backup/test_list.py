@@ -61,7 +61,7 @@ class FakeRemote:
         return answer
 
 
-def test_the_first_database_node_that_answers_counts() -> None:
+def test_the_first_database_node_that_responds_is_used() -> None:
     remote = FakeRemote(n2=None, n3=Completed(0, json.dumps(told()), ""))
     where = site("langflow", "postgresql", "postgresql", "postgresql")
     node, answer = asyncio.run(ask(where, remote))  # type: ignore[arg-type]
@@ -69,7 +69,7 @@ def test_the_first_database_node_that_answers_counts() -> None:
     assert remote.asked == ["n2", "n3"]
 
 
-def test_nobody_answers() -> None:
+def test_error_names_each_node_when_none_returns_a_backup_list() -> None:
     remote = FakeRemote(n1=None, n2=Completed(127, "", "command not found"))
     with pytest.raises(NoAnswer, match=r"n1: no answer.*n2: makes no backups; set backup_target"):
         asyncio.run(ask(site("postgresql", "postgresql"), remote))  # type: ignore[arg-type]
@@ -82,7 +82,7 @@ def shown(**changes: Any) -> str:
     return capture.get()
 
 
-def test_page() -> None:
+def test_page_shows_backups_restore_test_and_problems() -> None:
     text = shown(
         proof={"passed": True, "at": AT - 86400 * 3, "backup": "x", "bytes": 1, "seconds": 6.1}
     )
@@ -100,7 +100,9 @@ def test_page() -> None:
 
 
 @pytest.mark.parametrize(("problems", "code"), [([], 0), (["x"], 1)])
-def test_exit_code(monkeypatch: pytest.MonkeyPatch, problems: list[str], code: int) -> None:
+def test_exit_code_is_1_only_when_there_are_problems(
+    monkeypatch: pytest.MonkeyPatch, problems: list[str], code: int
+) -> None:
     async def answer(*_: object) -> tuple[str, dict[str, Any]]:
         return "n1", told(problems=problems)
 
@@ -111,7 +113,7 @@ def test_exit_code(monkeypatch: pytest.MonkeyPatch, problems: list[str], code: i
     assert json.loads(result.output)["node"] == "n1"
 
 
-def test_exit_code_without_an_answer(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_exit_code_is_2_when_no_node_responds(monkeypatch: pytest.MonkeyPatch) -> None:
     async def answer(*_: object) -> tuple[str, dict[str, Any]]:
         raise NoAnswer("n1: makes no backups")
 
@@ -120,7 +122,7 @@ def test_exit_code_without_an_answer(monkeypatch: pytest.MonkeyPatch) -> None:
     assert CliRunner().invoke(cli.app, ["list"]).exit_code == 2
 
 
-def test_figures_for_people() -> None:
+def test_sizes_ages_and_times_are_human_readable() -> None:
     assert [size(0), size(1023), size(2**20), size(5 * 2**40)] == [
         "0 B",
         "1023 B",

@@ -57,7 +57,7 @@ def test_keys_reach_both_tools_unchanged() -> None:
         assert found["repo1-s3-key"] == found["repo1-s3-key-secret"] == text
 
 
-def test_a_directory_is_one_word_of_the_unit() -> None:
+def test_a_directory_reaches_the_systemd_unit_and_pgbackrest_intact() -> None:
     for text in accepted("directory", "/srv/x"):
         unit = render(
             "langflow-ha-backup.service.j2", backup_target_directory=text, item={"command": "check"}
@@ -75,7 +75,7 @@ def test_a_refusal_names_the_variable_and_shows_no_secret() -> None:
     assert directory.startswith("place='/a b' cannot")
 
 
-def test_preflight_refuses_before_any_change() -> None:
+def test_preflight_rejects_an_unsafe_passphrase_and_directory() -> None:
     values = {
         "backup_target": "directory",
         "backup_directory": "/srv/100%",
@@ -89,7 +89,7 @@ def test_preflight_refuses_before_any_change() -> None:
 
 
 @pytest.mark.playbooks
-def test_the_role_refuses_first(tmp_path: Path) -> None:
+def test_role_rejects_unsafe_settings_without_showing_the_passphrase(tmp_path: Path) -> None:
     play = [{"hosts": "localhost", "gather_facts": False, "roles": ["backup"]}]
     (tmp_path / "play.yml").write_text(json.dumps(play))
     given = dict.fromkeys(

@@ -61,7 +61,7 @@ def test_every_package_of_every_role_is_in_the_table(role: Path) -> None:
     assert _installed(role) - table == set()
 
 
-def test_the_table_has_nothing_that_no_role_installs() -> None:
+def test_every_package_in_the_table_is_installed_by_a_role() -> None:
     installed = {name for role in (ROOT / "roles").iterdir() for name in _installed(role)}
     parts = [name for name in components.PACKAGES if name != components.CONTROLLER]
     own = set(components.packages("debian13", parts))
@@ -79,12 +79,12 @@ def test_an_unknown_component_is_named() -> None:
         components.checked(["etcd", "database"])
 
 
-def test_index_of_a_repository() -> None:
+def test_package_versions_are_parsed_from_a_repository_index() -> None:
     index = "Package: b\nVersion: 2:1.0-1\nDescription: x\n Version: no\n\nPackage: a\nVersion: 3\n"
     assert packages.versions(index) == {"a": "3", "b": "2:1.0-1"}
 
 
-def test_a_repository_ends_with_the_mark_of_completeness(tmp_path: Path) -> None:
+def test_packed_repository_is_sorted_and_ends_with_the_complete_marker(tmp_path: Path) -> None:
     (tmp_path / "r").mkdir()
     for name in ("b.deb", "Packages", "a.deb"):
         (tmp_path / "r" / name).write_text(name)
@@ -105,7 +105,7 @@ def _plan(**changes: Any) -> archive.Plan:
     return archive.Plan(**(usual | changes))
 
 
-def test_a_plan_has_what_its_parts_need() -> None:
+def test_plan_lists_the_files_and_packages_of_its_components() -> None:
     plan = _plan(packages=("linux-image-amd64",))
     assert [name for name, _, _ in plan.files()] == ["LangFlow for debian13", "MinIO"]
     assert {"haproxy", "minio-client", "linux-image-amd64"} <= set(plan.wanted("debian13"))
@@ -115,7 +115,7 @@ def test_a_plan_has_what_its_parts_need() -> None:
     assert _plan(components=("cluster",)).files() == []
 
 
-def test_what_is_not_committed_is_named_and_a_lock_is_refused(
+def test_uncommitted_files_are_reported_and_an_uncommitted_lock_is_rejected(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def git(*arguments: str) -> None:
@@ -142,7 +142,7 @@ def test_what_is_not_committed_is_named_and_a_lock_is_refused(
     assert planned.exit_code == 0 and "not committed: README.md" in planned.output, planned.output
 
 
-def test_an_archive_that_is_there_is_left_alone(
+def test_existing_archive_is_rebuilt_only_when_forced_or_inputs_change(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(archive, "kit_name", lambda: "langflow-ha-0.1.0-0123456789ab")

@@ -74,11 +74,11 @@ def test_bundle_file_is_named_after_the_lock() -> None:
 
 @pytest.mark.parametrize("version", langflow.locked_versions())
 @pytest.mark.parametrize("system", langflow.PYTHON)
-def test_every_lock_of_the_kit_is_fit_to_be_kept(version: str, system: str) -> None:
+def test_every_shipped_lock_file_is_valid(version: str, system: str) -> None:
     lock.checked(langflow.needed_lock(system, version).read_text("utf-8"), version)
 
 
-def test_a_version_without_a_lock_is_refused_with_the_way_to_one() -> None:
+def test_a_version_without_a_lock_is_rejected_with_the_lock_command() -> None:
     result = CliRunner().invoke(app, ["build", "--only", "langflow", "--version", "9.9.9"])
     assert result.exit_code == 1
     assert "there is no lock of it for debian13, only of 1.12.8, 1.13.0" in result.output
@@ -90,7 +90,9 @@ def fake_uv(directory: Path, script: str) -> None:
     (directory / "uv").chmod(0o755)
 
 
-def test_a_lock_says_how_it_was_made(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_lock_header_records_the_command_that_generated_it(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(langflow, "LOCKS", tmp_path)
     monkeypatch.setattr(sys, "executable", str(tmp_path / "python"))
     fake_uv(
@@ -118,7 +120,7 @@ def test_a_lock_that_cannot_be_resolved_leaves_no_file(
     assert langflow.locked_versions() == []
 
 
-def test_minio_pin() -> None:
+def test_minio_pin_gives_the_release_name_and_linker_flags() -> None:
     pin = minio.Pin("m.example/minio", "v0.0.0-20260212201848-7aac2a2c5b7c", "go1", "")
     assert pin.release == "DEVELOPMENT.2026-02-12T20-18-48Z"
     assert "-X m.example/minio/cmd.Version=2026-02-12T20:18:48Z" in pin.ldflags
@@ -126,7 +128,7 @@ def test_minio_pin() -> None:
     assert minio.pin().version.startswith("v0.0.0-")
 
 
-def test_victorialogs_is_compiled_with_the_compiler_of_its_digest() -> None:
+def test_victorialogs_recipe_pins_the_compiler_and_version() -> None:
     recipe = victorialogs.recipe()
     assert recipe.package.endswith("/app/victoria-logs")
     assert recipe.toolchain == recipe.compiler
@@ -134,7 +136,7 @@ def test_victorialogs_is_compiled_with_the_compiler_of_its_digest() -> None:
     assert victorialogs.binary_file().name == "victorialogs-v1.52.1-linux-amd64"
 
 
-def test_the_collector_is_compiled_of_what_its_builder_wrote() -> None:
+def test_collector_sources_match_its_builder_manifest() -> None:
     recipe = collector.recipe()
     assert recipe.toolchain == recipe.compiler
     assert collector.binary_file().name == "collector-v0.161.0-linux-amd64"
@@ -149,7 +151,7 @@ def test_the_collector_is_compiled_of_what_its_builder_wrote() -> None:
                 assert f'"{component["gomod"]}"' in code
 
 
-def test_a_program_of_the_kit_is_compiled_where_it_lies(
+def test_collector_builds_from_the_kits_module_and_is_checksummed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     seen: dict[str, Any] = {}
@@ -167,7 +169,7 @@ def test_a_program_of_the_kit_is_compiled_where_it_lies(
     assert seen["environment"]["TOOLCHAIN"] == "go1.27.3"
 
 
-def test_nothing_is_built_that_was_not_asked_for(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_build_options_select_the_artefacts(monkeypatch: pytest.MonkeyPatch) -> None:
     built: list[str] = []
     monkeypatch.setattr(langflow, "build", lambda *_: built.append("langflow"))
     monkeypatch.setattr(minio, "build", lambda _: built.append("minio"))
@@ -201,7 +203,7 @@ def test_an_operators_binary_must_have_the_stated_digest(
     assert supplied.stat().st_mode & 0o111
 
 
-def test_package_settings_are_passed_and_secrets_of_others_are_not(tmp_path: Path) -> None:
+def test_only_package_manager_settings_are_passed_to_the_build(tmp_path: Path) -> None:
     environment = {"PIP_INDEX_URL": "https://i.example", "PIP_CERT": "/x", "AWS_SECRET": "s"}
     passed = passed_environment(environment, {"GOPROXY": "https://g.example", "GOSUMDB": ""})
     assert passed == {"PIP_INDEX_URL": "https://i.example", "GOPROXY": "https://g.example"}

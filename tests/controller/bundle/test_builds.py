@@ -29,7 +29,7 @@ echo "step $PACKAGES: chown $*"
 """
 
 
-def test_sudo_hands_on_the_settings_and_a_failed_build_leaves_nothing_to_root(
+def test_sudo_keeps_the_environment_and_a_failed_build_chowns_its_output(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name, script in {"sudo": SUDO, "docker": DOCKER, "chown": CHOWN}.items():

@@ -17,7 +17,7 @@ Beta[extra]==2.0 ; sys_platform == 'win32' \\
 """
 
 
-def test_parse() -> None:
+def test_parse_reads_names_versions_hashes_and_markers() -> None:
     pins = lock.parse(LOCK)
     assert [(pin.name, pin.version, len(pin.hashes)) for pin in pins] == [
         ("alpha-one", "1.2.3", 2),
@@ -28,7 +28,7 @@ def test_parse() -> None:
 
 
 @pytest.mark.parametrize("line", ["alpha", "alpha>=1 --hash=sha256:" + A, "alpha==1"])
-def test_what_is_not_pinned_is_refused(line: str) -> None:
+def test_an_unpinned_requirement_is_rejected(line: str) -> None:
     with pytest.raises(ValueError, match="not pinned"):
         lock.parse(line)
 
@@ -38,7 +38,7 @@ def test_rewrite_names_each_wheel_with_its_own_hash() -> None:
     assert lock.rewrite(wheels, lock.parse(LOCK)) == f"alpha-one==1.2.3 --hash=sha256:{B}\n"
 
 
-def test_rewrite_refuses_what_is_missing_or_too_much() -> None:
+def test_rewrite_rejects_missing_and_extra_wheels() -> None:
     with pytest.raises(ValueError, match="no wheel for alpha-one"):
         lock.rewrite({}, lock.parse(LOCK))
     wheels = {"alpha_one-1.2.3-py3-none-any.whl": A, "gamma-1-py3-none-any.whl": A}
@@ -51,17 +51,17 @@ def test_rewrite_refuses_another_version() -> None:
         lock.rewrite({"alpha_one-1.2.4-py3-none-any.whl": A}, lock.parse(LOCK))
 
 
-def test_wheels_built_here_are_those_the_lock_does_not_know() -> None:
+def test_a_wheel_with_a_hash_not_in_the_lock_counts_as_locally_built() -> None:
     wheels = {"alpha_one-1.2.3-py3-none-any.whl": "d" * 64, "beta-2.0-py3-none-any.whl": C}
     assert lock.built_here(wheels, lock.parse(LOCK)) == ["alpha_one-1.2.3-py3-none-any.whl"]
 
 
 @given(st.from_regex(r"[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?", fullmatch=True))
-def test_normalising_twice_is_normalising_once(name: str) -> None:
+def test_normalise_is_idempotent(name: str) -> None:
     assert lock.normalise(lock.normalise(name)) == lock.normalise(name)
 
 
-def test_a_lock_that_names_an_address_or_another_release_is_not_kept() -> None:
+def test_a_lock_with_an_index_url_or_another_version_is_rejected() -> None:
     line = f"langflow-base==1.2.3 --hash=sha256:{A}\n"
     assert lock.checked(line, "1.2.3") == line
     with pytest.raises(ValueError, match="names an address"):

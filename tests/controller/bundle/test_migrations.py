@@ -75,7 +75,7 @@ def judged(*texts: str) -> list[str]:
         "with op.get_context().autocommit_block():\n    op.create_index('ix', TABLE, ['x'])",
     ],
 )
-def test_what_only_adds_lets_the_old_version_go_on(body: str) -> None:
+def test_additive_migrations_are_backward_compatible(body: str) -> None:
     assert judged(script(body)) == []
 
 
@@ -119,12 +119,12 @@ def test_what_only_adds_lets_the_old_version_go_on(body: str) -> None:
         ("from alembic import context", "uses alembic.context, which is not read"),
     ],
 )
-def test_what_takes_away_changes_or_cannot_be_read_does_not(body: str, words: str) -> None:
+def test_destructive_or_unanalysable_migrations_are_incompatible(body: str, words: str) -> None:
     found = judged(script(body))
     assert len(found) == 1 and words in found[0]
 
 
-def test_a_helper_of_the_script_is_read_too() -> None:
+def test_helper_functions_called_by_upgrade_are_analysed() -> None:
     beside = "\n\ndef _more(x):\n    op.drop_table(TABLE)\n    fill(x)\n"
     assert judged(script("_more(op.get_bind())", beside=beside)) == [
         "drop table (flow)",
@@ -133,7 +133,7 @@ def test_a_helper_of_the_script_is_read_too() -> None:
     assert judged(script("pass", beside=beside)) == [], "what upgrade() does not name is not run"
 
 
-def test_a_batch_is_of_the_table_that_it_was_opened_for() -> None:
+def test_batch_operations_are_attributed_to_their_own_table() -> None:
     """One function reuses the batch variable's name, as LangFlow's migration d42f18a9b760 does."""
     body = (
         "op.create_table('new')\n"
@@ -144,23 +144,23 @@ def test_a_batch_is_of_the_table_that_it_was_opened_for() -> None:
     assert judged(script(body.format("flow", "new"))) == ["drop column (flow)"]
 
 
-def test_a_table_that_the_same_upgrade_makes_may_be_changed_by_a_later_one() -> None:
+def test_changing_a_table_created_in_the_same_upgrade_is_compatible() -> None:
     makes = script("op.create_table('new')", "b", "a")
     changes = script("op.drop_column('new', 'x')", "c", "b")
     assert judged(makes, changes) == []
     assert judged(changes) == ["drop column (new)"], "it was there before this upgrade"
 
 
-def test_langflows_own_mark_counts() -> None:
+def test_a_migration_marked_contract_is_incompatible() -> None:
     assert "CONTRACT" in judged(script("pass", phase="CONTRACT"))[0]
     assert judged(script("pass", phase="EXPAND, CONTRACT may follow")) == []
 
 
-def test_a_script_without_upgrade_is_not_harmless() -> None:
+def test_a_script_without_an_upgrade_function_is_incompatible() -> None:
     assert "no function upgrade()" in judged(HEAD.format(revision="b", parents="a", phase="EXPAND"))[0]  # fmt: skip
 
 
-def test_what_is_no_script_or_cannot_be_read_is_told_by_name() -> None:
+def test_parse_skips_other_modules_and_names_a_malformed_script() -> None:
     assert parse("from x import y\n", "__init__.py") is None
     with pytest.raises(ValueError, match=r"x\.py"):
         parse("revision = make()\ndown_revision = None\n", "x.py")
@@ -179,27 +179,27 @@ TREE = known(a=(), b=("a",), c=("a",), d=("b", "c"), e=("d",))
     ("at", "waiting"),
     [((), "abcde"), (("a",), "bcde"), (("b",), "cde"), (("b", "c"), "de"), (("e",), "")],
 )
-def test_parents_come_first(at: tuple[str, ...], waiting: str) -> None:
+def test_pending_migrations_are_ordered_parents_first(at: tuple[str, ...], waiting: str) -> None:
     assert [migration.revision for migration in pending(TREE, at)] == list(waiting)
 
 
-def test_a_newer_database_is_not_taken_for_an_old_one() -> None:
+def test_an_unknown_database_revision_is_rejected() -> None:
     with pytest.raises(UnknownRevisionError, match="z"):
         pending(TREE, ("e", "z"))
 
 
-def test_a_gap_in_the_history_is_no_history() -> None:
+def test_a_missing_parent_revision_is_rejected() -> None:
     with pytest.raises(ValueError, match="follows one that is not there"):
         pending(known(a=(), c=("b",)), ("a",))
 
 
-def test_heads_of_a_release() -> None:
+def test_heads_are_the_revisions_without_children() -> None:
     assert heads(TREE) == ("e",)
     assert heads(known(a=(), b=("a",), c=("a",))) == ("b", "c")
 
 
 @given(st.dictionaries(st.sampled_from("bcdefg"), st.sets(st.sampled_from("abcdef"))))
-def test_whatever_the_history_nothing_waits_before_its_parents(drawn: dict[str, set[str]]) -> None:
+def test_pending_order_is_topological_for_any_history(drawn: dict[str, set[str]]) -> None:
     tree = known(
         a=(), **{n: tuple(sorted(p for p in parents if p < n and (p == "a" or p in drawn))) for n, parents in drawn.items()}
     )  # fmt: skip
@@ -237,7 +237,7 @@ HARMFUL = HARMLESS | {"c.py": script("op.drop_table(TABLE)", "c", "b")}
         ({}, "a", 1, "has no migrations"),
     ],
 )
-def test_the_command_judges_a_bundle(
+def test_migrations_command_reports_compatibility_and_exit_code(
     tmp_path: Path, scripts: dict[str, str], at: str, code: int, words: str
 ) -> None:
     path = bundle(tmp_path / "langflow.tar", scripts)
@@ -245,7 +245,7 @@ def test_the_command_judges_a_bundle(
     assert (result.exit_code, words in result.output) == (code, True), result.output
 
 
-def test_an_altered_bundle_is_not_judged(tmp_path: Path) -> None:
+def test_migrations_command_rejects_a_bundle_with_a_wrong_checksum(tmp_path: Path) -> None:
     path = bundle(tmp_path / "langflow.tar", HARMLESS)
     with path.open("ab") as stream:
         stream.write(b"x")
@@ -253,7 +253,7 @@ def test_an_altered_bundle_is_not_judged(tmp_path: Path) -> None:
     assert result.exit_code == 1 and "does not match its checksum file" in result.output
 
 
-def test_a_bundle_of_something_else_is_said_to_be_one(tmp_path: Path) -> None:
+def test_a_bundle_without_a_langflow_wheel_is_rejected(tmp_path: Path) -> None:
     path = tmp_path / "other.tar"
     with tarfile.open(path, "w"):
         pass
@@ -273,7 +273,7 @@ def test_the_graph_has_every_script() -> None:
         ("1.12.7", "does not know the database's revision old: a newer LangFlow created it"),
     ],
 )
-def test_an_upgrade_to_what_cannot_be_is_refused_before_any_change(
+def test_upgrade_to_an_unlocked_or_too_old_version_fails_before_any_change(
     world: World, version: str, words: str
 ) -> None:
     """The cases are a version without a lock file, and one that predates the database's last migration."""

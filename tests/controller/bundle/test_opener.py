@@ -92,7 +92,7 @@ def world(tmp_path: Path) -> World:
     return World(tmp_path, key, file, tree)
 
 
-def test_an_archive_becomes_a_directory(world: World) -> None:
+def test_a_valid_archive_unpacks_only_into_a_new_directory(world: World) -> None:
     assert world.open()["kit"] == PLAN.kit
     artefacts = world.into / ".artefacts"
     assert (world.into / "README.md").read_text() == "text"
@@ -110,7 +110,7 @@ def test_an_archive_becomes_a_directory(world: World) -> None:
         world.open()
 
 
-def test_the_same_tree_gives_the_same_order(world: World) -> None:
+def test_archive_members_have_a_fixed_order_and_mtime(world: World) -> None:
     with tarfile.open(world.file) as opened:
         names = opened.getnames()
         assert {member.mtime for member in opened} == {0}
@@ -118,7 +118,7 @@ def test_the_same_tree_gives_the_same_order(world: World) -> None:
     assert names[2:] == sorted(names[2:]) and len(names) == 5
 
 
-def test_an_altered_byte(world: World) -> None:
+def test_an_altered_file_is_rejected_by_its_checksum(world: World) -> None:
     content = bytearray(world.file.read_bytes())
     content[content.index(b"program")] ^= 1
     world.file.write_bytes(content)
@@ -129,7 +129,7 @@ def test_an_altered_byte(world: World) -> None:
     assert text.count("\n") == 1, "only the file that was altered is named"
 
 
-def test_a_shorter_file_and_a_missing_and_an_extra_one(world: World) -> None:
+def test_truncated_missing_and_extra_files_are_all_reported(world: World) -> None:
     def change(members: list[tuple[tarfile.TarInfo, bytes]]) -> None:
         names = [member.name for member, _ in members]
         minio = names.index("artefacts/minio")
@@ -146,7 +146,7 @@ def test_a_shorter_file_and_a_missing_and_an_extra_one(world: World) -> None:
     assert "artefacts/other: expected no such file" in text
 
 
-def test_a_manifest_that_was_altered(world: World) -> None:
+def test_an_altered_manifest_fails_the_signature_check(world: World) -> None:
     content = world.file.read_bytes().replace(b'"size": 7', b'"size": 8')
     world.file.write_bytes(content)
     text = world.refused()
@@ -154,7 +154,7 @@ def test_a_manifest_that_was_altered(world: World) -> None:
     assert "it was altered after it was signed" in text
 
 
-def test_an_unknown_signer(world: World) -> None:
+def test_an_unknown_signer_is_rejected_until_its_key_is_trusted(world: World) -> None:
     other = _key(world.directory / "other")
     text = world.refused(key=other.with_name("other.pub"))
     fingerprints = [word for word in text.split() if word.startswith("SHA256:")]
@@ -165,7 +165,9 @@ def test_an_unknown_signer(world: World) -> None:
     assert world.open(key=both)
 
 
-def test_a_signature_for_something_else(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_signature_for_another_namespace_is_rejected(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
     made = archive.manifest(PLAN, world.tree, {}, datetime(2026, 11, 1, tzinfo=UTC))
     monkeypatch.setattr(opener, "NAMESPACE", "file")
     archive.pack(world.tree, made, world.key, world.file)
@@ -173,7 +175,7 @@ def test_a_signature_for_something_else(world: World, monkeypatch: pytest.Monkey
     assert "expected a signature for langflow-ha-bundle" in world.refused()
 
 
-def test_another_machine(world: World) -> None:
+def test_another_architecture_or_python_version_is_rejected(world: World) -> None:
     assert "it is for x86_64, this machine is aarch64" in world.refused(
         replace(HERE, architecture="aarch64")
     )
@@ -183,18 +185,18 @@ def test_another_machine(world: World) -> None:
 
 
 @pytest.mark.parametrize("content", [b"", b"no archive", b"\0" * 10240])
-def test_something_that_is_no_archive(world: World, content: bytes) -> None:
+def test_a_file_that_is_not_an_archive_is_rejected(world: World, content: bytes) -> None:
     world.file.write_bytes(content)
     assert "copy the archive again" in world.refused()
 
 
-def test_an_archive_that_ends_early(world: World) -> None:
+def test_a_truncated_archive_is_rejected(world: World) -> None:
     content = world.file.read_bytes()
     world.file.write_bytes(content[: content.index(b"program") + 3])
     assert "copy the archive again" in world.refused()
 
 
-def test_a_link_or_a_file_twice(world: World) -> None:
+def test_a_symlink_member_is_rejected(world: World) -> None:
     def link(members: list[tuple[tarfile.TarInfo, bytes]]) -> None:
         member = tarfile.TarInfo("artefacts/passwd")
         member.type, member.linkname = tarfile.SYMTYPE, "/etc/passwd"
@@ -205,24 +207,26 @@ def test_a_link_or_a_file_twice(world: World) -> None:
 
 
 @pytest.mark.parametrize("path", ["/etc/passwd", "artefacts/../../x", "other/x", ""])
-def test_a_path_that_leads_out(path: str) -> None:
+def test_a_manifest_path_outside_the_archive_is_rejected(path: str) -> None:
     entry = {"path": path, "size": 1, "sha256": "0" * 64, "mode": "644"}
     with pytest.raises(OpenError, match="leads out of the archive"):
         opener.entries({"format": 1, "files": [entry]})
 
 
-def test_a_later_format_is_not_guessed_at() -> None:
+def test_a_newer_manifest_format_is_rejected() -> None:
     with pytest.raises(OpenError, match="format 2 was found, 1 is expected"):
         opener.entries({"format": 2, "files": []})
 
 
-def test_too_little_room(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unpacking_is_refused_without_enough_disk_space(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
     usage = shutil.disk_usage(world.directory)
     monkeypatch.setattr(shutil, "disk_usage", lambda _: usage._replace(free=10))
     assert "MB free, found 0 MB: free some space" in world.refused()
 
 
-def test_a_key_that_cannot_sign_is_refused_before_anything_is_built(tmp_path: Path) -> None:
+def test_a_missing_or_malformed_key_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="make a key with `ssh-keygen"):
         archive.check_key(tmp_path / "none")
     (tmp_path / "bad").write_text("no key")
@@ -233,7 +237,7 @@ def test_a_key_that_cannot_sign_is_refused_before_anything_is_built(tmp_path: Pa
         opener.public_keys(tmp_path / "bad")
 
 
-def test_the_opener_runs_alone(world: World) -> None:
+def test_the_opener_runs_as_a_standalone_script(world: World) -> None:
     """The script is shipped beside the archive, so it must not import the kit."""
     script = world.directory / "open-langflow-ha"
     script.write_bytes(Path(opener.__file__).read_bytes())

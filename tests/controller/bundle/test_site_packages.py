@@ -220,7 +220,7 @@ def test_archive_and_upgrade_use_the_sites_bundle(site: Site) -> None:
     assert plan.stem != archive.Plan(*parts).stem
 
 
-def test_ansible_inventory_counts_only_for_a_site_with_packages(
+def test_ansible_inventory_is_used_only_if_the_site_has_extra_packages(
     site: Site, builds: list[dict[str, Any]], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def built_from(inventory: Path) -> Any:

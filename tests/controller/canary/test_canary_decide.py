@@ -38,7 +38,7 @@ def verdict(canary: Traffic, rest: Traffic, *troubles: str) -> Verdict:
     return decide(canary, rest, troubles, WANTED)
 
 
-def test_as_good_as_the_rest_is_promoted() -> None:
+def test_a_canary_as_good_as_the_other_nodes_is_promoted() -> None:
     assert verdict(traffic(300, 1), traffic(3000, 10)).do == PROMOTE
 
 
@@ -51,16 +51,18 @@ def test_as_good_as_the_rest_is_promoted() -> None:
         (traffic(1, 1), traffic(2), "not enough requests to the canary: 1 of 200 wanted"),
     ],
 )
-def test_few_requests_never_pass(canary: Traffic, rest: Traffic, doubt: str) -> None:
+def test_too_few_requests_leave_the_verdict_undecided(
+    canary: Traffic, rest: Traffic, doubt: str
+) -> None:
     found = verdict(canary, rest)
     assert found.do == UNDECIDED and doubt in found.because
 
 
-def test_one_more_than_too_few_is_enough() -> None:
+def test_exactly_the_minimum_number_of_requests_is_enough() -> None:
     assert verdict(traffic(200), traffic(200)).do == PROMOTE
 
 
-def test_a_canary_that_fails_all_is_aborted_before_there_are_enough() -> None:
+def test_a_canary_that_fails_every_request_is_aborted_early() -> None:
     found = verdict(traffic(6, 6), traffic(100))
     assert (
         found.do == ABORT and "more errors than the rest (by chance: less than" in found.because[0]
@@ -70,7 +72,7 @@ def test_a_canary_that_fails_all_is_aborted_before_there_are_enough() -> None:
 @pytest.mark.parametrize(
     ("errors", "do"), [(0, PROMOTE), (3, PROMOTE), (8, UNDECIDED), (30, ABORT), (300, ABORT)]
 )
-def test_errors_beside_one_in_a_hundred(errors: int, do: str) -> None:
+def test_verdict_follows_canary_errors_against_a_1_percent_baseline(errors: int, do: str) -> None:
     found = verdict(traffic(400, errors), traffic(4000, 40))
     assert found.do == do, found
     assert do == PROMOTE or "more errors" in found.because[0]
@@ -81,7 +83,7 @@ def test_fewer_errors_than_the_rest_are_no_reason_to_abort() -> None:
 
 
 @pytest.mark.parametrize("errors", [0, 200, 400])
-def test_an_outage_says_nothing_about_the_canary(errors: int) -> None:
+def test_a_site_wide_outage_leaves_the_verdict_undecided(errors: int) -> None:
     found = verdict(traffic(400, errors), traffic(4000, 4000))
     assert found == Verdict(UNDECIDED, ("100% of the requests to the rest fail as well",))
 
@@ -91,14 +93,14 @@ def test_a_canary_that_is_slower_throughout_is_aborted() -> None:
     assert found.do == ABORT and "slower than the rest in 100% of all pairs" in found.because[0]
 
 
-def test_a_fifth_slower_in_some_requests_is_no_reason() -> None:
+def test_slightly_slower_requests_abort_only_if_the_rest_has_none() -> None:
     canary = traffic(300, 0, (100, 225), (120, 75))
     assert verdict(canary, traffic(3000)).do == ABORT, "the rest never took so long"
     usual = traffic(3000, 0, (100, 2700), (120, 300))
     assert verdict(traffic(300, 0, (100, 250), (120, 50)), usual).do == PROMOTE
 
 
-def test_one_in_ten_that_hangs_does_not_show_in_the_middle_and_is_found() -> None:
+def test_a_slow_tail_aborts_even_when_typical_latency_is_equal() -> None:
     rest = traffic(3000, 0, (20, 1500), (300, 1480), (60000, 20))
     canary = traffic(300, 0, (20, 135), (300, 135), (30000, 30))
     often, _ = slower_in_pairs(canary.times, rest.times)
@@ -113,7 +115,7 @@ def test_a_few_long_flows_do_not_make_a_canary_slow() -> None:
     assert verdict(traffic(300, 0, (100, 298), (120000, 2)), rest).do == PROMOTE
 
 
-def test_trouble_of_the_canary_alone_is_enough() -> None:
+def test_an_unhealthy_canary_is_aborted_despite_good_traffic() -> None:
     found = verdict(traffic(3000), traffic(3000), "LangFlow is not ready")
     assert found == Verdict(ABORT, ("LangFlow is not ready",))
 
@@ -122,7 +124,7 @@ def langflow(name: str, ready: bool, restarts: int = 0) -> NodeStatus:
     return NodeStatus(name, frozenset({"langflow"}), langflow=ready, langflow_restarts=restarts)
 
 
-def test_what_all_nodes_suffer_from_is_no_trouble_of_the_canary() -> None:
+def test_only_health_problems_specific_to_the_canary_count() -> None:
     up, down = langflow("n1", True), langflow("n2", False)
     assert troubles_of(langflow("n3", True), [up, down]) == ()
     assert troubles_of(langflow("n3", False), [down]) == ()
@@ -130,7 +132,7 @@ def test_what_all_nodes_suffer_from_is_no_trouble_of_the_canary() -> None:
     assert "started again 2 times" in troubles_of(langflow("n3", True, 2), [up])[0]
 
 
-def test_fisher_s_test_as_in_the_book() -> None:
+def test_fishers_exact_test_matches_published_values() -> None:
     """Fisher's tea tasting: 3 of 4 cups identified, and 1 of the other 4, has a probability of 17/70."""
     assert at_least_as_many(3, 4, 1, 4) == pytest.approx(17 / 70)
     assert at_least_as_many(4, 4, 0, 4) == pytest.approx(1 / 70)
@@ -138,7 +140,7 @@ def test_fisher_s_test_as_in_the_book() -> None:
     assert at_least_as_many(0, 0, 0, 0) == 1.0
 
 
-def test_mann_and_whitney_s_test() -> None:
+def test_mann_whitney_test_matches_the_textbook_formula() -> None:
     same = {1: 50, 2: 50}
     assert slower_in_pairs(same, same) == pytest.approx((0.5, 0.5))
     assert slower_in_pairs({}, same) == (0.5, 1.0)
@@ -154,7 +156,7 @@ def test_mann_and_whitney_s_test() -> None:
     assert chance == pytest.approx(math.erfc(13 / math.sqrt(30) / math.sqrt(2)) / 2)
 
 
-def test_equal_nodes_are_rarely_told_apart() -> None:
+def test_a_canary_equal_to_the_rest_is_rarely_aborted() -> None:
     """With realistic run times, "certain" means three tests that each have a 1% false positive rate."""
     chance = random.Random(7)
 
@@ -170,7 +172,7 @@ def test_equal_nodes_are_rarely_told_apart() -> None:
     assert aborted <= 8
 
 
-def test_balancers_are_added_up_and_a_quantile_is_a_time() -> None:
+def test_traffic_is_summed_across_balancers_with_quantiles_in_ms() -> None:
     both = together([traffic(10, 1, (100, 9)), traffic(5, 0, (100, 3), (900, 2))])
     assert (both.requests, both.errors) == (15, 1)
     assert both.quantile(0.5) == pytest.approx(100, rel=0.1)

@@ -26,12 +26,12 @@ def line(server: str = "n1", status: int = 200, waited: int = 99, **changes: Any
     return json.dumps({**entry, **changes})
 
 
-def test_every_name_that_is_read_is_in_the_log() -> None:
+def test_every_parsed_field_is_in_the_haproxy_log_format() -> None:
     for name in ("backend", "server", "status", "ms_response"):
         assert f'"{name}":' in TEMPLATE
 
 
-def test_requests_errors_and_times_of_each_server() -> None:
+def test_requests_errors_and_latencies_are_counted_per_server() -> None:
     lines = [
         line("n1"),
         line("n1", 404, 99),
@@ -55,12 +55,12 @@ def test_requests_errors_and_times_of_each_server() -> None:
     }
 
 
-def test_the_scale_tells_a_fifth_and_not_less() -> None:
+def test_latency_buckets_resolve_20_percent_but_not_5() -> None:
     assert step_of(0) == 0
     assert step_of(1000) == step_of(1050) != step_of(1200)
 
 
-def test_it_runs_alone_on_a_node(tmp_path: Path) -> None:
+def test_node_script_runs_standalone_and_fails_if_journalctl_fails(tmp_path: Path) -> None:
     journal = tmp_path / "journalctl"
     journal.write_text(f"#!/bin/sh\necho \"$*\" >&2\necho '{line('n3')}'\n")
     journal.chmod(0o755)
@@ -128,7 +128,7 @@ def compared(nodes: Nodes, wanted: str = "", minutes: float = 10.0) -> Compariso
     return asyncio.run(compare(blue, remote, wanted=wanted, seconds=minutes * 60, requests=200))
 
 
-def test_all_balancers_count_for_the_canary_and_the_rest() -> None:
+def test_comparison_sums_the_logs_of_all_balancers() -> None:
     found = compared(Nodes())
     assert (found.node, found.canary.requests, found.rest.requests) == ("n3", 300, 600)
     assert found.versions == {"n3": "1.12.8", "n1": "1.12.7", "n2": "1.12.7"}
@@ -137,7 +137,7 @@ def test_all_balancers_count_for_the_canary_and_the_rest() -> None:
     assert cli.lines(found)[-1].startswith("verdict: promote: neither more errors")
 
 
-def test_what_the_version_before_did_on_the_node_does_not_count() -> None:
+def test_comparison_window_excludes_traffic_from_before_the_canary() -> None:
     nodes = Nodes(age=120.0)
     assert compared(nodes).seconds == 120
     assert nodes.looks == ["python3 - 120 <<'END_OF_LOOK'"] * 3
@@ -157,7 +157,7 @@ def test_a_quiet_site_is_undecided() -> None:
         (("n3",), "n9", "--node n9: this is not a LangFlow node"),
     ],
 )
-def test_without_one_canary_there_is_nothing_to_compare(
+def test_comparison_requires_exactly_one_canary(
     canaries: tuple[str, ...], wanted: str, words: str
 ) -> None:
     with pytest.raises(NoCanaryError) as refusal:
@@ -165,7 +165,7 @@ def test_without_one_canary_there_is_nothing_to_compare(
     assert words in str(refusal.value)
 
 
-def test_a_balancer_that_cannot_be_asked_is_no_balancer_without_requests() -> None:
+def test_an_unreachable_balancer_fails_the_comparison() -> None:
     nodes = Nodes()
     nodes.silent = "n1"
     with pytest.raises(RemoteError, match="n1"):

@@ -38,24 +38,24 @@ deb-src https://source.example/debian trixie main
 """
 
 
-def test_deb822_sources() -> None:
+def test_mirrors_are_parsed_from_deb822_sources() -> None:
     assert parse_mirrors([DEB822]) == Mirrors(
         "http://mirror.example/debian", "http://mirror.example/debian-security"
     )
 
 
-def test_one_line_sources() -> None:
+def test_mirrors_are_parsed_from_one_line_sources() -> None:
     assert parse_mirrors([ONE_LINE]) == Mirrors(
         "https://mirror.example/debian", "https://mirror.example/security"
     )
 
 
-def test_disabled_source_and_no_source() -> None:
+def test_disabled_or_missing_sources_give_no_mirrors() -> None:
     assert parse_mirrors([DEB822.replace("Types: deb\n", "Enabled: no\nTypes: deb\n")]) == Mirrors()
     assert Mirrors().sources("trixie") == []
 
 
-def test_sources_of_another_release_than_the_hosts() -> None:
+def test_the_hosts_mirrors_give_sources_for_another_release() -> None:
     assert parse_mirrors([DEB822]).sources("trixie") == [
         "deb http://mirror.example/debian trixie main",
         "deb http://mirror.example/debian trixie-updates main",
@@ -99,10 +99,12 @@ def test_only_certificates_the_distribution_lacks_are_passed_on() -> None:
         ({"http_proxy": "http://user:pw@localhost:3128"}, ("", [])),
     ],
 )
-def test_proxy(environment: dict[str, str], expected: tuple[str, list[str]]) -> None:
+def test_proxy_is_read_from_the_environment_unless_on_loopback(
+    environment: dict[str, str], expected: tuple[str, list[str]]
+) -> None:
     assert proxy(environment) == expected
 
 
-def test_name_servers_that_a_node_can_reach() -> None:
+def test_loopback_name_servers_are_omitted() -> None:
     text = "# nameserver 192.0.2.1\nnameserver 127.0.0.53\nnameserver 192.0.2.53\nnameserver ::1\n"
     assert nameservers(text) == ["192.0.2.53"]

@@ -12,7 +12,7 @@ from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.controller.containers.host import Mirrors
 
 
-def test_two_that_want_an_image_at_once_build_it_once(
+def test_concurrent_requests_build_an_image_once(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     built: list[str] = []

@@ -25,7 +25,7 @@ BEFORE = Sample(
 )
 
 
-def test_the_share_is_that_of_the_time_between() -> None:
+def test_cpu_share_is_computed_between_two_samples() -> None:
     after = Sample(
         200.0,
         {
@@ -48,14 +48,14 @@ def test_the_share_is_that_of_the_time_between() -> None:
     }
 
 
-def test_what_ends_counts_from_the_first_look_on() -> None:
+def test_an_exited_job_counts_only_cpu_time_since_the_first_sample() -> None:
     before = Sample(100.0, {}, 10.0, {"7:100": 30.0, "8:100": 500.0})
     # Process 7 used two more seconds, and its pid has been reused since.
     after = Sample(200.0, {}, 42.0, {"7:900": 0.0, "8:100": 510.0})
     assert costs("n1", before, after) == [Cost("n1", "rest", JOBS, 0.02, 0.0)]
 
 
-def test_a_unit_that_was_restarted_counts_what_the_new_one_took() -> None:
+def test_a_restarted_unit_counts_the_cpu_time_since_its_restart() -> None:
     after = Sample(110.0, {"prometheus-node-exporter.service": (1.0, 1024)}, 10.0)
     (exporter, _) = costs("n1", BEFORE, after)
     assert exporter.core == pytest.approx(0.1)
@@ -78,7 +78,7 @@ def test_a_unit_that_was_restarted_counts_what_the_new_one_took() -> None:
         ("langflow-ha-overload.service", "rest"),
     ],
 )
-def test_all_that_watches_is_bounded(unit: str, group: str) -> None:
+def test_monitoring_units_count_as_monitoring_overhead(unit: str, group: str) -> None:
     assert group_of(unit) == group
     assert list(watching([Cost("n1", group, unit, 0.01, 1)])) == [group]
 
@@ -94,12 +94,12 @@ def test_all_that_watches_is_bounded(unit: str, group: str) -> None:
         ("etcd.service", ""),
     ],
 )
-def test_what_does_not_watch_is_not(unit: str, group: str) -> None:
+def test_prometheus_failover_and_services_do_not_count_as_overhead(unit: str, group: str) -> None:
     assert group_of(unit) == group
     assert not group or not watching([Cost("n1", group, unit, 0.01, 1)])
 
 
-def test_of_the_health_agent_all_is_bounded_but_what_only_steers() -> None:
+def test_health_agent_cpu_counts_as_overhead_except_failover_threads() -> None:
     threads = {"python3": 1, "langflow": 2, "unheard-of": 4, "peer:n2": 8, "haproxy": 16}
     look = {"at": 100, "units": {AGENT: [31, 1024]}, "ended": 0, "children": {}, "threads": threads}
     found = costs("n1", Sample(0, {}, 0), parsed(json.dumps(look)))
@@ -107,7 +107,7 @@ def test_of_the_health_agent_all_is_bounded_but_what_only_steers() -> None:
     assert [cost.core for cost in found if cost.group == "failover"] == pytest.approx([0.24])
 
 
-def test_the_kernel_knows_the_names_of_threads() -> None:
+def test_thread_names_are_visible_to_the_kernel() -> None:
     told: Queue[str] = Queue()
     start(
         "peer:a-long-name-of-a-node", lambda: told.put(Path("/proc/thread-self/comm").read_text())
@@ -115,14 +115,14 @@ def test_the_kernel_knows_the_names_of_threads() -> None:
     assert told.get(timeout=10) == "peer:a-long-nam\n"
 
 
-def test_a_look_can_be_parsed() -> None:
+def test_the_sampling_scripts_output_can_be_parsed() -> None:
     before = time.monotonic()
     done = subprocess.run([sys.executable, cli.LOOK], capture_output=True, text=True, check=True)
     assert before <= parsed(done.stdout).at <= time.monotonic()
 
 
 @pytest.mark.parametrize("text", ["", "[]", "{}", '{"at": 1, "units": 3, "ended": 0}', "bash: no"])
-def test_something_else_is_refused(text: str) -> None:
+def test_malformed_sample_output_is_rejected(text: str) -> None:
     with pytest.raises(ValueError, match=r"unexpected output|Expecting"):
         parsed(text)
 
@@ -145,13 +145,13 @@ def site() -> Any:
     return One()
 
 
-def test_a_node_that_does_not_answer_is_named() -> None:
+def test_a_node_where_sampling_fails_is_named() -> None:
     silent: Any = Nodes(Completed(127, "", "python3: not found"))
     with pytest.raises(RemoteError, match="n1: python3: not found"):
         asyncio.run(cli.measured(site(), silent, 0))
 
 
-def test_two_looks_become_a_table() -> None:
+def test_two_samples_give_a_cost_table() -> None:
     page = "langflow-ha-page.service"
     looks = [
         json.dumps({"at": at, "units": {page: [at / 100, 10240]}, "ended": 0, "children": {}})

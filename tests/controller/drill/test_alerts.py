@@ -87,7 +87,7 @@ def test_the_manual_names_every_alert_that_the_drill_leaves_out() -> None:
     )
 
 
-def test_causes_name_what_there_is_and_wait_in_no_circle() -> None:
+def test_causes_have_valid_references_and_no_dependency_cycle() -> None:
     ids = [cause.id for cause in CAUSES]
     assert len(set(ids)) == len(ids)
     assert {before for cause in CAUSES for before in cause.after} <= set(ids)
@@ -97,12 +97,12 @@ def test_causes_name_what_there_is_and_wait_in_no_circle() -> None:
     assert {cause.traffic for cause in CAUSES} == {"", *TRAFFIC}
 
 
-def test_the_order_holds_without_the_causes_between() -> None:
+def test_cause_order_is_kept_when_intermediate_causes_are_not_selected() -> None:
     (outage, queue), _ = chosen(["LangflowVipWithoutOwner", "LangflowQueueStuck"])
     assert queue.id in outage.after
 
 
-def test_all_but_the_long_ones_are_tried_and_any_by_name() -> None:
+def test_long_causes_are_skipped_by_default_and_selectable_by_name() -> None:
     run, left = chosen([])
     assert SWITCH not in run
     assert {cause.id for cause in left} == {cause.id for cause in CAUSES if cause.left_out}
@@ -117,13 +117,13 @@ def test_all_but_the_long_ones_are_tried_and_any_by_name() -> None:
 
 
 @pytest.mark.parametrize(("text", "value"), [("5s", 5), ("1h30m", 5400), ("2d", 172800)])
-def test_durations(text: str, value: float) -> None:
+def test_durations_are_parsed_and_trailing_text_is_rejected(text: str, value: float) -> None:
     assert seconds(text) == value
     with pytest.raises(ValueError, match="not a duration"):
         seconds(f"{text} or so")
 
 
-def test_the_drill_hears_by_copies_of_the_sites_routes_and_adds_no_node(tmp_path: Path) -> None:
+def test_drill_config_mirrors_the_sites_routes_except_scale_out(tmp_path: Path) -> None:
     made = overheard(CONFIG, "7", "http://127.0.0.1:1/", "http://127.0.0.1:1/refusing")
     first, _, *own = made["route"]["routes"]
     assert first["continue"] is True
@@ -144,7 +144,7 @@ def heard(at: float, name: str, *, firing: bool = True, **labels: str) -> Heard:
     return Heard(at, firing, {"alertname": name, **labels})
 
 
-def test_an_alert_of_another_node_or_from_before_is_another_one() -> None:
+def test_notifications_for_other_nodes_or_earlier_times_are_ignored() -> None:
     messages = [
         heard(5, "A", node="n1"),
         heard(11, "A", node="n2"),
@@ -162,13 +162,13 @@ def test_an_alert_of_another_node_or_from_before_is_another_one() -> None:
     assert not judge.fires(messages, "A", ["n1"])
 
 
-def test_an_alert_of_the_sites_own_has_no_end_and_hides_none() -> None:
+def test_an_unresolved_site_alert_does_not_hide_the_drills_resolution() -> None:
     messages = [heard(10, "A", kind="database"), heard(10, "A", kind="drill")]
     messages.append(heard(310, "A", firing=False, kind="drill"))
     assert judge.over(messages, "A", [], 11) == 310
 
 
-def test_limits_are_what_the_rule_the_level_and_the_scrapes_add_up_to() -> None:
+def test_time_limits_sum_rule_duration_grouping_and_detection_delay() -> None:
     expected, rule = Expected("A", seen_s=30, ends_s=60), Rule("minutes", 120)
     assert judge.limit_s(expected, rule, Pace(30, 300)) == 180 + judge.MARGIN_S
     assert judge.end_limit_s(expected, Pace(30, 300)) == 360 + judge.MARGIN_S
@@ -191,13 +191,15 @@ RESULT = Result(
         ({"ended_s": 21}, "no resolution notice within 20 s"),
     ],
 )
-def test_verdicts(changes: dict[str, Any], reason: str) -> None:
+def test_a_late_or_missing_notification_or_resolution_fails(
+    changes: dict[str, Any], reason: str
+) -> None:
     result = judge.judged(replace(RESULT, **changes))
     assert result.reason == reason
     assert result.outcome is (Outcome.FAILED if reason else Outcome.PASSED)
 
 
-def test_the_table_never_shows_as_passed_what_was_not_injected() -> None:
+def test_report_does_not_count_an_uninjected_alert_as_passed() -> None:
     skipped = judge.left_out(chosen([])[1][0], "B", Rule("seconds", 0), "takes an hour")
     text = show.markdown([judge.judged(RESULT), skipped])
     assert "| A | c | 8 s | 10 s | 3 s |" in text
@@ -206,7 +208,7 @@ def test_the_table_never_shows_as_passed_what_was_not_injected() -> None:
     assert show.summary([skipped]) == "0 alerts delivered in time, 0 failed, 1 not injected"
 
 
-def test_the_ear_on_a_node_passes_on_and_refuses_what_it_shall(tmp_path: Path) -> None:
+def test_node_receiver_forwards_alerts_and_rejects_on_demand(tmp_path: Path) -> None:
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         port = free.getsockname()[1]
@@ -337,14 +339,14 @@ def world(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> World:
     return World(tmp_path)
 
 
-def test_an_alert_that_comes_sooner_than_its_rule_allows_is_not_passed(tmp_path: Path) -> None:
+def test_an_alert_that_fires_sooner_than_its_rule_allows_is_skipped(tmp_path: Path) -> None:
     world = World(tmp_path)
     asyncio.run(world.sound("LangflowUnitFailed"))
     early = world.results["LangflowUnitFailed"]
     assert early.outcome is Outcome.SKIPPED and "another cause triggered it" in early.reason
 
 
-def test_a_cause_is_injected_told_undone_and_its_end_told(world: World) -> None:
+def test_each_cause_is_injected_notified_reverted_and_resolved(world: World) -> None:
     asyncio.run(world.sound("LangflowHealthCheckFailing", "LangflowNoPrimary"))
     assert set(world.results) == {
         "LangflowDeadMansSwitch",
@@ -360,7 +362,7 @@ def test_a_cause_is_injected_told_undone_and_its_end_told(world: World) -> None:
     assert world.remote.active == set()
 
 
-def test_the_end_of_an_alert_of_hours_is_waited_for(world: World) -> None:
+def test_drill_waits_for_the_resolution_of_an_hours_level_alert(world: World) -> None:
     asyncio.run(world.sound("LangflowFlowsDiffer"))
     differ = world.results["LangflowFlowsDiffer"]
     assert (differ.level, differ.outcome) == ("hours", Outcome.PASSED), differ
@@ -368,19 +370,21 @@ def test_the_end_of_an_alert_of_hours_is_waited_for(world: World) -> None:
 
 
 @pytest.mark.parametrize(("fades", "end"), [(True, 310), (False, None)])
-def test_an_end_before_the_undo_counts_only_for_what_fades(fades: bool, end: float | None) -> None:
+def test_resolution_before_the_undo_counts_only_for_self_clearing_alerts(
+    fades: bool, end: float | None
+) -> None:
     messages = [Heard(10, True, {"alertname": "A"}), Heard(310, False, {"alertname": "A"})]
     told = alarms.Told(Result("A", "c", "minutes", Outcome.FAILED), fades, messages[0])
     assert judge.over(messages, "A", [], told.ends_from(undone=600)) == end
 
 
-def test_alerts_about_other_nodes_than_the_targets_are_heard(world: World) -> None:
+def test_alerts_about_non_target_nodes_are_matched(world: World) -> None:
     asyncio.run(world.sound("LangflowReplicationLag"))
     lag = world.results["LangflowReplicationLag"]
     assert (lag.outcome, lag.targets) == (Outcome.PASSED, ("n3",)), lag
 
 
-def test_what_a_node_refuses_is_not_injected_and_what_has_no_node_neither(world: World) -> None:
+def test_a_cause_is_skipped_if_injection_fails_or_it_has_no_target(world: World) -> None:
     world.remote.refuses = "backups_gone"
     asyncio.run(world.sound("LangflowArchiveFailing", "LangflowNodeDown"))
     refused, nowhere = (
@@ -392,7 +396,7 @@ def test_what_a_node_refuses_is_not_injected_and_what_has_no_node_neither(world:
     assert world.remote.active == set()
 
 
-def test_nothing_is_broken_when_no_message_comes(
+def test_no_fault_is_injected_without_the_dead_mans_switch_alert(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     world.remote.silent = ("LangflowDeadMansSwitch",)
@@ -405,7 +409,7 @@ def test_nothing_is_broken_when_no_message_comes(
     assert world.remote.active == set()
 
 
-def test_an_interrupted_drill_fixes_everything(world: World) -> None:
+def test_an_interrupted_drill_reverts_every_fault(world: World) -> None:
     world.remote.silent = ("LangflowUnitFailed", "LangflowTargetDown")
 
     async def interrupted() -> None:
@@ -420,7 +424,7 @@ def test_an_interrupted_drill_fixes_everything(world: World) -> None:
     assert world.remote.active == set()
 
 
-def test_a_plan_says_where_and_what_and_breaks_nothing(tmp_path: Path) -> None:
+def test_plan_lists_targets_and_commands_without_injecting_faults(tmp_path: Path) -> None:
     world = World(tmp_path)
     causes, _ = chosen(["LangflowUnitFailed", "LangflowNodeDown", "LangflowFlowFailing"])
     lines = asyncio.run(planned(world.site, world.remote, causes, commands=True))
@@ -442,7 +446,7 @@ def test_a_plan_says_where_and_what_and_breaks_nothing(tmp_path: Path) -> None:
         (Outcome.PASSED, "no primary", 1),
     ],
 )
-def test_the_command_shows_keeps_and_ends_as_it_went(
+def test_alerts_command_writes_report_and_records_and_sets_exit_code(
     world: World, monkeypatch: pytest.MonkeyPatch, outcome: Outcome, unwell: str, code: int
 ) -> None:
     async def run(site: Site, causes: object, note: Callable[[Result], None]) -> str:
@@ -459,7 +463,7 @@ def test_the_command_shows_keeps_and_ends_as_it_went(
     assert (json.loads(line)["alert"], json.loads(line)["outcome"]) == ("A", outcome)
 
 
-def test_every_target_is_a_selector() -> None:
+def test_every_cause_has_a_known_target_selector() -> None:
     nodes = (NodeStatus("n1", GROUPS, holds_vip=True),)
     view = ClusterView("test", (), 0.0, nodes, decide(nodes, 0.0))
     for cause in CAUSES:

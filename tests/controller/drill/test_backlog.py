@@ -33,7 +33,7 @@ DRILL = next(drill for drill in CATALOGUE if drill.id == "runs-kill")
 FAULT = 100.0
 
 
-def test_the_slow_flow_is_the_echo_flow_that_waits() -> None:
+def test_slow_flow_sleeps_after_sending_its_message() -> None:
     (node,) = [n for n in slow_flow()["data"]["nodes"] if n["data"]["type"] == "ChatInput"]
     code = node["data"]["node"]["template"]["code"]["value"]
     compile(code, "slow", "exec")
@@ -130,7 +130,7 @@ async def filled(tmp_path: Path, cluster: Cluster, nodes: int = 3) -> LangflowBa
     return backlog
 
 
-def test_from_the_submission_to_the_second_run(tmp_path: Path) -> None:
+def test_backlog_is_submitted_retried_and_resubmitted_after_node_loss(tmp_path: Path) -> None:
     async def story() -> LangflowBacklog:
         cluster = Cluster()
         backlog = await filled(tmp_path, cluster)
@@ -156,12 +156,12 @@ def test_from_the_submission_to_the_second_run(tmp_path: Path) -> None:
     assert [run.token for run in anew] == [run.token for run in backlog.mine if run.waiting]
 
 
-def test_without_another_langflow_there_is_no_reader(tmp_path: Path) -> None:
+def test_backlog_needs_a_second_langflow_node(tmp_path: Path) -> None:
     with pytest.raises(BacklogError, match="the only LangFlow"):
         asyncio.run(filled(tmp_path, Cluster(), nodes=1))
 
 
-def test_runs_that_do_not_begin_are_a_reason_to_skip(tmp_path: Path) -> None:
+def test_filling_the_backlog_fails_if_runs_never_start(tmp_path: Path) -> None:
     cluster = Cluster()
     cluster._state = lambda job: httpx.Response(200, json={"status": "queued"})  # type: ignore[method-assign]
     with pytest.raises(BacklogError, match="did not begin"):
@@ -216,14 +216,14 @@ def changed(index: int, **changes: Any) -> list[BackgroundRun]:
     return found
 
 
-def test_a_good_run_passes_with_the_time_of_its_last_run() -> None:
+def test_a_good_drill_passes_and_measures_the_last_run_to_settle() -> None:
     record = judge(evidence())
     assert (record.outcome, record.reason) == (Outcome.PASSED, "")
     assert record.measured == 16.0 and record.budget_kind == "settled"
 
 
 @pytest.mark.parametrize(("refusals", "found"), [(5 * (AT_ONCE + BEHIND), True), (10**6, False)])
-def test_a_retry_goes_on_while_the_database_has_no_primary(
+def test_retries_continue_while_the_database_has_no_primary(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, refusals: int, found: bool
 ) -> None:
     # Only the case that never gets a primary may time out, however slow the machine is.
@@ -241,7 +241,7 @@ def test_a_retry_goes_on_while_the_database_has_no_primary(
     assert [run.retried == run.job for run in backlog.mine] == [found] * (AT_ONCE + BEHIND)
 
 
-def test_a_retry_after_the_closing_is_a_new_run() -> None:
+def test_a_retry_after_cancellation_may_create_a_new_run() -> None:
     assert judge(evidence(runs=changed(1, retried="job-5"))).outcome is Outcome.PASSED
 
 
@@ -263,6 +263,8 @@ def test_a_retry_after_the_closing_is_a_new_run() -> None:
         ({"readers": []}, "on other nodes ended"),
     ],
 )
-def test_what_fails_a_run(changes: dict[str, Any], reason: str) -> None:
+def test_each_backlog_violation_fails_the_drill_with_its_reason(
+    changes: dict[str, Any], reason: str
+) -> None:
     record = judge(evidence(**changes))
     assert record.outcome is Outcome.FAILED and reason in record.reason

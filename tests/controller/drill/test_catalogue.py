@@ -30,7 +30,7 @@ def table() -> list[list[str]]:
     return rows[2:]
 
 
-def test_every_drill_has_its_row_and_every_row_its_drill() -> None:
+def test_documented_table_matches_the_drill_catalogue() -> None:
     documented = {tuple(row[:4]) for row in table() if row[1] != "-"}
     drills = {
         (
@@ -44,7 +44,7 @@ def test_every_drill_has_its_row_and_every_row_its_drill() -> None:
     assert sorted(documented ^ drills) == []
 
 
-def test_a_row_without_a_drill_has_a_reason_and_one_with_a_drill_a_figure() -> None:
+def test_each_row_has_a_measurement_or_a_reason_for_having_no_drill() -> None:
     for row, drill, fault, _, last in table():
         assert fault and last, row
         assert (last == "not measured yet" or last[:1].isdigit()) is (drill != "-"), (row, last)
@@ -58,11 +58,11 @@ def test_every_fault_of_the_catalogue_is_accounted_for() -> None:
     assert not {id_ for id_ in without if found.count(id_) > 1}
 
 
-def test_no_fault_is_without_a_drill() -> None:
+def test_every_fault_is_used_by_a_drill() -> None:
     assert set(FAULTS) == {drill.fault for drill in CATALOGUE}
 
 
-def test_a_gap_of_ui_is_asked_for_only_where_ui_is_sent_often() -> None:
+def test_no_drill_combines_a_ui_gap_budget_with_heavy_load() -> None:
     coarse = {
         drill.id
         for drill in CATALOGUE

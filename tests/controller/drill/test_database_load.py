@@ -70,7 +70,7 @@ async def some(load: DatabaseLoad) -> None:
     await load.stop()
 
 
-def test_every_acknowledged_row_is_looked_for() -> None:
+def test_acknowledged_rows_are_verified_and_the_table_is_dropped() -> None:
     remote = FakeNodes()
     load = population(remote)
     asyncio.run(some(load))
@@ -81,7 +81,7 @@ def test_every_acknowledged_row_is_looked_for() -> None:
     assert remote.dropped
 
 
-def test_a_lost_row_is_found() -> None:
+def test_a_lost_row_is_detected() -> None:
     remote = FakeNodes()
     remote.forgets = True
     load = population(remote)
@@ -89,7 +89,7 @@ def test_a_lost_row_is_found() -> None:
     assert {write.id for write in asyncio.run(load.missing())} == {"row-1"}
 
 
-def test_without_a_primary_nothing_is_known() -> None:
+def test_verification_fails_without_a_primary() -> None:
     remote = FakeNodes()
     load = population(remote)
     asyncio.run(some(load))
@@ -98,11 +98,11 @@ def test_without_a_primary_nothing_is_known() -> None:
         asyncio.run(load.missing())
 
 
-def test_a_standby_has_no_row_to_show() -> None:
+def test_verification_query_excludes_standbys() -> None:
     assert "not pg_is_in_recovery()" in ALL_ROWS
 
 
-def test_other_lines_are_no_commits() -> None:
+def test_only_commit_lines_are_parsed() -> None:
     assert parse("Last login: yesterday") is None
     assert parse('{"at": 1}') is None
     assert parse('{"id": "a", "start": 1, "end": 2.5}') == ("a", 1.0, 2.5)
@@ -127,7 +127,7 @@ def connect(**_): return Connection()
 """
 
 
-def test_the_writer_tells_only_what_was_committed(tmp_path: Path) -> None:
+def test_writer_keeps_reporting_commits_after_a_failed_insert(tmp_path: Path) -> None:
     source = remote_scripts.source("node_writer")
     (tmp_path / "psycopg2.py").write_text(DRIVER)
     # The test must not switch to the postgres user.

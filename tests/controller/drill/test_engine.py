@@ -328,7 +328,7 @@ def quick(id_: str, **changes: Any) -> Drill:
     return replace(drill, **values)
 
 
-def test_a_power_drill_from_end_to_end(world: World) -> None:
+def test_a_power_drill_measures_the_outage_and_cleans_up(world: World) -> None:
     patient = Budget(BudgetKind.GAP, 30, ("ui",))
     record = asyncio.run(world.drill(quick("vip-power", budget=patient)))
     assert record.outcome is Outcome.PASSED, record.reason
@@ -365,7 +365,7 @@ def test_safety_only_fails_if_a_class_is_never_served_again(world: World) -> Non
     assert "the client has not recovered" in record.reason
 
 
-def test_shed_runs_are_no_recovery_by_default(world: World) -> None:
+def test_shed_runs_do_not_count_as_recovery_by_default(world: World) -> None:
     world.langflow.serves_one_run_in = 2
     record = asyncio.run(world.drill(quick("haproxy-kill", steady_s=3.0)))
     assert "the client has not recovered" in record.reason
@@ -411,7 +411,7 @@ def test_a_failed_integrity_check_fails(world: World) -> None:
     assert "check-integrity: files missing" in record.reason
 
 
-def test_a_node_that_takes_the_vip_back_fails(world: World) -> None:
+def test_vip_failback_to_the_returning_node_fails_the_drill(world: World) -> None:
     world.remote.steals_back = True
     record = asyncio.run(world.drill(quick("vip-power")))
     assert "did not take the VIP back" in record.reason
@@ -436,7 +436,7 @@ def test_every_kind_of_client_is_verified(world: World) -> None:
         ("hooks_each", 0, "accepted webhooks ran once"),
     ],
 )
-def test_what_clients_were_told_must_be_true(
+def test_a_stale_write_or_wrong_execution_count_fails_the_drill(
     world: World, attribute: str, value: Any, reason: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(verify, "HOOKS_S", 0.1)
@@ -485,7 +485,7 @@ def test_a_large_file_is_uploaded_once_and_read_back(world: World) -> None:
     assert record.classes["large"].total > 2
 
 
-def test_wrong_bytes_are_no_answer(world: World) -> None:
+def test_a_corrupted_download_counts_as_failed_and_lost(world: World) -> None:
     async def rotting() -> Record:
         drill = quick("none", classes=("ui", "large"), hold_s=2, hold_max_s=2, steady_s=2)
         budget = Budget(BudgetKind.FAILED, 0, ("large",))
@@ -501,14 +501,14 @@ def test_wrong_bytes_are_no_answer(world: World) -> None:
     assert record.lost == 1
 
 
-def test_a_restarted_langflow_is_no_recovery_by_itself(world: World) -> None:
+def test_a_langflow_restart_fails_a_no_restart_drill(world: World) -> None:
     world.remote.harmless = True
     drill = quick("none", fault="haproxy_killed", target="langflow", no_restart=True)
     world.remote.restarts = True
     assert "recovered without a restart: n1" in asyncio.run(world.drill(drill)).reason
 
 
-def test_no_standby_is_skipped_and_nothing_is_touched(world: World) -> None:
+def test_drill_is_skipped_without_a_synchronous_standby(world: World) -> None:
     world.sync = False
     record = asyncio.run(world.drill(quick("haproxy-kill")))
     assert record.outcome is Outcome.SKIPPED
@@ -537,7 +537,7 @@ async def ctrl_c(world: World, silent: str = "") -> None:
 
 
 @pytest.mark.parametrize("deaf", [False, True])
-def test_ctrl_c_undoes_the_fault_though_nobody_reads_on(world: World, deaf: bool) -> None:
+def test_ctrl_c_reverts_the_fault_even_if_output_fails(world: World, deaf: bool) -> None:
     class Output(list[str]):
         def append(self, line: str) -> None:
             if deaf and line.startswith("undo"):
@@ -549,12 +549,12 @@ def test_ctrl_c_undoes_the_fault_though_nobody_reads_on(world: World, deaf: bool
     assert any("systemctl stop" in script for name, script in world.remote.scripts if name == "n1")
 
 
-def test_what_could_not_be_undone_after_ctrl_c_is_told(world: World) -> None:
+def test_a_failed_undo_after_ctrl_c_is_reported(world: World) -> None:
     asyncio.run(ctrl_c(world, silent="n1"))
     assert "undo on n1: n1: no answer" in world.lines[-1]
 
 
-def test_load_without_an_answer_is_no_base_for_a_drill(
+def test_drill_is_skipped_if_requests_fail_before_the_fault(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     # No request will succeed, and one second is enough for the test load to send many.
@@ -572,7 +572,7 @@ def test_load_without_an_answer_is_no_base_for_a_drill(
     assert "before the fault" in record.reason
 
 
-def test_a_drawn_hold_is_kept_whatever_the_client_sees(world: World) -> None:
+def test_a_random_hold_time_is_kept_even_without_an_outage(world: World) -> None:
     world.remote.harmless = True
     drill = quick("haproxy-kill", hold_s=0.5, hold_max_s=60.0, hold_drawn=True)
     expected = drawn(drill, 1, 1).hold_s
@@ -584,7 +584,7 @@ def test_a_drawn_hold_is_kept_whatever_the_client_sees(world: World) -> None:
     assert record.seed == 1
 
 
-def test_a_seed_draws_the_same_times_again_and_another_other_ones() -> None:
+def test_the_seed_determines_the_random_hold_times() -> None:
     drill = quick("haproxy-kill", hold_s=1.0, hold_max_s=100.0, hold_drawn=True)
     times = [drawn(drill, 7, repetition).hold_s for repetition in range(1, 11)]
     assert times == [drawn(drill, 7, repetition).hold_s for repetition in range(1, 11)]
@@ -594,7 +594,7 @@ def test_a_seed_draws_the_same_times_again_and_another_other_ones() -> None:
     assert drawn(quick("haproxy-kill"), 7, 1) == quick("haproxy-kill")
 
 
-def test_what_cannot_be_prepared_is_skipped_unbroken(world: World) -> None:
+def test_a_failed_preparation_skips_the_drill_before_the_fault(world: World) -> None:
     world.remote.unprepared = "no etcd member on this node"
     record = asyncio.run(world.drill(quick("etcd-leader-power")))
     assert record.outcome is Outcome.SKIPPED
@@ -602,7 +602,7 @@ def test_what_cannot_be_prepared_is_skipped_unbroken(world: World) -> None:
     assert not world.remote.off
 
 
-def test_a_pause_comes_before_the_power_goes_and_ends_after_it_is_back(world: World) -> None:
+def test_patroni_is_paused_before_power_off_and_resumed_after_power_on(world: World) -> None:
     record = asyncio.run(world.drill(quick("paused-power", hold_s=0.5, hold_max_s=1.0)))
     assert record.outcome is Outcome.PASSED, record.reason
     assert record.targets == ("n3",)
@@ -614,7 +614,7 @@ def test_a_pause_comes_before_the_power_goes_and_ends_after_it_is_back(world: Wo
     assert log.index("pause") < log.index("off n3") < log.index("on n3") < log.index("resume")
 
 
-def test_a_successor_while_paused_fails(world: World) -> None:
+def test_a_promotion_while_patroni_is_paused_fails_the_drill(world: World) -> None:
     world.remote.promotes = True
     record = asyncio.run(world.drill(quick("paused-power", hold_s=1.0, hold_max_s=1.5)))
     assert "no failover during the fault: n2" in record.reason
@@ -636,7 +636,7 @@ def test_a_command_without_an_outage_passes(world: World) -> None:
     assert record.title == "sh -c 'sleep 1'"
 
 
-def test_a_command_that_fails_fails(world: World) -> None:
+def test_a_nonzero_command_exit_code_fails_the_drill(world: World) -> None:
     record = beside(world, "exit 4")
     assert record.outcome is Outcome.FAILED
     assert "the command succeeded: exit code 4" in record.reason
@@ -645,7 +645,7 @@ def test_a_command_that_fails_fails(world: World) -> None:
 @pytest.mark.parametrize(
     ("allowed", "outcome"), [(None, Outcome.FAILED), (0.3, Outcome.FAILED), (60.0, Outcome.PASSED)]
 )
-def test_an_outage_is_judged_by_what_was_announced(
+def test_an_outage_passes_only_within_the_allowed_downtime(
     world: World, tmp_path: Path, allowed: float | None, outcome: Outcome
 ) -> None:
     """The outage counts in full, including the part after the command has exited."""
@@ -701,7 +701,7 @@ def test_a_degraded_cluster_needs_allow_degraded(
     assert record.outcome is outcome, record.reason
 
 
-def test_an_interrupted_command_is_ended(world: World, tmp_path: Path) -> None:
+def test_an_interrupted_drill_terminates_its_command(world: World, tmp_path: Path) -> None:
     command = (
         "sh",
         "-c",

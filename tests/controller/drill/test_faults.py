@@ -151,7 +151,7 @@ def test_the_undo_is_armed_before_the_fault_and_the_time_printed(node: Path) -> 
     assert "start --no-block haproxy" in (node / "run" / "haproxy_killed.sh").read_text()
 
 
-def test_nothing_breaks_when_the_undo_cannot_be_armed(node: Path) -> None:
+def test_no_fault_is_injected_if_the_undo_cannot_be_armed(node: Path) -> None:
     (node / "systemd-run").write_text("#!/bin/sh\nexit 1\n")
     assert run(inject("haproxy_killed")).returncode != 0
     assert not (node / "notes").exists()
@@ -239,9 +239,7 @@ def test_a_disk_is_filled_to_the_last_block_and_emptied(node: Path) -> None:
         ),
     ],
 )
-def test_a_disk_that_others_live_on_is_never_filled(
-    node: Path, command: str, answer: str, why: str
-) -> None:
+def test_a_shared_disk_is_never_filled(node: Path, command: str, answer: str, why: str) -> None:
     (node / "databases.yml").write_text("  data_dir: /x\n")
     (node / command).write_text(answer)
     for text in (faults.PREPARATIONS["own_disk"], inject("disk_full")):
@@ -253,7 +251,7 @@ def test_a_disk_that_others_live_on_is_never_filled(
     assert not (node / "databases/langflow-ha-drill.filler").exists()
 
 
-def test_an_interrupted_injection_ends_before_its_undo(node: Path) -> None:
+def test_undo_kills_an_injection_that_is_still_running(node: Path) -> None:
     """An injection keeps running after its connection is lost, here in a grandchild process."""
     for real in ("pgrep", "sleep"):
         (node / real).unlink()
@@ -272,7 +270,7 @@ def test_an_interrupted_injection_ends_before_its_undo(node: Path) -> None:
     assert list((node / "run").iterdir()) == []
 
 
-def test_a_fault_under_way_is_seen(node: Path) -> None:
+def test_an_active_fault_is_detected(node: Path) -> None:
     (node / "systemctl").write_text("#!/bin/sh\nexit 3\n")
     (node / "nft").write_text("#!/bin/sh\nexit 1\n")
     assert run(faults.active_script()).stdout == ""
@@ -280,7 +278,7 @@ def test_a_fault_under_way_is_seen(node: Path) -> None:
     assert "haproxy_killed.sh exists" in run(faults.active_script()).stdout
 
 
-def test_every_firewall_table_of_a_drill_is_seen(node: Path) -> None:
+def test_every_drill_firewall_table_is_detected(node: Path) -> None:
     scripts = "\n".join(fault.inject for fault in CAUSES.values())
     tables = sorted(set(re.findall(r"^(table \w+ \w+) \{", scripts, re.M)))
     assert {"table arp langflow_ha_drill", "table inet langflow_ha_drill_probe_cut"} < set(tables)
@@ -331,13 +329,13 @@ def test_two_faults_of_one_drill_have_undos_of_their_own(node: Path) -> None:
         ),
     ],
 )
-def test_a_cut_drops_what_it_says(node: Path, fault: str, rules: list[str]) -> None:
+def test_a_network_cut_installs_its_drop_rules(node: Path, fault: str, rules: list[str]) -> None:
     assert run(inject(fault)).returncode == 0
     notes = (node / "notes").read_text()
     assert [rule for rule in rules if rule not in notes] == []
 
 
-def test_only_the_unit_that_the_node_has_is_touched(node: Path) -> None:
+def test_only_the_installed_valkey_or_redis_unit_is_stopped(node: Path) -> None:
     (node / "systemctl").write_text(
         '#!/bin/sh\necho "systemctl $*" >> "$NOTES"\n'
         'test "$1" != is-enabled || test "$3" = redis-server.service\n'
@@ -359,7 +357,7 @@ def test_a_one_way_link_is_cut_one_way(node: Path, fault: str, there: str, absen
     assert absent not in notes
 
 
-def test_one_link_is_that_to_the_synchronous_standby_and_spares_vrrp(node: Path) -> None:
+def test_link_cut_drops_only_tcp_with_the_synchronous_standby(node: Path) -> None:
     assert run(inject("link_cut")).returncode == 0
     notes = (node / "notes").read_text()
     assert "ip saddr 10.0.0.3 meta l4proto tcp drop" in notes
@@ -375,7 +373,7 @@ def test_without_a_standby_no_link_is_cut(node: Path) -> None:
     assert "drop" not in (node / "notes").read_text()
 
 
-def test_a_frozen_host_is_silent_and_still_but_for_what_fixes_it(node: Path) -> None:
+def test_host_freeze_drops_traffic_and_stops_services_until_undone(node: Path) -> None:
     assert run(inject("host_frozen")).returncode == 0
     notes = (node / "notes").read_text()
     stopped = (
@@ -403,7 +401,7 @@ def test_a_frozen_host_is_silent_and_still_but_for_what_fixes_it(node: Path) -> 
         assert deed in notes
 
 
-def test_the_watchers_of_a_frozen_host_stand_still_too() -> None:
+def test_host_freeze_also_stops_the_node_watcher() -> None:
     """The pattern must match the command that `watch.py` starts, and no other process of the drill."""
     stop = next(
         line for line in faults.FAULTS["host_frozen"].inject.splitlines() if "pkill" in line
@@ -414,7 +412,7 @@ def test_the_watchers_of_a_frozen_host_stand_still_too() -> None:
     assert not re.search(pattern, "/bin/bash -s")
 
 
-def test_a_pause_is_sure_or_fails_and_ends_with_the_undo(node: Path) -> None:
+def test_patroni_pause_and_resume_fail_unless_they_take_effect(node: Path) -> None:
     pause = faults.FAULTS["power_while_paused"].first
     assert pause
     assert run(faults.injection_script(pause, AROUND, 90)).returncode == 0
@@ -429,7 +427,7 @@ def test_a_pause_is_sure_or_fails_and_ends_with_the_undo(node: Path) -> None:
     assert run(faults.injection_script(pause, AROUND, 90)).returncode != 0
 
 
-def test_etcd_is_led_from_here(node: Path) -> None:
+def test_preparation_moves_the_etcd_leader_to_the_target(node: Path) -> None:
     (node / "etcdctl").write_text(
         '#!/bin/sh\necho "etcdctl $* at $ETCDCTL_ENDPOINTS" >> "$NOTES"\n'
         'test "$1" != member || printf "1a, started, n2, x, y, false\\n2b, started, n1, x, y, false\\n"\n'
@@ -472,7 +470,7 @@ esac
         ("primary_elsewhere", "n3", ["n3 to n1"]),
     ],
 )
-def test_the_primary_is_brought_where_it_is_wanted(
+def test_preparation_switches_the_primary_to_or_from_the_target(
     node: Path, preparation: str, leader: str, handed_over: list[str]
 ) -> None:
     (node / "patronictl").write_text(ROLES)
@@ -484,7 +482,7 @@ def test_the_primary_is_brought_where_it_is_wanted(
     assert (notes.read_text().splitlines() if notes.exists() else []) == handed_over
 
 
-def test_a_primary_that_will_not_come_is_said(node: Path) -> None:
+def test_preparation_reports_a_primary_that_cannot_be_moved(node: Path) -> None:
     (node / "patronictl").write_text(ROLES.replace('echo $next > "$NOTES.leader"', "true"))
     (node / "notes.leader").write_text("n1\n")
     (node / "config.yml").write_text("name: n3\n")
@@ -494,7 +492,7 @@ def test_a_primary_that_will_not_come_is_said(node: Path) -> None:
     assert "no PostgreSQL on this node" in run(faults.PREPARATIONS["primary_here"]).stderr
 
 
-def test_a_broken_configuration_is_refused_and_taken_away_again(node: Path) -> None:
+def test_a_broken_haproxy_config_is_injected_and_reverted(node: Path) -> None:
     assert run(inject("haproxy_misconfigured")).returncode == 0
     assert "no such keyword" in (node / "haproxy.cfg").read_text()
     assert run(faults.undo_script(faults.FAULTS["haproxy_misconfigured"])).returncode == 0
@@ -503,14 +501,14 @@ def test_a_broken_configuration_is_refused_and_taken_away_again(node: Path) -> N
     assert last[0] == "systemctl reload-or-restart haproxy.service"
 
 
-def test_a_reload_that_takes_a_broken_configuration_fails_the_drill(node: Path) -> None:
+def test_injection_fails_if_haproxy_reloads_a_broken_config(node: Path) -> None:
     (node / "systemctl").write_text("#!/bin/sh\n")
     done = run(inject("haproxy_misconfigured"))
     assert done.returncode != 0
     assert "told to take a broken configuration" in done.stderr
 
 
-def test_one_byte_rots_and_the_healed_part_is_left_alone(node: Path) -> None:
+def test_bit_rot_corrupts_one_byte_and_undo_runs_the_scrub(node: Path) -> None:
     before = (node / PART).read_bytes()
     done = run(inject("bit_rot"))
     assert done.returncode == 0, done.stderr
@@ -527,7 +525,7 @@ def test_one_byte_rots_and_the_healed_part_is_left_alone(node: Path) -> None:
     assert list((node / "run").iterdir()) == []
 
 
-def test_a_part_that_nobody_healed_is_put_back_and_told(node: Path) -> None:
+def test_an_unhealed_part_is_restored_and_reported(node: Path) -> None:
     before = (node / PART).read_bytes()
     run(inject("bit_rot"))
     undone = run(faults.undo_script(faults.FAULTS["bit_rot"]))
@@ -538,7 +536,7 @@ def test_a_part_that_nobody_healed_is_put_back_and_told(node: Path) -> None:
     assert "systemctl stop langflow-ha-drill-undo-bit_rot.timer" in (node / "notes").read_text()
 
 
-def test_a_file_of_somebody_else_never_rots(node: Path) -> None:
+def test_bit_rot_never_touches_a_users_file(node: Path) -> None:
     (node / "drive2/langflow/files/user/drill-large-1.txt").rename(
         node / "drive2/langflow/files/user/report.txt"
     )
@@ -563,7 +561,7 @@ def fill(drives: tuple[Path, Path]) -> None:
     shutil.copytree(drives[0], drives[1], dirs_exist_ok=True)
 
 
-def test_an_emptied_drive_that_is_filled_again_is_well(drives: tuple[Path, Path]) -> None:
+def test_undo_succeeds_once_an_emptied_drive_has_healed(drives: tuple[Path, Path]) -> None:
     done = run(inject("drive_emptied"))
     assert done.returncode == 0, done.stderr
     assert (list(drives[1].iterdir()), (drives[0] / ".minio.sys").exists()) == ([], True)
@@ -573,7 +571,7 @@ def test_an_emptied_drive_that_is_filled_again_is_well(drives: tuple[Path, Path]
     assert list((drives[0].parent / "run").iterdir()) == []
 
 
-def test_what_is_still_on_its_way_is_not_asked_for(drives: tuple[Path, Path]) -> None:
+def test_drive_healing_check_ignores_recent_objects(drives: tuple[Path, Path]) -> None:
     run(inject("drive_emptied"))
     fill(drives)
     (drives[0] / "langflow/files/new.txt").mkdir()
@@ -588,7 +586,7 @@ def test_what_is_still_on_its_way_is_not_asked_for(drives: tuple[Path, Path]) ->
         (FORMAT, "without a part on it: all"),
     ],
 )
-def test_a_drive_that_is_not_filled_is_told(
+def test_undo_reports_a_drive_that_has_not_healed(
     drives: tuple[Path, Path], harm: str, words: str
 ) -> None:
     run(inject("drive_emptied"))
@@ -600,7 +598,7 @@ def test_a_drive_that_is_not_filled_is_told(
 
 
 @pytest.mark.parametrize(("more", "fine"), [(REFILLED - 1, True), (REFILLED, False)])
-def test_a_drive_that_cannot_be_filled_in_time_is_not_emptied(
+def test_preparation_rejects_a_drive_with_too_many_objects_to_heal(
     drives: tuple[Path, Path], more: int, fine: bool
 ) -> None:
     for number in range(more):
@@ -611,7 +609,7 @@ def test_a_drive_that_cannot_be_filled_in_time_is_not_emptied(
     assert ("more than 2000 objects" in done.stderr) is not fine
 
 
-def test_a_directory_without_a_format_is_never_emptied(node: Path) -> None:
+def test_a_directory_that_is_not_a_minio_drive_is_never_emptied(node: Path) -> None:
     (node / "drive2" / FORMAT).unlink()
     done = run(inject("drive_emptied"))
     assert done.returncode != 0
@@ -619,7 +617,7 @@ def test_a_directory_without_a_format_is_never_emptied(node: Path) -> None:
     assert (node / PART).exists()
 
 
-def test_the_sentinels_go_where_the_master_is_not(node: Path) -> None:
+def test_sentinels_are_stopped_first_on_the_non_target_nodes(node: Path) -> None:
     first = faults.FAULTS["valkey_lost_unseen"].first
     assert first
     assert (first.id, faults.FAULTS["valkey_lost_unseen"].first_on_targets) == (
@@ -630,7 +628,7 @@ def test_the_sentinels_go_where_the_master_is_not(node: Path) -> None:
     assert "systemctl stop valkey-sentinel.service" in (node / "notes").read_text()
 
 
-def test_only_what_goes_to_the_peers_is_slow_and_lossy(node: Path) -> None:
+def test_delay_and_loss_apply_only_to_traffic_to_peers(node: Path) -> None:
     assert run(inject("links_poor")).returncode == 0
     done = [line for line in (node / "notes").read_text().splitlines() if line.startswith("tc ")]
     assert done[1:] == [
@@ -641,7 +639,7 @@ def test_only_what_goes_to_the_peers_is_slow_and_lossy(node: Path) -> None:
     ]
 
 
-def test_only_etcds_ports_are_slow(node: Path) -> None:
+def test_etcd_delay_applies_only_to_etcd_ports(node: Path) -> None:
     assert run(inject("etcd_slow")).returncode == 0
     filters = [line for line in (node / "notes").read_text().splitlines() if "filter" in line]
     assert len(filters) == 8
@@ -649,7 +647,7 @@ def test_only_etcds_ports_are_slow(node: Path) -> None:
         assert sum(f"match ip {port} 0xffff" in line for line in filters) == 2
 
 
-def test_a_link_that_somebody_else_shapes_is_left_alone(node: Path) -> None:
+def test_existing_traffic_shaping_is_left_alone(node: Path) -> None:
     (node / "tc").write_text('#!/bin/sh\necho "tc $*" >> "$NOTES"\necho "qdisc htb 1: root"\n')
     done = run(inject("links_poor"))
     assert done.returncode == 1
@@ -660,7 +658,7 @@ def test_a_link_that_somebody_else_shapes_is_left_alone(node: Path) -> None:
 
 
 @pytest.mark.parametrize(("fault", "shift"), [("clock_ahead", 60), ("clock_behind", -60)])
-def test_a_clock_goes_wrong_and_right_again(node: Path, fault: str, shift: int) -> None:
+def test_clock_is_shifted_and_restored(node: Path, fault: str, shift: int) -> None:
     began = time.time()
     assert run(inject(fault)).returncode == 0
     time.sleep(0.5)
@@ -689,7 +687,7 @@ def test_a_clock_goes_wrong_and_right_again(node: Path, fault: str, shift: int) 
         ("watchdog", "find", "#!/bin/sh\n", "Patroni holds no watchdog device"),
     ],
 )
-def test_what_a_kernel_lacks_is_said(
+def test_preparation_reports_a_missing_kernel_feature(
     node: Path, preparation: str, command: str, text: str, why: str
 ) -> None:
     (node / command).write_text(text)

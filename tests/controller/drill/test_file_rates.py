@@ -11,7 +11,7 @@ from langflow_ha.controller.drill.benchmarks import file_rates
 from langflow_ha.controller.drill.clients.http import Api
 
 
-def test_figures_are_of_what_went_well() -> None:
+def test_rates_and_percentiles_cover_only_successful_transfers() -> None:
     figures = file_rates.rate("upload", [0.1, 0.2, 0.3], 1, 2.0)
     assert (figures.per_second, figures.failed) == (1.5, 1)
     assert round(figures.p50_ms) == 200

@@ -28,7 +28,9 @@ def site(*, production: bool, name: str = "prod1") -> Site:
         (True, "true", True, "this site's name is prod1"),
     ],
 )
-def test_objection(production: bool, given: str, terminal: bool, expected: str) -> None:
+def test_a_production_site_needs_its_name_or_a_terminal(
+    production: bool, given: str, terminal: bool, expected: str
+) -> None:
     found = objection(site(production=production), given, terminal=terminal)
     assert expected in found
     assert bool(found) is bool(expected)
@@ -43,7 +45,7 @@ def test_objection(production: bool, given: str, terminal: bool, expected: str) 
         ("langflow", "", "add --yes-production 10.0.0.1"),
     ],
 )
-def test_a_name_that_every_new_inventory_has_says_nothing(
+def test_a_site_with_the_default_name_is_confirmed_by_its_vip(
     name: str, given: str, expected: str
 ) -> None:
     found = objection(site(production=True, name=name), given, terminal=False)
@@ -61,7 +63,7 @@ def test_a_name_that_every_new_inventory_has_says_nothing(
         ("langflow", "10.0.0.1", True),
     ],
 )
-def test_the_typed_name_decides(
+def test_prompt_accepts_only_the_sites_name_or_vip(
     name: str, typed: str, allowed: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("sys.stdin.isatty", lambda: True, raising=False)
@@ -74,6 +76,6 @@ def test_the_typed_name_decides(
     assert stopped.value.exit_code == 2
 
 
-def test_a_test_site_asks_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_test_site_needs_no_confirmation(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(typer, "prompt", lambda *_, **__: pytest.fail("it asked"))
     confirm_production(site(production=False), "")

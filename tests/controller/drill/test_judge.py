@@ -123,7 +123,7 @@ GOOD = BackgroundRun("1", "a", 101, "completed", 102, "completed", 1)
         ),
     ],
 )
-def test_checks_of_some_drills_can_fail(
+def test_drill_specific_checks_can_fail(
     drill: str, changes: dict[str, object], reason: str
 ) -> None:
     good = {"requests": requests(cls=DRILLS[drill].classes), "runs": [GOOD]}
@@ -131,7 +131,7 @@ def test_checks_of_some_drills_can_fail(
     assert reason in judge(evidence(drill, **{**good, **changes})).reason
 
 
-def test_an_old_primary_that_thaws_may_be_open_but_only_where_the_drill_says_so() -> None:
+def test_two_writable_databases_are_tolerated_only_in_a_freeze_drill() -> None:
     open_ = [*owners(), *(Sample(n, 105, "pg", True) for n in NODES)]
     assert "two " not in judge(evidence("postgres-freeze", samples=open_)).reason
     assert "two writable" in judge(evidence("primary-power", samples=open_)).reason
@@ -145,7 +145,7 @@ def test_masters_and_runs_are_recorded() -> None:
     assert (record.runs, record.runs_wrong, record.runs_settled_s) == (2, 1, 1.0)
 
 
-def test_a_holder_that_keeps_the_vip_through_a_blink_has_not_taken_it_back() -> None:
+def test_keeping_the_vip_through_a_brief_fault_is_not_a_failback() -> None:
     stays = [Sample(n, 90 + i * 0.05, "vip", n == "n1") for i in range(800) for n in NODES]
     record = judge(
         evidence("haproxy-kill", samples=stays, without_power=frozenset(), requests=requests())
@@ -153,7 +153,7 @@ def test_a_holder_that_keeps_the_vip_through_a_blink_has_not_taken_it_back() -> 
     assert record.outcome is Outcome.PASSED
 
 
-def test_all_nodes_off_may_leave_the_vip_without_an_owner_but_never_with_two() -> None:
+def test_power_cycle_allows_no_vip_owner_but_never_two() -> None:
     drill = {"targets": NODES, "without_power": frozenset(NODES), "steady_s": 90.0}
     assert judge(evidence("power-cycle", samples=owners(), **drill)).outcome is Outcome.PASSED
     assert (
@@ -162,7 +162,7 @@ def test_all_nodes_off_may_leave_the_vip_without_an_owner_but_never_with_two() -
     )
 
 
-def test_release_is_judged_by_the_target() -> None:
+def test_a_cut_off_node_must_release_the_vip() -> None:
     good = judge(evidence("cut-off", samples=owners(dead=False), without_power=frozenset()))
     assert good.outcome is Outcome.PASSED, good.reason
     keeps = [s if s.node != "n1" else replace(s, value=True) for s in owners(dead=False)]
@@ -181,7 +181,7 @@ def test_the_control_run_fails_on_one_failed_request() -> None:
     assert judge(evidence("none", requests=one, **quiet)).outcome is Outcome.FAILED
 
 
-def test_summary_judges_p95_from_ten_runs_and_the_maximum_below() -> None:
+def test_summary_uses_p95_for_many_runs_and_the_maximum_for_few() -> None:
     runs = [replace(judge(evidence()), measured=m) for m in (*([0.5] * 20), 1.6)]
     runs[-1] = replace(runs[-1], outcome=Outcome.FAILED, within_budget=False)
     (many,) = summarise(runs)
@@ -217,7 +217,7 @@ def test_the_table_shows_everything_at_80_columns() -> None:
         assert cell in shown, shown
 
 
-def test_a_figure_that_could_not_be_taken_is_over_budget() -> None:
+def test_a_missing_measurement_fails_the_summary() -> None:
     (summary,) = summarise([replace(judge(evidence()), measured=None)])
     assert summary.outcome is Outcome.FAILED
 
@@ -233,7 +233,7 @@ def test_skipped_is_not_passed() -> None:
     assert "| SKIPPED |" in markdown(summarise([skip]), "test")
 
 
-def test_the_catalogue_is_sound() -> None:
+def test_catalogue_ids_faults_budgets_and_hold_times_are_consistent() -> None:
     assert len({drill.id for drill in CATALOGUE}) == len(CATALOGUE)
     for drill in CATALOGUE:
         assert drill.fault in FAULTS
@@ -244,7 +244,7 @@ def test_the_catalogue_is_sound() -> None:
             assert drill.hold_max_s > drill.budget.limit or drill.hold_drawn, drill.id
 
 
-def test_a_fault_of_a_drawn_length_is_measured_beyond_its_end() -> None:
+def test_outage_is_measured_past_the_end_of_a_random_length_fault() -> None:
     """The host resumes after 5 s, and writes recover only 12 s later."""
     late = {"requests": requests((100.0, 117.0)), "undo_at": 105.0, "targets": ("n3",)}
     record = judge(evidence("host-freeze-5", without_power=frozenset(), **late))
@@ -262,7 +262,9 @@ def test_a_fault_of_a_drawn_length_is_measured_beyond_its_end() -> None:
         ("vip-power", (112.0, 113.0), 1.0),
     ],
 )
-def test_an_outage_counts_to_its_end(drill: str, out: tuple[float, float], measured: float) -> None:
+def test_an_outage_is_measured_in_full_even_after_the_undo(
+    drill: str, out: tuple[float, float], measured: float
+) -> None:
     gone = {"without_power": frozenset({"n1"} if drill == "vip-power" else ())}
     record = judge(evidence(drill, requests=requests(out), **gone))
     assert record.measured == pytest.approx(measured, abs=0.11)
@@ -276,7 +278,7 @@ def thawing(until: float) -> list[Sample]:
 
 
 @pytest.mark.parametrize(("until", "fine"), [(UNDO + 2.5, True), (UNDO + 5, False)])
-def test_a_thawed_owner_has_a_moment_to_let_go(until: float, fine: bool) -> None:
+def test_a_thawed_vip_owner_has_a_grace_period_to_release_it(until: float, fine: bool) -> None:
     samples = sorted(thawing(until), key=lambda s: (s.at, s.value is True))
     last = {(s.node, round(s.at, 3)): s for s in samples}
     record = judge(evidence("host-freeze-10", without_power=frozenset(), samples=[*last.values()]))
@@ -286,7 +288,7 @@ def test_a_thawed_owner_has_a_moment_to_let_go(until: float, fine: bool) -> None
 @pytest.mark.parametrize(
     ("node", "at", "fine"), [("n1", 105, True), ("n2", 105, False), ("n2", UNDO + 1, True)]
 )
-def test_nobody_may_succeed_while_patroni_is_paused(node: str, at: float, fine: bool) -> None:
+def test_no_failover_is_allowed_while_patroni_is_paused(node: str, at: float, fine: bool) -> None:
     samples = [*owners(), Sample(node, at, "pg", True)]
     record = judge(evidence("paused-power", samples=samples))
     assert (record.reason == "") is fine
@@ -294,7 +296,7 @@ def test_nobody_may_succeed_while_patroni_is_paused(node: str, at: float, fine: 
 
 
 @pytest.mark.parametrize(("path", "fine"), [("n1 n2", True), ("n1 n2 n1", False)])
-def test_one_move_is_enough(path: str, fine: bool) -> None:
+def test_one_primary_change_is_within_budget_but_two_are_not(path: str, fine: bool) -> None:
     samples = [
         Sample(node, FAULT - 1 + 2 * i + j / 10, "pg", node == owner)
         for i, owner in enumerate(path.split())
@@ -306,7 +308,7 @@ def test_one_move_is_enough(path: str, fine: bool) -> None:
     assert record.within_budget is fine
 
 
-def test_without_balancers_nobody_has_to_own_the_vip() -> None:
+def test_vip_checks_are_skipped_without_balancers() -> None:
     record = judge(evidence("etcd-slow", nodes=frozenset(), samples=(), without_power=frozenset()))
     assert not [check for check in record.checks if "VIP" in check.name]
 
@@ -317,12 +319,12 @@ def share_check(drill: str, sent: list[Request], **changes: object) -> Check:
     return check
 
 
-def test_the_headline_gap_includes_the_return() -> None:
+def test_measured_gap_includes_an_outage_when_the_node_returns() -> None:
     assert judge(evidence(requests=requests((112.0, 125.0)))).measured == pytest.approx(13, abs=0.1)
 
 
 @pytest.mark.parametrize("cls", ["ui", "run"])
-def test_many_failures_at_the_return_fail_without_any_long_gap(cls: str) -> None:
+def test_many_failures_after_the_undo_fail_even_without_a_long_gap(cls: str) -> None:
     flapping = [
         replace(r, ok=False) if r.cls == cls and r.start > UNDO + 1 and i % 2 else r
         for i, r in enumerate(requests((100.0, 100.9)))
@@ -344,7 +346,7 @@ def test_many_failures_at_the_return_fail_without_any_long_gap(cls: str) -> None
         ("valkey-all", "build", (90, 128), 127, True),
     ],
 )
-def test_only_the_outage_of_the_fault_is_excused(
+def test_only_failures_during_the_expected_outage_are_tolerated(
     drill: str, cls: str, failing: tuple[float, float], undo_at: float, fine: bool
 ) -> None:
     sent = requests(failing, (cls,))
@@ -367,7 +369,7 @@ def test_requests_may_wait_while_they_are_queued_for_a_primary(sent_at: float, f
     assert ("in time" not in judge(evidence("postgres-freeze", requests=waited)).reason) is fine
 
 
-def test_safety_only_records_figures_without_judging_them() -> None:
+def test_safety_only_records_the_budget_without_enforcing_it() -> None:
     slow = {"requests": requests((112.0, 125.0)), "samples": owners(moved_at=122.0)}
     assert judge(evidence(**slow)).outcome is Outcome.FAILED
     record = judge(evidence(drill=for_safety_only(DRILLS["vip-power"]), **slow))
@@ -386,7 +388,7 @@ def test_safety_only_records_figures_without_judging_them() -> None:
         ({"runs": [replace(GOOD, executions=2)]}, "ran once"),
     ],
 )
-def test_safety_only_still_judges_safety(changes: dict[str, object], reason: str) -> None:
+def test_safety_only_still_enforces_safety_checks(changes: dict[str, object], reason: str) -> None:
     record = judge(evidence(drill=for_safety_only(DRILLS["vip-power"]), **changes))
     assert reason in record.reason
     assert exit_code(summarise([record])) == 1

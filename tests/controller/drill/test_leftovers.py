@@ -18,16 +18,18 @@ HEX = "c3d1e7a9504b4f6f8a2b6d90e1f7c845"
 
 
 @pytest.mark.parametrize("name", [f"drill-{UUID}", f"drill-{HEX}.txt", f"drill-rate-{HEX}.bin", f"drill-large-{HEX}"])  # fmt: skip
-def test_what_a_drill_made_is_known_by_its_name(name: str) -> None:
+def test_leftovers_are_recognised_by_name(name: str) -> None:
     assert left({"1": name}, {"2": name}, {}) == Leftovers(("1",), ("2",))
 
 
 @pytest.mark.parametrize("name", ["drill-echo", "drill-webhook", "drill-slow-20", f"my drill-{UUID}", f"drill-{UUID} (1)", "drill-2026-11", f"drill-{HEX[1:]}"])  # fmt: skip
-def test_what_people_and_later_drills_use_stays(name: str) -> None:
+def test_user_objects_and_reusable_drill_flows_are_kept(name: str) -> None:
     assert left({"1": name}, {"2": name}, {"3": name}) == Leftovers()
 
 
-def test_all_is_deleted_in_pieces_and_the_key_in_use_stays(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_leftovers_are_deleted_in_batches_except_the_key_in_use(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(http, "DELETED_AT_ONCE", 2)
     asked: list[tuple[str, str, object]] = []
     messages = {"": [], "echo": [{"id": "m"}], "web": []}

@@ -55,7 +55,7 @@ def test_no_failure_stops_the_schedule(error: Exception) -> None:
     assert {(r.ok, r.note) for r in requests} == {(False, type(error).__name__)}
 
 
-def test_a_request_that_never_comes_back_is_a_failure(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_request_that_never_returns_is_a_failure(monkeypatch: pytest.MonkeyPatch) -> None:
     async def running() -> list[Request]:
         clients = load(lambda _: httpx.Response(200))
 
@@ -75,7 +75,7 @@ def test_a_request_that_never_comes_back_is_a_failure(monkeypatch: pytest.Monkey
     assert (request.ok, request.note) == (False, "no answer until the end")
 
 
-def test_a_share_of_the_load_leaves_enough_to_see_a_gap_by(
+def test_reduced_load_scales_intervals_but_caps_the_ui_interval(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     async def interval(self: Load, cls: str, interval: float, action: object) -> None:
@@ -104,7 +104,7 @@ def clients(handler: Handler) -> HeavyClients:
 @pytest.mark.parametrize(
     ("status", "ok", "note"), [(200, True, ""), (429, True, "limited"), (500, False, "HTTP 500")]
 )
-def test_the_rate_limiter_is_no_failure(status: int, ok: bool, note: str) -> None:
+def test_a_rate_limited_login_is_not_a_failure(status: int, ok: bool, note: str) -> None:
     answer = asyncio.run(clients(lambda _: httpx.Response(status)).login())
     assert (answer.ok, answer.note) == (ok, note)
 
@@ -118,7 +118,7 @@ def test_the_rate_limiter_is_no_failure(status: int, ok: bool, note: str) -> Non
         ("end", "wrong answer"),
     ],
 )
-def test_a_stream_counts_when_it_was_read_to_its_end(events: str, note: str) -> None:
+def test_a_stream_succeeds_only_if_complete_and_correct(events: str, note: str) -> None:
     def stream(request: httpx.Request) -> httpx.Response:
         text = json.loads(request.content)["input_value"]
         lines = [
@@ -131,7 +131,7 @@ def test_a_stream_counts_when_it_was_read_to_its_end(events: str, note: str) -> 
     assert (answer.ok, answer.note) == (not note, note)
 
 
-def test_a_background_run_without_an_answer_is_sent_again_under_the_same_key() -> None:
+def test_a_background_run_is_retried_with_the_same_idempotency_key() -> None:
     keys: list[str] = []
 
     def handler(request: httpx.Request) -> httpx.Response:
@@ -149,7 +149,7 @@ def test_a_background_run_without_an_answer_is_sent_again_under_the_same_key() -
     assert [(run.job, run.state) for run in heavy.runs] == [("7", "completed")]
 
 
-def test_a_change_without_an_answer_may_still_take_effect() -> None:
+def test_an_update_that_got_a_503_may_still_take_effect() -> None:
     answers = iter([httpx.Response(200), httpx.Response(503), httpx.Response(404)])
 
     def handler(request: httpx.Request) -> httpx.Response:
@@ -181,5 +181,7 @@ def test_a_change_without_an_answer_may_still_take_effect() -> None:
         (502, ["no", "object"], ""),
     ],
 )
-def test_the_state_of_a_background_run(status: int, body: object, state: str) -> None:
+def test_background_run_state_is_derived_from_the_response(
+    status: int, body: object, state: str
+) -> None:
     assert background_state(status, body) == state

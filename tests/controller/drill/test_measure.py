@@ -40,7 +40,7 @@ def test_gap_without_any_success_is_the_whole_window() -> None:
     assert measure.longest_gap([], "ui", 10.0, 20.0) == 10.0
 
 
-def test_answers_that_arrive_all_at_once_are_a_stall() -> None:
+def test_delayed_responses_that_arrive_together_count_as_a_gap() -> None:
     held_up = [Request("ui", 10 + i * 0.05, 13.0, True) for i in range(60)]
     assert measure.longest_gap(ticks(0, 10) + held_up, "ui", 10.0, 13.1) == pytest.approx(
         3.04, abs=0.02
@@ -67,7 +67,7 @@ def test_failed_counts_only_the_named_classes_after_the_fault() -> None:
     assert measure.failed(requests, ("ui", "api"), 10) == 1
 
 
-def test_exposure_is_the_last_ruined_request() -> None:
+def test_exposure_lasts_until_the_last_failed_or_slow_request() -> None:
     requests = [
         Request("ui", 10.5, 10.6, False),
         Request("ui", 12.0, 15.0, True),
@@ -88,7 +88,7 @@ def test_recovery_needs_a_streak_that_began_after_the_fault() -> None:
     assert measure.recovered(ticks(11, 12), ("ui",), 10.0)
 
 
-def test_one_login_is_enough() -> None:
+def test_one_login_after_the_fault_counts_as_recovery() -> None:
     assert measure.recovered([Request("login", 11, 11, True)], ("login",), 10.0)
     assert not measure.recovered([Request("login", 9, 11, True)], ("login",), 10.0)
 
@@ -130,7 +130,9 @@ def test_a_clean_failure_is_a_503_that_comes_in_time(request_: Request, clean: b
         ([], ""),
     ],
 )
-def test_what_a_flow_may_hold(updates: list[tuple[str, float, float, bool]], now: str) -> None:
+def test_admissible_revisions_are_the_last_and_any_concurrent_ones(
+    updates: list[tuple[str, float, float, bool]], now: str
+) -> None:
     made = [Update("f", revision, start, end, ok) for revision, start, end, ok in updates]
     assert sorted(measure.admissible(made)) == now.split()
 
@@ -149,7 +151,7 @@ def test_what_a_flow_may_hold(updates: list[tuple[str, float, float, bool]], now
         ("completed", "completed", -1, "executions could not be counted"),
     ],
 )
-def test_a_run_ends_once_and_runs_once(
+def test_a_run_must_have_one_final_state_and_execute_at_most_once(
     state: str, later: str, executions: int, trouble: str
 ) -> None:
     run = BackgroundRun("1", "t", 0, state, 1.0, later, executions)
@@ -167,7 +169,7 @@ def test_settling_counts_from_the_later_of_fault_and_submission() -> None:
     assert measure.settling(runs[:1], 10.0) is None
 
 
-def test_quantile() -> None:
+def test_quantile_interpolates_and_is_nan_without_data() -> None:
     assert measure.quantile([1, 2, 3, 4], 0.5) == 2.5
     assert measure.quantile([7], 0.95) == 7
     assert math.isnan(measure.quantile([], 0.5))
@@ -179,7 +181,7 @@ def vip(node: str, start: float, stop: float, value: bool | None) -> list[Sample
     ]
 
 
-def test_two_owners_are_seen_outside_the_window_only() -> None:
+def test_two_vip_owners_are_reported_only_outside_the_allowed_window() -> None:
     samples = vip("n1", 0, 20, True) + vip("n2", 0, 10.5, False) + vip("n2", 10.5, 20, True)
     line = measure.holders(samples, "vip")
     nodes = frozenset({"n1", "n2"})
@@ -187,7 +189,7 @@ def test_two_owners_are_seen_outside_the_window_only() -> None:
     assert not measure.wrong_owner_counts(line, nodes, [(10, 20)])
 
 
-def test_no_owner_is_only_known_when_everybody_was_seen() -> None:
+def test_a_missing_vip_owner_is_reported_only_if_all_nodes_were_sampled() -> None:
     nodes = frozenset({"n1", "n2"})
     nobody = measure.holders(vip("n1", 0, 1, False) + vip("n2", 0, 1, False), "vip")
     assert measure.wrong_owner_counts(nobody, nodes, [])
@@ -195,19 +197,19 @@ def test_no_owner_is_only_known_when_everybody_was_seen() -> None:
     assert not measure.wrong_owner_counts(half, nodes, [])
 
 
-def test_a_silent_node_is_no_owner_for_long() -> None:
+def test_a_stale_sample_does_not_count_as_vip_ownership() -> None:
     samples = vip("n1", 0, 10, True) + vip("n2", 0, 10.8, False) + vip("n2", 10.8, 12, True)
     assert not measure.several(measure.holders(samples, "vip"))
 
 
-def test_several_writable_databases() -> None:
+def test_two_writable_databases_are_detected_only_if_simultaneous() -> None:
     samples = [Sample("n1", 1.0, "pg", True), Sample("n2", 1.1, "pg", True)]
     assert measure.several(measure.holders(samples, "pg"))
     apart = [Sample("n1", 1.0, "pg", True), Sample("n2", 3.1, "pg", True)]
     assert not measure.several(measure.holders(apart, "pg"))
 
 
-def test_release() -> None:
+def test_release_time_is_infinite_unless_the_vip_stays_released() -> None:
     samples = vip("n1", 9, 10.8, True) + vip("n1", 10.8, 12, False)
     assert measure.release(samples, "n1", 10.0) == pytest.approx(0.75, abs=0.06)
     assert measure.release(vip("n1", 9, 12, True), "n1", 10.0) == math.inf
@@ -216,13 +218,13 @@ def test_release() -> None:
     assert measure.release([], "n1", 10.0) == math.inf
 
 
-def test_took_back() -> None:
+def test_vip_failback_is_detected_only_for_the_given_nodes() -> None:
     line = measure.holders(vip("n1", 0, 5, False) + vip("n1", 5, 6, True), "vip")
     assert measure.took_back(line, frozenset({"n1"}), 2.0)
     assert not measure.took_back(line, frozenset({"n2"}), 2.0)
 
 
-def test_changes_are_relative_and_merged() -> None:
+def test_owner_changes_are_merged_and_relative_to_the_fault() -> None:
     line = measure.holders(vip("n1", 9, 10, True) + vip("n1", 10, 11, False), "vip")
     assert measure.changes(line, 10.0) == ((-1.0, ("n1",)), (0.0, ()))
 
@@ -253,7 +255,7 @@ def test_a_promoted_standby_acknowledges_nothing_for_the_old_primary(
     assert bool(measure.several(measure.acknowledging(samples))) is both
 
 
-def test_what_a_silent_node_last_said_of_acknowledging_counts_no_more() -> None:
+def test_a_stale_sample_does_not_count_as_acknowledging_commits() -> None:
     samples = [
         Sample("n1", 1.0, "pg_ack", True),
         Sample("n2", 1.0 + 2 * measure.STALE_S, "pg_ack", True),

@@ -37,7 +37,7 @@ def values(records: list[TimedRecord], drill: str = "vip-power") -> dict[str, st
     return dict(re.findall(pattern, text, re.M))
 
 
-def test_what_is_said_of_a_good_run() -> None:
+def test_a_passed_run_exports_all_metrics() -> None:
     assert values([GOOD]) == {
         "measured_seconds": "0.8",
         "budget_seconds": "1.5",
@@ -62,16 +62,18 @@ def test_what_is_said_of_a_good_run() -> None:
         ([replace(BAD, measured=None)], {"measured_seconds": "+Inf"}),
     ],
 )  # fmt: skip
-def test_the_last_run_counts(records: list[TimedRecord], expected: dict[str, str]) -> None:
+def test_metrics_describe_the_latest_run(
+    records: list[TimedRecord], expected: dict[str, str]
+) -> None:
     found = values(records)
     assert {name: found[name] for name in expected} == expected
 
 
-def test_a_skipped_run_measured_nothing() -> None:
+def test_a_skipped_run_exports_no_measurement() -> None:
     assert "measured_seconds" not in values([SKIPPED])
 
 
-def test_counts_are_no_seconds() -> None:
+def test_a_request_count_budget_is_exported_in_requests_not_seconds() -> None:
     found = values([GOOD, COUNT], "none")
     assert (found["measured_requests"], found["budget_requests"]) == ("0", "0")
     assert not [n for n in found if n.endswith("_seconds") and "timestamp" not in n]
@@ -97,11 +99,11 @@ def test_the_text_is_in_the_exposition_format() -> None:
     ("value", "text"),
     [(0.0, "0"), (1763.5, "1763.5"), (10.0, "10"), (1e9, "1000000000"), (math.nan, "NaN")],
 )
-def test_numbers(value: float, text: str) -> None:
+def test_numbers_are_formatted_for_prometheus(value: float, text: str) -> None:
     assert number(value) == text
 
 
-def test_files_are_written_where_they_are_looked_for(tmp_path: Path) -> None:
+def test_metrics_and_report_are_written_to_the_expected_paths(tmp_path: Path) -> None:
     journal = Journal(tmp_path / "drills")
     journal.add(GOOD)
     metrics = write_metrics(journal, "my site/1", tmp_path / "textfile")
@@ -111,7 +113,7 @@ def test_files_are_written_where_they_are_looked_for(tmp_path: Path) -> None:
     assert "vip-power" in write_page(journal, "demo", tmp_path / "x.html").read_text()
 
 
-def test_a_node_reports_what_was_left_on_it(tmp_path: Path) -> None:
+def test_a_node_reports_the_latest_drill_results_from_its_metric_files(tmp_path: Path) -> None:
     endless = replace(BAD, drill="endless", measured=None, lost=0)
     (tmp_path / file_name("demo")).write_text(exposition([GOOD, COUNT, BAD, endless], "demo"))
     (tmp_path / file_name("former")).write_text(exposition([GOOD, SKIPPED], "former"))
@@ -137,7 +139,7 @@ class Shell:
         return await execute(["/bin/bash", "-s"], here, timeout)
 
 
-def test_every_node_that_can_take_them_gets_the_metrics(tmp_path: Path) -> None:
+def test_metrics_are_sent_to_each_node_and_failures_are_returned(tmp_path: Path) -> None:
     (tmp_path / "n1").mkdir()
     journal = Journal(tmp_path / "records")
     journal.add(GOOD)

@@ -81,7 +81,7 @@ def test_one_connection_serves_all_samples(monkeypatch: pytest.MonkeyPatch) -> N
     assert samples == [("valkey", True), ("valkey", False), ("valkey", False)]
 
 
-def test_the_standbys_behind_an_acknowledgement_reach_the_controller(
+def test_samples_carry_the_names_of_the_acknowledging_standbys(
     capfd: pytest.CaptureFixture[str],
 ) -> None:
     node_watch.emit("pg_ack", True, ["n2", "n3"])
@@ -122,7 +122,7 @@ class Cursor:
         ((False, False, ["n2"]), False, False),
     ],
 )
-def test_a_database_acknowledges_when_it_waits_for_nobody_or_somebody_answers(
+def test_a_primary_acknowledges_if_asynchronous_or_it_has_a_standby(
     answer: tuple[bool, bool, list[str]],
     open_: bool,
     acknowledges: bool,
@@ -145,7 +145,7 @@ def test_a_database_acknowledges_when_it_waits_for_nobody_or_somebody_answers(
     assert samples == [("pg", open_, ()), ("pg_ack", acknowledges, tuple(answer[2]))]
 
 
-def test_a_clock_that_is_set_does_not_move_the_samples(
+def test_a_wall_clock_jump_does_not_shift_sample_times(
     monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
 ) -> None:
     node_watch.emit("vip", True)
@@ -156,7 +156,7 @@ def test_a_clock_that_is_set_does_not_move_the_samples(
     assert 0 <= second - first < 5
 
 
-def test_a_change_is_told_at_once_and_the_rest_together(
+def test_changes_are_sent_at_once_and_unchanged_samples_are_batched(
     monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
 ) -> None:
     def told_after(seconds: float, holds: bool) -> int:

@@ -39,7 +39,7 @@ def test_a_real_site_gets_no_model_flow_and_no_variable(
     assert "no `model` requests: only a lab" in said[0]
 
 
-def test_planned_work_is_evaluated_without_what_is_left_out(
+def test_drill_during_omits_unavailable_request_classes(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     ran: list[Drill] = []

@@ -59,7 +59,9 @@ def view(*, sync: bool = True) -> ClusterView:
     ("drill", "targets"),
     [("vip-power", ("n1",)), ("postgres-kill", ("n3",)), ("langflow-kill", ("n2",)), ("none", ())],
 )
-def test_the_target_is_that_of_a_run(drill: str, targets: tuple[str, ...], tmp_path: Path) -> None:
+def test_plan_selects_the_drills_target_nodes(
+    drill: str, targets: tuple[str, ...], tmp_path: Path
+) -> None:
     found = planned(site(tmp_path), DRILLS[drill], 1, view(), [], [])
     assert (found.refused, found.targets) == ("", targets)
     assert [command.node for command in found.commands] == list(targets)
@@ -74,7 +76,7 @@ def test_the_target_is_that_of_a_run(drill: str, targets: tuple[str, ...], tmp_p
         (True, [], "valkey-power", "no Valkey"),
     ],
 )
-def test_why_it_would_be_refused(
+def test_plan_gives_the_reason_a_drill_would_be_skipped(
     sync: bool, active: list[str], drill: str, why: str, tmp_path: Path
 ) -> None:
     found = planned(site(tmp_path), DRILLS[drill], 1, view(sync=sync), active, [])
@@ -104,7 +106,7 @@ def test_commands_are_exact_and_valid_shell(tmp_path: Path) -> None:
     assert "nft delete table" in command.undo
 
 
-def test_a_plan_shows_the_preparation_and_the_times_that_are_drawn(tmp_path: Path) -> None:
+def test_plan_shows_preparation_steps_and_random_hold_times(tmp_path: Path) -> None:
     shown = text(planned(site(tmp_path), DRILLS["etcd-leader-power"], 1, view(), [], []))
     assert "prepare on n3:" in shown
     assert 'etcdctl move-leader "$id"' in shown
@@ -115,7 +117,7 @@ def test_a_plan_shows_the_preparation_and_the_times_that_are_drawn(tmp_path: Pat
     assert "sysrq" in paused.commands[-1].inject
 
 
-def test_power_in_a_lab_is_the_containers(tmp_path: Path) -> None:
+def test_power_faults_use_docker_in_a_lab_and_sysrq_elsewhere(tmp_path: Path) -> None:
     (command,) = planned(
         site(tmp_path, container=True), DRILLS["vip-power"], 1, view(), [], []
     ).commands
@@ -141,7 +143,7 @@ def test_time_is_estimated_from_earlier_runs_of_the_same_drill(tmp_path: Path) -
 
 
 @pytest.mark.parametrize(("seconds", "words"), [(8.0, "8 s"), (119.4, "119 s"), (336.0, "6 min")])
-def test_duration(seconds: float, words: str) -> None:
+def test_durations_are_shown_in_seconds_or_minutes(seconds: float, words: str) -> None:
     assert duration(seconds) == words
 
 
@@ -166,7 +168,7 @@ class Quiet:
         pytest.fail("a plan gives no power")
 
 
-def test_a_plan_only_asks(tmp_path: Path) -> None:
+def test_planning_runs_no_disruptive_command(tmp_path: Path) -> None:
     remote = Quiet()
     drills = [(drill, 1) for drill in CATALOGUE]
     found = asyncio.run(plan.gathered(site(tmp_path), remote, drills, []))
@@ -180,7 +182,7 @@ def test_a_plan_only_asks(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("sync", "production", "code"), [(True, False, 0), (False, False, 3), (True, True, 0)]
 )
-def test_the_command(
+def test_plan_option_prints_the_plan_and_writes_no_file(
     sync: bool, production: bool, code: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def seen(*_: object) -> ClusterView:
@@ -243,7 +245,9 @@ def test_a_run_leaves_records_page_and_metrics(
     )
 
 
-def test_the_report_command(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_report_command_writes_the_page_and_prints_its_path(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(cli, "site_or_exit", lambda *_: site(tmp_path))
     output = tmp_path / "out" / "page.html"
     result = CliRunner().invoke(cli.app, ["report", "--output", str(output)])

@@ -23,7 +23,7 @@ def requests(*ends: float, ok: bool = True, cls: str = "ui") -> list[Request]:
     return [Request(cls, end - 0.01, end, ok) for end in ends]
 
 
-def test_a_record_comes_back_as_it_was_written(tmp_path: Path) -> None:
+def test_records_round_trip_through_the_journal(tmp_path: Path) -> None:
     journal = Journal(tmp_path / "new")
     assert journal.read() == []
     journal.add(RECORD)
@@ -34,7 +34,7 @@ def test_a_record_comes_back_as_it_was_written(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("torn", [b'{"drill": "vip-po', bytes(512), b"\xff\xfe"])
-def test_a_torn_line_costs_no_other_record(tmp_path: Path, torn: bytes) -> None:
+def test_a_torn_line_does_not_lose_other_records(tmp_path: Path, torn: bytes) -> None:
     journal = Journal(tmp_path)
     journal.add(RECORD)
     journal.file.write_bytes(journal.file.read_bytes() + torn)
@@ -42,7 +42,7 @@ def test_a_torn_line_costs_no_other_record(tmp_path: Path, torn: bytes) -> None:
     assert journal.read() == [RECORD, RECORD]
 
 
-def test_records_of_other_releases_and_broken_lines_are_survived(tmp_path: Path) -> None:
+def test_journal_reads_other_releases_records_and_skips_broken_lines(tmp_path: Path) -> None:
     journal = Journal(tmp_path)
     journal.add(Record("old", "Old", 1, "t", 1.0, Outcome.FAILED))
     journal.add(RECORD)
@@ -104,5 +104,5 @@ def test_a_long_run_gets_wider_buckets_not_more(seconds: float) -> None:
     assert (line.width_s > 0.11) is (seconds > 120)
 
 
-def test_no_request_makes_no_timeline() -> None:
+def test_timeline_is_empty_without_requests() -> None:
     assert timed(RECORD, []).timeline == Timeline()

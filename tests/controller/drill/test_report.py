@@ -102,7 +102,7 @@ SKIPPED = record(drill="valkey-power", outcome=Outcome.SKIPPED, reason="no maste
         [record(owners=((-2.0, ("n1", "n2")), (0.0, tuple(f"n{i}" for i in range(9)))))],
     ],
 )
-def test_every_page_is_whole_and_loads_nothing(records: list[TimedRecord]) -> None:
+def test_every_page_is_well_formed_and_self_contained(records: list[TimedRecord]) -> None:
     found = parsed(records)
     assert not {"script", "img", "link", "iframe", "object", "image", "use"} & {
         t for t, _ in found.tags
@@ -130,14 +130,14 @@ def test_an_empty_history_says_what_to_do() -> None:
 
 
 @pytest.mark.parametrize("field", ["drill", "title", "reason"])
-def test_hostile_text_stays_text(field: str) -> None:
+def test_html_in_record_fields_is_escaped(field: str) -> None:
     changes: Any = {field: HOSTILE}
     found = parsed([replace(record(outcome=Outcome.FAILED), **changes)])
     assert "<script>alert(1)</script>" in found.text
     assert {"script", "img"} & {tag for tag, _ in found.tags} == set()
 
 
-def test_hostile_names_in_pictures_stay_text() -> None:
+def test_html_in_chart_labels_and_the_site_name_is_escaped() -> None:
     line = Timeline(-1.0, 0.1, {HOSTILE: Series((1,) * 200, (0,) * 200)})
     found = parsed([record(targets=(HOSTILE,), owners=((-1.0, (HOSTILE,)),), timeline=line)])
     assert {"script", "img"} & {tag for tag, _ in found.tags} == set()
@@ -145,7 +145,7 @@ def test_hostile_names_in_pictures_stay_text() -> None:
     assert Page(page([record()], HOSTILE, NOW)).text.count("<script>") == 2
 
 
-def test_the_last_run_is_judged_and_the_others_are_history() -> None:
+def test_the_latest_run_sets_the_verdict_and_all_appear_in_the_history() -> None:
     (section,) = report([record(measured=9.0), record(measured=0.5)], "demo", NOW).sections
     assert (section.verdict, section.maximum) == ("passed", "0.50 s")
     assert section.history is not None
@@ -166,7 +166,7 @@ def test_losses_and_wrong_owners_are_counted(name: str, one: bool) -> None:
     assert section.verdict == "failed"
 
 
-def test_the_names_of_the_counted_checks_are_the_judges() -> None:
+def test_check_names_in_the_report_match_those_of_the_evaluation() -> None:
     names = {
         c.name
         for drill in CATALOGUE
@@ -178,7 +178,7 @@ def test_the_names_of_the_counted_checks_are_the_judges() -> None:
     assert {OWNER_CHECK, *WRITABLE_CHECKS} <= names
 
 
-def test_skipped_is_counted_as_neither() -> None:
+def test_a_skipped_drill_counts_as_neither_passed_nor_failed() -> None:
     found = report([record(), SKIPPED], "demo", NOW)
     assert (found.passed, found.failed, found.skipped) == (1, 0, 1)
     assert found.sections[1].history is None
@@ -198,7 +198,7 @@ def test_ticks_are_round(low: float, high: float, ticks: tuple[float, ...]) -> N
     assert axis(low, high, 4 if high else 2).ticks == ticks
 
 
-def test_holders_are_cut_to_the_picture_and_named() -> None:
+def test_owner_intervals_are_clipped_to_the_chart_and_labelled() -> None:
     found = track("VIP", ((-9.0, ("n1",)), (0.5, ()), (0.8, ("n2",)), (70.0, ("n3",))), -3.0, 10.0)
     assert [(h.start, h.end, h.names) for h in found.holds] == [
         (-3.0, 0.5, ("n1",)), (0.5, 0.8, ()), (0.8, 10.0, ("n2",)),
@@ -241,7 +241,7 @@ def numbers(svg: ElementTree.Element) -> tuple[list[float], list[float]]:
 @pytest.mark.parametrize(
     "made", [record(), record(owners=((-2.0, ("n1", "n2")),)), record(steady_s=500.0)]
 )
-def test_a_timeline_stays_inside_its_picture(made: TimedRecord) -> None:
+def test_a_timeline_stays_inside_its_viewbox(made: TimedRecord) -> None:
     figure = timeline_figure(made, ("n1", "n2", "n3"))
     assert figure is not None
     svg = ElementTree.fromstring(plot.timeline(figure, "a", "t"))
@@ -267,7 +267,7 @@ def test_a_timeline_shows_the_outage_where_it_was() -> None:
     assert "fault at +0.0 s; undo at +8.0 s; steady at +12.0 s" in text
 
 
-def test_a_history_puts_what_is_over_the_budget_above_its_line() -> None:
+def test_history_chart_plots_over_budget_runs_above_the_budget_line() -> None:
     past = [
         record(measured=0.5, started=NOW - 9e6),
         record(measured=3.0, outcome=Outcome.FAILED),
@@ -299,7 +299,7 @@ def luminance(colour: str) -> float:
     return 0.2126 * red + 0.7152 * green + 0.0722 * blue
 
 
-def test_contrast() -> None:
+def test_text_colours_meet_wcag_contrast_in_both_themes() -> None:
     """WCAG 2.2 contrast: 4.5 for text (1.4.3), on both backgrounds and on node colours; 3 for shapes (1.4.11)."""
     text = page([record()], "demo", NOW)
     light, dark = (
@@ -316,7 +316,9 @@ def test_contrast() -> None:
             assert (pair[1] + 0.05) / (pair[0] + 0.05) >= 4.5, ground
 
 
-def test_a_file_is_replaced_in_one_step(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_failed_atomic_write_keeps_the_old_file(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     target = tmp_path / "new" / "report.html"
     write_atomically(target, "old")
     assert stat.S_IMODE(target.stat().st_mode) == 0o644

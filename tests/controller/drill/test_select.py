@@ -33,7 +33,7 @@ HEALTHY = (
 )
 
 
-def test_targets() -> None:
+def test_each_selector_picks_the_expected_nodes() -> None:
     healthy = view(*HEALTHY)
     random = Random(1)
     assert targets("nobody", healthy, random) == ()
@@ -53,7 +53,7 @@ def test_targets() -> None:
         targets("moon", healthy, random)
 
 
-def test_no_target_is_an_answer() -> None:
+def test_a_selector_without_a_matching_node_raises_with_the_reason() -> None:
     with pytest.raises(NoTarget, match="no MinIO"):
         targets("store", view(node("n1", groups=frozenset({"cluster"}))), Random(1))
     with pytest.raises(NoTarget, match="no single VIP owner"):
@@ -76,12 +76,14 @@ def test_a_healthy_cluster_is_not_refused() -> None:
         ((*HEALTHY[:2], replace(HEALTHY[2], langflow=False)), "none", "not ready on n3"),
     ],
 )
-def test_refusals(nodes: tuple[NodeStatus, ...], drill: str, reason: str) -> None:
+def test_an_unhealthy_cluster_is_refused_with_the_reason(
+    nodes: tuple[NodeStatus, ...], drill: str, reason: str
+) -> None:
     assert reason in refusal(DRILLS[drill], view(*nodes), [])
 
 
 @pytest.mark.parametrize("state", ["DRAIN", "MAINT/UP"])
-def test_no_drill_begins_beside_a_node_in_maintenance(state: str) -> None:
+def test_no_drill_starts_while_a_node_is_in_maintenance(state: str) -> None:
     """A drill that is already running may still finish, since its own command may have drained the node."""
     nodes = view(*HEALTHY[:2], replace(HEALTHY[2], traffic=state))
     assert "is drained on n3" in not_now(DRILLS["langflow-restart"], nodes, [])
@@ -89,17 +91,17 @@ def test_no_drill_begins_beside_a_node_in_maintenance(state: str) -> None:
     assert not_now(DRILLS["langflow-restart"], view(*HEALTHY), []) == ""
 
 
-def test_another_fault_under_way_is_refused() -> None:
+def test_a_drill_is_refused_while_another_fault_is_active() -> None:
     assert "another fault" in refusal(DRILLS["none"], view(*HEALTHY), ["n1: timer runs"])
 
 
-def test_no_valkey_no_build_drill() -> None:
+def test_a_valkey_drill_is_refused_without_valkey() -> None:
     without = [replace(n, groups=GROUPS - {"valkey"}, valkey="", sentinel=None) for n in HEALTHY]
     assert refusal(DRILLS["none"], view(*without), []) == ""
     assert "no Valkey" in refusal(DRILLS["valkey-kill"], view(*without), [])
 
 
-def test_a_cluster_of_databases_alone_has_clients_of_its_own() -> None:
+def test_a_database_only_cluster_is_drilled_with_sql_clients() -> None:
     def machine(*groups: str) -> Node:
         return Node("n1", "n1", "n1", frozenset(groups), ("ssh",), sudo=False)
 
@@ -118,7 +120,7 @@ def test_a_cluster_of_databases_alone_has_clients_of_its_own() -> None:
     ("at", "words"),
     [(None, "there is no backup of the database"), (-31 * 3600.0, "is 31 h old"), (-3600.0, "")],
 )
-def test_no_drill_without_a_young_backup_where_backups_are_made(
+def test_a_drill_is_refused_if_the_backup_is_missing_or_too_old(
     at: float | None, words: str
 ) -> None:
     backup = BackupStatus(0.0, (Kept("database", at, 30.0),), ())

@@ -62,16 +62,18 @@ def run(
     return api.key, waits
 
 
-def test_a_limited_login_waits(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_rate_limited_login_is_retried_after_a_wait(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     assert run(tmp_path, monkeypatch, [429, 429, 200]) == ("sk", [15, 15])
 
 
-def test_a_refused_login_is_not_repeated(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_rejected_login_is_not_retried(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     with pytest.raises(SessionError, match="answered 401"):
         run(tmp_path, monkeypatch, [401, 200])
 
 
-def test_until_a_rotation_has_run_the_former_password_counts(
+def test_login_falls_back_to_the_previous_password_during_a_rotation(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The new password is used afterwards, because a session may outlast the rotation."""
@@ -97,7 +99,7 @@ def test_until_a_rotation_has_run_the_former_password_counts(
     asyncio.run(session())
 
 
-def test_no_password_names_the_fix(tmp_path: Path) -> None:
+def test_a_missing_password_error_names_the_fix(tmp_path: Path) -> None:
     with pytest.raises(SessionError, match="--vault-password-file"):
         asyncio.run(logged_in(site(tmp_path, "")))
 
@@ -132,7 +134,7 @@ def test_a_session_outlives_its_first_token(
     asyncio.run(long_session())
 
 
-def test_an_interrupted_drill_leaves_nothing_and_takes_nothing_of_another(
+def test_an_interrupted_drill_deletes_only_its_own_data(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Cleanup covers acknowledged and unacknowledged writes, and the messages of the drill's runs."""
@@ -194,7 +196,7 @@ def hangup() -> Iterator[Callable[[signal.Handlers], object]]:
     signal.signal(signal.SIGHUP, before)
 
 
-def test_a_closed_terminal_interrupts_once_and_what_is_undone_then_is_undone(
+def test_sighup_interrupts_the_drill_and_later_signals_spare_the_undo(
     tmp_path: Path, hangup: Callable[[signal.Handlers], object]
 ) -> None:
     hangup(signal.SIG_DFL)
@@ -227,7 +229,7 @@ def test_nohup_is_respected(tmp_path: Path, hangup: Callable[[signal.Handlers], 
     asyncio.run(drill())
 
 
-def test_the_sites_certificate_may_be_of_an_authority_that_this_machine_trusts(
+def test_tls_context_trusts_both_the_site_ca_and_the_system_cas(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     files = {name: tmp_path / name for name in ("site", "company")}

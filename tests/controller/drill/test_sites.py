@@ -128,7 +128,7 @@ def pair(monkeypatch: pytest.MonkeyPatch) -> Pair:
     return made
 
 
-def test_a_round_finds_the_writer_and_confirms_the_right_names(pair: Pair) -> None:
+def test_drills_find_the_writing_site_and_confirm_the_right_site_names(pair: Pair) -> None:
     results = [pair.drill(drill) for drill in DRILLS]
     assert [(r.outcome, r.reason) for r in results] == [(Outcome.PASSED, "")] * 3
     assert pair.events == [
@@ -248,7 +248,7 @@ def test_the_client_moves_only_to_a_healthy_site_and_keeps_the_public_name() -> 
     assert used == ["100", "100", "101", "101"]
 
 
-def test_a_failed_command_names_its_last_line(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_failed_command_reports_its_last_output_line(monkeypatch: pytest.MonkeyPatch) -> None:
     script = "print('one'); print('too much lag'); print(); raise SystemExit(1)"
     monkeypatch.setattr(command, "PROGRAM", (sys.executable, "-c", script))
     with pytest.raises(
@@ -257,7 +257,7 @@ def test_a_failed_command_names_its_last_line(monkeypatch: pytest.MonkeyPatch) -
         asyncio.run(command.run(command.arguments("failover", SITES[0], "south"), print))
 
 
-def test_only_their_own_profile_has_them() -> None:
+def test_two_site_drills_are_only_in_the_sites_profile() -> None:
     assert chosen([], "sites") == DRILLS
     assert not {*chosen([], "full"), *chosen([], "kernel")} & set(DRILLS)
 
@@ -266,7 +266,7 @@ def test_only_their_own_profile_has_them() -> None:
     ("words", "error"),
     [([], "has no peer_inventory"), (["-d", "none"], "changes the writing site")],
 )
-def test_they_need_two_sites_and_a_run_of_their_own(
+def test_two_site_drills_need_a_peer_and_cannot_mix_with_other_drills(
     monkeypatch: pytest.MonkeyPatch, words: list[str], error: str
 ) -> None:
     monkeypatch.setattr(cli, "site_or_exit", lambda *_: SITES[0])

@@ -22,13 +22,13 @@ def record(drill: str = "vip-power", outcome: Outcome = Outcome.PASSED, **change
 GOOD, END = record(), record("none")
 
 
-def test_what_takes_the_whole_site_down_is_no_part_of_it() -> None:
+def test_soak_pool_excludes_drills_that_take_the_whole_site_down() -> None:
     names = {drill.id for drill in POOL}
     assert not names & {"none", "power-cycle", "etcd-majority"}
     assert names >= {"node-power", "host-freeze-5", "paused-power", "valkey-kill"}
 
 
-def test_the_seed_is_the_order_and_a_round_has_every_drill_once() -> None:
+def test_the_seed_sets_the_order_and_a_round_has_every_drill_once() -> None:
     rounds = 3 * len(POOL)
     first = list(islice(steps(5), rounds))
     assert first == list(islice(steps(5), rounds))
@@ -40,7 +40,7 @@ def test_the_seed_is_the_order_and_a_round_has_every_drill_once() -> None:
     assert len(holds) == 3, "each round meets another moment"
 
 
-def test_a_plan_holds_no_more_than_the_time_and_is_the_begin_of_the_run() -> None:
+def test_plan_is_a_prefix_of_the_run_and_grows_with_the_duration() -> None:
     short, long = planned(5, 2), planned(5, 30)
     assert 0 < len(short) < len(long)
     assert long[: len(short)] == short
@@ -67,14 +67,14 @@ def soaked(engine: FakeEngine, minutes: float) -> list[Record]:
     return found
 
 
-def test_it_runs_the_planned_order_until_the_time_is_over_and_then_the_control_run() -> None:
+def test_soak_runs_the_planned_order_until_time_is_up_then_the_control_run() -> None:
     engine = FakeEngine()
     assert len(soaked(engine, 2.5)) == 4
     wanted = [(s.drill.id, s.repetition, False) for s in islice(steps(5), 3)]
     assert engine.ran == [*wanted, (CONTROL.id, 1, True)]
 
 
-def test_it_stops_at_the_first_unsafe_repetition() -> None:
+def test_soak_stops_at_the_first_unsafe_repetition() -> None:
     second = list(islice(steps(5), 2))[1].drill.id
     bad = record(second, Outcome.FAILED, safe=False, reason="1 of 10 lost")
     engine = FakeEngine(**{second.replace("-", "_"): bad})
@@ -85,7 +85,7 @@ def test_it_stops_at_the_first_unsafe_repetition() -> None:
     assert f"UNSAFE {second} 1: 1 of 10 lost" in lines
 
 
-def test_it_ends_when_nothing_could_run_for_a_whole_round() -> None:
+def test_soak_ends_after_a_whole_round_of_skipped_drills() -> None:
     engine = FakeEngine(every=record(outcome=Outcome.SKIPPED, reason="n1 does not answer"))
     found = soaked(engine, 1000)
     assert len(engine.ran) == len(POOL) + 1
@@ -125,7 +125,9 @@ def test_it_ends_when_nothing_could_run_for_a_whole_round() -> None:
         ),
     ],
 )
-def test_verdict(records: list[Record], outcome: Outcome, line: str) -> None:
+def test_verdict_fails_only_on_an_unsafe_run_or_a_failed_control_run(
+    records: list[Record], outcome: Outcome, line: str
+) -> None:
     found, lines = verdict(records)
     assert found is outcome
     assert line in lines

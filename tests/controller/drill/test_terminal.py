@@ -13,7 +13,7 @@ from langflow_ha.controller.drill.model import ClassStats, Outcome, Record, Requ
 from langflow_ha.controller.drill.terminal import add_row, class_lines, failure_lines, span_line
 
 
-def test_what_failed_is_told_by_kind_and_with_its_time() -> None:
+def test_failed_requests_are_listed_by_cause_with_their_time_range() -> None:
     noon = datetime(2026, 1, 1, 12).astimezone().timestamp()
     notes = ["", "HTTP 503", "no answer in 5 s", "HTTP 503", ""]
     sent = [Request("run", noon + i, noon + 9, not note, note=note) for i, note in enumerate(notes)]
@@ -24,7 +24,7 @@ def test_what_failed_is_told_by_kind_and_with_its_time() -> None:
     ]
 
 
-def test_why_a_run_failed_is_told_again_at_the_end() -> None:
+def test_final_summary_repeats_the_reason_of_each_failed_run() -> None:
     passed = Record("vip-power", "", 1, "blue", 0.0, Outcome.PASSED, budget_kind="gap", limit=1.5)
     failed = replace(passed, outcome=Outcome.FAILED, repetition=2, reason="a second gap")
     (line,) = failure_lines([passed, failed])
@@ -32,13 +32,13 @@ def test_why_a_run_failed_is_told_again_at_the_end() -> None:
     assert line.endswith("; a second gap")
 
 
-def test_planned_work_tells_its_time_and_the_longest_gaps() -> None:
+def test_drill_during_prints_its_duration_and_longest_gaps() -> None:
     classes = {"ui": ClassStats(10, 0, 0.14, 1, 2), "run": ClassStats(20, 0, 4.0, 1, 2)}
     result: Any = SimpleNamespace(classes=classes, fault_at=100.0, undo_at=441.4)
     assert span_line(result) == "  took 341 s; longest without a success: ui 0.1 s, run 4.0 s"
 
 
-def test_planned_work_becomes_rows_of_one_table(tmp_path: Path) -> None:
+def test_drill_during_results_are_appended_to_one_table(tmp_path: Path) -> None:
     """A command that could not start gets no row, because it is retried."""
     classes = {"ui": ClassStats(10, 0, 0.14, 1, 2), "run": ClassStats(20, 3, 4.0, 1, 2)}
     for outcome, title in (

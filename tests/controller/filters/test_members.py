@@ -28,7 +28,7 @@ def test_cluster_address_wins_and_order_is_kept() -> None:
     ]
 
 
-def test_no_group_is_no_members() -> None:
+def test_an_empty_group_has_no_members() -> None:
     assert cluster_members([], HOSTS) == []
 
 
@@ -76,7 +76,7 @@ def test_only_a_host_named_by_its_address_gets_another_dns_name() -> None:
         ("节点", "node-2410d860"),
     ],
 )
-def test_member_names_stay_what_running_clusters_have_stored(host: str, member: str) -> None:
+def test_member_names_stay_compatible_with_running_clusters(host: str, member: str) -> None:
     assert member_name(host) == member
 
 

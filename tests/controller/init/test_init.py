@@ -30,7 +30,7 @@ def contents(directory: Path) -> dict[Path, str]:
     }
 
 
-def test_version() -> None:
+def test_version_option_prints_the_version() -> None:
     result = run("--version")
     assert (result.exit_code, result.output) == (0, f"langflow-ha {version()}\n")
 
@@ -55,7 +55,7 @@ def test_two_sites_name_each_other(tmp_path: Path) -> None:
         assert (tmp_path / own / settings["peer_inventory"]).samefile(tmp_path / other)
 
 
-def test_every_setting_of_the_kit_means_the_same_in_the_site(tmp_path: Path) -> None:
+def test_site_ansible_cfg_is_equivalent_to_the_kits(tmp_path: Path) -> None:
     run("init", tmp_path)
     site = layout.settings((tmp_path / "ansible.cfg").read_text())
     for key, value in layout.settings((ROOT / "ansible.cfg").read_text()).items():
@@ -101,7 +101,7 @@ def test_a_link_to_something_else_is_refused(name: str, tmp_path: Path) -> None:
     assert contents(tmp_path) == before
 
 
-def test_a_file_is_no_site_directory(tmp_path: Path) -> None:
+def test_a_file_at_the_site_path_is_rejected_and_kept(tmp_path: Path) -> None:
     (tmp_path / "site").write_text("mine")
     result = run("init", tmp_path / "site")
     assert result.exit_code == 1 and "cannot prepare" in result.output

@@ -59,7 +59,7 @@ def test_the_prompt_sets_the_delays() -> None:
     assert (reply.wait_s, reply.stream_s) == (8, 0.5)
 
 
-def test_hundreds_of_requests_wait_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_hundreds_of_requests_are_served_concurrently(monkeypatch: pytest.MonkeyPatch) -> None:
     everybody = asyncio.Barrier(300)
 
     async def sleep(seconds: float) -> None:

@@ -42,7 +42,7 @@ def test_only_missing_variables_are_created() -> None:
 
 
 @pytest.mark.parametrize("existing", [{"VLLM_API_BASE": "http://theirs"}, {"VLLM_API_KEY": None}])
-def test_a_provider_in_use_is_left_alone(existing: dict[str, str | None]) -> None:
+def test_an_already_configured_provider_is_not_overwritten(existing: dict[str, str | None]) -> None:
     with pytest.raises(ModelError, match=f"delete {next(iter(existing))} in Settings"):
         connect(existing)
 

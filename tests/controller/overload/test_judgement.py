@@ -54,17 +54,17 @@ def test_the_first_message_adds_the_first_spare() -> None:
         ["firing"],
     ],
 )
-def test_nothing_comes_of(alerts: list[object]) -> None:
+def test_no_spare_is_added_without_a_firing_scale_out_alert(alerts: list[object]) -> None:
     verdict = judge(CONFIG, None, (), message(*alerts), NOW)
     assert (verdict.status, verdict.spare) == (200, "")
 
 
-def test_what_fires_beside_what_is_resolved_counts() -> None:
+def test_a_firing_alert_counts_even_next_to_a_resolved_one() -> None:
     assert judge(CONFIG, None, (), message(alert("resolved"), alert()), NOW).spare == "n4"
 
 
 @pytest.mark.parametrize("nonsense", [None, [], "x", {}, {"alerts": {}}, {"alerts": None}])
-def test_no_message_of_alertmanager(nonsense: object) -> None:
+def test_a_malformed_notification_gets_400(nonsense: object) -> None:
     verdict = judge(CONFIG, None, (), nonsense, NOW)
     assert (verdict.status, verdict.spare) == (400, "")
 
@@ -85,14 +85,14 @@ def test_no_message_of_alertmanager(nonsense: object) -> None:
         (Outcome.FAILED, 3600, ("n5",), 202, "n4"),
     ],
 )
-def test_after_a_run(
+def test_cooldown_and_last_outcome_decide_the_next_spare(
     outcome: Outcome, age: float, used: tuple[str, ...], status: int, spare: str
 ) -> None:
     verdict = judge(CONFIG, Run(NOW - age, "n4", outcome), used, message(alert()), NOW)
     assert (verdict.status, verdict.spare) == (status, spare)
 
 
-def test_a_spare_that_left_the_inventory_is_forgotten() -> None:
+def test_a_failed_spare_no_longer_in_the_inventory_is_not_retried() -> None:
     last = Run(NOW - 3600, "n3", Outcome.FAILED)
     assert judge(CONFIG, last, ("n3",), message(alert()), NOW).spare == "n4"
 
@@ -110,7 +110,7 @@ junk = st.recursive(
 
 
 @given(junk)
-def test_whatever_is_sent_it_is_answered_and_adds_nothing(sent: object) -> None:
+def test_arbitrary_json_gets_a_response_and_adds_no_spare(sent: object) -> None:
     verdict = judge(CONFIG, None, (), sent, NOW)
     assert verdict.status in (200, 400) and not verdict.spare
 
@@ -125,7 +125,7 @@ def test_whatever_is_sent_it_is_answered_and_adds_nothing(sent: object) -> None:
         (("editor", "runner"), {"pool": "worker"}, ""),
     ],
 )
-def test_with_pools_only_a_full_pool_gets_a_spare(
+def test_with_pools_only_an_overloaded_pool_gets_a_spare(
     pools: tuple[str, ...], labels: dict[str, str], pool: str
 ) -> None:
     told = message(alert("resolved", pool="runner"), alert(**labels))

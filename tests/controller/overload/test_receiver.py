@@ -138,7 +138,7 @@ def test_an_overload_adds_one_spare_once(site: Site) -> None:
     assert [e["event"] for e in site.journal() if "run" in e["event"]] == ["overload_run_done"]
 
 
-def test_many_at_once_are_one(site: Site) -> None:
+def test_concurrent_notifications_start_one_run(site: Site) -> None:
     site.touch("hold")
     told: list[int] = []
     threads = [threading.Thread(target=lambda: told.append(site.post(FIRING))) for _ in range(8)]
@@ -149,7 +149,7 @@ def test_many_at_once_are_one(site: Site) -> None:
     assert sorted(told) == [200] * 7 + [202]
 
 
-def test_after_the_cooldown_the_next_one(site: Site) -> None:
+def test_each_cooldown_allows_one_more_spare_until_none_is_left(site: Site) -> None:
     for spares in (("n4",), ("n4", "n5"), ("n4", "n5")):
         site.post(FIRING)
         site.settle()
@@ -158,13 +158,13 @@ def test_after_the_cooldown_the_next_one(site: Site) -> None:
     assert site.runs == 2, "there are no more"
 
 
-def test_what_is_over_adds_nothing(site: Site) -> None:
+def test_a_resolved_alert_adds_no_spare(site: Site) -> None:
     assert site.post(RESOLVED) == 200
     assert site.runs == 0 and not (site.path / "overload.yml").exists()
 
 
 @pytest.mark.parametrize("token", [None, "", "x" * 24, TOKEN + "x", TOKEN[:-1], "ä"])
-def test_without_the_token_nothing_is_even_read(site: Site, token: str | None) -> None:
+def test_a_missing_or_wrong_token_gets_403_and_is_not_logged(site: Site, token: str | None) -> None:
     encoded = token.encode("utf-8").decode("latin-1") if token else token
     assert site.post(FIRING, encoded) == 403
     assert site.runs == 0
@@ -174,16 +174,16 @@ def test_without_the_token_nothing_is_even_read(site: Site, token: str | None) -
 
 
 @pytest.mark.parametrize("body", [b"", b"{", b"\xff\xfe", b"[]"])
-def test_nonsense_adds_nothing(site: Site, body: bytes) -> None:
+def test_a_malformed_body_gets_400_and_starts_no_run(site: Site, body: bytes) -> None:
     assert site.post(body) == 400
     assert site.runs == 0
 
 
-def test_another_path_is_not_there(site: Site) -> None:
+def test_an_unknown_path_gets_404(site: Site) -> None:
     assert site.post(FIRING, path="/") == 404
 
 
-def test_a_playbook_that_fails_is_told_until_it_is_tried_again(site: Site) -> None:
+def test_a_failed_playbook_pages_and_returns_500_until_retried(site: Site) -> None:
     site.touch("fail-site.yml")
     assert site.post(FIRING) == 202
     site.settle()
@@ -199,7 +199,7 @@ def test_a_playbook_that_fails_is_told_until_it_is_tried_again(site: Site) -> No
     assert site.post(FIRING) == 200
 
 
-def test_while_the_site_cannot_take_it_the_spare_is_no_member(site: Site) -> None:
+def test_a_failed_preflight_keeps_the_spare_out_of_the_inventory(site: Site) -> None:
     """An overload often means that a node is dead, and an empty member that does not answer would be a second failure."""
     site.touch("fail-preflight.yml")
     assert site.post(FIRING) == 202
@@ -218,13 +218,13 @@ def test_while_the_site_cannot_take_it_the_spare_is_no_member(site: Site) -> Non
     )
 
 
-def test_a_command_that_is_not_there_is_told(site: Site) -> None:
+def test_a_missing_command_is_logged_as_a_failed_run(site: Site) -> None:
     site.hook._config = replace(site.config, command=("/nonexistent",))
     site.post(FIRING)
     assert [e["level"] for e in site.journal() if e["event"] == "overload_run_failed"] == ["page"]
 
 
-def test_a_restart_keeps_the_cooldown_and_a_run_that_it_cut_off_has_failed(site: Site) -> None:
+def test_a_restart_keeps_the_cooldown_and_fails_an_interrupted_run(site: Site) -> None:
     site.post(FIRING)
     site.settle()
     assert Hook(site.config, site.clock).take(FIRING).status == 200
@@ -234,13 +234,13 @@ def test_a_restart_keeps_the_cooldown_and_a_run_that_it_cut_off_has_failed(site:
 
 
 @pytest.mark.parametrize("text", ["cluster:\n  hosts: n4\n", "[]", '{"all": {"children": []}}'])
-def test_an_inventory_that_somebody_has_broken_is_told(site: Site, text: str) -> None:
+def test_a_malformed_inventory_file_gets_500_and_starts_no_run(site: Site, text: str) -> None:
     (site.path / "overload.yml").write_text(text)
     assert site.post(FIRING) == 500
     assert site.runs == 0
 
 
-def test_a_client_that_says_nothing_holds_up_nobody(site: Site) -> None:
+def test_an_idle_connection_does_not_block_other_clients(site: Site) -> None:
     with socket.create_connection(("127.0.0.1", site.server.server_address[1])):
         begun = time.monotonic()
         assert site.post(RESOLVED) == 200
@@ -257,7 +257,7 @@ def test_a_client_that_says_nothing_holds_up_nobody(site: Site) -> None:
         ({"surplus": 1}, "surplus"),
     ],
 )
-def test_the_configuration_is_read_strictly(
+def test_check_rejects_invalid_settings_without_showing_the_token(
     site: Site, tmp_path: Path, change: dict[str, Any], words: str
 ) -> None:
     raw = {name: getattr(site.config, name) for name in Config.__dataclass_fields__}

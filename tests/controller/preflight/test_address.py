@@ -25,11 +25,11 @@ def test_loopback_vip_and_links_that_are_down_do_not_count() -> None:
         pytest.param([B], A, [], B, id="a new machine with the old name"),
     ],
 )
-def test_choice(own, recorded, resolved, chosen) -> None:
+def test_the_sole_recorded_or_resolved_address_is_chosen(own, recorded, resolved, chosen) -> None:
     assert choose("lf1", own, recorded, resolved) == chosen
 
 
 @pytest.mark.parametrize(("own", "resolved"), [([], []), ([A, B], []), ([A, B], [A, B])])
-def test_nothing_is_guessed(own, resolved) -> None:
+def test_an_ambiguous_address_is_rejected(own, resolved) -> None:
     with pytest.raises(AmbiguousError, match="Set cluster_address of lf1"):
         choose("lf1", own, "", resolved)

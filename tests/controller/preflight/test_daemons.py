@@ -29,17 +29,17 @@ def node(tmp_path: Path):
     return look
 
 
-def test_installed_but_unused_is_free(node) -> None:
+def test_an_installed_but_unused_daemon_is_not_reported(node) -> None:
     assert node("inactive") == ""
 
 
-def test_running_or_configured_is_someone_elses(node, tmp_path: Path) -> None:
+def test_a_running_or_configured_daemon_is_reported_as_foreign(node, tmp_path: Path) -> None:
     assert node("active") == "haproxy.service is running"
     (tmp_path / "haproxy.cfg").write_text("listen wiki")
     assert node("inactive").endswith("haproxy.cfg has settings of its own")
 
 
-def test_the_kit_knows_its_own_after_an_interruption_and_from_the_first_release(
+def test_a_daemon_claimed_by_the_kit_or_with_its_drop_in_is_not_foreign(
     node, tmp_path: Path
 ) -> None:
     assert node("active", ("haproxy",)) == ""
@@ -48,6 +48,6 @@ def test_the_kit_knows_its_own_after_an_interruption_and_from_the_first_release(
     assert node("active") == ""
 
 
-def test_only_what_is_handed_over_passes() -> None:
+def test_a_foreign_daemon_passes_only_if_listed_for_takeover() -> None:
     found = {"n1": [{"name": name, "evidence": "runs"} for name in ("haproxy", "redis")]}
     assert [problem.variable for problem in problems(found, ["haproxy"])] == ["redis of n1"]

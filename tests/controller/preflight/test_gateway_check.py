@@ -39,7 +39,7 @@ def test_numbers_must_be_in_range(name: str, value: int) -> None:
     assert refused({name: value}) == [name]
 
 
-def test_langflow_may_not_sign_in_another_way() -> None:
+def test_token_verification_rejects_a_custom_signing_algorithm() -> None:
     own = {"langflow_extra_environment": {"LANGFLOW_ALGORITHM": "RS512"}}
     assert refused(own) == []
     assert refused(VERIFYING | own) == ["langflow_extra_environment"]

@@ -35,12 +35,12 @@ def filled_in(name: str, target: Path) -> list[str | Path]:
     return ["--vault-password-file", password_file]
 
 
-def test_there_are_inventories() -> None:
+def test_the_example_inventories_exist() -> None:
     assert {"minimal", "scale", "standard"} <= set(INVENTORIES)
 
 
 @pytest.mark.parametrize("name", INVENTORIES)
-def test_filled_in_it_has_no_problem(name: str, tmp_path: Path) -> None:
+def test_a_filled_in_example_inventory_passes(name: str, tmp_path: Path) -> None:
     options = filled_in(name, tmp_path / "inventory")
     result = preflight(tmp_path / "inventory", *options)
     assert result.returncode == 0, result.stdout + result.stderr
@@ -56,7 +56,7 @@ def test_a_spare_joins_the_standard_inventory_without_a_vote(tmp_path: Path) -> 
     assert result.returncode == 0, result.stdout + result.stderr
 
 
-def test_as_shipped_it_says_what_is_left_to_fill_in() -> None:
+def test_the_unedited_standard_inventory_lists_what_to_fill_in() -> None:
     result = preflight(ROOT / "inventories" / "standard")
     assert result.returncode == 2
     assert re.findall(r"^ +\d+\. (.*)", result.stdout, re.M) == [
@@ -81,7 +81,7 @@ NFS = {
 
 
 @pytest.mark.parametrize("way", NFS)
-def test_minimal_takes_nfs_as_its_comments_say(way: str, tmp_path: Path) -> None:
+def test_minimal_inventory_passes_with_each_commented_nfs_setup(way: str, tmp_path: Path) -> None:
     options = filled_in("minimal", tmp_path / "inventory")
     variables = tmp_path / "inventory" / "group_vars" / "all" / "main.yml"
     text = variables.read_text("utf-8").replace("storage_backend: s3", "storage_backend: nfs")
@@ -128,7 +128,7 @@ COMPANY = {
 """A company's unrelated variables in group_vars/all, and the short forms of two settings."""
 
 
-def test_what_is_not_the_kits_is_left_alone(tmp_path: Path) -> None:
+def test_unrelated_hosts_and_variables_are_ignored(tmp_path: Path) -> None:
     inventory = tmp_path / "inventory"
     options = filled_in("standard", inventory)
     others = {"Wiki Server": {"ansible_connection": "winrm"}, "db7.corp.example.org": None}

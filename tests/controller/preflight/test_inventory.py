@@ -222,12 +222,12 @@ def test_there_are_enough_bad_inventories() -> None:
         {"site_environment": "test", "firewall_enabled": False, "operator_networks": ["0.0.0.0/0"]},
     ],
 )
-def test_other_good_settings(settings: dict[str, Any], good: Inventory) -> None:
+def test_alternative_valid_settings_pass(settings: dict[str, Any], good: Inventory) -> None:
     apply(good, {"groups": settings.pop("groups", {}), "set": settings})
     assert good.problems() == []
 
 
-def test_nfs_is_explained_and_other_stores_need_no_note(good: Inventory) -> None:
+def test_only_nfs_storage_gets_notes(good: Inventory) -> None:
     assert good.notes() == []
     good.set("storage_backend", "nfs")
     good.set("external_shared_directory", "/mnt/filer")
@@ -239,13 +239,13 @@ def test_nfs_is_explained_and_other_stores_need_no_note(good: Inventory) -> None
     assert "note: group nfs_server = n3\n" in text
 
 
-def test_value_that_cannot_be_evaluated(good: Inventory) -> None:
+def test_a_value_that_cannot_be_evaluated_is_reported(good: Inventory) -> None:
     good.set("vip_fqdn", Unreadable("'nope' is undefined"))
     (problem,) = good.problems()
     assert message(problem) == "vip_fqdn: cannot be evaluated on n1: 'nope' is undefined"
 
 
-def test_recovery_may_skip_a_check(good: Inventory) -> None:
+def test_a_check_can_be_skipped(good: Inventory) -> None:
     good.groups["etcd"] = ["n1", "n2"]
     assert {problem.check for problem in good.problems()} == {"sizes"}
     assert good.problems(skip=("sizes",)) == []
@@ -277,7 +277,7 @@ def test_empty_inventory_is_refused() -> None:
     assert problem.reason == "no host is in a group of the kit, such as cluster"
 
 
-def test_alerts_that_nobody_gets_are_worth_a_note(good: Inventory) -> None:
+def test_monitoring_without_an_alert_receiver_gets_a_note(good: Inventory) -> None:
     good.groups["monitoring"] = ["n1", "n2"]
     assert good.problems() == []
     (note,) = good.notes()

@@ -68,20 +68,20 @@ def checks(found: list[Problem]) -> list[tuple[str, str, str]]:
     return [(problem.check, problem.variable, problem.value) for problem in found]
 
 
-def test_a_first_deployment_and_a_whole_cluster_pass(told: Told) -> None:
+def test_a_first_deployment_and_a_complete_cluster_pass(told: Told) -> None:
     three = wanted("n1", "n2", "n3")
     assert judge({name: {"members": EMPTY} for name in told}, three) == []
     assert judge(told, three) == []
 
 
-def test_a_site_keeps_the_name_of_its_database(told: Told) -> None:
+def test_renaming_a_deployed_site_is_rejected(told: Told) -> None:
     """Each member would look for the cluster under another etcd key, and bootstrap a new database there."""
     (found,) = judge(told, wanted("n1", "n2", "n3"), site_name="green")
     assert (found.variable, found.value) == ("site_name", "green")
     assert found.fix.startswith("set it back to blue")
 
 
-def test_one_empty_machine_may_take_a_place_be_it_the_first(told: Told) -> None:
+def test_one_empty_replacement_node_passes_even_as_the_first_host(told: Told) -> None:
     told["n1"] = {"members": EMPTY}
     assert judge(told, wanted("n1", "n2", "n3")) == []
 
@@ -97,19 +97,19 @@ def test_two_empty_machines_of_three_are_refused(told: Told) -> None:
     assert "restore.yml" in found[0].fix
 
 
-def test_members_count_that_cannot_be_asked_for_the_list(told: Told) -> None:
+def test_quorum_check_uses_the_inventory_without_a_member_list(told: Told) -> None:
     """Without a quorum the member list is unavailable, so the inventory's members are counted."""
     told["n1"] = told["n2"] = {"members": EMPTY}
     told["n3"]["members"]["etcd"]["members"] = None
     assert ("quorum", "group etcd", "n1, n2, n3") in checks(judge(told, wanted("n1", "n2", "n3")))
 
 
-def test_what_was_left_out_is_believed_to_have_its_data(told: Told) -> None:
+def test_a_node_left_out_of_the_run_is_assumed_to_have_its_data(told: Told) -> None:
     del told["n3"]
     assert judge(told, wanted("n1", "n2", "n3")) == []
 
 
-def test_a_fourth_node_may_come_and_not_into_the_store(told: Told) -> None:
+def test_a_fourth_node_may_join_the_cluster_but_not_minio(told: Told) -> None:
     told["n4"] = {"members": EMPTY}
     outside = ("n1", "n2", "n3")
     assert judge(told, wanted("n1", "n2", "n3", "n4", etcd=outside, minio=outside)) == []
@@ -121,13 +121,17 @@ def test_a_fourth_node_may_come_and_not_into_the_store(told: Told) -> None:
 
 
 @pytest.mark.parametrize("order", [("n1", "n2"), ("n2", "n1", "n3"), ("n1", "n2", "n4")])
-def test_the_store_keeps_its_members_and_their_order(told: Told, order: tuple[str, ...]) -> None:
+def test_changing_minio_members_or_their_order_is_rejected(
+    told: Told, order: tuple[str, ...]
+) -> None:
     lists = wanted("n1", "n2", "n3", minio=order)
     assert checks(judge(told, lists)) == [("store_layout", "group minio", ", ".join(order))]
 
 
 @pytest.mark.parametrize("wanted_drives", [DRIVES[:1], [*DRIVES, "/srv/new"], DRIVES[::-1]])
-def test_the_store_keeps_its_drives_and_their_order(told: Told, wanted_drives: list[str]) -> None:
+def test_changing_minio_drives_or_their_order_is_rejected(
+    told: Told, wanted_drives: list[str]
+) -> None:
     three = wanted("n1", "n2", "n3")
     for answer in told.values():
         answer["members"]["minio"]["drives_wanted"] = wanted_drives
@@ -140,7 +144,9 @@ def test_the_store_keeps_its_drives_and_their_order(told: Told, wanted_drives: l
 
 
 @pytest.mark.parametrize("volume", ["https://198.18.10.11:9000{}", "{}"])
-def test_a_node_tells_the_drives_that_have_data(tmp_path: Path, volume: str) -> None:
+def test_a_node_reports_its_existing_minio_drives_once_formatted(
+    tmp_path: Path, volume: str
+) -> None:
     path = ROOT / "roles/preflight/library/preflight_members.py"
     tell = runpy.run_path(str(path))["minio"]
     drives = [f"{tmp_path}/drive1", f"{tmp_path}/drive2"]
@@ -152,7 +158,7 @@ def test_a_node_tells_the_drives_that_have_data(tmp_path: Path, volume: str) -> 
     assert tell(environment, ["/srv/new"])["drives"] == drives
 
 
-def test_a_store_of_one_member_has_its_drives_by_path(told: Told) -> None:
+def test_a_single_node_minio_passes_but_cannot_be_expanded(told: Told) -> None:
     for answer in told.values():
         answer["members"]["minio"] |= {"data": False, "members": None}
     told["n1"]["members"]["minio"] |= {"data": True, "members": []}
@@ -175,7 +181,7 @@ def test_an_inventory_that_lost_a_node_is_refused(told: Told) -> None:
     assert "remove_node.yml" in found[0].fix
 
 
-def test_a_lost_node_without_a_quorum_member_is_known_to_the_health_agents(
+def test_a_dropped_non_quorum_node_is_detected_from_the_agent_config(
     told: Told, tmp_path: Path
 ) -> None:
     """The node is only a balancer or a LangFlow node."""
@@ -190,7 +196,7 @@ def test_a_lost_node_without_a_quorum_member_is_known_to_the_health_agents(
     assert judge(told, lists, removed=("n4",), leaving=("n4",)) == []
 
 
-def test_who_is_to_leave_has_to_leave_first(told: Told) -> None:
+def test_a_removed_node_requires_remove_node_to_run_first(told: Told) -> None:
     del told["n3"]
     lists = wanted("n1", "n2", minio=())
     found = judge(told, lists, removed=("n3",))
@@ -199,7 +205,7 @@ def test_who_is_to_leave_has_to_leave_first(told: Told) -> None:
     assert judge(told, lists, removed=("n3",), leaving=("n3",)) == []
 
 
-def test_a_member_leaves_only_where_the_others_are_a_majority_of_all(told: Told) -> None:
+def test_removal_requires_a_remaining_majority_of_all_members(told: Told) -> None:
     for answer in told.values():
         answer["members"]["etcd"]["members"] = ["n1", "n2", "n3", "n4", "n5"]
     lists = wanted("n1", "n2", "n3")
@@ -211,7 +217,7 @@ def test_a_member_leaves_only_where_the_others_are_a_majority_of_all(told: Told)
     assert found[0].reason == "only n2, n3 of n1, n2, n3, n4, n5 have data, 3 are needed"
 
 
-def test_a_new_node_needs_the_others_to_learn_of_it(told: Told) -> None:
+def test_adding_a_node_is_rejected_if_limit_excludes_a_member(told: Told) -> None:
     del told["n3"]
     told["n4"] = {"members": EMPTY}
     outside = ("n1", "n2", "n3")
@@ -222,6 +228,6 @@ def test_a_new_node_needs_the_others_to_learn_of_it(told: Told) -> None:
     assert judge(told, lists, skip=("limit",)) == []
 
 
-def test_a_node_that_could_not_be_asked_tells_nothing(told: Told) -> None:
+def test_an_unreachable_node_causes_no_membership_problem(told: Told) -> None:
     told["n3"] = {"unreachable": True, "msg": "no route"}
     assert judge(told, wanted("n1", "n2", "n3")) == []

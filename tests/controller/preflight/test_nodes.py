@@ -94,7 +94,7 @@ def messages(found: list[Problem]) -> list[str]:
     return [f"{p.variable}{' = ' + p.value if p.value else ''}: {p.reason}" for p in found]
 
 
-def test_fresh_fit_nodes_pass(records: Records) -> None:
+def test_fresh_suitable_nodes_pass(records: Records) -> None:
     assert judge(records) == []
 
 
@@ -196,7 +196,9 @@ def chain(place: str, last: list[dict[str, Any]], **more: Any) -> list[dict[str,
     ]
 
 
-def test_packet_filters_that_the_kits_own_cannot_open(module: ModuleType, records: Records) -> None:
+def test_a_foreign_firewall_that_blocks_input_is_reported(
+    module: ModuleType, records: Records
+) -> None:
     counter = {"counter": {"packets": 0, "bytes": 0}}
     match = {"match": {"op": "in", "left": {"ct": {"key": "state"}}, "right": "invalid"}}
     recent = {"xt": {"type": "match", "name": "recent"}}
@@ -221,7 +223,7 @@ def test_packet_filters_that_the_kits_own_cannot_open(module: ModuleType, record
     ]
 
 
-def test_bookworm_carries_all_but_database_and_store(records: Records) -> None:
+def test_bookworm_is_rejected_only_for_postgresql_and_minio(records: Records) -> None:
     records["n2"]["observation"]["os"] = {
         "id": "debian",
         "codename": "bookworm",
@@ -235,7 +237,7 @@ def test_bookworm_carries_all_but_database_and_store(records: Records) -> None:
     assert judge(records) == []
 
 
-def test_valkey_on_two_releases(records: Records) -> None:
+def test_valkey_on_mixed_debian_releases_is_rejected(records: Records) -> None:
     for result in records.values():
         result["node"]["components"] = ["cluster", "valkey"]
     records["n2"]["observation"]["os"] |= {"codename": "bookworm"}
@@ -245,7 +247,7 @@ def test_valkey_on_two_releases(records: Records) -> None:
     ]
 
 
-def test_address_that_the_node_does_not_have(records: Records) -> None:
+def test_a_cluster_address_on_no_interface_is_rejected(records: Records) -> None:
     records["n2"]["node"]["address"] = "198.18.10.99"
     assert messages(judge(records)) == [
         "cluster_address of n2 = 198.18.10.99: no interface of n2 has this address "
@@ -253,7 +255,7 @@ def test_address_that_the_node_does_not_have(records: Records) -> None:
     ]
 
 
-def test_interface_missing_or_down(records: Records) -> None:
+def test_a_missing_or_down_vip_interface_is_rejected(records: Records) -> None:
     records["n1"]["node"]["vip_interface"] = "bond0"
     records["n2"]["observation"]["interfaces"][1]["up"] = False
     assert messages(judge(records)) == [
@@ -262,7 +264,7 @@ def test_interface_missing_or_down(records: Records) -> None:
     ]
 
 
-def test_virtual_address_in_no_subnet_of_the_interface(records: Records) -> None:
+def test_a_vip_outside_the_interfaces_subnets_is_rejected(records: Records) -> None:
     records["n2"]["observation"]["interfaces"][1]["addresses"] = ["198.18.10.12/28"]
     assert messages(judge(records)) == [
         "vip_ipv4 = 198.18.10.100/24: n2 has no IPv4 subnet on eth0 that it is in "
@@ -272,7 +274,7 @@ def test_virtual_address_in_no_subnet_of_the_interface(records: Records) -> None
     ]
 
 
-def test_virtual_address_with_another_prefix_than_its_subnet(records: Records) -> None:
+def test_an_ipv4_vip_prefix_that_differs_from_its_subnet_is_rejected(records: Records) -> None:
     for result in records.values():
         result["node"]["vips"] = ["198.18.10.100/25", "fd00:198:18:10::100/96"]
     assert messages(judge(records)) == [
@@ -281,13 +283,13 @@ def test_virtual_address_with_another_prefix_than_its_subnet(records: Records) -
     ]
 
 
-def test_virtual_address_with_a_prefix_of_its_own_alone(records: Records) -> None:
+def test_a_vip_with_a_32_bit_prefix_passes(records: Records) -> None:
     for result in records.values():
         result["node"]["vips"] = ["198.18.10.100/32"]
     assert messages(judge(records)) == []
 
 
-def test_virtual_address_that_another_machine_has(records: Records) -> None:
+def test_a_vip_in_use_by_another_machine_is_rejected(records: Records) -> None:
     records["n1"]["observation"]["answering"]["198.18.10.100"] = True
     records["n3"]["observation"]["answering"]["198.18.10.100"] = True
     assert messages(judge(records)) == [
@@ -297,7 +299,7 @@ def test_virtual_address_that_another_machine_has(records: Records) -> None:
     assert judge(records, complete=False) == []
 
 
-def test_a_former_balancer_keeps_the_virtual_address_until_another_serves(records: Records) -> None:
+def test_the_vip_owner_must_stay_a_balancer_until_another_one_serves(records: Records) -> None:
     records["n1"]["node"] |= {"components": ["cluster"], "vips": []}
     records["n1"]["observation"]["interfaces"][1]["addresses"].append("198.18.10.100/24")
     (found,) = judge(records)
@@ -310,7 +312,7 @@ def test_a_former_balancer_keeps_the_virtual_address_until_another_serves(record
 
 
 @pytest.mark.parametrize(("leaving", "failed"), [([], True), (["n4"], False)])
-def test_a_balancer_that_leaves_still_has_the_virtual_address(
+def test_a_vip_in_use_is_accepted_while_a_node_is_being_removed(
     leaving: list[str], failed: bool, records: Records, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for result in records.values():
@@ -348,7 +350,7 @@ def test_unreachable_and_broken_nodes_are_named_beside_the_rest(records: Records
     assert "n2 could not be examined: python3: not found" in messages(judge(records))[1]
 
 
-def test_a_store_without_a_disk_of_its_own(records: Records) -> None:
+def test_minio_drives_on_the_system_disk_are_rejected(records: Records) -> None:
     records["n2"]["observation"]["on_system"] = ["/var/lib/minio/drive1", "/var/lib/minio/drive2"]
     assert messages(judge(records)) == [
         "minio_drives of n2 = /var/lib/minio/drive1, /var/lib/minio/drive2: would be on the file system of / or "
@@ -356,7 +358,7 @@ def test_a_store_without_a_disk_of_its_own(records: Records) -> None:
     ]
 
 
-def test_drives_of_their_own_need_no_room_beside_the_system(records: Records) -> None:
+def test_dedicated_minio_disks_reduce_the_required_system_disk_size(records: Records) -> None:
     seen = records["n2"]["observation"]
     seen["disks"] = [disk(31000, 9000, "/var/lib", "/opt/langflow")]
     assert [problem.check for problem in judge(records)] == ["disk"]
@@ -380,7 +382,7 @@ def module() -> ModuleType:
     return load("library/preflight_node.py")
 
 
-def test_places_on_one_file_system_share_its_room(
+def test_paths_on_one_file_system_are_grouped_as_one_disk(
     module: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(module, "ROOM", (str(tmp_path), "/proc/self/new", str(tmp_path / "new/b")))
@@ -390,7 +392,7 @@ def test_places_on_one_file_system_share_its_room(
     ]
 
 
-def test_a_disk_of_its_own_is_none_that_the_node_needs(
+def test_paths_on_a_system_file_system_are_detected(
     module: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     assert module.SYSTEM == ("/", "/var/lib")
@@ -400,7 +402,7 @@ def test_a_disk_of_its_own_is_none_that_the_node_needs(
     assert module.on_system([drive, "/proc/self", "/sys/drive1"]) == [drive, "/proc/self"]
 
 
-def test_a_certificate_of_an_authority_that_the_nodes_do_not_know(
+def test_an_edge_certificate_from_an_untrusted_ca_is_rejected(
     module: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, records: Records
 ) -> None:
     certificate, debians = (authority_certificate(new_authority_key(), name) for name in "ab")
@@ -415,7 +417,7 @@ def test_a_certificate_of_an_authority_that_the_nodes_do_not_know(
     assert "edge_certificate_file: the nodes would not trust it: self" in message
 
 
-def test_backups_that_each_database_node_would_have_for_itself(records: Records) -> None:
+def test_a_backup_directory_on_the_system_disk_is_rejected(records: Records) -> None:
     records["n2"]["node"]["backup_directory"] = "/srv/langflow-backup"
     records["n2"]["observation"]["on_system"] = ["/srv/langflow-backup"]
     assert [(problem.check, problem.value) for problem in judge(records)] == [
@@ -423,7 +425,7 @@ def test_backups_that_each_database_node_would_have_for_itself(records: Records)
     ]
 
 
-def test_an_account_whose_sudo_gets_no_password(records: Records) -> None:
+def test_a_missing_sudo_password_suggests_ask_become_pass(records: Records) -> None:
     records["n2"] = {"failed": True, "msg": "Missing sudo password", "node": {}}
     (problem,) = judge(records)
     assert problem.check == "sudo" and "--ask-become-pass" in problem.fix
@@ -437,7 +439,9 @@ def test_a_vip_without_prefix_length_needs_one_only_on_another_interface(records
     assert [problem.fix for problem in judge(records)] == ["write 198.18.10.100/24"]
 
 
-def test_a_processor_that_the_hypervisor_emulates(module: ModuleType, records: Records) -> None:
+def test_a_cpu_without_x86_64_v2_is_rejected_on_langflow_nodes(
+    module: ModuleType, records: Records
+) -> None:
     qemu64 = "processor\t: 0\nflags\t\t: fpu sse sse2 pni cx16 hypervisor lahf_lm svm\n"
     missing = module.missing_instructions(qemu64)
     records["n2"]["observation"]["missing_instructions"] = missing
@@ -449,7 +453,7 @@ def test_a_processor_that_the_hypervisor_emulates(module: ModuleType, records: R
     assert judge(records) == []
 
 
-def test_a_proxy_between_the_nodes(
+def test_a_proxy_that_would_carry_traffic_between_nodes_is_rejected(
     module: ModuleType, records: Records, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked = ["127.0.0.1", "flows.example.org", "198.18.10.11", "198.18.10.12"]
@@ -469,7 +473,7 @@ def test_a_proxy_between_the_nodes(
     assert " no_proxy=198.18.0.0/16,198.18.10.11,198.18.10.12 " in problem.fix
 
 
-def test_nodes_that_update_themselves_are_told_and_not_refused(records: Records) -> None:
+def test_unattended_upgrades_give_a_note_and_no_problem(records: Records) -> None:
     def told() -> list[str]:
         found = notes({host: from_result(result) for host, result in records.items()})
         return [f"{note.variable} = {note.value}" for note in found]
@@ -483,12 +487,12 @@ def test_nodes_that_update_themselves_are_told_and_not_refused(records: Records)
     assert judge(records) == []
 
 
-def test_a_node_whose_key_nobody_has_confirmed(records: Records) -> None:
+def test_an_unverified_host_key_suggests_logging_in_with_ssh(records: Records) -> None:
     records["n1"] = {"unreachable": True, "msg": "ssh: Host key verification failed."}
     assert "log in to it once with ssh" in judge(records)[0].fix
 
 
-def test_filer_out_of_reach_and_share_not_mounted(records: Records) -> None:
+def test_an_unreachable_nfs_server_and_an_unmounted_share_are_reported(records: Records) -> None:
     for result in records.values():
         result["node"].update(share_server="198.18.10.40", share_directory="/mnt/filer/langflow")
         result["observation"]["share"] = {"error": "", "mounted": True}
@@ -501,7 +505,7 @@ def test_filer_out_of_reach_and_share_not_mounted(records: Records) -> None:
     ]
 
 
-def test_the_kernels_own_listener_is_the_nfs_servers(records: Records) -> None:
+def test_only_the_kernel_nfs_server_may_listen_on_port_2049(records: Records) -> None:
     seen = records["n2"]["observation"]["listeners"]
     records["n2"]["node"]["components"] = ["cluster", "nfs_server"]
     seen.append(listener(2049, "198.18.10.12", "", ""))
@@ -513,7 +517,7 @@ def test_the_kernels_own_listener_is_the_nfs_servers(records: Records) -> None:
     ]
 
 
-def test_clock_of_one_node(records: Records) -> None:
+def test_clock_skew_on_one_node_is_reported(records: Records) -> None:
     records["n2"]["time"] += 60
     assert messages(judge(records)) == [
         "clock of n2 = +60.1 s: is more than 2 s away from the controller's; leases and "
@@ -521,14 +525,16 @@ def test_clock_of_one_node(records: Records) -> None:
     ]
 
 
-def test_clock_of_the_controller(records: Records) -> None:
+def test_the_controllers_clock_is_reported_when_all_nodes_agree(records: Records) -> None:
     for result in records.values():
         result["time"] -= 30
     (message,) = messages(judge(records))
     assert message.startswith("clock of the controller = +29.9 s: all 3 nodes agree")
 
 
-def test_clocks_apart_though_each_is_near_the_controller(records: Records) -> None:
+def test_skew_between_nodes_is_reported_even_if_each_is_near_the_controller(
+    records: Records,
+) -> None:
     records["n1"]["time"] += 1.5
     records["n2"]["time"] -= 1.5
     assert messages(judge(records)) == [
@@ -536,17 +542,17 @@ def test_clocks_apart_though_each_is_near_the_controller(records: Records) -> No
     ]
 
 
-def test_a_slow_connection_is_no_clock_skew(records: Records) -> None:
+def test_a_slow_connection_is_not_mistaken_for_clock_skew(records: Records) -> None:
     records["n2"].update(time=1000.1, before=1000.0, after=1009.0)
     assert judge(records) == []
 
 
-def test_check_can_be_left_out(records: Records) -> None:
+def test_a_check_can_be_skipped(records: Records) -> None:
     records["n2"]["observation"]["cpus"] = 1
     assert judge(records, skip=["cpus"]) == []
 
 
-def test_langflow_has_a_bundle_for_every_node_that_needs_one(
+def test_a_missing_or_corrupt_bundle_is_reported_unless_installed(
     records: Records, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(artefacts, "DIRECTORY", tmp_path)
@@ -576,7 +582,7 @@ def test_langflow_has_a_bundle_for_every_node_that_needs_one(
     assert fixes() == []
 
 
-def test_artefacts(tmp_path: Path) -> None:
+def test_a_changed_missing_or_malformed_manifest_entry_is_reported(tmp_path: Path) -> None:
     (tmp_path / "whole").write_bytes(b"content")
     (tmp_path / "changed").write_bytes(b"other")
     digest = hashlib.sha256(b"content").hexdigest()

@@ -77,7 +77,7 @@ def problems(directory: Path) -> Iterator[Problem]:
     return both_sites(replace(site, name=site.value("site_name")))
 
 
-def test_a_rotation_at_the_linked_site_changes_the_one_vault(pair: Path) -> None:
+def test_a_rotation_at_either_site_changes_the_shared_vault(pair: Path) -> None:
     before = secrets(pair, "north", "show", "superuser")
     secrets(pair, "south", "rotate", "superuser")
     assert (pair / "south/group_vars/all/vault.yml").is_symlink()
@@ -118,7 +118,7 @@ BAD: list[tuple[dict[str, Any], dict[str, Any], str, str]] = [
 
 
 @pytest.mark.parametrize(("north", "south", "variable", "words"), BAD)
-def test_sites_that_do_not_fit_are_refused(
+def test_mismatched_or_conflicting_site_settings_are_rejected(
     pair: Path, north: dict[str, Any], south: dict[str, Any], variable: str, words: str
 ) -> None:
     change(pair / "north", north)

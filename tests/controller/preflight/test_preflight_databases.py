@@ -36,19 +36,21 @@ def site(names: tuple[str, ...] = ("n1", "n2", "n3"), **variables: Any) -> Site:
         ({"langflow_workers": "many"}, False, False),
     ],
 )
-def test_connections_are_added_up(variables: dict[str, Any], refused: bool, noted: bool) -> None:
+def test_total_connections_are_checked_against_max_connections(
+    variables: dict[str, Any], refused: bool, noted: bool
+) -> None:
     assert bool(list(databases.connections(site(**variables)))) is refused
     assert bool(list(databases.notes(site(**variables)))) is noted
 
 
-def test_the_refusal_says_what_to_set() -> None:
+def test_too_many_connections_suggests_a_higher_limit_or_pgbouncer() -> None:
     (problem,) = databases.connections(site(langflow_workers=4))
     assert "postgresql_max_connections to 640" in problem.fix
     assert "pgbouncer_enabled: true" in problem.fix
 
 
 @pytest.mark.parametrize("workers", [1, 40])
-def test_with_pgbouncer_its_pools_count_and_not_the_workers(workers: int) -> None:
+def test_with_pgbouncer_connections_depend_on_pool_size_not_workers(workers: int) -> None:
     def with_limit(limit: int) -> Site:
         return site(
             pgbouncer_enabled=True,

@@ -43,7 +43,7 @@ def mode(path: Path) -> int:
     return stat.S_IMODE(path.stat().st_mode)
 
 
-def test_everything_is_made_encrypted_and_private(site: tuple[Path, Path]) -> None:
+def test_init_creates_all_secrets_in_an_encrypted_private_vault(site: tuple[Path, Path]) -> None:
     outcome = init_secrets(*site, "demo")
     vault_file, ca_file = paths(site[0])
     assert vault_file.read_bytes().startswith(b"$ANSIBLE_VAULT;1.1;AES256")
@@ -68,7 +68,7 @@ def test_an_older_vault_keeps_its_root_user(site: tuple[Path, Path]) -> None:
 
 
 @pytest.mark.parametrize("short", ["store-root", "minio", "root", "minio_root"])
-def test_short_names_of_the_root_password(short: str) -> None:
+def test_short_names_resolve_to_the_minio_root_password(short: str) -> None:
     assert full_name(short) == ROOT_PASSWORD
 
 
@@ -78,7 +78,7 @@ def test_a_value_that_ansible_would_evaluate_is_refused(site: tuple[Path, Path],
         set_secret(*site, ROOT_PASSWORD, f"Kq7vT2mX{mark}9pL4wZr8")
 
 
-def test_authority_is_a_ca_for_ten_years_and_fits_its_key(site: tuple[Path, Path]) -> None:
+def test_ca_certificate_is_valid_for_ten_years_and_matches_its_key(site: tuple[Path, Path]) -> None:
     init_secrets(*site, "demo")
     pem = yaml.safe_load(paths(site[0])[1].read_text())["tls_ca_certificate"]
     certificate = x509.load_pem_x509_certificate(pem.encode())
@@ -98,7 +98,7 @@ def test_second_run_changes_no_byte(site: tuple[Path, Path]) -> None:
     assert not outcome.certificate_written
 
 
-def test_merge_keeps_what_is_there_and_fills_placeholders(site: tuple[Path, Path]) -> None:
+def test_init_keeps_existing_values_and_fills_placeholders(site: tuple[Path, Path]) -> None:
     vault_file, _ = paths(site[0])
     vault_file.parent.mkdir(parents=True)
     # An operator may start with a plaintext file, which then gets encrypted.
@@ -136,7 +136,7 @@ def test_wrong_password_leaves_the_vault_alone(site: tuple[Path, Path], tmp_path
     assert paths(site[0])[0].read_bytes() == before
 
 
-def test_ansible_vault_opens_it(site: tuple[Path, Path]) -> None:
+def test_ansible_vault_can_decrypt_the_vault(site: tuple[Path, Path]) -> None:
     init_secrets(*site, "demo")
     tool = Path(sys.executable).with_name("ansible-vault")
     result = subprocess.run(
@@ -157,7 +157,7 @@ def test_ansible_vault_opens_it(site: tuple[Path, Path]) -> None:
         ("secret_valkey_password", "secret_valkey_password"),
     ],
 )
-def test_short_names(short: str, variable: str) -> None:
+def test_short_names_resolve_to_variable_names(short: str, variable: str) -> None:
     assert full_name(short) == variable
 
 
@@ -166,7 +166,7 @@ def test_ambiguous_name_lists_the_candidates() -> None:
         full_name("postgresql")
 
 
-def test_command_line(tmp_path: Path) -> None:
+def test_init_command_creates_the_vault_and_show_prints_a_secret(tmp_path: Path) -> None:
     inventory = tmp_path / "inventory"
     variables = inventory / "group_vars" / "all"
     variables.mkdir(parents=True)
@@ -200,7 +200,7 @@ def set_by_command(site: tuple[Path, Path], *arguments: str, stdin: str = "") ->
     return result.exit_code, result.output
 
 
-def test_a_key_from_elsewhere_is_taken_over_and_back(site: tuple[Path, Path]) -> None:
+def test_set_imports_a_key_and_previous_restores_the_old_one(site: tuple[Path, Path]) -> None:
     init_secrets(*site, "demo")
     before = read(site)
     code, output = set_by_command(
@@ -214,7 +214,7 @@ def test_a_key_from_elsewhere_is_taken_over_and_back(site: tuple[Path, Path]) ->
     assert read(site) == {**before, f"previous_{KEY}": LANGFLOWS_OWN}
 
 
-def test_the_same_value_again_keeps_what_was_before_it(site: tuple[Path, Path]) -> None:
+def test_setting_the_same_value_twice_keeps_the_previous_value(site: tuple[Path, Path]) -> None:
     init_secrets(*site, "demo")
     for _ in range(2):
         set_by_command(site, KEY, "--from-file", "-", stdin=LANGFLOWS_OWN)
@@ -233,7 +233,7 @@ def test_the_same_value_again_keeps_what_was_before_it(site: tuple[Path, Path]) 
         (("nothing-like-it", "--previous"), "", "no single secret fits"),
     ],
 )
-def test_a_value_that_cannot_be_is_refused(
+def test_set_rejects_invalid_input_and_leaves_the_vault_unchanged(
     site: tuple[Path, Path], arguments: tuple[str, ...], stdin: str, words: str
 ) -> None:
     init_secrets(*site, "demo")
@@ -243,14 +243,14 @@ def test_a_value_that_cannot_be_is_refused(
     assert read(site) == before
 
 
-def test_what_was_kept_is_not_mistaken_for_a_secret_of_the_site(site: tuple[Path, Path]) -> None:
+def test_init_after_set_creates_nothing_and_keeps_the_imported_key(site: tuple[Path, Path]) -> None:
     init_secrets(*site, "demo")
     set_by_command(site, KEY, "--from-file", "-", stdin=LANGFLOWS_OWN)
     assert init_secrets(*site, "demo").created == ()
     assert read(site)[KEY] == LANGFLOWS_OWN
 
 
-def test_the_stores_key_changes_with_its_name(site: tuple[Path, Path]) -> None:
+def test_object_store_secret_key_rotates_with_its_access_key(site: tuple[Path, Path]) -> None:
     init_secrets(*site, "demo")
     before = read(site)
     words = ["init", "-i", str(site[0]), "--vault-password-file", str(site[1])]

@@ -69,7 +69,7 @@ def _play(directory: Path, *options: str, prove: bool = False, renew_before_days
     return said(done)
 
 
-def test_a_renewal_is_followed_by_a_later_run_where_its_own_was_cut_off(tmp_path: Path) -> None:
+def test_an_interrupted_renewal_is_completed_by_a_later_run(tmp_path: Path) -> None:
     (tmp_path / "authority").write_text(json.dumps(_authority(tmp_path)))
     assert "msg: left alone" in _play(tmp_path), "what starts now reads the first certificate"
     first = (tmp_path / "node.crt").read_text()
@@ -84,7 +84,7 @@ def test_a_renewal_is_followed_by_a_later_run_where_its_own_was_cut_off(tmp_path
     assert "msg: marked" in _play(tmp_path)
 
 
-def test_a_dry_run_tells_which_node_gets_another_certificate(tmp_path: Path) -> None:
+def test_check_mode_reports_a_due_renewal_without_renewing(tmp_path: Path) -> None:
     (tmp_path / "authority").write_text(json.dumps(_authority(tmp_path)))
     _play(tmp_path)
     first = (tmp_path / "node.crt").read_text()
@@ -98,7 +98,7 @@ def _given(certificate: str) -> str:
     return f"subject=CN = authority\n{certificate}".replace("\n", "\r\n")
 
 
-def test_a_port_shows_a_certificate_however_its_file_is_written(tmp_path: Path) -> None:
+def test_served_certificate_check_tolerates_a_heading_and_crlf(tmp_path: Path) -> None:
     authority = _authority(tmp_path)
     (tmp_path / "authority").write_text(json.dumps(authority))
     server = subprocess.Popen(

@@ -59,38 +59,38 @@ def test_the_database_gets_another_login_and_needs_no_old_password(
 
 
 @pytest.mark.parametrize("kind", ["object_store", "backup"])
-def test_a_key_changes_with_its_name(kind: str) -> None:
+def test_access_key_and_secret_key_rotate_together(kind: str) -> None:
     pair = (f"secret_{kind}_access_key", f"secret_{kind}_secret_key")
     for name in pair:
         assert decide(PRESENT, [name], {}, MAKE).names == pair
 
 
-def test_a_new_key_of_langflows_store_is_under_way_until_it_has_ended() -> None:
+def test_an_object_store_key_rotation_is_marked_pending() -> None:
     """Otherwise an upgrade could start LangFlow with a key that the object store does not know."""
     half = {**PRESENT, **decide(PRESENT, [STORE_USER], {}, MAKE).values}
     assert pending(half) == (STORE_USER,)
 
 
 @pytest.mark.parametrize("name", sorted(REFUSED))
-def test_what_cannot_change_under_load_is_refused_with_the_way(name: str) -> None:
+def test_a_secret_that_cannot_rotate_online_is_rejected_with_advice(name: str) -> None:
     with pytest.raises(RotationError, match=f"(?s){name}: .*(See docs/|Use another target)"):
         decide(PRESENT, [VALKEY, name], {}, MAKE)
 
 
 @pytest.mark.parametrize("name", sorted(GIVEN_BY_OTHERS))
-def test_keys_of_a_foreign_store_are_refused(name: str) -> None:
+def test_keys_of_external_object_storage_cannot_be_rotated(name: str) -> None:
     setting = GIVEN_BY_OTHERS[name][0]
     assert "external object storage" in refusal(name, {setting: "s3"})
     assert refusal(name, {setting: "minio"}) == ""
     assert name not in all_rotatable({setting: "s3"})
 
 
-def test_all_are_the_ones_that_can(tmp_path: Path) -> None:
+def test_rotate_all_excludes_refused_secrets_and_those_needing_downtime(tmp_path: Path) -> None:
     assert set(all_rotatable({})) == set(GENERATORS) - set(REFUSED) - set(WITH_A_PAUSE)
 
 
 @pytest.mark.parametrize("name", [ROOT_PASSWORD, LANGFLOW_KEY])
-def test_one_with_a_pause_is_under_way_until_it_has_ended(name: str) -> None:
+def test_a_rotation_that_needs_downtime_is_marked_pending(name: str) -> None:
     half = {**PRESENT, **decide(PRESENT, [name], {}, MAKE).values}
     assert (half[name], pending(half)) == (f"new {name}", (name,))
 
@@ -104,14 +104,14 @@ def test_rotating_the_root_password_gives_an_older_vault_a_root_user() -> None:
     }
 
 
-def test_a_second_rotation_waits_for_the_first() -> None:
+def test_a_second_rotation_is_rejected_while_one_is_pending() -> None:
     for name in (VALKEY, DATABASE):
         half = {**PRESENT, **decide(PRESENT, [name], {}, MAKE).values}
         with pytest.raises(RotationError, match="has not ended"):
             decide(half, ["secret_haproxy_stats_password"], {}, MAKE)
 
 
-def test_a_secret_that_nobody_made_is_no_rotation() -> None:
+def test_a_placeholder_secret_cannot_be_rotated() -> None:
     with pytest.raises(RotationError, match="not in the vault yet"):
         decide({**PRESENT, VALKEY: "CHANGE_ME"}, [VALKEY], {}, MAKE)
 
@@ -154,7 +154,9 @@ def command(site: tuple[Path, Path], *words: str) -> tuple[int, str]:
     return result.exit_code, result.output
 
 
-def test_command_line(site: tuple[Path, Path]) -> None:
+def test_rotate_and_forget_commands_report_progress_and_hide_values(
+    site: tuple[Path, Path],
+) -> None:
     before = read(site)
     assert command(site, "rotate") == (0, "no rotation is under way\n")
     code, output = command(site, "rotate", "--check", "--all")
@@ -174,7 +176,7 @@ def test_command_line(site: tuple[Path, Path]) -> None:
     assert command(site, "forget") == (0, "no previous value to delete\n")
 
 
-def test_langflows_key_changes_alone_and_the_former_one_stays_for_backups(
+def test_langflow_key_rotates_alone_and_the_previous_one_is_kept(
     site: tuple[Path, Path],
 ) -> None:
     before = read(site)[LANGFLOW_KEY]

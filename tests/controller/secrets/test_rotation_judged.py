@@ -35,7 +35,7 @@ def judged(tmp_path: Path, *options: str, former: list[str], **changes: Any) -> 
 
 
 @pytest.mark.playbooks
-def test_a_pause_is_refused_until_somebody_takes_it(tmp_path: Path) -> None:
+def test_a_rotation_with_downtime_is_refused_until_accepted(tmp_path: Path) -> None:
     code, answer = judged(tmp_path, former=[VALKEY, ROOT_USER])
     assert code != 0
     assert "Nothing was changed. This rotation causes downtime: files are away." in answer
@@ -46,7 +46,7 @@ def test_a_pause_is_refused_until_somebody_takes_it(tmp_path: Path) -> None:
 
 
 @pytest.mark.playbooks
-def test_a_check_says_the_pause(tmp_path: Path) -> None:
+def test_check_mode_reports_the_downtime(tmp_path: Path) -> None:
     code, answer = judged(tmp_path, "--check", former=[ROOT_USER])
     assert code == 0, answer
     assert "With downtime: files are away" in answer
@@ -54,7 +54,7 @@ def test_a_check_says_the_pause(tmp_path: Path) -> None:
 
 
 @pytest.mark.playbooks
-def test_without_one_nobody_is_asked(tmp_path: Path) -> None:
+def test_a_rotation_without_downtime_needs_no_acceptance(tmp_path: Path) -> None:
     code, answer = judged(tmp_path, former=[VALKEY])
     assert (code, "With downtime" in answer) == (0, False)
     code, answer = judged(tmp_path, former=[])
@@ -72,7 +72,7 @@ def test_without_one_nobody_is_asked(tmp_path: Path) -> None:
         ),
     ],
 )
-def test_the_word_for_the_pause_takes_nothing_else(
+def test_accepting_downtime_overrides_no_other_check(
     tmp_path: Path, changes: dict[str, Any], word: str
 ) -> None:
     code, answer = judged(tmp_path, "-e", TAKEN, former=[ROOT_USER], **changes)

@@ -49,7 +49,7 @@ SERVER = f'''\
 
 
 @pytest.mark.parametrize("requirepass", ["former", "new"])
-def test_the_former_password_ends_also_where_the_server_was_restarted_meanwhile(
+def test_the_previous_password_is_removed_even_after_a_server_restart(
     tmp_path: Path, requirepass: str
 ) -> None:
     """After a restart, `requirepass` already has the new value from the file, and the user has both passwords."""

@@ -9,7 +9,7 @@ import pytest
 from langflow_ha.controller.site import remote
 
 
-def test_a_process_that_has_just_ended_is_not_reaped_behind_asyncios_back(
+def test_killing_a_just_exited_process_keeps_its_exit_status(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
     async def ended() -> int | None:

@@ -18,7 +18,7 @@ exec env -i "$@"
 HOST = {"group_names": ["cluster"], "vip_ipv4": "198.18.10.100", "ansible_user": "ops"}
 
 
-def test_the_command_gets_only_its_own_input(tmp_path: Path) -> None:
+def test_the_password_reaches_sudo_but_not_argv_or_the_commands_stdin(tmp_path: Path) -> None:
     (tmp_path / "sudo").write_text(SUDO)
     (tmp_path / "sudo").chmod(0o755)
     (node,) = build_site(tmp_path, {"n1": HOST | {"ansible_become_password": PASSWORD}}).nodes
@@ -32,7 +32,9 @@ def test_the_command_gets_only_its_own_input(tmp_path: Path) -> None:
     assert "$HOME" not in " ".join(command) + repr(node)
 
 
-def test_precedence(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_password_precedence_is_inventory_then_environment_then_file(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     (tmp_path / "file").write_text("from the file\r\n")
     monkeypatch.setenv("ANSIBLE_BECOME_PASSWORD_FILE", str(tmp_path / "file"))
     assert sudo.password({}) == "from the file"

@@ -78,7 +78,7 @@ LOST = SiteView("north", ("n1", "n2"), {}, {"n1": "timed out", "n2": "timed out"
         (site("south", SWITCHED, WRITING), site("north", SWITCHED, FOLLOWING), None),
     ],
 )
-def test_a_switchover_resumes(south, north, first):
+def test_an_interrupted_switchover_resumes_at_the_right_step(south, north, first):
     assert next(iter(plan.switchover(south, north).steps), None) == first
 
 
@@ -107,7 +107,7 @@ def test_a_switchover_to_the_stopped_writer_cancels():
         ),
     ],
 )
-def test_a_switchover_is_refused(here, there, text):
+def test_a_switchover_is_refused_when_either_site_is_not_ready(here, there, text):
     with pytest.raises(RefusedError, match=text):
         plan.switchover(here, there)
 
@@ -121,7 +121,9 @@ def test_a_switchover_is_refused(here, there, text):
         ("shut down", 400, True, False),
     ],
 )
-def test_nothing_is_handed_over_before_the_shutdown_checkpoint(state, checkpoint, runs, complete):
+def test_standby_is_caught_up_only_past_the_writers_shutdown_checkpoint(
+    state, checkpoint, runs, complete
+):
     data = replace(DATA, state=state, checkpoint=checkpoint)
     stopped = site("north", FIRST, STOPPED, data=data, postgres_runs=runs)
     assert has_everything(STANDBY, stopped) is complete
@@ -150,7 +152,7 @@ def test_a_failover_needs_nothing_from_the_lost_site_and_shows_the_loss():
         ),
     ],
 )
-def test_a_failover_is_refused(here, there, heard, text):
+def test_a_failover_is_refused_if_the_writer_is_alive_or_versions_differ(here, there, heard, text):
     with pytest.raises(RefusedError, match=text):
         plan.failover(here, there, witness_hears_it=heard)
 

@@ -35,7 +35,7 @@ def text(cluster):
     return console.export_text()
 
 
-def test_the_figures_are_those_of_the_vip_holder():
+def test_admission_statistics_come_from_the_vip_owner():
     cluster = view({"admission": admission(ROWS)})
     assert "runs in flight/limit: n1 4/4, n2 0/unlimited; queued: 6" in text(cluster)
     assert "last reload: 43" in text(cluster)

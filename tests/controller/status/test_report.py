@@ -50,7 +50,7 @@ def status(report: dict[str, Any]) -> Any:
     return node_status("n1", frozenset(ALL), report, NOW, "UP")
 
 
-def test_a_whole_report() -> None:
+def test_a_complete_report_is_parsed_into_a_node_status() -> None:
     node = status(REPORT)
     assert node.holds_vip
     assert (node.standing, node.weight, node.traffic) == ("fit", 40, "UP")
@@ -63,7 +63,7 @@ def test_a_whole_report() -> None:
     assert node.share is None
 
 
-def test_disks_are_as_full_as_df_says() -> None:
+def test_disk_usage_is_computed_like_df() -> None:
     space = {"used_bytes": 88, "available_bytes": 12}
     nothing = {"used_bytes": 0, "available_bytes": 0}
     node = status({**REPORT, "disks": {"/var/lib/postgresql": space, "/x": nothing}})
@@ -82,7 +82,7 @@ def test_a_share_that_hangs_is_named() -> None:
     ("word", "in_traffic"),
     [("up 100%", True), ("", True), ("down #valkey failing only here", False)],
 )
-def test_a_langflow_that_its_agent_declines_is_not_in_traffic(word: str, in_traffic: bool) -> None:
+def test_a_langflow_marked_down_by_its_agent_is_not_in_traffic(word: str, in_traffic: bool) -> None:
     node = status({**REPORT, "agent": {**REPORT["agent"], "agent_check": word}})
     assert node.langflow and node.in_traffic is in_traffic
 
@@ -107,7 +107,9 @@ def test_a_langflow_that_its_agent_declines_is_not_in_traffic(word: str, in_traf
         ),
     ],
 )
-def test_patroni_in_both_shapes(patroni: dict[str, Any], expected: tuple[object, ...]) -> None:
+def test_patroni_member_and_cluster_responses_are_both_parsed(
+    patroni: dict[str, Any], expected: tuple[object, ...]
+) -> None:
     node = status({**REPORT, "patroni": patroni})
     assert (node.postgresql, node.synchronous, node.lag_bytes) == expected
 
@@ -119,12 +121,12 @@ def test_a_primary_whose_etcd_is_dead_is_still_the_primary() -> None:
 
 
 @pytest.mark.parametrize("shape", [{"members": []}, {"state": "running", "role": "primary"}])
-def test_a_pause_of_patroni_is_read_in_both_shapes(shape: dict[str, Any]) -> None:
+def test_patroni_pause_is_read_from_member_and_cluster_responses(shape: dict[str, Any]) -> None:
     assert status({**REPORT, "patroni": {**shape, "pause": True}}).patroni_paused
     assert not status({**REPORT, "patroni": shape}).patroni_paused
 
 
-def test_errors_leave_gaps_and_name_themselves() -> None:
+def test_failed_probes_give_default_values_and_are_listed_as_problems() -> None:
     broken = {name: {"error": "refused"} for name in REPORT if name != "node"}
     node = status(broken)
     assert node.langflow is False
@@ -160,12 +162,12 @@ def test_keepalived_runs_only_when_systemd_says_active(
     assert (node.keepalived, node.problems) == (runs, problems)
 
 
-def test_without_systemds_word_nothing_is_known_about_keepalived() -> None:
+def test_keepalived_state_is_unknown_without_systemd_data_or_a_balancer() -> None:
     assert status({**REPORT, "units": {"error": "timed out"}}).keepalived is None
     assert node_status("n1", frozenset({"cluster", "etcd"}), REPORT, NOW).keepalived is None
 
 
-def test_a_store_that_does_not_say_whether_it_can_spare_the_node_has_not_said_no() -> None:
+def test_a_failed_minio_quorum_probe_is_unknown_rather_than_false() -> None:
     assert status(REPORT).store_spare is True
     assert status({**REPORT, "minio_spare": {"possible": False}}).store_spare is False
     silent = status({**REPORT, "minio_spare": {"error": "timed out"}})
@@ -183,7 +185,7 @@ def test_traffic_joins_differing_views() -> None:
     }
 
 
-def test_a_canary_and_crashes_are_told() -> None:
+def test_canary_weight_and_langflow_restarts_are_reported() -> None:
     agent = {"standing": "fit", "canary_weight": 22}
     units = {"langflow.service": {"active": "active", "sub": "running", "restarts": "3"}}
     node = status({**REPORT, "agent": agent, "units": units})
@@ -192,7 +194,7 @@ def test_a_canary_and_crashes_are_told() -> None:
     assert status({**REPORT, "agent": {"error": "no"}}).canary is None
 
 
-def test_the_first_certificate_to_end_counts() -> None:
+def test_certificate_days_uses_the_earliest_expiry() -> None:
     ends = {"a": "Feb  1 00:00:00 2030 GMT", "b": "Jan 11 00:00:00 2030 GMT", "c": "garbage"}
     assert certificate_days(ends, NOW) == pytest.approx(10)
     assert certificate_days({}, NOW) is None
@@ -213,7 +215,7 @@ HOSTS: dict[str, dict[str, Any]] = {
 }
 
 
-def test_a_site_from_an_inventory() -> None:
+def test_a_site_gets_its_vips_url_and_ssh_command_from_the_inventory() -> None:
     site = build_site(Path("/inv"), HOSTS)
     assert site.vips == ("198.18.10.100", "fd00::100")
     assert site.url == "https://198.18.10.100"
@@ -240,7 +242,7 @@ def test_a_site_is_production_when_in_doubt(variables: dict[str, Any], productio
     assert build_site(Path("/inv"), hosts).production is production
 
 
-def test_what_an_inventory_must_have() -> None:
+def test_an_inventory_without_cluster_hosts_or_a_vip_is_rejected() -> None:
     with pytest.raises(SiteError, match="`cluster` is empty"):
         build_site(Path("/inv"), {"n1": {"group_names": ["all"]}})
     with pytest.raises(SiteError, match="vip_ipv4 is not set"):
@@ -260,7 +262,7 @@ def view(site: Site) -> ClusterView:
     return asyncio.run(gather(site, FakeRemote()))  # type: ignore[arg-type]
 
 
-def test_status_gives_playbooks_the_inventory_name_of_a_host_with_a_derived_member_name() -> None:
+def test_status_can_report_inventory_names_instead_of_member_names() -> None:
     host = 'VM "1" [prod]'
     site = build_site(Path("/inv"), {host: HOSTS["n1"]})
     member = site.nodes[0].name
@@ -287,7 +289,7 @@ def test_gathering_survives_nodes_that_do_not_answer() -> None:
     assert json.loads(json.dumps(as_data(cluster)))["summary"]["vip_owners"] == ["n1"]
 
 
-def test_the_page_fits_and_says_it_without_colour() -> None:
+def test_status_table_fits_80_columns_and_is_readable_without_colour() -> None:
     console = Console(width=80, color_system=None, record=True, file=open("/dev/null", "w"))  # noqa: SIM115, PTH123
     console.print(page(view(build_site(Path("/inv"), HOSTS))))
     text = console.export_text()
@@ -298,7 +300,7 @@ def test_the_page_fits_and_says_it_without_colour() -> None:
     assert "…" not in text
 
 
-def test_backups_as_the_freshest_node_sees_them() -> None:
+def test_backup_state_is_parsed_from_the_node_report() -> None:
     state = {"kind": "database", "newest": {"at": 5.0}, "limit_hours": 30.0}
     none = {"kind": "files", "newest": None, "limit_hours": 30.0}
     found = status(REPORT | {"backup": {"at": 9.0, "states": [state, none], "problems": ["gap"]}})
@@ -320,7 +322,7 @@ def test_a_vault_without_a_password_names_the_fix(tmp_path: Path) -> None:
         load_site(inventory=inventory)
 
 
-def test_a_lab_that_is_named_wins_over_what_the_environment_says(
+def test_an_explicit_lab_takes_precedence_over_the_inventory(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name, address in (("production", "192.0.2.10/24"), ("demo", "198.18.10.100/24")):

@@ -81,7 +81,7 @@ def test_a_standby_site_needs_no_ready_tenant():
     assert chip(replace(cluster, nodes=nodes)).text.endswith("stopped, standby")
 
 
-def test_the_first_langflow_has_none_of_a_tenants_figures():
+def test_admission_statistics_exclude_tenant_backends():
     own = {"nodes": [{"name": "n1", "in_flight": 1, "limit": 4}], "queued": 0, "shed": 2}
     assert admission(rows()) == own
 

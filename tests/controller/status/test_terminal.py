@@ -13,14 +13,14 @@ def a_log(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sys, "stdout", io.StringIO())
 
 
-def test_a_log_is_wide() -> None:
+def test_output_that_is_not_a_terminal_uses_the_log_width() -> None:
     assert terminal.console().width == terminal.LOG_COLUMNS
 
 
-def test_a_wider_table_has_its_width() -> None:
+def test_a_wider_table_widens_the_console() -> None:
     assert terminal.console(200).width == 200
 
 
-def test_the_reader_may_say_how_wide(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_columns_variable_sets_the_width(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("COLUMNS", "60")
     assert terminal.console().width == 60

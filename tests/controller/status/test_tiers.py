@@ -54,13 +54,13 @@ def shown(cluster: ClusterView) -> str:
     return output.getvalue()
 
 
-def test_reports_of_an_older_release_give_a_plain_yes() -> None:
+def test_reports_of_an_older_release_allow_failover_without_warnings() -> None:
     verdict = view().verdict
     assert (verdict.can_fail_over, verdict.warnings, verdict.except_for) == (True, (), ())
 
 
 @pytest.mark.parametrize("state", ["running", "in archive recovery", "starting", "stopped"])
-def test_an_asynchronous_standby_that_does_not_stream_is_a_no(state: str) -> None:
+def test_a_non_streaming_asynchronous_standby_fails_the_verdict(state: str) -> None:
     verdict = view(("running", "streaming", state)).verdict
     reason = (
         "PostgreSQL: 1 of 3 copies up to date, 2 needed; redundancy is reduced (not streaming: n3)"
@@ -71,7 +71,7 @@ def test_an_asynchronous_standby_that_does_not_stream_is_a_no(state: str) -> Non
     assert warning.endswith("patronictl reinit blue n3") is (state not in ("starting", "stopped"))
 
 
-def test_it_is_only_a_warning_while_two_other_standbys_stream() -> None:
+def test_a_non_streaming_standby_only_warns_while_enough_others_stream() -> None:
     verdict = view(("running", "streaming", "streaming", "running", "streaming")).verdict
     assert verdict.can_fail_over
     assert verdict.warnings[0].startswith("n4: redundancy is reduced")
@@ -82,18 +82,18 @@ def test_the_only_standby_must_stream_even_if_patroni_still_calls_it_synchronous
     assert any(line.startswith("without n1: PostgreSQL: 0 of 2") for line in because)
 
 
-def test_no_standby_is_told_to_delete_its_data_while_there_is_no_primary() -> None:
+def test_reinit_is_not_advised_while_there_is_no_primary() -> None:
     assert "reinit" not in " ".join(view(("stopped", "running", "running")).verdict.warnings)
 
 
-def test_healing_is_a_no_that_does_not_block_a_replacement() -> None:
+def test_minio_healing_fails_the_verdict_equally_for_every_node() -> None:
     because = view(n3={"minio_healing": {"pending": True}}).verdict.because
     reason = "object store: still healing on n3, so recent files may be unreadable"
     assert because == tuple(f"without n{i}: {reason}" for i in (1, 2, 3))
     assert view(n3={"minio_healing": {"pending": False}}).verdict.can_fail_over
 
 
-def test_standby_balancers_in_fault() -> None:
+def test_verdict_fails_only_if_all_standby_balancers_are_unfit() -> None:
     fault = {"agent": {"standing": "unfit", "reasons": ["eth1 is down"]}}
     assert view(n2=fault, n3=fault).verdict.because == (
         "without n1: no balancer that can take the VIP (n2: eth1 is down; n3: eth1 is down)",
@@ -132,7 +132,9 @@ def test_an_etcd_alarm_is_named_once() -> None:
         ({"maxmemory_policy": "allkeys-lru"}, False),
     ],
 )
-def test_a_valkey_master_at_its_memory_limit(info: dict[str, str], full: bool) -> None:
+def test_a_valkey_master_at_its_memory_limit_fails_the_verdict(
+    info: dict[str, str], full: bool
+) -> None:
     memory = {"used_memory": "995", "maxmemory": "1000", "maxmemory_policy": "noeviction"}
     because = view(n1={"valkey": {"role": "master", **memory, **info}}).verdict.because
     assert ["valkey_maxmemory" in reason for reason in because] == [True] * full
@@ -165,13 +167,13 @@ def test_no_advice_deletes_state_while_most_members_fail(report: dict[str, Any])
     assert "playbooks/" not in " ".join(view(n2=report, n3=report).verdict.warnings)
 
 
-def test_a_canary_has_missed_no_upgrade() -> None:
+def test_a_canary_on_a_newer_version_gets_only_the_canary_warning() -> None:
     canary = {"agent": {"standing": "fit", "canary_weight": 9}}
     warnings = view(n3=canary | {"langflow_release": {"version": "1.14.0"}}).verdict.warnings
     assert len(warnings) == 1 and "canary" in warnings[0]
 
 
-def test_a_yes_does_not_cover_the_nfs_server() -> None:
+def test_a_positive_verdict_names_the_nfs_server_as_an_exception() -> None:
     cluster = cluster_view("blue", (), {"nas": frozenset({"nfs_server"})}, {"nas": {}}, AT)
     assert "can fail over now: yes, except for the NFS server nas" in shown(cluster)
 
