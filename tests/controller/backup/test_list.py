@@ -27,7 +27,7 @@ BACKUP = {
 }
 
 
-def told(**changes: Any) -> dict[str, Any]:
+def backup_list(**changes: Any) -> dict[str, Any]:
     return {
         "at": AT,
         "states": [],
@@ -51,10 +51,10 @@ class FakeRemote:
 
     def __init__(self, **answers: Completed | None) -> None:
         self.answers = answers
-        self.asked: list[str] = []
+        self.queried: list[str] = []
 
     async def run(self, node: Node, script: str, *, timeout: float = 20.0) -> Completed:
-        self.asked.append(node.name)
+        self.queried.append(node.name)
         answer = self.answers[node.name]
         if answer is None:
             raise RemoteError("no answer within 120 s")
@@ -62,11 +62,11 @@ class FakeRemote:
 
 
 def test_the_first_database_node_that_responds_is_used() -> None:
-    remote = FakeRemote(n2=None, n3=Completed(0, json.dumps(told()), ""))
+    remote = FakeRemote(n2=None, n3=Completed(0, json.dumps(backup_list()), ""))
     where = site("langflow", "postgresql", "postgresql", "postgresql")
     node, answer = asyncio.run(ask(where, remote))  # type: ignore[arg-type]
     assert (node, answer["at"]) == ("n3", AT)
-    assert remote.asked == ["n2", "n3"]
+    assert remote.queried == ["n2", "n3"]
 
 
 def test_error_names_each_node_when_none_returns_a_backup_list() -> None:
@@ -78,7 +78,7 @@ def test_error_names_each_node_when_none_returns_a_backup_list() -> None:
 def shown(**changes: Any) -> str:
     console = Console(width=120, highlight=False)
     with console.capture() as capture:
-        console.print(page(told(**changes), "n1"))
+        console.print(page(backup_list(**changes), "n1"))
     return capture.get()
 
 
@@ -104,7 +104,7 @@ def test_exit_code_is_1_only_when_there_are_problems(
     monkeypatch: pytest.MonkeyPatch, problems: list[str], code: int
 ) -> None:
     async def answer(*_: object) -> tuple[str, dict[str, Any]]:
-        return "n1", told(problems=problems)
+        return "n1", backup_list(problems=problems)
 
     monkeypatch.setattr(cli, "site_or_exit", lambda *_: site("postgresql"))
     monkeypatch.setattr(cli, "ask", answer)

@@ -41,15 +41,15 @@ def test_sudo_keeps_the_environment_and_a_failed_build_chowns_its_output(
     monkeypatch.setattr(os, "access", lambda *_: False)
     monkeypatch.setattr(os, "getuid", lambda: 1000)
     monkeypatch.setattr(os, "getgid", lambda: 1001)
-    said: list[str] = []
+    lines: list[str] = []
     with pytest.raises(container.BuildError, match=r"build\.sh"):
         container.run(
             "debian13",
             "build_packages.sh",
-            said.append,
+            lines.append,
             inputs={},
             output=tmp_path / "out",
             environment={"PACKAGES": "haproxy keepalived"},
             caches={},
         )
-    assert said[0].endswith("haproxy keepalived: chown -R 1000:1001 /out")
+    assert lines[0].endswith("haproxy keepalived: chown -R 1000:1001 /out")

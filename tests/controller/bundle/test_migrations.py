@@ -50,7 +50,7 @@ def script(
     return f"{head}{beside}\n\ndef upgrade():\n{lines}\n\n\ndef downgrade():\n    op.drop_table(TABLE)\n"
 
 
-def judged(*texts: str) -> list[str]:
+def incompatibilities(*texts: str) -> list[str]:
     """Return the reasons why the two versions cannot run side by side."""
     found = [migration for text in texts if (migration := parse(text, "x.py"))]
     return [reason for reasons in harms(found).values() for reason in reasons]
@@ -76,7 +76,7 @@ def judged(*texts: str) -> list[str]:
     ],
 )
 def test_additive_migrations_are_backward_compatible(body: str) -> None:
-    assert judged(script(body)) == []
+    assert incompatibilities(script(body)) == []
 
 
 @pytest.mark.parametrize(
@@ -120,17 +120,19 @@ def test_additive_migrations_are_backward_compatible(body: str) -> None:
     ],
 )
 def test_destructive_or_unanalysable_migrations_are_incompatible(body: str, words: str) -> None:
-    found = judged(script(body))
+    found = incompatibilities(script(body))
     assert len(found) == 1 and words in found[0]
 
 
 def test_helper_functions_called_by_upgrade_are_analysed() -> None:
     beside = "\n\ndef _more(x):\n    op.drop_table(TABLE)\n    fill(x)\n"
-    assert judged(script("_more(op.get_bind())", beside=beside)) == [
+    assert incompatibilities(script("_more(op.get_bind())", beside=beside)) == [
         "drop table (flow)",
         "passes the database connection to fill",
     ]
-    assert judged(script("pass", beside=beside)) == [], "what upgrade() does not name is not run"
+    assert incompatibilities(script("pass", beside=beside)) == [], (
+        "what upgrade() does not name is not run"
+    )
 
 
 def test_batch_operations_are_attributed_to_their_own_table() -> None:
@@ -140,24 +142,24 @@ def test_batch_operations_are_attributed_to_their_own_table() -> None:
         "with op.batch_alter_table('{0}') as b:\n    b.drop_column('x')\n"
         "with op.batch_alter_table('{1}') as b:\n    b.add_column(sa.Column('x', sa.Text()))"
     )
-    assert judged(script(body.format("new", "flow"))) == []
-    assert judged(script(body.format("flow", "new"))) == ["drop column (flow)"]
+    assert incompatibilities(script(body.format("new", "flow"))) == []
+    assert incompatibilities(script(body.format("flow", "new"))) == ["drop column (flow)"]
 
 
 def test_changing_a_table_created_in_the_same_upgrade_is_compatible() -> None:
     makes = script("op.create_table('new')", "b", "a")
     changes = script("op.drop_column('new', 'x')", "c", "b")
-    assert judged(makes, changes) == []
-    assert judged(changes) == ["drop column (new)"], "it was there before this upgrade"
+    assert incompatibilities(makes, changes) == []
+    assert incompatibilities(changes) == ["drop column (new)"], "it was there before this upgrade"
 
 
 def test_a_migration_marked_contract_is_incompatible() -> None:
-    assert "CONTRACT" in judged(script("pass", phase="CONTRACT"))[0]
-    assert judged(script("pass", phase="EXPAND, CONTRACT may follow")) == []
+    assert "CONTRACT" in incompatibilities(script("pass", phase="CONTRACT"))[0]
+    assert incompatibilities(script("pass", phase="EXPAND, CONTRACT may follow")) == []
 
 
 def test_a_script_without_an_upgrade_function_is_incompatible() -> None:
-    assert "no function upgrade()" in judged(HEAD.format(revision="b", parents="a", phase="EXPAND"))[0]  # fmt: skip
+    assert "no function upgrade()" in incompatibilities(HEAD.format(revision="b", parents="a", phase="EXPAND"))[0]  # fmt: skip
 
 
 def test_parse_skips_other_modules_and_names_a_malformed_script() -> None:
@@ -277,10 +279,10 @@ def test_upgrade_to_an_unlocked_or_too_old_version_fails_before_any_change(
     world: World, version: str, words: str
 ) -> None:
     """The cases are a version without a lock file, and one that predates the database's last migration."""
-    judge = ["-e", f"upgrade_command={Path(sys.executable).with_name('langflow-ha')}"]
+    options = ["-e", f"upgrade_command={Path(sys.executable).with_name('langflow-ha')}"]
     if version != "9.9.9":
-        judge += ["-e", f"langflow_bundle={bundle(world.path / 'langflow.tar', HARMLESS)}"]
-    out = world.run("upgrade.yml", *judge, version=version)
+        options += ["-e", f"langflow_bundle={bundle(world.path / 'langflow.tar', HARMLESS)}"]
+    out = world.run("upgrade.yml", *options, version=version)
     assert world.code != 0 and f"Nothing was changed. langflow_version is {version}" in out, out
     assert words in out
     assert world.log == [] and world.versions() == [OLD, OLD]

@@ -147,8 +147,8 @@ def test_mann_whitney_test_matches_the_textbook_formula() -> None:
     assert slower_in_pairs({3: 9}, {3: 9}) == (0.5, 1.0), "all alike: there is nothing to tell"
     often, chance = slower_in_pairs({9: 50}, {1: 50})
     assert often == 1.0 and chance < 1e-10
-    # The textbook formula without ties or continuity correction gives U = 26 of 30 pairs and z = 11
-    # / sqrt(30).
+    # The textbook formula without ties or continuity correction gives U = 28 of 30 pairs
+    # and z = 13 / sqrt(30).
     often, chance = slower_in_pairs(
         {4: 1, 7: 1, 8: 1, 9: 1, 11: 1, 10: 1}, {1: 1, 2: 1, 3: 1, 5: 1, 6: 1}
     )

@@ -97,29 +97,29 @@ class Nodes:
         self, canaries: tuple[str, ...] = ("n3",), each: int = 100, age: float = 900.0
     ) -> None:
         self.canaries, self.each, self.age = canaries, each, age
-        self.silent = ""
-        self.looks: list[str] = []
+        self.unreachable = ""
+        self.queries: list[str] = []
 
     async def run(self, of: Node, script: str, *, timeout: float = 20.0) -> Completed:
-        if of.name == self.silent:
+        if of.name == self.unreachable:
             raise RemoteError(f"{of.name}: no answer")
         if "report" in script:
             weight = 22 if of.name in self.canaries else None
             version = "1.12.8" if of.name in self.canaries else "1.12.7"
-            told = {
+            payload = {
                 "agent": {"standing": "fit", "canary_weight": weight},
                 "langflow": {"ready": True, "version": version},
                 "units": {"langflow.service": {"active": "active", "restarts": "0"}},
             }
-            return Completed(0, json.dumps(told), "")
+            return Completed(0, json.dumps(payload), "")
         if "uptime" in script:
             return Completed(0, f"5000000\n{self.age + 5}\n", "")
-        self.looks.append(script.splitlines()[0])
-        told = {
+        self.queries.append(script.splitlines()[0])
+        payload = {
             name: {"requests": self.each, "errors": 0, "times": {"20": self.each}}
             for name in ("n1", "n2", "n3")
         }
-        return Completed(0, json.dumps(told), "")
+        return Completed(0, json.dumps(payload), "")
 
 
 def compared(nodes: Nodes, wanted: str = "", minutes: float = 10.0) -> Comparison:
@@ -140,7 +140,7 @@ def test_comparison_sums_the_logs_of_all_balancers() -> None:
 def test_comparison_window_excludes_traffic_from_before_the_canary() -> None:
     nodes = Nodes(age=120.0)
     assert compared(nodes).seconds == 120
-    assert nodes.looks == ["python3 - 120 <<'END_OF_LOOK'"] * 3
+    assert nodes.queries == ["python3 - 120 <<'END_OF_LOOK'"] * 3
 
 
 def test_a_quiet_site_is_undecided() -> None:
@@ -167,6 +167,6 @@ def test_comparison_requires_exactly_one_canary(
 
 def test_an_unreachable_balancer_fails_the_comparison() -> None:
     nodes = Nodes()
-    nodes.silent = "n1"
+    nodes.unreachable = "n1"
     with pytest.raises(RemoteError, match="n1"):
         compared(nodes)

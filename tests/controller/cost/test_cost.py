@@ -101,18 +101,25 @@ def test_prometheus_failover_and_services_do_not_count_as_overhead(unit: str, gr
 
 def test_health_agent_cpu_counts_as_overhead_except_failover_threads() -> None:
     threads = {"python3": 1, "langflow": 2, "unheard-of": 4, "peer:n2": 8, "haproxy": 16}
-    look = {"at": 100, "units": {AGENT: [31, 1024]}, "ended": 0, "children": {}, "threads": threads}
-    found = costs("n1", Sample(0, {}, 0), parsed(json.dumps(look)))
+    sample = {
+        "at": 100,
+        "units": {AGENT: [31, 1024]},
+        "ended": 0,
+        "children": {},
+        "threads": threads,
+    }
+    found = costs("n1", Sample(0, {}, 0), parsed(json.dumps(sample)))
     assert watching(found)["health agent"] == pytest.approx((0.07, 1))
     assert [cost.core for cost in found if cost.group == "failover"] == pytest.approx([0.24])
 
 
 def test_thread_names_are_visible_to_the_kernel() -> None:
-    told: Queue[str] = Queue()
+    thread_names: Queue[str] = Queue()
     start(
-        "peer:a-long-name-of-a-node", lambda: told.put(Path("/proc/thread-self/comm").read_text())
+        "peer:a-long-name-of-a-node",
+        lambda: thread_names.put(Path("/proc/thread-self/comm").read_text()),
     )
-    assert told.get(timeout=10) == "peer:a-long-nam\n"
+    assert thread_names.get(timeout=10) == "peer:a-long-nam\n"
 
 
 def test_the_sampling_scripts_output_can_be_parsed() -> None:
@@ -146,18 +153,18 @@ def site() -> Any:
 
 
 def test_a_node_where_sampling_fails_is_named() -> None:
-    silent: Any = Nodes(Completed(127, "", "python3: not found"))
+    broken: Any = Nodes(Completed(127, "", "python3: not found"))
     with pytest.raises(RemoteError, match="n1: python3: not found"):
-        asyncio.run(cli.measured(site(), silent, 0))
+        asyncio.run(cli.measured(site(), broken, 0))
 
 
 def test_two_samples_give_a_cost_table() -> None:
     page = "langflow-ha-page.service"
-    looks = [
+    samples = [
         json.dumps({"at": at, "units": {page: [at / 100, 10240]}, "ended": 0, "children": {}})
         for at in (10, 20)
     ]
-    nodes: Any = Nodes(*(Completed(0, look, "") for look in looks))
+    nodes: Any = Nodes(*(Completed(0, sample, "") for sample in samples))
     found = asyncio.run(cli.measured(site(), nodes, 0))
     assert watching(found["n1"])["status page"] == pytest.approx((0.01, 10))
     assert cli.table(found, 10).row_count == 2

@@ -140,21 +140,21 @@ def test_drill_config_mirrors_the_sites_routes_except_scale_out(tmp_path: Path) 
     assert done.returncode == 0, done.stderr
 
 
-def heard(at: float, name: str, *, firing: bool = True, **labels: str) -> Heard:
+def notification(at: float, name: str, *, firing: bool = True, **labels: str) -> Heard:
     return Heard(at, firing, {"alertname": name, **labels})
 
 
 def test_notifications_for_other_nodes_or_earlier_times_are_ignored() -> None:
     messages = [
-        heard(5, "A", node="n1"),
-        heard(11, "A", node="n2"),
-        heard(12, "B", node="n1"),
-        heard(13, "A", node="n1"),
-        heard(14, "A", node="n2", firing=False),
-        heard(20, "A", node="n1", firing=False),
+        notification(5, "A", node="n1"),
+        notification(11, "A", node="n2"),
+        notification(12, "B", node="n1"),
+        notification(13, "A", node="n1"),
+        notification(14, "A", node="n2", firing=False),
+        notification(20, "A", node="n1", firing=False),
     ]
-    told = judge.told(messages, "A", ["n1"], 10)
-    assert told == messages[3]
+    notified = judge.told(messages, "A", ["n1"], 10)
+    assert notified == messages[3]
     assert judge.over(messages, "A", ["n1"], 13) == 20
     assert judge.over(messages, "A", ["n1"], 21) is None
     assert judge.told(messages, "A", [], 10) == messages[1]
@@ -163,8 +163,8 @@ def test_notifications_for_other_nodes_or_earlier_times_are_ignored() -> None:
 
 
 def test_an_unresolved_site_alert_does_not_hide_the_drills_resolution() -> None:
-    messages = [heard(10, "A", kind="database"), heard(10, "A", kind="drill")]
-    messages.append(heard(310, "A", firing=False, kind="drill"))
+    messages = [notification(10, "A", kind="database"), notification(10, "A", kind="drill")]
+    messages.append(notification(310, "A", firing=False, kind="drill"))
     assert judge.over(messages, "A", [], 11) == 310
 
 
@@ -212,8 +212,8 @@ def test_node_receiver_forwards_alerts_and_rejects_on_demand(tmp_path: Path) -> 
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         port = free.getsockname()[1]
-    deaf = tmp_path / "deaf"
-    command = [sys.executable, "-u", "-", str(port), str(deaf)]
+    reject_flag = tmp_path / "deaf"
+    command = [sys.executable, "-u", "-", str(port), str(reject_flag)]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         assert process.stdin and process.stdout
         process.stdin.write(Path(node_receiver.__file__).read_bytes())
@@ -231,7 +231,7 @@ def test_node_receiver_forwards_alerts_and_rejects_on_demand(tmp_path: Path) -> 
 
         assert post("/") == 200
         assert post("/refusing") == 200
-        deaf.touch()
+        reject_flag.touch()
         assert post("/refusing") == 403
         lines: list[object] = []
         while not lines:
@@ -260,14 +260,14 @@ class FakeRemote:
             if armed[1] == self.refuses:
                 return Completed(1, "", "no such thing here")
             self.active.add((armed[1], node.name))
-            self._tell(armed[1], node.name, firing=True)
+            self._notify(armed[1], node.name, firing=True)
             return Completed(0, f"{time.time()}\n", "")
         if reverted := re.search(r"undo-(\w+)\.timer", script):
             self.active.discard((reverted[1], node.name))
-            self._tell(reverted[1], node.name, firing=False)
+            self._notify(reverted[1], node.name, firing=False)
         return Completed(0, "", "")
 
-    def _tell(self, fault: str, name: str, *, firing: bool) -> None:
+    def _notify(self, fault: str, name: str, *, firing: bool) -> None:
         self.messages.append(
             [
                 {
@@ -284,15 +284,15 @@ class FakeRemote:
         )
 
     async def stream(self, node: Node, command: str, stdin: str) -> AsyncIterator[str]:
-        said = 0
+        sent = 0
         while True:
             await asyncio.sleep(0.01)
             yield "[]"
             if "LangflowDeadMansSwitch" not in self.silent:
                 labels = {"alertname": "LangflowDeadMansSwitch"}
                 yield json.dumps([{"firing": True, "labels": labels}])
-            for message in self.messages[said:]:
-                said += 1
+            for message in self.messages[sent:]:
+                sent += 1
                 yield json.dumps(message)
 
     async def power_off(self, node: Node) -> float:
@@ -334,8 +334,8 @@ class World:
 @pytest.fixture
 def world(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> World:
     monkeypatch.setattr(alarms, "POLL_S", 0.01)
-    hasty = {name: replace(rule, lasts_s=0) for name, rule in judge.rules().items()}
-    monkeypatch.setattr(judge, "rules", lambda: hasty)
+    instant_rules = {name: replace(rule, lasts_s=0) for name, rule in judge.rules().items()}
+    monkeypatch.setattr(judge, "rules", lambda: instant_rules)
     return World(tmp_path)
 
 
@@ -374,8 +374,8 @@ def test_resolution_before_the_undo_counts_only_for_self_clearing_alerts(
     fades: bool, end: float | None
 ) -> None:
     messages = [Heard(10, True, {"alertname": "A"}), Heard(310, False, {"alertname": "A"})]
-    told = alarms.Told(Result("A", "c", "minutes", Outcome.FAILED), fades, messages[0])
-    assert judge.over(messages, "A", [], told.ends_from(undone=600)) == end
+    notified = alarms.Told(Result("A", "c", "minutes", Outcome.FAILED), fades, messages[0])
+    assert judge.over(messages, "A", [], notified.ends_from(undone=600)) == end
 
 
 def test_alerts_about_non_target_nodes_are_matched(world: World) -> None:

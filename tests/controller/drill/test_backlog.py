@@ -47,7 +47,7 @@ class Cluster:
         self.queues: dict[str, list[str]] = {"n1": [], "n2": [], "n3": []}
         self.gone = ""
         self.closed = False
-        self.forgetful = False
+        self.ignores_keys = False
         self.refusals = 0
         """Number of submissions to reject because the database has no primary."""
 
@@ -59,7 +59,7 @@ class Cluster:
                 self.refusals -= 1
                 return httpx.Response(503, json={"detail": "no primary"})
             key = json.loads(request.content)["idempotency_key"]
-            known = not self.forgetful and not self.closed
+            known = not self.ignores_keys and not self.closed
             return httpx.Response(200, json={"job_id": f"job-{key}" if known else f"new-{key}"})
         return httpx.Response(201, json={"id": "flow"})
 
@@ -131,7 +131,7 @@ async def filled(tmp_path: Path, cluster: Cluster, nodes: int = 3) -> LangflowBa
 
 
 def test_backlog_is_submitted_retried_and_resubmitted_after_node_loss(tmp_path: Path) -> None:
-    async def story() -> LangflowBacklog:
+    async def scenario() -> LangflowBacklog:
         cluster = Cluster()
         backlog = await filled(tmp_path, cluster)
         assert {name: len(jobs) for name, jobs in cluster.queues.items()} == {
@@ -148,12 +148,12 @@ def test_backlog_is_submitted_retried_and_resubmitted_after_node_loss(tmp_path: 
         await backlog.stop()
         return backlog
 
-    backlog = asyncio.run(story())
+    backlog = asyncio.run(scenario())
     assert [run.retried == run.job for run in backlog.mine] == [True] * (AT_ONCE + BEHIND)
     assert sum(run.waiting for run in backlog.mine) == BEHIND
     assert [reader.node for reader in backlog.readers] == ["n2", "n2"]
-    anew = [run for run in backlog.runs if not run.node]
-    assert [run.token for run in anew] == [run.token for run in backlog.mine if run.waiting]
+    resubmitted = [run for run in backlog.runs if not run.node]
+    assert [run.token for run in resubmitted] == [run.token for run in backlog.mine if run.waiting]
 
 
 def test_backlog_needs_a_second_langflow_node(tmp_path: Path) -> None:
@@ -229,7 +229,7 @@ def test_retries_continue_while_the_database_has_no_primary(
     # Only the case that never gets a primary may time out, however slow the machine is.
     monkeypatch.setattr(module, "TIMEOUT_S", 60.0 if found else 0.5)
 
-    async def story() -> LangflowBacklog:
+    async def scenario() -> LangflowBacklog:
         cluster = Cluster()
         backlog = await filled(tmp_path, cluster)
         cluster.refusals = refusals
@@ -237,7 +237,7 @@ def test_retries_continue_while_the_database_has_no_primary(
         await backlog.stop()
         return backlog
 
-    backlog = asyncio.run(story())
+    backlog = asyncio.run(scenario())
     assert [run.retried == run.job for run in backlog.mine] == [found] * (AT_ONCE + BEHIND)
 
 

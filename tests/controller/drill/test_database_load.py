@@ -24,7 +24,7 @@ class FakeNodes:
 
     def __init__(self) -> None:
         self.rows: list[str] = []
-        self.forgets = False
+        self.loses_writes = False
         self.dropped = False
         self.primary = "n2"
 
@@ -40,7 +40,7 @@ class FakeNodes:
         yield "Welcome to this host\n"
         while node.name == self.primary:
             row = f"row-{len(self.rows)}"
-            if not self.forgets or not self.rows:
+            if not self.loses_writes or not self.rows:
                 self.rows.append(row)
             now = time.time()
             yield json.dumps({"start": now - 0.01, "end": now, "id": row})
@@ -53,7 +53,7 @@ class FakeNodes:
         raise NotImplementedError
 
 
-def population(remote: FakeNodes) -> DatabaseLoad:
+def make_load(remote: FakeNodes) -> DatabaseLoad:
     groups = frozenset({"etcd", "postgresql"})
     nodes = tuple(Node(n, n, n, groups, ("ssh", n), sudo=False) for n in NAMES)
     site = Site(
@@ -63,7 +63,7 @@ def population(remote: FakeNodes) -> DatabaseLoad:
     return DatabaseLoad(site, remote)
 
 
-async def some(load: DatabaseLoad) -> None:
+async def run_briefly(load: DatabaseLoad) -> None:
     load.start(("sql",))
     while len(load.requests) < 5:
         await asyncio.sleep(0.01)
@@ -72,8 +72,8 @@ async def some(load: DatabaseLoad) -> None:
 
 def test_acknowledged_rows_are_verified_and_the_table_is_dropped() -> None:
     remote = FakeNodes()
-    load = population(remote)
-    asyncio.run(some(load))
+    load = make_load(remote)
+    asyncio.run(run_briefly(load))
     assert {request.server for request in load.requests} == {"n2"}
     assert {request.cls for request in load.requests} == {"sql"}
     assert asyncio.run(load.missing()) == []
@@ -83,16 +83,16 @@ def test_acknowledged_rows_are_verified_and_the_table_is_dropped() -> None:
 
 def test_a_lost_row_is_detected() -> None:
     remote = FakeNodes()
-    remote.forgets = True
-    load = population(remote)
-    asyncio.run(some(load))
+    remote.loses_writes = True
+    load = make_load(remote)
+    asyncio.run(run_briefly(load))
     assert {write.id for write in asyncio.run(load.missing())} == {"row-1"}
 
 
 def test_verification_fails_without_a_primary() -> None:
     remote = FakeNodes()
-    load = population(remote)
-    asyncio.run(some(load))
+    load = make_load(remote)
+    asyncio.run(run_briefly(load))
     remote.primary = ""
     with pytest.raises(RemoteError, match="no primary answers: n3"):
         asyncio.run(load.missing())

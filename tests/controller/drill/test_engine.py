@@ -47,7 +47,7 @@ class FakeLangflow:
         self.executions: dict[str, int] = {}
         self.jobs: dict[str, str] = {}
         self.down = False
-        self.forgets = False
+        self.loses_writes = False
         self.stale = False
         self.first_job_state = "completed"
         self.runs_each = 1
@@ -91,18 +91,18 @@ class FakeLangflow:
     def _answer(self, method: str, target: str, body: bytes) -> tuple[int, Any]:
         number = str(next(self.numbers))
         path, _, query = target.partition("?")
-        asked = dict(parse_qsl(query))
+        params = dict(parse_qsl(query))
         match method, path:
             case "GET", "/health":
                 self.last_page = time.time()
-            case "POST", _ if asked.get("stream") == "false" and self._sheds():
+            case "POST", _ if params.get("stream") == "false" and self._sheds():
                 return 503, {}
             case "POST", "/api/v1/login":
                 return 200, {"access_token": "t"}
             case "POST", "/api/v1/api_key/":
                 return 200, {"api_key": "sk", "id": number}
             case "POST", "/api/v1/flows/":
-                if not self.forgets:
+                if not self.loses_writes:
                     self.flows[number] = json.loads(body)["name"]
                 return 201, {"id": number}
             case "GET", "/api/v1/flows/":
@@ -140,16 +140,16 @@ class FakeLangflow:
                 self.jobs[number] = "completed" if self.jobs else self.first_job_state
                 return 200, {"job_id": number, "status": "queued"}
             case "GET", "/api/v2/workflows":
-                return 200, {"status": self.jobs[asked["job_id"]]}
+                return 200, {"status": self.jobs[params["job_id"]]}
             case "POST", _ if path.startswith("/api/v1/webhook/"):
                 self.hooks += [json.loads(body)["token"]] * self.hooks_each
                 return 202, {"status": "in progress"}
-            case "GET", "/api/v1/monitor/messages" if "flow_id" in asked:
+            case "GET", "/api/v1/monitor/messages" if "flow_id" in params:
                 return 200, [{"text": f'{{"token": "{token}"}}'} for token in self.hooks]
             case "GET", "/api/v1/monitor/messages":
-                times = self.executions.get(asked["session_id"], 0)
+                times = self.executions.get(params["session_id"], 0)
                 return 200, [{"sender": "User"}, {"sender": "Machine"}] * times
-            case "POST", _ if path.startswith("/api/v1/run/") and asked["stream"] == "true":
+            case "POST", _ if path.startswith("/api/v1/run/") and params["stream"] == "true":
                 text = json.loads(body)["input_value"]
                 events = [{"event": "add_message", "data": text}, {"event": "end", "data": {}}]
                 return 200, "".join(json.dumps(e) + "\n\n" for e in events).encode()
@@ -243,7 +243,7 @@ class FakeRemote:
         if self.steals_back:
             self.owner = node.name
 
-    def unheard(self, name: str) -> bool:
+    def is_unsampled(self, name: str) -> bool:
         """Return whether a node is off, or its watcher has sent no sample since power was restored."""
         return name in self.off or self.last.get(name, 0.0) < self.returned
 
@@ -263,7 +263,7 @@ class World:
         self.views_during_start += bool(self.remote.returned and self.remote.starting_for)
         nodes = tuple(
             NodeStatus(name, GROUPS, error="off")
-            if self.remote.unheard(name)
+            if self.remote.is_unsampled(name)
             else NodeStatus(
                 name,
                 GROUPS,
@@ -329,8 +329,8 @@ def quick(id_: str, **changes: Any) -> Drill:
 
 
 def test_a_power_drill_measures_the_outage_and_cleans_up(world: World) -> None:
-    patient = Budget(BudgetKind.GAP, 30, ("ui",))
-    record = asyncio.run(world.drill(quick("vip-power", budget=patient)))
+    generous = Budget(BudgetKind.GAP, 30, ("ui",))
+    record = asyncio.run(world.drill(quick("vip-power", budget=generous)))
     assert record.outcome is Outcome.PASSED, record.reason
     assert record.targets == ("n1",)
     assert record.measured is not None
@@ -398,7 +398,7 @@ def test_successes_before_an_outage_do_not_end_the_hold(world: World) -> None:
 
 
 def test_a_lost_write_fails(world: World) -> None:
-    world.langflow.forgets = True
+    world.langflow.loses_writes = True
     world.langflow.flows["0"] = "drill-echo"
     record = asyncio.run(world.drill(quick("none")))
     assert record.outcome is Outcome.FAILED
@@ -460,21 +460,21 @@ def test_a_drained_restart_drains_everywhere_first_and_undrains_last(world: Worl
     record = asyncio.run(world.drill(quick("langflow-restart")))
     assert record.outcome is Outcome.PASSED, record.reason
     (target,) = record.targets
-    deeds = {
+    steps = {
         "drain": "date +%s.%N\nfor name in $TARGETS; do /usr/local/libexec/langflow-ha-haproxy drain",
         "restart": "date +%s.%N\nsystemctl restart --no-block langflow",
         "wait": "\nfor attempt in",
         "undrain": "\nfor name in $TARGETS; do /usr/local/libexec/langflow-ha-haproxy undrain",
     }
     done = [
-        (deed, name)
+        (step, name)
         for name, script in world.remote.scripts
-        for deed, text in deeds.items()
+        for step, text in steps.items()
         if text in script and script.startswith("set -eu" if "date" in text else "TARGETS=")
     ]
-    assert [deed for deed, _ in done] == ["drain"] * 3 + ["restart", "wait"] + ["undrain"] * 3
-    assert sorted(name for deed, name in done if deed == "undrain") == list(NAMES)
-    assert {name for deed, name in done if deed in ("restart", "wait")} == {target}
+    assert [step for step, _ in done] == ["drain"] * 3 + ["restart", "wait"] + ["undrain"] * 3
+    assert sorted(name for step, name in done if step == "undrain") == list(NAMES)
+    assert {name for step, name in done if step in ("restart", "wait")} == {target}
 
 
 def test_a_large_file_is_uploaded_once_and_read_back(world: World) -> None:
@@ -486,7 +486,7 @@ def test_a_large_file_is_uploaded_once_and_read_back(world: World) -> None:
 
 
 def test_a_corrupted_download_counts_as_failed_and_lost(world: World) -> None:
-    async def rotting() -> Record:
+    async def corrupting() -> Record:
         drill = quick("none", classes=("ui", "large"), hold_s=2, hold_max_s=2, steady_s=2)
         budget = Budget(BudgetKind.FAILED, 0, ("large",))
         task = asyncio.create_task(world.drill(replace(drill, budget=budget)))
@@ -495,7 +495,7 @@ def test_a_corrupted_download_counts_as_failed_and_lost(world: World) -> None:
         world.langflow.files = {i: b"x" + text[1:] for i, text in world.langflow.files.items()}
         return await task
 
-    record = asyncio.run(rotting())
+    record = asyncio.run(corrupting())
     assert record.outcome is Outcome.FAILED
     assert record.classes["large"].notes == {"wrong bytes": record.classes["large"].failed}
     assert record.lost == 1
@@ -577,8 +577,8 @@ def test_a_random_hold_time_is_kept_even_without_an_outage(world: World) -> None
     drill = quick("haproxy-kill", hold_s=0.5, hold_max_s=60.0, hold_drawn=True)
     expected = drawn(drill, 1, 1).hold_s
     assert 1.0 < expected < 3.0, "else the hold says nothing about the draw"
-    patient = replace(drill, budget=Budget(BudgetKind.GAP, 60, ("ui",)))
-    record = asyncio.run(world.drill(patient))
+    generous = replace(drill, budget=Budget(BudgetKind.GAP, 60, ("ui",)))
+    record = asyncio.run(world.drill(generous))
     assert record.outcome is Outcome.PASSED, record.reason
     assert expected - 0.1 <= record.undo_at - record.fault_at < 30.0
     assert record.seed == 1
@@ -606,9 +606,9 @@ def test_patroni_is_paused_before_power_off_and_resumed_after_power_on(world: Wo
     record = asyncio.run(world.drill(quick("paused-power", hold_s=0.5, hold_max_s=1.0)))
     assert record.outcome is Outcome.PASSED, record.reason
     assert record.targets == ("n3",)
-    deeds = [(name, script) for name, script in world.remote.scripts if "patronictl" in script]
-    paused = [name for name, script in deeds if "systemd-run" in script]
-    resumed = [name for name, script in deeds if "systemd-run" not in script]
+    steps = [(name, script) for name, script in world.remote.scripts if "patronictl" in script]
+    paused = [name for name, script in steps if "systemd-run" in script]
+    resumed = [name for name, script in steps if "systemd-run" not in script]
     assert sorted(paused) == sorted(resumed) == ["n1", "n2"]
     log = world.remote.log
     assert log.index("pause") < log.index("off n3") < log.index("on n3") < log.index("resume")
@@ -620,7 +620,7 @@ def test_a_promotion_while_patroni_is_paused_fails_the_drill(world: World) -> No
     assert "no failover during the fault: n2" in record.reason
 
 
-def beside(world: World, script: str, outage_s: float | None = None) -> Record:
+def run_during(world: World, script: str, outage_s: float | None = None) -> Record:
     """Run a shell script under the load."""
     command = ("sh", "-c", script)
     drill = replace(during.drill(command, outage_s), steady_s=60.0)
@@ -629,7 +629,7 @@ def beside(world: World, script: str, outage_s: float | None = None) -> Record:
 
 
 def test_a_command_without_an_outage_passes(world: World) -> None:
-    record = beside(world, "sleep 1")
+    record = run_during(world, "sleep 1")
     assert record.outcome is Outcome.PASSED, record.reason
     assert record.undo_at - record.fault_at >= 1
     assert record.acknowledged > 2 and record.classes["run"].total > 2
@@ -637,7 +637,7 @@ def test_a_command_without_an_outage_passes(world: World) -> None:
 
 
 def test_a_nonzero_command_exit_code_fails_the_drill(world: World) -> None:
-    record = beside(world, "exit 4")
+    record = run_during(world, "exit 4")
     assert record.outcome is Outcome.FAILED
     assert "the command succeeded: exit code 4" in record.reason
 
@@ -668,9 +668,9 @@ def test_an_outage_passes_only_within_the_allowed_downtime(
 
 
 def test_a_write_that_is_lost_fails_whatever_outage_is_allowed(world: World) -> None:
-    world.langflow.forgets = True
+    world.langflow.loses_writes = True
     world.langflow.flows["0"] = "drill-echo"
-    record = beside(world, "sleep 0.5", 60.0)
+    record = run_during(world, "sleep 0.5", 60.0)
     assert record.outcome is Outcome.FAILED and record.lost > 0
 
 

@@ -392,13 +392,13 @@ def test_host_freeze_drops_traffic_and_stops_services_until_undone(node: Path) -
     (node / "notes").write_text("")
     assert run(faults.undo_script(faults.FAULTS["host_frozen"])).returncode == 0
     notes = (node / "notes").read_text()
-    for deed in (
+    for step in (
         "systemctl kill --signal=CONT *.service",
         "nft delete table arp",
         "nft delete table inet",
         "systemctl service-watchdogs yes",
     ):
-        assert deed in notes
+        assert step in notes
 
 
 def test_host_freeze_also_stops_the_node_watcher() -> None:

@@ -31,7 +31,7 @@ def test_leftovers_are_deleted_in_batches_except_the_key_in_use(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(http, "DELETED_AT_ONCE", 2)
-    asked: list[tuple[str, str, object]] = []
+    deletions: list[tuple[str, str, object]] = []
     messages = {"": [], "echo": [{"id": "m"}], "web": []}
 
     def answer(request: httpx.Request) -> httpx.Response:
@@ -48,7 +48,7 @@ def test_leftovers_are_deleted_in_batches_except_the_key_in_use(
         body = json.loads(request.content) if request.content else None
         if request.url.path == "/api/v1/monitor/messages":
             messages["echo"] = []
-        asked.append((request.method, request.url.path, body))
+        deletions.append((request.method, request.url.path, body))
         return httpx.Response(200, json={})
 
     async def clean() -> Leftovers:
@@ -60,7 +60,7 @@ def test_leftovers_are_deleted_in_batches_except_the_key_in_use(
         return found
 
     assert str(asyncio.run(clean())) == "3 flows, 1 files, 1 API keys"
-    assert asked == [
+    assert deletions == [
         ("DELETE", "/api/v1/flows/", ["f0", "f1"]),
         ("DELETE", "/api/v1/flows/", ["f2"]),
         ("DELETE", "/api/v2/files/batch/", ["x"]),

@@ -191,8 +191,8 @@ def test_two_vip_owners_are_reported_only_outside_the_allowed_window() -> None:
 
 def test_a_missing_vip_owner_is_reported_only_if_all_nodes_were_sampled() -> None:
     nodes = frozenset({"n1", "n2"})
-    nobody = measure.holders(vip("n1", 0, 1, False) + vip("n2", 0, 1, False), "vip")
-    assert measure.wrong_owner_counts(nobody, nodes, [])
+    no_owner = measure.holders(vip("n1", 0, 1, False) + vip("n2", 0, 1, False), "vip")
+    assert measure.wrong_owner_counts(no_owner, nodes, [])
     half = measure.holders(vip("n1", 0, 1, False), "vip")
     assert not measure.wrong_owner_counts(half, nodes, [])
 

@@ -45,21 +45,21 @@ class Done(Exception):  # noqa: N818
 
 def test_one_connection_serves_all_samples(monkeypatch: pytest.MonkeyPatch) -> None:
     """AUTH and CONFIG are sent once; the role is queried for every sample."""
-    asked: list[str] = []
+    commands: list[str] = []
     server = socket.create_server(("127.0.0.1", 0))
 
     def serve() -> None:
         link, _ = server.accept()
         with link:
             while line := link.recv(256):
-                asked.append(line.decode().split()[0])
-                body = MASTER.format(0 if len(asked) > 3 else 1)
+                commands.append(line.decode().split()[0])
+                body = MASTER.format(0 if len(commands) > 3 else 1)
                 answers = {
                     "AUTH": "+OK\r\n",
                     "CONFIG": "*2\r\n$21\r\nmin-replicas-to-write\r\n$1\r\n1\r\n",
                     "INFO": f"${len(body)}\r\n{body}\r\n",
                 }
-                link.sendall(answers[asked[-1]].encode())
+                link.sendall(answers[commands[-1]].encode())
 
     threading.Thread(target=serve, daemon=True).start()
     samples: list[tuple[str, bool | None]] = []
@@ -77,7 +77,7 @@ def test_one_connection_serves_all_samples(monkeypatch: pytest.MonkeyPatch) -> N
     monkeypatch.setattr(node_watch, "ROLE_INTERVAL_S", 0)
     with pytest.raises(Done):
         node_watch.watch_valkey("127.0.0.1", "secret")
-    assert asked == ["AUTH", "CONFIG", "INFO", "INFO", "INFO"]
+    assert commands == ["AUTH", "CONFIG", "INFO", "INFO", "INFO"]
     assert samples == [("valkey", True), ("valkey", False), ("valkey", False)]
 
 
@@ -159,7 +159,7 @@ def test_a_wall_clock_jump_does_not_shift_sample_times(
 def test_changes_are_sent_at_once_and_unchanged_samples_are_batched(
     monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
 ) -> None:
-    def told_after(seconds: float, holds: bool) -> int:
+    def lines_sent_after(seconds: float, holds: bool) -> int:
         now[0] += seconds
         lines.add("vip", holds, ())
         return len(capfd.readouterr().out.splitlines())
@@ -167,7 +167,7 @@ def test_changes_are_sent_at_once_and_unchanged_samples_are_batched(
     now = [100.0]
     monkeypatch.setattr(time, "monotonic", lambda: now[0])
     lines = node_watch.Lines()
-    assert told_after(0, True) == 1
-    assert told_after(0.1, True) == 0
-    assert told_after(0.1, False) == 2
-    assert [told_after(0.1, False) for _ in range(3)] == [0, 0, 3]
+    assert lines_sent_after(0, True) == 1
+    assert lines_sent_after(0.1, True) == 0
+    assert lines_sent_after(0.1, False) == 2
+    assert [lines_sent_after(0.1, False) for _ in range(3)] == [0, 0, 3]

@@ -34,9 +34,9 @@ def test_a_real_site_gets_no_model_flow_and_no_variable(
 
     api = Api(httpx.AsyncClient(base_url="http://vip", transport=httpx.MockTransport(answer)))
     site = Site("t", tmp_path, (), "", "", "", None, "", {}, production=True, mode="", lab=None)
-    said: list[str] = []
-    assert asyncio.run(optional.prepare(site, api, said.append)) == left_out
-    assert "no `model` requests: only a lab" in said[0]
+    lines: list[str] = []
+    assert asyncio.run(optional.prepare(site, api, lines.append)) == left_out
+    assert "no `model` requests: only a lab" in lines[0]
 
 
 def test_drill_during_omits_unavailable_request_classes(

@@ -147,7 +147,7 @@ def test_durations_are_shown_in_seconds_or_minutes(seconds: float, words: str) -
     assert duration(seconds) == words
 
 
-class Quiet:
+class RecordingRemote:
     """A remote that records the scripts it is asked to run."""
 
     def __init__(self) -> None:
@@ -169,7 +169,7 @@ class Quiet:
 
 
 def test_planning_runs_no_disruptive_command(tmp_path: Path) -> None:
-    remote = Quiet()
+    remote = RecordingRemote()
     drills = [(drill, 1) for drill in CATALOGUE]
     found = asyncio.run(plan.gathered(site(tmp_path), remote, drills, []))
     assert len(found) == len(CATALOGUE)
@@ -190,7 +190,7 @@ def test_plan_option_prints_the_plan_and_writes_no_file(
 
     where = site(tmp_path, production=production)
     monkeypatch.setattr(cli, "site_or_exit", lambda *_: where)
-    monkeypatch.setattr(cli, "SshRemote", Quiet)
+    monkeypatch.setattr(cli, "SshRemote", RecordingRemote)
     monkeypatch.setattr(plan, "gather", seen)
     result = CliRunner().invoke(cli.app, ["run", "--plan", "-d", "vip-power", "-d", "none"])
     assert result.exit_code == code, result.output

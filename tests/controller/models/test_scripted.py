@@ -46,12 +46,12 @@ def test_a_stream_delivers_the_answer_word_by_word() -> None:
 
 
 def test_a_tool_is_called_and_its_result_quoted() -> None:
-    ask = user('Please call evaluate with {"expression": "6*7"} now')
-    message = post(CHAT, messages=[ask], tools=TOOLS).json()["choices"][0]["message"]
+    request = user('Please call evaluate with {"expression": "6*7"} now')
+    message = post(CHAT, messages=[request], tools=TOOLS).json()["choices"][0]["message"]
     called = message["tool_calls"][0]["function"]
     assert called == {"name": "evaluate_expression", "arguments": '{"expression": "6*7"}'}
     result = {"role": "tool", "content": "42"}
-    assert script.reply([ask, message, result]).text == "The tool returned: 42"
+    assert script.reply([request, message, result]).text == "The tool returned: 42"
 
 
 def test_the_prompt_sets_the_delays() -> None:
@@ -60,13 +60,13 @@ def test_the_prompt_sets_the_delays() -> None:
 
 
 def test_hundreds_of_requests_are_served_concurrently(monkeypatch: pytest.MonkeyPatch) -> None:
-    everybody = asyncio.Barrier(300)
+    barrier = asyncio.Barrier(300)
 
     async def sleep(seconds: float) -> None:
         if seconds == 8:
-            await everybody.wait()
+            await barrier.wait()
 
-    async def ask(port: int) -> bytes:
+    async def request(port: int) -> bytes:
         reader, writer = await asyncio.open_connection("127.0.0.1", port)
         body = json.dumps({"model": "m", "messages": [user("wait 8 s")]})
         writer.write(f"POST {CHAT} HTTP/1.1\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
@@ -74,13 +74,13 @@ def test_hundreds_of_requests_are_served_concurrently(monkeypatch: pytest.Monkey
         writer.close()
         return answer
 
-    async def crowd() -> list[bytes]:
+    async def send_all() -> list[bytes]:
         async with await scripted.start("127.0.0.1", 0) as server, asyncio.timeout(60):
             port = server.sockets[0].getsockname()[1]
-            return await asyncio.gather(*(ask(port) for _ in range(everybody.parties)))
+            return await asyncio.gather(*(request(port) for _ in range(barrier.parties)))
 
     monkeypatch.setattr(asyncio, "sleep", sleep)
-    assert all(b"You said: wait 8 s" in answer for answer in asyncio.run(crowd()))
+    assert all(b"You said: wait 8 s" in answer for answer in asyncio.run(send_all()))
 
 
 def test_texts_that_share_words_have_close_embeddings() -> None:

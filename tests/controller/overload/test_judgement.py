@@ -128,8 +128,8 @@ def test_arbitrary_json_gets_a_response_and_adds_no_spare(sent: object) -> None:
 def test_with_pools_only_an_overloaded_pool_gets_a_spare(
     pools: tuple[str, ...], labels: dict[str, str], pool: str
 ) -> None:
-    told = message(alert("resolved", pool="runner"), alert(**labels))
-    verdict = judge(replace(CONFIG, pools=pools), None, (), told, NOW)
+    notification = message(alert("resolved", pool="runner"), alert(**labels))
+    verdict = judge(replace(CONFIG, pools=pools), None, (), notification, NOW)
     assert (verdict.status, verdict.spare, verdict.pool) == (
         (202, "n4", pool) if pool else (200, "", "")
     )

@@ -140,13 +140,13 @@ def test_an_overload_adds_one_spare_once(site: Site) -> None:
 
 def test_concurrent_notifications_start_one_run(site: Site) -> None:
     site.touch("hold")
-    told: list[int] = []
-    threads = [threading.Thread(target=lambda: told.append(site.post(FIRING))) for _ in range(8)]
+    results: list[int] = []
+    threads = [threading.Thread(target=lambda: results.append(site.post(FIRING))) for _ in range(8)]
     for thread in threads:
         thread.start()
     for thread in threads:
         thread.join()
-    assert sorted(told) == [200] * 7 + [202]
+    assert sorted(results) == [200] * 7 + [202]
 
 
 def test_each_cooldown_allows_one_more_spare_until_none_is_left(site: Site) -> None:
@@ -168,9 +168,9 @@ def test_a_missing_or_wrong_token_gets_403_and_is_not_logged(site: Site, token: 
     encoded = token.encode("utf-8").decode("latin-1") if token else token
     assert site.post(FIRING, encoded) == 403
     assert site.runs == 0
-    told = site.journal()
-    assert [event["event"] for event in told] == ["overload_refused"]
-    assert TOKEN not in json.dumps(told) and (not token or token not in json.dumps(told))
+    results = site.journal()
+    assert [event["event"] for event in results] == ["overload_refused"]
+    assert TOKEN not in json.dumps(results) and (not token or token not in json.dumps(results))
 
 
 @pytest.mark.parametrize("body", [b"", b"{", b"\xff\xfe", b"[]"])

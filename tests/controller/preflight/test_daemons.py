@@ -19,14 +19,14 @@ def node(tmp_path: Path):
     config.write_text("packaged")
     conffiles = f" {config} {hashlib.md5(b'packaged').hexdigest()}\n"
 
-    def look(state: str, claimed: tuple[str, ...] = ()) -> str:
+    def find_evidence(state: str, claimed: tuple[str, ...] = ()) -> str:
         answers = {"systemctl": state, "dpkg-query": conffiles}
         evidence.__globals__.update(UNITS=tmp_path, output=lambda name, *_: answers[name])
         return evidence(
             {"name": "haproxy", "units": ["haproxy.service"], "files": [config]}, claimed
         )
 
-    return look
+    return find_evidence
 
 
 def test_an_installed_but_unused_daemon_is_not_reported(node) -> None:

@@ -17,7 +17,7 @@ NODES = {name: f"198.18.10.1{name[1]}" for name in ("n1", "n2", "n3", "n4", "n5"
 COMPONENTS = ("etcd", "postgresql", "valkey", "minio")
 DRIVES = ["/var/lib/minio/drive1", "/var/lib/minio/drive2"]
 SAME_DRIVES = {"drives": DRIVES, "drives_wanted": DRIVES}
-Told = dict[str, dict[str, Any]]
+Reports = dict[str, dict[str, Any]]
 
 
 def members(*names: str) -> list[dict[str, str]]:
@@ -38,7 +38,7 @@ EMPTY: dict[str, Any] = {
 
 
 @pytest.fixture
-def told() -> Told:
+def told() -> Reports:
     """Return the reports of three converged nodes, each a member of every component."""
     names = ["n1", "n2", "n3"]
     addresses = [NODES[name] for name in names]
@@ -54,7 +54,7 @@ def told() -> Told:
 
 
 def judge(
-    told: Told,
+    told: Reports,
     lists: dict[str, list[dict[str, str]]],
     removed: tuple[str, ...] = (),
     leaving: tuple[str, ...] = (),
@@ -68,25 +68,25 @@ def checks(found: list[Problem]) -> list[tuple[str, str, str]]:
     return [(problem.check, problem.variable, problem.value) for problem in found]
 
 
-def test_a_first_deployment_and_a_complete_cluster_pass(told: Told) -> None:
+def test_a_first_deployment_and_a_complete_cluster_pass(told: Reports) -> None:
     three = wanted("n1", "n2", "n3")
     assert judge({name: {"members": EMPTY} for name in told}, three) == []
     assert judge(told, three) == []
 
 
-def test_renaming_a_deployed_site_is_rejected(told: Told) -> None:
+def test_renaming_a_deployed_site_is_rejected(told: Reports) -> None:
     """Each member would look for the cluster under another etcd key, and bootstrap a new database there."""
     (found,) = judge(told, wanted("n1", "n2", "n3"), site_name="green")
     assert (found.variable, found.value) == ("site_name", "green")
     assert found.fix.startswith("set it back to blue")
 
 
-def test_one_empty_replacement_node_passes_even_as_the_first_host(told: Told) -> None:
+def test_one_empty_replacement_node_passes_even_as_the_first_host(told: Reports) -> None:
     told["n1"] = {"members": EMPTY}
     assert judge(told, wanted("n1", "n2", "n3")) == []
 
 
-def test_two_empty_machines_of_three_are_refused(told: Told) -> None:
+def test_two_empty_machines_of_three_are_refused(told: Reports) -> None:
     told["n1"] = told["n3"] = {"members": EMPTY}
     found = judge(told, wanted("n1", "n2", "n3"))
     assert checks(found) == [
@@ -97,19 +97,19 @@ def test_two_empty_machines_of_three_are_refused(told: Told) -> None:
     assert "restore.yml" in found[0].fix
 
 
-def test_quorum_check_uses_the_inventory_without_a_member_list(told: Told) -> None:
+def test_quorum_check_uses_the_inventory_without_a_member_list(told: Reports) -> None:
     """Without a quorum the member list is unavailable, so the inventory's members are counted."""
     told["n1"] = told["n2"] = {"members": EMPTY}
     told["n3"]["members"]["etcd"]["members"] = None
     assert ("quorum", "group etcd", "n1, n2, n3") in checks(judge(told, wanted("n1", "n2", "n3")))
 
 
-def test_a_node_left_out_of_the_run_is_assumed_to_have_its_data(told: Told) -> None:
+def test_a_node_left_out_of_the_run_is_assumed_to_have_its_data(told: Reports) -> None:
     del told["n3"]
     assert judge(told, wanted("n1", "n2", "n3")) == []
 
 
-def test_a_fourth_node_may_join_the_cluster_but_not_minio(told: Told) -> None:
+def test_a_fourth_node_may_join_the_cluster_but_not_minio(told: Reports) -> None:
     told["n4"] = {"members": EMPTY}
     outside = ("n1", "n2", "n3")
     assert judge(told, wanted("n1", "n2", "n3", "n4", etcd=outside, minio=outside)) == []
@@ -122,7 +122,7 @@ def test_a_fourth_node_may_join_the_cluster_but_not_minio(told: Told) -> None:
 
 @pytest.mark.parametrize("order", [("n1", "n2"), ("n2", "n1", "n3"), ("n1", "n2", "n4")])
 def test_changing_minio_members_or_their_order_is_rejected(
-    told: Told, order: tuple[str, ...]
+    told: Reports, order: tuple[str, ...]
 ) -> None:
     lists = wanted("n1", "n2", "n3", minio=order)
     assert checks(judge(told, lists)) == [("store_layout", "group minio", ", ".join(order))]
@@ -130,7 +130,7 @@ def test_changing_minio_members_or_their_order_is_rejected(
 
 @pytest.mark.parametrize("wanted_drives", [DRIVES[:1], [*DRIVES, "/srv/new"], DRIVES[::-1]])
 def test_changing_minio_drives_or_their_order_is_rejected(
-    told: Told, wanted_drives: list[str]
+    told: Reports, wanted_drives: list[str]
 ) -> None:
     three = wanted("n1", "n2", "n3")
     for answer in told.values():
@@ -148,17 +148,17 @@ def test_a_node_reports_its_existing_minio_drives_once_formatted(
     tmp_path: Path, volume: str
 ) -> None:
     path = ROOT / "roles/preflight/library/preflight_members.py"
-    tell = runpy.run_path(str(path))["minio"]
+    read_facts = runpy.run_path(str(path))["minio"]
     drives = [f"{tmp_path}/drive1", f"{tmp_path}/drive2"]
     environment = tmp_path / "minio.env"
     environment.write_text(f'MINIO_VOLUMES="{" ".join(map(volume.format, drives))}"\n')
-    assert tell(environment, ["/srv/new"])["drives"] == ["/srv/new"]
+    assert read_facts(environment, ["/srv/new"])["drives"] == ["/srv/new"]
     (tmp_path / "drive2/.minio.sys").mkdir(parents=True)
     (tmp_path / "drive2/.minio.sys/format.json").touch()
-    assert tell(environment, ["/srv/new"])["drives"] == drives
+    assert read_facts(environment, ["/srv/new"])["drives"] == drives
 
 
-def test_a_single_node_minio_passes_but_cannot_be_expanded(told: Told) -> None:
+def test_a_single_node_minio_passes_but_cannot_be_expanded(told: Reports) -> None:
     for answer in told.values():
         answer["members"]["minio"] |= {"data": False, "members": None}
     told["n1"]["members"]["minio"] |= {"data": True, "members": []}
@@ -167,7 +167,7 @@ def test_a_single_node_minio_passes_but_cannot_be_expanded(told: Told) -> None:
     assert "formatted on one member" in found.reason
 
 
-def test_an_inventory_that_lost_a_node_is_refused(told: Told) -> None:
+def test_an_inventory_that_lost_a_node_is_refused(told: Reports) -> None:
     del told["n3"]
     found = judge(told, wanted("n1", "n2", minio=()))
     assert checks(found) == [
@@ -182,21 +182,23 @@ def test_an_inventory_that_lost_a_node_is_refused(told: Told) -> None:
 
 
 def test_a_dropped_non_quorum_node_is_detected_from_the_agent_config(
-    told: Told, tmp_path: Path
+    told: Reports, tmp_path: Path
 ) -> None:
     """The node is only a balancer or a LangFlow node."""
-    tell = runpy.run_path(str(ROOT / "roles/preflight/library/preflight_members.py"))["cluster"]
+    read_facts = runpy.run_path(str(ROOT / "roles/preflight/library/preflight_members.py"))[
+        "cluster"
+    ]
     agent = tmp_path / "agent.json"
-    assert tell(agent) == {"members": None}
+    assert read_facts(agent) == {"members": None}
     agent.write_text(json.dumps({"members": members("n1", "n2", "n3", "n4")}))
     for answer in told.values():
-        answer["members"]["cluster"] = tell(agent)
+        answer["members"]["cluster"] = read_facts(agent)
     lists = wanted("n1", "n2", "n3")
     assert checks(judge(told, lists)) == [("lost_member", "group cluster", "n4")]
     assert judge(told, lists, removed=("n4",), leaving=("n4",)) == []
 
 
-def test_a_removed_node_requires_remove_node_to_run_first(told: Told) -> None:
+def test_a_removed_node_requires_remove_node_to_run_first(told: Reports) -> None:
     del told["n3"]
     lists = wanted("n1", "n2", minio=())
     found = judge(told, lists, removed=("n3",))
@@ -205,7 +207,7 @@ def test_a_removed_node_requires_remove_node_to_run_first(told: Told) -> None:
     assert judge(told, lists, removed=("n3",), leaving=("n3",)) == []
 
 
-def test_removal_requires_a_remaining_majority_of_all_members(told: Told) -> None:
+def test_removal_requires_a_remaining_majority_of_all_members(told: Reports) -> None:
     for answer in told.values():
         answer["members"]["etcd"]["members"] = ["n1", "n2", "n3", "n4", "n5"]
     lists = wanted("n1", "n2", "n3")
@@ -217,7 +219,7 @@ def test_removal_requires_a_remaining_majority_of_all_members(told: Told) -> Non
     assert found[0].reason == "only n2, n3 of n1, n2, n3, n4, n5 have data, 3 are needed"
 
 
-def test_adding_a_node_is_rejected_if_limit_excludes_a_member(told: Told) -> None:
+def test_adding_a_node_is_rejected_if_limit_excludes_a_member(told: Reports) -> None:
     del told["n3"]
     told["n4"] = {"members": EMPTY}
     outside = ("n1", "n2", "n3")
@@ -228,6 +230,6 @@ def test_adding_a_node_is_rejected_if_limit_excludes_a_member(told: Told) -> Non
     assert judge(told, lists, skip=("limit",)) == []
 
 
-def test_an_unreachable_node_causes_no_membership_problem(told: Told) -> None:
+def test_an_unreachable_node_causes_no_membership_problem(told: Reports) -> None:
     told["n3"] = {"unreachable": True, "msg": "no route"}
     assert judge(told, wanted("n1", "n2", "n3")) == []

@@ -456,14 +456,14 @@ def test_a_cpu_without_x86_64_v2_is_rejected_on_langflow_nodes(
 def test_a_proxy_that_would_carry_traffic_between_nodes_is_rejected(
     module: ModuleType, records: Records, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked = ["127.0.0.1", "flows.example.org", "198.18.10.11", "198.18.10.12"]
+    destinations = ["127.0.0.1", "flows.example.org", "198.18.10.11", "198.18.10.12"]
     for name in ("http_proxy", "https_proxy", "no_proxy", "all_proxy"):
         monkeypatch.delenv(name, raising=False)
         monkeypatch.delenv(name.upper(), raising=False)
-    assert module.proxied(asked) == []
+    assert module.proxied(destinations) == []
     monkeypatch.setenv("HTTPS_PROXY", "http://proxy.example.org:3128")
     monkeypatch.setenv("no_proxy", "198.18.0.0/16,.example.org,127.0.0.1")
-    seen = {"no_proxy": "198.18.0.0/16", "proxied": module.proxied(asked)}
+    seen = {"no_proxy": "198.18.0.0/16", "proxied": module.proxied(destinations)}
     records["n2"]["observation"].update(seen)
     (problem,) = judge(records)
     assert messages([problem]) == [
@@ -474,15 +474,15 @@ def test_a_proxy_that_would_carry_traffic_between_nodes_is_rejected(
 
 
 def test_unattended_upgrades_give_a_note_and_no_problem(records: Records) -> None:
-    def told() -> list[str]:
+    def noted() -> list[str]:
         found = notes({host: from_result(result) for host, result in records.items()})
         return [f"{note.variable} = {note.value}" for note in found]
 
-    assert told() == []
+    assert noted() == []
     records["n1"] = {"unreachable": True}
     for host in ("n2", "n3"):
         records[host]["observation"]["updates_itself"] = True
-    assert told() == ["unattended-upgrades = on (n2, n3)"]
+    assert noted() == ["unattended-upgrades = on (n2, n3)"]
     del records["n1"]
     assert judge(records) == []
 

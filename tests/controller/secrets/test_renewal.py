@@ -15,7 +15,7 @@ from tests.support.playbooks import run_playbook, said
 pytestmark = pytest.mark.playbooks
 
 
-def _authority(directory: Path) -> dict[str, str]:
+def _make_ca(directory: Path) -> dict[str, str]:
     files = [directory / name for name in ("key", "crt")]
     subprocess.run(
         [
@@ -33,14 +33,17 @@ def _authority(directory: Path) -> dict[str, str]:
 
 def _play(directory: Path, *options: str, prove: bool = False, renew_before_days: int = 30) -> str:
     """Run the role without its machine-wide tasks, and return its output."""
-    tell = "{{ 'marked' if groups['renewed'] is defined else 'left alone' }}"
-    proof = {"ansible.builtin.include_role": {"name": "tls", "tasks_from": "prove"}}
+    marker = "{{ 'marked' if groups['renewed'] is defined else 'left alone' }}"
+    verify_task = {"ansible.builtin.include_role": {"name": "tls", "tasks_from": "prove"}}
     play = {
         "hosts": "localhost",
         "connection": "local",
         "gather_facts": False,
         "roles": ["tls"],
-        "post_tasks": [{"ansible.builtin.debug": {"msg": tell}}, *([proof] if prove else [])],
+        "post_tasks": [
+            {"ansible.builtin.debug": {"msg": marker}},
+            *([verify_task] if prove else []),
+        ],
     }
     (directory / "play.yml").write_text(yaml.safe_dump([play]))
     extra = {
@@ -70,7 +73,7 @@ def _play(directory: Path, *options: str, prove: bool = False, renew_before_days
 
 
 def test_an_interrupted_renewal_is_completed_by_a_later_run(tmp_path: Path) -> None:
-    (tmp_path / "authority").write_text(json.dumps(_authority(tmp_path)))
+    (tmp_path / "authority").write_text(json.dumps(_make_ca(tmp_path)))
     assert "msg: left alone" in _play(tmp_path), "what starts now reads the first certificate"
     first = (tmp_path / "node.crt").read_text()
     assert "msg: marked" in _play(tmp_path, renew_before_days=400)
@@ -85,7 +88,7 @@ def test_an_interrupted_renewal_is_completed_by_a_later_run(tmp_path: Path) -> N
 
 
 def test_check_mode_reports_a_due_renewal_without_renewing(tmp_path: Path) -> None:
-    (tmp_path / "authority").write_text(json.dumps(_authority(tmp_path)))
+    (tmp_path / "authority").write_text(json.dumps(_make_ca(tmp_path)))
     _play(tmp_path)
     first = (tmp_path / "node.crt").read_text()
     assert "changed=0" in _play(tmp_path, "--check")
@@ -93,13 +96,13 @@ def test_check_mode_reports_a_due_renewal_without_renewing(tmp_path: Path) -> No
     assert (tmp_path / "node.crt").read_text() == first
 
 
-def _given(certificate: str) -> str:
+def _with_heading_and_crlf(certificate: str) -> str:
     """Add a heading and Windows line endings, as some CAs do."""
     return f"subject=CN = authority\n{certificate}".replace("\n", "\r\n")
 
 
 def test_served_certificate_check_tolerates_a_heading_and_crlf(tmp_path: Path) -> None:
-    authority = _authority(tmp_path)
+    authority = _make_ca(tmp_path)
     (tmp_path / "authority").write_text(json.dumps(authority))
     server = subprocess.Popen(
         [
@@ -113,14 +116,17 @@ def test_served_certificate_check_tolerates_a_heading_and_crlf(tmp_path: Path) -
         assert server.stdout
         port = next(line for line in server.stdout if line.startswith("ACCEPT")).split(":")[-1]
         (tmp_path / "other").mkdir()
-        other = _authority(tmp_path / "other")["tls_ca_certificate"]
+        other = _make_ca(tmp_path / "other")["tls_ca_certificate"]
         shown = authority["tls_ca_certificate"]
-        codes = [_prove(tmp_path, _given(text), int(port)) for text in (shown, other)]
+        codes = [
+            _verify_served(tmp_path, _with_heading_and_crlf(text), int(port))
+            for text in (shown, other)
+        ]
         server.terminate()
     assert codes == [0, 2]
 
 
-def _prove(directory: Path, certificate: str, port: int) -> int:
+def _verify_served(directory: Path, certificate: str, port: int) -> int:
     (directory / "edge.pem").write_text(certificate, newline="")
     play = {
         "hosts": "localhost",

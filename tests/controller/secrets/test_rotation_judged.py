@@ -11,10 +11,10 @@ import yaml
 from tests.support.playbooks import run_playbook, said
 
 VALKEY, ROOT_USER = "secret_valkey_password_former", "secret_minio_root_password_former"
-TAKEN = '{"rotate_secrets_accept": ["pause"]}'
+ACCEPT_DOWNTIME = '{"rotate_secrets_accept": ["pause"]}'
 
 
-def judged(tmp_path: Path, *options: str, former: list[str], **changes: Any) -> tuple[int, str]:
+def run_role(tmp_path: Path, *options: str, former: list[str], **changes: Any) -> tuple[int, str]:
     play = {
         "hosts": "localhost",
         "connection": "local",
@@ -36,10 +36,10 @@ def judged(tmp_path: Path, *options: str, former: list[str], **changes: Any) -> 
 
 @pytest.mark.playbooks
 def test_a_rotation_with_downtime_is_refused_until_accepted(tmp_path: Path) -> None:
-    code, answer = judged(tmp_path, former=[VALKEY, ROOT_USER])
+    code, answer = run_role(tmp_path, former=[VALKEY, ROOT_USER])
     assert code != 0
     assert "Nothing was changed. This rotation causes downtime: files are away." in answer
-    code, answer = judged(tmp_path, "-e", TAKEN, former=[VALKEY, ROOT_USER])
+    code, answer = run_role(tmp_path, "-e", ACCEPT_DOWNTIME, former=[VALKEY, ROOT_USER])
     assert code == 0, answer
     assert "until the rotation ends: secret_valkey_password" in answer
     assert "With downtime: files are away" in answer
@@ -47,7 +47,7 @@ def test_a_rotation_with_downtime_is_refused_until_accepted(tmp_path: Path) -> N
 
 @pytest.mark.playbooks
 def test_check_mode_reports_the_downtime(tmp_path: Path) -> None:
-    code, answer = judged(tmp_path, "--check", former=[ROOT_USER])
+    code, answer = run_role(tmp_path, "--check", former=[ROOT_USER])
     assert code == 0, answer
     assert "With downtime: files are away" in answer
     assert "until the rotation ends" not in answer
@@ -55,9 +55,9 @@ def test_check_mode_reports_the_downtime(tmp_path: Path) -> None:
 
 @pytest.mark.playbooks
 def test_a_rotation_without_downtime_needs_no_acceptance(tmp_path: Path) -> None:
-    code, answer = judged(tmp_path, former=[VALKEY])
+    code, answer = run_role(tmp_path, former=[VALKEY])
     assert (code, "With downtime" in answer) == (0, False)
-    code, answer = judged(tmp_path, former=[])
+    code, answer = run_role(tmp_path, former=[])
     assert (code, "no rotation pending" in answer) == (0, True)
 
 
@@ -75,6 +75,6 @@ def test_a_rotation_without_downtime_needs_no_acceptance(tmp_path: Path) -> None
 def test_accepting_downtime_overrides_no_other_check(
     tmp_path: Path, changes: dict[str, Any], word: str
 ) -> None:
-    code, answer = judged(tmp_path, "-e", TAKEN, former=[ROOT_USER], **changes)
+    code, answer = run_role(tmp_path, "-e", ACCEPT_DOWNTIME, former=[ROOT_USER], **changes)
     assert code != 0
     assert word in answer
