@@ -24,17 +24,17 @@ def index(words: str) -> int:
     return found
 
 
-def test_every_node_is_judged_before_the_first_copy_and_reached_before_the_stop() -> None:
-    judged, reached = PLAYS[index("could start LangFlow")], PLAYS[index("still answers")]
-    assert judged["tasks"][0]["loop"] == ["check", "version"]
+def test_nodes_are_validated_before_the_first_copy_and_reachable_before_the_stop() -> None:
+    validation, reachability = PLAYS[index("could start LangFlow")], PLAYS[index("still answers")]
+    assert validation["tasks"][0]["loop"] == ["check", "version"]
     assert index("could start LangFlow") < index("Inspect the old instance")
     assert index("still answers") == index("stop the old instance") - 1
-    assert [(play["hosts"], play["any_errors_fatal"]) for play in (judged, reached)] == [
+    assert [(play["hosts"], play["any_errors_fatal"]) for play in (validation, reachability)] == [
         ("langflow", True)
     ] * 2
 
 
-def test_a_key_that_the_vault_takes_is_one_that_the_nodes_take() -> None:
+def test_secret_key_accepted_by_the_vault_is_accepted_by_the_nodes() -> None:
     """An old instance may have a key from `openssl rand -base64 32`."""
     text = (ROOT / "roles/langflow/tasks/check.yml").read_text("utf-8")
     (pattern,) = re.findall(r"langflow_secret_key is match\('(.*?)'\)", text)
@@ -46,7 +46,7 @@ def test_a_key_that_the_vault_takes_is_one_that_the_nodes_take() -> None:
     assert not re.match(pattern, "too-short")
 
 
-def test_the_secrets_that_an_undo_needs_are_kept_where_the_handbook_says() -> None:
+def test_secrets_for_a_rollback_are_saved_at_the_documented_path() -> None:
     role = ROOT / "roles/adopt"
     (move,) = yaml.safe_load((role / "tasks/move.yml").read_text("utf-8"))
     (kept,) = [
@@ -58,11 +58,11 @@ def test_the_secrets_that_an_undo_needs_are_kept_where_the_handbook_says() -> No
     assert place in (ROOT / "docs/adopt.md").read_text("utf-8")
 
 
-def test_the_end_says_how_the_old_instance_stays_away_after_a_boot() -> None:
+def test_final_message_and_docs_explain_how_to_disable_the_old_instance() -> None:
     said = (ROOT / "roles/adopt/tasks/clean.yml").read_text("utf-8")
-    handbook = (ROOT / "docs/adopt.md").read_text("utf-8")
+    docs = (ROOT / "docs/adopt.md").read_text("utf-8")
     for command in ("systemctl disable langflow", "docker update --restart=no NAME"):
-        assert command in said and command in handbook
+        assert command in said and command in docs
 
 
 @pytest.mark.playbooks

@@ -9,10 +9,12 @@ from tests.support.upgrade import NEW, NODES, OLD, World
 pytest_plugins = ["tests.support.upgrade_fixtures"]
 pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
-HARMS = {"abc (Drop it)": ["drop column"]}
+BREAKING_MIGRATIONS = {"abc (Drop it)": ["drop column"]}
 
 
-def test_nobody_gets_in_before_every_node_is_proved(world: World) -> None:
+def test_offline_upgrade_stays_drained_and_rolls_back_if_a_node_fails_verification(
+    world: World,
+) -> None:
     """A restore would lose the writes accepted by a node that was ready early."""
     world.fails = "n2 verify flow"
     out = world.run("upgrade.yml", "-e", "upgrade_way=stop")
@@ -28,8 +30,8 @@ def test_nobody_gets_in_before_every_node_is_proved(world: World) -> None:
             "verify main",
         ]
     # The silence is short, so an outage pages soon even if the controller dies during the upgrade.
-    felt = [line for line in world.silences if "LangflowApiTimeout" in line]
-    assert {line.split(" alertname")[0] for line in felt} == {
+    outage_silences = [line for line in world.silences if "LangflowApiTimeout" in line]
+    assert {line.split(" alertname")[0] for line in outage_silences} == {
         "silence 192.0.2.11 stop for an upgrade 30m"
     }
     lines = (world.path / "log").read_text().splitlines()
@@ -38,7 +40,9 @@ def test_nobody_gets_in_before_every_node_is_proved(world: World) -> None:
     assert lifted < min(lines.index(f"{node} verify main") for node in NODES)
 
 
-def test_a_stop_after_the_migration_of_an_earlier_run_keeps_the_new_version(world: World) -> None:
+def test_failed_offline_upgrade_keeps_the_new_version_if_an_earlier_run_migrated(
+    world: World,
+) -> None:
     """The previous version would refuse the schema, and a restore would lose the writes since the migration."""
     world.upgraded()
     world.traffic, world.fails = {"n2": "DRAIN"}, "n2 langflow start"
@@ -53,9 +57,9 @@ def test_a_stop_after_the_migration_of_an_earlier_run_keeps_the_new_version(worl
     ]
 
 
-def test_a_node_that_is_lost_when_the_others_are_through_takes_no_data_back(world: World) -> None:
+def test_losing_a_node_after_the_migration_does_not_restore_the_database(world: World) -> None:
     """Otherwise one failed connection would trigger a database restore while a member may still be running."""
-    world.pending, world.harms, world.loses = ["new"], HARMS, "n2 langflow start"
+    world.pending, world.harms, world.loses = ["new"], BREAKING_MIGRATIONS, "n2 langflow start"
     # n2 had the primary, and n1's LangFlow was just starting.
     world.gives_up = "n1"
     out = world.run("upgrade.yml")
@@ -65,8 +69,8 @@ def test_a_node_that_is_lost_when_the_others_are_through_takes_no_data_back(worl
     assert world.calls("n1", "haproxy")[-2:] == ["haproxy undrain n1", "haproxy undrain n2"]
 
 
-def test_nothing_is_migrated_beside_a_langflow_that_may_still_run(world: World) -> None:
-    world.pending, world.harms, world.loses = ["new"], HARMS, "n2 langflow stop"
+def test_migration_is_skipped_if_an_unreachable_langflow_may_still_run(world: World) -> None:
+    world.pending, world.harms, world.loses = ["new"], BREAKING_MIGRATIONS, "n2 langflow stop"
     out = world.run("upgrade.yml")
     assert world.code != 0 and "n2 became unreachable before its LangFlow was stopped" in out, out
     assert world.versions() == [OLD, OLD] and (world.path / "schema").read_text() == "old"

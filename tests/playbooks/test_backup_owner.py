@@ -22,7 +22,7 @@ PLAY = """
 
 
 @pytest.mark.parametrize("same", [True, False])
-def test_backups_of_another_number_are_refused(tmp_path: Path, same: bool) -> None:
+def test_backup_directory_owned_by_another_uid_is_rejected(tmp_path: Path, same: bool) -> None:
     owner = os.getuid() or 102
     (tmp_path / "pgbackrest").mkdir()
     os.chown(tmp_path / "pgbackrest", owner, -1)

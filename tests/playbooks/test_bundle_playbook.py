@@ -23,7 +23,9 @@ def site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> model.Lab:
     return lab
 
 
-def test_the_parts_of_the_inventory_are_asked_for(site: model.Lab, tmp_path: Path) -> None:
+def test_bundle_needs_a_key_and_requests_the_components_of_the_inventory(
+    site: model.Lab, tmp_path: Path
+) -> None:
     command, key = tmp_path / "langflow-ha", tmp_path / "key"
     command.write_text(f'#!/bin/sh\necho "$*" >{tmp_path}/asked\necho "a.tar would be made"\n')
     command.chmod(0o755)
@@ -43,12 +45,14 @@ def test_the_parts_of_the_inventory_are_asked_for(site: model.Lab, tmp_path: Pat
 
     key.write_text("")
     text = run({"central_logs": True, "bundle_systems": ["debian13", "debian12"]}, "--check")
-    asked = (tmp_path / "asked").read_text().split()
-    assert asked[:4] == ["bundle", "archive", "--key", str(key)] and asked[-1] == "--plan"
-    assert [word for word in asked if word.startswith(("--os", "--version"))] == [
+    arguments = (tmp_path / "asked").read_text().split()
+    assert arguments[:4] == ["bundle", "archive", "--key", str(key)] and arguments[-1] == "--plan"
+    assert [word for word in arguments if word.startswith(("--os", "--version"))] == [
         *("--os=debian13", "--os=debian12", "--version=1.13.0")
     ]
-    parts = {word.removeprefix("--component=") for word in asked if word.startswith("--component")}
+    parts = {
+        word.removeprefix("--component=") for word in arguments if word.startswith("--component")
+    }
     assert parts == {
         *("cluster", "balancer", "langflow", "etcd", "postgresql", "valkey", "minio"),
         *("monitoring", "backup", "logs"),

@@ -26,11 +26,11 @@ def steps(world: World, node: str) -> list[str]:
     return [call for call in calls if call.split()[1] not in ("install", "main", "providers")]
 
 
-def forget(world: World) -> None:
+def clear_log(world: World) -> None:
     (world.path / "log").write_text("")
 
 
-def test_only_the_canary_changes_and_it_has_its_share(world: World) -> None:
+def test_only_the_canary_is_upgraded_and_gets_its_traffic_share(world: World) -> None:
     out = canary(world)
     assert world.code == 0, out
     assert world.versions() == [OLD, NEW]
@@ -40,8 +40,8 @@ def test_only_the_canary_changes_and_it_has_its_share(world: World) -> None:
     assert "Method: canary" in out and "Verdict: undecided" in out
     assert "playbooks/upgrade.yml" in out
     assert f"playbooks/upgrade_undo.yml -e langflow_version={OLD}" in out
-    asked = (world.path / "compared").read_text()
-    assert "--node=n2 --minutes=0.1 --requests=200" in asked
+    compare_arguments = (world.path / "compared").read_text()
+    assert "--node=n2 --minutes=0.1 --requests=200" in compare_arguments
     assert [line.split(" alertname")[0] for line in world.silences] == [
         "silence 192.0.2.11 upgrade 2h",
         "lift 192.0.2.11 upgrade",
@@ -50,7 +50,7 @@ def test_only_the_canary_changes_and_it_has_its_share(world: World) -> None:
         record = json.loads((world.path / "nodes" / name / "upgrade.json").read_text())
         assert (record["version"], record["to"]) == (OLD, NEW)
 
-    forget(world)
+    clear_log(world)
     out = canary(world, "-e", "canary_share=20")
     assert world.code == 0 and f"n2 has LangFlow {NEW}: nothing to do" in out, out
     assert world.shares() == {"n2": "25"}, "a second run gives it another share, and compares again"
@@ -59,14 +59,14 @@ def test_only_the_canary_changes_and_it_has_its_share(world: World) -> None:
     assert out.count("changed=0") == 2, "a third changes nothing"
 
 
-def test_a_canary_stays_until_it_is_promoted_and_all_can_still_go_back(world: World) -> None:
+def test_canary_stays_until_promoted_and_the_upgrade_can_still_be_rolled_back(world: World) -> None:
     """One test covers the whole sequence, because setting up a canary is slow."""
     world.verdict = (2, "")
     out = canary(world)
     assert world.code == 0 and "Verdict: not compared" in out, out
     record = (world.path / "nodes/n1/upgrade.json").read_text()
 
-    forget(world)
+    clear_log(world)
     out = canary(world, node="n1")
     assert world.code != 0 and f"{NEW}, and n2 already runs that version: n1 cannot be" in out
     assert world.log == []
@@ -82,7 +82,7 @@ def test_a_canary_stays_until_it_is_promoted_and_all_can_still_go_back(world: Wo
     assert world.versions() == [OLD, NEW] and world.shares() == {"n2": "11"}
 
     world.fails = ""
-    forget(world)
+    clear_log(world)
     out = world.run("upgrade.yml")
     assert world.code == 0, out
     assert world.versions() == [NEW, NEW] and world.shares() == {}
@@ -94,9 +94,9 @@ def test_a_canary_stays_until_it_is_promoted_and_all_can_still_go_back(world: Wo
     assert world.code == 0 and world.versions() == [OLD, OLD], out
 
 
-def test_abort_is_the_undo_of_this_one_node(world: World) -> None:
+def test_undo_rolls_back_only_the_canary_node(world: World) -> None:
     canary(world)
-    forget(world)
+    clear_log(world)
     out = world.run("upgrade_undo.yml", version=OLD)
     assert world.code == 0, out
     assert world.versions() == [OLD, OLD] and world.shares() == {}
@@ -105,7 +105,7 @@ def test_abort_is_the_undo_of_this_one_node(world: World) -> None:
 
 
 @pytest.mark.parametrize("fails", ["n2 langflow configure", "n2 verify flow"])
-def test_a_canary_that_is_no_good_goes_back_and_nothing_else_is_touched(
+def test_failed_canary_is_rolled_back_and_other_nodes_are_untouched(
     world: World, fails: str
 ) -> None:
     world.fails = fails
@@ -118,7 +118,7 @@ def test_a_canary_that_is_no_good_goes_back_and_nothing_else_is_touched(
     assert world.silences[-1].startswith("lift")
 
 
-def test_a_node_without_a_share_gets_no_version(world: World) -> None:
+def test_node_is_not_upgraded_if_its_traffic_share_cannot_be_set(world: World) -> None:
     """Otherwise the canary would get a full share of the traffic."""
     (world.path / "nodes/n2/share").mkdir()
     out = canary(world)
@@ -126,7 +126,7 @@ def test_a_node_without_a_share_gets_no_version(world: World) -> None:
     assert world.versions() == [OLD, OLD] and steps(world, "n2") == []
 
 
-def test_by_the_verdict_it_promotes(world: World) -> None:
+def test_promote_verdict_upgrades_the_remaining_nodes(world: World) -> None:
     world.verdict = PROMOTE
     out = canary(world, "-e", "canary_decide=true")
     assert world.code == 0, out
@@ -135,7 +135,7 @@ def test_by_the_verdict_it_promotes(world: World) -> None:
     assert f"Every node has LangFlow {NEW}" in out or world.silences[-1].startswith("lift")
 
 
-def test_by_the_verdict_it_goes_back(world: World) -> None:
+def test_abort_verdict_rolls_the_canary_back(world: World) -> None:
     world.verdict = ABORT
     out = canary(world, "-e", "canary_decide=true")
     assert world.code != 0 and "was not accepted. n2: Apply the canary verdict: verdict: abort: more errors" in out, out  # fmt: skip
@@ -145,7 +145,7 @@ def test_by_the_verdict_it_goes_back(world: World) -> None:
     assert world.silences[-1].startswith("lift") and len(world.silences) == 4
 
 
-def test_without_a_verdict_it_stays_and_a_pipeline_fails(world: World) -> None:
+def test_undecided_canary_fails_the_run_and_stays_until_a_promote_verdict(world: World) -> None:
     out = canary(world, "-e", "canary_decide=true")
     assert world.code != 0 and "the verdict is undecided: n2 stays a canary" in out, out
     assert world.versions() == [OLD, NEW] and world.shares() == {"n2": "11"}
@@ -161,7 +161,7 @@ def test_without_a_verdict_it_stays_and_a_pipeline_fails(world: World) -> None:
     assert world.code == 0 and world.versions() == [NEW, NEW] and world.shares() == {}, out
 
 
-def test_check_says_the_way_and_does_nothing(world: World) -> None:
+def test_check_mode_reports_the_canary_method_and_changes_nothing(world: World) -> None:
     out = canary(world, "--check", "-e", "canary_decide=true")
     assert world.code == 0 and "Method: canary" in out, out
     assert world.versions() == [OLD, OLD] and world.shares() == {} and world.log == []
@@ -184,7 +184,7 @@ def test_check_says_the_way_and_does_nothing(world: World) -> None:
         ({"pending": ["new"], "harms": {"abc (Drop it)": ["drop column"]}}, {}, "Run playbooks/upgrade.yml"),
     ],
 )  # fmt: skip
-def test_what_cannot_be_a_canary_is_refused_before_any_change(
+def test_invalid_or_unsafe_canary_is_rejected_before_any_change(
     world: World, change: dict[str, Any], options: dict[str, Any], words: str
 ) -> None:
     for name, value in change.items():

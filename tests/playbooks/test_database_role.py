@@ -42,7 +42,7 @@ class Restarting(BaseHTTPRequestHandler):
         """Keep the tests' output clean."""
 
 
-def ask(directory: Path, url: str) -> str:
+def check_role(directory: Path, url: str) -> str:
     """Run the role check against the member at `url`, and return the playbook's output."""
     (directory / "play.yml").write_text(PLAY)
     settings = {
@@ -59,10 +59,10 @@ def ask(directory: Path, url: str) -> str:
 def test_a_leader_is_found_through_a_restart_of_patroni(tmp_path: Path) -> None:
     with HTTPServer(("127.0.0.1", 0), Restarting) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
-        answer = ask(tmp_path, f"http://127.0.0.1:{server.server_port}")
+        answer = check_role(tmp_path, f"http://127.0.0.1:{server.server_port}")
         server.shutdown()
     assert "leads: primary" in answer, answer
 
 
-def test_a_member_that_stays_silent_leads_nobody(tmp_path: Path) -> None:
-    assert "leads: nobody" in ask(tmp_path, "http://127.0.0.1:1")
+def test_unreachable_member_is_not_reported_as_primary(tmp_path: Path) -> None:
+    assert "leads: nobody" in check_role(tmp_path, "http://127.0.0.1:1")

@@ -11,7 +11,7 @@ pytest_plugins = ["tests.support.upgrade_fixtures"]
 pytestmark = pytest.mark.playbooks
 
 
-def test_the_others_are_upgraded_without_a_dead_node(world: World) -> None:
+def test_upgrade_rejects_a_dead_node_and_succeeds_when_limit_excludes_it(world: World) -> None:
     """Two versions would block site.yml, and with it the replacement of the node."""
     inventory = yaml.safe_load((world.path / "hosts.yml").read_text())
     dead = {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": 1}

@@ -59,27 +59,27 @@ def run(path: Path, verb: str, tool: str) -> tuple[int, str]:
 
 
 @pytest.mark.parametrize("verb", ["drain", "undrain"])
-def test_a_balancer_without_requests_is_passed_over(tmp_path: Path, verb: str) -> None:
+def test_dead_or_undeployed_balancer_is_skipped(tmp_path: Path, verb: str) -> None:
     code, out = run(tmp_path, verb, """echo '{"changed": true}'""")
     assert code == 0 and "it goes on" in out, out
     assert (tmp_path / "log").read_text().startswith(f"{verb} n1")
     assert "Skipped this balancer: it does not answer" in out and "changed=1" in out
 
 
-def test_a_hand_over_goes_on_without_a_dead_balancer(tmp_path: Path) -> None:
+def test_queueing_requests_for_a_switchover_skips_a_dead_balancer(tmp_path: Path) -> None:
     code, out = run(tmp_path, "hold", "exit 0")
     assert code == 0 and "it goes on" in out, out
     assert (tmp_path / "log").read_text() == "hold 7\n"
 
 
 @pytest.mark.parametrize("verb", ["drain", "undrain"])
-def test_a_living_balancer_that_refuses_stops_the_play(tmp_path: Path, verb: str) -> None:
+def test_error_from_a_running_balancer_stops_the_play(tmp_path: Path, verb: str) -> None:
     code, out = run(tmp_path, verb, "echo no server n1 >&2; exit 1")
     assert code != 0 and "no server n1" in out and "it goes on" not in out, out
 
 
 @pytest.mark.parametrize("verb", ["drain", "undrain"])
-def test_a_balancer_whose_haproxy_is_stopped_is_passed_over(tmp_path: Path, verb: str) -> None:
+def test_balancer_with_stopped_haproxy_is_skipped(tmp_path: Path, verb: str) -> None:
     code, out = run(tmp_path, verb, "echo HAProxy does not run here >&2; exit 3")
     assert code == 0 and "it goes on" in out and "changed=0" in out, out
     assert "Skipped this balancer: its HAProxy is stopped" in out
@@ -87,7 +87,7 @@ def test_a_balancer_whose_haproxy_is_stopped_is_passed_over(tmp_path: Path, verb
     assert out.count(f"{TOOL} undrain n1") == (2 if verb == "undrain" else 0)
 
 
-def test_what_a_drain_had_to_end_is_said(tmp_path: Path) -> None:
+def test_drain_reports_the_sessions_that_it_closed(tmp_path: Path) -> None:
     _, out = run(tmp_path, "drain", """echo '{"changed": true}'; echo 2 sessions, ended >&2""")
     assert "msg: 2 sessions, ended" in out
 
@@ -99,7 +99,7 @@ def test_what_a_drain_had_to_end_is_said(tmp_path: Path) -> None:
         (["backend_proxy", "langflow"], ["backend_proxy restart", "langflow restart"]),
     ],
 )
-def test_a_local_proxy_restarts_beneath_a_langflow_that_is_out_of_traffic(
+def test_backend_proxy_restarts_while_its_langflow_is_drained(
     tmp_path: Path, facts: Path, marked: list[str], restarts: list[str]
 ) -> None:
     world = World(tmp_path, facts, further=tuple(f"restart_{role}" for role in marked))

@@ -51,7 +51,7 @@ def nodes() -> Iterator[str]:
         server.shutdown()
 
 
-class Stores(World):
+class MinioWorld(World):
     """Nodes with a running MinIO unit that logs its restarts."""
 
     def tools(self) -> None:
@@ -63,7 +63,7 @@ class Stores(World):
         )
 
 
-def real(world: World, role: str, *entries: str) -> None:
+def use_real_tasks(world: World, role: str, *entries: str) -> None:
     """Use the role's real tasks for these entry points, and stubs for the others."""
     directory = world.path / "roles" / role
     (directory / "tasks").mkdir(parents=True)
@@ -74,12 +74,12 @@ def real(world: World, role: str, *entries: str) -> None:
     world.entries[role] = tuple(e for e in world.entries[role] if e not in entries)
 
 
-def test_requests_wait_until_another_valkey_takes_writes_and_no_longer(
+def test_requests_are_queued_only_until_the_new_valkey_master_accepts_writes(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(DETAIL, "haproxy hold", " {{ haproxy_hold_seconds }}")
     world.entries["haproxy"] = (*world.entries["haproxy"], "hold")
-    real(world, "valkey", "hand_over", "role")
+    use_real_tasks(world, "valkey", "hand_over", "role")
     world._tool("valkey", VALKEY.replace("LOG", f"{world.path}/log"))
     given = {"__valkey_ask": f"{world.path}/valkey", "valkey_min_replicas_to_write": 1}
     out = world.run("switchover.yml", "-e", "switchover_what=master", "-e", json.dumps(given))
@@ -90,8 +90,10 @@ def test_requests_wait_until_another_valkey_takes_writes_and_no_longer(
     ]
 
 
-def test_a_standby_has_nothing_to_hand_over_and_may_be_sick(world: World, nodes: str) -> None:
-    real(world, "postgresql", "hand_over", "role", "wait")
+def test_maintenance_of_a_standby_does_not_require_it_to_be_healthy(
+    world: World, nodes: str
+) -> None:
+    use_real_tasks(world, "postgresql", "hand_over", "role", "wait")
     given = {
         "__postgresql_rest_url": f"{nodes}/{{{{ inventory_hostname }}}}",
         "postgresql_tls_ca_file": certifi.where(),
@@ -102,12 +104,14 @@ def test_a_standby_has_nothing_to_hand_over_and_may_be_sick(world: World, nodes:
     assert world.code == 0, out
 
 
-def test_who_has_a_duty_is_restarted_last(tmp_path: Path, facts: Path, nodes: str) -> None:
+def test_primary_master_and_vip_owner_are_restarted_last(
+    tmp_path: Path, facts: Path, nodes: str
+) -> None:
     parts = ("postgresql", "valkey", "keepalived", "haproxy")
     world = World(tmp_path, facts, further=tuple(f"restart_{part}" for part in parts))
     world.make()
-    real(world, "postgresql", "locate", "role")
-    real(world, "valkey", "locate", "role")
+    use_real_tasks(world, "postgresql", "locate", "role")
+    use_real_tasks(world, "valkey", "locate", "role")
     world._tool("valkey", 'case "$*" in *192.0.2.11*) echo master ;; *) echo slave ;; esac')
     given = {
         "__postgresql_rest_url": f"{nodes}/{{{{ inventory_hostname }}}}",
@@ -125,12 +129,12 @@ def test_who_has_a_duty_is_restarted_last(tmp_path: Path, facts: Path, nodes: st
     ]
 
 
-def test_a_store_restarts_when_clients_have_found_the_one_before(
+def test_minio_member_restarts_only_after_its_peers_report_enough_uptime(
     tmp_path: Path, facts: Path, nodes: str
 ) -> None:
-    world = Stores(tmp_path, facts, further=("minio", "restart_minio"))
+    world = MinioWorld(tmp_path, facts, further=("minio", "restart_minio"))
     world.make()
-    real(world, "minio", "restart", "wait")
+    use_real_tasks(world, "minio", "restart", "wait")
     servers = '{"state": "online", "uptime": 90}, {"state": "online"\'$up\'}, {"state": "offline"}'
     world._tool(
         "client",

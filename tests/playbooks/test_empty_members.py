@@ -19,7 +19,7 @@ from tests.support.playbooks import run_playbook, said
 pytestmark = pytest.mark.playbooks
 
 
-def test_all_lost_members_are_out_before_the_first_new_one_joins(tmp_path: Path) -> None:
+def test_all_lost_etcd_members_are_removed_before_a_new_one_joins(tmp_path: Path) -> None:
     """etcd refuses to add a member while a listed one is down."""
     log, role = tmp_path / "log", tmp_path / "roles/etcd"
     (role / "tasks").mkdir(parents=True)
@@ -67,17 +67,17 @@ class Patroni(BaseHTTPRequestHandler):
     def do_GET(self) -> None:
         member = {"state": self.states.pop(0) if self.states else "running"}
         cluster = {"members": [{"role": "leader"}, {"role": "sync_standby"}]}
-        told = cluster if self.path == "/cluster" else member | {"replication_state": "streaming"}
+        body = cluster if self.path == "/cluster" else member | {"replication_state": "streaming"}
         self.send_response(200)
         self.send_header("Content-Type", "application/json")
         self.end_headers()
-        self.wfile.write(json.dumps(told | {"role": "replica"}).encode())
+        self.wfile.write(json.dumps(body | {"role": "replica"}).encode())
 
     def log_message(self, *_: object) -> None:
         """Log nothing."""
 
 
-def test_a_large_database_has_the_time_that_its_copy_takes(tmp_path: Path) -> None:
+def test_cloning_a_replica_may_outlast_the_normal_wait_timeout(tmp_path: Path) -> None:
     wait = {"ansible.builtin.include_role": {"name": "postgresql", "tasks_from": "wait"}}
     play = {"hosts": "localhost", "gather_facts": False, "tasks": [wait]}
     (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))

@@ -18,7 +18,7 @@ PLAY = """
   tasks:
     - ansible.builtin.include_role: {name: langflow, tasks_from: start}
 """
-TRIES_AGAIN = """#!/bin/sh
+AUTO_RESTARTING = """#!/bin/sh
 case "$1" in
   show) printf 'LoadState=loaded\\nActiveState=activating\\nSubState=auto-restart\\n' ;;
   is-enabled) echo enabled ;;
@@ -28,8 +28,8 @@ esac
 """A stub of systemctl, between two starts of a unit that fails each time."""
 
 
-def test_a_unit_that_is_tried_again_is_not_taken_for_started(tmp_path: Path) -> None:
-    (tmp_path / "systemctl").write_text(TRIES_AGAIN)
+def test_unit_in_auto_restart_fails_the_start_without_waiting_for_readiness(tmp_path: Path) -> None:
+    (tmp_path / "systemctl").write_text(AUTO_RESTARTING)
     (tmp_path / "systemctl").chmod(0o755)
     (tmp_path / "play.yml").write_text(PLAY)
     settings = {

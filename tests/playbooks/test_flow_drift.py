@@ -38,7 +38,7 @@ class Site:
     directory: Path
     url: str
     flows: list[dict[str, Any]] = field(default_factory=list)
-    asked: list[str] = field(default_factory=list)
+    requests: list[str] = field(default_factory=list)
     """The requests that LangFlow received."""
     down: tuple[str, ...] = ()
     """Unreachable nodes that precede n1 in the inventory."""
@@ -86,10 +86,10 @@ class Site:
     def drift(self) -> subprocess.CompletedProcess[str]:
         return self.run("flows.yml", "-e", "flows_verb=drift")
 
-    def figure(self) -> str:
+    def metric(self) -> str:
         text = (self.directory / "langflow_ha_flows.prom").read_text()
-        (figure,) = re.findall(r"^langflow_ha_flows_different (\d+)$", text, re.M)
-        return str(figure)
+        (metric,) = re.findall(r"^langflow_ha_flows_different (\d+)$", text, re.M)
+        return str(metric)
 
 
 @pytest.fixture
@@ -97,7 +97,7 @@ def site(tmp_path: Path) -> Iterator[Site]:
     class Langflow(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             path = self.path.split("?")[0]
-            found.asked.append(path)
+            found.requests.append(path)
             projects = [{"id": "p", "name": "support"}, {"id": "s", "name": "sales"}]
             answers: dict[str, Any] = {
                 "/api/v1/login": {"access_token": "t"},
@@ -148,56 +148,56 @@ def site(tmp_path: Path) -> Iterator[Site]:
     server.shutdown()
 
 
-def test_what_was_pushed_last_counts_and_not_what_was_committed_since(site: Site) -> None:
+def test_drift_check_compares_with_the_last_push_not_with_later_commits(site: Site) -> None:
     site.commit(flow(1, "a", prompt=value("new")))
     site.flows = [document(1, "a", prompt=value("old")), document(2, "of a user")]
     done = site.drift()
     assert done.returncode == 0, said(done)
     assert "changed=0" in said(done)
-    assert site.figure() == "0"
+    assert site.metric() == "0"
 
 
-def test_a_difference_fails_and_is_told(site: Site) -> None:
+def test_drift_fails_the_run_and_is_reported_with_a_diff_and_a_metric(site: Site) -> None:
     site.flows = [document(1, "a", prompt=value("by hand")), document(2, "of a user")]
     done = site.drift()
     assert done.returncode != 0
     assert '"by hand" -> "old"' in said(done)
     assert "1 flows in LangFlow differ from deployed/blue" in said(done)
-    assert site.figure() == "1"
+    assert site.metric() == "1"
 
 
-def test_another_node_is_asked_when_the_first_is_down(site: Site) -> None:
+def test_flows_node_selects_another_node_when_the_first_is_down(site: Site) -> None:
     site.down = ("n0",)
     site.flows = [document(1, "a", prompt=value("old"))]
     done = site.run("flows.yml", "-e", "flows_verb=drift", "-e", "flows_node=n1")
     assert done.returncode == 0, said(done)
-    assert site.figure() == "0"
+    assert site.metric() == "0"
     done = site.run("flows.yml", "-e", "flows_verb=drift", "-e", "flows_node=n9")
     assert done.returncode != 0
     assert "flows_node=n9 is not a LangFlow node: name one of n0, n1" in said(done)
 
 
-def test_a_push_ends_the_alert_at_once(site: Site) -> None:
+def test_push_resets_the_drift_metric(site: Site) -> None:
     (site.directory / "langflow_ha_flows.prom").write_text("langflow_ha_flows_different 1\n")
     site.flows = [document(1, "a", prompt=value("old")), document(2, "of a user")]
     done = site.run("flows.yml", "-e", "flows_verb=push")
     assert done.returncode == 0, said(done)
     assert "changed=0" in said(done)
-    assert site.figure() == "0"
+    assert site.metric() == "0"
 
 
-def test_a_flow_that_lfx_refuses_is_named_before_langflow_is_asked_anything(site: Site) -> None:
+def test_flow_rejected_by_lfx_is_reported_before_any_request_to_langflow(site: Site) -> None:
     site.commit(flow(1, "a", prompt=value("new")))
     issue = {"severity": "error", "node_id": "Prompt-1", "message": "no such component"}
-    told = json.dumps([{"path": "support/a.json", "issues": [issue]}], indent=1)
-    (site.directory / "bin/lfx").write_text(f"#!/bin/sh\necho '{told}'\n")
+    report = json.dumps([{"path": "support/a.json", "issues": [issue]}], indent=1)
+    (site.directory / "bin/lfx").write_text(f"#!/bin/sh\necho '{report}'\n")
     done = site.run("flows.yml", "-e", "flows_verb=push")
     assert done.returncode != 0
     assert "support/a.json: node Prompt-1: no such component" in said(done)
-    assert site.asked == []
+    assert site.requests == []
 
 
-def test_before_the_first_push_it_says_so(site: Site) -> None:
+def test_drift_check_fails_with_an_explanation_before_the_first_push(site: Site) -> None:
     site.git("branch", "-D", "-q", "deployed/blue")
     done = site.drift()
     assert done.returncode != 0
@@ -205,7 +205,7 @@ def test_before_the_first_push_it_says_so(site: Site) -> None:
     assert not (site.directory / "langflow_ha_flows.prom").exists()
 
 
-def test_the_timer_is_planned_with_the_inventory_and_the_repository(site: Site) -> None:
+def test_drift_timer_unit_names_the_inventory_and_the_repository(site: Site) -> None:
     done = site.run("flows_schedule.yml", "--check", "--diff")
     assert done.returncode == 0, said(done)
     unit = re.search(r'^\+ExecStart="\S+/ansible-playbook" "-i" "(\S+)" "(\S+)"', done.stdout, re.M)
@@ -214,23 +214,23 @@ def test_the_timer_is_planned_with_the_inventory_and_the_repository(site: Site) 
     assert str(site.directory / "repository") in done.stdout
 
 
-def test_a_repository_that_the_timer_could_not_use_is_refused(site: Site) -> None:
+def test_drift_timer_rejects_a_directory_that_is_not_a_git_repository(site: Site) -> None:
     done = site.run("flows_schedule.yml", "--check", flows_repository=str(site.directory / "bin"))
     assert done.returncode != 0
     assert "not a git repository" in said(done)
 
 
-def test_the_figure_begins_with_the_timer_and_goes_with_it(site: Site) -> None:
+def test_metrics_file_is_created_and_removed_with_the_drift_timer(site: Site) -> None:
     """Only the play on the nodes runs, because the other one would write units on this machine."""
-    figure = site.directory / "langflow_ha_flows.prom"
+    metric = site.directory / "langflow_ha_flows.prom"
     assert "changed=1" in said(site.run("flows_schedule.yml", "--limit=n1"))
-    begun = figure.read_text()
-    assert re.search(r"^langflow_ha_flows_looked_timestamp_seconds \d+$", begun, re.M)
-    assert "langflow_ha_flows_different" not in begun
+    initial = metric.read_text()
+    assert re.search(r"^langflow_ha_flows_looked_timestamp_seconds \d+$", initial, re.M)
+    assert "langflow_ha_flows_different" not in initial
     assert "changed=0" in said(site.run("flows_schedule.yml", "--limit=n1"))
-    assert figure.read_text() == begun
+    assert metric.read_text() == initial
     site.run("flows_schedule.yml", "--limit=n1", flows_schedule_enabled=False)
-    assert not figure.exists()
+    assert not metric.exists()
 
 
 def test_a_pull_writes_new_flows_and_keeps_the_files_of_known_ones(site: Site) -> None:
@@ -248,7 +248,7 @@ def test_a_pull_writes_new_flows_and_keeps_the_files_of_known_ones(site: Site) -
     assert "changed=0" in said(site.run("flows.yml", "-e", "flows_verb=pull"))
 
 
-def test_a_pull_follows_flows_to_their_projects_and_names_files_that_are_too_many(
+def test_pull_follows_moved_flows_and_reports_obsolete_files(
     site: Site,
 ) -> None:
     site.commit(flow(2, "gone"))
@@ -265,19 +265,21 @@ def test_a_pull_follows_flows_to_their_projects_and_names_files_that_are_too_man
 def test_a_node_cannot_choose_where_a_pull_writes(site: Site) -> None:
     package = site.directory / "code/langflow_ha/flows"
     package.mkdir(parents=True)
-    strange = ["../../keys/a.json", "/tmp/a.json", ".git/a.json", "a/b/c.json", "a/hook"]
-    answer = json.dumps({"written": dict.fromkeys(["support/good.json", *strange], "{}")})
+    unsafe_paths = ["../../keys/a.json", "/tmp/a.json", ".git/a.json", "a/b/c.json", "a/hook"]
+    answer = json.dumps({"written": dict.fromkeys(["support/good.json", *unsafe_paths], "{}")})
     (package / "__main__.py").write_text(f"print({answer!r})")
     done = site.run("flows.yml", "-e", "flows_verb=pull", "-e", f"flows_code={package.parents[1]}")
     assert done.returncode != 0
-    assert f"The node returned {', '.join(strange)}, but" in said(done)
+    assert f"The node returned {', '.join(unsafe_paths)}, but" in said(done)
     assert not (site.directory / "repository/flows/support/good.json").exists()
 
 
 def test_code_in_the_home_of_the_flows_user_is_not_run(site: Site) -> None:
     home = {"HOME": str(site.directory / "home")}
-    asked = ["/usr/bin/python3", "-m", "site", "--user-site"]
-    packages = Path(subprocess.run(asked, env=home, stdout=subprocess.PIPE, text=True).stdout[:-1])
+    requests = ["/usr/bin/python3", "-m", "site", "--user-site"]
+    packages = Path(
+        subprocess.run(requests, env=home, stdout=subprocess.PIPE, text=True).stdout[:-1]
+    )
     packages.mkdir(parents=True)
     (packages / "usercustomize.py").write_text(f"open('{site.directory}/ran', 'w')")
     site.flows = [document(1, "a", prompt=value("old"))]

@@ -12,7 +12,7 @@ from tests.support.playbooks import run_playbook, said
 
 
 @pytest.mark.playbooks
-def test_the_template_of_cloud_init_has_the_names_too(tmp_path: Path) -> None:
+def test_node_names_are_also_written_to_the_cloud_init_template(tmp_path: Path) -> None:
     hosts, template = tmp_path / "hosts", tmp_path / "hosts.debian.tmpl"
     hosts.write_text("127.0.0.1 localhost\n")
     play = {

@@ -19,10 +19,10 @@ from tests.support.upgrade import DETAIL, NODES, World
 pytest_plugins = ["tests.support.upgrade_fixtures"]
 
 WRAPPER = ROOT / "roles/langflow_key/files/langflow_key.py"
-FORMER, WANTED = "-former" * 6, "-wanted" * 6
+OLD_KEY, NEW_KEY = "-former" * 6, "-wanted" * 6
 """A key may begin with a dash."""
 PASSWORD = "pa/ss"
-STAND_IN = '''
+STUB_SCRIPT = '''
     """The database is a file with the key that it has; another file says how the change goes wrong."""
     import argparse, os, sys
     from pathlib import Path
@@ -64,8 +64,8 @@ STAND_IN = '''
 
 @pytest.fixture
 def place(tmp_path: Path) -> Path:
-    (tmp_path / "script.py").write_text(dedent(STAND_IN))
-    (tmp_path / "database").write_text(FORMER)
+    (tmp_path / "script.py").write_text(dedent(STUB_SCRIPT))
+    (tmp_path / "database").write_text(OLD_KEY)
     (tmp_path / "harm").write_text("")
     return tmp_path
 
@@ -74,7 +74,7 @@ def run(place: Path, verb: str, harm: str = "") -> tuple[int, dict[str, str], st
     (place / "harm").write_text(harm)
     done = subprocess.run(
         [sys.executable, "-I", WRAPPER, verb, place / "script.py"],
-        input=json.dumps({"former": FORMER, "wanted": WANTED}),
+        input=json.dumps({"former": OLD_KEY, "wanted": NEW_KEY}),
         env={
             **os.environ,
             "LANGFLOW_DATABASE_URL": "postgresql://u:pa%2Fss@localhost:5432/langflow?sslmode=x",
@@ -84,14 +84,16 @@ def run(place: Path, verb: str, harm: str = "") -> tuple[int, dict[str, str], st
         check=False,
     )
     output = done.stdout + done.stderr
-    assert not [secret for secret in (FORMER, WANTED, PASSWORD, "pa%2Fss") if secret in output]
+    assert not [secret for secret in (OLD_KEY, NEW_KEY, PASSWORD, "pa%2Fss") if secret in output]
     return done.returncode, json.loads(done.stdout or "{}"), done.stderr
 
 
 @pytest.mark.parametrize(
-    ("has", "key"), [(FORMER, "former"), (WANTED, "wanted"), ("nothing", "former"), ("other", "")]
+    ("has", "key"), [(OLD_KEY, "former"), (NEW_KEY, "wanted"), ("nothing", "former"), ("other", "")]
 )
-def test_a_look_tells_the_key_and_changes_nothing(place: Path, has: str, key: str) -> None:
+def test_inspection_reports_the_key_in_use_and_changes_nothing(
+    place: Path, has: str, key: str
+) -> None:
     (place / "database").write_text(has)
     code, answer, _ = run(place, "look")
     assert (code, answer["key"]) == (0, key)
@@ -101,10 +103,10 @@ def test_a_look_tells_the_key_and_changes_nothing(place: Path, has: str, key: st
 
 def test_a_change_leaves_no_trace_of_the_keys(place: Path) -> None:
     assert run(place, "change")[:2] == (0, {"key": "wanted", "said": ""})
-    assert (place / "database").read_text() == WANTED
+    assert (place / "database").read_text() == NEW_KEY
     directory, command_line, password = (place / "seen").read_text().split(" ")
     assert not Path(directory).exists()
-    assert FORMER not in command_line and WANTED not in command_line
+    assert OLD_KEY not in command_line and NEW_KEY not in command_line
     assert password.strip() == PASSWORD
 
 
@@ -116,23 +118,25 @@ def test_a_change_leaves_no_trace_of_the_keys(place: Path) -> None:
         ("after commit", "wanted", ""),
     ],
 )
-def test_a_change_that_fails_says_which_key_the_database_has(
+def test_failed_key_change_reports_which_key_the_database_has(
     place: Path, harm: str, key: str, said: str
 ) -> None:
     assert run(place, "change", harm)[:2] == (0, {"key": key, "said": said})
-    assert (place / "database").read_text() == {"former": FORMER, "wanted": WANTED}[key]
+    assert (place / "database").read_text() == {"former": OLD_KEY, "wanted": NEW_KEY}[key]
 
 
 @pytest.mark.parametrize(
     ("verb", "harm"), [("look", "away"), ("change", "away"), ("change", "lost")]
 )
-def test_without_a_database_nobody_knows(place: Path, verb: str, harm: str) -> None:
+def test_wrapper_fails_without_a_result_if_the_database_is_unreachable(
+    place: Path, verb: str, harm: str
+) -> None:
     code, answer, said = run(place, verb, harm)
     assert (code, answer) == (1, {})
     assert "ConnectionError: no database" in said
 
 
-def test_a_look_refuses_while_jobs_wait(place: Path) -> None:
+def test_inspection_reports_an_error_while_jobs_are_pending(place: Path) -> None:
     assert run(place, "look", "jobs")[:2] == (0, {"key": "", "said": "Error: jobs must finish"})
 
 
@@ -163,8 +167,8 @@ class Site(World):
 
     def rotate(self, *options: str, **changes: object) -> str:
         values = {
-            "secret_langflow_secret_key": WANTED,
-            "secret_langflow_secret_key_former": FORMER,
+            "secret_langflow_secret_key": NEW_KEY,
+            "secret_langflow_secret_key_former": OLD_KEY,
             "langflow_key_script": str(self.path / "script.py"),
             "__langflow_key_lib": str(self.path),
             "rotate_secrets_accept": ["pause"],
@@ -183,8 +187,8 @@ def site(place: Path, facts: Path, monkeypatch: pytest.MonkeyPatch) -> Site:
     return made
 
 
-TRIED = ["langflow check", "langflow version"]
-STARTED = [f"langflow main {WANTED}", f"background_runs main {WANTED}"]
+PRECHECKS = ["langflow check", "langflow version"]
+STARTED = [f"langflow main {NEW_KEY}", f"background_runs main {NEW_KEY}"]
 ENDED = ["verify main", "langflow retire"]
 
 
@@ -192,20 +196,20 @@ ENDED = ["verify main", "langflow retire"]
 def test_the_key_changes_while_langflow_is_stopped_everywhere(site: Site) -> None:
     out = site.rotate()
     assert site.code == 0, out
-    assert FORMER not in out and WANTED not in out
+    assert OLD_KEY not in out and NEW_KEY not in out
     for node in NODES:
-        assert site.calls(node) == [*TRIED, "langflow stop", *STARTED, *ENDED, "backup main"]
-    assert (site.path / "database").read_text() == WANTED
+        assert site.calls(node) == [*PRECHECKS, "langflow stop", *STARTED, *ENDED, "backup main"]
+    assert (site.path / "database").read_text() == NEW_KEY
 
 
 @pytest.mark.playbooks
-def test_a_run_that_was_cut_off_after_the_commit_goes_on(site: Site) -> None:
-    (site.path / "database").write_text(WANTED)
+def test_rotation_interrupted_after_the_commit_is_resumed(site: Site) -> None:
+    (site.path / "database").write_text(NEW_KEY)
     site.healthy = False  # no LangFlow is ready
     out = site.rotate()
     assert site.code == 0, out
     assert "An interrupted run already re-encrypted" in out
-    assert site.calls("n2") == [*TRIED, "langflow stop", *STARTED, *ENDED, "backup main"]
+    assert site.calls("n2") == [*PRECHECKS, "langflow stop", *STARTED, *ENDED, "backup main"]
 
 
 @pytest.mark.playbooks
@@ -213,7 +217,7 @@ def test_a_run_that_was_cut_off_after_the_commit_goes_on(site: Site) -> None:
     ("harm", "stop", "said"),
     [("jobs", [], "jobs must finish"), ("before commit", ["langflow stop"], "lost")],
 )
-def test_where_the_key_cannot_change_langflow_goes_on_with_the_former(
+def test_langflow_starts_with_the_previous_key_if_the_change_fails(
     site: Site, harm: str, stop: list[str], said: str
 ) -> None:
     (site.path / "harm").write_text(harm)
@@ -221,19 +225,19 @@ def test_where_the_key_cannot_change_langflow_goes_on_with_the_former(
     assert site.code != 0
     assert "keeps using the previous key" in out and said in out
     for node in NODES:
-        assert site.calls(node) == [*TRIED, *stop, "langflow start"]
+        assert site.calls(node) == [*PRECHECKS, *stop, "langflow start"]
 
 
 @pytest.mark.playbooks
-def test_langflow_stays_stopped_while_nobody_knows_the_key(site: Site) -> None:
+def test_langflow_stays_stopped_if_the_key_in_use_is_unknown(site: Site) -> None:
     (site.path / "harm").write_text("lost")
     out = site.rotate()
     assert site.code != 0 and "no database" in out
-    assert site.calls("n1") == [*TRIED, "langflow stop"]
+    assert site.calls("n1") == [*PRECHECKS, "langflow stop"]
 
 
 @pytest.mark.playbooks
-def test_a_check_and_a_site_without_a_former_key_change_nothing(site: Site) -> None:
+def test_check_mode_and_a_run_without_a_previous_key_do_not_rotate(site: Site) -> None:
     out = site.rotate("--check", rotate_secrets_accept=None)
     assert site.code == 0 and "all data can be re-encrypted with the new one" in out, out
     assert site.log == []
@@ -243,7 +247,7 @@ def test_a_check_and_a_site_without_a_former_key_change_nothing(site: Site) -> N
 
 
 @pytest.mark.playbooks
-def test_it_does_not_end_another_rotation(site: Site) -> None:
+def test_key_rotation_is_rejected_while_another_secret_is_being_rotated(site: Site) -> None:
     """The playbook's last step removes all previous secrets from the vault."""
     out = site.rotate(secret_langflow_secret_key_former=None, secret_valkey_password_former="old")
     assert site.code != 0 and "needs another playbook" in out
@@ -251,12 +255,12 @@ def test_it_does_not_end_another_rotation(site: Site) -> None:
 
 
 @pytest.mark.playbooks
-def test_no_other_playbook_brings_the_new_key(tmp_path: Path) -> None:
+def test_other_playbooks_refuse_to_deploy_the_new_key(tmp_path: Path) -> None:
     play = {"hosts": "localhost", "connection": "local", "gather_facts": False}
     task = {"name": "Use it", "ansible.builtin.debug": {"msg": "{{ background_runs_secret_key }}"}}
     (tmp_path / "play.yml").write_text(yaml.safe_dump([{**play, "tasks": [task]}]))
     wiring = [f"-e@{ROOT}/playbooks/group_vars/all/{name}.yml" for name in ("langflow", "gateway")]
-    keys = {"secret_langflow_secret_key": WANTED, "secret_langflow_secret_key_former": FORMER}
+    keys = {"secret_langflow_secret_key": NEW_KEY, "secret_langflow_secret_key_former": OLD_KEY}
     done = run_playbook(tmp_path / "play.yml", *wiring, "-e", json.dumps(keys))
     assert done.returncode != 0
     assert "run playbooks/rotate_langflow_key.yml first" in said(done)

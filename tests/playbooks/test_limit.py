@@ -14,7 +14,7 @@ from tests.support.playbooks import run_playbook, said
 
 GUARD = "_refuse_limit.yml"
 ON_ONE_MACHINE = {"localhost", "langflow[0]"}
-APART = {"flows_schedule"}
+EXEMPT = {"flows_schedule"}
 """Exempt, because its play on the nodes does not depend on its play on the controller."""
 
 
@@ -23,19 +23,19 @@ def plays(playbook: Path) -> list[dict[str, Any]]:
     return found
 
 
-def test_what_one_machine_does_for_the_site_is_never_skipped() -> None:
-    concerned = {
+def test_playbooks_with_a_single_host_play_import_the_limit_guard_first() -> None:
+    first_imports = {
         playbook.stem: plays(playbook)[0].get("ansible.builtin.import_playbook")
         for playbook in ROOT.glob("playbooks/*.yml")
         if ON_ONE_MACHINE & {play.get("hosts") for play in plays(playbook)}
     }
-    assert {"maintenance", "rotate_langflow_key", "adopt"} <= set(concerned)
-    assert {name for name, first in concerned.items() if first != GUARD} == APART
+    assert {"maintenance", "rotate_langflow_key", "adopt"} <= set(first_imports)
+    assert {name for name, first in first_imports.items() if first != GUARD} == EXEMPT
 
 
 @pytest.mark.playbooks
 @pytest.mark.parametrize("limit", ["n1", "!n1", ""])
-def test_a_limit_is_refused_whomever_it_names(tmp_path: Path, limit: str) -> None:
+def test_guard_rejects_any_limit(tmp_path: Path, limit: str) -> None:
     hosts: dict[str, Any] = {"all": {"hosts": {"n1": {}, "n2": {}}}}
     (tmp_path / "hosts.yml").write_text(json.dumps(hosts))
     options = [f"--limit={limit}"] if limit else []

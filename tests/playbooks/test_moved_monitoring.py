@@ -31,7 +31,7 @@ DropInPaths=/etc/systemd/system/grafana-server.service.d/own.conf
 """
 
 
-def test_only_a_host_that_has_left_stops_what_the_kit_ran_there(tmp_path: Path) -> None:
+def test_only_a_host_that_left_monitoring_stops_the_kits_monitoring_units(tmp_path: Path) -> None:
     (tmp_path / "shown").write_text(SHOWN)
     (tmp_path / "systemctl").write_text(
         f"""#!/bin/sh

@@ -25,7 +25,9 @@ LOAD = "mkdir -p units/a.d; touch units/a; touch loaded; sleep 0.05"
         pytest.param("touch -d tomorrow loaded", False, id="a clock that was set back"),
     ],
 )
-def test_only_when_nothing_has_changed(tmp_path: Path, afterwards: str, needless: bool) -> None:
+def test_daemon_reload_is_skipped_only_if_no_unit_file_changed(
+    tmp_path: Path, afterwards: str, needless: bool
+) -> None:
     script = f"{LOAD}; {afterwards}; {all_read('units', 'loaded')}"
     done = subprocess.run(["sh", "-c", script], cwd=tmp_path, check=False)
     assert (done.returncode == 0) is needless

@@ -24,7 +24,7 @@ def position(site: Leaving, call: str) -> int:
     return [line.strip() for line in site.log].index(call)
 
 
-def test_a_node_hands_over_before_it_stops_and_leaves_etcd_before_it_is_shut_out(
+def test_removed_node_switches_over_then_stops_then_leaves_etcd_and_the_firewall(
     site: Leaving,
 ) -> None:
     out = site.run("remove_node.yml", "-e", "removal_yes=blue")
@@ -56,7 +56,7 @@ def test_a_node_hands_over_before_it_stops_and_leaves_etcd_before_it_is_shut_out
     assert not [call for call in site.calls("n3") if call.endswith("main")], "n3 is nobody's node"
 
 
-def test_nobody_hands_over_to_one_that_leaves_too_and_has_had_its_turn(site: Leaving) -> None:
+def test_removed_node_stops_before_the_next_one_switches_over(site: Leaving) -> None:
     site.leaving = ("n4", "n3")
     out = site.run("remove_node.yml", "-e", "removal_yes=blue")
     assert site.code == 0, out
@@ -65,7 +65,7 @@ def test_nobody_hands_over_to_one_that_leaves_too_and_has_had_its_turn(site: Lea
     assert found == sorted(found)
 
 
-def test_one_that_does_not_answer_may_still_serve(site: Leaving) -> None:
+def test_removing_an_unreachable_node_requires_accepting_gone(site: Leaving) -> None:
     site.alive = False
     out = site.run("remove_node.yml", "-e", "removal_yes=blue")
     assert site.code != 0 and "n3 does not answer" in out, out
@@ -77,7 +77,7 @@ def test_one_that_does_not_answer_may_still_serve(site: Leaving) -> None:
     assert "etcd forget" in site.calls("n1") and "valkey forget" in site.calls("n2")
 
 
-def test_who_alone_has_the_files_stays_until_they_are_elsewhere(site: Leaving) -> None:
+def test_removal_of_the_nfs_server_with_the_only_copy_is_rejected(site: Leaving) -> None:
     site.units = ("nfs-server.service",)
     out = site.run("remove_node.yml", "-e", "removal_yes=blue")
     assert site.code != 0 and "is an NFS server and has the only copy" in out, out
@@ -96,7 +96,7 @@ def test_who_alone_has_the_files_stays_until_they_are_elsewhere(site: Leaving) -
         ),
     ],
 )
-def test_what_is_not_meant_is_refused(
+def test_wrong_site_or_node_name_is_rejected(
     site: Leaving, playbook: str, options: str, words: str
 ) -> None:
     out = site.run(playbook, "-e", options)
@@ -111,7 +111,7 @@ def test_what_is_not_meant_is_refused(
         ("replace_node.yml", "replacement_node=n1", "n1 will be deployed again", "n1 is back"),
     ],
 )
-def test_a_dry_run_says_what_would_be_done_and_not_that_it_was(
+def test_check_mode_reports_the_plan_and_does_not_claim_success(
     site: Leaving, playbook: str, options: str, would: str, did: str
 ) -> None:
     """An operator who believed that the work was done would wipe disks that are in use."""
@@ -127,7 +127,9 @@ def test_a_dry_run_says_what_would_be_done_and_not_that_it_was(
         ("replace_node.yml", "replacement_yes=blue replacement_node=n1"),
     ],
 )
-def test_a_hole_in_what_is_left_is_refused(site: Leaving, playbook: str, options: str) -> None:
+def test_run_is_rejected_if_the_remaining_nodes_lack_a_service(
+    site: Leaving, playbook: str, options: str
+) -> None:
     site.because = ("without n2: no balancer", "now: etcd: 1 of 3 members, 2 needed")
     out = site.run(playbook, "-e", options)
     assert (
@@ -136,7 +138,7 @@ def test_a_hole_in_what_is_left_is_refused(site: Leaving, playbook: str, options
     assert site.log == []
 
 
-def test_a_former_balancer_gives_up_the_address_before_anybody_shuts_it_out(site: Leaving) -> None:
+def test_removed_balancer_releases_the_vip_before_the_firewall_blocks_it(site: Leaving) -> None:
     """Without the other balancers' adverts it would take the VIP too, causing a split brain."""
     site.balancers = ("n1",)
     out = site.run("site.yml")

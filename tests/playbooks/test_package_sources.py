@@ -31,7 +31,7 @@ def plays(tmp_path: Path, tasks: list[dict[str, Any]], *cases: str, **variables:
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files to root")
-def test_authorities_are_trusted_also_after_a_run_that_was_cut_off(tmp_path: Path) -> None:
+def test_ca_trust_store_is_updated_after_an_interrupted_run(tmp_path: Path) -> None:
     program = tmp_path / "update-ca-certificates"
     program.write_text(f"#!/bin/sh\ntouch {tmp_path}/cut/trusted\necho cut >>{tmp_path}/called\n")
     program.chmod(0o755)
@@ -60,7 +60,7 @@ def test_authorities_are_trusted_also_after_a_run_that_was_cut_off(tmp_path: Pat
     )
 
 
-def test_package_lists_are_as_new_as_the_sources(tmp_path: Path) -> None:
+def test_package_lists_are_refreshed_if_the_sources_are_newer(tmp_path: Path) -> None:
     tasks = {
         task["name"]: task
         for task in yaml.safe_load((ROOT / "roles/base/tasks/sources.yml").read_text("utf-8"))
@@ -85,7 +85,7 @@ def test_package_lists_are_as_new_as_the_sources(tmp_path: Path) -> None:
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files to root")
-def test_time_servers_go_when_the_inventory_names_none(tmp_path: Path) -> None:
+def test_time_servers_are_removed_when_the_inventory_names_none(tmp_path: Path) -> None:
     text = (ROOT / "roles/base/tasks/configure.yml").read_text("utf-8")
     written = yaml.safe_load(text.replace("/etc/chrony/sources.d", f"{tmp_path}/chrony"))
     tasks = [task for task in written if "/site.sources" in yaml.safe_dump(task)]

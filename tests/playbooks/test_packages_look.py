@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from langflow_ha import ROOT
 
-LOOK = ROOT / "roles/update_packages/files/packages_look.py"
+SCRIPT = ROOT / "roles/update_packages/files/packages_look.py"
 # Output of Debian 13's apt-get.
 UPGRADE = """\
 The following packages have been kept back:
@@ -45,9 +45,9 @@ def node(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def look(node: Path, *options: str) -> dict[str, Any]:
+def report(node: Path, *options: str) -> dict[str, Any]:
     done = subprocess.run(
-        [sys.executable, LOOK, *options],
+        [sys.executable, SCRIPT, *options],
         cwd=node,
         env={"PATH": f"{node}:/usr/bin:/bin"},
         capture_output=True,
@@ -58,8 +58,8 @@ def look(node: Path, *options: str) -> dict[str, Any]:
     return found
 
 
-def test_it_says_what_an_upgrade_would_change(node: Path) -> None:
-    found = look(node)
+def test_report_lists_what_an_upgrade_would_change(node: Path) -> None:
+    found = report(node)
     assert found["changes"] == [
         {"name": "libssl3t64", "from": "3.5.1-1", "to": "3.5.4-1~deb13u1"},
         {"name": "haproxy", "from": "3.0.10-1", "to": "3.0.11-1+deb13u1"},
@@ -71,40 +71,42 @@ def test_it_says_what_an_upgrade_would_change(node: Path) -> None:
     assert (found["container"], found["unattended"], found["broken"]) == (False, True, "")
 
 
-def test_without_needrestart_it_says_that_it_cannot_tell(node: Path) -> None:
+def test_report_marks_stale_services_as_unknown_without_needrestart(node: Path) -> None:
     (node / "needrestart").unlink()
-    assert not look(node)["can_tell"]
+    assert not report(node)["can_tell"]
 
 
-def test_security_is_what_its_archive_has_and_a_full_one_may_remove(node: Path) -> None:
-    found = look(node, "--scope", "security")
+def test_security_scope_lists_only_security_updates_and_full_scope_lists_removals(
+    node: Path,
+) -> None:
+    found = report(node, "--scope", "security")
     assert [change["name"] for change in found["changes"]] == ["libssl3t64"]
     # Neither haproxy nor a versioned kernel package is named. The kernel comes through its metapackage.
     assert (node / "asked").read_text().splitlines()[-1] == (
         "-q --simulate install --only-upgrade libssl3t64"
     )
-    assert look(node, "--scope", "full")["changes"] == [{"name": "old", "from": "1.0", "to": ""}]
+    assert report(node, "--scope", "full")["changes"] == [{"name": "old", "from": "1.0", "to": ""}]
 
 
-def test_named_packages_are_those_that_are_here_and_not_held(node: Path) -> None:
-    found = look(node, "haproxy", "patroni", "gone", "hapoxy")
+def test_named_packages_are_upgraded_only_if_installed_and_not_held(node: Path) -> None:
+    found = report(node, "haproxy", "patroni", "gone", "hapoxy")
     assert found["unknown"] == ["gone", "hapoxy"]
     assert (node / "asked").read_text().split("--only-upgrade ")[1] == "haproxy\n"
     (node / "asked").unlink()
-    assert look(node, "patroni")["changes"] == look(node, "hapoxy")["changes"] == []
+    assert report(node, "patroni")["changes"] == report(node, "hapoxy")["changes"] == []
     assert not (node / "asked").exists()
 
 
-def test_lists_are_renewed_when_asked_for_and_a_mirror_that_is_away_is_an_error(node: Path) -> None:
-    look(node, "--refresh")
+def test_refresh_updates_the_lists_and_fails_if_a_mirror_is_unreachable(node: Path) -> None:
+    report(node, "--refresh")
     assert (node / "asked").read_text().splitlines()[0] == "-q update --error-on=any"
     (node / "apt-get").write_text("#!/bin/sh\necho 'E: Failed to fetch' >&2\nexit 100\n")
     with pytest.raises(subprocess.CalledProcessError) as error:
-        look(node, "--refresh")
+        report(node, "--refresh")
     assert error.value.stderr.strip() == "apt-get update --error-on=any: E: Failed to fetch"
 
 
-def test_a_dpkg_that_was_interrupted_is_said_before_apt_is_asked(node: Path) -> None:
+def test_interrupted_dpkg_is_reported_without_calling_apt(node: Path) -> None:
     (node / "audit").write_text("The following packages are only half configured:\n haproxy\n")
-    assert look(node)["broken"].endswith("half configured: haproxy")
+    assert report(node)["broken"].endswith("half configured: haproxy")
     assert not (node / "asked").exists()

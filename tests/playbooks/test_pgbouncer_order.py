@@ -10,7 +10,7 @@ pytest_plugins = ["tests.support.upgrade_fixtures"]
 pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
 
-def test_pgbouncer_comes_before_its_clients_and_goes_after_them(tmp_path, facts):
+def test_pgbouncer_is_deployed_before_its_clients_and_removed_after_them(tmp_path, facts):
     site = Leaving(tmp_path, facts)
     site.make()
 

@@ -11,8 +11,8 @@ from tests.support.upgrade import World
 pytest_plugins = ["tests.support.upgrade_fixtures"]
 pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
-OUT = 'node="n1"; alertname=~"LangflowFailoverImpossible|LangflowStoreDegraded|LangflowQueueUnreplicated|LangflowTenantWithoutStandby"'
-RESTARTED = 'alertname=~"LangflowHealthCheckFailing|LangflowTargetDown|LangflowUnitFailed|LangflowFailoverImpossible|LangflowTenantWithoutStandby"'
+MAINTENANCE_MATCHERS = 'node="n1"; alertname=~"LangflowFailoverImpossible|LangflowStoreDegraded|LangflowQueueUnreplicated|LangflowTenantWithoutStandby"'
+SWITCHOVER_MATCHERS = 'alertname=~"LangflowHealthCheckFailing|LangflowTargetDown|LangflowUnitFailed|LangflowFailoverImpossible|LangflowTenantWithoutStandby"'
 
 
 def maintenance(world: World, node: str, state: str, *options: str) -> str:
@@ -21,7 +21,7 @@ def maintenance(world: World, node: str, state: str, *options: str) -> str:
     )
 
 
-def test_a_node_gives_its_traffic_and_its_duties_away_and_gets_its_traffic_back(
+def test_maintenance_on_drains_and_switches_over_and_off_undrains(
     tmp_path: Path, facts: Path
 ) -> None:
     world = World(tmp_path, facts, further=("minio",))
@@ -41,7 +41,7 @@ def test_a_node_gives_its_traffic_and_its_duties_away_and_gets_its_traffic_back(
     assert (world.path / "out").exists()
     assert world.calls("n2") == ["verify main"], "the others are left alone"
     # The node's alerts are silenced until it is back, on the Alertmanager that stays up.
-    assert world.silences == [f"silence 192.0.2.12 maintenance of n1 4h {OUT}"]
+    assert world.silences == [f"silence 192.0.2.12 maintenance of n1 4h {MAINTENANCE_MATCHERS}"]
 
     (world.path / "log").write_text("")
     world.healthy, world.traffic = False, {"n1": "DRAIN"}
@@ -60,7 +60,7 @@ def test_a_node_gives_its_traffic_and_its_duties_away_and_gets_its_traffic_back(
     assert world.silences == ["lift 192.0.2.12 maintenance of n1"]
 
 
-def test_a_dry_run_says_what_would_move_and_nobody_may_pull_the_plug_after_it(world: World) -> None:
+def test_check_mode_reports_what_would_move_and_does_not_allow_a_shutdown(world: World) -> None:
     out = maintenance(world, "n1", "on", "--check")
     assert world.code == 0, out
     assert "Moving from n1 to other nodes: traffic, the virtual IP, the primary" in out
@@ -69,7 +69,7 @@ def test_a_dry_run_says_what_would_move_and_nobody_may_pull_the_plug_after_it(wo
     assert not (world.path / "nodes/n1/noted").exists()
 
 
-def test_a_node_without_the_virtual_address_keeps_its_keepalived(world: World) -> None:
+def test_maintenance_does_not_restart_keepalived_on_a_node_without_the_vip(world: World) -> None:
     maintenance(world, "n2", "on")
     assert world.calls("n2", "keepalived") == ["keepalived locate"]
 
@@ -82,7 +82,7 @@ def test_a_node_without_the_virtual_address_keeps_its_keepalived(world: World) -
         ("n1", "away", True, 'maintenance_state is "away"'),
     ],
 )
-def test_what_cannot_be_spared_stays(
+def test_maintenance_rejects_invalid_input_and_an_unhealthy_cluster(
     world: World, node: str, state: str, healthy: bool, words: str
 ) -> None:
     world.healthy = healthy
@@ -91,7 +91,7 @@ def test_what_cannot_be_spared_stays(
     assert world.log == [] and not (world.path / "out").exists()
 
 
-def test_who_alone_has_the_files_goes_only_when_that_is_accepted(
+def test_maintenance_of_the_nfs_server_requires_accepting_files(
     tmp_path: Path, facts: Path
 ) -> None:
     world = World(tmp_path, facts, further=("nfs_server",))
@@ -116,12 +116,14 @@ def switchover(world: World, what: str) -> str:
         ("switchover_what=master", "n2 valkey hand_over"),
     ],
 )
-def test_who_has_the_duty_gives_it_away_in_silence(world: World, what: str, call: str) -> None:
+def test_switchover_runs_on_the_current_leader_with_alerts_silenced(
+    world: World, what: str, call: str
+) -> None:
     out = switchover(world, what)
     assert world.code == 0, out
     assert [line.strip() for line in world.log if "verify" not in line] == [call]
     assert world.silences == [
-        f"silence 192.0.2.11 switchover 10m {RESTARTED}",
+        f"silence 192.0.2.11 switchover 10m {SWITCHOVER_MATCHERS}",
         "lift 192.0.2.11 switchover",
     ]
 
@@ -135,7 +137,7 @@ def test_who_has_the_duty_gives_it_away_in_silence(world: World, what: str, call
         ("switchover_what=primary", False, "cannot fail over now: no LangFlow that is ready"),
     ],
 )
-def test_a_move_that_cannot_be_is_refused(
+def test_invalid_or_unsafe_switchover_is_rejected(
     world: World, what: str, healthy: bool, words: str
 ) -> None:
     world.healthy = healthy
@@ -145,7 +147,9 @@ def test_a_move_that_cannot_be_is_refused(
 
 
 @pytest.mark.parametrize("nobody", ["there is none", "none answers"])
-def test_work_goes_on_without_an_alertmanager(tmp_path: Path, facts: Path, nobody: str) -> None:
+def test_switchover_succeeds_without_an_alertmanager(
+    tmp_path: Path, facts: Path, nobody: str
+) -> None:
     world = World(tmp_path, facts, monitoring=() if nobody == "there is none" else ("n2",))
     world.make()
     world.unasked = ("n2",)

@@ -18,15 +18,15 @@ pytestmark = pytest.mark.playbooks
 AWAIT = {"ansible.builtin.include_role": {"name": "background_runs", "tasks_from": "await"}}
 
 
-def daemon(told: Iterator[object]) -> ThreadingHTTPServer:
-    """Serve the daemon's status endpoint, with the next item of `told` for each request."""
+def daemon(responses: Iterator[object]) -> ThreadingHTTPServer:
+    """Serve the daemon's status endpoint, with the next item of `responses` for each request."""
 
     class Page(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             self.send_response(200)
             self.send_header("Content-Type", "application/json")
             self.end_headers()
-            self.wfile.write(json.dumps(next(told)).encode())
+            self.wfile.write(json.dumps(next(responses)).encode())
 
         def log_message(self, *_: object) -> None:
             """Log nothing."""
@@ -37,7 +37,7 @@ def daemon(told: Iterator[object]) -> ThreadingHTTPServer:
 
 
 def test_a_node_waits_until_its_queued_runs_are_closed(tmp_path: Path) -> None:
-    told = iter(
+    responses = iter(
         [
             # The queue is not read yet; then one run is left.
             {"start": "", "queued_here": None, "orphans": 0},
@@ -45,7 +45,7 @@ def test_a_node_waits_until_its_queued_runs_are_closed(tmp_path: Path) -> None:
             {"start": "", "queued_here": 0, "orphans": 0},
         ]
     )
-    server = daemon(told)
+    server = daemon(responses)
     # At the second port no daemon runs.
     ports = [{"background_runs_http_port": port} for port in (server.server_port, 1)]
     tasks = [AWAIT | {"vars": port} for port in ports]
@@ -55,4 +55,4 @@ def test_a_node_waits_until_its_queued_runs_are_closed(tmp_path: Path) -> None:
     server.shutdown()
     assert done.returncode == 0, said(done)
     assert "could not be closed" not in said(done)
-    assert next(told, None) is None
+    assert next(responses, None) is None

@@ -29,6 +29,6 @@ def test_a_role_reloads_only_for_a_newer_unit(tmp_path: Path, newer: str) -> Non
     python = f"ansible_python_interpreter={sys.executable}"
     done = run_playbook("-ihere,", "-clocal", "-e", python, tmp_path / "play.yml", path=tmp_path)
     assert done.returncode == 0, said(done)
-    asked = (tmp_path / "systemctl.asked").read_text().split()
-    assert "restart" in asked
-    assert ("daemon-reload" in asked) == bool(newer)
+    calls = (tmp_path / "systemctl.asked").read_text().split()
+    assert "restart" in calls
+    assert ("daemon-reload" in calls) == bool(newer)

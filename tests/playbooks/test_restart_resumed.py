@@ -14,7 +14,7 @@ pytest_plugins = ["tests.support.upgrade_fixtures"]
 
 
 @pytest.mark.playbooks
-def test_who_was_left_out_of_traffic_has_the_first_turn(world: World) -> None:
+def test_node_left_drained_is_handled_first_by_the_next_rolling_restart(world: World) -> None:
     """The interrupted run had restarted n2, so only the marker file identifies it. n1's restart is still pending."""
     role = world.path / "roles/langflow"
     (role / "tasks").mkdir(parents=True)
@@ -22,8 +22,8 @@ def test_who_was_left_out_of_traffic_has_the_first_turn(world: World) -> None:
     for entry in ("turn", "resume"):
         (role / f"tasks/{entry}.yml").symlink_to(ROOT / f"roles/langflow/tasks/{entry}.yml")
     world.entries["langflow"] = tuple(e for e in ENTRIES["langflow"] if e != "turn")
-    note = world.path / "nodes/n2/turn"
-    note.touch()
+    marker = world.path / "nodes/n2/turn"
+    marker.touch()
     marks = [
         {"ansible.builtin.include_role": {"name": "langflow", "tasks_from": "resume"}},
         {
@@ -51,4 +51,4 @@ def test_who_was_left_out_of_traffic_has_the_first_turn(world: World) -> None:
             *("haproxy undrain n1", "haproxy undrain n2"),
         )
     ]
-    assert not note.exists() and not (world.path / "nodes/n1/turn").exists()
+    assert not marker.exists() and not (world.path / "nodes/n1/turn").exists()

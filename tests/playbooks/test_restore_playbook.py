@@ -19,7 +19,7 @@ from tests.support.upgrade import World
 pytest_plugins = ["tests.support.upgrade_fixtures"]
 pytestmark = pytest.mark.playbooks
 RESTORE = ROOT / "playbooks/restore.yml"
-KEEPER = """#!/bin/sh
+BACKUP_TOOL = """#!/bin/sh
 echo "$*" >> {log}
 case "$*" in
 stage*) echo "langflow-ha-backup: enough for a test" >&2; exit 1 ;;
@@ -37,11 +37,11 @@ class Node:
         self.path = path
         self.log = path / "log"
         self.data = path / "data"
-        keeper = path / "keeper"
-        keeper.write_text(KEEPER.format(log=self.log))
-        keeper.chmod(0o755)
+        backup_tool = path / "keeper"
+        backup_tool.write_text(BACKUP_TOOL.format(log=self.log))
+        backup_tool.chmod(0o755)
         self.variables: dict[str, Any] = {
-            "restore_command": str(keeper),
+            "restore_command": str(backup_tool),
             "restore_patroni_url": "https://127.0.0.1:1",
             "restore_data_dir": str(self.data),
             "site_name": "blue",
@@ -63,7 +63,7 @@ class Node:
         return said(done)
 
     @property
-    def asked(self) -> list[str]:
+    def tool_calls(self) -> list[str]:
         return self.log.read_text().splitlines() if self.log.exists() else []
 
 
@@ -72,46 +72,46 @@ def node(tmp_path: Path) -> Node:
     return Node(tmp_path)
 
 
-def test_each_run_restores_what_it_was_asked_for(node: Node) -> None:
+def test_restore_stages_again_despite_a_directory_left_by_an_earlier_run(node: Node) -> None:
     left = Path(f"{node.data}.restored")
     left.mkdir()
     (left / "PG_VERSION").write_text("17\n")
     out = node.run(RESTORE, restore_what="database", restore_type="immediate")
     assert "enough for a test" in out
-    assert "stage --type immediate" in node.asked
+    assert "stage --type immediate" in node.tool_calls
 
 
 @pytest.mark.parametrize("answer", ["", "green"])
-def test_nothing_is_replaced_without_the_name_of_the_site(node: Node, answer: str) -> None:
+def test_restore_requires_the_site_name_as_confirmation(node: Node, answer: str) -> None:
     out = node.run(RESTORE, restore_what="database", restore_confirm=answer)
     assert node.code != 0 and f'"{answer}" is not this site\'s name' in out
     assert "Nothing was changed" in out and "-e restore_confirm=blue" in out
-    assert node.asked == ["plan --type default"]
+    assert node.tool_calls == ["plan --type default"]
 
 
-def test_files_go_back_to_the_time_of_the_database(node: Node) -> None:
+def test_file_restore_is_planned_for_the_same_time_as_the_database(node: Node) -> None:
     then = "2026-11-24 22:10:00+00:00"
     out = node.run(RESTORE, "--check", restore_what="all", restore_type="time", restore_target=then)
     assert node.code == 0 and "WAL is missing." in out, out
-    assert node.asked == [f"plan --type time --target {then}", f"files --plan --at {then}"]
+    assert node.tool_calls == [f"plan --type time --target {then}", f"files --plan --at {then}"]
 
 
-def test_a_flow_that_cannot_go_back_into_its_project_is_told_of(node: Node) -> None:
+def test_plan_reports_a_flow_that_is_restored_to_another_project(node: Node) -> None:
     out = node.run(RESTORE, "--check", restore_what="flow", restore_flow_id="7")
     assert node.code == 0 and "it is restored to the project Other." in out, out
 
 
-def test_a_dead_node_is_named_before_anything_is_done(node: Node) -> None:
+def test_dead_node_is_reported_before_any_change(node: Node) -> None:
     out = node.run(RESTORE, "--limit=!n4", dead=("n3", "n4"), restore_what="database")
     assert node.code != 0
     assert "n3 does not answer" in out
     assert "--limit '!n4,!n3'" in out
-    assert node.asked == []
+    assert node.tool_calls == []
     node.run(RESTORE, "--limit=!n4,!n3", dead=("n3", "n4"), restore_what="database")
-    assert "stage --type default" in node.asked
+    assert "stage --type default" in node.tool_calls
 
 
-STAND_INS = {
+STUBS = {
     "keeper": """echo '{"seconds": 1}'""",
     "patronictl": 'case $1 in show-config) cat {path}/shown ;; edit-config) cat "$4" > {path}/given ;; esac',
     # The module queries the unit's state before it starts anything.
@@ -128,10 +128,10 @@ STAND_INS = {
         ("", "", None),
     ],
 )
-def test_a_second_try_gives_the_cluster_the_configuration_of_before_the_first(
+def test_retried_restore_applies_the_live_or_else_the_saved_patroni_config(
     tmp_path: Path, kept: str, shown: str, given: str | None
 ) -> None:
-    for name, script in STAND_INS.items():
+    for name, script in STUBS.items():
         (tmp_path / name).write_text("#!/bin/sh\n" + script.replace("{path}", str(tmp_path)))
         (tmp_path / name).chmod(0o755)
     (tmp_path / "kept").write_text(kept)
@@ -176,7 +176,7 @@ class Leader(Patroni):
         self.end_headers()
 
 
-def test_a_member_that_lives_out_of_reach_is_named_before_anything_is_done(node: Node) -> None:
+def test_running_member_that_ansible_cannot_reach_is_reported_before_any_change(node: Node) -> None:
     """That member would take over after the data directories are swapped, and the new cluster could not be bootstrapped."""
     with HTTPServer(("127.0.0.1", 0), Patroni) as server:
         Thread(target=server.serve_forever, daemon=True).start()
@@ -187,7 +187,7 @@ def test_a_member_that_lives_out_of_reach_is_named_before_anything_is_done(node:
         out = node.run(RESTORE, "--limit=!n2", dead=("n2",), restore_what="database")
         server.shutdown()
     assert node.code != 0 and "PostgreSQL is running on n2" in out, out
-    assert node.asked == []
+    assert node.tool_calls == []
 
 
 ALL = (
@@ -196,7 +196,7 @@ ALL = (
 )
 
 
-def test_files_are_back_before_users_are(world: World) -> None:
+def test_files_are_restored_before_langflow_starts(world: World) -> None:
     """Otherwise the file restore would remove what users uploaded in between."""
     out = world.run("restore.yml", *ALL)
     assert world.code == 0, out
@@ -205,14 +205,14 @@ def test_files_are_back_before_users_are(world: World) -> None:
     assert world.log.index("n1 restore files") < world.log.index("n1 langflow start")
 
 
-def test_langflow_does_not_stay_away_for_its_files(world: World) -> None:
+def test_langflow_starts_even_if_the_file_restore_fails(world: World) -> None:
     world.fails = "n1 restore files"
     out = world.run("restore.yml", *ALL)
     assert world.code != 0 and "but the files were not restored" in out, out
     assert {"n1 langflow start", "n1 restore save"} <= set(world.log)
 
 
-def test_standbys_come_back_whatever_becomes_of_langflow(world: World) -> None:
+def test_standbys_rejoin_even_if_langflow_fails_to_start(world: World) -> None:
     """A LangFlow whose first start fails must not leave the standbys stopped."""
     world.fails = "n2 langflow start"
     assert "as wanted" in world.run("restore.yml", *ALL) and world.code != 0
@@ -220,14 +220,14 @@ def test_standbys_come_back_whatever_becomes_of_langflow(world: World) -> None:
     assert world.log[-1] == "n1 restore save"
 
 
-def test_a_start_that_langflow_gives_up_is_tried_again(world: World) -> None:
+def test_failed_langflow_start_is_retried(world: World) -> None:
     world.gives_up = "n2"
     out = world.run("restore.yml", "-e", "langflow_start_tries=2", *ALL)
     assert world.code == 0, out
     assert world.log[-2:] == ["n1 restore save", "n2 restore cloned"]
 
 
-class OfThree(Patroni):
+class ThreeMembers(Patroni):
     """The Patroni of every member on one port. n1 is the primary."""
 
     def do_GET(self) -> None:
@@ -236,7 +236,7 @@ class OfThree(Patroni):
 
 
 # The stub reads its input like the real tool, because Ansible fails if that pipe closes before it has written.
-PROVES = """#!/bin/sh
+RESTORE_TEST_TOOL = """#!/bin/sh
 [ "$1" != prove ] || cat >/dev/null
 echo "$(basename $0) $1" >> {log}
 echo '{{"passed": true, "backup": "B1", "tables": 1, "rows": 1, "integrity": "clean", "bytes": 1, "seconds": 1, "differences": []}}'
@@ -244,7 +244,7 @@ echo '{{"passed": true, "backup": "B1", "tables": 1, "rows": 1, "integrity": "cl
 
 
 @pytest.mark.parametrize(("langflow", "prover"), [("n3", "n3"), ("n1", "n2"), ("n9", "n2")])
-def test_a_backup_is_proven_on_a_standby_that_can_ask_langflow(
+def test_restore_test_runs_on_a_standby_preferably_one_with_langflow(
     tmp_path: Path, langflow: str, prover: str
 ) -> None:
     here = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
@@ -253,9 +253,9 @@ def test_a_backup_is_proven_on_a_standby_that_can_ask_langflow(
     inventory = {g: {"hosts": dict.fromkeys(names, here)} for g, names in groups.items()}
     (tmp_path / "hosts.yml").write_text(yaml.safe_dump(inventory))
     for name in members:
-        (tmp_path / name).write_text(PROVES.format(log=tmp_path / "log"))
+        (tmp_path / name).write_text(RESTORE_TEST_TOOL.format(log=tmp_path / "log"))
         (tmp_path / name).chmod(0o755)
-    with HTTPServer(("127.0.0.1", 0), OfThree) as server:
+    with HTTPServer(("127.0.0.1", 0), ThreeMembers) as server:
         Thread(target=server.serve_forever, daemon=True).start()
         url = f"http://127.0.0.1:{server.server_port}"
         variables = {

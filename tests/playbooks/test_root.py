@@ -37,7 +37,7 @@ def mode(path: Path) -> int:
     return stat.S_IMODE(path.stat().st_mode)
 
 
-def test_links_in_langflows_home_give_nothing_away(tmp_path: Path) -> None:
+def test_symlink_in_langflows_home_does_not_change_the_owner_of_its_target(tmp_path: Path) -> None:
     (task,) = [
         task
         for task in yaml.safe_load((ROOT / "roles/langflow/tasks/configure.yml").read_text("utf-8"))
@@ -49,16 +49,16 @@ def test_links_in_langflows_home_give_nothing_away(tmp_path: Path) -> None:
     home.mkdir()
     victim.mkdir(mode=0o755)
     (home / "cache").symlink_to(victim)
-    code, told = play(tmp_path, [task], __langflow_home=str(home))
+    code, output = play(tmp_path, [task], __langflow_home=str(home))
     assert code != 0
-    assert "already exists as a link" in told
+    assert "already exists as a link" in output
     assert (victim.stat().st_uid, mode(victim)) == (0, 0o755)
 
 
-def test_the_key_that_users_connections_depend_on_is_roots(tmp_path: Path) -> None:
+def test_edge_certificate_and_key_are_written_with_mode_0600(tmp_path: Path) -> None:
     for name in ("chain", "key"):
         (tmp_path / name).write_text(f"{name}\n")
-    code, told = play(
+    code, output = play(
         tmp_path,
         [entry("tls", "edge")],
         tls_directory=str(tmp_path),
@@ -66,19 +66,19 @@ def test_the_key_that_users_connections_depend_on_is_roots(tmp_path: Path) -> No
         tls_edge_private_key_file=str(tmp_path / "key"),
         __tls_present={},
     )
-    assert code == 0, told
+    assert code == 0, output
     assert (tmp_path / "edge.pem").read_text().split() == ["chain", "key"]
     assert mode(tmp_path / "edge.pem") == 0o600
 
 
-def test_the_password_of_the_proxy_is_told_to_nobody(tmp_path: Path) -> None:
+def test_proxy_password_stays_out_of_the_output_and_in_a_private_file(tmp_path: Path) -> None:
     proxy = "http://site:sesame@proxy.example.org:3128"
     written = tmp_path / "apt.conf"
 
     def configure(address: str) -> None:
         variables = {"__base_proxy_file": str(written), "base_http_proxy": address}
-        code, told = play(tmp_path, [entry("base", "proxy")], **variables)
-        assert code == 0 and "sesame" not in told, told
+        code, output = play(tmp_path, [entry("base", "proxy")], **variables)
+        assert code == 0 and "sesame" not in output, output
 
     configure(proxy)
     assert proxy in written.read_text()
@@ -98,8 +98,8 @@ def langflow_unit(tmp_path: Path, release: str, **variables: Any) -> list[str]:
         {"ansible.builtin.include_vars": str(role / "vars/main.yml")},
         {"ansible.builtin.template": template},
     ]
-    code, told = play(tmp_path, tasks, **variables)
-    assert code == 0, told
+    code, output = play(tmp_path, tasks, **variables)
+    assert code == 0, output
     return unit.read_text().splitlines()
 
 
@@ -107,7 +107,7 @@ def langflow_unit(tmp_path: Path, release: str, **variables: Any) -> list[str]:
     ("release", "pauses"),
     [("12", ["RestartSec=5"]), ("13", ["RestartSec=5", "RestartSteps=3", "RestartMaxDelaySec=40"])],
 )
-def test_a_langflow_that_crashes_again_is_started_later_and_later(
+def test_langflow_unit_has_restart_backoff_where_systemd_supports_it(
     tmp_path: Path, release: str, pauses: list[str]
 ) -> None:
     """Only where systemd supports it: Debian 12's would warn about the unknown settings."""
@@ -123,7 +123,7 @@ def test_a_langflow_that_crashes_again_is_started_later_and_later(
         ({"langflow_denied_addresses": []}, ""),
     ],
 )
-def test_flows_do_not_reach_the_machines_credentials(
+def test_langflow_unit_denies_cloud_metadata_addresses(
     tmp_path: Path, variables: dict[str, Any], denied: str
 ) -> None:
     lines = [x for x in langflow_unit(tmp_path, "13", **variables) if x.startswith("IPAddress")]

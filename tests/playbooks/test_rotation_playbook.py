@@ -20,7 +20,7 @@ def plays(playbook: str) -> list[dict[str, Any]]:
 PLAYS = plays("rotate_secrets.yml")
 WIRING: dict[str, Any] = wiring()
 # These roles store no secret on a node. They use it only while a playbook runs.
-ON_THE_WAY = {"adopt", "flows", "verify"}
+RUNTIME_ONLY = {"adopt", "flows", "verify"}
 
 
 def entries(play: dict[str, Any]) -> list[tuple[str, str]]:
@@ -59,7 +59,7 @@ def wired_roles(found: set[str]) -> set[str]:
 
 def test_every_role_with_a_secret_takes_part() -> None:
     wired = wired_roles({n for n in GENERATORS if n not in (*REFUSED, LANGFLOW_KEY)})
-    assert {role for role, entry in ORDER if entry == "main"} >= wired - ON_THE_WAY
+    assert {role for role, entry in ORDER if entry == "main"} >= wired - RUNTIME_ONLY
     assert {"valkey", "backend_proxy", "exporters", "backup"} <= wired
 
 
@@ -67,22 +67,22 @@ def test_every_role_with_langflows_own_key_takes_part() -> None:
     text = (ROOT / "playbooks/rotate_langflow_key.yml").read_text("utf-8")
     wired = wired_roles({LANGFLOW_KEY})
     assert {"langflow", "background_runs"} <= wired
-    assert wired - ON_THE_WAY <= set(re.findall(r"\w+", text))
+    assert wired - RUNTIME_ONLY <= set(re.findall(r"\w+", text))
 
 
-def test_servers_come_before_clients_and_former_values_end_last() -> None:
+def test_servers_rotate_before_clients_and_previous_secrets_are_revoked_last() -> None:
     def at(role: str, entry: str = "main") -> int:
         return ORDER.index((role, entry))
 
     servers = [at("postgresql"), at("valkey"), at("minio"), at("langflow", "superuser")]
     clients = [at(r) for r, e in ORDER if e == "main" and ORDER.index((r, e)) not in servers]
     clients.remove(at("rotate_secrets"))
-    ends = [at(role, "retire") for role in ("postgresql", "valkey", "minio", "langflow")]
-    assert max(servers) < min(clients) and max(clients) < min(ends)
-    assert at("rotate_secrets", "forget") > max(ends)
+    revocations = [at(role, "retire") for role in ("postgresql", "valkey", "minio", "langflow")]
+    assert max(servers) < min(clients) and max(clients) < min(revocations)
+    assert at("rotate_secrets", "forget") > max(revocations)
 
 
-def test_what_langflow_would_refuse_is_refused_before_any_server_changes() -> None:
+def test_langflow_prechecks_run_before_any_server_changes() -> None:
     first = ORDER.index(("postgresql", "main"))
     assert ORDER[:first] == [
         ("rotate_secrets", "main"),
@@ -91,17 +91,17 @@ def test_what_langflow_would_refuse_is_refused_before_any_server_changes() -> No
     ]
 
 
-def test_nothing_ends_before_the_restarts_and_a_proof() -> None:
+def test_previous_secrets_are_revoked_only_after_restarts_and_verification() -> None:
     imported = [p.get("ansible.builtin.import_playbook", "") for p in PLAYS]
-    restarts, proof = imported.index("restart_marked.yml"), imported.index("verify.yml")
-    first_end = next(i for i, name in enumerate(NAMES) if "Revoke the previous" in name)
-    assert restarts < proof < first_end
+    restarts, verification = imported.index("restart_marked.yml"), imported.index("verify.yml")
+    first_revocation = next(i for i, name in enumerate(NAMES) if "Revoke the previous" in name)
+    assert restarts < verification < first_revocation
 
 
-def test_a_node_that_fails_ends_the_run() -> None:
+def test_failure_on_any_node_aborts_the_rotation() -> None:
     assert [p["name"] for p in PLAYS if p.get("become") and not p.get("any_errors_fatal")] == []
 
 
-def test_the_last_quorum_members_change_one_by_one() -> None:
+def test_previous_valkey_password_is_revoked_one_node_at_a_time() -> None:
     (play,) = [p for p in PLAYS if ("valkey", "retire") in entries(p)]
     assert play["serial"] == 1

@@ -19,7 +19,7 @@ pytestmark = pytest.mark.playbooks
 MEMBERS = {"same": {}, "memory": {"minio_memory_max": "3G"}, "region": {"minio_region": "eu-1"}}
 MEMBERS |= {"variable": {"minio_console_port": "9001"}, "binary": {"minio_binary_sha256": "0" * 64}}
 MEMBERS |= {"root": {"minio_root_password": "another"}, "absent": {}}
-RUNS = {
+RUNNING_ENVIRONMENT = {
     "MINIO_VOLUMES": " ".join(f"https://{name}:9000/drive" for name in MEMBERS),
     "MINIO_ROOT_USER": "langflow-ha-root",
     "MINIO_ROOT_PASSWORD": "of before",
@@ -40,17 +40,17 @@ PLAY = """
 def site(tmp_path: Path) -> Iterator[Path]:
     """Members whose running binary has since been replaced, each with its own setting."""
     binary = Path(shutil.copy(shutil.which("sleep") or "", tmp_path / "minio"))
-    everybody = {
+    shared_vars = {
         "ansible_connection": "local",
         "minio_members": [{"name": name, "address": name} for name in MEMBERS],
         "minio_drives": ["/drive"],
         "minio_root_password": "of before",
         "minio_binary_sha256": hashlib.sha256(binary.read_bytes()).hexdigest(),
     }
-    hosts = {"all": {"hosts": MEMBERS, "vars": everybody}}
+    hosts = {"all": {"hosts": MEMBERS, "vars": shared_vars}}
     (tmp_path / "hosts.json").write_text(json.dumps(hosts))
     (tmp_path / "play.yml").write_text(PLAY)
-    with subprocess.Popen([binary, "600"], env=RUNS) as process:
+    with subprocess.Popen([binary, "600"], env=RUNNING_ENVIRONMENT) as process:
         binary.unlink()
         (tmp_path / "systemctl").write_text(f"#!/bin/sh\necho {process.pid}\n")
         (tmp_path / "systemctl").chmod(0o755)
@@ -58,7 +58,7 @@ def site(tmp_path: Path) -> Iterator[Path]:
         process.kill()
 
 
-def test_what_members_compare_is_refused_for_some_of_them(site: Path) -> None:
+def test_change_to_a_setting_shared_by_all_members_is_rejected_with_limit(site: Path) -> None:
     arguments = ("-i", site / "hosts.json", site / "play.yml")
     done = run_playbook(*arguments, "--limit", "!absent", path=site)
     refused = set(re.findall(r"fatal: \[(\w+)\]", done.stdout))
@@ -68,7 +68,7 @@ def test_what_members_compare_is_refused_for_some_of_them(site: Path) -> None:
     assert done.returncode == 0, said(done)
 
 
-def test_a_pause_is_refused_until_somebody_agrees_to_it(site: Path) -> None:
+def test_restart_of_all_members_is_rejected_unless_the_pause_is_accepted(site: Path) -> None:
     arguments = ("-i", site / "hosts.json", site / "play.yml")
     done = run_playbook(*arguments, path=site)
     refused = set(re.findall(r"fatal: \[(\w+)\]", done.stdout))
@@ -78,7 +78,7 @@ def test_a_pause_is_refused_until_somebody_agrees_to_it(site: Path) -> None:
     assert done.returncode == 0, said(done)
 
 
-def test_a_first_deployment_needs_no_word(site: Path) -> None:
+def test_first_deployment_needs_no_confirmation(site: Path) -> None:
     (site / "systemctl").write_text("#!/bin/sh\necho 0\n")
     done = run_playbook("-i", site / "hosts.json", site / "play.yml", path=site)
     assert done.returncode == 0, said(done)

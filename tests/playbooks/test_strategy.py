@@ -46,7 +46,7 @@ def test_mitogen_is_the_default(tmp_path):
     assert "processes=1" in out and FALLBACK not in out
 
 
-def test_it_can_be_turned_off(tmp_path):
+def test_linear_strategy_turns_mitogen_off_without_a_warning(tmp_path):
     out = run(tmp_path, ANSIBLE_STRATEGY="linear")
     assert "processes=2" in out and FALLBACK not in out
 
@@ -59,6 +59,6 @@ def test_it_can_be_turned_off(tmp_path):
         ("", ["-e", "ansible_become_method=community.general.dzdo"], "community.general.dzdo"),
     ],
 )
-def test_the_fallback_is_announced(tmp_path, before, options, reason):
+def test_fallback_from_mitogen_is_reported_with_its_reason(tmp_path, before, options, reason):
     out = run(tmp_path, *options, before=before)
     assert "processes=2" in out and FALLBACK in out and reason in out

@@ -18,7 +18,7 @@ def servers(root: Path) -> list[str]:
     ).splitlines()
 
 
-def test_servers_of_timesyncd_and_ntpd(tmp_path: Path) -> None:
+def test_time_servers_are_read_from_timesyncd_and_ntpd_configuration(tmp_path: Path) -> None:
     assert servers(tmp_path) == []
     for name, text in FILES.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)

@@ -16,7 +16,7 @@ pytest_plugins = ["tests.support.upgrade_fixtures"]
 pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
 ROLE = ROOT / "roles/update_packages"
-NOTHING: dict[str, Any] = {
+EMPTY_REPORT: dict[str, Any] = {
     "changes": [],
     "kept_back": [],
     "held": [],
@@ -29,9 +29,9 @@ NOTHING: dict[str, Any] = {
     "unattended": False,
 }
 HAPROXY = {"name": "haproxy", "from": "3.0.10", "to": "3.0.11"}
-OUT = ["health_agent await_others", "haproxy drain n1", "haproxy drain n2", "valkey hand_over", "postgresql hand_over", "keepalived locate"]  # fmt: skip
-BACK = ["langflow start", "verify flow", "haproxy undrain n1", "haproxy undrain n2"]
-WELL = ["etcd await", "postgresql await", "valkey wait", "minio fill", "backend_proxy wait", "keepalived await", "health_agent await"]  # fmt: skip
+ENTER_MAINTENANCE = ["health_agent await_others", "haproxy drain n1", "haproxy drain n2", "valkey hand_over", "postgresql hand_over", "keepalived locate"]  # fmt: skip
+EXIT_MAINTENANCE = ["langflow start", "verify flow", "haproxy undrain n1", "haproxy undrain n2"]
+AWAIT_HEALTHY = ["etcd await", "postgresql await", "valkey wait", "minio fill", "backend_proxy wait", "keepalived await", "health_agent await"]  # fmt: skip
 HERE = "{{ world }}/nodes/{{ inventory_hostname }}"
 
 
@@ -49,25 +49,25 @@ def nodes(tmp_path: Path, facts: Path, monkeypatch: pytest.MonkeyPatch) -> World
         (role / part).symlink_to(ROLE / part)
     world.entries["update_packages"] = ("install", "change", "boot", "restart")
     world.stand_ins()
-    look = {
+    report_task = {
         "name": "Look",
         "ansible.builtin.command": f"cat {HERE}/before",
         "register": "__update_packages_looked",
         "changed_when": False,
         "check_mode": False,
     }
-    (role / "tasks/look.yml").write_text(yaml.safe_dump([look]))
+    (role / "tasks/look.yml").write_text(yaml.safe_dump([report_task]))
     for task in (ROLE / "tasks").glob("*.yml"):
         if not (role / "tasks" / task.name).exists():
             (role / "tasks" / task.name).symlink_to(task)
     for node in ("n1", "n2"):
-        say(world, node, "before", changes=[HAPROXY], held=["patroni"])
-        say(world, node, "after")
+        set_report(world, node, "before", changes=[HAPROXY], held=["patroni"])
+        set_report(world, node, "after")
     return world
 
 
-def say(world: World, node: str, when: str, **found: Any) -> None:
-    (world.path / "nodes" / node / when).write_text(json.dumps(NOTHING | found))
+def set_report(world: World, node: str, when: str, **found: Any) -> None:
+    (world.path / "nodes" / node / when).write_text(json.dumps(EMPTY_REPORT | found))
 
 
 def update(world: World, *options: str, name: str = "blue") -> str:
@@ -78,7 +78,7 @@ def calls(world: World, node: str) -> list[str]:
     return [line.strip() for line in world.calls(node)]
 
 
-def test_one_node_after_the_other_whoever_has_duties_last(nodes: World) -> None:
+def test_nodes_are_updated_one_at_a_time_with_the_leader_last(nodes: World) -> None:
     left = [
         "dbus.service",
         "ifup@eth0.service",
@@ -86,25 +86,45 @@ def test_one_node_after_the_other_whoever_has_duties_last(nodes: World) -> None:
         "langflow-ha-backup-run@full.service",
     ]
     stale = ["haproxy.service", "minio.service", "patroni.service", "ssh.service"]
-    say(nodes, "n2", "after", stale=left + stale)
-    say(nodes, "n1", "after", stale=["haproxy.service"], boot=True)
+    set_report(nodes, "n2", "after", stale=left + stale)
+    set_report(nodes, "n1", "after", stale=["haproxy.service"], boot=True)
     out = update(nodes)
     assert nodes.code == 0, out
     own = ["postgresql restart", "minio restart", "haproxy restart", "update_packages restart ssh.service"]  # fmt: skip
     assert calls(nodes, "n2") == [
-        *("update_packages install", *OUT, "update_packages change", *own, *WELL, *BACK),
+        *(
+            "update_packages install",
+            *ENTER_MAINTENANCE,
+            "update_packages change",
+            *own,
+            *AWAIT_HEALTHY,
+            *EXIT_MAINTENANCE,
+        ),
         "verify main",
     ]
     assert calls(nodes, "n1") == [
-        *("update_packages install", *OUT, "keepalived restart", "update_packages change"),
+        *(
+            "update_packages install",
+            *ENTER_MAINTENANCE,
+            "keepalived restart",
+            "update_packages change",
+        ),
         # LangFlow finishes its work while its backends are still running.
-        *("langflow stop", "update_packages boot", "update_packages restart", *WELL, *BACK),
+        *(
+            "langflow stop",
+            "update_packages boot",
+            "update_packages restart",
+            *AWAIT_HEALTHY,
+            *EXIT_MAINTENANCE,
+        ),
         "verify main",
     ]
     last = max(i for i, line in enumerate(nodes.log) if line == "n2 haproxy undrain n2")
     assert all("n2 " in line for line in nodes.log[: last + 1]), "n1 begins when n2 is back"
-    told = out.split("n2 still has processes that use outdated files: ")[1].split(". Those that")[0]
-    assert sorted(told.split(", ")) == sorted(left)
+    reported = out.split("n2 still has processes that use outdated files: ")[1].split(
+        ". Those that"
+    )[0]
+    assert sorted(reported.split(", ")) == sorted(left)
     assert "n1 still has processes" not in out
     assert [line.split(" 4h ")[0] for line in nodes.silences] == [
         "silence 192.0.2.11 maintenance of n2",
@@ -115,20 +135,20 @@ def test_one_node_after_the_other_whoever_has_duties_last(nodes: World) -> None:
     assert not (nodes.path / "out").exists()
 
 
-def test_the_primary_comes_after_the_holder_of_the_virtual_ip(nodes: World) -> None:
+def test_primary_is_updated_after_the_vip_owner(nodes: World) -> None:
     nodes.primary = "n2"
     # n2 was updated by hand, and cannot yet tell which services still use old files.
-    say(nodes, "n2", "before", can_tell=False)
+    set_report(nodes, "n2", "before", can_tell=False)
     out = update(nodes)
     assert nodes.code == 0, out
     turns = [line.split()[0] for line in nodes.log if line.endswith("update_packages change")]
     assert turns == ["n1", "n2"], "or the primary may go to n1, and from there again"
 
 
-def test_a_check_says_what_would_be_and_changes_nothing(nodes: World) -> None:
+def test_check_mode_reports_pending_updates_and_changes_nothing(nodes: World) -> None:
     kernel = {"name": "linux-image-6.12.50-amd64", "from": "", "to": "6.12.50-1"}
-    say(nodes, "n1", "before", changes=[HAPROXY, kernel], held=["patroni"])
-    say(nodes, "n2", "before", stale=["dbus.service"])
+    set_report(nodes, "n1", "before", changes=[HAPROXY, kernel], held=["patroni"])
+    set_report(nodes, "n2", "before", stale=["dbus.service"])
     out = update(nodes, "--check", name="")
     assert nodes.code == 0, out
     for words in (
@@ -147,21 +167,23 @@ def test_a_check_says_what_would_be_and_changes_nothing(nodes: World) -> None:
         (True, "green", '"green" is not this site\'s name'),
     ],
 )
-def test_what_cannot_be_is_refused(nodes: World, healthy: bool, name: str, words: str) -> None:
+def test_update_rejects_an_unhealthy_cluster_and_a_wrong_site_name(
+    nodes: World, healthy: bool, name: str, words: str
+) -> None:
     nodes.healthy = healthy
     out = update(nodes, name=name)
     assert nodes.code != 0 and words in out and "Nothing was changed" in out, out
     assert nodes.log == [] and nodes.silences == []
 
 
-def test_no_node_is_taken_out_while_new_secrets_are_on_their_way(nodes: World) -> None:
+def test_update_is_rejected_during_a_secret_rotation(nodes: World) -> None:
     """Before a node is undrained, a test flow runs as the superuser, whose new password LangFlow may not know yet."""
     out = update(nodes, "-e", "secret_langflow_superuser_password_former=old")
     assert nodes.code != 0 and "not on all nodes yet (secret_langflow_superuser_password)" in out
     assert nodes.log == [] and nodes.silences == []
 
 
-def test_the_first_failure_ends_it_and_the_next_run_begins_there(nodes: World) -> None:
+def test_first_failure_stops_the_update_and_the_next_run_resumes_at_that_node(nodes: World) -> None:
     nodes.fails = "n2 etcd await"
     out = update(nodes)
     assert nodes.code != 0
@@ -176,22 +198,22 @@ def test_the_first_failure_ends_it_and_the_next_run_begins_there(nodes: World) -
     nodes.fails, nodes.healthy, nodes.traffic = "", False, {"n2": "DRAIN"}
     (nodes.path / "log").write_text("")
     out = update(nodes)
-    assert calls(nodes, "n2")[-4:] == BACK and calls(nodes, "n1") == []
+    assert calls(nodes, "n2")[-4:] == EXIT_MAINTENANCE and calls(nodes, "n1") == []
     assert "The node gets traffic again. No other node is updated" in out
     assert [line.split()[0] for line in nodes.silences] == ["silence", "lift"]
     assert nodes.code != 0 and not (nodes.path / "out").exists()
     assert "minio fill" in calls(nodes, "n2"), "the store may have been away in the run before"
 
 
-def test_a_node_of_which_no_balancer_knows_that_it_was_out_is_gone_on_with(nodes: World) -> None:
-    say(nodes, "n2", "after", boot=True)
+def test_unfinished_node_is_resumed_even_if_no_balancer_shows_it_drained(nodes: World) -> None:
+    set_report(nodes, "n2", "after", boot=True)
     nodes.fails = "n2 minio fill"
     out = update(nodes)
     assert "Fail minio fill: as wanted" in out
     assert "maintenance_state=off. If the new kernel does not boot, start an older one" in out
 
     # n2 has rebooted, and has no drained LangFlow that would mark it as unfinished.
-    say(nodes, "n2", "before")
+    set_report(nodes, "n2", "before")
     nodes.fails, nodes.healthy = "", False
     (nodes.path / "log").write_text("")
     out = update(nodes)

@@ -15,11 +15,11 @@ pytest_plugins = ["tests.support.upgrade_fixtures"]
 pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
 
-HARMS = {"abc (Drop it)": ["drop column"]}
+BREAKING_MIGRATIONS = {"abc (Drop it)": ["drop column"]}
 FINAL_CHECKS = ("verify main", "verify providers")
 
 
-def test_a_roll_takes_one_node_after_the_other_and_the_holder_last(world: World) -> None:
+def test_rolling_upgrade_takes_one_node_at_a_time_with_the_vip_owner_last(world: World) -> None:
     out = world.run("upgrade.yml")
     assert world.code == 0, out
     assert world.versions() == [NEW, NEW]
@@ -45,19 +45,19 @@ def test_a_roll_takes_one_node_after_the_other_and_the_holder_last(world: World)
     assert {line.split(" ", 1)[1] for line in world.log} == {"verify main"}
 
 
-def test_days_before_it_the_release_is_installed_and_judges_the_flows_in_git(world: World) -> None:
+def test_prepare_installs_the_release_and_validates_the_flows_in_git(world: World) -> None:
     out = world.run("upgrade_prepare.yml", "-e", "flows_repository=/srv/flows")
     assert world.code == 0, out
     lfx = world.path / f"nodes/n1/releases/{NEW}-abc/venv/bin/lfx"
-    beside = ["langflow check", "langflow install"]
+    prepare_steps = ["langflow check", "langflow install"]
     assert world.log == [
-        *(f"{node} {step}" for node in NODES for step in beside),
+        *(f"{node} {step}" for node in NODES for step in prepare_steps),
         f"n1 flows main check {lfx}",
     ]
     assert world.versions() == [OLD, OLD] and world.silences == []
 
 
-def test_a_node_that_fails_goes_back_and_so_do_those_before_it(world: World) -> None:
+def test_failure_on_a_node_rolls_back_that_node_and_the_earlier_ones(world: World) -> None:
     world.fails = "n1 verify flow"
     out = world.run("upgrade.yml")
     assert world.code != 0 and "was not accepted. n1: Fail verify flow: as wanted" in out
@@ -71,7 +71,7 @@ def test_a_node_that_fails_goes_back_and_so_do_those_before_it(world: World) -> 
     assert "as wanted. The previous version serves, and no data was rolled back" in out
 
 
-def test_nothing_is_restarted_where_only_the_drain_failed(world: World) -> None:
+def test_failed_drain_does_not_restart_langflow(world: World) -> None:
     world.fails = "n2 haproxy drain"
     world.run("upgrade.yml")
     assert world.code != 0 and world.versions() == [OLD, OLD]
@@ -80,7 +80,7 @@ def test_nothing_is_restarted_where_only_the_drain_failed(world: World) -> None:
     assert world.calls("n1", "haproxy") == []
 
 
-def test_a_node_that_may_not_return_is_left_out_and_the_rest_goes_on_serving(world: World) -> None:
+def test_failed_node_stays_stopped_and_drained_after_a_rolling_migration(world: World) -> None:
     """Its release no longer knows the schema, and would rewrite it at startup."""
     world.pending, world.fails = ["new"], "n1 langflow start"
     out = world.run("upgrade.yml")
@@ -97,8 +97,8 @@ def test_a_node_that_may_not_return_is_left_out_and_the_rest_goes_on_serving(wor
     assert world.versions() == [NEW, NEW]
 
 
-def test_a_stop_stops_all_before_it_migrates_once_and_starts_all(world: World) -> None:
-    world.pending, world.harms = ["new"], HARMS
+def test_offline_upgrade_stops_all_nodes_migrates_once_and_starts_all(world: World) -> None:
+    world.pending, world.harms = ["new"], BREAKING_MIGRATIONS
     out = world.run("upgrade.yml")
     assert world.code == 0, out
     assert world.versions() == [NEW, NEW]
@@ -125,8 +125,8 @@ def test_a_stop_stops_all_before_it_migrates_once_and_starts_all(world: World) -
 
 
 @pytest.mark.parametrize("fails", ["any langflow migrate", "n2 langflow start", "n2 verify flow"])
-def test_a_stop_that_fails_restores_the_moment_of_the_stop(world: World, fails: str) -> None:
-    world.pending, world.harms, world.fails = ["new"], HARMS, fails
+def test_failed_offline_upgrade_restores_the_restore_point(world: World, fails: str) -> None:
+    world.pending, world.harms, world.fails = ["new"], BREAKING_MIGRATIONS, fails
     out = world.run("upgrade.yml")
     assert world.code != 0 and "was not accepted" in out, out
     assert "The database was restored to the restore point" in out
@@ -143,9 +143,9 @@ def test_a_stop_that_fails_restores_the_moment_of_the_stop(world: World, fails: 
     assert restored < world.log.index("n1 langflow start", restored)
 
 
-def test_another_node_migrates_where_the_first_is_lost(world: World) -> None:
+def test_another_node_migrates_if_the_first_becomes_unreachable(world: World) -> None:
     """A rollback would restore the database while a member may still be running."""
-    world.pending, world.harms, world.loses = ["new"], HARMS, "first langflow migrate"
+    world.pending, world.harms, world.loses = ["new"], BREAKING_MIGRATIONS, "first langflow migrate"
     out = world.run("upgrade.yml")
     assert world.code != 0 and "is not on every node" in out and "became unreachable" in out, out
     lost, other = (line.split()[0] for line in world.log if line.endswith("langflow migrate"))
@@ -155,9 +155,9 @@ def test_another_node_migrates_where_the_first_is_lost(world: World) -> None:
     assert world.silences[-1] == f"lift {left} upgrade", "by an Alertmanager that is left"
 
 
-def test_a_dead_database_node_is_named_before_a_stop_that_may_need_a_restore(world: World) -> None:
+def test_dead_database_node_is_reported_before_an_offline_upgrade(world: World) -> None:
     """Otherwise the restore would refuse later, with LangFlow stopped on every node."""
-    world.pending, world.harms = ["new"], HARMS
+    world.pending, world.harms = ["new"], BREAKING_MIGRATIONS
     inventory = yaml.safe_load((world.path / "hosts.yml").read_text())
     dead = {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": 1}
     inventory["all"]["children"]["postgresql"]["hosts"]["n3"] = dead
@@ -175,7 +175,7 @@ def test_a_dead_database_node_is_named_before_a_stop_that_may_need_a_restore(wor
 
 
 def test_without_a_restore_point_nothing_is_migrated_and_nothing_restored(world: World) -> None:
-    world.pending, world.harms, world.point = ["new"], HARMS, '{"point": ""}'
+    world.pending, world.harms, world.point = ["new"], BREAKING_MIGRATIONS, '{"point": ""}'
     out = world.run("upgrade.yml")
     assert world.code != 0 and "No database node wrote a restore point" in out
     assert world.versions() == [OLD, OLD]
@@ -184,9 +184,9 @@ def test_without_a_restore_point_nothing_is_migrated_and_nothing_restored(world:
     assert "no data was rolled back" in out
 
 
-def test_over_a_migration_there_is_no_way_back_without_a_restore_point(world: World) -> None:
+def test_migration_without_a_restore_point_cannot_be_rolled_back(world: World) -> None:
     """The operator who accepted that risk (upgrade_accept) is told, and LangFlow stays on the version that fits the schema."""
-    world.pending, world.harms, world.fails = ["new"], HARMS, "n2 langflow start"
+    world.pending, world.harms, world.fails = ["new"], BREAKING_MIGRATIONS, "n2 langflow start"
     without = (
         '{"backup_target": "none", "upgrade_backup_enabled": false, "upgrade_accept": ["backup"]}'
     )
@@ -197,8 +197,8 @@ def test_over_a_migration_there_is_no_way_back_without_a_restore_point(world: Wo
     assert world.calls("n1", "langflow")[-1] == "langflow start"
 
 
-def test_check_says_the_way_and_does_nothing(world: World) -> None:
-    world.pending, world.harms = ["new"], HARMS
+def test_check_mode_reports_the_planned_downtime_and_changes_nothing(world: World) -> None:
+    world.pending, world.harms = ["new"], BREAKING_MIGRATIONS
     out = world.run("upgrade.yml", "--check")
     assert world.code == 0, out
     assert "a few minutes of planned downtime" in out and "abc (Drop it): drop column" in out
@@ -220,7 +220,7 @@ def test_check_says_the_way_and_does_nothing(world: World) -> None:
         ({"backups": '{"refusals": ["too little room"]}'}, [], "[backup] too little room"),
     ],
 )
-def test_what_speaks_against_it_is_refused_before_any_change(
+def test_failed_precheck_rejects_the_upgrade_before_any_change(
     world: World, change: dict[str, Any], options: list[str], words: str
 ) -> None:
     for name, value in change.items():
@@ -231,27 +231,29 @@ def test_what_speaks_against_it_is_refused_before_any_change(
 
 
 @pytest.mark.parametrize("playbook", ["upgrade.yml", "upgrade_undo.yml", "canary.yml"])
-def test_no_version_changes_while_new_secrets_are_on_their_way(world: World, playbook: str) -> None:
+def test_version_change_is_rejected_during_a_secret_rotation(world: World, playbook: str) -> None:
     """LangFlow would get a login that the database does not know, so an offline upgrade would end in a restore."""
-    former = '{"database_login_former": "langflow", "canary_node": "n2"}'
-    out = world.run(playbook, "-e", former)
+    rotating = '{"database_login_former": "langflow", "canary_node": "n2"}'
+    out = world.run(playbook, "-e", rotating)
     assert world.code != 0 and "not on all nodes yet (database_login)" in out, out
     assert world.log == [] and world.versions() == [OLD, OLD]
 
 
-def test_what_is_known_can_be_taken(world: World) -> None:
+def test_upgrade_accept_overrides_a_failed_precheck(world: World) -> None:
     world.healthy = False
     world.run("upgrade.yml", "-e", '{"upgrade_accept": ["health"]}')
     assert world.code == 0 and world.versions() == [NEW, NEW]
 
 
 @pytest.mark.parametrize("links", [NEW, OLD])
-def test_what_an_interruption_left_stopped_is_started(world: World, links: str) -> None:
+def test_rerun_starts_langflow_that_an_interrupted_upgrade_left_stopped(
+    world: World, links: str
+) -> None:
     """The database is migrated and no LangFlow runs. The rollback record from the first run must be kept."""
-    world.pending, world.harms = ["new"], HARMS
+    world.pending, world.harms = ["new"], BREAKING_MIGRATIONS
     world.run("upgrade.yml")
     records = [world.path / "nodes" / node / "upgrade.json" for node in NODES]
-    noted = [record.read_text() for record in records]
+    saved = [record.read_text() for record in records]
     for record in records:
         (record.parent / "current").unlink()
         (record.parent / "current").symlink_to(record.parent / "releases" / f"{links}-abc")
@@ -263,11 +265,11 @@ def test_what_an_interruption_left_stopped_is_started(world: World, links: str) 
     assert world.versions() == [NEW, NEW]
     for node in NODES:
         assert "langflow start" in world.calls(node)
-    assert [record.read_text() for record in records] == noted
+    assert [record.read_text() for record in records] == saved
 
 
 @pytest.mark.parametrize("fails", ["", "n1 verify flow"])
-def test_a_node_that_an_interruption_left_drained_goes_first_and_gets_its_traffic(
+def test_node_left_drained_by_an_interruption_is_upgraded_first_and_undrained(
     world: World, fails: str
 ) -> None:
     """The node already has the new release, unverified. If it went last as the VIP owner, no node would serve meanwhile."""
@@ -290,7 +292,7 @@ def test_a_node_that_an_interruption_left_drained_goes_first_and_gets_its_traffi
         assert [line.split()[0] for line in changing] == ["n1"] * 9 + ["n2"] * 9
 
 
-def test_an_undo_rolls_where_the_schema_is_the_same(world: World) -> None:
+def test_undo_is_rolling_if_the_schema_is_unchanged(world: World) -> None:
     world.run("upgrade.yml")
     (world.path / "log").write_text("")
     out = world.run("upgrade_undo.yml")
@@ -304,8 +306,8 @@ def test_an_undo_rolls_where_the_schema_is_the_same(world: World) -> None:
         assert world.calls(node, "haproxy", "langflow", "verify")[1:9] == THROUGH
 
 
-def test_an_undo_over_a_migration_restores_and_says_what_that_costs(world: World) -> None:
-    world.pending, world.harms = ["new"], HARMS
+def test_undo_of_a_migration_warns_of_data_loss_and_restores_the_database(world: World) -> None:
+    world.pending, world.harms = ["new"], BREAKING_MIGRATIONS
     world.run("upgrade.yml")
     (world.path / "log").write_text("")
     out = world.run("upgrade_undo.yml", "-e", "upgrade_yes=green", version=OLD)
@@ -317,6 +319,6 @@ def test_an_undo_over_a_migration_restores_and_says_what_that_costs(world: World
     assert world.calls("n2", "langflow")[-4:] == ["langflow stop", "langflow configure", *["langflow start"] * 2]  # fmt: skip
 
 
-def test_an_undo_without_an_upgrade_has_no_way_back(world: World) -> None:
+def test_undo_fails_without_an_upgrade_record(world: World) -> None:
     out = world.run("upgrade_undo.yml", version=OLD)
     assert world.code != 0 and "upgrade.json does not exist" in out and world.log == []

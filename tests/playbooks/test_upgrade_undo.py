@@ -13,7 +13,7 @@ pytest_plugins = ["tests.support.upgrade_fixtures"]
 pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
 
-def test_a_restore_that_is_not_possible_is_refused_before_langflow_stops(world: World) -> None:
+def test_impossible_restore_is_rejected_before_langflow_stops(world: World) -> None:
     """Otherwise the refusal would come with every node stopped and already on the previous release."""
     world.upgraded()
     plan = {"backup": {"label": "B1", "size": 1, "at": 0}, "timeline": 1, "doubts": []}
@@ -24,17 +24,17 @@ def test_a_restore_that_is_not_possible_is_refused_before_langflow_stops(world: 
     (role / "tasks").mkdir(parents=True)
     for file in ("defaults", "vars", *(f"tasks/{entry}.yml" for entry in real)):
         (role / file).symlink_to(ROOT / "roles/restore" / file)
-    keeper = {
+    restore_settings = {
         "restore_command": f"{world.path}/keeper",
         "restore_patroni_url": "https://127.0.0.1:1",
     }
-    out = world.run("upgrade_undo.yml", "-e", json.dumps(keeper), version=OLD)
+    out = world.run("upgrade_undo.yml", "-e", json.dumps(restore_settings), version=OLD)
     assert world.code != 0 and "Nothing was changed. too little room" in out, out
     assert "recovered to name then" in out
     assert "langflow stop" not in " ".join(world.log) and world.versions() == [NEW, NEW]
 
 
-def test_an_upgrade_that_failed_leaves_the_way_back_of_the_one_before(world: World) -> None:
+def test_failed_upgrade_keeps_the_rollback_record_of_the_previous_one(world: World) -> None:
     """The failed upgrade's record must not replace the only record of the restore point."""
     later = "1.14.0"
     world.upgraded()
@@ -47,9 +47,9 @@ def test_an_upgrade_that_failed_leaves_the_way_back_of_the_one_before(world: Wor
     out = world.run("upgrade.yml", version=later)
     assert world.code != 0 and world.versions() == [NEW, NEW], out
     for node in NODES:
-        noted = json.loads((world.path / "nodes" / node / "upgrade.json").read_text())
-        assert (noted["version"], noted["to"]) == (NEW, later)
-        assert noted["former"] == record | {
+        saved = json.loads((world.path / "nodes" / node / "upgrade.json").read_text())
+        assert (saved["version"], saved["to"]) == (NEW, later)
+        assert saved["former"] == record | {
             "release": f"{world.path}/nodes/{node}/releases/{OLD}-abc",
             "former": {},
         }
