@@ -29,7 +29,7 @@ REQUIRED = {
     ],
     ids=["prometheus", "alertmanager"],
 )
-def test_the_real_ones_take_their_flags_and_say_json(
+def test_prometheus_and_alertmanager_accept_their_flags_and_log_json(
     program: str, role: str, template: str, tmp_path: Path
 ) -> None:
     """Without a configuration, each logs an error and exits at once."""
@@ -38,8 +38,8 @@ def test_the_real_ones_take_their_flags_and_say_json(
     done = subprocess.run(
         [program, *flags], cwd=tmp_path, capture_output=True, text=True, check=False, timeout=60
     )
-    said = [json.loads(line) for line in done.stderr.splitlines()]
-    assert any("no such file" in line.get("err", "") for line in said), done
+    entries = [json.loads(line) for line in done.stderr.splitlines()]
+    assert any("no such file" in line.get("err", "") for line in entries), done
 
 
 @pytest.mark.parametrize(
@@ -54,11 +54,11 @@ def test_the_real_ones_take_their_flags_and_say_json(
         ("minio", "minio.service", "/minio server --json "),
     ],
 )
-def test_the_others_are_told_to(role: str, template: str, flag: str) -> None:
+def test_other_daemons_have_the_json_log_flag(role: str, template: str, flag: str) -> None:
     assert flag in rendered(role, template, **REQUIRED)
 
 
-def test_patroni_has_the_library_that_it_falls_back_to_text_without() -> None:
+def test_patroni_logs_json_and_has_the_required_library() -> None:
     role = ROOT / "roles/postgresql"
     text = (role / "templates/config.yml.j2").read_text("utf-8")
     (log,) = yaml.safe_load(text[text.index("\nlog:") : text.index("\nrestapi:")]).values()

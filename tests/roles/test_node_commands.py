@@ -15,7 +15,7 @@ COMMANDS = {
 
 
 @pytest.mark.parametrize("package", COMMANDS)
-def test_modules_in_the_present_directory_are_not_run(tmp_path: Path, package: str) -> None:
+def test_modules_in_the_current_directory_are_not_run(tmp_path: Path, package: str) -> None:
     module = tmp_path / "langflow_ha" / package / "__main__.py"
     module.parent.mkdir(parents=True)
     module.write_text("print('ran')")

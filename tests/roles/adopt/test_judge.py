@@ -41,7 +41,7 @@ CLUSTER = adopt.Cluster(
 COPY = adopt.Copy("r2", (adopt.User("ann", superuser=True), adopt.User("bob")), {"flow": 3})
 
 
-def test_a_fresh_cluster_takes_an_instance_over() -> None:
+def test_fresh_cluster_accepts_the_adoption() -> None:
     assert adopt.judge(COPY, CLUSTER, WANTED) == ([], [])
 
 
@@ -61,7 +61,7 @@ def test_a_fresh_cluster_takes_an_instance_over() -> None:
         ({}, {"databases": {"langflow_adopted": "mine"}}, {}, "from an unfinished adoption"),
     ],
 )
-def test_what_cannot_be_is_refused(
+def test_each_blocker_is_rejected_with_its_reason(
     copy: dict[str, Any], cluster: dict[str, Any], wanted: dict[str, Any], words: str
 ) -> None:
     refusals, _ = adopt.judge(
@@ -70,32 +70,32 @@ def test_what_cannot_be_is_refused(
     assert len(refusals) == 1 and words in refusals[0]
 
 
-def test_an_adoption_that_was_cut_off_after_the_exchange_is_finished_by_site_yml() -> None:
+def test_adoption_interrupted_after_the_database_swap_points_to_site_yml() -> None:
     databases = {"langflow": "", "langflow_before_adoption": ""}
     cluster = replace(CLUSTER, users=("ann", "bob"), databases=databases)
     assert "site.yml finishes it" in adopt.judge(COPY, cluster, WANTED)[0][0]
 
 
-def test_an_older_schema_is_no_reason() -> None:
+def test_older_schema_is_accepted() -> None:
     assert adopt.judge(replace(COPY, revision="r1"), CLUSTER, WANTED)[0] == []
 
 
-def test_users_of_the_cluster_are_replaced_when_that_is_wanted() -> None:
+def test_existing_cluster_users_are_accepted_with_replace() -> None:
     busy = replace(CLUSTER, users=("admin", "zoe"))
     assert adopt.judge(COPY, busy, replace(WANTED, replace=True))[0] == []
 
 
-def test_what_an_unfinished_adoption_left_is_no_reason() -> None:
+def test_database_left_by_an_unfinished_adoption_is_accepted() -> None:
     left = replace(CLUSTER, databases={"langflow": "", "langflow_adopted": MARK})
     assert adopt.judge(COPY, left, WANTED)[0] == []
 
 
-def test_a_superuser_with_the_sites_password_is_welcome() -> None:
+def test_superuser_with_the_sites_password_is_accepted() -> None:
     copy = replace(COPY, users=(adopt.User("admin", superuser=True, password_fits=True),))
     assert adopt.judge(copy, CLUSTER, WANTED)[0] == []
 
 
-def test_the_user_of_auto_login_is_claimed_or_warned_about() -> None:
+def test_auto_login_user_becomes_the_superuser_or_causes_a_warning() -> None:
     default = adopt.User("langflow", superuser=True, signed_in=False)
     copy = replace(COPY, users=(default,))
     refusals, warnings = adopt.judge(copy, CLUSTER, WANTED)
@@ -129,7 +129,7 @@ def database(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return path
 
 
-def test_a_copy_is_read(database: Path) -> None:
+def test_read_copy_returns_revision_users_and_row_counts(database: Path) -> None:
     copy = adopt.read_copy(database, "Ann", lambda hashed: hashed == "x")
     assert copy == adopt.Copy(
         "r2",
@@ -156,7 +156,7 @@ def run_judge(
 @pytest.mark.parametrize(
     ("superuser", "still"), [("langflow", ["ann"]), ("admin", ["ann", "langflow"])]
 )
-def test_a_visit_under_auto_login_does_not_keep_the_cluster_from_setting_the_password(
+def test_auto_login_sign_in_is_cleared_only_for_the_clusters_superuser(
     database: Path, monkeypatch: pytest.MonkeyPatch, superuser: str, still: list[str]
 ) -> None:
     with closing(sqlite3.connect(database)) as connection, connection:
@@ -167,7 +167,7 @@ def test_a_visit_under_auto_login_does_not_keep_the_cluster_from_setting_the_pas
     assert [user.name for user in users if user.signed_in] == still
 
 
-def test_knowledge_bases_that_only_the_disk_has_are_left_behind_when_that_is_known(
+def test_disk_only_knowledge_bases_are_rejected_unless_accepted(
     database: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def migrate(database: Path) -> None:
@@ -189,7 +189,7 @@ def test_knowledge_bases_that_only_the_disk_has_are_left_behind_when_that_is_kno
 
 
 @pytest.mark.parametrize(("free", "refusals"), [((256 << 20) + 2, 1), ((256 << 20) + 3, 0)])
-def test_a_shared_directory_needs_room_for_what_it_does_not_have(
+def test_shared_directory_needs_free_space_only_for_missing_files(
     database: Path, monkeypatch: pytest.MonkeyPatch, free: int, refusals: int
 ) -> None:
     share = database.parent / "share"
@@ -203,7 +203,7 @@ def test_a_shared_directory_needs_room_for_what_it_does_not_have(
     assert len(found) == refusals
 
 
-def test_a_database_of_something_else_has_no_revision(tmp_path: Path) -> None:
+def test_non_langflow_database_has_no_revision(tmp_path: Path) -> None:
     path = tmp_path / "other.db"
     sqlite3.connect(path).close()
     assert adopt.read_revision(path) == ""

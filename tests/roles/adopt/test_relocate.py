@@ -65,7 +65,7 @@ async def chunks(*content: bytes, cut_off: bool = False) -> AsyncIterator[bytes]
         raise ConnectionError
 
 
-def test_a_file_is_there_when_it_is_whole(script: ModuleType, tmp_path: Path) -> None:
+def test_file_appears_only_when_completely_written(script: ModuleType, tmp_path: Path) -> None:
     share = script.shared_directory(str(tmp_path), "prefix", None)
     copied = tmp_path / FLOW / "a.txt"
     with pytest.raises(ConnectionError):

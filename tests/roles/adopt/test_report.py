@@ -42,22 +42,22 @@ def test_a_good_report_has_no_findings() -> None:
     assert report.adopt_findings(lines({"event": "report", "ok": True, "problems": []})) == []
 
 
-def test_a_failed_check_is_told_with_its_rows() -> None:
+def test_failed_check_is_reported_with_its_rows() -> None:
     assert report.adopt_findings(checks("target key", "fail")) == ["target key: so it is; row 1"]
 
 
 @pytest.mark.parametrize("name", ["files", "source: files"])
-def test_an_accepted_check_is_none(name: str) -> None:
+def test_accepted_check_is_not_a_finding(name: str) -> None:
     assert report.adopt_findings(checks(name, "fail"), ["files"]) == []
     assert report.adopt_findings(checks(name, "fail"), ["schema"]) != []
 
 
-def test_warnings_are_kept_apart() -> None:
+def test_warnings_are_reported_separately_from_findings() -> None:
     assert report.adopt_findings(checks("files", "warn")) == []
     assert report.adopt_warnings(checks("files", "warn")) == ["files: so it is; row 1"]
 
 
-def test_a_refused_conversion_is_told() -> None:
+def test_refused_conversion_is_a_finding() -> None:
     problem = {"code": "target_not_empty", "message": "target already holds 1 user(s)"}
     text = lines({"event": "report", "ok": False, "problems": [problem]})
     assert report.adopt_findings(text) == ["target already holds 1 user(s)"]
@@ -71,7 +71,9 @@ def test_a_refused_conversion_is_told() -> None:
         ("file_conflict", ["files"], ["u/a.txt: gone"]),
     ],
 )
-def test_files_left_behind_are_told(code: str, accepted: list[str], findings: list[str]) -> None:
+def test_uncopied_files_are_findings_unless_missing_and_accepted(
+    code: str, accepted: list[str], findings: list[str]
+) -> None:
     item = {"owner": "u", "file_name": "a.txt", "reason": "gone", "code": code}
     text = lines({"event": "report", "ok": False, "attention": [item]})
     assert report.adopt_findings(text, accepted) == findings
@@ -84,7 +86,7 @@ def test_objects_of_an_earlier_adoption_are_named_by_their_keys() -> None:
     assert report.adopt_conflicts(text) == ["files/u/a.txt"]
 
 
-def test_no_report_is_a_finding() -> None:
+def test_missing_report_is_a_finding() -> None:
     assert "without a report" in report.adopt_findings("Traceback …")[0]
     error = {"event": "error", "code": "bucket_error", "message": "no such bucket"}
     assert report.adopt_findings(lines(error)) == ["no such bucket"]

@@ -100,7 +100,7 @@ def test_a_stopped_instance_is_packed_and_left_as_it_was(
     assert list(archive.parent.iterdir()) == [archive]
 
 
-def test_what_only_the_log_holds_comes_along(
+def test_rows_that_are_only_in_the_wal_are_packed(
     instance: Instance, archive: Path, tmp_path: Path
 ) -> None:
     with instance.open() as connection:
@@ -113,7 +113,7 @@ def test_what_only_the_log_holds_comes_along(
         assert instance.state() == before
 
 
-def test_a_killed_instance_leaves_its_log_behind_and_that_is_read(
+def test_wal_left_by_a_killed_instance_is_packed(
     instance: Instance, archive: Path, tmp_path: Path
 ) -> None:
     with instance.open() as connection:
@@ -129,7 +129,7 @@ def test_a_killed_instance_leaves_its_log_behind_and_that_is_read(
     assert instance.state() == before
 
 
-def test_a_process_that_has_it_open_is_seen_and_named(instance: Instance) -> None:
+def test_process_with_the_database_open_is_detected_and_named(instance: Instance) -> None:
     with instance.open() as connection:
         connection.execute("SELECT * FROM note").fetchall()
         seen = source.look(instance.database, instance.directory, None)
@@ -176,7 +176,7 @@ def test_a_damaged_database_is_refused(
         pack(instance, archive)
 
 
-def test_the_second_time_only_what_changed_is_packed(
+def test_second_pack_includes_only_changed_files(
     instance: Instance, archive: Path, tmp_path: Path
 ) -> None:
     first = time.time() + 1
@@ -218,6 +218,6 @@ def test_refusals_name_the_variable_and_the_fix(changes: dict[str, object], word
     assert words in refusal
 
 
-def test_a_database_of_another_name_below_the_directory_is_pointed_out(instance: Instance) -> None:
+def test_missing_database_suggests_another_one_in_the_directory(instance: Instance) -> None:
     seen = source.look(instance.directory / "nowhere.db", instance.directory, None)
     assert seen.elsewhere == (str(instance.database),)

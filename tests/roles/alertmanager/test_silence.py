@@ -45,10 +45,10 @@ class _Api(BaseHTTPRequestHandler):
         if self.server.refuses:
             self.send_error(400)
             return
-        told = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        payload = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         identity = f"00000000-0000-0000-0000-{len(self.server.silences):012}"
-        state = {"id": identity, "status": {"state": "active"}, "updatedAt": told["startsAt"]}
-        self.server.silences.append(told | state)
+        state = {"id": identity, "status": {"state": "active"}, "updatedAt": payload["startsAt"]}
+        self.server.silences.append(payload | state)
         self._answer({"silenceID": identity})
 
     def do_DELETE(self) -> None:
@@ -60,8 +60,8 @@ class _Api(BaseHTTPRequestHandler):
                 one["status"]["state"], one["endsAt"] = "expired", one["startsAt"]
         self._answer({})
 
-    def _answer(self, told: object) -> None:
-        body = json.dumps(told).encode()
+    def _answer(self, payload: object) -> None:
+        body = json.dumps(payload).encode()
         self.send_response(200)
         self.send_header("Content-Type", "application/json")
         self.send_header("Content-Length", str(len(body)))
@@ -122,12 +122,12 @@ def test_silences_are_set_once_and_lifted(tmp_path: Path, alertmanager: Alertman
     assert "changed=0" in play(tmp_path, port, "lift")
 
 
-def test_work_goes_on_where_alertmanager_does_not_answer(tmp_path: Path) -> None:
+def test_unreachable_alertmanager_is_reported_and_does_not_fail_the_play(tmp_path: Path) -> None:
     assert "The alerts were not silenced: amtool: error:" in play(tmp_path, 1, "silence")
     assert "and stay until they expire" in play(tmp_path, 1, "lift")
 
 
-def test_what_alertmanager_refuses_is_said(tmp_path: Path, alertmanager: Alertmanager) -> None:
+def test_alertmanager_errors_are_reported(tmp_path: Path, alertmanager: Alertmanager) -> None:
     port = alertmanager.server_port
     alertmanager.refuses = True
     out = play(tmp_path, port, "silence")
@@ -140,7 +140,9 @@ def test_what_alertmanager_refuses_is_said(tmp_path: Path, alertmanager: Alertma
 
 
 @pytest.mark.parametrize("gone", [False, True])
-def test_no_node_is_dropped_where_alertmanager_does_not_answer(tmp_path: Path, gone: bool) -> None:
+def test_silence_failure_drops_no_node_from_an_any_errors_fatal_play(
+    tmp_path: Path, gone: bool
+) -> None:
     """The play sets any_errors_fatal, like the plays of an upgrade."""
     tasks = [
         {
@@ -149,9 +151,9 @@ def test_no_node_is_dropped_where_alertmanager_does_not_answer(tmp_path: Path, g
         }
         for entry in ("silence", "lift")
     ]
-    goes_on = {"ansible.builtin.debug": {"msg": "{{ inventory_hostname }} goes on"}}
+    next_task = {"ansible.builtin.debug": {"msg": "{{ inventory_hostname }} goes on"}}
     nodes = {"hosts": "nodes", "gather_facts": False, "any_errors_fatal": True}
-    (tmp_path / "play.yml").write_text(yaml.safe_dump([nodes | {"tasks": [*tasks, goes_on]}]))
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([nodes | {"tasks": [*tasks, next_task]}]))
     lost = {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": 1}
     watcher = {"__address": "127.0.0.1"} | (lost if gone else {})
     inventory = {"nodes": {"hosts": {"n1": {}, "n2": {}}}, "monitoring": {"hosts": {"m1": watcher}}}
@@ -175,12 +177,12 @@ def test_no_node_is_dropped_where_alertmanager_does_not_answer(tmp_path: Path, g
     assert re.search(f"and stay until they expire: {why}", out), out
 
 
-def test_that_nobody_can_be_told_is_said(tmp_path: Path) -> None:
-    tell = {
+def test_lack_of_a_reachable_monitoring_host_is_reported_once(tmp_path: Path) -> None:
+    silence_task = {
         "ansible.builtin.include_tasks": str(ROOT / "playbooks/tasks/silence.yml"),
         "vars": {"silence": "silence", "silenced": "upgrade"},
     }
-    nodes = {"hosts": "nodes", "gather_facts": False, "tasks": [tell]}
+    nodes = {"hosts": "nodes", "gather_facts": False, "tasks": [silence_task]}
     (tmp_path / "play.yml").write_text(yaml.safe_dump([nodes]))
     (tmp_path / "hosts.ini").write_text("[nodes]\nn1\nn2\n[monitoring]\nm1\n")
     options = (f"--inventory={tmp_path}/hosts.ini", "--extra-vars={__watcher: ''}")

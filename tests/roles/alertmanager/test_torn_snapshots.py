@@ -75,7 +75,7 @@ def snapshot(tmp_path_factory: pytest.TempPathFactory) -> bytes:
     ],
     ids=["intact", "padded", "truncated", "overwritten", "zeroed"],
 )
-def test_alertmanager_starts(
+def test_alertmanager_starts_after_repair_and_keeps_intact_silences(
     tmp_path: Path, snapshot: bytes, tear: Callable[[bytes], bytes], left: int
 ) -> None:
     silences, log, torn = tmp_path / "silences", tmp_path / "nflog", tear(snapshot)

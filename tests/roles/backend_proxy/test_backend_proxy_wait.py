@@ -71,7 +71,7 @@ def test_a_connection_waits_for_the_next_primary_but_a_health_check_does_not(tmp
             assert b" 200 " in link.recv(100)
 
 
-def test_the_way_to_pgbouncer_follows_the_primary(tmp_path):
+def test_pgbouncer_route_follows_the_primary(tmp_path):
     port = free_port()
     with (
         socket.create_server(("127.0.0.2", port)) as pgbouncer,
@@ -90,6 +90,6 @@ def test_the_way_to_pgbouncer_follows_the_primary(tmp_path):
             assert link.recv(1) == b""
 
 
-def test_the_wait_is_bounded(tmp_path):
+def test_wait_for_a_primary_times_out(tmp_path):
     with proxy(tmp_path, 1) as (_, port, _):
         assert closed_without_answer(port)

@@ -28,7 +28,7 @@ def plugin() -> ModuleType:
     return module
 
 
-def test_keys_and_passwords_stay_where_they_are(plugin: ModuleType, tmp_path: Path) -> None:
+def test_plaintext_keys_and_passwords_are_not_backed_up(plugin: ModuleType, tmp_path: Path) -> None:
     saved = {
         "hosts.yml": "all: {}",
         "hosts": "[langflow]",
@@ -39,7 +39,7 @@ def test_keys_and_passwords_stay_where_they_are(plugin: ModuleType, tmp_path: Pa
         "files/langflow.crt": CERTIFICATE,
         "files/vaulted.key": VAULTED,
     }
-    left = {
+    excluded = {
         "files/langflow.key": KEY,
         "files/both.pem": CERTIFICATE + KEY,
         "files/id_ed25519": KEY.replace("PRIVATE", "OPENSSH PRIVATE"),
@@ -50,14 +50,14 @@ def test_keys_and_passwords_stay_where_they_are(plugin: ModuleType, tmp_path: Pa
         ".vault.yml": "correct horse",
         ".git/config.yml": "a: 1",
     }
-    for name, text in (saved | left).items():
+    for name, text in (saved | excluded).items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text, "utf-8")
     (tmp_path / "group_vars/circle").symlink_to(tmp_path)
     assert plugin.backup_configuration(str(tmp_path)) == sorted(saved)
 
 
-def test_variables_that_are_shared_by_a_link_are_saved(plugin: ModuleType, tmp_path: Path) -> None:
+def test_symlinked_group_vars_are_backed_up(plugin: ModuleType, tmp_path: Path) -> None:
     (tmp_path / "shared").mkdir()
     (tmp_path / "shared/all.yml").touch()
     site = tmp_path / "site"
@@ -66,13 +66,13 @@ def test_variables_that_are_shared_by_a_link_are_saved(plugin: ModuleType, tmp_p
     assert plugin.backup_configuration(str(site)) == ["group_vars/all.yml"]
 
 
-def test_an_inventory_that_is_not_there_is_no_empty_one(plugin: ModuleType, tmp_path: Path) -> None:
+def test_missing_inventory_directory_is_an_error(plugin: ModuleType, tmp_path: Path) -> None:
     with pytest.raises(AnsibleFilterError, match=r"backup_configuration_directory=.*no such"):
         plugin.backup_configuration(str(tmp_path / "gone"))
 
 
 @pytest.mark.playbooks
-def test_what_was_copied_to_a_node_once_is_removed_there(tmp_path: Path) -> None:
+def test_excluded_file_copied_by_an_earlier_run_is_removed_from_the_node(tmp_path: Path) -> None:
     site, there = tmp_path / "site", tmp_path / "work/config"
     for directory in (site, there):
         directory.mkdir(parents=True)
@@ -88,8 +88,8 @@ def test_what_was_copied_to_a_node_once_is_removed_there(tmp_path: Path) -> None
     play = {"hosts": "localhost", "connection": "local", "gather_facts": False, "tasks": [include]}
     (tmp_path / "play.yml").write_text(yaml.safe_dump([play]), "utf-8")
     # Use check mode, because only root can give files to root.
-    told = said(run_playbook("--check", tmp_path / "play.yml"))
-    assert f"changed: [localhost] => (item={there}/vault-password)" in told
-    assert "(item=hosts.yml)" in told
-    assert "(item=vault-password)" not in told
-    assert f"(item={there}/hosts.yml)" not in told
+    output = said(run_playbook("--check", tmp_path / "play.yml"))
+    assert f"changed: [localhost] => (item={there}/vault-password)" in output
+    assert "(item=hosts.yml)" in output
+    assert "(item=vault-password)" not in output
+    assert f"(item={there}/hosts.yml)" not in output

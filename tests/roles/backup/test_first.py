@@ -20,7 +20,7 @@ PLAY = """
 """
 
 
-def test_they_begin_after_the_restarts_that_turn_archiving_on() -> None:
+def test_first_backups_start_after_the_restarts_that_enable_archiving() -> None:
     plays = yaml.safe_load((ROOT / "playbooks/site.yml").read_text("utf-8"))
     files = [play.get("ansible.builtin.import_playbook") for play in plays]
     assert files.index("restart_marked.yml") < next(
@@ -30,15 +30,17 @@ def test_they_begin_after_the_restarts_that_turn_archiving_on() -> None:
 
 @pytest.mark.playbooks
 @pytest.mark.parametrize("more", [(), ("files",)], ids=["plain", "new tenant"])
-def test_only_kinds_without_one_begin(tmp_path: Path, more: tuple[str, ...]) -> None:
+def test_first_backups_start_only_for_kinds_without_a_backup(
+    tmp_path: Path, more: tuple[str, ...]
+) -> None:
     # `flows` could not be read, so its state is unknown.
     states = [
         {"kind": kind, "newest": None}
         for kind in ("database", "config", *(f"{k}.acme" for k in more))
     ]
-    told = json.dumps({"states": [*states, {"kind": "files", "newest": {"label": "F1"}}]})
+    listing = json.dumps({"states": [*states, {"kind": "files", "newest": {"label": "F1"}}]})
     tools = {
-        "keeper": f"echo '{told}'",
+        "keeper": f"echo '{listing}'",
         "systemctl": f"""case "$*" in *show*) echo LoadState=loaded; echo ActiveState=inactive ;;
 *start*) echo "$*" >> {tmp_path}/log ;; esac""",
     }
@@ -52,7 +54,7 @@ def test_only_kinds_without_one_begin(tmp_path: Path, more: tuple[str, ...]) -> 
     )
     done = run_playbook("-e", json.dumps(given), tmp_path / "play.yml", path=tmp_path)
     assert done.returncode == 0, said(done)
-    begun = (tmp_path / "log").read_text().split()
-    assert [word for word in begun if "@" in word] == [
+    started = (tmp_path / "log").read_text().split()
+    assert [word for word in started if "@" in word] == [
         f"langflow-ha-backup-run@{job}.service" for job in ("full", *more, "config")
     ]

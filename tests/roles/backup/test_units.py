@@ -17,14 +17,14 @@ JOBS = [*VARS["__backup_scheduled_jobs"], VARS["__backup_resume_job"]]
 
 
 @pytest.mark.parametrize("job", JOBS, ids=lambda job: str(job["name"]))
-def test_timer_starts_a_command_of_the_keeper(job: dict[str, Any]) -> None:
+def test_timer_starts_a_valid_command_of_the_backup_tool(job: dict[str, Any]) -> None:
     unit, _, instance = job["service"].removesuffix(".service").partition("@")
     (service,) = (s for s in VARS["__backup_services"] if s["name"] == f"{unit}@.service")
     words = service["command"].replace("%i", instance).split()
     assert cli._arguments().parse_args(words).command == words[0]
 
 
-def test_more_full_backups_do_not_shorten_what_can_be_restored() -> None:
+def test_full_backup_retention_is_by_time_and_archiving_is_synchronous() -> None:
     environment = Environment(loader=FileSystemLoader(ROLE / "templates"), trim_blocks=True)
     values = yaml.safe_load((ROLE / "defaults/main.yml").read_text("utf-8"))
     given = values | {"backup_passphrase": "x", "backup_site_name": "blue"}
@@ -36,7 +36,7 @@ def test_more_full_backups_do_not_shorten_what_can_be_restored() -> None:
     assert "archive-async" not in kept, "it ignores archive-push-queue-max for a rejected segment"
 
 
-def test_backups_are_made_under_their_own_names() -> None:
+def test_each_backup_job_starts_the_unit_instance_of_its_name() -> None:
     made = {j["name"]: j["service"] for j in JOBS if "-run@" in j["service"]}
     assert all(service.endswith(f"@{name}.service") for name, service in made.items())
     assert "full" in made

@@ -42,7 +42,7 @@ def test_an_edited_file_is_left_alone(tmp_path, file, edited):
 
 
 @pytest.mark.parametrize(("content", "kept"), [(b"new\n", b"new\n"), (b"", b""), (b"\0", TEXT)])
-def test_the_copy_follows_settled_text(tmp_path, file, content, kept):
+def test_copy_is_updated_from_a_settled_file_unless_it_has_nul_bytes(tmp_path, file, content, kept):
     file.write_bytes(content)
     keep(tmp_path)
     file.write_bytes(bytes(8))

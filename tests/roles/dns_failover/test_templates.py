@@ -31,7 +31,7 @@ def render(template: str, **settings: Any) -> str:
 
 
 @pytest.mark.parametrize("template", ["public.zone.j2", "update.json.j2"])
-def test_both_inventories_give_the_same_file(template: str) -> None:
+def test_rendered_file_does_not_depend_on_the_order_of_sites_and_servers(template: str) -> None:
     assert render(template, sites=SITES[::-1], servers=SERVERS[::-1] * 2) == render(template)
 
 

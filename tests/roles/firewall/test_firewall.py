@@ -19,7 +19,7 @@ def task(file: str, start: str) -> dict[str, Any]:
     return next(task for task in tasks if task["name"].startswith(start))
 
 
-def test_the_way_back_also_holds_after_a_restart_of_the_node() -> None:
+def test_firewall_rollback_disables_the_unit_so_it_survives_a_reboot() -> None:
     """An enabled unit would load the same rules at the next boot, when no rollback timer runs."""
     command = task("apply.yml", "Start the firewall rollback timer")["ansible.builtin.command"]
     assert command.split()[-4:] == ["systemctl", "disable", "--now", "langflow-ha-firewall.service"]
@@ -28,7 +28,7 @@ def test_the_way_back_also_holds_after_a_restart_of_the_node() -> None:
 @pytest.mark.parametrize(
     ("changed", "listed", "loads"), [(0, 0, False), (1, 0, True), (0, 1, True)]
 )
-def test_rules_that_went_away_are_loaded_by_the_next_run(
+def test_rules_are_loaded_if_changed_or_missing_from_the_kernel(
     changed: int, listed: int, loads: bool
 ) -> None:
     known = {
@@ -46,7 +46,7 @@ def test_rules_that_went_away_are_loaded_by_the_next_run(
     )
 
 
-def test_a_flush_by_the_distributions_unit_is_made_good() -> None:
+def test_rules_are_reloaded_after_nftables_service_flushes_them() -> None:
     """Its last step reloads our unit, which waits for it and does nothing if our firewall is off."""
     templates = TASKS.parent / "templates"
     drop_in = (templates / "nftables.service.conf.j2").read_text().splitlines()
@@ -61,7 +61,7 @@ def test_a_flush_by_the_distributions_unit_is_made_good() -> None:
     assert "\nExecReload=" in unit
 
 
-def test_a_node_keeps_the_ipv6_addresses_that_others_give_it() -> None:
+def test_firewall_accepts_dhcpv6_replies_and_multicast_listener_queries() -> None:
     """Connection tracking sees DHCPv6 replies and a router's multicast listener queries as unsolicited."""
     known = {"firewall_rules": [], "ansible_managed": ""}
     rules = trust_as_template((TASKS.parent / "templates/firewall.nft.j2").read_text())

@@ -26,25 +26,25 @@ def planned(tmp_path: Path, program: Path, enabled: bool = True) -> str:
 
 
 @pytest.mark.playbooks
-def test_without_the_program_nothing_is_set_up(tmp_path: Path) -> None:
+def test_nothing_is_installed_without_nvidia_smi(tmp_path: Path) -> None:
     assert "changed=0" in planned(tmp_path, tmp_path / "none")
 
 
 @pytest.mark.playbooks
-def test_without_a_card_nothing_is_set_up(tmp_path: Path) -> None:
+def test_nothing_is_installed_without_a_gpu(tmp_path: Path) -> None:
     program = stand_in(tmp_path, "echo NVIDIA-SMI has failed", "exit 9")
     assert "changed=0" in planned(tmp_path, program)
 
 
 @pytest.mark.playbooks
-def test_where_it_is_off_no_card_is_asked(tmp_path: Path) -> None:
+def test_disabled_role_does_not_query_the_gpu(tmp_path: Path) -> None:
     program = stand_in(tmp_path, f"touch {tmp_path}/asked")
     assert "changed=0" in planned(tmp_path, program, enabled=False)
     assert not (tmp_path / "asked").exists()
 
 
 @pytest.mark.playbooks
-def test_with_a_card_the_unit_is_planned(tmp_path: Path) -> None:
+def test_check_mode_shows_the_unit_if_a_gpu_is_present(tmp_path: Path) -> None:
     program = stand_in(tmp_path, "echo 'GPU 0: Tesla T4 (UUID: GPU-aaaa)'")
     answer = planned(tmp_path, program)
     assert f"--command {program}" in answer

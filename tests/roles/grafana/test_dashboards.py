@@ -44,18 +44,18 @@ def _filter() -> Any:
 PLUGIN = _filter()
 
 
-def described(path: Path) -> dict[str, Any]:
+def load_yaml(path: Path) -> dict[str, Any]:
     found: dict[str, Any] = yaml.safe_load(path.read_text("utf-8"))
     return found
 
 
-def made(path: Path) -> dict[str, Any]:
-    found: dict[str, Any] = PLUGIN.grafana_dashboard(described(path))
+def generated(path: Path) -> dict[str, Any]:
+    found: dict[str, Any] = PLUGIN.grafana_dashboard(load_yaml(path))
     return found
 
 
 def queries(path: Path) -> Iterator[str]:
-    for row in described(path)["rows"]:
+    for row in load_yaml(path)["rows"]:
         for panel in row["panels"]:
             yield from panel["queries"].values()
 
@@ -88,19 +88,19 @@ def test_the_kit_exports_every_queried_metric(path: Path) -> None:
     code = "\n".join(
         file.read_text("utf-8") for file in (ROOT / "scripts/langflow_ha").rglob("*.py")
     )
-    told = set(re.findall(r'"(langflow_\w+)"', code))
-    told |= {prefix + name for prefix in PREFIXES for name in re.findall(r'"(\w+)"', code)}
+    exported = set(re.findall(r'"(langflow_\w+)"', code))
+    exported |= {prefix + name for prefix in PREFIXES for name in re.findall(r'"(\w+)"', code)}
     for expression in queries(path):
         bare = re.sub(r'"[^"]*"', "", expression)
-        asked = set(re.findall(r"\b(?:langflow|node):[\w:]+", bare))
-        assert asked <= recorded(), expression
+        queried = set(re.findall(r"\b(?:langflow|node):[\w:]+", bare))
+        assert queried <= recorded(), expression
         # LangFlow's own metrics start with langflow_bg_, and no dashboard uses them.
-        assert set(re.findall(r"(?<!:)\b(langflow_\w+)", bare)) <= told, expression
+        assert set(re.findall(r"(?<!:)\b(langflow_\w+)", bare)) <= exported, expression
 
 
 @pytest.mark.parametrize("path", SOURCES, ids=lambda path: path.stem)
 def test_panels_fill_their_rows_and_do_not_overlap(path: Path) -> None:
-    panels = made(path)["panels"]
+    panels = generated(path)["panels"]
     assert len({panel["id"] for panel in panels}) == len(panels)
     taken: set[tuple[int, int]] = set()
     for panel in panels:
@@ -115,17 +115,17 @@ def test_panels_fill_their_rows_and_do_not_overlap(path: Path) -> None:
 
 
 @pytest.mark.parametrize("path", SOURCES, ids=lambda path: path.stem)
-def test_variables_are_chosen_somewhere(path: Path) -> None:
-    dashboard = made(path)
-    chosen = {variable["name"] for variable in dashboard["templating"]["list"]}
+def test_dashboard_defines_exactly_the_variables_that_its_panels_use(path: Path) -> None:
+    dashboard = generated(path)
+    defined = {variable["name"] for variable in dashboard["templating"]["list"]}
     used = set(re.findall(r"\$\{?(\w+)", json.dumps(dashboard["panels"])))
-    assert used == chosen
+    assert used == defined
 
 
 def test_a_data_point_links_to_the_logs_of_its_node_and_time() -> None:
     """molecule/shared/tests/test_logs.py checks that the log store accepts the query."""
     linked = PLUGIN.grafana_dashboard(
-        described(ROLE / "files/dashboards/cluster.yml"), "https://198.18.79.11:9428"
+        load_yaml(ROLE / "files/dashboards/cluster.yml"), "https://198.18.79.11:9428"
     )
     links = {
         panel["title"]: panel["fieldConfig"]["defaults"].get("links", [{"url": ""}])[0]["url"]
@@ -142,21 +142,21 @@ def test_a_data_point_links_to_the_logs_of_its_node_and_time() -> None:
 
 
 def test_every_dashboard_is_installed_and_has_a_unique_uid() -> None:
-    defaults = described(ROLE / "defaults/main.yml")["grafana_dashboards"]
+    defaults = load_yaml(ROLE / "defaults/main.yml")["grafana_dashboards"]
     assert sorted(defaults) == [path.stem for path in SOURCES]
-    assert len({made(path)["uid"] for path in SOURCES}) == len(SOURCES)
+    assert len({generated(path)["uid"] for path in SOURCES}) == len(SOURCES)
 
 
 def test_panels_have_no_unknown_keys() -> None:
     """A misspelt `empty` would go unnoticed until the panel fails in a lab, if it ever does."""
     for path in SOURCES:
-        for row in described(path)["rows"]:
+        for row in load_yaml(path)["rows"]:
             assert set(row) == {"title", "panels"}
             for panel in row["panels"]:
                 assert set(panel) <= {"title", "kind", "unit", "max", "empty", "queries"}, panel
 
 
-def test_both_prometheus_are_asked_with_tls_and_password() -> None:
+def test_both_prometheus_data_sources_use_tls_and_a_password() -> None:
     servers = [{"name": f"n{i}", "url": f"https://198.18.79.1{i}:9090"} for i in (1, 2)]
     text = rendered("grafana", "datasources.yml", grafana_prometheus=servers)
     sources = yaml.safe_load(text)["datasources"]
@@ -174,16 +174,16 @@ def test_both_prometheus_are_asked_with_tls_and_password() -> None:
 
 def test_a_renewed_certificate_restarts_grafana() -> None:
     tasks = yaml.safe_load((ROLE / "tasks/service.yml").read_text("utf-8"))
-    (look,) = [t["vars"] for t in tasks if t.get("ansible.builtin.import_role")]
-    assert look["unread_files"] == ["{{ grafana_tls_directory }}/node.crt"]
-    assert look["unread_notify"] == "Restart Grafana"
+    (restart_check,) = [t["vars"] for t in tasks if t.get("ansible.builtin.import_role")]
+    assert restart_check["unread_files"] == ["{{ grafana_tls_directory }}/node.crt"]
+    assert restart_check["unread_notify"] == "Restart Grafana"
     plays = yaml.safe_load((ROOT / "playbooks/_reload_certificates.yml").read_text("utf-8"))
     assert {"role": "grafana"} in [role for play in plays for role in play.get("roles", [])]
 
 
 @pytest.mark.playbooks
 @pytest.mark.parametrize("digest", ["", "0" * 64])
-def test_a_package_without_its_digest_is_refused(tmp_path: Path, digest: str) -> None:
+def test_package_with_a_missing_or_wrong_digest_is_rejected(tmp_path: Path, digest: str) -> None:
     package = tmp_path / "grafana.deb"
     package.write_bytes(b"not the promised one")
     play = {

@@ -54,8 +54,8 @@ SERIES = (
     'node_disk_written_bytes_total{node="n1",device="vda"}',
     'node:disk_busy:ratio_rate5m{node="n1",device="vda"}',
 )
-"""Each of these rises by one per minute. Those in STILL are constant."""
-STILL = {
+"""Each of these rises by one per minute. Those in CONSTANT are constant."""
+CONSTANT = {
     f"langflow_ha_gpu_up{{{CARD}}}": 0,
     'node_systemd_unit_state{job="units",node="n1",name="x.service",state="failed"}': 1,
 }
@@ -73,7 +73,7 @@ def marked() -> list[str]:
     ]
 
 
-def asked(samples: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def result_checks(samples: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """Return a check for each query of whether it has any result."""
     return [
         {"expr": f"count({expression}) > bool 0", "eval_time": "30m", "exp_samples": samples}
@@ -81,14 +81,14 @@ def asked(samples: list[dict[str, Any]]) -> list[dict[str, Any]]:
     ]
 
 
-def test_they_are_empty_until_there_is_something_to_show(tmp_path: Path) -> None:
+def test_marked_panels_are_empty_without_data_and_filled_with_data(tmp_path: Path) -> None:
     """A panel that fails the first half has an outdated mark; one that fails the second would never show anything."""
-    made_up = [{"series": name, "values": "1+1x60"} for name in SERIES]
-    made_up += [{"series": name, "values": f"{value}+0x60"} for name, value in STILL.items()]
+    synthetic = [{"series": name, "values": "1+1x60"} for name in SERIES]
+    synthetic += [{"series": name, "values": f"{value}+0x60"} for name, value in CONSTANT.items()]
     found = [{"labels": "{}", "value": 1}]
     cases = [
-        {"interval": "1m", "input_series": [], "promql_expr_test": asked([])},
-        {"interval": "1m", "input_series": made_up, "promql_expr_test": asked(found)},
+        {"interval": "1m", "input_series": [], "promql_expr_test": result_checks([])},
+        {"interval": "1m", "input_series": synthetic, "promql_expr_test": result_checks(found)},
     ]
     file = tmp_path / "panels.yml"
     file.write_text(yaml.safe_dump({"tests": cases}))

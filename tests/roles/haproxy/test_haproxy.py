@@ -25,14 +25,14 @@ def only(lines: list[str], *words: str) -> list[str]:
     return [line for line in lines if line.startswith(words)]
 
 
-def test_a_kernel_without_ipv6_is_not_asked_for_it() -> None:
+def test_ipv6_is_bound_only_if_the_kernel_supports_it() -> None:
     """With `ipv6.disable=1`, HAProxy would fail to start on an IPv6 bind."""
     for there in (True, False):
         edge = sections(__haproxy_ipv6={"stat": {"exists": there}})["edge"]
         assert bool(only(edge, "bind [::]")) == there
 
 
-def test_a_percentage_is_of_a_weight_that_has_percents() -> None:
+def test_servers_have_weight_100_so_percentages_do_not_round_to_zero() -> None:
     """With HAProxy's default weight of 1, every percentage below 100 rounds to 0 and stops all traffic."""
     for backend in BACKENDS:
         (defaults,) = only(sections()[backend], "default-server weight")
@@ -41,7 +41,7 @@ def test_a_percentage_is_of_a_weight_that_has_percents() -> None:
         )
 
 
-def test_every_backend_asks_the_agents() -> None:
+def test_servers_have_agent_checks_unless_the_agent_port_is_zero() -> None:
     found = sections()
     agent = "agent-check agent-port 7951 agent-inter 1000ms id 3"
     assert only(found["langflow"], "server n3") == [f"server n3 192.0.2.13:7860 check {agent}"]
@@ -53,7 +53,7 @@ def test_every_backend_asks_the_agents() -> None:
     assert not [line for name in BACKENDS for line in without[name] if "agent" in line]
 
 
-def test_while_a_node_has_a_part_of_its_share_requests_are_dealt_out_by_weight() -> None:
+def test_requests_are_balanced_by_weight_while_a_node_has_a_reduced_share() -> None:
     found = sections()
     assert only(found["edge"], "acl shared_by_weight") == [
         f"acl shared_by_weight srv_uweight(langflow/{n}) 1:99" for n in ("n1", "n2", "n3")
@@ -73,14 +73,14 @@ def test_while_a_node_has_a_part_of_its_share_requests_are_dealt_out_by_weight()
     assert set(balance.values()) == {"leastconn"}
 
 
-def test_who_has_a_node_keeps_it_and_nobody_else_gets_one() -> None:
+def test_weighted_backend_persists_only_requests_that_need_stickiness() -> None:
     weighted, sticky = (sections()[name] for name in ("langflow_weighted", "langflow_sticky"))
     assert only(weighted, "cookie") == only(sticky, "cookie") != []
     assert only(weighted, "ignore-persist") == ["ignore-persist unless { var(txn.same_server) -m bool }"]  # fmt: skip
     assert "http-request set-var(txn.same_server) bool(true) if wants_same_server" in sections()["edge"]  # fmt: skip
 
 
-def test_a_request_that_names_its_node_gets_it_unless_that_is_drained() -> None:
+def test_node_header_selects_that_node_unless_it_is_drained() -> None:
     found = sections()
     assert "http-request set-var(txn.node) req.hdr(x-langflow-node)" in found["edge"]
     for backend in BACKENDS:

@@ -82,12 +82,12 @@ def test_a_standing_api_queue_sheds_runs_and_api_requests_but_not_logins(tmp_pat
         assert {request.result().status_code for request in waiting} == {200}
 
 
-def test_the_limit_has_an_upper_bound(tmp_path):
+def test_admission_limit_is_capped_by_max_in_flight(tmp_path):
     with edge(tmp_path, haproxy_admission_max_in_flight=5) as found:
         until(lambda: limit(found) == 5, "the limit is the bound")
 
 
-def test_it_can_be_turned_off(tmp_path):
+def test_admission_control_can_be_turned_off(tmp_path):
     with edge(tmp_path, haproxy_admission_control=False) as found:
         assert found.client.post("/api/v1/webhook/some-flow", json={}).status_code == 200
         assert limit(found) == 0

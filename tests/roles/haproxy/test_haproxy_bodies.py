@@ -78,14 +78,14 @@ def test_a_body_within_the_limits_arrives_whole(limited, size, token, chunked):
     ("length", "token", "expected"),
     [(SMALL + 1, "", 413), (SMALL + 1, "Bearer expired", 401), (LARGEST + 1, TOKEN, 413)],
 )
-def test_an_announced_body_past_a_limit_never_reaches_langflow(limited, length, token, expected):
+def test_content_length_over_a_limit_is_rejected_before_langflow(limited, length, token, expected):
     before = limited.langflow.seen[UPLOAD]
     assert status(begin(limited, length, 20_000, token)) == expected
     assert limited.langflow.seen[UPLOAD] == before
 
 
 @pytest.mark.parametrize(("most", "token"), [(SMALL, ""), (SMALL, "Bearer x"), (LARGEST, TOKEN)])
-def test_a_body_without_a_length_is_ended_at_the_limit(tmp_path, most, token):
+def test_chunked_body_is_cut_off_at_the_limit(tmp_path, most, token):
     with edge(tmp_path, **LIMITS) as found:
         for size in (most + 1, 3 * most):
             assert status(begin(found, None, size, token)) == 413
@@ -107,7 +107,7 @@ def test_large_uploads_are_limited_in_total_and_free_their_share(tmp_path):
         assert [status(link) for link in again] == [200, 200]
 
 
-def test_slow_bodies_are_ended(tmp_path):
+def test_slow_bodies_time_out_with_408(tmp_path):
     with edge(tmp_path, haproxy_body_timeout_seconds=1) as found:
         short, long = begin(found, 99, 1), begin(found, 90_000, 40_000)
         while not select.select([long], [], [], 0.2)[0]:
@@ -116,7 +116,7 @@ def test_slow_bodies_are_ended(tmp_path):
         assert found.langflow.seen[UPLOAD] == 1
 
 
-def test_the_answer_may_take_longer_than_the_body_may(tmp_path):
+def test_body_timeout_does_not_apply_to_the_response(tmp_path):
     with edge(tmp_path, haproxy_body_timeout_seconds=1) as found:
         found.langflow.model_answers.clear()
         Timer(4, found.langflow.model_answers.set).start()
@@ -141,7 +141,7 @@ def test_connections_are_limited_per_address(tmp_path, unlimited, expected):
         assert status(begin(found, 1, 1)) == expected
 
 
-def test_a_websocket_is_no_body(limited):
+def test_websocket_traffic_is_exempt_from_the_body_limit(limited):
     with connect(limited) as link:
         link.sendall(
             b"GET /api/v1/voice/ws HTTP/1.1\r\nhost: x\r\nconnection: upgrade\r\nupgrade: echo\r\n\r\n"

@@ -12,23 +12,23 @@ import pytest
 from tests.support.real_haproxy import ENDLESS, edge, servers_command
 
 
-def test_a_stream_without_end_does_not_hold_a_drain_for_ever(
+def test_drain_closes_an_endless_stream_after_the_timeout(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with edge(tmp_path) as found, found.client.stream("GET", ENDLESS) as stream:
         heartbeats = stream.iter_raw()
         assert any(b"heartbeat" in piece for piece in heartbeats)
         assert found.command.main(["drain", "n1", "0.5"]) == 0
-        said = capsys.readouterr()
-        assert json.loads(said.out) == {"changed": True}
-        assert said.err == "n1: closed 1 sessions still open after 0.5 s\n"
+        output = capsys.readouterr()
+        assert json.loads(output.out) == {"changed": True}
+        assert output.err == "n1: closed 1 sessions still open after 0.5 s\n"
         list(heartbeats)  # The stream has been closed.
         # No connection is left, so a second run prints and changes nothing.
         assert found.command.main(["drain", "n1", "5"]) == 0
         assert capsys.readouterr() == ('{"changed": false}\n', "")
 
 
-def test_what_ends_in_time_ends_by_itself(
+def test_drain_lets_a_request_finish_within_the_timeout(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with edge(tmp_path) as found, ThreadPoolExecutor() as pool:
@@ -45,7 +45,7 @@ def test_what_ends_in_time_ends_by_itself(
 
 
 @pytest.mark.parametrize("killed", [False, True])
-def test_one_that_is_stopped_is_told_from_one_that_refuses(
+def test_stopped_haproxy_has_a_different_exit_code_from_other_errors(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], killed: bool
 ) -> None:
     path = tmp_path / "admin.sock"

@@ -43,7 +43,7 @@ def test_the_start_page_is_cached_by_the_balancer_but_not_by_browsers(three):
     assert seen(three, "/") < 5
 
 
-def test_the_start_page_is_not_kept_in_place_of_a_missing_asset(three):
+def test_start_page_served_for_a_missing_asset_is_not_cached(three):
     """During an upgrade, a node of the old version does not have the new version's files."""
     for _ in range(2):
         assert three.client.get("/assets/new-12345678.js").headers["cache-control"] == "no-store"

@@ -11,7 +11,7 @@ import httpx
 from tests.support.real_haproxy import edge
 
 
-def test_the_health_agent_is_answered_while_users_fill_the_edge(tmp_path: Path) -> None:
+def test_liveness_endpoint_responds_while_clients_exhaust_maxconn(tmp_path: Path) -> None:
     """Without an answer the VIP would move, the clients with it, and the next balancer would be full."""
     most = 4
     with edge(tmp_path, haproxy_maxconn=most) as found, ExitStack() as clients:

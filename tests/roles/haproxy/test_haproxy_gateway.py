@@ -153,14 +153,14 @@ def test_a_token_has_one_counter_wherever_it_is_sent(limited: Edge) -> None:
     assert statuses(limited, 1, bearer(mine) | {"x-api-key": "sk-unused"}) == [429]
 
 
-def test_a_busy_key_costs_its_neighbour_nothing(limited: Edge) -> None:
+def test_rate_limited_key_does_not_block_another_key_at_the_same_address(limited: Edge) -> None:
     address, placeholder = next(ADDRESSES), bearer("placeholder")
     busy = statuses(limited, 9, placeholder | {"x-api-key": "sk-busy"}, RUN, at=address)
     assert busy == [200] * 3 + [429] * 6
     assert statuses(limited, 2, placeholder | {"x-api-key": "sk-quiet"}, RUN, address) == [200, 200]
 
 
-def test_own_nodes_have_no_limit_and_an_office_only_that_per_credential(limited: Edge) -> None:
+def test_nodes_are_exempt_and_unlimited_networks_keep_the_credential_limit(limited: Edge) -> None:
     assert statuses(limited, 7, {"x-api-key": "sk-probe"}, at=OWN) == [200] * 7
     assert statuses(limited, 7, at=OFFICE) == [200] * 7
     assert statuses(limited, 4, {"x-api-key": "sk-office"}, at=OFFICE) == [200] * 3 + [429]
@@ -204,7 +204,7 @@ def test_a_client_that_obeys_retry_after_is_served(tmp_path: Path, tls: Path) ->
         assert statuses(site, 1, key) == [200]
 
 
-def test_the_next_owner_of_the_vip_knows_the_counts(tmp_path: Path, tls: Path) -> None:
+def test_counters_are_replicated_to_the_next_vip_owner(tmp_path: Path, tls: Path) -> None:
     ports = {"n1": free_port(), "n2": free_port()}
 
     def member(name: str, other: str) -> AbstractContextManager[Edge]:
@@ -245,7 +245,7 @@ def test_the_counts_survive_a_reload(tmp_path: Path, tls: Path) -> None:
                 new.terminate()
 
 
-def test_the_port_of_the_counters_needs_a_node_certificate(limited: Edge) -> None:
+def test_counter_sync_port_requires_a_client_certificate(limited: Edge) -> None:
     text = (limited.log.parent / "haproxy.cfg").read_text()
     (port,) = re.findall(r"peers gateway\n +bind 127.0.0.1:(\d+)", text)
     context = ssl.create_default_context()

@@ -21,14 +21,14 @@ def held(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Edge]:
         yield found
 
 
-def asked(pool: ThreadPoolExecutor, found: Edge, path: str = API) -> Future[httpx.Response]:
+def post_async(pool: ThreadPoolExecutor, found: Edge, path: str = API) -> Future[httpx.Response]:
     return pool.submit(found.client.post, path, json={})
 
 
-def test_requests_to_the_api_wait_until_they_are_let_go(held: Edge) -> None:
+def test_api_requests_are_queued_until_the_hold_is_released(held: Edge) -> None:
     with ThreadPoolExecutor() as pool:
         held.command.hold(10)
-        waiting = [asked(pool, held) for _ in range(3)]
+        waiting = [post_async(pool, held) for _ in range(3)]
         assert held.client.get("/a/page").status_code == 200
         time.sleep(0.3)
         assert not any(request.done() for request in waiting)
@@ -36,17 +36,17 @@ def test_requests_to_the_api_wait_until_they_are_let_go(held: Edge) -> None:
         assert [request.result(5).status_code for request in waiting] == [200] * 3
 
 
-def test_a_hold_that_nobody_ends_is_over_by_itself(held: Edge) -> None:
-    begun = time.monotonic()
+def test_hold_expires_if_it_is_not_released(held: Edge) -> None:
+    started = time.monotonic()
     held.command.hold(0.5)
     assert held.client.post(API, json={}).status_code == 200
-    assert 0.4 < time.monotonic() - begun < 5
+    assert 0.4 < time.monotonic() - started < 5
 
 
-def test_it_ends_when_langflow_was_not_ready_and_is_again(held: Edge) -> None:
+def test_hold_ends_when_langflow_becomes_ready_again(held: Edge) -> None:
     with ThreadPoolExecutor() as pool:
         held.command.hold(30)
-        waiting = asked(pool, held)
+        waiting = post_async(pool, held)
         held.langflow.ready = False
         while "DOWN" not in held.command.servers("n1")["langflow"]["status"]:
             time.sleep(0.05)
@@ -57,7 +57,7 @@ def test_it_ends_when_langflow_was_not_ready_and_is_again(held: Edge) -> None:
 
 
 @pytest.mark.parametrize("seconds", ["-1", "31", "soon"])
-def test_a_hold_without_a_bound_is_refused(held: Edge, seconds: str) -> None:
+def test_hold_rejects_an_invalid_duration(held: Edge, seconds: str) -> None:
     assert "0 to 30" in held.command.ask(f"hold requests {seconds}")
 
 
@@ -69,7 +69,7 @@ def lose_primary(found: Edge) -> None:
 def test_writes_wait_for_the_next_primary_and_run_once(tmp_path: Path) -> None:
     with edge(tmp_path, haproxy_database_wait_seconds=30) as found, ThreadPoolExecutor() as pool:
         lose_primary(found)
-        waiting = [asked(pool, found) for _ in range(3)]
+        waiting = [post_async(pool, found) for _ in range(3)]
         assert found.client.get("/a/page").status_code == 200
         time.sleep(0.3)
         assert found.langflow.seen[API] == 0
@@ -78,7 +78,7 @@ def test_writes_wait_for_the_next_primary_and_run_once(tmp_path: Path) -> None:
         assert found.langflow.seen[API] == 3
 
 
-def test_the_wait_for_a_primary_is_bounded_in_time(tmp_path: Path) -> None:
+def test_wait_for_a_primary_times_out_with_503(tmp_path: Path) -> None:
     with edge(tmp_path, haproxy_database_wait_seconds=1) as found:
         lose_primary(found)
         answer = found.client.post(API, json={})
@@ -86,17 +86,17 @@ def test_the_wait_for_a_primary_is_bounded_in_time(tmp_path: Path) -> None:
         assert found.langflow.seen[API] == 0
 
 
-def test_the_wait_for_a_primary_is_bounded_in_number(tmp_path: Path) -> None:
+def test_requests_over_the_waiting_limit_get_503(tmp_path: Path) -> None:
     settings = {"haproxy_database_wait_seconds": 30, "haproxy_max_waiting_requests": 2}
     with edge(tmp_path, **settings) as found, ThreadPoolExecutor(5) as pool:
         lose_primary(found)
-        requests = [asked(pool, found) for _ in range(5)]
+        requests = [post_async(pool, found) for _ in range(5)]
         until(lambda: sum(request.done() for request in requests) >= 3, "the surplus is shed")
         found.langflow.primary = True
         assert sorted(r.result().status_code for r in requests) == [200, 200, 503, 503, 503]
 
 
-def test_a_balancer_that_reaches_no_local_proxy_goes_on_serving(tmp_path: Path) -> None:
+def test_balancer_keeps_serving_if_no_backend_proxy_is_reachable(tmp_path: Path) -> None:
     with edge(
         tmp_path, haproxy_database_probe_port=free_port(), haproxy_database_wait_seconds=1
     ) as found:

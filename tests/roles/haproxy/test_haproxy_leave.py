@@ -17,7 +17,7 @@ def found(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Edge]:
         yield running
 
 
-def test_answers_close_their_connections_for_a_while(found: Edge) -> None:
+def test_responses_have_connection_close_while_leaving(found: Edge) -> None:
     assert "connection" not in found.client.get("/x").headers
     found.command.order("leave clients 30")
     assert found.client.get("/x").headers["connection"] == "close"
@@ -25,7 +25,9 @@ def test_answers_close_their_connections_for_a_while(found: Edge) -> None:
     assert "connection" not in found.client.get("/x").headers
 
 
-def test_it_waits_for_what_is_in_flight(found: Edge, capsys: pytest.CaptureFixture[str]) -> None:
+def test_leave_waits_for_requests_in_flight(
+    found: Edge, capsys: pytest.CaptureFixture[str]
+) -> None:
     found.langflow.delay_s = 1
     with ThreadPoolExecutor() as pool:
         request = pool.submit(found.client.post, "/api/v1/run/x", json={})
@@ -36,16 +38,18 @@ def test_it_waits_for_what_is_in_flight(found: Edge, capsys: pytest.CaptureFixtu
     assert capsys.readouterr().err == ""
 
 
-def test_what_has_no_end_is_not_waited_for(found: Edge, capsys: pytest.CaptureFixture[str]) -> None:
+def test_leave_stops_waiting_for_an_endless_stream_at_the_timeout(
+    found: Edge, capsys: pytest.CaptureFixture[str]
+) -> None:
     with found.client.stream("GET", ENDLESS) as stream:
         heartbeats = stream.iter_raw()
         assert any(b"heartbeat" in piece for piece in heartbeats)
-        begun = time.monotonic()
+        started = time.monotonic()
         assert found.command.main(["leave", "0.3"]) == 0
-        assert time.monotonic() - begun >= 0.3
+        assert time.monotonic() - started >= 0.3
     assert capsys.readouterr().err == "1 requests still in flight after 0.3 s\n"
 
 
 @pytest.mark.parametrize("seconds", ["-1", "31", "soon"])
-def test_a_goodbye_without_a_bound_is_refused(found: Edge, seconds: str) -> None:
+def test_leave_rejects_an_invalid_duration(found: Edge, seconds: str) -> None:
     assert "0 to 30" in found.command.ask(f"leave clients {seconds}")

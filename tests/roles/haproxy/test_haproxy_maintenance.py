@@ -14,35 +14,35 @@ from tests.support.real_haproxy import edge
 BUILD = "/api/v1/build/some-flow/flow"
 
 
-class _Word(BaseRequestHandler):
+class _AgentHandler(BaseRequestHandler):
     def handle(self) -> None:
         assert isinstance(self.server, Agent)
-        self.request.sendall(self.server.word)
+        self.request.sendall(self.server.response)
 
 
 class Agent(ThreadingTCPServer):
     """A fake responder for HAProxy's agent check."""
 
-    word = b"up 100%\n"
+    response = b"up 100%\n"
 
 
 @contextmanager
 def agent() -> Iterator[Agent]:
-    with Agent(("127.0.0.1", 0), _Word) as server:
+    with Agent(("127.0.0.1", 0), _AgentHandler) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         yield server
         server.shutdown()
 
 
-def test_it_gets_no_new_builds_and_keeps_those_that_it_has(tmp_path: Path) -> None:
+def test_node_in_maintenance_serves_sticky_builds_but_no_new_ones(tmp_path: Path) -> None:
     with (
-        agent() as told,
+        agent() as responder,
         edge(
-            tmp_path, haproxy_agent_port=told.server_address[1], haproxy_agent_inter_ms=100
+            tmp_path, haproxy_agent_port=responder.server_address[1], haproxy_agent_inter_ms=100
         ) as found,
     ):
         assert found.client.post(BUILD, json={}).cookies["LANGFLOW_NODE"] == "n1"
-        told.word = b"up 0%\n"
+        responder.response = b"up 0%\n"
         end = time.monotonic() + 10
         while any(row["weight"] != "0" for row in found.command.servers("n1").values()):
             assert time.monotonic() < end, "a backend does not ask the agent"

@@ -158,7 +158,7 @@ def test_full_runners_shed_their_runs_and_nothing_else(tmp_path):
         assert found.stats("langflow_shed_runner", "BACKEND")["econ"] != "0"
 
 
-def test_editors_and_workers_fall_back_to_runners_and_runners_to_nobody(tmp_path):
+def test_editors_and_workers_fall_back_to_runners_but_runners_have_no_fallback(tmp_path):
     with pooled(tmp_path, SMALL | {"worker": ["w1"]}) as found:
         stop(found, "worker", "w1")
         assert node_of(found, "POST", WORKFLOWS, json=BACKGROUND) == "r1"
@@ -170,14 +170,14 @@ def test_editors_and_workers_fall_back_to_runners_and_runners_to_nobody(tmp_path
         assert node_of(found, "POST", RUN) == "503"
 
 
-def test_runners_fall_back_to_editors_if_asked(tmp_path):
+def test_runners_fall_back_to_editors_if_enabled(tmp_path):
     with pooled(tmp_path, SMALL, haproxy_runs_on_editors=True) as found:
         assert node_of(found, "POST", WORKFLOWS, json=BACKGROUND) == "r1"
         stop(found, "runner", "r1")
         assert node_of(found, "POST", RUN) == "e1"
 
 
-def test_a_drain_covers_the_pool_and_knows_its_last_member(tmp_path, capsys):
+def test_drain_covers_the_pool_and_spare_rejects_its_last_member(tmp_path, capsys):
     with pooled(tmp_path) as found:
         command = found.command.main
         with found.client.stream("GET", ENDLESS, headers={"x-langflow-node": "r1"}):
@@ -200,5 +200,5 @@ def test_a_drain_covers_the_pool_and_knows_its_last_member(tmp_path, capsys):
         until(lambda: node_of(found, "POST", WORKFLOWS, json=BACKGROUND) == "w1", "w1 is back")
 
 
-def test_a_site_without_pools_has_no_trace_of_them():
+def test_site_without_pools_has_no_pool_rules():
     assert not re.search(r"txn\.pool|_editor|_runner|_worker", rendered())

@@ -12,7 +12,7 @@ import pytest
 
 from tests.support.real_haproxy import edge, free_port
 
-WAF, OUTER_WAF, TCP_PROXY, STRANGER = "127.0.1.1", "198.51.100.1", "127.0.2.1", "127.0.3.1"
+WAF, OUTER_WAF, TCP_PROXY, UNTRUSTED = "127.0.1.1", "198.51.100.1", "127.0.2.1", "127.0.3.1"
 USER, OPERATOR = "203.0.113.7", "192.0.2.7"
 LIMIT = 3
 
@@ -73,8 +73,8 @@ def client_seen(found, answer):
         (WAF, "", [OPERATOR, USER], USER),
         (WAF, "", [f"{OPERATOR}, {USER}, {OUTER_WAF}"], USER),
         (WAF, "", [f"{OPERATOR}, {OPERATOR}, unknown"], WAF),
-        (STRANGER, "", [OPERATOR], STRANGER),
-        (STRANGER, "", [f"{OPERATOR}, {WAF}"], STRANGER),
+        (UNTRUSTED, "", [OPERATOR], UNTRUSTED),
+        (UNTRUSTED, "", [f"{OPERATOR}, {WAF}"], UNTRUSTED),
         (TCP_PROXY, USER, [OPERATOR], USER),
         (TCP_PROXY, OUTER_WAF, [USER], USER),
     ],
@@ -90,7 +90,7 @@ def test_each_request_on_a_proxys_connection_has_its_own_client(behind):
     assert seen == [OPERATOR, USER, WAF]
 
 
-@pytest.mark.parametrize(("peer", "announced"), [(STRANGER, USER), (WAF, USER), (TCP_PROXY, "")])
+@pytest.mark.parametrize(("peer", "announced"), [(UNTRUSTED, USER), (WAF, USER), (TCP_PROXY, "")])
 def test_the_proxy_protocol_is_for_the_listed_peers_only(behind, peer, announced):
     with pytest.raises((ssl.SSLError, ConnectionError)):
         connect(behind, peer, announced)
@@ -108,7 +108,7 @@ def test_the_redirect_to_https_accepts_the_proxy_protocol(behind):
         (WAF, "", f"{OPERATOR}, {USER}", 403),
         (TCP_PROXY, OPERATOR, USER, 401),
         (TCP_PROXY, USER, OPERATOR, 403),
-        (STRANGER, "", OPERATOR, 403),
+        (UNTRUSTED, "", OPERATOR, 403),
     ],
 )
 def test_the_status_page_asks_only_operators_for_a_password(

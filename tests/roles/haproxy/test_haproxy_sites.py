@@ -174,7 +174,9 @@ def test_the_status_page_stays_local(sites: Pair) -> None:
     assert sites[1].line_of(answer.headers["x-trace-id"])["backend"] == "status_page"
 
 
-def test_the_port_requires_a_certificate_of_the_ca(sites: Pair, tls: Path, tmp_path: Path) -> None:
+def test_peer_port_requires_a_certificate_from_the_ca(
+    sites: Pair, tls: Path, tmp_path: Path
+) -> None:
     with peer_client(sites[1], tls) as client:
         assert client.get(API).status_code == 200
     for certificate in (None, node_certificate(tmp_path)):
@@ -249,6 +251,6 @@ def test_proxies_in_front_do_not_change_the_port_between_the_sites(tmp_path: Pat
         assert link.recv(12) == b"HTTP/1.1 200"
 
 
-def test_an_unpaired_site_has_none_of_this() -> None:
+def test_unpaired_site_has_no_forwarding_rules() -> None:
     text = rendered()
     assert [word for word in ("peer_site", "site-health", "!forwarded") if word in text] == []

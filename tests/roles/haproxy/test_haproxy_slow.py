@@ -8,15 +8,15 @@ from pathlib import Path
 from tests.support.real_haproxy import Edge, edge
 
 
-def _out(found: Edge) -> bool:
+def _is_down(found: Edge) -> bool:
     return "DOWN" in found.command.servers("n1")["langflow"]["status"]
 
 
-def test_users_are_served_late_when_no_langflow_answers_in_time(tmp_path: Path) -> None:
+def test_requests_are_served_when_every_readiness_check_times_out(tmp_path: Path) -> None:
     with edge(tmp_path, haproxy_check_timeout_ms=200) as found:
         found.langflow.delay_s = 0.6
         end = time.monotonic() + 10
-        while not _out(found):
+        while not _is_down(found):
             assert time.monotonic() < end, "the readiness check has more patience than it should"
             time.sleep(0.05)
         # This is long enough for the other check to exceed a 200 ms timeout too.

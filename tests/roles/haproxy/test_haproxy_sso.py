@@ -19,13 +19,13 @@ COOKIE = "__Host-langflow_sso"
 SESSION = {"cookie": f"a=1; {COOKIE}_0=good; {COOKIE}_1=rest; b=2"}
 PAGE = {"accept": "text/html,*/*"}
 RENEWED = [f"{COOKIE}_{n}={'x' * 3900}; Path=/; Secure" for n in range(3)]
-ASKED: Counter[str] = Counter()
+AUTH_REQUESTS: Counter[str] = Counter()
 
 
 class Proxy(BaseHTTPRequestHandler):
     def do_GET(self) -> None:
         session = self.headers.get("cookie", "").partition(";")[0].partition("=")[2]
-        ASKED[session] += 1
+        AUTH_REQUESTS[session] += 1
         status = {"good": 202, "old": 202, "broken": 500}.get(session, 401)
         self.send_response(status if self.path == "/oauth2/auth" else 302)
         if status == 202:
@@ -75,7 +75,7 @@ def test_open_pages_need_no_session(site: Edge, path: str) -> None:
     assert site.client.get(path, headers=PAGE).status_code == 200
 
 
-def test_langflow_gets_the_token_and_neither_the_session_nor_a_named_user(site: Edge) -> None:
+def test_langflow_gets_the_token_but_no_session_cookie_or_forged_user_header(site: Edge) -> None:
     forged = {"x-forwarded-user": "admin", "x-auth-request-email": "admin@example.org"}
     seen = site.client.get("/api/v1/flows", headers=SESSION | forged).json()
     assert (seen["authorization"], seen["cookie"]) == (TOKEN, "a=1; b=2")
@@ -89,7 +89,7 @@ def test_another_credential_takes_precedence(site: Edge, own: dict[str, str]) ->
     assert "authorization" not in site.client.get("/api/v1/flows", headers=SESSION | own).json()
 
 
-def test_a_tenant_is_exempt(site: Edge) -> None:
+def test_tenant_is_exempt_from_single_sign_on(site: Edge) -> None:
     tenant = {"host": "acme.test"}
     for path in ("/flows", "/oauth2/start"):
         assert site.client.get(path, headers=PAGE | tenant).headers["x-node"] == "n1"
@@ -103,7 +103,7 @@ def test_only_the_sign_in_reaches_oauth2_proxy(site: Edge) -> None:
     assert TOKEN not in answer.text
 
 
-def test_a_session_is_a_login_for_a_large_body(site: Edge) -> None:
+def test_session_authorizes_a_large_upload(site: Edge) -> None:
     answer = site.client.post("/api/v2/files", headers=SESSION, content=b"x" * 200_000)
     assert answer.headers["x-received"] == "200000"
 
@@ -113,7 +113,7 @@ def test_concurrent_requests_share_one_renewal_even_with_large_answers(site: Edg
     with ThreadPoolExecutor(6) as pool:
         answers = list(pool.map(lambda _: site.client.get("/api/x", headers=headers), range(12)))
     assert [answer.headers.get_list("set-cookie") for answer in answers] == [RENEWED] * 12
-    assert ASKED["old"] == 1
+    assert AUTH_REQUESTS["old"] == 1
 
 
 def test_the_cached_start_page_holds_no_session(site: Edge) -> None:
@@ -133,5 +133,5 @@ def test_the_editor_can_refresh_and_log_out(site: Edge) -> None:
     assert site.client.get("/api/v1/users/whoami", headers=late).status_code == 403
 
 
-def test_a_failure_of_oauth2_proxy_logs_nobody_out(site: Edge) -> None:
+def test_oauth2_proxy_failure_returns_503_instead_of_a_logout(site: Edge) -> None:
     assert site.client.get("/api/x", headers={"cookie": f"{COOKIE}=broken"}).status_code == 503

@@ -67,10 +67,12 @@ def test_a_tenant_does_not_fill_the_cache_of_another(site):
     assert [sum(n.seen[SCRIPT_PATH] for n in nodes) for nodes in (fakes, balancer.nodes)] == [1, 1]
 
 
-def test_the_tenant_judges_the_login_of_a_large_body(site):
+def test_tenants_langflow_checks_the_login_of_a_large_upload(site):
     balancer, fakes = site
     headers = ACME | {"authorization": TOKEN}
     answer = balancer.client.post("/api/v1/files/x", headers=headers, content=b"x" * 2**25)
     assert answer.status_code == 200
-    asked = [sum(n.seen["/api/v1/users/whoami"] for n in ns) for ns in (fakes, balancer.nodes)]
-    assert asked == [1, 0]
+    login_checks = [
+        sum(n.seen["/api/v1/users/whoami"] for n in ns) for ns in (fakes, balancer.nodes)
+    ]
+    assert login_checks == [1, 0]

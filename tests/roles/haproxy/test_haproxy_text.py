@@ -13,16 +13,16 @@ from tests.support.real_haproxy import edge, free_port, rendered
 NAMES = ["lf1.corp.example.org", "LF_2", "192.0.2.13", "4"]
 
 
-def text(chance, alphabet=string.punctuation + " aä\t"):
-    return "".join(chance.choices(alphabet, k=chance.randint(8, 40)))
+def text(rng, alphabet=string.punctuation + " aä\t"):
+    return "".join(rng.choices(alphabet, k=rng.randint(8, 40)))
 
 
 @pytest.mark.parametrize("seed", range(4))
-def test_any_text_stays_text(tmp_path, seed):
-    chance = random.Random(seed)
-    user, password = text(chance).replace(":", ""), text(chance)
-    origins = [f"-{text(chance, string.punctuation)}" for _ in range(30)]
-    ancestor = text(chance, string.punctuation)
+def test_special_characters_in_settings_reach_haproxy_unchanged(tmp_path, seed):
+    rng = random.Random(seed)
+    user, password = text(rng).replace(":", ""), text(rng)
+    origins = [f"-{text(rng, string.punctuation)}" for _ in range(30)]
+    ancestor = text(rng, string.punctuation)
     with edge(
         tmp_path,
         haproxy_status_servers=[{"name": "n1", "address": "127.0.0.1"}],
@@ -33,7 +33,7 @@ def test_any_text_stays_text(tmp_path, seed):
         haproxy_stats_password=password,
         haproxy_cors_origins=origins,
         haproxy_frame_ancestors=[ancestor],
-        haproxy_trace_flows=[text(chance), f"/{text(chance)}", "-m", "a#b"],
+        haproxy_trace_flows=[text(rng), f"/{text(rng)}", "-m", "a#b"],
     ) as found:
         for tried, status_page, statistics in [(password, 308, 200), (password[:-1], 401, 401)]:
             assert found.client.get("/ha", auth=(user, tried)).status_code == status_page
@@ -46,7 +46,7 @@ def test_any_text_stays_text(tmp_path, seed):
         assert found.client.post("/api/v1/run/-m").json()["traceparent"].endswith("-01")
 
 
-def test_any_host_name_can_be_chosen_kept_and_drained(tmp_path):
+def test_any_host_name_works_for_routing_stickiness_and_draining(tmp_path):
     port = free_port()
     with edge(tmp_path, names=NAMES, haproxy_server_port=port) as found:
         for name in NAMES:
@@ -83,10 +83,10 @@ def test_haproxy_serves_after_its_state_file_was_damaged(tmp_path, damage):
 def test_the_timeouts_follow_the_longest_run():
     for run, expected in [(300, (330, 360, 3600)), (7200, (7230, 7260, 7230))]:
         lines = {line.strip() for line in rendered(haproxy_run_timeout_seconds=run).splitlines()}
-        silence, stop, tunnel = expected
+        idle, stop, tunnel = expected
         assert lines >= {
-            f"timeout client {silence}s",
-            f"timeout server {silence}s",
+            f"timeout client {idle}s",
+            f"timeout server {idle}s",
             f"hard-stop-after {stop}s",
             f"timeout tunnel {tunnel}s",
         }

@@ -45,7 +45,7 @@ def test_without_a_header_each_request_gets_a_trace_of_its_own(traced: Edge) -> 
         assert (line["trace_id"], line["sampled"], line["path"]) == (trace, flags, "/x")
 
 
-def test_the_share_is_decided_by_the_id(traced: Edge) -> None:
+def test_sampling_is_decided_by_the_trace_id(traced: Edge) -> None:
     seen = [sent(traced) for _ in range(300)]
     for trace, _, flags in seen:
         kept = int(trace[18:25], 16) >= 0.75 * 16**7
@@ -56,7 +56,7 @@ def test_the_share_is_decided_by_the_id(traced: Edge) -> None:
 
 @pytest.mark.parametrize("flags", ["00", "01"])
 @pytest.mark.parametrize("trace", [TRACE, LOW, HIGH])
-def test_a_clients_header_passes(traced: Edge, trace: str, flags: str) -> None:
+def test_valid_traceparent_is_passed_through(traced: Edge, trace: str, flags: str) -> None:
     header = f"00-{trace}-{SPAN}-{flags}"
     assert sent(traced, traceparent=header) == (trace, SPAN, flags)
     answer = traced.client.get("/x", headers={"traceparent": header, "tracestate": "a=b"})
@@ -77,7 +77,7 @@ def test_a_clients_header_passes(traced: Edge, trace: str, flags: str) -> None:
         "",
     ],
 )
-def test_what_is_none_is_replaced(traced: Edge, header: str) -> None:
+def test_invalid_traceparent_is_replaced(traced: Edge, header: str) -> None:
     trace, span, _ = sent(traced, traceparent=header)
     assert trace != TRACE
     assert span != SPAN
@@ -95,7 +95,7 @@ def test_what_is_none_is_replaced(traced: Edge, header: str) -> None:
         "/api/v2/workflows",
     ],
 )
-def test_named_flows_and_paths_are_always_recorded(traced: Edge, path: str) -> None:
+def test_listed_flows_and_paths_are_always_sampled(traced: Edge, path: str) -> None:
     assert {sent(traced, path)[2] for _ in range(12)} == {"01"}
     # The client did not sample, so the balancer becomes the parent.
     trace, span, flags = sent(traced, path, traceparent=f"00-{LOW}-{SPAN}-00")
@@ -105,18 +105,20 @@ def test_named_flows_and_paths_are_always_recorded(traced: Edge, path: str) -> N
 
 
 @pytest.mark.parametrize("path", ["/api/v1/run/wanted2", "/api/v1/files/5f1c", "/wanted"])
-def test_others_are_not(traced: Edge, path: str) -> None:
+def test_unlisted_paths_are_not_always_sampled(traced: Edge, path: str) -> None:
     assert sent(traced, path, traceparent=f"00-{LOW}-{SPAN}-00") == (LOW, SPAN, "00")
     assert "00" in {sent(traced, path)[2] for _ in range(40)}
 
 
 @pytest.mark.parametrize(("percent", "flags"), [(0, {"00"}), (100, {"01"})])
-def test_none_and_all(tmp_path: Path, percent: int, flags: set[str]) -> None:
+def test_0_percent_samples_no_request_and_100_percent_samples_all(
+    tmp_path: Path, percent: int, flags: set[str]
+) -> None:
     with edge(tmp_path, haproxy_trace_sample_percent=percent) as running:
         assert {sent(running)[2] for _ in range(40)} == flags
 
 
-def test_haproxy_takes_what_the_role_writes(tmp_path: Path) -> None:
+def test_haproxy_accepts_the_rendered_tracing_configuration(tmp_path: Path) -> None:
     done = checked(tmp_path, configuration(tmp_path, haproxy_trace_flows=["/only/paths"]))
     assert done.returncode == 0, done.stderr
     broken = configuration(tmp_path).replace("set-header traceparent", "set-headers traceparent")

@@ -15,7 +15,7 @@ SHOP = "https://shop.example.org"
 RUN = "/api/v1/run/some-flow"
 PREFLIGHT = {"access-control-request-method": "POST", "access-control-request-headers": "a,b"}
 # The request of LangFlow's chat widget.
-ASK = """async ([url, size, credentials]) => {
+FETCH = """async ([url, size, credentials]) => {
  try {
   const headers = {'content-type': 'application/json', 'x-api-key': 'key'};
   const answer = await fetch(url, {method: 'POST', headers, credentials, body: 'a'.repeat(size)});
@@ -31,7 +31,7 @@ def cors(answer):
     return {k: v for k, v in answer.headers.items() if k.startswith("access-control-allow-")}
 
 
-def test_only_the_listed_origins_may_read_and_only_the_api(tmp_path):
+def test_cors_allows_only_listed_origins_and_only_the_api(tmp_path):
     with edge(tmp_path, haproxy_cors_origins=[SHOP], haproxy_frame_ancestors=SHOP) as found:
         preflight = found.client.options(RUN, headers={"origin": SHOP, **PREFLIGHT})
         assert preflight.status_code == 204
@@ -98,21 +98,21 @@ def test_a_widget_in_chromium_reads_answers_and_the_balancers_errors(tmp_path, p
     ) as found:
         url = str(found.client.base_url)
 
-        def ask(path=RUN, size=2, credentials="omit"):
-            return page.evaluate(ASK, [url + path, size, credentials])
+        def fetch(path=RUN, size=2, credentials="omit"):
+            return page.evaluate(FETCH, [url + path, size, credentials])
 
         def framed():
             page.evaluate(FRAME, f"{url}/")
             return page.frames[-1].evaluate("location.href") == f"{url}/"
 
         page.goto(other)
-        assert (ask(), framed()) == ("TypeError", False)
+        assert (fetch(), framed()) == ("TypeError", False)
         page.goto(listed)
-        assert (ask(), framed()) == ([200, None], True)
-        assert ask(credentials="include") == "TypeError"
-        assert ask(size=3000) == [413, None]
+        assert (fetch(), framed()) == ([200, None], True)
+        assert fetch(credentials="include") == "TypeError"
+        assert fetch(size=3000) == [413, None]
         # A new path needs a new preflight request.
         with found.client.stream("GET", "/api/v1/webhook-events/x"):
-            assert ask(f"{RUN}-429") == [429, "5"]
+            assert fetch(f"{RUN}-429") == [429, "5"]
         assert found.command.main(["drain", "n1", "0"]) == 0
-        assert ask(f"{RUN}-503") == [503, "5"]
+        assert fetch(f"{RUN}-503") == [503, "5"]

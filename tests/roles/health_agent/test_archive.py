@@ -40,7 +40,7 @@ def test_the_wiring_packs_the_node_package_and_the_demo_watches_it() -> None:
     assert source in SOURCES
 
 
-def test_every_module_finds_all_it_needs_in_the_archive(tmp_path: Path) -> None:
+def test_every_module_imports_from_the_archive_alone(tmp_path: Path) -> None:
     files = (file.relative_to(SOURCE).with_suffix("") for file in SOURCE.rglob("[a-z]*.py"))
     modules = [".".join(("langflow_ha.node", *file.parts)) for file in files]
     loaded = run(tmp_path, "-c", f"import sys, {', '.join(modules)}; print(*sys.modules)")
@@ -60,7 +60,7 @@ def test_old_and_new_agents_can_start_the_share_worker(tmp_path: Path, module: s
     assert (tmp_path / "written").exists()
 
 
-def test_times_and_the_path_to_the_source_do_not_matter(tmp_path: Path) -> None:
+def test_archive_does_not_depend_on_timestamps_or_the_source_path(tmp_path: Path) -> None:
     shutil.copytree(SOURCE, tmp_path / "node", copy_function=shutil.copy)
     (tmp_path / "node/stale.pyc").touch()
     assert archive([f"{tmp_path}/node/runtime/.."]) == archive([str(SOURCE)])

@@ -62,7 +62,7 @@ def test_only_the_virtual_addresses_go_to_the_named_interface(named: str, carrie
 
 
 @pytest.mark.parametrize("count", [1, 2, 3, 5])
-def test_preflight_knows_the_priorities_that_the_role_gives(count: int) -> None:
+def test_preflight_computes_the_same_priorities_as_the_role(count: int) -> None:
     names = [f"n{place}" for place in range(count)]
     known = {"keepalived_base_priority": 0, "keepalived_members": [{"name": n} for n in names]}
     nodes = [Templar(DataLoader(), {**known, "keepalived_node_name": name}) for name in names]
@@ -70,7 +70,7 @@ def test_preflight_knows_the_priorities_that_the_role_gives(count: int) -> None:
     assert given == priorities_by_order(count)
 
 
-def test_both_addresses_leave_their_clients() -> None:
+def test_vip_leave_script_covers_the_ipv4_and_ipv6_vips() -> None:
     text = rendered("vip-leave.sh.j2", "")
     subprocess.run(["sh", "-n"], input=text, text=True, check=True)
     assert "elements = { 198.51.100.10 timeout 5s }" in text

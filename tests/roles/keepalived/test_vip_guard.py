@@ -43,7 +43,9 @@ guard = load()
         (None, False, False, 0),
     ],
 )
-def test_starting_weight(written: str | None, alive: bool, has_agent: bool, weight: int) -> None:
+def test_starting_weight_drops_the_bonus_and_distrusts_a_dead_agent(
+    written: str | None, alive: bool, has_agent: bool, weight: int
+) -> None:
     assert guard.starting_weight(written, alive, has_agent) == weight
 
 
@@ -56,7 +58,7 @@ def test_resignation_is_a_valid_vrrp3_advert_of_priority_zero() -> None:
     assert guard.checksum(pseudo + advert) == 0  # as a receiver checks it
 
 
-def test_the_starting_weight_goes_through_no_link(tmp_path: Path) -> None:
+def test_writing_the_starting_weight_does_not_follow_symlinks(tmp_path: Path) -> None:
     victim, weight = tmp_path / "shadow", tmp_path / "run/vip-weight"
     victim.write_text("root:secret")
     weight.parent.mkdir()
@@ -67,7 +69,7 @@ def test_the_starting_weight_goes_through_no_link(tmp_path: Path) -> None:
     assert (weight.read_text(), weight.is_symlink()) == ("0\n", False)
 
 
-def test_a_weight_is_read_from_files_alone(tmp_path: Path) -> None:
+def test_weight_is_read_only_from_regular_files(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("-254\n")
     (tmp_path / "link").symlink_to(tmp_path / "file")
     os.mkfifo(tmp_path / "pipe")
@@ -76,7 +78,7 @@ def test_a_weight_is_read_from_files_alone(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("there", ["file", "link", "pipe", "nothing"])
-def test_an_agent_that_ended_badly_leaves_an_unfit_node(tmp_path: Path, there: str) -> None:
+def test_killed_agent_leaves_the_unhealthy_weight(tmp_path: Path, there: str) -> None:
     victim, weight = tmp_path / "shadow", tmp_path / "vip-weight"
     victim.write_text("root:secret")
     if there == "file":

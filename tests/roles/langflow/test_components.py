@@ -22,7 +22,7 @@ def tool() -> ModuleType:
     return module
 
 
-def made(directory: Path, **files: str) -> Path:
+def write_files(directory: Path, **files: str) -> Path:
     for name, content in files.items():
         path = directory / name.replace("__", "/").replace("_py", ".py")
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -30,19 +30,20 @@ def made(directory: Path, **files: str) -> Path:
     return directory
 
 
-def test_the_same_files_are_the_same_digest_and_any_change_is_another(
-    tool: ModuleType, tmp_path: Path
-) -> None:
-    one = tool.digest(made(tmp_path / "1", tools__a_py=COMPONENT, tools__b_py=COMPONENT))
-    assert tool.digest(made(tmp_path / "2", tools__b_py=COMPONENT, tools__a_py=COMPONENT)) == one
-    changed = made(tmp_path / "3", tools__a_py=COMPONENT, tools__b_py="x = 2\n")
-    renamed = made(tmp_path / "4", tools__a_py=COMPONENT, tools__c_py=COMPONENT)
-    more = made(tmp_path / "5", tools__a_py=COMPONENT, tools__b_py=COMPONENT, tools__c_py="")
+def test_digest_is_stable_and_changes_with_any_file(tool: ModuleType, tmp_path: Path) -> None:
+    one = tool.digest(write_files(tmp_path / "1", tools__a_py=COMPONENT, tools__b_py=COMPONENT))
+    assert (
+        tool.digest(write_files(tmp_path / "2", tools__b_py=COMPONENT, tools__a_py=COMPONENT))
+        == one
+    )
+    changed = write_files(tmp_path / "3", tools__a_py=COMPONENT, tools__b_py="x = 2\n")
+    renamed = write_files(tmp_path / "4", tools__a_py=COMPONENT, tools__c_py=COMPONENT)
+    more = write_files(tmp_path / "5", tools__a_py=COMPONENT, tools__b_py=COMPONENT, tools__c_py="")
     assert len({one, tool.digest(changed), tool.digest(renamed), tool.digest(more)}) == 4
 
 
-def test_what_python_leaves_behind_does_not_count(tool: ModuleType, tmp_path: Path) -> None:
-    one = tool.digest(made(tmp_path, tools__a_py=COMPONENT))
+def test_digest_ignores_pycache(tool: ModuleType, tmp_path: Path) -> None:
+    one = tool.digest(write_files(tmp_path, tools__a_py=COMPONENT))
     (tmp_path / "tools/__pycache__").mkdir()
     (tmp_path / "tools/__pycache__/a.cpython-313.pyc").write_bytes(b"x")
     assert tool.digest(tmp_path) == one
@@ -56,19 +57,19 @@ def test_what_python_leaves_behind_does_not_count(tool: ModuleType, tmp_path: Pa
         ({"tools__a_py": "def"}, "a.py"),
     ],
 )
-def test_what_langflow_would_not_read_is_refused(
+def test_components_that_langflow_would_not_load_are_rejected(
     tool: ModuleType,
     tmp_path: Path,
     capsys: pytest.CaptureFixture[str],
     files: dict[str, str],
     words: str,
 ) -> None:
-    assert tool.main([str(made(tmp_path, **files))]) == 1
+    assert tool.main([str(write_files(tmp_path, **files))]) == 1
     assert words in capsys.readouterr().err
 
 
 def test_a_link_is_refused(tool: ModuleType, tmp_path: Path) -> None:
-    made(tmp_path, tools__a_py=COMPONENT)
+    write_files(tmp_path, tools__a_py=COMPONENT)
     (tmp_path / "tools/b.py").symlink_to("a.py")
     with pytest.raises(ValueError, match="is a link"):
         tool.digest(tmp_path)

@@ -33,10 +33,10 @@ def environment(**settings):
     return dict(entry.split("=", 1) for entry in printed.decode().split("\0") if entry)
 
 
-def test_any_text_stays_text():
-    chance = random.Random(28)
+def test_special_characters_in_environment_values_are_preserved():
+    rng = random.Random(28)
     alphabet = string.punctuation + '\\\\"$ an\nä\t'
-    texts = {f"TEXT_{n}": "".join(chance.choices(alphabet, k=n % 30)) for n in range(200)}
+    texts = {f"TEXT_{n}": "".join(rng.choices(alphabet, k=n % 30)) for n in range(200)}
     found = environment(langflow_extra_environment=texts)
     assert {name: found[name] for name in texts} == texts
 

@@ -30,7 +30,7 @@ class Langflow:
             if self.finishes:
                 await send({"type": "http.response.body"})
 
-    def ask(self, path="/health_check", method="GET", headers=None):
+    def fetch(self, path="/health_check", method="GET", headers=None):
         async def request():
             async with httpx.AsyncClient(transport=httpx.ASGITransport(self.served)) as client:
                 return await client.request(method, f"http://langflow{path}", headers=headers)
@@ -41,14 +41,14 @@ class Langflow:
 
 def test_a_result_is_shared_for_a_second_and_by_path():
     langflow = Langflow()
-    assert [langflow.ask(), langflow.ask("/health")] == [(200, "1"), (200, "2")]
+    assert [langflow.fetch(), langflow.fetch("/health")] == [(200, "1"), (200, "2")]
     langflow.now += 0.9
     langflow.status = 500
-    assert langflow.ask() == (200, "1")
+    assert langflow.fetch() == (200, "1")
     langflow.now += 0.2
-    assert [langflow.ask(), langflow.ask()] == [(500, "3"), (500, "4")]
+    assert [langflow.fetch(), langflow.fetch()] == [(500, "3"), (500, "4")]
     langflow.status = 200
-    assert langflow.ask() == (200, "5")
+    assert langflow.fetch() == (200, "5")
 
 
 @pytest.mark.parametrize(
@@ -62,8 +62,8 @@ def test_a_result_is_shared_for_a_second_and_by_path():
 )
 def test_other_requests_always_reach_langflow(other):
     langflow = Langflow()
-    langflow.ask()
-    assert [langflow.ask(**other), langflow.ask(**other)] == [(200, "2"), (200, "3")]
+    langflow.fetch()
+    assert [langflow.fetch(**other), langflow.fetch(**other)] == [(200, "2"), (200, "3")]
 
 
 def test_an_unfinished_response_is_not_shared():
@@ -72,7 +72,7 @@ def test_an_unfinished_response_is_not_shared():
     scope = {"type": "http", "method": "GET", "path": "/health_check", "headers": []}
     asyncio.run(langflow.served(scope, None, lambda _: asyncio.sleep(0)))
     langflow.finishes = True
-    assert langflow.ask() == (200, "2")
+    assert langflow.fetch() == (200, "2")
 
 
 def test_the_lifespan_reaches_langflow():

@@ -50,7 +50,9 @@ def bundle(tmp_path: Path, directory: Path | None = None, **change: Any) -> Path
         ({}, "failed"),  # this uv fails: the release must stay unmarked
     ],
 )
-def test_refusals(tmp_path: Path, change: dict[str, Any], words: str) -> None:
+def test_invalid_bundle_or_failed_install_leaves_the_release_incomplete(
+    tmp_path: Path, change: dict[str, Any], words: str
+) -> None:
     path = bundle(tmp_path, **change)
     release = tmp_path / "release"
     with pytest.raises(installer.BundleError, match=words):
@@ -92,7 +94,7 @@ def test_a_wrong_digest_touches_nothing(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["../outside", "/outside"])
-def test_nothing_leaves_the_directory(tmp_path: Path, name: str) -> None:
+def test_unpack_rejects_paths_outside_the_release_directory(tmp_path: Path, name: str) -> None:
     path = tmp_path / "bundle.tar"
     with tarfile.open(path, "w") as tar:
         tar.addfile(tarfile.TarInfo(name))

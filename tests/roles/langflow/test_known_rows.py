@@ -23,7 +23,7 @@ class Server:
     def __init__(self, missing: list[tuple[str, str]], refuses: str = "") -> None:
         self.missing = missing
         self.refuses = refuses
-        self.asked: list[str] = []
+        self.queries: list[str] = []
         self.closed = False
 
     def __enter__(self) -> Server:
@@ -36,7 +36,7 @@ class Server:
         return self
 
     def execute(self, query: str, values: Any = None) -> None:
-        self.asked.append(" ".join(query.split()))
+        self.queries.append(" ".join(query.split()))
         if self.refuses and query.lstrip().startswith(self.refuses):
             raise DatabaseError("permission\ndenied")
 
@@ -65,12 +65,12 @@ def run(script: ModuleType, server: Server, monkeypatch: pytest.MonkeyPatch) -> 
     return int(code)
 
 
-def test_nothing_is_done_where_all_is_there(
+def test_nothing_is_created_if_all_triggers_exist(
     script: ModuleType, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     server = Server([])
     assert run(script, server, monkeypatch) == 0
-    assert not [query for query in server.asked if query.startswith("CREATE")]
+    assert not [query for query in server.queries if query.startswith("CREATE")]
     assert capsys.readouterr() == ("", "")
 
 
@@ -79,12 +79,12 @@ def test_each_table_gets_its_trigger_on_its_own_key(
 ) -> None:
     server = Server([("transaction", "id"), ("vertex_build", "build_id")])
     assert run(script, server, monkeypatch) == 0
-    made = [query for query in server.asked if query.startswith("CREATE TRIGGER")]
+    made = [query for query in server.queries if query.startswith("CREATE TRIGGER")]
     assert ['ON "transaction"' in made[0], "('id')" in made[0]] == [True, True]
     assert ['ON "vertex_build"' in made[1], "('build_id')" in made[1]] == [True, True]
 
 
-def test_a_refusal_is_told_and_left_to_the_next_start(
+def test_database_error_is_reported_and_left_to_the_next_start(
     script: ModuleType, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     server = Server([("transaction", "id")], refuses="CREATE TRIGGER")

@@ -82,7 +82,9 @@ GOOD = {
         ({"revisions": ["zz"], "away": {"the queue": "closed"}}, 1, "revision zz"),
     ],
 )
-def test_decide(change: dict[str, object], code: int, words: str) -> None:
+def test_decide_allows_refuses_or_defers_the_start_with_a_reason(
+    change: dict[str, object], code: int, words: str
+) -> None:
     verdict = prestart.decide(prestart.Seen(**{**GOOD, **change}))
     assert verdict.code == code
     assert words in " ".join(verdict.lines)
@@ -110,24 +112,26 @@ def test_revisions_are_read_without_importing(tmp_path: Path) -> None:
     assert prestart.known_revisions(tmp_path) == {"aa", "bb"}
 
 
-def test_a_start_that_waits_reads_the_revisions_once(tmp_path: Path) -> None:
+def test_known_revisions_are_cached(tmp_path: Path) -> None:
     (tmp_path / "a.py").write_text('revision = "aa"')
     prestart.known_revisions(tmp_path)
     (tmp_path / "a.py").unlink()
     assert prestart.known_revisions(tmp_path) == {"aa"}
 
 
-def test_wait_stops_when_time_is_over_and_when_a_verdict_is_there() -> None:
-    away = prestart.Seen(**{**GOOD, "away": {"the queue": "closed"}})
+def test_wait_ends_at_the_timeout_or_at_a_final_verdict() -> None:
+    queue_down = prestart.Seen(**{**GOOD, "away": {"the queue": "closed"}})
     now = [0.0]
 
     def sleep(seconds: float) -> None:
         now[0] += seconds
 
-    assert prestart.wait(lambda: away, 3, clock=lambda: now[0], sleep=sleep).code == 75
+    assert prestart.wait(lambda: queue_down, 3, clock=lambda: now[0], sleep=sleep).code == 75
     assert now[0] == 3
-    looks = iter([away, away, prestart.Seen(**GOOD)])
-    assert prestart.wait(lambda: next(looks), 60, clock=lambda: now[0], sleep=sleep).code == 0
+    observations = iter([queue_down, queue_down, prestart.Seen(**GOOD)])
+    assert (
+        prestart.wait(lambda: next(observations), 60, clock=lambda: now[0], sleep=sleep).code == 0
+    )
     assert (
         prestart.wait(
             lambda: prestart.Seen(environment={}), 60, clock=lambda: now[0], sleep=sleep
@@ -136,7 +140,9 @@ def test_wait_stops_when_time_is_over_and_when_a_verdict_is_there() -> None:
     )
 
 
-def test_a_share_is_tried_by_a_write(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_share_check_needs_the_directory_and_leaves_no_file(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(prestart.os.path, "ismount", lambda place: Path(place) == tmp_path)
     files = tmp_path / "files"
     with pytest.raises(FileNotFoundError):
@@ -146,15 +152,13 @@ def test_a_share_is_tried_by_a_write(tmp_path: Path, monkeypatch: pytest.MonkeyP
     assert list(files.iterdir()) == []
 
 
-def test_a_share_that_is_not_mounted_is_none(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_unmounted_share_fails_the_check(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(prestart.os.path, "ismount", lambda place: Path(place) == Path("/"))
     with pytest.raises(OSError, match="the share is not mounted"):
         prestart.try_share(tmp_path)
 
 
-def test_a_taken_port_is_seen() -> None:
+def test_port_in_use_is_detected() -> None:
     with socket.create_server(("127.0.0.1", 0)) as server:
         port = server.getsockname()[1]
         assert prestart.port_error("127.0.0.1", port)
@@ -173,9 +177,9 @@ def queue() -> Iterator[Callable[[bytes], str]]:
         def answer() -> None:
             peer, _ = server.accept()
             with peer:
-                while (said := peer.recv(512)) and reply:
+                while (received := peer.recv(512)) and reply:
                     peer.sendall(
-                        b"+OK\r\n" if b"AUTH" in said and reply.startswith(b"+PONG") else reply
+                        b"+OK\r\n" if b"AUTH" in received and reply.startswith(b"+PONG") else reply
                     )
 
         threading.Thread(target=answer, daemon=True).start()
@@ -186,7 +190,9 @@ def queue() -> Iterator[Callable[[bytes], str]]:
         server.close()
 
 
-def test_ping_queue(queue: Callable[[bytes], str]) -> None:
+def test_ping_queue_fails_on_a_wrong_password_or_a_closed_connection(
+    queue: Callable[[bytes], str],
+) -> None:
     prestart.ping_queue(queue(b"+PONG\r\n"), 2)
     with pytest.raises(OSError, match="WRONGPASS"):
         prestart.ping_queue(queue(b"-WRONGPASS no\r\n"), 2)
@@ -198,7 +204,7 @@ def test_ping_queue(queue: Callable[[bytes], str]) -> None:
 @pytest.mark.parametrize(
     ("revisions", "code"), [(["aa"], 0), ([], 0), (["aa", "zz"], 1), (OSError("away"), 75)]
 )
-def test_whether_a_release_knows_the_schema_is_one_question(
+def test_knows_schema_exit_code_depends_only_on_the_schema(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, revisions: list[str] | OSError, code: int
 ) -> None:
     """Other obstacles to a start, such as a busy port, do not affect the answer."""
@@ -228,12 +234,12 @@ def test_whether_a_release_knows_the_schema_is_one_question(
         ("--release /r --environment /other script x.py", "/r/venv/bin/python -I x.py"),
     ],
 )  # fmt: skip
-def test_a_command_runs_in_the_release_that_was_asked_for(
+def test_langflow_admin_runs_the_command_in_the_requested_release(
     tmp_path: Path, words: str, ran: str
 ) -> None:
-    stand_in = tmp_path / "systemd-run"
-    stand_in.write_text('#!/bin/sh\necho "$@"\n')
-    stand_in.chmod(0o755)
+    stub = tmp_path / "systemd-run"
+    stub.write_text('#!/bin/sh\necho "$@"\n')
+    stub.chmod(0o755)
     done = subprocess.run(
         [FILES / "langflow-admin", *words.split()],
         env={"PATH": f"{tmp_path}:/usr/bin:/bin"},

@@ -129,7 +129,9 @@ if len(sys.argv) == 1: os.execv(sys.executable, [*sys.orig_argv, "child"])
 @pytest.mark.parametrize(
     "change", [{"LANGFLOW_HA_SHARE_STORAGE_KEYS": "true"}, {"LANGFLOW_STORAGE_TYPE": "local"}]
 )
-def test_keys_that_are_meant_for_flows_stay(tmp_path: Path, change: dict[str, str]) -> None:
+def test_aws_keys_meant_for_flows_stay_in_the_environment(
+    tmp_path: Path, change: dict[str, str]
+) -> None:
     program = "import os; print(os.environ['AWS_ACCESS_KEY_ID'])"
     printed = printed_by(tmp_path, "langflow.services.storage.s3", STORAGE, program, **S3 | change)
     assert printed == "key\n"

@@ -35,20 +35,20 @@ class Clock:
         self.now += seconds
 
 
-def test_it_waits_until_langflow_is_ready(script: ModuleType) -> None:
+def test_wait_returns_when_langflow_is_ready(script: ModuleType) -> None:
     clock = Clock()
     answers = iter([(False, "refused"), (False, "HTTP 500"), (True, "HTTP 200")])
     found = script.wait(lambda: next(answers), 300, clock=clock, sleep=clock.sleep)
     assert found == (True, "HTTP 200") and clock.now == 1.0
 
 
-def test_it_gives_up_in_time_and_says_what_it_saw_last(script: ModuleType) -> None:
+def test_wait_times_out_and_reports_the_last_error(script: ModuleType) -> None:
     clock = Clock()
     found = script.wait(lambda: (False, "refused"), 300, clock=clock, sleep=clock.sleep)
     assert found == (False, "refused") and clock.now == 300
 
 
-def test_it_does_not_wait_for_a_langflow_that_has_ended(script: ModuleType) -> None:
+def test_wait_stops_early_if_langflow_has_exited(script: ModuleType) -> None:
     """systemd waits for this script before it restarts LangFlow or reports the failure."""
     clock = Clock()
     found = script.wait(
@@ -58,7 +58,7 @@ def test_it_does_not_wait_for_a_langflow_that_has_ended(script: ModuleType) -> N
 
 
 @pytest.mark.parametrize(("ends", "words"), [(True, "LangFlow has ended"), (False, "not ready after 1 s")])  # fmt: skip
-def test_the_process_is_the_one_that_systemd_names(ends: bool, words: str) -> None:
+def test_script_watches_the_process_in_mainpid(ends: bool, words: str) -> None:
     service = subprocess.Popen([sys.executable, "-c", "input()"], stdin=subprocess.PIPE)
     if ends:
         service.communicate(b"\n")

@@ -20,7 +20,7 @@ FILE = "/var/lib/langflow-ha-logs/partitions/20260102/datadb/parts.json"
         ("warn", f"cannot parse query {FILE}", ["20260102"]),
     ],
 )
-def test_only_damage_moves_a_day(tmp_path, level, message, left):
+def test_partition_is_set_aside_only_after_a_corruption_panic(tmp_path, level, message, left):
     for day in ("20260101", "20260102"):
         (tmp_path / "partitions" / day).mkdir(parents=True)
     stubs = {

@@ -79,7 +79,7 @@ def test_a_short_absence_heals_only_recent_objects(store: Store) -> None:
 
 
 @pytest.mark.parametrize("name", ["100%.txt", "a b.txt", "é.txt"])
-def test_a_name_that_the_client_cannot_take_heals_the_bucket(name: str) -> None:
+def test_object_name_that_the_client_cannot_handle_heals_the_whole_bucket(name: str) -> None:
     versions = [version("old", 1000)] * 1000 + [version(name, 5000)]
     assert heal.places("files", versions, 4000) == ["files"]
 
@@ -131,7 +131,7 @@ def test_a_member_that_reconnects_the_drives_too_late_heals_by_itself(store):
     assert store.walked[-1] == "ha/files/new"
 
 
-def test_a_heal_that_has_begun_is_not_handed_over(store):
+def test_started_heal_is_retried_by_the_same_member(store):
     def present():
         if len(store.walked) == 1 and store.uptimes["me"] == 1000:
             store.uptimes["other"] = 0

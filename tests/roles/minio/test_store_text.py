@@ -38,7 +38,7 @@ def evaluate(expression: str, **given: Any) -> Any:
 
 
 @pytest.mark.parametrize("seed", range(8))
-def test_credentials_stay_text(seed: int) -> None:
+def test_special_characters_in_credentials_are_preserved(seed: int) -> None:
     characters = list(string.punctuation + ' \\\\"é😀n')
     random.Random(seed).shuffle(characters)
     text = "a" + "".join(characters) + "\\\"'$"[seed % 4]
@@ -70,12 +70,14 @@ def test_credentials_stay_text(seed: int) -> None:
         ("minio_region", 'a"b'),
     ],
 )
-def test_what_cannot_stay_text_is_refused_by_name(name: str, value: Any) -> None:
+def test_value_that_cannot_be_quoted_is_rejected_with_its_variable_name(
+    name: str, value: Any
+) -> None:
     (message,) = evaluate("__minio_malformed", **{name: value})
     assert name in message
 
 
-def test_the_heal_gets_its_own_member_first() -> None:
+def test_watched_members_start_with_the_local_one() -> None:
     members = [{"name": f"n{n}", "address": f"192.0.2.{n}"} for n in (1, 2, 3)]
     watched = evaluate("__minio_watched", minio_members=members, minio_address="192.0.2.2")
     assert watched[1:] == ["192.0.2.2:9000", "192.0.2.1:9000", "192.0.2.3:9000"]

@@ -27,7 +27,7 @@ def load() -> ModuleType:
     return module
 
 
-proof = load()
+script = load()
 ME = os.getuid()
 
 
@@ -37,38 +37,38 @@ def share(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     directory = tmp_path / "share"
     directory.mkdir(mode=0o700)
     os.chown(directory, ME, ME)
-    monkeypatch.setattr(proof.os.path, "ismount", lambda place: Path(place) == directory)
-    monkeypatch.setattr(proof, "become", lambda _owner: None)
+    monkeypatch.setattr(script.os.path, "ismount", lambda place: Path(place) == directory)
+    monkeypatch.setattr(script, "become", lambda _owner: None)
     return directory
 
 
 def refusal(share: Path, owner: int = ME) -> str:
-    with pytest.raises(proof.UnfitError) as error:
-        proof.prove(share, owner, check=False)
+    with pytest.raises(script.UnfitError) as error:
+        script.prove(share, owner, check=False)
     return str(error.value)
 
 
-def test_it_is_prepared_once(share: Path) -> None:
-    first = proof.prove(share, ME, check=False)
+def test_preparing_the_share_is_idempotent(share: Path) -> None:
+    first = script.prove(share, ME, check=False)
     assert first["changed"]
     assert {path.name for path in share.iterdir()} == {"files", "health", ".langflow-ha-share"}
     assert stat.S_IMODE((share / "files").stat().st_mode) == 0o700
     assert stat.S_IMODE((share / "health").stat().st_mode) == 0o777
     assert stat.S_IMODE(share.stat().st_mode) & 0o077 == 0o011
-    assert proof.prove(share, ME, check=False) == {**first, "changed": False}
+    assert script.prove(share, ME, check=False) == {**first, "changed": False}
 
 
-def test_check_mode_says_so_and_makes_nothing(share: Path) -> None:
-    assert proof.prove(share, ME, check=True) == {"changed": True, "identity": ""}
+def test_check_mode_reports_the_change_and_creates_nothing(share: Path) -> None:
+    assert script.prove(share, ME, check=True) == {"changed": True, "identity": ""}
     assert list(share.iterdir()) == []
-    made = proof.prove(share, ME, check=False)
-    assert proof.prove(share, ME, check=True) == {**made, "changed": False}
+    made = script.prove(share, ME, check=False)
+    assert script.prove(share, ME, check=True) == {**made, "changed": False}
 
 
 def test_all_nodes_agree_on_the_identity(share: Path) -> None:
     found: list[str] = []
     nodes = [
-        threading.Thread(target=lambda: found.append(proof.identity(share, check=False)[1]))
+        threading.Thread(target=lambda: found.append(script.identity(share, check=False)[1]))
         for _ in range(8)
     ]
     for node in nodes:
@@ -83,14 +83,14 @@ def test_all_nodes_agree_on_the_identity(share: Path) -> None:
 def test_a_directory_of_the_root_disk_is_refused(
     share: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(proof.os.path, "ismount", lambda place: Path(place) == Path("/"))
+    monkeypatch.setattr(script.os.path, "ismount", lambda place: Path(place) == Path("/"))
     assert f"nothing is mounted at {share} or above it" in refusal(share)
 
 
-def test_a_mount_above_counts(share: Path) -> None:
+def test_directory_below_a_mount_point_is_accepted(share: Path) -> None:
     below = share / "langflow"
     below.mkdir()
-    proof.prove(below, ME, check=False)
+    script.prove(below, ME, check=False)
 
 
 def test_the_wrong_owner_is_refused(share: Path) -> None:
@@ -103,18 +103,16 @@ def test_a_file_in_the_way_is_refused(share: Path) -> None:
     assert "files: File exists" in refusal(share)
 
 
-def test_a_server_that_takes_no_writes_is_refused(
-    share: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_read_only_share_is_refused(share: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def refuse(path: Path, _data: bytes) -> None:
         raise OSError(30, "Read-only file system", str(path))
 
-    monkeypatch.setattr(proof, "write_durably", refuse)
+    monkeypatch.setattr(script, "write_durably", refuse)
     assert "Read-only file system, as user" in refusal(share)
     assert list(share.iterdir()) == []
 
 
 def test_altered_data_is_refused(share: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(proof, "write_durably", lambda path, data: path.write_bytes(data[:-1]))
+    monkeypatch.setattr(script, "write_durably", lambda path, data: path.write_bytes(data[:-1]))
     assert "was read back altered" in refusal(share)
     assert list(share.iterdir()) == []

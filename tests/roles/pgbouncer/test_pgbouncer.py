@@ -50,7 +50,7 @@ def test_a_tenants_pools_fit_its_roles_limit(tmp_path, connections):
     assert [name for name, pool in pools.items() if pool["host"] != "192.0.2.1"] == ["postgres"]
 
 
-def test_only_langflow_nodes_log_in_and_not_to_the_database_of_the_logins(tmp_path):
+def test_hba_admits_only_langflow_nodes_and_not_to_the_admin_databases(tmp_path):
     text = database_node(tmp_path)((ROLE / "templates/pgbouncer-hba.conf.j2").read_text())
     assert [line for line in text.splitlines() if not line.startswith("#")] == [
         "host postgres,pgbouncer all 192.0.2.7/32 reject",
@@ -62,7 +62,7 @@ def test_only_langflow_nodes_log_in_and_not_to_the_database_of_the_logins(tmp_pa
     ("enabled", "facts", "way_open"),
     [(False, [], False), (True, [], True), (False, ["langflow_ha_pgbouncer"], True)],
 )
-def test_the_way_stays_open_while_langflow_leaves_it(tmp_path, enabled, facts, way_open):
+def test_pgbouncer_stays_reachable_while_it_is_being_disabled(tmp_path, enabled, facts, way_open):
     render = database_node(tmp_path, facts, pgbouncer_enabled=enabled)
     assert render("{{ backend_proxy_pooler_port }}") == (6432 if way_open else 0)
     assert [rule["ports"] for rule in render("{{ firewall_rules }}")] == [[6432]] * way_open

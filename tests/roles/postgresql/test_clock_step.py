@@ -32,17 +32,17 @@ def test_patroni_is_restarted_only_after_a_long_step_back(
     running: bool,
     restarts: int,
 ) -> None:
-    state, orders = tmp_path / "booted", []
+    state, calls = tmp_path / "booted", []
     booted = time.time() - time.clock_gettime(time.CLOCK_BOOTTIME)
     if stepped is not None:
         state.write_text(f"{booted - stepped}\n")
 
     def systemctl(*words: str) -> int:
-        orders.append(words)
+        calls.append(words)
         return 0 if words[0] == "restart" or running else 3
 
     monkeypatch.setattr(script, "systemctl", systemctl)
     monkeypatch.setattr("sys.argv", ["step", "--state", str(state), "--harmless", "5"])
     assert script.main() == 0
-    assert orders.count(RESTART) == restarts
+    assert calls.count(RESTART) == restarts
     assert float(state.read_text()) == pytest.approx(booted, abs=0.5)

@@ -52,7 +52,9 @@ config = load(ROLE / "library" / "patroni_dynamic_config.py")
         pytest.param({"tags": ["a"]}, {"tags": ["a", "b"]}, {"tags": ["a", "b"]}, id="list"),
     ],
 )
-def test_difference(live: dict[str, Any], wanted: dict[str, Any], patch: dict[str, Any]) -> None:
+def test_difference_contains_only_the_keys_that_must_change(
+    live: dict[str, Any], wanted: dict[str, Any], patch: dict[str, Any]
+) -> None:
     assert config.difference(live, wanted) == patch
 
 
@@ -83,7 +85,7 @@ def test_read_tries_the_next_member(monkeypatch: pytest.MonkeyPatch) -> None:
         ({"max_connections": ("300", "200"), "shared_buffers": ("256MB", "128MB")}, True, True),
     ],
 )
-def test_no_restart_in_turns_for_what_only_a_leader_can_lower(
+def test_no_rolling_restart_for_settings_that_only_the_leader_can_lower(
     waiting: dict[str, tuple[str, str]], marked: bool, told: bool
 ) -> None:
     """Otherwise every run would restart all databases without effect."""

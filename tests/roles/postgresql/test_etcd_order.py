@@ -1,4 +1,4 @@
-"""The order in which Patroni asks the etcd members."""
+"""The order in which Patroni queries the etcd members."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ TLS = {f"postgresql_tls_{part}": part for part in ("ca_file", "certificate_file"
         pytest.param("", ["a", "b", "c"], id="nobody answers"),
     ],
 )
-def test_order(alive: str, expected: list[str]) -> None:
+def test_reachable_members_are_listed_first(alive: str, expected: list[str]) -> None:
     assert script.order(["a", "b", "c"], lambda host: host in alive) == expected
 
 
@@ -36,7 +36,9 @@ def test_order(alive: str, expected: list[str]) -> None:
         pytest.param("", "abc", ["a", "b", "c"], id="not wanted, or no own member"),
     ],
 )
-def test_alone(alone: str, alive: str, expected: list[str]) -> None:
+def test_local_member_is_used_alone_only_if_configured_and_reachable(
+    alone: str, alive: str, expected: list[str]
+) -> None:
     assert script.choose(["a", "b", "c"], alone, lambda host: host in alive) == expected
 
 
@@ -62,14 +64,14 @@ def _unit(members: int, **variables: object) -> str:
         pytest.param("192.0.2.9", True, True, id="has no member of its own"),
     ],
 )
-def test_more_members_change_the_unit_only_where_patroni_speaks_to_them(
+def test_adding_members_changes_the_unit_only_if_patroni_uses_them(
     address: str, alone: bool, restarts: bool
 ) -> None:
     node = {"postgresql_address": address, "postgresql_etcd_own_member_alone": alone}
     assert (_unit(3, **node) != _unit(5, **node)) is restarts
 
 
-def test_members_of_a_file_stand_in_for_an_own_one_that_is_down(
+def test_members_from_a_file_are_used_if_the_local_one_is_down(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "members").write_text("a\nb\nc\n")

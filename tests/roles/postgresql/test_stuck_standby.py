@@ -14,7 +14,7 @@ REFUSED = (
     "FATAL:  could not start WAL streaming: ERROR:  requested starting point 0/5000000 on timeline 1"
     " is not in this server's history"
 )
-ANSWERED = "replicator@ 198.18.10.12 ERROR:  requested starting point 0/5000000 on timeline 1 is not in this server's history"
+PRIMARY_ERROR = "replicator@ 198.18.10.12 ERROR:  requested starting point 0/5000000 on timeline 1 is not in this server's history"
 REMOVED = "ERROR:  requested WAL segment 000000010000000000000003 has already been removed"
 FORKED = "LOG:  new timeline 9 forked off current database system timeline 8 before current recovery point 0/1B277560"
 
@@ -32,20 +32,20 @@ def journal(said: str, ago: range) -> str:
     [
         pytest.param(REFUSED, range(0, 90, 5), True, id="refused for a minute and a half"),
         pytest.param(FORKED, range(0, 90, 5), True, id="parted within the segment"),
-        pytest.param(ANSWERED, range(0, 90, 5), False, id="the primary, which refuses it"),
+        pytest.param(PRIMARY_ERROR, range(0, 90, 5), False, id="the primary, which refuses it"),
         pytest.param(REFUSED, range(0, 40, 5), False, id="Patroni may still see it"),
         pytest.param(REFUSED, range(30, 90, 5), False, id="it asks no more"),
         pytest.param("LOG:  redo in progress", range(0, 90, 5), False, id="a long recovery"),
         pytest.param(REFUSED, range(0), False, id="silence"),
     ],
 )
-def test_only_a_standby_whose_history_parted_for_long_is_stuck(
+def test_standby_is_stuck_only_if_timeline_divergence_persists(
     said: str, ago: range, stuck: bool
 ) -> None:
     assert script.persists(script.DIVERGED, journal(said, ago), NOW) is stuck
 
 
-def test_the_unit_starts_the_script_for_every_line_that_it_looks_for() -> None:
+def test_unit_greps_for_every_error_that_the_script_handles() -> None:
     unit = ROOT / "roles/postgresql/templates/langflow-ha-stuck-standby.service.j2"
     (phrases,) = re.findall(r'--grep="(.+?)"', unit.read_text())
     errors = [*script.DIVERGED.pattern.split("|"), script.LEFT_BEHIND.pattern]

@@ -34,7 +34,9 @@ STATE = (
         ("postgresql.base.conf", b"b = 'it''s' # edited", b"b = 'it''s' # edited"),
     ],
 )
-def test_postgresql_files(tmp_path: Path, name: str, content: bytes, kept: bytes | None) -> None:
+def test_torn_postgresql_files_are_repaired_and_the_original_is_kept(
+    tmp_path: Path, name: str, content: bytes, kept: bytes | None
+) -> None:
     (tmp_path / name).write_bytes(content)
     patroni.repair(tmp_path)
     expected = {name: kept} if kept is not None else {}
@@ -54,7 +56,7 @@ def state(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.usefixtures("state")
-def test_sentinel_gets_its_saved_file_and_few_copies_are_kept() -> None:
+def test_torn_sentinel_file_is_restored_and_three_damaged_copies_are_kept() -> None:
     torn = [b"", ZEROS, STATE[:20], STATE + ZEROS, STATE[: STATE.index(b"sentinel current")]]
     for content in torn:
         SENTINEL.write_bytes(content)

@@ -22,8 +22,8 @@ from tests.support.monitoring import rendered
 from tests.support.promtool import ALERTMANAGER
 from tests.support.real_haproxy import free_port
 
-PATIENCE_S = 30.0
-SOON = {"wait": "1s", "again": "1s", "repeat": "1h"}
+TIMEOUT_S = 30.0
+SHORT_INTERVALS = {"wait": "1s", "again": "1s", "repeat": "1h"}
 
 
 class MailServer(ThreadingTCPServer):
@@ -31,38 +31,40 @@ class MailServer(ThreadingTCPServer):
 
     daemon_threads = True
 
-    def __init__(self, heard: Queue[tuple[str, Any]]) -> None:
+    def __init__(self, received: Queue[tuple[str, Any]]) -> None:
         super().__init__(("127.0.0.1", 0), _Mail)
-        self.heard = heard
+        self.received = received
 
 
 class _Mail(StreamRequestHandler):
     server: MailServer
 
     def handle(self) -> None:
-        self._say("220 here")
+        self._reply("220 here")
         for line in self.rfile:
             match line[:4].upper():
                 case b"DATA":
-                    self._say("354 go on")
+                    self._reply("354 go on")
                     mail = b"".join(iter(self.rfile.readline, b".\r\n"))
-                    self.server.heard.put(("mail", message_from_bytes(mail, policy=policy.default)))
-                    self._say("250 taken")
+                    self.server.received.put(
+                        ("mail", message_from_bytes(mail, policy=policy.default))
+                    )
+                    self._reply("250 taken")
                 case b"QUIT":
-                    self._say("221 bye")
+                    self._reply("221 bye")
                 case _:
-                    self._say("250 yes")
+                    self._reply("250 yes")
 
-    def _say(self, text: str) -> None:
+    def _reply(self, text: str) -> None:
         self.wfile.write(f"{text}\r\n".encode())
 
 
 class WebServer(ThreadingHTTPServer):
     """Accepts every POST."""
 
-    def __init__(self, heard: Queue[tuple[str, Any]]) -> None:
+    def __init__(self, received: Queue[tuple[str, Any]]) -> None:
         super().__init__(("127.0.0.1", 0), _Post)
-        self.heard = heard
+        self.received = received
 
 
 class _Post(BaseHTTPRequestHandler):
@@ -70,7 +72,7 @@ class _Post(BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers["Content-Length"]))
-        self.server.heard.put((self.path, json.loads(body)))
+        self.server.received.put((self.path, json.loads(body)))
         self.send_response(200)
         self.end_headers()
 
@@ -81,29 +83,29 @@ class _Post(BaseHTTPRequestHandler):
 class Alertmanager:
     """A running Alertmanager, and the notifications that its receivers got."""
 
-    def __init__(self, url: str, heard: Queue[tuple[str, Any]]) -> None:
+    def __init__(self, url: str, received: Queue[tuple[str, Any]]) -> None:
         self.url = url
-        self._heard = heard
+        self._received = received
 
-    def tell(self, *alerts: dict[str, str]) -> None:
+    def fire(self, *alerts: dict[str, str]) -> None:
         """Post these alerts as firing, as Prometheus does."""
-        told = [{"labels": labels, "annotations": {"summary": "It burns"}} for labels in alerts]
-        httpx.post(f"{self.url}/api/v2/alerts", json=told, trust_env=False).raise_for_status()
+        payload = [{"labels": labels, "annotations": {"summary": "It burns"}} for labels in alerts]
+        httpx.post(f"{self.url}/api/v2/alerts", json=payload, trust_env=False).raise_for_status()
 
-    def heard_at(self, *places: str) -> dict[str, Any]:
+    def received_at(self, *places: str) -> dict[str, Any]:
         """Return the first notification at each of these destinations."""
         found: dict[str, Any] = {}
         while not found.keys() >= set(places):
-            place, message = self._heard.get(timeout=PATIENCE_S)
+            place, message = self._received.get(timeout=TIMEOUT_S)
             found.setdefault(place, message)
         return found
 
 
 @pytest.fixture
 def alertmanager(tmp_path: Path) -> Iterator[Alertmanager]:
-    heard: Queue[tuple[str, Any]] = Queue()
+    received: Queue[tuple[str, Any]] = Queue()
     with ExitStack() as running:
-        mail, web = (running.enter_context(kind(heard)) for kind in (MailServer, WebServer))
+        mail, web = (running.enter_context(kind(received)) for kind in (MailServer, WebServer))
         for server in (mail, web):
             threading.Thread(target=server.serve_forever, daemon=True).start()
             running.callback(server.shutdown)
@@ -112,7 +114,7 @@ def alertmanager(tmp_path: Path) -> Iterator[Alertmanager]:
             rendered(
                 "alertmanager",
                 "alertmanager.yml",
-                alertmanager_levels={"seconds": SOON, "minutes": SOON},
+                alertmanager_levels={"seconds": SHORT_INTERVALS, "minutes": SHORT_INTERVALS},
                 alertmanager_mail_to=["a@example.org", "b@example.org"],
                 alertmanager_mail_from="langflow@example.org",
                 alertmanager_smtp_server=f"127.0.0.1:{mail.server_address[1]}",
@@ -134,11 +136,11 @@ def alertmanager(tmp_path: Path) -> Iterator[Alertmanager]:
             process = running.enter_context(subprocess.Popen(command, stdout=log, stderr=log))
         running.callback(process.terminate)
         _wait(f"http://{address}/-/ready", tmp_path / "log")
-        yield Alertmanager(f"http://{address}", heard)
+        yield Alertmanager(f"http://{address}", received)
 
 
 def _wait(url: str, log: Path) -> None:
-    end = time.monotonic() + PATIENCE_S
+    end = time.monotonic() + TIMEOUT_S
     while time.monotonic() < end:
         try:
             if httpx.get(url, trust_env=False).status_code == 200:
@@ -150,24 +152,24 @@ def _wait(url: str, log: Path) -> None:
 
 
 def test_every_receiver_is_notified(alertmanager: Alertmanager) -> None:
-    alertmanager.tell(
+    alertmanager.fire(
         {"alertname": "LangflowNoPrimary", "level": "seconds", "severity": "critical"},
         {"alertname": "LangflowDeadMansSwitch", "level": "seconds", "severity": "none"},
     )
-    heard = alertmanager.heard_at("mail", "/hook", "/chat", "/alive")
-    assert heard["mail"]["to"] == "a@example.org, b@example.org"
-    assert heard["mail"]["subject"] == "[blue] FIRING 1: LangflowNoPrimary"
-    assert [a["labels"]["alertname"] for a in heard["/hook"]["alerts"]] == ["LangflowNoPrimary"]
-    assert heard["/chat"]["attachments"][0]["title"] == heard["mail"]["subject"]
-    assert heard["/alive"]["groupLabels"]["alertname"] == "LangflowDeadMansSwitch"
+    received = alertmanager.received_at("mail", "/hook", "/chat", "/alive")
+    assert received["mail"]["to"] == "a@example.org, b@example.org"
+    assert received["mail"]["subject"] == "[blue] FIRING 1: LangflowNoPrimary"
+    assert [a["labels"]["alertname"] for a in received["/hook"]["alerts"]] == ["LangflowNoPrimary"]
+    assert received["/chat"]["attachments"][0]["title"] == received["mail"]["subject"]
+    assert received["/alive"]["groupLabels"]["alertname"] == "LangflowDeadMansSwitch"
 
 
 def test_node_down_inhibits_other_alerts_of_that_node(alertmanager: Alertmanager) -> None:
     target = {"alertname": "LangflowTargetDown", "level": "minutes", "severity": "warning"}
     down = {"alertname": "LangflowNodeDown", "level": "seconds", "severity": "critical"}
-    alertmanager.tell(down | {"node": "n1"})
-    alertmanager.heard_at("/hook")
-    alertmanager.tell(target | {"node": "n1"}, target | {"node": "n2"})
+    alertmanager.fire(down | {"node": "n1"})
+    alertmanager.received_at("/hook")
+    alertmanager.fire(target | {"node": "n1"}, target | {"node": "n2"})
     # The alerts have the same name, so they would be grouped into one notification.
-    told = alertmanager.heard_at("/hook")["/hook"]["alerts"]
-    assert [alert["labels"]["node"] for alert in told] == ["n2"]
+    payload = alertmanager.received_at("/hook")["/hook"]["alerts"]
+    assert [alert["labels"]["node"] for alert in payload] == ["n2"]

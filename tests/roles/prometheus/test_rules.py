@@ -19,7 +19,7 @@ RULES = sorted((ROOT / "roles/prometheus/files/rules").glob("*.yml"))
 CASES = sorted(HERE.glob("*.test.yml"))
 RUNBOOKS = ROOT / "docs/runbooks"
 LIST = (ROOT / "docs/monitoring.md").read_text("utf-8")
-WITHOUT_QUIET = {("LangflowDeadMansSwitch", "none")}
+ALWAYS_FIRING = {("LangflowDeadMansSwitch", "none")}
 """This alert always fires, by design."""
 
 
@@ -39,26 +39,26 @@ def test_rules_are_valid() -> None:
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda path: path.stem)
-def test_rules_do_what_their_cases_say(case: Path) -> None:
+def test_rules_pass_their_promtool_tests(case: Path) -> None:
     done = subprocess.run([PROMTOOL, "test", "rules", case], capture_output=True, check=False)
     assert done.returncode == 0, (done.stdout + done.stderr).decode()
 
 
-def test_every_alert_has_both_cases() -> None:
+def test_every_alert_has_a_firing_and_a_non_firing_case() -> None:
     found: dict[bool, set[tuple[str, str]]] = {True: set(), False: set()}
     for case in CASES:
         for test in yaml.safe_load(case.read_text("utf-8"))["tests"]:
-            for asked in test["promql_expr_test"]:
-                named = re.search(r'ALERTS{alertname="(\w+)"', asked["expr"])
+            for query in test["promql_expr_test"]:
+                named = re.search(r'ALERTS{alertname="(\w+)"', query["expr"])
                 if not named:
                     continue
                 words = re.search(r"\((\w+)\) (fires|does not)$", test["name"])
                 assert words and test["name"].startswith(named[1]), test["name"]
-                assert bool(asked["exp_samples"]) == (words[2] == "fires"), test["name"]
-                found[bool(asked["exp_samples"])].add((named[1], words[1]))
+                assert bool(query["exp_samples"]) == (words[2] == "fires"), test["name"]
+                found[bool(query["exp_samples"])].add((named[1], words[1]))
     wanted = {(rule["alert"], rule["labels"]["severity"]) for rule in alerts()}
     assert found[True] == wanted
-    assert found[False] == wanted - WITHOUT_QUIET
+    assert found[False] == wanted - ALWAYS_FIRING
 
 
 def test_every_alert_has_a_severity_and_a_runbook() -> None:
@@ -104,7 +104,7 @@ def test_replication_lag_threshold_matches_status() -> None:
     assert int(factors[1]) * int(factors[2]) * int(factors[3]) == LAG_WARNING_BYTES
 
 
-def test_recorded_series_are_used_by_their_name() -> None:
+def test_every_recorded_series_in_an_expression_has_a_recording_rule() -> None:
     recorded = {rule["record"] for rule in rules() if "record" in rule}
     used = set(re.findall(r"\b(?:node|langflow):\w+:\w+", " ".join(r["expr"] for r in rules())))
     assert used <= recorded

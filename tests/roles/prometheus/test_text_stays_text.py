@@ -22,8 +22,8 @@ NODES = ("lf1.corp.example.org", "Node_1", "192.0.2.1", "2001:db8::1", "no", "01
 
 
 def texts(seed: int) -> list[str]:
-    chance = random.Random(seed)
-    return ["".join(chance.sample(PIECES, len(PIECES))).strip() for _ in range(3)]
+    rng = random.Random(seed)
+    return ["".join(rng.sample(PIECES, len(PIECES))).strip() for _ in range(3)]
 
 
 def accepted(file: Path, text: str, *command: str) -> None:
@@ -33,7 +33,7 @@ def accepted(file: Path, text: str, *command: str) -> None:
 
 
 @pytest.mark.parametrize("text", texts(1))
-def test_alertmanager_credentials(tmp_path: Path, text: str) -> None:
+def test_alertmanager_credentials_keep_special_characters(tmp_path: Path, text: str) -> None:
     url = f"https://example.org/?key={text.replace('#', '')}"
     written = rendered(
         "alertmanager",
@@ -57,7 +57,7 @@ def test_alertmanager_credentials(tmp_path: Path, text: str) -> None:
     assert client["basic_auth"]["password"] == text
 
 
-def test_prometheus_labels(tmp_path: Path) -> None:
+def test_prometheus_labels_and_urls_stay_unchanged_strings(tmp_path: Path) -> None:
     url = "https://example.org/write?key=a: b #c"
     targets = [{"node": node, "address": "192.0.2.1:9100"} for node in NODES]
     written = rendered(
@@ -77,7 +77,7 @@ def test_prometheus_labels(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("text", texts(2))
-def test_grafana_data_sources(text: str) -> None:
+def test_grafana_data_sources_escape_the_password_and_have_valid_uids(text: str) -> None:
     servers = [{"name": name, "url": "https://192.0.2.1:9090"} for name in ("n1", *NODES)]
     written = rendered(
         "grafana", "datasources.yml", grafana_prometheus=servers, grafana_password=text
@@ -91,14 +91,14 @@ def test_grafana_data_sources(text: str) -> None:
 
 
 @pytest.mark.parametrize("text", texts(3))
-def test_valkey_exporter_password(text: str) -> None:
+def test_valkey_exporter_password_keeps_special_characters(text: str) -> None:
     written = rendered("exporters", "redis", exporters_valkey_password=text)
     (line,) = (line for line in written.splitlines() if line.startswith("REDIS_PASSWORD="))
     assert shlex.split(line) == [f"REDIS_PASSWORD={text}"]
 
 
 @pytest.mark.parametrize("text", texts(4))
-def test_trace_collector_headers(text: str) -> None:
+def test_trace_collector_headers_keep_special_characters(text: str) -> None:
     written = rendered(
         "trace_collector",
         "traces.json",
@@ -113,10 +113,10 @@ def test_trace_collector_headers(text: str) -> None:
     assert len(exporters) == len(NODES) + 1 and "::" not in "".join(exporters)
 
 
-def test_an_accepted_runbook_url_stays_text_in_the_rules() -> None:
+def test_accepted_runbook_url_appears_unchanged_in_the_rules() -> None:
     rules = (ROOT / "roles/prometheus/files/rules/monitoring.yml").read_text("utf-8")
-    chance = random.Random(5)
-    urls = [start + "".join(chance.sample(PIECES, 3)) for start in ("", "https://x/") * 15]
+    rng = random.Random(5)
+    urls = [start + "".join(rng.sample(PIECES, 3)) for start in ("", "https://x/") * 15]
     taken = [url for url in urls if not refusal("alert_runbook_url", url)]
     assert 0 < len(taken) < len(urls)
     for url in taken:
@@ -133,6 +133,6 @@ def test_an_accepted_runbook_url_stays_text_in_the_rules() -> None:
         ("secret_monitoring_password", "padded ", "white space"),
     ],
 )
-def test_what_cannot_be_quoted_is_refused(name: str, text: str, reason: str) -> None:
+def test_value_that_cannot_be_quoted_is_rejected(name: str, text: str, reason: str) -> None:
     found = refusal(name, text)
     assert found and reason in found[0]

@@ -18,7 +18,9 @@ HEADER = bytes.fromhex("0130bc9101000000")
 @pytest.mark.parametrize(
     ("first", "left"), [(HEADER + b"chunks", 2), (HEADER[:5], 0), (bytes(512), 0)]
 )
-def test_torn_headers(tmp_path: Path, unit: str, first: bytes, left: int) -> None:
+def test_head_chunks_are_deleted_only_if_a_header_is_torn(
+    tmp_path: Path, unit: str, first: bytes, left: int
+) -> None:
     (command,) = re.findall(r"^ExecStartPre=-(.*)$", rendered("prometheus", unit), re.M)
     command = re.sub(r"/var/lib/prometheus/\w+", str(tmp_path), command).replace("$$", "$")
     chunks = tmp_path / "chunks_head"

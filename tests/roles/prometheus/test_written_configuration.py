@@ -40,7 +40,7 @@ def check(tmp_path: Path, text: str, *command: str) -> str:
     return text
 
 
-def test_prometheus_takes_its_configuration(tmp_path: Path) -> None:
+def test_prometheus_accepts_its_configuration(tmp_path: Path) -> None:
     text = rendered(
         "prometheus",
         "prometheus.yml",
@@ -69,12 +69,12 @@ def test_prometheus_takes_its_configuration(tmp_path: Path) -> None:
     assert {Path(file).name for file in config["rule_files"]} == files - optional
 
 
-def test_the_long_memory_takes_its_configuration(tmp_path: Path) -> None:
+def test_long_term_prometheus_accepts_its_configuration(tmp_path: Path) -> None:
     check(tmp_path, rendered("prometheus", "prometheus-long.yml"), PROMTOOL, "check", "config")
 
 
 @pytest.mark.parametrize("role", ["prometheus", "alertmanager"])
-def test_nobody_asks_without_a_password(role: str) -> None:
+def test_web_endpoint_requires_tls_and_a_password(role: str) -> None:
     web = yaml.safe_load(rendered(role, "web.yml"))
     assert web["basic_auth_users"] == {"operator": HASH["stdout"]}
     assert web["tls_server_config"]["key_file"] == f"{TLS}/node.key"
@@ -96,7 +96,7 @@ RECEIVERS: dict[str, Any] = {
 
 
 @pytest.mark.parametrize("receivers", [{}, RECEIVERS], ids=["nobody", "everybody"])
-def test_alertmanager_takes_its_configuration(tmp_path: Path, receivers: dict[str, Any]) -> None:
+def test_alertmanager_accepts_its_configuration(tmp_path: Path, receivers: dict[str, Any]) -> None:
     text = rendered("alertmanager", "alertmanager.yml", **receivers)
     config = yaml.safe_load(check(tmp_path, text, AMTOOL, "check-config"))
     found = {receiver["name"]: set(receiver) - {"name"} for receiver in config["receivers"]}
@@ -108,7 +108,7 @@ def test_alertmanager_takes_its_configuration(tmp_path: Path, receivers: dict[st
     }
 
 
-def test_the_overload_hook_gets_the_token_by_tls_and_nothing_that_is_over() -> None:
+def test_overload_hook_uses_a_token_and_tls_and_gets_no_resolved_alerts() -> None:
     config = yaml.safe_load(rendered("alertmanager", "alertmanager.yml", **RECEIVERS))
     (hook,) = (r["webhook_configs"][0] for r in config["receivers"] if r["name"] == "overload")
     assert hook["send_resolved"] is False
@@ -129,15 +129,24 @@ def test_the_overload_hook_gets_the_token_by_tls_and_nothing_that_is_over() -> N
         ),
     ],
 )
-def test_alerts_go_where_they_should(tmp_path: Path, labels: dict[str, str], receiver: str) -> None:
+def test_alerts_are_routed_to_their_receivers(
+    tmp_path: Path, labels: dict[str, str], receiver: str
+) -> None:
     (tmp_path / "file.yml").write_text(rendered("alertmanager", "alertmanager.yml", **RECEIVERS))
-    asked = [f"{key}={value}" for key, value in labels.items()]
-    command = [AMTOOL, "config", "routes", "test", f"--config.file={tmp_path}/file.yml", *asked]
+    label_arguments = [f"{key}={value}" for key, value in labels.items()]
+    command = [
+        AMTOOL,
+        "config",
+        "routes",
+        "test",
+        f"--config.file={tmp_path}/file.yml",
+        *label_arguments,
+    ]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert done.stdout.strip() == receiver, done.stdout + done.stderr
 
 
-def test_alertmanagers_know_the_others_and_not_themselves() -> None:
+def test_alertmanager_peers_include_the_others_but_not_itself() -> None:
     members = [{"name": f"n{i}", "address": f"198.18.79.1{i}"} for i in (1, 2, 3)]
     text = rendered("alertmanager", "prometheus-alertmanager", alertmanager_members=members)
     assert "--cluster.peer=198.18.79.12:9094 --cluster.peer=198.18.79.13:9094" in text
@@ -147,7 +156,7 @@ def test_alertmanagers_know_the_others_and_not_themselves() -> None:
     assert '--cluster.listen-address="' in alone and "peer" not in alone
 
 
-def test_exporters_ask_for_a_certificate() -> None:
+def test_exporters_require_a_client_certificate() -> None:
     for role, template in (
         ("exporters", "exporters-web.yml"),
         ("node_exporter", "node-exporter-web.yml"),
@@ -157,7 +166,7 @@ def test_exporters_ask_for_a_certificate() -> None:
         assert web["client_ca_file"] == f"{TLS}/ca.crt"
 
 
-def test_probes_expect_the_name_that_users_type() -> None:
+def test_https_probe_verifies_the_public_server_name() -> None:
     named = yaml.safe_load(
         rendered("exporters", "blackbox.yml", exporters_probe_server_name="lf.example.org")
     )
@@ -166,7 +175,7 @@ def test_probes_expect_the_name_that_users_type() -> None:
     assert "tls_config" not in bare["modules"]["https"]["http"]
 
 
-def test_a_certificate_that_has_ended_is_still_told_of() -> None:
+def test_certificate_probe_skips_verification_to_report_expired_certificates() -> None:
     """The exporter reports no expiry date when the handshake fails."""
     modules = yaml.safe_load(rendered("exporters", "blackbox.yml"))["modules"]
     assert modules["certificate"]["tcp"]["tls_config"]["insecure_skip_verify"] is True

@@ -14,7 +14,9 @@ UNIT = ROOT / "roles/retention/templates/langflow-ha-retention.service.j2"
 
 
 @pytest.mark.parametrize(("broken", "code"), [("none", 0), ("langflow", 1), ("a", 1)])
-def test_every_database_is_cleaned_whichever_fails(tmp_path: Path, broken: str, code: int) -> None:
+def test_every_database_is_cleaned_even_if_one_fails(
+    tmp_path: Path, broken: str, code: int
+) -> None:
     psql = tmp_path / "psql"
     psql.write_text(f'#!/bin/sh\necho "$4 $5 $6"\n[ "$5" != --dbname={broken} ]\n')
     psql.chmod(0o755)

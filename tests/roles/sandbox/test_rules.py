@@ -81,7 +81,7 @@ def test_dns_is_refused(tmp_path: Path, resolver: str) -> None:
         link.sendto(b"query", (resolver, 53))
 
 
-def test_langflow_answers_its_clients(tmp_path: Path) -> None:
+def test_confined_user_can_reply_to_incoming_connections(tmp_path: Path) -> None:
     load(tmp_path)
     with socket_of(CONFINED, NODE) as server:
         server.bind((NODE, 7860))

@@ -36,7 +36,7 @@ def test_a_site_without_the_sandbox_keeps_its_settings(tmp_path: Path) -> None:
     assert not found.keys() & {"HTTPS_PROXY", "LANGFLOW_BACKGROUND_JOB_TIMEOUT"}
 
 
-def test_langflow_gets_the_local_proxy_and_neither_the_companys_nor_valkeys_password(
+def test_langflow_gets_the_local_proxy_but_no_proxy_or_valkey_admin_password(
     tmp_path: Path,
 ) -> None:
     allow = ["*.Example.org:8443", "10.1.0.0/24"]

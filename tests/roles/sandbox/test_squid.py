@@ -94,9 +94,7 @@ def test_only_listed_destinations_are_reached(tmp_path: Path, seen: list[str]) -
         assert "/followed" in seen and "/elsewhere" not in seen
 
 
-def test_an_empty_list_refuses_everything_without_asking_dns(
-    tmp_path: Path, seen: list[str]
-) -> None:
+def test_unlisted_host_is_refused_without_a_dns_query(tmp_path: Path, seen: list[str]) -> None:
     with socket.socket(type=socket.SOCK_DGRAM) as resolver:
         resolver.bind(("127.0.0.1", 53))
         resolver.setblocking(False)

@@ -36,12 +36,12 @@ class Member:
         command = [f"{PROGRAM}-server", str(self.file), "--port", self.port, "--bind", "127.0.0.1"]
         with subprocess.Popen(command, env=ENVIRONMENT, cwd=self.directory) as server:
             try:
-                until(lambda: "PONG" in self.ask("ping"), "the server answers")
+                until(lambda: "PONG" in self.cli("ping"), "the server answers")
                 yield
             finally:
                 server.kill()
 
-    def ask(self, *lines: str) -> str:
+    def cli(self, *lines: str) -> str:
         command = [f"{PROGRAM}-cli", "-p", self.port]
         text = "\n".join(lines)
         return subprocess.run(
@@ -49,7 +49,7 @@ class Member:
         ).stdout
 
     def accepted(self) -> list[str]:
-        return [word for word in ("old", "new") if self.ask(f"auth langflow {word}") == "OK\n"]
+        return [word for word in ("old", "new") if self.cli(f"auth langflow {word}") == "OK\n"]
 
     def apply(self, entry: str, *options: str, **variables: Any) -> bool:
         """Run an entry point of the role; return whether it changed anything."""
@@ -66,20 +66,20 @@ class Member:
         return "changed=0" not in said(done)
 
 
-def test_the_user_runs_the_queue_and_nothing_administrative(tmp_path: Path) -> None:
+def test_valkey_user_may_run_queue_commands_but_no_admin_commands(tmp_path: Path) -> None:
     member, login = Member(tmp_path), "auth langflow new"
     with member.running():
         member.apply("client", valkey_client_password="new")
         needed = ["select 1", "xadd langflow:queue:1 * a b", "xread streams langflow:queue:1 0"]
         needed += ["set a b ex 5", "del a", "publish langflow:cancel:1 1", "client setname x"]
         needed += ["script load \"return redis.call('incr', 'LIMITS')\"", 'eval "return 1" 0']
-        answer = member.ask(login, *needed, "acl whoami")
+        answer = member.cli(login, *needed, "acl whoami")
         assert "NOPERM" not in answer and "ERR" not in answer and answer.endswith("langflow\n")
         for command in (
             *("config get requirepass", "acl list", "replicaof no one", "flushall", "save"),
             *("client pause 1", "script flush", "keys *", "publish __sentinel__:hello x"),
         ):
-            assert "NOPERM" in member.ask(login, command), command
+            assert "NOPERM" in member.cli(login, command), command
 
 
 def test_the_user_is_rotated_survives_restarts_and_is_removed(tmp_path: Path) -> None:

@@ -50,7 +50,7 @@ EVERYTHING = {
 
 
 @pytest.mark.parametrize("changes", [{}, EVERYTHING])
-def test_the_command_lines_are_understood_by_the_command(changes: dict[str, Any]) -> None:
+def test_drill_cli_parses_the_units_command_lines(changes: dict[str, Any]) -> None:
     found = settings(unit("service", **changes))
     group: Any = get_command(cli.app)
     for setting, name in (("ExecCondition", "window"), ("ExecStart", "run")):
@@ -75,12 +75,12 @@ def test_the_command_lines_are_understood_by_the_command(changes: dict[str, Any]
 
 @needs_systemd
 @pytest.mark.parametrize("changes", [{}, EVERYTHING])
-def test_systemd_finds_nothing_wrong(changes: dict[str, Any], tmp_path: Path) -> None:
+def test_systemd_analyze_accepts_the_drill_units(changes: dict[str, Any], tmp_path: Path) -> None:
     units = {kind: unit(kind, **changes) for kind in ("service", "timer")}
     assert complaints(tmp_path, "langflow-ha-drill-mysite", units) == []
 
 
-def test_a_missed_date_is_not_made_up_for_and_stopping_leaves_time_for_the_undo() -> None:
+def test_missed_run_is_skipped_and_the_stop_timeout_allows_reverting_the_fault() -> None:
     timer, service = settings(unit("timer")), settings(unit("service"))
     assert timer["Persistent"] == "false"
     assert service["TimeoutStartSec"] == "30min"
@@ -111,7 +111,9 @@ def at(text: str) -> float:
         (None, "2026-12-06 03:00", 0),
     ],
 )
-def test_remaining(opens: str | None, now: str, minutes: int) -> None:
+def test_remaining_is_the_time_left_in_an_open_window_or_zero(
+    opens: str | None, now: str, minutes: int
+) -> None:
     opened = at(opens) if opens else None
     assert remaining(opened, 7200, at(now)) == 60 * minutes
 
@@ -131,7 +133,7 @@ def test_remaining(opens: str | None, now: str, minutes: int) -> None:
         ("    Next elapse: never\n", None),
     ],
 )
-def test_what_systemd_says_of_the_next_opening(output: str, moment: str | None) -> None:
+def test_next_opening_is_parsed_from_systemd_output_in_utc(output: str, moment: str | None) -> None:
     assert parsed(output) == (at(moment) if moment else None)
 
 
@@ -146,7 +148,9 @@ def test_what_systemd_says_of_the_next_opening(output: str, moment: str | None) 
         ("2026-12-13 03:30", 0),  # the second Sunday
     ],
 )
-def test_the_default_window(now: str, minutes: int, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_default_window_is_two_hours_on_the_first_sunday(
+    now: str, minutes: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("TZ", "UTC")
     opened = first_opening(DEFAULTS["drill_schedule_calendar"], at(now) - 7200)
     assert remaining(opened, 7200, at(now)) == 60 * minutes
@@ -162,7 +166,7 @@ def test_a_bad_expression_is_refused() -> None:
     ("opened_before_minutes", "needs", "code"),
     [(10, 30, 0), (100, 30, 1), (100, 20, 0), (None, 0, 1)],
 )
-def test_the_command_answers_with_systemds_codes(
+def test_window_command_exits_0_only_if_enough_time_remains(
     opened_before_minutes: int | None, needs: int, code: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def opening(_calendar: str, after: float) -> float | None:
@@ -184,7 +188,7 @@ def test_a_bad_expression_fails_the_unit_instead_of_skipping_it(
     assert result.exit_code == 255
 
 
-def test_the_data_directory_reaches_the_command_as_it_is() -> None:
+def test_data_directory_is_escaped_in_the_units_environment() -> None:
     text = unit("service", drill_schedule_environment={"LANGFLOW_HA_DATA": '/srv/5% "a" $b'})
     # systemd expands % in Environment=, but not $.
     assert settings(text)["Environment"] == r'COLUMNS=110 "LANGFLOW_HA_DATA=/srv/5%% \"a\" $b"'
@@ -201,7 +205,7 @@ def test_the_data_directory_reaches_the_command_as_it_is() -> None:
         (False, "following", 0),
     ],
 )
-def test_the_condition_skips_a_standby_site_and_says_so(
+def test_condition_skips_a_standby_site_and_reports_why(
     paired: bool, mode: str, code: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     pair = {"files_lag_seconds": None, "can_switch": True, "because": [], "automatic": False}

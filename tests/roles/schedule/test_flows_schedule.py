@@ -20,7 +20,7 @@ VALUES = {
 }
 
 
-def test_the_playbook_gets_what_the_operator_set() -> None:
+def test_unit_passes_the_configured_values_to_the_playbook() -> None:
     unit = settings(rendered("flows_schedule", "service", VALUES))
     command = words(unit["ExecStart"])
     assert command[:5] == [
@@ -40,6 +40,6 @@ def test_the_playbook_gets_what_the_operator_set() -> None:
 
 
 @pytest.mark.skipif(not shutil.which("systemd-analyze"), reason="no systemd here")
-def test_systemd_finds_nothing_wrong(tmp_path: Path) -> None:
+def test_systemd_analyze_accepts_the_drift_check_units(tmp_path: Path) -> None:
     units = {kind: rendered("flows_schedule", kind, VALUES) for kind in ("service", "timer")}
     assert complaints(tmp_path, "langflow-ha-flows-mysite", units) == []

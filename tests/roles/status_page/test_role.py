@@ -38,7 +38,7 @@ def rendered() -> str:
     return environment.get_template("status-page.json.j2").render(values)
 
 
-def test_what_is_delivered_runs_by_itself(tmp_path: Path) -> None:
+def test_packed_daemon_accepts_the_rendered_configuration(tmp_path: Path) -> None:
     """The daemon runs from the archive, without site-packages."""
     (tmp_path / "page.json").write_text(rendered(), "utf-8")
     command = [sys.executable, "-S", "-m", "langflow_ha.page", "--check-config"]
@@ -74,7 +74,7 @@ def edge(**changes: Any) -> list[str]:
     return [line.strip() for line in text.splitlines()]
 
 
-def test_nobody_passes_both_locks_before_the_status_page() -> None:
+def test_status_page_requires_an_operator_network_and_a_password() -> None:
     servers = [{"name": "n1", "address": "a"}, {"name": "n2", "address": "b"}]
     lines = edge(
         haproxy_status_servers=servers,

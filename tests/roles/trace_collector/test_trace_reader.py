@@ -69,7 +69,7 @@ def run(reader: ModuleType, kept: Path, *arguments: str) -> int:
     return code
 
 
-def test_a_trace_is_a_tree(
+def test_trace_is_printed_as_a_tree(
     reader: ModuleType, kept: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert run(reader, kept, A.upper()) == 0
@@ -79,7 +79,7 @@ def test_a_trace_is_a_tree(
     ]
 
 
-def test_a_trace_leads_to_the_log_lines_of_its_request(
+def test_trace_links_to_the_log_lines_of_its_request(
     reader: ModuleType,
     kept: Path,
     monkeypatch: pytest.MonkeyPatch,
@@ -89,13 +89,13 @@ def test_a_trace_leads_to_the_log_lines_of_its_request(
     (kept / "ship.json").write_text(json.dumps({"stores": stores}))
     monkeypatch.setattr(reader, "LOGS", kept / "ship.json")
     assert run(reader, kept, B) == 0
-    store, question = capsys.readouterr().out.splitlines()[-1].split("/select/vmui/#/?query=")
+    store, log_query = capsys.readouterr().out.splitlines()[-1].split("/select/vmui/#/?query=")
     assert store == "log lines: https://198.18.79.11:9428"
     # It began a minute after START and took 7 s; lines may be a minute off.
-    assert unquote(question) == f"trace_id:{B} _time:[2026-05-28T20:26:40Z,2026-05-28T20:28:47Z]"
+    assert unquote(log_query) == f"trace_id:{B} _time:[2026-05-28T20:26:40Z,2026-05-28T20:28:47Z]"
 
 
-def test_a_trace_leads_to_the_curves_of_its_nodes(
+def test_trace_links_to_the_metrics_of_its_nodes(
     reader: ModuleType,
     kept: Path,
     monkeypatch: pytest.MonkeyPatch,
@@ -117,7 +117,7 @@ def test_a_trace_leads_to_the_curves_of_its_nodes(
     }
 
 
-def test_the_newest_and_the_slow(
+def test_trace_list_can_be_limited_to_the_newest_or_the_slow(
     reader: ModuleType, kept: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert run(reader, kept) == 0
@@ -128,7 +128,7 @@ def test_the_newest_and_the_slow(
     assert [line.split()[1] for line in capsys.readouterr().out.splitlines()] == [B]
 
 
-def test_spans_as_they_came(
+def test_json_option_prints_the_raw_spans(
     reader: ModuleType, kept: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert run(reader, kept, B, "--json") == 0
@@ -136,7 +136,7 @@ def test_spans_as_they_came(
     assert json.loads(line)["spanId"] == f"{3:016x}"
 
 
-def test_what_is_not_there_is_said(
+def test_unknown_trace_or_missing_directory_is_an_error(
     reader: ModuleType, kept: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert run(reader, kept, "c" * 32) == 1

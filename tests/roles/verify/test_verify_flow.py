@@ -65,7 +65,9 @@ def langflow() -> Iterator[Starting]:
         server.shutdown()
 
 
-def test_the_first_flow_after_a_start_may_be_slow(langflow: Starting, tmp_path: Path) -> None:
+def test_flow_check_is_retried_after_a_gateway_timeout_and_cleaned_up(
+    langflow: Starting, tmp_path: Path
+) -> None:
     """Otherwise a slow first flow would roll an upgrade back, which includes a restore of the database."""
     variables = {
         "ansible_python_interpreter": sys.executable,
