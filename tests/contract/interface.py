@@ -173,7 +173,7 @@ class Checkout:
                 yield from (str(key.value) for key in node.keys if isinstance(key, ast.Constant))
 
     def controller_commands(self) -> Iterator[str]:
-        yield from self._ask("controller_commands.py", self.root / "scripts")
+        yield from self._run_script("controller_commands.py", self.root / "scripts")
 
     def node_commands(self) -> Iterator[str]:
         """Query the zip that the nodes get, using only the standard library."""
@@ -185,9 +185,9 @@ class Checkout:
         with tempfile.TemporaryDirectory() as directory:
             code = Path(directory, "code.pyz")
             code.write_bytes(runpy.run_path(str(packer))["archive"](sources))
-            yield from self._ask("node_commands.py", code, "-S")
+            yield from self._run_script("node_commands.py", code, "-S")
 
-    def _ask(self, script: str, code: Path, *options: str) -> list[str]:
+    def _run_script(self, script: str, code: Path, *options: str) -> list[str]:
         with tempfile.TemporaryDirectory() as directory:
             return subprocess.run(
                 [sys.executable, "-P", *options, HERE / script],

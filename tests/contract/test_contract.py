@@ -14,13 +14,13 @@ HERE = Path(__file__).parent
 
 def test_the_interface_of_each_release_is_kept() -> None:
     command = [sys.executable, HERE / "interface.py", ROOT]
-    today = json.loads(subprocess.run(command, stdout=subprocess.PIPE, check=True).stdout)
+    current = json.loads(subprocess.run(command, stdout=subprocess.PIPE, check=True).stdout)
     records = sorted(HERE.glob("release-*.json"))
     assert records
     lost = [
         f"{record.stem}, {section}: {fact}"
         for record in records
         for section, facts in json.loads(record.read_text()).items()
-        for fact in sorted(set(facts) - set(today[section]))
+        for fact in sorted(set(facts) - set(current[section]))
     ]
     assert not lost, "\n".join(lost)

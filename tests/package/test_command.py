@@ -18,7 +18,7 @@ def test_help_lists_every_sub_command() -> None:
     assert all(name in result.output for name in SUBCOMMANDS)
 
 
-def test_an_unknown_lab_is_an_error_with_a_way_out() -> None:
+def test_unknown_lab_fails_and_suggests_lab_list() -> None:
     result = CliRunner().invoke(app, ["lab", "info", "--name", "no-such-lab"])
     assert result.exit_code == 1
     assert "langflow-ha lab list" in result.output

@@ -25,7 +25,7 @@ def test_the_balancers_get_only_the_public_key(tmp_path: Path) -> None:
     assert [templar.template(found[name]) for name in KEYS] == [token_public_key(key), key, key]
 
 
-def test_the_nodes_and_the_vip_are_exempt(tmp_path: Path) -> None:
+def test_nodes_and_the_vip_are_exempt_from_rate_limits(tmp_path: Path) -> None:
     found, templar = next(hosts_of("standard", tmp_path, gateway_requests_per_address="20"))
     site = {"vip_ipv4": "192.0.2.9/24", "__members": {"cluster": [{"address": "192.0.2.1"}]}}
     templar.available_variables = found | site

@@ -12,7 +12,7 @@ SCENARIOS = sorted(file.parent for file in (ROOT / "molecule").glob("*/molecule.
 BASE = yaml.safe_load((ROOT / ".config/molecule/config.yml").read_text("utf-8"))
 
 
-def test_every_scenario_verifies_with_tests_that_are_there() -> None:
+def test_every_scenario_has_tests_and_a_verify_step() -> None:
     assert SCENARIOS
     shared = Template(BASE["verifier"]["directory"]).substitute(MOLECULE_PROJECT_DIRECTORY=ROOT)
     for scenario in SCENARIOS:

@@ -88,7 +88,7 @@ def words(text: str) -> set[str]:
 
 
 @pytest.mark.parametrize("role", ROLES)
-def test_shape(role: str) -> None:
+def test_role_has_the_required_files(role: str) -> None:
     base = ROOT / "roles" / role
     wanted = ["README.md", "meta/main.yml", "meta/argument_specs.yml", "tasks/main.yml"]
     if role not in WITHOUT_SERVICE and not node_daemon.imports(role):
@@ -97,7 +97,7 @@ def test_shape(role: str) -> None:
 
 
 @pytest.mark.parametrize("role", ROLES)
-def test_main_is_a_table_of_contents(role: str) -> None:
+def test_main_yml_only_includes_other_tasks(role: str) -> None:
     allowed = {"import_tasks", "include_tasks", "import_role", "include_role", "meta"}
     for task in load(ROOT / "roles" / role / "tasks" / "main.yml") or []:
         modules = {key.removeprefix("ansible.builtin.") for key in task}
@@ -105,7 +105,7 @@ def test_main_is_a_table_of_contents(role: str) -> None:
 
 
 @pytest.mark.parametrize("role", ROLES)
-def test_defaults_are_what_the_spec_says(role: str) -> None:
+def test_defaults_match_the_argument_spec(role: str) -> None:
     specified = {name: o.default for name, o in options(role).items() if o.has_default}
     assert defaults(role) == specified
 
@@ -138,7 +138,7 @@ def test_every_option_is_used(role: str) -> None:
 
 
 @pytest.mark.parametrize("role", ROLES)
-def test_role_knows_neither_groups_nor_other_roles(role: str) -> None:
+def test_role_uses_no_inventory_groups_or_variables_of_other_roles(role: str) -> None:
     own = set(options(role))
     foreign = {n for other in ROLES if other != role for n in options(other)} - own
     foreign |= {*SPECS.site, *SPECS.host, *SPECS.secrets} - own
@@ -170,7 +170,7 @@ def test_templates_parse(role: str) -> None:
 
 
 @pytest.mark.parametrize("role", ROLES)
-def test_nothing_is_ignored(role: str) -> None:
+def test_no_task_uses_ignore_errors(role: str) -> None:
     assert [str(path) for path, text in code(role).items() if "ignore_errors:" in text] == []
 
 
@@ -180,14 +180,14 @@ def test_wiring_sets_only_variables_that_exist() -> None:
     assert sorted(unknown) == []
 
 
-def handed_on() -> set[str]:
+def passed_to_helpers() -> set[str]:
     """Return the variables that roles pass to the helper roles that they import."""
     tasks = [task for role in ROLES for task in load(ROOT / f"roles/{role}/tasks/main.yml") or []]
     return {n for t in tasks if "ansible.builtin.import_role" in t for n in t["vars"]}
 
 
 def test_every_required_variable_is_wired() -> None:
-    given = wiring_names() | set(SPECS.site) | set(SPECS.secrets) | handed_on()
+    given = wiring_names() | set(SPECS.site) | set(SPECS.secrets) | passed_to_helpers()
     # Entries other than main get their arguments from the play that includes them.
     mains = [SPECS.roles.get(role, {}).get("main", {}) for role in ROLES]
     missing = {name for main in mains for name, option in main.items() if option.required}
@@ -225,7 +225,7 @@ def apt_tasks(tasks: Any) -> Iterator[dict[str, Any]]:
 
 
 @pytest.mark.parametrize("role", ROLES)
-def test_apt_waits_for_the_updates_of_a_new_machine(role: str) -> None:
+def test_apt_tasks_wait_at_least_ten_minutes_for_the_lock(role: str) -> None:
     """A new machine updates itself for minutes after its first boot, and Ansible's default lock timeout is one minute."""
     for path in (ROOT / "roles" / role / "tasks").glob("*.yml"):
         assert all(task.get("lock_timeout", 0) >= 600 for task in apt_tasks(load(path))), path

@@ -65,12 +65,12 @@ def marked(option: Mapping[str, Any]) -> bool:
     return bool(option.get("no_log")) or any(map(marked, option.get("options", {}).values()))
 
 
-def with_what_is_made_of(secret: set[str], made: Mapping[str, Any]) -> set[str]:
+def with_derived(secret: set[str], definitions: Mapping[str, Any]) -> set[str]:
     """Return the secrets and all variables whose values mention them."""
     found, size = set(secret), -1
     while size != len(found):
         size = len(found)
-        found |= {name for name, value in made.items() if mentioned(value) & found}
+        found |= {name for name, value in definitions.items() if mentioned(value) & found}
     return {name for name in found if not name.endswith(("_file", "_no_log"))}
 
 
@@ -79,16 +79,19 @@ def secrets_of(role: str) -> set[str]:
     directory = ROOT / "roles" / role
     entries = load(directory / "meta/argument_specs.yml")["argument_specs"].values()
     options = {n: option for entry in entries for n, option in entry.get("options", {}).items()}
-    made = (load(directory / "defaults/main.yml") or {}) | (load(directory / "vars/main.yml") or {})
-    return with_what_is_made_of(
-        {name for name, option in options.items() if SECRET.search(name) or marked(option)}, made
+    definitions = (load(directory / "defaults/main.yml") or {}) | (
+        load(directory / "vars/main.yml") or {}
+    )
+    return with_derived(
+        {name for name, option in options.items() if SECRET.search(name) or marked(option)},
+        definitions,
     )
 
 
 def secrets_of_playbooks() -> set[str]:
     """Return the variables of a play that hold a secret: the vault's, and those of every role."""
     known = {name for role in ROLES for name in secrets_of(role)}
-    return with_what_is_made_of(known, wiring())
+    return with_derived(known, wiring())
 
 
 Task = Mapping[str, Any]
@@ -142,19 +145,19 @@ def templates_of(directory: Path, task: Task) -> list[Path]:
     return named or list(directory.glob("*"))
 
 
-def findings(looked_at: Found, secret: set[str], templates: Path) -> list[str]:
+def findings(scanned: Found, secret: set[str], templates: Path) -> list[str]:
     found = []
-    for where, task, hidden, around in looked_at:
+    for where, task, hidden, around in scanned:
         known = secret | {n for n, value in around.items() if mentioned(value) & secret}
         if mentioned(task.get("environment", "")) & known:
             found.append(f"{where}: environment")
         module, arguments = module_of(task)
         if not module or module == HIDES_ITSELF:
             continue
-        goes_through = bool(mentioned(task.get("loop", "")) & known)
+        loops_over_secret = bool(mentioned(task.get("loop", "")) & known)
         if SHOW_NO_VALUES.match(module):
             # With -v, an include prints its loop items.
-            if "include" in module and goes_through and not hidden:
+            if "include" in module and loops_over_secret and not hidden:
                 found.append(f"{where}: output")
             continue
         if module in COMMANDS:
@@ -165,16 +168,16 @@ def findings(looked_at: Found, secret: set[str], templates: Path) -> list[str]:
             )
             if mentioned(shown) & known:
                 found.append(f"{where}: command line")
-        carries = goes_through or bool(mentioned(arguments) & known)
+        has_secret = loops_over_secret or bool(mentioned(arguments) & known)
         if module == "ansible.builtin.template":
             texts = [
                 path.read_text("utf-8") for path in templates_of(templates, task) if path.is_file()
             ]
-            carries = carries or any(mentioned(text) & known for text in texts)
-        if carries and not hidden:
+            has_secret = has_secret or any(mentioned(text) & known for text in texts)
+        if has_secret and not hidden:
             found.append(f"{where}: output")
         if (
-            carries
+            has_secret
             and module in WRITERS
             and not str(arguments.get("mode", "0")).endswith(("0", "}}"))
         ):
@@ -192,7 +195,7 @@ def test_no_task_of_a_playbook_shows_a_secret() -> None:
     assert found == []
 
 
-def test_the_search_finds_what_it_looks_for() -> None:
+def test_scanner_recognizes_known_secrets_and_hidden_tasks() -> None:
     assert {"valkey_password", "valkey_former_password"} <= secrets_of("valkey")
     assert "__langflow_environment" in secrets_of("langflow")
     assert "alertmanager_slack_url" in secrets_of("alertmanager")
@@ -203,7 +206,7 @@ def test_the_search_finds_what_it_looks_for() -> None:
     assert re.search(r'"password": .*"no_log": True', module)
 
 
-def test_the_search_reads_playbooks() -> None:
+def test_scanner_reads_playbooks_and_detects_a_printed_secret() -> None:
     shown = {"name": "Show", "ansible.builtin.debug": {"msg": "{{ secret_valkey_password }}"}}
     assert len(list(tasks_of_playbooks())) > 100
     assert findings(walk("x.yml", [shown], False, {}), secrets_of_playbooks(), ROOT) == [

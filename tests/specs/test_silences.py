@@ -12,7 +12,7 @@ from langflow_ha import ROOT
 PLAYBOOKS = ROOT / "playbooks"
 
 
-def test_no_play_tells_alertmanager_of_the_controller() -> None:
+def test_plays_that_set_silences_do_not_override_the_connection() -> None:
     silencing = [
         play
         for path in sorted(PLAYBOOKS.glob("*.yml"))
@@ -39,7 +39,7 @@ def steps(playbook: str) -> Iterator[tuple[str, str]]:
     "playbook",
     ["canary", "maintenance", "switchover", "update_packages", "upgrade", "upgrade_undo"],
 )
-def test_a_proof_that_fails_calls_somebody(playbook: str) -> None:
+def test_silences_are_lifted_before_verification(playbook: str) -> None:
     silent: set[str] = set()
     for verb, what in steps(f"{playbook}.yml"):
         if verb == "verify":

@@ -23,7 +23,7 @@ def sessions(tasks: Any, environment: dict[str, str]) -> Iterator[tuple[str, str
             yield task["name"], database, inherited.get("PGOPTIONS", "")
 
 
-def test_names_are_looked_up_in_the_catalogue_alone_outside_of_the_servers_own_database() -> None:
+def test_search_path_is_pg_catalog_outside_the_postgres_database() -> None:
     found = [
         session
         for file in ROOT.glob("roles/*/tasks/*.yml")

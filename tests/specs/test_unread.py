@@ -20,7 +20,7 @@ def _load(path: Path) -> list[dict[str, Any]]:
     return yaml.safe_load(path.read_text("utf-8")) or []
 
 
-def _looks(role: Path) -> list[dict[str, Any]]:
+def _restart_checks(role: Path) -> list[dict[str, Any]]:
     """Return the variables that the role passes to `unread`, once for each handler."""
     ways = ("ansible.builtin.import_role", "ansible.builtin.include_role")
     tasks = _load(role / "tasks/main.yml")
@@ -40,11 +40,11 @@ def _destinations(task: dict[str, Any], destination: str) -> Iterator[str]:
         yield destination.replace("{{ item }}", item)
 
 
-ROLES = [role for role in sorted((ROOT / "roles").iterdir()) if _looks(role)]
+ROLES = [role for role in sorted((ROOT / "roles").iterdir()) if _restart_checks(role)]
 
 
 @pytest.mark.parametrize("role", ROLES, ids=lambda role: role.name)
-def test_every_file_whose_change_notifies_is_looked_at(role: Path) -> None:
+def test_every_file_that_notifies_a_handler_is_checked_for_a_pending_restart(role: Path) -> None:
     # Handlers that a role flushes itself leave almost no time for an interruption. A restart mark
     # does, because the restart comes in a later play.
     at_once = any(
@@ -68,14 +68,16 @@ def test_every_file_whose_change_notifies_is_looked_at(role: Path) -> None:
                     written.setdefault(handler, set()).update(
                         _destinations(task, arguments["dest"])
                     )
-    looked_at: dict[str, set[str]] = {}
-    for look in _looks(role):
-        looked_at.setdefault(look["unread_notify"], set()).update(look["unread_files"])
-    assert looked_at == written
+    checked: dict[str, set[str]] = {}
+    for restart_check in _restart_checks(role):
+        checked.setdefault(restart_check["unread_notify"], set()).update(
+            restart_check["unread_files"]
+        )
+    assert checked == written
 
 
 @pytest.mark.parametrize("playbook", ["renew_certificates.yml", "rotate_secrets.yml"])
-def test_what_a_playbook_is_for_is_not_lost_with_a_handler(playbook: str) -> None:
+def test_interrupted_rotation_or_renewal_cannot_lose_a_restart(playbook: str) -> None:
     plays = _load(ROOT / "playbooks" / playbook)
     # The status page reads its password on every request.
     roles = {role["role"] for play in plays for role in play.get("roles", [])} - {"status_page"}
@@ -88,7 +90,7 @@ def test_what_a_playbook_is_for_is_not_lost_with_a_handler(playbook: str) -> Non
         assert "notify:" not in tasks or "flush_handlers" in tasks or "name: unread" in tasks, role
 
 
-def test_patroni_reads_its_settings_in_every_run() -> None:
+def test_running_patroni_is_reloaded_in_every_run() -> None:
     """No file records the time of Patroni's last reload, so there is nothing to compare."""
     tasks = _load(ROOT / "roles/postgresql/tasks/main.yml")
     conditions = {task.get("ansible.builtin.import_tasks"): task.get("when") for task in tasks}
@@ -98,7 +100,9 @@ def test_patroni_reads_its_settings_in_every_run() -> None:
 
 @pytest.mark.playbooks
 @pytest.mark.parametrize("check", [False, True])
-def test_what_was_written_after_the_start_notifies(tmp_path: Path, check: bool) -> None:
+def test_file_newer_than_the_service_start_notifies_the_handler(
+    tmp_path: Path, check: bool
+) -> None:
     (tmp_path / "settings").write_text("")
     os.utime(tmp_path / "settings", (2000, 2000))
     for start, at in {"before": 1000, "after": 3000}.items():

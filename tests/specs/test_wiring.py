@@ -44,7 +44,9 @@ def hosts_of(
 
 
 @pytest.mark.parametrize("topology", ["standard", "nfs", "s3"])
-def test_no_setting_is_needed_that_the_site_does_not_need(topology: str, tmp_path: Path) -> None:
+def test_wiring_needs_no_site_setting_that_the_topology_leaves_unset(
+    topology: str, tmp_path: Path
+) -> None:
     settings = load_specs().site
     missing = set()
     for found, templar in hosts_of(topology, tmp_path):
@@ -60,14 +62,16 @@ def test_no_setting_is_needed_that_the_site_does_not_need(topology: str, tmp_pat
 
 
 @pytest.mark.parametrize("topology", ["standard", "shared", "nfs", "s3"])
-def test_the_backups_know_where_files_are(topology: str, tmp_path: Path) -> None:
+def test_backup_gets_either_a_bucket_or_a_directory_for_files(
+    topology: str, tmp_path: Path
+) -> None:
     for found, templar in hosts_of(topology, tmp_path):
         bucket = templar.template(found["backup_files_s3"])
         directory = templar.template(found["backup_files_directory"])
         assert bool(bucket) != bool(directory)
 
 
-def lets_in(
+def can_log_in(
     config: dict[str, Any], system_user: str, role: str, members: dict[str, set[str]]
 ) -> bool:
     """Return whether a system user can log in as a role over the socket. `members` maps each role to its members, itself included."""
@@ -82,7 +86,7 @@ def lets_in(
 
 
 @pytest.mark.parametrize("login", ["langflow", "langflow_b"])
-def test_the_keeper_gets_in_as_the_application_whose_login_changes(
+def test_backup_tool_can_log_in_as_the_current_application_login(
     tmp_path: Path, login: str
 ) -> None:
     role = ROOT / "roles/postgresql"
@@ -97,17 +101,17 @@ def test_the_keeper_gets_in_as_the_application_whose_login_changes(
     for found, templar in hosts_of("standard", tmp_path, database_login=login):
         templar.available_variables = own | found | elsewhere
         config = yaml.safe_load(templar.template(text))["postgresql"]
-        keeper = str(templar.template(found["backup_database_login"]))
+        backup_login = str(templar.template(found["backup_database_login"]))
         members = {"langflow": {"langflow", login}}
-        assert keeper == login
-        assert lets_in(config, "postgres", keeper, members)
-        assert lets_in(config, "prometheus", "prometheus", members)
-        assert not lets_in(config, "prometheus", "postgres", members)
-        assert not lets_in(config, "langflow", "postgres", members)
+        assert backup_login == login
+        assert can_log_in(config, "postgres", backup_login, members)
+        assert can_log_in(config, "prometheus", "prometheus", members)
+        assert not can_log_in(config, "prometheus", "postgres", members)
+        assert not can_log_in(config, "langflow", "postgres", members)
 
 
 @pytest.mark.parametrize(("port", "let_in"), [(None, [22]), (22, [22]), ("2222", [22, 2222])])
-def test_ssh_is_let_in_where_ansible_comes_by(
+def test_firewall_allows_ssh_on_port_22_and_on_ansible_port(
     port: int | str | None, let_in: list[int], tmp_path: Path
 ) -> None:
     for found, templar in hosts_of("standard", tmp_path):
@@ -128,7 +132,7 @@ def test_ssh_is_let_in_where_ansible_comes_by(
         ({"flows_owner": "anna", "flows_owner_password": "hers"}, ("anna", "hers")),
     ],
 )
-def test_flows_are_compared_as_the_one_who_owns_them(
+def test_flows_are_compared_with_their_owners_login(
     settings: dict[str, str], login: tuple[str, str], tmp_path: Path
 ) -> None:
     for found, templar in hosts_of("standard", tmp_path, **settings):
@@ -139,7 +143,7 @@ def test_flows_are_compared_as_the_one_who_owns_them(
 
 
 @pytest.mark.parametrize(("interface", "sources"), [("", []), ("eth1", [["192.0.2.9/24"]])])
-def test_nodes_reach_a_virtual_ip_that_is_in_another_network(
+def test_firewall_allows_the_vips_network_if_it_has_its_own_interface(
     interface: str, sources: list[list[str]], tmp_path: Path
 ) -> None:
     for found, templar in hosts_of("standard", tmp_path):
@@ -151,7 +155,7 @@ def test_nodes_reach_a_virtual_ip_that_is_in_another_network(
         assert [rule["sources"] for rule in templar.template(found["firewall_rules"])] == sources
 
 
-def test_nodes_are_asked_whether_they_trust_the_certificate_and_see_no_key(tmp_path: Path) -> None:
+def test_preflight_gets_the_certificates_but_not_the_private_key(tmp_path: Path) -> None:
     certificate, key = (
         f"-----BEGIN {kind}-----\nAb+/=\n-----END {kind}-----"
         for kind in ("CERTIFICATE", "PRIVATE KEY")
@@ -167,7 +171,9 @@ def test_nodes_are_asked_whether_they_trust_the_certificate_and_see_no_key(tmp_p
 
 
 @pytest.mark.parametrize("package", ["", "grafana.deb"])
-def test_grafanas_certificate_is_looked_at_where_it_runs(package: str, tmp_path: Path) -> None:
+def test_grafanas_certificate_is_checked_only_where_grafana_runs(
+    package: str, tmp_path: Path
+) -> None:
     for found, templar in hosts_of("standard", tmp_path, grafana_package=package):
         others = {"log_store_enabled": False, "trace_collector_store_enabled": False}
         members: dict[str, list[str]] = {"minio": [], "nfs_server": []}
@@ -202,7 +208,7 @@ def test_nodes_find_the_public_name_without_dns(
         assert templar.template(found["base_hosts"]) == known
 
 
-def test_the_status_page_knows_who_has_the_files(tmp_path: Path) -> None:
+def test_status_page_gets_the_nfs_server_group(tmp_path: Path) -> None:
     node = {"name": "w1", "address": "192.0.2.9"}
     for found, templar in hosts_of("nfs", tmp_path):
         members = {group: [node] for group in ("cluster", "etcd", "nfs_server", "monitoring")}
@@ -211,7 +217,7 @@ def test_the_status_page_knows_who_has_the_files(tmp_path: Path) -> None:
         assert shown == node | {"groups": ["cluster", "etcd", "nfs_server"]}
 
 
-def test_one_value_stands_for_a_list_wherever_preflight_accepts_it() -> None:
+def test_single_value_is_converted_to_a_list_wherever_preflight_accepts_one() -> None:
     specs, text = load_specs(), " ".join(map(str, wiring().values()))
     for name, option in {**specs.site, **specs.host}.items():
         # The role overload reads its groups itself.
