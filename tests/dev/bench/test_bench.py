@@ -47,10 +47,10 @@ def test_each_shortfall_misses_its_target(changes, missed):
 
 def test_open_loop_clients_do_not_wait_for_earlier_answers():
     async def run():
-        everybody = asyncio.Barrier(5)
+        barrier = asyncio.Barrier(5)
 
         async def send():
-            await everybody.wait()
+            await barrier.wait()
             return httpx.Response(200)
 
         return await open_loop(send, rate=100, seconds=0.05, timeout=10)

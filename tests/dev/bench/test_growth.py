@@ -18,6 +18,6 @@ def test_preflight_accepts_the_stubbed_site(tmp_path):
     assert growth.cpu_seconds(tmp_path, "preflight.yml")
 
 
-def test_a_playbook_that_fails_gives_no_figure(tmp_path):
+def test_a_failed_playbook_raises_instead_of_returning_a_measurement(tmp_path):
     with pytest.raises(StepError, match=r"site\.yml failed"):
         growth.cpu_seconds(tmp_path, "site.yml")

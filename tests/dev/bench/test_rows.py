@@ -87,7 +87,7 @@ def test_a_live_row_measures_the_kit_then_the_plain_recipe_and_restores_the_kit(
 
 
 @pytest.mark.parametrize("words", [("-r", "vip-power"), ("-r", "demo"), ("-r", "nonsense")])
-def test_a_row_without_a_figure_is_an_error_and_leaves_the_page_alone(site, words):
+def test_a_row_without_a_measurement_fails_and_leaves_the_page_unchanged(site, words):
     result, text = bench(site, "--recorded", *words)
     assert (result.exit_code, text) == (2, PAGE)
 
@@ -97,7 +97,7 @@ def test_a_page_without_markers_is_refused_before_measuring(site, monkeypatch):
     assert bench(site, "-r", "overload")[0].exit_code == 2
 
 
-def test_the_handbook_has_every_marker():
+def test_the_benchmarks_page_has_every_table_marker():
     text = (ROOT / "docs/benchmarks.md").read_text()
     for block in (page.TARGETS, *rows.WITH_DETAILS):
         assert "| a |\n|---|\n| b |" in page.with_table(text, block, [["a"], ["b"]], "")

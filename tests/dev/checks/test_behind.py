@@ -1,4 +1,4 @@
-"""`scripts/behind`, with two loops that compete for one CPU."""
+"""`scripts/behind` lowers CPU priority: two loops compete for one CPU."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ print(time.process_time() - began)
 
 
 @pytest.mark.skipif(not os.access(SHARES, os.W_OK), reason="not root with control groups v1")
-def test_what_begins_a_session_stays_behind() -> None:
+def test_low_cpu_priority_applies_to_a_child_that_starts_a_new_session() -> None:
     loop = [sys.executable, "-c", LOOP, str(min(os.sched_getaffinity(0))), str(time.time() + 3)]
     with subprocess.Popen([ROOT / "scripts/behind", *loop], stdout=subprocess.PIPE) as behind:
-        before = subprocess.run(loop, capture_output=True, check=True).stdout
-        assert float(behind.communicate()[0]) < float(before) / 2
+        normal_priority = subprocess.run(loop, capture_output=True, check=True).stdout
+        assert float(behind.communicate()[0]) < float(normal_priority) / 2

@@ -14,7 +14,7 @@ import pytest
 from langflow_ha import ROOT
 
 TOOLS = ("yamllint", "ansible-lint", "ruff", "mypy", "pytest", "langflow-ha", "molecule", "mkdocs")
-PATIENCE_S = 60
+TIMEOUT_S = 60
 
 
 class Checks:
@@ -30,9 +30,9 @@ class Checks:
         self.bin = root / "bin"
         self.bin.mkdir()
         for tool in TOOLS:
-            self.does(tool, "true")
+            self.stub(tool, "true")
 
-    def does(self, tool: str, script: str) -> None:
+    def stub(self, tool: str, script: str) -> None:
         (self.bin / tool).write_text(f'#!/bin/sh\necho "{tool} $*" >>{self.calls}\n{script}\n')
         (self.bin / tool).chmod(0o755)
 
@@ -50,11 +50,11 @@ class Checks:
 
     def run(self) -> tuple[int, str]:
         running = self.start()
-        out, _ = running.communicate(timeout=PATIENCE_S)
+        out, _ = running.communicate(timeout=TIMEOUT_S)
         return running.returncode, out
 
     def wait_for(self, call: str) -> None:
-        end = time.monotonic() + PATIENCE_S
+        end = time.monotonic() + TIMEOUT_S
         while call not in self.calls.read_text():
             assert time.monotonic() < end, f"never called: {call}"
             time.sleep(0.02)
@@ -74,10 +74,12 @@ def after_the_lanes(out: str) -> str:
     return re.split(r"\d+ passed, \d+ failed\n", out)[-2]
 
 
-def test_the_lab_is_worked_with_beside_all_that_needs_none(checks: Checks, tmp_path: Path) -> None:
+def test_lab_checks_run_in_parallel_with_checks_that_need_no_lab(
+    checks: Checks, tmp_path: Path
+) -> None:
     # The lane's last check waits for the scenario, so it times out unless both run in parallel.
-    checks.does("molecule", f"touch {tmp_path}/scenario")
-    checks.does("pytest", f"case $* in *browser) {wait_until(tmp_path / 'scenario')} ;; esac")
+    checks.stub("molecule", f"touch {tmp_path}/scenario")
+    checks.stub("pytest", f"case $* in *browser) {wait_until(tmp_path / 'scenario')} ;; esac")
     code, out = checks.run()
     assert code == 0 and out.endswith("12 passed, 0 failed\n"), out
     assert out.index("=== unit tests") < out.index("=== bundle of LangFlow") < out.index("=== molecule cluster") < out.index("=== yamllint")  # fmt: skip
@@ -86,7 +88,7 @@ def test_the_lab_is_worked_with_beside_all_that_needs_none(checks: Checks, tmp_p
 def test_both_bundles_are_built_at_once_and_before_the_lab(checks: Checks, tmp_path: Path) -> None:
     # Each build waits for the other, so it times out unless both run in parallel.
     both = "; ".join(wait_until(tmp_path / part) for part in ("minio", "langflow"))
-    checks.does(
+    checks.stub(
         "langflow-ha", f"touch {tmp_path}/$4; {both}; sleep 0.2; echo built >>{checks.calls}"
     )
     code, out = checks.run()
@@ -95,9 +97,9 @@ def test_both_bundles_are_built_at_once_and_before_the_lab(checks: Checks, tmp_p
     assert calls[: calls.index("molecule")].count("built\n") == 2
 
 
-def test_a_scenario_can_wait_until_nothing_runs_beside_it(checks: Checks) -> None:
-    checks.does("molecule", f"flock {checks.script} echo drills >>{checks.calls}")
-    checks.does("pytest", f"case $* in *browser) sleep 0.5; echo over >>{checks.calls} ;; esac")
+def test_a_scenario_can_wait_for_the_other_lane_to_finish(checks: Checks) -> None:
+    checks.stub("molecule", f"flock {checks.script} echo drills >>{checks.calls}")
+    checks.stub("pytest", f"case $* in *browser) sleep 0.5; echo over >>{checks.calls} ;; esac")
     code, out = checks.run()
     assert code == 0, out
     calls = checks.calls.read_text()
@@ -105,47 +107,51 @@ def test_a_scenario_can_wait_until_nothing_runs_beside_it(checks: Checks) -> Non
 
 
 def test_a_failure_in_either_lane_is_shown_and_counted_once(checks: Checks) -> None:
-    checks.does("mypy", "echo 'x.py:1: error: wrong'; exit 1")
-    checks.does("langflow-ha", "case $* in *langflow*) echo 'error: no wheel'; exit 1 ;; esac")
+    checks.stub("mypy", "echo 'x.py:1: error: wrong'; exit 1")
+    checks.stub("langflow-ha", "case $* in *langflow*) echo 'error: no wheel'; exit 1 ;; esac")
     code, out = checks.run()
     assert code == 1 and out.endswith("10 passed, 2 failed\n"), out
     end = after_the_lanes(out)
     assert end.count("error: wrong") == 1 and end.count("error: no wheel") == 1
 
 
-def test_the_message_of_a_failed_task_is_the_last_that_is_said_of_it(checks: Checks) -> None:
+def test_the_summary_shows_the_failed_tasks_message_not_molecules_last_lines(
+    checks: Checks,
+) -> None:
     """CI shows only the end of a long output, and molecule's own last lines do not say what failed."""
     task = (
         "TASK [a]\\nfatal: [n1]: FAILED! =>\\n    msg: |-\\n        a table\\n\\n        the reason"
     )
-    checks.does("molecule", f"printf '{task}\\n\\nPLAY RECAP\\nERROR it failed\\n'; exit 2")
+    checks.stub("molecule", f"printf '{task}\\n\\nPLAY RECAP\\nERROR it failed\\n'; exit 2")
     _, out = checks.run()
-    told = out[out.rindex("=== what failed in") :]
-    assert "a table\n        the reason\n" in told and "it failed" not in told, told
+    summary = out[out.rindex("=== what failed in") :]
+    assert "a table\n        the reason\n" in summary and "it failed" not in summary, summary
 
 
-def test_the_failure_that_took_longest_is_told_last_and_none_at_any_length(checks: Checks) -> None:
-    checks.does("molecule", "sleep 3; echo 'error: no VIP'; exit 2")
-    checks.does("mypy", f"echo 'error: {'x' * 5000}'; exit 1")
+def test_the_slowest_failure_is_printed_last_and_long_output_is_truncated(checks: Checks) -> None:
+    checks.stub("molecule", "sleep 3; echo 'error: no VIP'; exit 2")
+    checks.stub("mypy", f"echo 'error: {'x' * 5000}'; exit 1")
     _, out = checks.run()
-    told = after_the_lanes(out)
-    assert told.index("error: xxx") < told.index("error: no VIP") and len(told) < 2000, told
+    summary = after_the_lanes(out)
+    assert summary.index("error: xxx") < summary.index("error: no VIP") and len(summary) < 2000, (
+        summary
+    )
 
 
-def test_a_lane_that_does_not_get_to_its_end_is_a_failure(checks: Checks) -> None:
+def test_a_killed_lane_fails_the_run(checks: Checks) -> None:
     """If the lane is killed, for example by the OOM killer, its remaining checks must not be dropped silently."""
-    checks.does("mypy", "kill -9 $(cut -d' ' -f4 /proc/$PPID/stat)")
+    checks.stub("mypy", "kill -9 $(cut -d' ' -f4 /proc/$PPID/stat)")
     code, out = checks.run()
     assert code == 1 and "ended early, with 137" in out, out
 
 
-def test_an_interrupt_from_the_keyboard_ends_both_lanes(checks: Checks) -> None:
-    checks.does("mypy", "exec sleep 600")
-    checks.does("langflow-ha", "exec sleep 600")
+def test_sigint_stops_both_lanes(checks: Checks) -> None:
+    checks.stub("mypy", "exec sleep 600")
+    checks.stub("langflow-ha", "exec sleep 600")
     running = checks.start()
     for call in ("mypy", "--only minio", "--only langflow"):
         checks.wait_for(call)
     os.killpg(running.pid, signal.SIGINT)
     # Every child holds the pipe, so it closes when the last one exits.
-    running.communicate(timeout=PATIENCE_S)
+    running.communicate(timeout=TIMEOUT_S)
     assert running.returncode != 0

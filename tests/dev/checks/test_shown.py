@@ -16,7 +16,7 @@ pytestmark = pytest.mark.playbooks
 SECRETS = {name: f"{name}Canary5d1f" for name in ("difference", "result", "argument", "hidden")}
 
 
-def test_a_secret_that_is_shown_is_found(tmp_path: Path) -> None:
+def test_secrets_leaked_in_a_diff_a_result_or_a_command_line_are_found(tmp_path: Path) -> None:
     record = tmp_path / "record"
 
     def write(name: str) -> dict[str, str]:

@@ -34,7 +34,7 @@ def record(drill: str, measured: float, failed: int = 0, kind: str = "gap") -> R
     )  # fmt: skip
 
 
-def test_medians_and_ratios() -> None:
+def test_comparison_rows_have_medians_failure_counts_and_ratios() -> None:
     plain = [record("vip-power", m) for m in (3.0, 4.0, 5.0)] + [
         record("langflow-kill", 12, 12, "failed")
     ]
@@ -53,7 +53,7 @@ def test_a_skipped_drill_has_no_ratio() -> None:
     assert ratio(row) == "-"
 
 
-def test_the_recipe_is_the_tutorials() -> None:
+def test_the_plain_recipe_uses_the_usual_tutorial_settings() -> None:
     text = keepalived_conf(NODES[1], NODES, "10.0.0.100")
     assert "advert_int 1" in text
     assert "interval 2" in text
@@ -65,7 +65,7 @@ def test_the_recipe_is_the_tutorials() -> None:
 @pytest.mark.parametrize(
     "script", [install_script(NODES[0], NODES, NODES, "10.0.0.100"), restore_script()]
 )
-def test_the_scripts_are_sound_shell(script: str) -> None:
+def test_the_install_and_restore_scripts_are_valid_bash(script: str) -> None:
     done = subprocess.run(["bash", "-n"], input=script, text=True, capture_output=True, check=False)
     assert done.returncode == 0, done.stderr
 
@@ -77,7 +77,7 @@ def test_haproxy_accepts_the_recipe(tmp_path: Path) -> None:
     subprocess.run([HAPROXY, "-c", "-f", str(tmp_path / "cfg")], env=ENVIRONMENT, check=True)
 
 
-def test_without_agents_a_running_balancer_counts() -> None:
+def test_without_agents_a_running_balancer_counts_as_a_failover_target() -> None:
     groups = frozenset({"cluster", "balancer", "langflow"})
     nodes = tuple(
         NodeStatus(n, groups, standing="unknown", langflow=True, holds_vip=n == "n1")

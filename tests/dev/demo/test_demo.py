@@ -25,12 +25,12 @@ def steps() -> tuple[Steps, io.StringIO]:
     return Steps(Console(file=out, width=100, color_system=None)), out
 
 
-def test_duration() -> None:
+def test_durations_are_formatted_as_minutes_and_seconds() -> None:
     assert duration(41.6) == "42 s"
     assert duration(200) == "3 min 20 s"
 
 
-def test_a_step_that_fails_says_where_its_log_is(tmp_path: Path) -> None:
+def test_a_failed_step_raises_and_its_output_is_logged_and_printed(tmp_path: Path) -> None:
     made, out = steps()
     log = tmp_path / "logs" / "x.log"
     with pytest.raises(StepError, match="exit code 3"):
@@ -39,7 +39,7 @@ def test_a_step_that_fails_says_where_its_log_is(tmp_path: Path) -> None:
     assert "hello" in out.getvalue()
 
 
-def test_ansible_is_shown_by_plays_and_failures() -> None:
+def test_ansible_progress_shows_only_plays_and_failures() -> None:
     made, out = steps()
     progress = Progress(made)
     for line in (
@@ -55,7 +55,7 @@ def test_ansible_is_shown_by_plays_and_failures() -> None:
     assert "install" not in text
 
 
-def test_a_change_of_a_role_is_a_reason_to_deploy(tmp_path: Path) -> None:
+def test_a_changed_role_or_inventory_requires_a_new_deployment(tmp_path: Path) -> None:
     (tmp_path / "roles").mkdir()
     inventory = tmp_path / "inventory"
     inventory.mkdir()
@@ -93,7 +93,7 @@ def test_the_demo_sends_its_drill_to_the_status_page(
     assert [(r["drill"], r["measured"]) for r in last_runs(tmp_path)] == [("vip-power", 0.8)] * 2
 
 
-def test_timeline() -> None:
+def test_the_timeline_lists_each_change_of_vip_owner() -> None:
     changes = ((-3.0, ("n1",)), (0.05, ()), (0.92, ("n2",)))
     assert timeline(changes) == "n1 before; nobody from +0.05 s; n2 from +0.92 s"
     assert timeline(()) == "not seen"
@@ -110,7 +110,7 @@ def test_the_table_of_a_site_loss_shows_rto_and_rpo() -> None:
     assert "VIP" not in out.getvalue()
 
 
-def test_the_table_shows_what_matters() -> None:
+def test_the_failover_table_shows_outage_errors_lost_writes_and_failed_checks() -> None:
     record = Record(
         "vip-power", "The VIP owner loses power", 1, "demo", 0.0, Outcome.FAILED, "over budget",
         targets=("n1",), measured=2.34, limit=1.5, acknowledged=40, lost=1, samples=900,

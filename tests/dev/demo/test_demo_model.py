@@ -59,12 +59,12 @@ def test_a_named_host_is_allowed_beside_the_gateway(
 def test_without_ollama_the_demo_says_why_and_uses_the_scripted_server(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    scripted, said = ModelServer("p", "u", "m"), []
+    scripted, messages = ModelServer("p", "u", "m"), []
     monkeypatch.setenv("PATH", str(tmp_path))
     monkeypatch.setattr(ollama, "CACHE", tmp_path)
     monkeypatch.setattr(lab_servers, "start_scripted", lambda *_: scripted)
-    assert model.start(lab_model.plan("t"), said.append) is scripted
-    assert "neither ollama nor micromamba" in said[0] and "not a real model" in said[1]
+    assert model.start(lab_model.plan("t"), messages.append) is scripted
+    assert "neither ollama nor micromamba" in messages[0] and "not a real model" in messages[1]
 
 
 def test_programs_run_together_and_one_failure_fails_the_step(tmp_path: Path) -> None:

@@ -21,10 +21,12 @@ from langflow_ha.dev.docs.links import beyond, for_site
         ("docs/drills.md", "[a](#the-catalogue)", "[a](#the-catalogue)"),
     ],
 )
-def test_a_link_leads_to_the_same_in_the_site(source: str, link: str, made: str) -> None:
+def test_repository_links_are_rewritten_for_the_documentation_site(
+    source: str, link: str, made: str
+) -> None:
     assert for_site(link, source) == made
 
 
-def test_what_the_site_lacks_is_named_to_be_looked_for() -> None:
+def test_link_targets_outside_the_documentation_site_are_listed() -> None:
     text = "[a](../../docs/upgrade.md) [b](../../playbooks/gone.yml) [c](https://x.example/)"
     assert beyond(text, "roles/upgrade/README.md") == ["playbooks/gone.yml"]

@@ -1,4 +1,4 @@
-"""The handbook agrees with the files that it describes."""
+"""The documentation agrees with the files that it describes."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ PARTS = {"preflight_inventory", "restart_marked"}
 """Public playbooks without a page of their own."""
 
 
-def test_every_playbook_has_a_runbook_and_no_other() -> None:
+def test_playbooks_their_pages_and_the_index_match() -> None:
     playbooks = {file.stem for file in ROOT.glob("playbooks/[!_]*.yml")} - PARTS
     pages = {file.stem for file in ROOT.glob("docs/playbooks/*.md")} - {"index"}
     assert pages == playbooks
@@ -21,7 +21,7 @@ def test_every_playbook_has_a_runbook_and_no_other() -> None:
     assert sorted(re.findall(r"\[(\w+)\.yml\]\(\1\.md\)", index)) == sorted(playbooks)
 
 
-def test_the_menu_names_every_page_once() -> None:
+def test_the_menu_lists_no_page_twice() -> None:
     pages = re.findall(r": (\S+\.md)$", (ROOT / "mkdocs.yml").read_text("utf-8"), re.M)
     assert pages and sorted(pages) == sorted(set(pages))
 
@@ -34,7 +34,7 @@ def test_every_playbook_page_has_the_standard_sections() -> None:
         assert page.stem == "index" or f"playbooks/{page.stem}.yml" in text
 
 
-def test_the_sizes_are_the_ones_that_preflight_asks_for() -> None:
+def test_the_sizing_table_matches_the_preflight_minimums() -> None:
     defaults = yaml.safe_load((ROOT / "roles/preflight/defaults/main.yml").read_text("utf-8"))
     kinds = ("minimum_memory_mb", "minimum_disk_mb", "minimum_cpus")
     tables = [defaults[f"preflight_{kind}"] for kind in kinds]
@@ -48,7 +48,7 @@ def test_the_sizes_are_the_ones_that_preflight_asks_for() -> None:
         assert cells == [str(table.get(group, "–")) for table in tables], group
 
 
-def test_a_source_that_the_table_of_ports_cannot_name_is_refused() -> None:
+def test_the_ports_table_rejects_an_unknown_firewall_source() -> None:
     rule = {"name": "x", "ports": [1], "sources": "{{ something_new }}", "at": "cluster"}
     with pytest.raises(ValueError, match="something_new"):
         ports([rule])

@@ -15,13 +15,13 @@ def test_nodes_are_not_privileged_and_cannot_set_the_clock() -> None:
         assert command[command.index("--ip6") + 1] == "fd00:198:18:10::11"
 
 
-def test_every_node_has_the_same_storage_for_backups() -> None:
+def test_every_node_mounts_the_same_backup_volume() -> None:
     for node in LAB.nodes:
         command = node_command(LAB, node, "image:tag", cgroup_v2=True)
         assert "lfha-demo-backup:/srv/langflow-backup" in command
 
 
-def test_a_shared_directory_is_a_mount_of_the_node() -> None:
+def test_only_the_shared_topology_mounts_the_shared_directory() -> None:
     lab = plan("s", "shared")
     command = node_command(lab, lab.nodes[0], "image:tag", cgroup_v2=True)
     assert f"{lab.directory.resolve()}/files:/srv/langflow" in command

@@ -52,7 +52,7 @@ def test_host_keys_are_checked() -> None:
     assert "StrictHostKeyChecking=yes" in arguments
 
 
-def test_site_variables() -> None:
+def test_site_variables_have_the_labs_vips_and_test_settings() -> None:
     values = inventory.variables(plan("demo"), [], ("", []))
     assert values["vip_ipv4"] == "198.18.10.100/24"
     assert values["vip_ipv6"] == "fd00:198:18:10::100/64"
@@ -63,14 +63,14 @@ def test_site_variables() -> None:
     assert "http_proxy_url" not in values
 
 
-def test_a_machine_with_a_kernel_of_its_own_gets_all_kernel_settings() -> None:
+def test_vms_keep_the_default_sysctls_and_get_a_watchdog() -> None:
     assert "base_sysctl" in inventory.variables(plan("demo"), [], ("", []))
     values = inventory.variables(plan("v", "vms"), [], ("", []))
     assert "base_sysctl" not in values
     assert values["postgresql_watchdog_device"] == "/dev/watchdog1"
 
 
-def test_only_what_a_lab_cannot_have_is_not_asked_of_it() -> None:
+def test_preflight_skips_only_the_checks_that_a_topology_cannot_pass() -> None:
     found = {
         topology: inventory.variables(plan("x", topology), [], ("", [])).get("preflight_skip")
         for topology in ("standard", "tiers", "vms")
@@ -80,13 +80,13 @@ def test_only_what_a_lab_cannot_have_is_not_asked_of_it() -> None:
     assert inventory.variables(alone, [], ("", []))["preflight_skip"] == ["sizes"]
 
 
-def test_a_group_without_nodes_is_there_too() -> None:
+def test_an_empty_group_is_still_in_the_inventory() -> None:
     children = inventory.hosts(plan("v", "vms"))["all"]["children"]
     assert children["langflow"] == {"hosts": {}}
     assert list(children["etcd"]["hosts"]) == ["n1", "n2", "n3"]
 
 
-def test_labs_with_files_on_nfs_say_where() -> None:
+def test_nfs_and_shared_topologies_set_their_storage_variables() -> None:
     own = inventory.variables(plan("x", "nfs"), [], ("", []))
     assert own["storage_backend"] == "nfs"
     assert "external_shared_directory" not in own
@@ -94,7 +94,7 @@ def test_labs_with_files_on_nfs_say_where() -> None:
     assert mounted["external_shared_directory"] == "/srv/langflow"
 
 
-def test_a_lab_for_a_store_of_somebody_else_trusts_its_authority() -> None:
+def test_the_s3_topology_uses_external_object_storage_and_trusts_its_ca() -> None:
     lab = plan("x", "s3")
     values = inventory.variables(lab, [Path("/x/extra-1.crt")], ("", []))
     assert values["storage_backend"] == values["backup_target"] == "s3"
@@ -115,7 +115,9 @@ def test_a_proxy_is_not_used_inside_the_cluster() -> None:
     assert {"198.18.10.100", "198.18.10.11"} <= set(values["no_proxy_hosts"])
 
 
-def test_inventory_on_disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_inventory_is_written_with_private_secrets_that_a_rewrite_keeps(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(model, "LABS", tmp_path)
     lab = plan("demo")
     lines: list[str] = []
@@ -140,7 +142,7 @@ def test_power_commands_need_nodes_or_all() -> None:
             service.select(lab, nodes, every)
 
 
-def test_an_images_tag_follows_its_recipe() -> None:
+def test_the_image_tag_changes_with_the_os_and_the_mirrors() -> None:
     here = Mirrors("http://a.example/debian", "http://a.example/security")
     assert recipe("debian13", here).tag == recipe("debian13", here).tag
     assert recipe("debian13", here).tag != recipe("debian12", here).tag

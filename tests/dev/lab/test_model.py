@@ -32,14 +32,14 @@ def test_tiers_keep_the_database_on_debian_13() -> None:
     assert lab.mode == "active_standby"
 
 
-def test_one_system_for_all_or_one_for_each() -> None:
+def test_the_os_can_be_set_for_all_nodes_or_per_node() -> None:
     assert {node.os for node in plan("x", systems=["debian12"]).nodes} == {"debian12"}
     systems = ["debian13", "debian12", "debian13"]
     assert [node.os for node in plan("x", systems=systems).nodes] == systems
 
 
 @pytest.mark.parametrize("topology", ["standard", "vms"])
-def test_info_round_trip(topology: str) -> None:
+def test_a_lab_survives_a_json_round_trip(topology: str) -> None:
     lab = plan("demo", topology, nodes=5)
     again = from_info(json.loads(json.dumps(lab.info())))
     assert again == lab
@@ -51,7 +51,7 @@ def test_virtual_machines_have_a_kind_and_memory() -> None:
     assert {(n.kind, n.memory) for n in plan("c", memory=768).nodes} == {(CONTAINER, 0)}
 
 
-def test_nfs_has_two_clients_and_a_server_with_kernels_of_their_own() -> None:
+def test_the_nfs_topology_has_two_client_vms_and_a_server_vm() -> None:
     lab = plan("x", "nfs")
     assert {n.name: n.groups for n in lab.nodes} == {
         "app1": ("langflow",),
@@ -61,21 +61,21 @@ def test_nfs_has_two_clients_and_a_server_with_kernels_of_their_own() -> None:
     assert {n.kind for n in lab.nodes} == {VM}
 
 
-def test_shared_has_a_directory_in_place_of_minio() -> None:
+def test_the_shared_topology_has_a_directory_instead_of_minio() -> None:
     lab = plan("x", "shared")
     assert all("minio" not in node.groups for node in lab.nodes)
     assert lab.shared_files == lab.directory / "files"
     assert plan("x").shared_files is None
 
 
-def test_unwatched_has_all_but_monitoring_and_can_grow() -> None:
+def test_the_unwatched_topology_has_no_monitoring_and_accepts_new_nodes() -> None:
     lab = plan("x", "unwatched")
     assert {node.groups for node in lab.nodes} == {plan("x").nodes[-1].groups}
     assert all("monitoring" not in node.groups for node in lab.nodes)
     assert with_added_node(lab).nodes[-1].name == "n4"
 
 
-def test_a_lab_from_before_there_were_kinds_has_containers() -> None:
+def test_old_lab_info_without_node_kinds_loads_as_containers() -> None:
     info = plan("demo").info()
     for node in info["nodes"]:
         del node["kind"], node["memory"]

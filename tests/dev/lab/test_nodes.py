@@ -12,15 +12,15 @@ from langflow_ha.dev.lab import container, disk, inventory, model, service
 from langflow_ha.dev.lab.model import Lab, plan, with_added_node, without_node
 
 
-class Notes(Engine):
+class FakeEngine(Engine):
     """Records its calls, and tracks the containers that were created and not removed."""
 
     def __init__(self, containers: list[str]) -> None:
-        self.asked: list[str] = []
+        self.calls: list[str] = []
         self.containers = containers
 
     def run(self, *arguments: str) -> str:
-        self.asked.append(" ".join(arguments))
+        self.calls.append(" ".join(arguments))
         if arguments[0] == "rm":
             self.containers.remove(arguments[-1])
         return ""
@@ -29,7 +29,7 @@ class Notes(Engine):
         return dict.fromkeys(self.containers, "running")
 
 
-def test_a_further_node_has_the_next_name_and_no_vote() -> None:
+def test_an_added_node_gets_the_next_name_and_joins_no_quorum() -> None:
     larger = with_added_node(plan("d"))
     node = larger.node("n4")
     assert (node.address, node.container) == ("198.18.10.14", "lfha-d-n4")
@@ -38,7 +38,7 @@ def test_a_further_node_has_the_next_name_and_no_vote() -> None:
     assert without_node(larger, "n4") == plan("d")
 
 
-def test_a_spare_is_no_member_and_goes_as_it_came() -> None:
+def test_a_spare_is_not_a_cluster_member_and_can_be_removed() -> None:
     larger = with_added_node(plan("d"), spare=True)
     children = inventory.hosts(larger)["all"]["children"]
     assert list(children["cluster"]["hosts"]) == ["n1", "n2", "n3"]
@@ -47,14 +47,14 @@ def test_a_spare_is_no_member_and_goes_as_it_came() -> None:
     assert without_node(larger, "n4") == plan("d")
 
 
-def test_what_was_not_added_is_not_taken_away() -> None:
+def test_removing_an_original_node_or_growing_the_tiers_topology_is_refused() -> None:
     with pytest.raises(LabError, match="was not added last"):
         without_node(plan("d"), "n3")
     with pytest.raises(LabError, match="topology 'tiers'"):
         with_added_node(plan("d", "tiers"))
 
 
-def test_a_replaced_node_has_lost_its_disk_and_the_others_have_not(
+def test_replacing_a_node_wipes_only_its_own_disk(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(model, "LABS", tmp_path)
@@ -62,7 +62,7 @@ def test_a_replaced_node_has_lost_its_disk_and_the_others_have_not(
     (lab.directory / "disks").mkdir(parents=True)
     for node in lab.nodes:
         (lab.directory / f"disks/{node.name}.ext4").write_text("rows")
-    engine = Notes([node.container for node in lab.nodes])
+    engine = FakeEngine([node.container for node in lab.nodes])
     created: list[str] = []
     monkeypatch.setattr(service, "Engine", lambda: engine)
     monkeypatch.setattr(image, "ensure", lambda *_: "image")
@@ -73,7 +73,7 @@ def test_a_replaced_node_has_lost_its_disk_and_the_others_have_not(
     content = {path.name: path.read_text() for path in (lab.directory / "disks").iterdir()}
     assert content == {"n1.ext4": "empty", "n2.ext4": "rows", "n3.ext4": "rows"}
     assert created == ["n1"]
-    order = [line.split(" ")[0] for line in engine.asked]
+    order = [line.split(" ")[0] for line in engine.calls]
     # The volume cannot go before the container, nor the device before the volume.
     assert order[:3] == ["rm", "volume", "run"]
-    assert engine.asked[-1] == "start lfha-d-n1"
+    assert engine.calls[-1] == "start lfha-d-n1"

@@ -25,7 +25,7 @@ def lab(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> model.Lab:
     return LAB
 
 
-def test_the_case_has_no_more_rights_than_its_network_needs() -> None:
+def test_the_vms_container_is_unprivileged_and_adds_only_net_admin() -> None:
     command = vm.node_command(LAB, LAB.nodes[0], "kernel:tag", Path("/x/disk.ext4"))
     assert [command[i + 1] for i, word in enumerate(command) if word == "--cap-add"] == [
         "NET_ADMIN"
@@ -35,14 +35,14 @@ def test_the_case_has_no_more_rights_than_its_network_needs() -> None:
     assert command[command.index("--ip") + 1] == "198.18.77.11"
 
 
-def test_the_machine_has_its_memory_and_a_link_of_its_own() -> None:
+def test_a_vm_gets_the_requested_memory_and_its_own_mac_address() -> None:
     first, second = (vm.node_command(LAB, n, "kernel:tag", Path("/x")) for n in LAB.nodes)
     assert "mem=512M" in first
     assert "vec0:transport=tap,ifname=tap0,mac=06:00:c6:12:4d:0b,gro=1" in first
     assert "vec0:transport=tap,ifname=tap0,mac=06:00:c6:12:4d:0c,gro=1" in second
 
 
-def test_what_makes_a_disk_this_node(lab: model.Lab) -> None:
+def test_the_seed_has_the_nodes_hostname_ssh_keys_and_network_settings(lab: model.Lab) -> None:
     node = lab.nodes[1]
     vm.write_seed(lab, node, "nameserver 127.0.0.53\nnameserver 192.0.2.53\n")
     with tarfile.open(vm.seed_file(lab, node)) as tar:
@@ -77,25 +77,25 @@ def test_an_unprepared_host_is_refused_with_the_command(monkeypatch: pytest.Monk
         vm.check_host()
 
 
-def test_bootstrap_gives_what_is_asked_for() -> None:
+def test_bootstrap_sets_the_max_map_count_that_vms_need() -> None:
     text = (ROOT / "scripts" / "bootstrap").read_text()
     assert f"wanted={vm.MAX_MAP_COUNT}\n" in text
 
 
-def test_a_disk_has_what_a_container_leaves_out() -> None:
+def test_the_vm_image_adds_udev_and_kmod_to_the_container_image() -> None:
     tree, node = vm_image.tree_recipe("debian13", HERE), recipe("debian13", HERE)
     assert {"udev", "kmod"} <= set(tree.include) - set(node.include)
     assert tree.cached == node.cached
     assert tree.tag.startswith("langflow-ha-vm:trixie-")
 
 
-def test_the_kernel_comes_from_the_machines_own_mirror() -> None:
+def test_the_kernel_comes_from_the_hosts_mirror() -> None:
     kernel = vm_image.kernel_recipe(HERE)
     assert kernel.sources == ("deb [check-valid-until=no] http://a.example/debian forky main",)
     assert kernel.tag != vm_image.kernel_recipe(Mirrors()).tag
 
 
-def test_a_newer_kernel_gets_a_disk_with_its_modules(
+def test_the_disk_image_is_rebuilt_only_when_the_kernel_changes(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(vm_image, "LABS", tmp_path)

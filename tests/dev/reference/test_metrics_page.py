@@ -16,7 +16,7 @@ from langflow_ha.dev.reference.metrics import HEAD, SOURCES, metrics, two_sites
 RECORDED = (ROOT / "tests/data/known_metrics.json").read_text("utf-8")
 
 
-def test_every_metric_that_is_kept_has_its_source_type_and_meaning() -> None:
+def test_every_stored_metric_is_listed_with_its_source_type_and_help() -> None:
     page = metrics(RECORDED).removeprefix(HEAD).removesuffix(two_sites())
     assert re.findall(r"^## (.+)$", page, re.M) == ["node", "prometheus"]
     assert re.findall(r"^\| `(\w+)` \| (\w+) \|", page, re.M) == [
@@ -30,19 +30,19 @@ def test_every_metric_that_is_kept_has_its_source_type_and_meaning() -> None:
     assert "| `node_load1` | gauge | 1m load average. |" in page
 
 
-def test_a_metric_of_which_nothing_is_told_is_named_all_the_same() -> None:
+def test_a_metric_without_metadata_is_still_listed() -> None:
     text = '{"told": [], "kept": [{"job": "node", "__name__": "x_count"}]}'
     assert "| `x_count` |  |  |" in metrics(text)
 
 
-def test_a_counter_has_the_name_by_which_it_is_asked_for() -> None:
-    told = '{"target": {"job": "node"}, "metric": "x", "type": "counter", "help": "Exes."}'
-    text = f'{{"told": [{told}], "kept": [{{"job": "node", "__name__": "x_total"}}]}}'
+def test_a_counter_is_listed_with_its_total_suffix() -> None:
+    metadata = '{"target": {"job": "node"}, "metric": "x", "type": "counter", "help": "Exes."}'
+    text = f'{{"told": [{metadata}], "kept": [{{"job": "node", "__name__": "x_total"}}]}}'
     assert "| `x_total` | counter | Exes. |" in metrics(text)
 
 
 @pytest.mark.parametrize("text", ["", "{}", '{"told": [{}], "kept": []}'])
-def test_something_else_is_refused(text: str) -> None:
+def test_malformed_input_is_rejected(text: str) -> None:
     with pytest.raises(ValueError, match=r"not what|Expecting"):
         metrics(text)
 
@@ -60,7 +60,7 @@ def test_every_job_has_a_source() -> None:
     assert sorted(jobs) == sorted(SOURCES)
 
 
-def test_the_page_is_of_this_release() -> None:
+def test_the_committed_metrics_page_is_up_to_date() -> None:
     """Only the header and the last section are checked, because the rest needs a running site."""
     page = METRICS_FILE.read_text("utf-8")
     assert page.startswith(HEAD)
@@ -73,11 +73,11 @@ class Node:
     """Returns a fixed response and records the script."""
 
     def __init__(self, answer: Completed) -> None:
-        self.answer, self.asked = answer, ""
+        self.answer, self.last_script = answer, ""
 
     async def run(self, _node: Any, script: str, *, timeout: float) -> Completed:
         assert timeout > 30, "one question may take that long"
-        self.asked = script
+        self.last_script = script
         return self.answer
 
 
@@ -86,15 +86,15 @@ def site(*groups: str) -> Any:
     return type("Site", (), {"nodes": (node,), "inventory": "inventories/x"})
 
 
-def test_a_monitoring_node_is_asked() -> None:
+def test_known_metrics_are_fetched_from_a_monitoring_node() -> None:
     node: Any = Node(Completed(0, RECORDED, ""))
     assert asyncio.run(known(site("monitoring"), node)) == RECORDED
-    assert node.asked.startswith("python3 - 192.0.2.1 <<")
+    assert node.last_script.startswith("python3 - 192.0.2.1 <<")
 
 
-def test_who_does_not_tell_is_named() -> None:
-    silent: Any = Node(Completed(1, "", "HTTP Error 401"))
+def test_a_failing_or_missing_monitoring_node_is_named_in_the_error() -> None:
+    failing: Any = Node(Completed(1, "", "HTTP Error 401"))
     with pytest.raises(RemoteError, match="n1: HTTP Error 401"):
-        asyncio.run(known(site("monitoring"), silent))
+        asyncio.run(known(site("monitoring"), failing))
     with pytest.raises(RemoteError, match="no host is in the group monitoring"):
-        asyncio.run(known(site("balancer"), silent))
+        asyncio.run(known(site("balancer"), failing))

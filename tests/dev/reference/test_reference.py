@@ -8,12 +8,12 @@ from langflow_ha.dev.reference.render import reference
 from typer.testing import CliRunner
 
 
-def test_reference_is_fresh() -> None:
+def test_the_reference_is_up_to_date() -> None:
     result = CliRunner().invoke(app, ["check"])
     assert result.exit_code == 0, result.output
 
 
-def test_every_variable_is_in_it() -> None:
+def test_the_reference_lists_every_variable() -> None:
     text = FILE.read_text("utf-8")
     assert [name for name in load_specs().names() if f"| `{name}` |" not in text] == []
 
