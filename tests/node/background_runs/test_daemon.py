@@ -47,7 +47,7 @@ class FakeCloser:
         return done
 
 
-def test_from_a_restart_to_the_closed_run(tmp_path: Path) -> None:
+def test_a_langflow_restart_closes_its_queued_run_and_reports_it(tmp_path: Path) -> None:
     link = tmp_path / "invocation"
     link.symlink_to(start(1))
     settings = make(journal=str(tmp_path / "events"), invocation=str(link))
@@ -77,7 +77,7 @@ def test_from_a_restart_to_the_closed_run(tmp_path: Path) -> None:
     assert '"job": "job-1"' in event["detail"] and "was restarted" in event["detail"]
 
 
-def test_the_start_that_runs(tmp_path: Path) -> None:
+def test_the_invocation_id_is_read_from_systemds_link(tmp_path: Path) -> None:
     link = tmp_path / "invocation:langflow.service"
     assert gather.running_start(link) == ""
     link.symlink_to(start(3))
@@ -95,11 +95,11 @@ class Langflow(BaseHTTPRequestHandler):
     """A fake LangFlow that responds with the statuses in `answers` and records the requests."""
 
     answers: ClassVar[list[int]] = []
-    asked: ClassVar[list[tuple[str, str, Any]]] = []
+    requests: ClassVar[list[tuple[str, str, Any]]] = []
 
     def do_POST(self) -> None:
         body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        self.asked.append((self.path, self.headers["Authorization"], body))
+        self.requests.append((self.path, self.headers["Authorization"], body))
         self.send_response(self.answers.pop(0) if self.answers else 200)
         self.end_headers()
         self.wfile.write(b'{"message": "Job cancelled"}')
@@ -110,7 +110,7 @@ class Langflow(BaseHTTPRequestHandler):
 
 @pytest.fixture
 def port() -> Iterator[int]:
-    Langflow.answers, Langflow.asked = [], []
+    Langflow.answers, Langflow.requests = [], []
     server = HTTPServer(("127.0.0.1", 0), Langflow)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     yield server.server_port
@@ -118,24 +118,26 @@ def port() -> Iterator[int]:
     server.server_close()
 
 
-def test_a_run_is_stopped_in_the_name_of_its_user_by_the_next_langflow_that_answers(
+def test_a_run_is_stopped_as_its_user_through_the_first_reachable_langflow(
     port: int,
 ) -> None:
     # 127.0.0.2 has no listener: the first LangFlow is down.
     closer = Closer(["127.0.0.2", "127.0.0.1"], port, lambda u: f"for-{u}", LIMITS, lambda: 5.0)
     result = closer.close(CLOSING)
     assert result.ok and result.found == CLOSING and "127.0.0.1" in result.detail
-    assert Langflow.asked == [("/api/v2/workflows/stop", "Bearer for-user-1", {"job_id": "job-1"})]
+    assert Langflow.requests == [
+        ("/api/v2/workflows/stop", "Bearer for-user-1", {"job_id": "job-1"})
+    ]
 
 
-def test_a_refusal_is_no_success(port: int) -> None:
+def test_an_http_error_fails_the_close(port: int) -> None:
     Langflow.answers = [503, 503]
     closer = Closer(["127.0.0.1"], port, str, LIMITS, lambda: 5.0)
     result = closer.close(CLOSING)
     assert not result.ok and "HTTP 503" in result.detail and result.found == CLOSING
 
 
-def test_only_the_latest_orders_are_carried_out_each_once_in_a_while(port: int) -> None:
+def test_only_the_latest_close_requests_are_sent_once_per_retry_interval(port: int) -> None:
     now, called, answer = [5.0], threading.Event(), threading.Event()
 
     def sign(user: str) -> str:
@@ -146,7 +148,7 @@ def test_only_the_latest_orders_are_carried_out_each_once_in_a_while(port: int) 
     closer = Closer(["127.0.0.1"], port, sign, LIMITS, lambda: now[0])
 
     def closed(*jobs: str) -> list[str]:
-        """Request closing these runs, and return all that were closed up to the last of them."""
+        """Request that these runs be closed, wait for the last, and return all closed runs."""
         closer.order([replace(CLOSING, job=job) for job in jobs])
         done: list[str] = []
         for _ in range(3000):
@@ -187,14 +189,14 @@ changed = partial(with_value, RAW)
         (changed("limits.silentfor", 2.5), "unknown key"),
     ],
 )
-def test_refused(bad: object, message: str) -> None:
+def test_an_invalid_configuration_is_rejected(bad: object, message: str) -> None:
     with pytest.raises(ConfigError) as refusal:
         config.parse(bad)
     assert message in str(refusal.value)
 
 
 @pytest.mark.parametrize(("text", "code"), [(json.dumps(raw()), 0), ("{", 2)])
-def test_the_command_checks_a_file_with_the_standard_library_alone(
+def test_the_command_validates_a_config_file_with_only_the_standard_library(
     tmp_path: Path, text: str, code: int
 ) -> None:
     assert check_by_command("runs", tmp_path, text) == code

@@ -18,7 +18,7 @@ class Server:
 
     def __init__(self) -> None:
         self.state: tuple[bool, bool, str | None] = (False, True, VERSION)
-        self.asked: list[str] = []
+        self.statements: list[str] = []
         self.connections = self.closed = 0
         self.broken = False
 
@@ -39,7 +39,7 @@ class Server:
     def execute(self, statement: str) -> None:
         if self.broken:
             raise sys.modules["psycopg2"].Error("the server\n closed the connection")
-        self.asked.append(statement.split()[0])
+        self.statements.append(statement.split()[0])
 
     def fetchone(self) -> tuple[bool, bool, str | None]:
         return self.state
@@ -60,33 +60,33 @@ def server(monkeypatch: pytest.MonkeyPatch) -> Server:
     return found
 
 
-def test_the_queue_over_one_connection(server: Server) -> None:
+def test_queue_queries_reuse_one_connection(server: Server) -> None:
     database = Database("postgresql://x", 1.0)
     assert database.queued() == database.queued() == (Queued(*ROWS[0]),)
-    assert server.connections == 1 and "CREATE" not in server.asked
+    assert server.connections == 1 and "CREATE" not in server.statements
 
 
 @pytest.mark.parametrize("mark", [None, "0"])
-def test_a_missing_or_older_trigger_is_made_anew(server: Server, mark: str | None) -> None:
+def test_a_missing_or_outdated_trigger_is_recreated(server: Server, mark: str | None) -> None:
     server.state = (False, True, mark)
     Database("postgresql://x", 1.0).queued()
-    assert server.asked == ["SELECT", "BEGIN", "SELECT", "CREATE", "COMMIT", "SELECT"]
+    assert server.statements == ["SELECT", "BEGIN", "SELECT", "CREATE", "COMMIT", "SELECT"]
 
 
-def test_before_langflows_first_start_there_is_no_queue(server: Server) -> None:
+def test_the_queue_is_empty_before_langflow_has_created_its_table(server: Server) -> None:
     server.state = (False, False, None)
     assert Database("postgresql://x", 1.0).queued() == ()
-    assert server.asked == ["SELECT"]
+    assert server.statements == ["SELECT"]
 
 
-def test_a_standby_is_not_believed(server: Server) -> None:
+def test_a_connection_to_a_standby_is_rejected_and_closed(server: Server) -> None:
     server.state = (True, True, VERSION)
     with pytest.raises(OSError, match="standby"):
         Database("postgresql://x", 1.0).queued()
     assert server.closed == 1
 
 
-def test_after_trouble_there_is_a_new_connection(server: Server) -> None:
+def test_the_client_reconnects_after_an_error(server: Server) -> None:
     database = Database("postgresql://x", 1.0)
     database.queued()
     server.broken = True

@@ -14,31 +14,31 @@ from tests.support.node import view
 NEXT = start(2)
 
 
-def test_a_restarted_langflow_has_nothing_of_its_earlier_queue() -> None:
+def test_runs_queued_before_a_langflow_restart_are_closed() -> None:
     runs = [queued("old", "n2", 1), queued("new", "n2", 2)]
     assert closed(Node().round(runs, own=NEXT)) == ["old"]
 
 
-def test_a_langflow_that_does_not_run_has_no_queue() -> None:
+def test_runs_of_a_stopped_langflow_are_closed() -> None:
     decision = Node().round([queued("j", "n2")], own="")
     assert closed(decision) == ["j"] and decision.verdict.close[0].why == "LangFlow is not running"
 
 
-def test_the_queue_of_a_living_langflow_is_left_alone_however_long_it_is() -> None:
+def test_runs_of_a_running_langflow_stay_queued_however_long_the_queue() -> None:
     node = Node()
     runs = [queued(f"{name}-{i}", name) for name in NAMES for i in range(200)]
     assert not any(closed(node.round(runs)) for _ in range(100))
 
 
-def test_an_unknown_start_of_the_own_langflow_is_no_reason() -> None:
+def test_no_run_is_closed_when_the_local_invocation_id_is_unknown() -> None:
     assert closed(Node().round([queued("j", "n2")], own=None)) == []
 
 
-def test_another_nodes_restart_is_that_nodes_matter() -> None:
+def test_runs_of_another_nodes_restarted_langflow_are_left_to_that_node() -> None:
     assert closed(Node().round([queued("j", "n1", 7)])) == []
 
 
-def test_a_dead_nodes_runs_are_closed_after_the_silence_and_in_turn() -> None:
+def test_a_dead_nodes_runs_are_closed_after_a_timeout_staggered_per_node() -> None:
     first, second = Node(make(node="n2")), Node(make(node="n3"))
     runs = [queued("dead", "n1"), queued("mine", "n2"), queued("its", "n3")]
     seconds = {"first": 0.0, "second": 0.0}
@@ -51,7 +51,7 @@ def test_a_dead_nodes_runs_are_closed_after_the_silence_and_in_turn() -> None:
 
 
 @pytest.mark.parametrize("break_", ["answer", "reached", "seen", "minority"])
-def test_one_sign_of_life_begins_the_silence_anew(break_: str) -> None:
+def test_a_sign_of_life_or_a_lost_majority_resets_the_silence_timer(break_: str) -> None:
     node = Node()
     runs = [queued("j", "n1")]
     for _ in range(10):
@@ -78,14 +78,14 @@ def test_two_members_have_no_majority_without_each_other() -> None:
     assert not any(closed(node.without("n1", [queued("j", "n1")])) for _ in range(40))
 
 
-def test_a_frozen_daemon_forgets_the_silence() -> None:
+def test_a_daemon_freeze_resets_the_silence_timer() -> None:
     node = Node()
     for _ in range(11):
         node.without("n1", [queued("j", "n1")])
     assert closed(node.without("n1", [queued("j", "n1")], step=30.0)) == []
 
 
-def test_an_old_answer_about_the_queue_is_none() -> None:
+def test_a_stale_queue_result_closes_no_run() -> None:
     node = Node()
     node.round([queued("j", "n2")])
     for _ in range(4):
@@ -93,7 +93,7 @@ def test_an_old_answer_about_the_queue_is_none() -> None:
     assert closed(decision) == []
 
 
-def test_what_is_not_known_for_certain_is_left_alone() -> None:
+def test_claimed_runs_and_runs_with_an_unknown_node_or_user_are_not_closed() -> None:
     runs = [
         queued("unnoted", "n2", accepted_by=""),
         queued("old-note", "n2", accepted_by="langflow-n2"),
@@ -105,7 +105,7 @@ def test_what_is_not_known_for_certain_is_left_alone() -> None:
     assert closed(decision) == [] and decision.verdict.unknown == 3
 
 
-def test_names_that_postgresql_cuts_off_alike_are_in_doubt() -> None:
+def test_node_names_that_collide_after_truncation_close_no_run() -> None:
     long = "a-node-of-a-very-long-name-"
     names = [f"{long}1", f"{long}2", "n2"]
     members = [{"name": n, "address": "192.0.2.1"} for n in names]
@@ -115,7 +115,7 @@ def test_names_that_postgresql_cuts_off_alike_are_in_doubt() -> None:
     assert closed(decision) == [] and decision.verdict.unknown == 2
 
 
-def test_a_name_that_postgresql_cuts_off_is_known_by_what_is_left() -> None:
+def test_a_truncated_node_name_is_matched_by_its_prefix() -> None:
     name = "n" * 60
     members = [{"name": name, "address": "192.0.2.1"}]
     langflows = [{"name": name, "addresses": ["192.0.2.1"], "ports": [7860]}]
@@ -125,7 +125,7 @@ def test_a_name_that_postgresql_cuts_off_is_known_by_what_is_left() -> None:
     assert closed(node.round([queued("j", name)], own=NEXT)) == ["j"]
 
 
-def test_long_names_are_told_apart_by_their_hash() -> None:
+def test_long_node_names_are_distinguished_by_their_hash() -> None:
     names = [f"Langflow_production-node{i}.corp.example.org" for i in (1, 2)]
     members = [{"name": n, "address": "192.0.2.1"} for n in names]
     langflows = [{"name": n, "addresses": ["192.0.2.1"], "ports": [7860]} for n in names]

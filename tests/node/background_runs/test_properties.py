@@ -56,7 +56,7 @@ class Site:
         self.jobs = 0
         self.closed: list[tuple[str, str, Closing]] = []
 
-    def talk(self, one: str, other: str) -> bool:
+    def connected(self, one: str, other: str) -> bool:
         both = self.machines[one].awake and self.machines[other].awake
         return one == other or (both and not {(one, other), (other, one)} & self.cut)
 
@@ -87,7 +87,7 @@ class Site:
             machine.runs, machine.starts = True, machine.starts + 1
 
     def sees(self, name: str) -> list[str]:
-        return [other for other in NAMES if other != name and self.talk(name, other)]
+        return [other for other in NAMES if other != name and self.connected(name, other)]
 
     def step(self) -> None:
         """Run one iteration of every daemon that is awake."""
@@ -102,12 +102,12 @@ class Site:
             found = tuple(self.rows.values())
             seen.append(Observation(QUEUE, self.now, Outcome.OK, found=found))
         for other in NAMES:
-            answers = self.talk(name, other) and self.machines[other].agent
+            answers = self.connected(name, other) and self.machines[other].agent
             known = self.sees(other)
             shown = view(other, known, isolated=not known) if answers else None
             outcome = Outcome.OK if shown else Outcome.TIMED_OUT
             seen.append(Observation(AGENT + other, self.now, outcome, found=shown))
-            reach = Reach(asked=True, answered="22" if self.talk(name, other) else "")
+            reach = Reach(asked=True, answered="22" if self.connected(name, other) else "")
             seen.append(Observation(REACH + other, self.now, Outcome.OK, found=reach))
         decision = decide(CONFIGS[name], machine.state, seen, machine.link, self.now)
         machine.state = decision.state
@@ -129,7 +129,7 @@ cuts = st.sets(
 )
 
 
-def happen(site: Site, action: str, name: str) -> None:
+def apply_action(site: Site, action: str, name: str) -> None:
     machine = site.machines[name]
     if action == "submit":
         site.submit(name)
@@ -154,13 +154,13 @@ def happen(site: Site, action: str, name: str) -> None:
         machine.paused = False
 
 
-def one_is_paused(site: Site) -> set[str]:
+def paused_nodes(site: Site) -> set[str]:
     return {name for name, machine in site.machines.items() if machine.paused}
 
 
 @given(events, cuts)
 @settings(max_examples=400, deadline=None)
-def test_what_a_living_langflow_holds_is_never_closed(
+def test_a_run_queued_in_a_running_langflow_is_never_closed(
     story: list[tuple[str, str, int]], cut: set[tuple[str, str]]
 ) -> None:
     """A paused machine may resume, but meanwhile it is indistinguishable from a dead one.
@@ -170,8 +170,8 @@ def test_what_a_living_langflow_holds_is_never_closed(
     site = Site()
     site.cut = cut
     for action, name, steps in story:
-        happen(site, action, name)
-        silent = one_is_paused(site)
+        apply_action(site, action, name)
+        silent = paused_nodes(site)
         before = len(site.closed)
         for _ in range(steps):
             site.step()
@@ -181,12 +181,12 @@ def test_what_a_living_langflow_holds_is_never_closed(
 
 @given(events)
 @settings(max_examples=150, deadline=None)
-def test_in_the_end_nothing_is_left_queued_that_can_never_start(
+def test_every_orphaned_run_is_eventually_closed(
     story: list[tuple[str, str, int]],
 ) -> None:
     site = Site()
     for action, name, steps in story:
-        happen(site, action, name)
+        apply_action(site, action, name)
         for _ in range(steps):
             site.step()
     for name, machine in site.machines.items():

@@ -17,12 +17,12 @@ from langflow_ha.node.backup.shell import Done
 from tests.support.backup import FakeRun, raw
 
 
-def test_equal_figures_have_no_difference() -> None:
+def test_equal_checksums_have_no_differences() -> None:
     same = {"langflow.public.flow": "3:42", "langflow.public.user": "1:7"}
     assert checksums.differences(same, dict(same)) == []
 
 
-def test_every_difference_is_told() -> None:
+def test_every_difference_is_reported() -> None:
     claimed = {"d.s.gone": "1:1", "d.s.fewer": "3:9", "d.s.other": "2:5", "d.s.same": "0:0"}
     restored = {"d.s.fewer": "2:4", "d.s.other": "2:6", "d.s.same": "0:0", "d.s.more": "1:1"}
     assert checksums.differences(claimed, restored) == [
@@ -33,7 +33,7 @@ def test_every_difference_is_told() -> None:
     ]
 
 
-def test_output_is_read_back_with_odd_names() -> None:
+def test_checksum_output_is_parsed_when_a_table_name_contains_the_separator() -> None:
     assert checksums.parsed("langflow", ['public."odd|name"|4:-12']) == {
         'langflow.public."odd|name"': "4:-12"
     }
@@ -42,7 +42,7 @@ def test_output_is_read_back_with_odd_names() -> None:
 SEGMENT = "0000000100000000000000A1"
 
 
-def test_a_restore_point_counts_when_its_wal_is_in_the_archive(
+def test_a_restore_point_fails_unless_its_wal_is_archived(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     run = FakeRun({"psql": Done(0, f"{SEGMENT}\n", "")})
@@ -52,7 +52,9 @@ def test_a_restore_point_counts_when_its_wal_is_in_the_archive(
         checksums.mark(Server("/run", 5432, "langflow", run), "upgrade-1")
 
 
-def test_a_backlog_that_is_being_archived_is_waited_for(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_restore_point_waits_while_the_archive_backlog_shrinks(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     clock = itertools.count(step=checksums.ARCHIVE_S / 2)
     fake_time = SimpleNamespace(monotonic=lambda: next(clock), sleep=lambda _: None)
     monkeypatch.setattr(checksums, "time", fake_time)
@@ -63,7 +65,7 @@ def test_a_backlog_that_is_being_archived_is_waited_for(monkeypatch: pytest.Monk
 
 
 @pytest.mark.parametrize("archives", [True, False])
-def test_what_happened_a_minute_ago_is_archived_for_a_restore(
+def test_catch_up_fails_only_when_a_pending_wal_segment_is_not_archived(
     monkeypatch: pytest.MonkeyPatch, archives: bool
 ) -> None:
     monkeypatch.setattr(checksums, "ARCHIVE_S", 0)
@@ -73,7 +75,7 @@ def test_what_happened_a_minute_ago_is_archived_for_a_restore(
 
 
 @pytest.mark.parametrize("name", ["", "a b", "x" * 64, "it's"])
-def test_a_name_that_postgresql_would_cut_or_misread_is_refused(
+def test_an_invalid_restore_point_name_is_rejected(
     name: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with pytest.raises(SystemExit):
@@ -81,7 +83,7 @@ def test_a_name_that_postgresql_would_cut_or_misread_is_refused(
     assert "use up to 63 of letters" in capsys.readouterr().err
 
 
-def test_who_is_not_the_primary_makes_no_restore_point(
+def test_a_replica_creates_no_restore_point(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     file = tmp_path / "backup.json"

@@ -23,10 +23,10 @@ def wal(timeline: int, *numbers: int) -> list[str]:
         (wal(1, 2, 3, 4), wal(1, 2), []),
         (wal(1, 2, 4, 5), wal(1, 2), wal(1, 3)),
         (wal(1, 2, 6), wal(1, 2), [f"{wal(1, 3)[0]}..{wal(1, 5)[0]}"]),
-        # The very first one that the backup needs.
+        # The first segment that the backup needs is missing.
         (wal(1, 3, 4), wal(1, 2), wal(1, 2)),
         ([], wal(1, 2), wal(1, 2)),
-        # Older ones were expired with their backup.
+        # Older segments were expired with their backup.
         (wal(1, 1, 5, 6), wal(1, 5), []),
         # A new timeline begins in the segment in which the old one ended, or after it.
         (wal(1, 2, 3) + wal(2, 3, 4), wal(1, 2), []),
@@ -36,18 +36,20 @@ def wal(timeline: int, *numbers: int) -> list[str]:
         (wal(1, 2, 3, 4, 5) + wal(2, 3, 4), wal(1, 2), []),
     ],
 )
-def test_gaps(names: list[str], start: list[str], missing: list[str]) -> None:
+def test_wal_gaps_are_found_across_timelines(
+    names: list[str], start: list[str], missing: list[str]
+) -> None:
     assert [str(gap) for gap in decide.gaps(names, start[0])] == missing
 
 
-def test_a_log_file_ends_at_segment_ff() -> None:
+def test_wal_segment_numbers_wrap_after_ff() -> None:
     names = ["0000000100000000000000FF", "000000010000000100000000"]
     assert decide.gaps(names, names[0]) == []
     (gap,) = decide.gaps([names[0], "000000010000000100000001"], names[0])
     assert (gap.first, gap.last, gap.after) == (names[1], names[1], names[0])
 
 
-def test_states_and_complaints() -> None:
+def test_old_and_missing_backups_are_reported() -> None:
     at = 1000 * HOUR
     found = (
         backup("old", at - 40 * HOUR),
@@ -67,13 +69,13 @@ def test_states_and_complaints() -> None:
     ]
 
 
-def test_what_could_not_be_read_is_not_called_missing() -> None:
-    unread = Inventory(0, (), ("the target is away",), frozenset({Kind.FILES, Kind.FLOWS}))
-    states = decide.states(unread, {Kind.DATABASE: 30.0, Kind.FLOWS: 3.0, Kind.FILES: 30.0})
+def test_unreadable_backups_are_not_reported_as_missing() -> None:
+    unreadable = Inventory(0, (), ("the target is away",), frozenset({Kind.FILES, Kind.FLOWS}))
+    states = decide.states(unreadable, {Kind.DATABASE: 30.0, Kind.FLOWS: 3.0, Kind.FILES: 30.0})
     assert decide.complaints(states, 0) == ["there is no backup of the database"]
 
 
-def test_exactly_at_the_limit_is_young() -> None:
+def test_a_backup_exactly_at_the_age_limit_is_recent_enough() -> None:
     (state,) = decide.states(Inventory(30 * HOUR, (backup("b", 0.0),)), {Kind.DATABASE: 30.0})
     assert state.young
 
@@ -92,12 +94,14 @@ def test_the_newest_backup_before_the_target_is_chosen() -> None:
         (Target(), None, "z", "there is no backup z; there are a, b"),
     ],
 )
-def test_no_fitting_backup(target: Target, at: float | None, label: str, message: str) -> None:
+def test_a_too_early_target_or_an_unknown_label_is_rejected(
+    target: Target, at: float | None, label: str, message: str
+) -> None:
     with pytest.raises(BackupError, match=message):
         decide.chosen([backup("a", 100), backup("b", 200)], target, at, label, None)
 
 
-def test_no_backup_at_all() -> None:
+def test_choosing_fails_when_there_is_no_database_backup() -> None:
     with pytest.raises(BackupError, match="no backup of the database"):
         decide.chosen([backup("f", 1, Kind.FILES)], Target(), None, "", None)
 
@@ -114,7 +118,9 @@ def test_no_backup_at_all() -> None:
         ("16", "2.0.0", ["PostgreSQL 16", "LangFlow 2.0.0"]),
     ],
 )
-def test_a_newer_version_is_refused(database: str, made_by: str, words: list[str]) -> None:
+def test_a_backup_of_a_newer_langflow_or_another_postgresql_is_rejected(
+    database: str, made_by: str, words: list[str]
+) -> None:
     found = decide.misfits(
         backup("a", 1, database=database, notes={"langflow-version": made_by}), "17", "1.13.0", []
     )
@@ -123,7 +129,9 @@ def test_a_newer_version_is_refused(database: str, made_by: str, words: list[str
 
 
 @pytest.mark.parametrize(("schema", "fits"), [("old", True), ("new", False), ("", False)], ids=str)
-def test_an_older_schema_fits_whichever_version_its_backup_names(schema: str, fits: bool) -> None:
+def test_a_backup_with_an_older_schema_is_accepted_despite_a_newer_version(
+    schema: str, fits: bool
+) -> None:
     """The full backup at the end of an upgrade's rollback is labelled with the abandoned version."""
 
     def made(label: str, version: str, schema: str) -> Backup:
@@ -135,7 +143,7 @@ def test_an_older_schema_fits_whichever_version_its_backup_names(schema: str, fi
     assert (decide.misfits(last, "17", "1.12.8", backups) == []) is fits
 
 
-def test_a_restore_needs_room() -> None:
+def test_a_restore_needs_its_size_plus_a_tenth_in_free_disk_space() -> None:
     assert decide.lacking(1000, 1100, "/d") == []
     (line,) = decide.lacking(100 * 2**20, 109 * 2**20, "/d")
     assert "109 MiB free, the restore needs 110 MiB" in line

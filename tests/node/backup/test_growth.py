@@ -67,7 +67,9 @@ def test_an_interrupted_export_deletes_no_flow(tmp_path: Path) -> None:
     assert (tmp_path / "none/b.json").exists()
 
 
-def test_an_export_stops_at_the_reserve(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_export_stops_at_the_disk_space_reserve(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     export(tmp_path, "a")
     disk(monkeypatch, GIB)
     assert export(tmp_path, "a") == 1
@@ -120,7 +122,7 @@ def test_a_bucket_that_does_not_fit_is_not_fetched(
     assert not any({"sync", "backup"} & set(argv) for argv in run.asked)
 
 
-def test_only_what_the_local_copy_lacks_needs_space(
+def test_only_files_missing_from_the_local_copy_need_disk_space(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     disk(monkeypatch, GIB + MIB)
@@ -148,7 +150,9 @@ def test_replayed_wal_needs_space(last: int, type_: str, kept: int) -> None:
     assert decide.replay_bytes(wal, backup, Target(type_)) == kept * 16 * MIB
 
 
-def test_a_restore_test_leaves_the_reserve(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_restore_test_refuses_to_use_the_disk_space_reserve(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     disk(monkeypatch, 2 * GIB)
     backup = Backup(Kind.DATABASE, "B", 0, 1, 1)
     plan = restore.Plan(backup, Target(), "", 2 * GIB, (), 1, needed=GIB + 1)
@@ -161,7 +165,7 @@ def test_a_restore_test_leaves_the_reserve(tmp_path: Path, monkeypatch: pytest.M
     ("starts", "archiving", "running", "started"),
     [([1], True, False, True), ([1, 4], True, False, False), ([1], False, False, False), ([1], True, True, False)],
 )  # fmt: skip
-def test_a_gap_after_the_newest_backup_starts_another(
+def test_a_wal_gap_after_the_newest_backup_starts_a_new_backup(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
     starts: list[int],
@@ -209,8 +213,8 @@ def test_torn_records_neither_stop_the_check_nor_hide_a_failure(tmp_path: Path, 
     (tmp_path / "damage.json").write_text('["pack 1e0d is damaged"]')
     catalog.publish()
     torn("proof.json", "damage.json", "status.json")
-    told = catalog.publish()
-    assert told["proof"]["point"] == "second"
-    (problem,) = told["problems"]
+    status = catalog.publish()
+    assert status["proof"]["point"] == "second"
+    (problem,) = status["problems"]
     assert ("pack 1e0d" if tear == "padded" else "run langflow-ha-backup verify") in problem
     assert json.loads((tmp_path / "status.json").read_text())["problems"] == [problem]

@@ -28,10 +28,10 @@ class Databases:
     def __call__(self, argv: Sequence[str], *, stdin: str = "", **more: Any) -> Done:
         if argv[0] != "psql":
             return Done(0, "[]", "")
-        told = dict(word.lstrip("-").split("=", 1) for word in argv if "=" in word)
-        self.logins.add((told["dbname"], told["username"]))
+        options = dict(word.lstrip("-").split("=", 1) for word in argv if "=" in word)
+        self.logins.add((options["dbname"], options["username"]))
         self.scripts.append(stdin)
-        own = told["dbname"] == "postgres"
+        own = options["dbname"] == "postgres"
         if each_line := more.get("each_line"):
             each_line(HOSTILE)
         return Done(0, "langflow\nlangflow_kb\n" if own else f"{HOSTILE}|1:1\n", "")
@@ -55,7 +55,7 @@ def _flows(catalog: Catalog) -> None:
         ),
     ],
 )
-def test_the_superuser_works_in_no_database_of_the_application(
+def test_the_superuser_never_connects_to_an_application_database(
     tmp_path: Path, work: Callable[[Catalog], Any]
 ) -> None:
     """Code that the owner planted there would run with the superuser's privileges."""

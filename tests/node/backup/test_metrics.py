@@ -26,7 +26,7 @@ def text(proof: Mapping[str, float] = LAST_TEST) -> str:
     )
 
 
-def test_format() -> None:
+def test_metrics_are_rendered_with_their_values_and_no_duplicate_help() -> None:
     lines = text().splitlines()
     assert 'langflow_backup_last_success_timestamp_seconds{kind="database"} 1700000000.5' in lines
     assert 'langflow_backup_last_success_timestamp_seconds{kind="flows"} 0' in lines
@@ -36,7 +36,7 @@ def test_format() -> None:
     assert len(helps) == len(set(helps))
 
 
-def test_a_backup_that_was_never_proven_is_told() -> None:
+def test_the_restore_test_timestamp_is_zero_before_the_first_test() -> None:
     """The timestamp is 0, because no alert rule can tell that a missing series is old."""
     lines = text({}).splitlines()
     assert "langflow_backup_verify_timestamp_seconds 0" in lines

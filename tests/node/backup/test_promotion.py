@@ -94,7 +94,7 @@ def test_only_a_node_in_recovery_records_that_it_follows(
 
 
 @pytest.mark.parametrize("at", [FOLLOWED - 1, FOLLOWED + 1])
-def test_a_replica_stays_ready_until_there_is_a_new_full_backup(
+def test_a_replica_keeps_its_follower_marker_until_a_newer_full_backup(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, at: int
 ) -> None:
     stamp = dated(tmp_path / "followed", FOLLOWED)

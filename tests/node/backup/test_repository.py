@@ -46,12 +46,12 @@ INFO = [
 ]
 
 
-def made(tmp_path: Path, **answers: Done) -> tuple[Repository, FakeRun]:
+def fake_repository(tmp_path: Path, **answers: Done) -> tuple[Repository, FakeRun]:
     run = FakeRun({word.replace("_", "-"): done for word, done in answers.items()})
     return Repository(configured(tmp_path).database, run), run
 
 
-def test_a_backup_with_page_errors_is_none() -> None:
+def test_a_backup_with_page_errors_is_not_listed() -> None:
     (only,) = repository.backups(INFO)
     assert (only.label, only.at, only.seconds, only.size, only.stored) == (
         "20261124-020000F",
@@ -118,12 +118,12 @@ UNLISTED = "HINT: backup.info cannot be opened and is required to perform a back
         ),
     ],
 )
-def test_damage_is_told_from_a_wrong_passphrase(
+def test_restore_errors_distinguish_damage_from_a_wrong_passphrase(
     tmp_path: Path, code: int, said: str, told: str
 ) -> None:
     """The messages are from pgBackRest 2.55.1, with shortened checksums."""
     text = f"2026-12-22 09:59:14.060 P00  ERROR: [{code:03}]: {said}\n"
-    repo, _ = made(tmp_path, restore=Done(code, text, ""))
+    repo, _ = fake_repository(tmp_path, restore=Done(code, text, ""))
     with pytest.raises(BackupError, match=told):
         repo.demand("restoring backup 20261222-095716F", "restore")
 
@@ -147,8 +147,8 @@ def test_damage_is_told_from_a_wrong_passphrase(
         ),
     ],
 )
-def test_errors_say_how_to_fix_them(tmp_path: Path, said: str, told: str) -> None:
-    repo, _ = made(tmp_path, backup=Done(28, "", f"P00 {said}\nmore text\n"))
+def test_backup_errors_name_their_cause(tmp_path: Path, said: str, told: str) -> None:
+    repo, _ = fake_repository(tmp_path, backup=Done(28, "", f"P00 {said}\nmore text\n"))
     with pytest.raises(BackupError, match=told):
         repo.demand("making a backup", "backup")
 
@@ -194,14 +194,14 @@ SEGMENT = (
         ),
     ],
 )
-def test_what_is_damaged_is_named(tmp_path: Path, report: str, found: list[str]) -> None:
+def test_verify_names_the_damaged_files(tmp_path: Path, report: str, found: list[str]) -> None:
     """The messages are from pgBackRest 2.55.1, for a repository with one altered, truncated or removed file."""
-    repo, run = made(tmp_path, verify=Done(0, report, ""))
+    repo, run = fake_repository(tmp_path, verify=Done(0, report, ""))
     assert repo.verify() == found
     assert "--log-level-console=info" in run.asked[0]
 
 
-def test_a_repository_that_does_not_open_is_no_empty_one(tmp_path: Path) -> None:
+def test_an_undecryptable_repository_is_an_error_and_not_empty(tmp_path: Path) -> None:
     broken = [
         {
             "name": "blue",
@@ -211,12 +211,12 @@ def test_a_repository_that_does_not_open_is_no_empty_one(tmp_path: Path) -> None
             "db": [],
         }
     ]
-    repo, _ = made(tmp_path, info=Done(0, json.dumps(broken), ""))
+    repo, _ = fake_repository(tmp_path, info=Done(0, json.dumps(broken), ""))
     with pytest.raises(BackupError, match="passphrase does not open"):
         repo.info()
 
 
-def test_wal_is_whole_segments_only(tmp_path: Path) -> None:
+def test_the_wal_listing_has_only_complete_segments(tmp_path: Path) -> None:
     names = {
         "17-1/0000000100000000/000000010000000000000002-abc.zst": {"type": "file", "time": 7},
         "17-1/0000000100000000/000000010000000000000003.partial-abc.zst": {"type": "file"},
@@ -225,7 +225,7 @@ def test_wal_is_whole_segments_only(tmp_path: Path) -> None:
         "archive.info": {"type": "file"},
         "17-1/0000000100000000/000000010000000000000002.00000028.backup": {"type": "file"},
     }
-    repo, _ = made(tmp_path, repo_ls=Done(0, json.dumps(names), ""))
+    repo, _ = fake_repository(tmp_path, repo_ls=Done(0, json.dumps(names), ""))
     assert repo.wal() == {"000000010000000000000002": 7.0}
 
 
@@ -238,21 +238,23 @@ def test_wal_is_whole_segments_only(tmp_path: Path) -> None:
         (Target(timeline="3"), ["--type=default", "--target-timeline=3"]),
     ],
 )
-def test_targets(target: Target, options: list[str]) -> None:
+def test_restore_targets_map_to_pgbackrest_options(target: Target, options: list[str]) -> None:
     assert target.options == options
 
 
 def test_the_repository_of_another_cluster_is_refused(tmp_path: Path) -> None:
-    repo, _ = made(tmp_path)
+    repo, _ = fake_repository(tmp_path)
     repo.refuse_foreign(INFO, 7)
     repo.refuse_foreign([], 7)
     with pytest.raises(BackupError, match=r"another database cluster.*restore\.yml"):
         repo.refuse_foreign(INFO, 8)
 
 
-def test_a_busy_archiver_is_waited_for(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_stanza_creation_retries_while_the_lock_is_held_and_then_fails(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     codes = iter([50, 50, 0])
-    repo, _ = made(tmp_path)
+    repo, _ = fake_repository(tmp_path)
     monkeypatch.setattr(time, "sleep", lambda _: None)
     monkeypatch.setattr(repo, "call", lambda *_: Done(next(codes), "", ""))
     repo.create()

@@ -41,30 +41,32 @@ def settings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
         (Done(2, "", OLD), None),
     ],
 )
-def test_the_scratch_server_is_asked(
+def test_the_integrity_check_runs_against_the_scratch_server(
     tmp_path: Path, settings: Path, answer: Done, verdict: str | None
 ) -> None:
-    asked: list[str] = []
+    environments: list[str] = []
 
     def run(argv: Sequence[str], **_: Any) -> Done:
-        asked.append(Path(argv[2]).read_text())
+        environments.append(Path(argv[2]).read_text())
         assert list(argv[3:]) == ["check-integrity"]
         return answer
 
     assert langflows_verdict(Catalog(configured(tmp_path), run)) == verdict
-    assert asked == [settings.read_text().replace(":5432/", ":5499/")]
+    assert environments == [settings.read_text().replace(":5432/", ":5499/")]
     assert not (tmp_path / "integrity.env").exists(), "it has the database's password"
 
 
 @pytest.mark.parametrize("absent", ["langflow.env", "langflow-admin"])
-def test_a_node_without_langflow_asks_nobody(tmp_path: Path, settings: Path, absent: str) -> None:
+def test_a_node_without_langflow_skips_the_integrity_check(
+    tmp_path: Path, settings: Path, absent: str
+) -> None:
     (settings.parent / absent).unlink()
     run = FakeRun({})
     assert langflows_verdict(Catalog(configured(tmp_path), run)) is None
     assert run.asked == []
 
 
-def test_a_proof_that_could_not_be_made_is_a_failed_one(
+def test_a_restore_test_that_cannot_run_is_recorded_as_failed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     file = tmp_path / "backup.json"
@@ -87,7 +89,9 @@ def test_a_proof_that_could_not_be_made_is_a_failed_one(
 
 
 @pytest.mark.parametrize(("verdict", "passed"), [("", True), (None, True), ("broken", False)])
-def test_what_was_not_asked_is_told_and_fails_nothing(verdict: str | None, passed: bool) -> None:
+def test_only_a_failed_integrity_check_fails_the_test_not_a_skipped_one(
+    verdict: str | None, passed: bool
+) -> None:
     data = Result("point", "B1", 6, 10, 1000, 1.0, (), verdict).as_data(0)
     assert data["passed"] is passed
     assert data["integrity"].startswith(("clean", "broken", "not run"))

@@ -40,7 +40,7 @@ SAME = Done(
 """Output of restic 0.18.0 for a dry-run restore of a snapshot whose files are already in place."""
 
 
-def test_snapshots_of_other_tags_are_not_ours() -> None:
+def test_snapshots_without_a_known_tag_are_ignored() -> None:
     (only,) = snapshots.backups([SNAPSHOT, {**SNAPSHOT, "tags": None}])
     assert (only.kind, only.label, only.size, only.stored) == (Kind.FILES, "abcd1234", 77, 5)
     assert only.seconds == pytest.approx(9.0)
@@ -51,7 +51,7 @@ def test_snapshots_of_other_tags_are_not_ours() -> None:
     ("code", "told"),
     [(12, "secret_backup_passphrase"), (10, "no repository"), (1, "something else")],
 )
-def test_exit_codes_of_restic(tmp_path: Path, code: int, told: str) -> None:
+def test_restic_exit_codes_map_to_error_messages(tmp_path: Path, code: int, told: str) -> None:
     run = FakeRun({"snapshots": Done(code, "", "Fatal: something else\n")})
     with pytest.raises(BackupError, match=told):
         Snapshots(configured(tmp_path), run).saved()
@@ -82,7 +82,7 @@ def test_a_damaged_snapshot_changes_no_file_of_langflow(tmp_path: Path, said: st
     ]
 
 
-def test_what_is_damaged_is_named(tmp_path: Path) -> None:
+def test_verify_names_the_damaged_pack(tmp_path: Path) -> None:
     """The messages are from restic 0.18.0, shortened. Its last lines only ask for bug reports."""
     said = (
         "pack 1e0d30ef: unexpected file size: got 1600223, expected 3200447\n\n"
@@ -103,14 +103,16 @@ def test_what_is_damaged_is_named(tmp_path: Path) -> None:
         "client.PutObject: Storage backend has reached its minimum free drive threshold. Please delete a few objects to proceed.",
     ],
 )
-def test_a_full_target_is_called_so(tmp_path: Path, said: str) -> None:
+def test_a_full_target_is_reported_as_full(tmp_path: Path, said: str) -> None:
     """The messages are from restic 0.18.0."""
     run = FakeRun({"backup": Done(1, "", f"Fatal: unable to save snapshot: {said}\n")})
     with pytest.raises(BackupError, match=r"the target is full.*earlier backups are intact"):
         Snapshots(configured(tmp_path), run).save(Kind.FILES, tmp_path)
 
 
-def test_a_missing_repository_is_made_and_a_locked_one_is_not(tmp_path: Path) -> None:
+def test_a_missing_repository_is_initialized_but_an_undecryptable_one_is_not(
+    tmp_path: Path,
+) -> None:
     run = FakeRun({"cat": Done(10, "", "")})
     assert Snapshots(configured(tmp_path), run).ensure(create=False)
     assert not any("init" in argv for argv in run.asked)
@@ -127,7 +129,7 @@ def commands(run: FakeRun) -> list[str]:
     return [next(word for word in argv[1:] if word[0] != "-") for argv in asked]
 
 
-def test_who_only_looks_leaves_no_lock_behind(tmp_path: Path) -> None:
+def test_read_only_commands_take_no_lock(tmp_path: Path) -> None:
     run = FakeRun({"snapshots": Done(0, "[]", "")})
     repository = Snapshots(configured(tmp_path), run)
     repository.saved()
@@ -149,7 +151,7 @@ def test_locks_of_dead_nodes_are_removed_before_a_lock_is_taken(tmp_path: Path) 
     assert not any("--no-lock" in argv for argv in run.asked if "snapshots" not in argv)
 
 
-def test_what_a_restore_saves_first_costs_no_older_snapshot(tmp_path: Path) -> None:
+def test_the_safety_snapshot_before_a_restore_expires_no_older_snapshot(tmp_path: Path) -> None:
     run = FakeRun({"snapshots": Done(0, json.dumps([SNAPSHOT, REPLACED]), ""), "--dry-run": SAME})
     catalog = Catalog(configured(tmp_path), run)
     restore.files(catalog, None, "abcd1234")
@@ -161,7 +163,7 @@ def test_what_a_restore_saves_first_costs_no_older_snapshot(tmp_path: Path) -> N
 
 
 @pytest.mark.parametrize(("full", "shared"), [("copy", True), ("share", True), ("copy", False)])
-def test_files_without_room_are_refused_before_anything_is_changed(
+def test_a_file_restore_without_disk_space_fails_before_any_change(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, full: str, shared: bool
 ) -> None:
     run = FakeRun(
@@ -184,12 +186,12 @@ def test_files_without_room_are_refused_before_anything_is_changed(
             restore.planned_files(catalog, None, "")
 
 
-def test_a_second_try_does_not_bring_back_what_the_first_one_replaced(tmp_path: Path) -> None:
+def test_a_repeated_restore_does_not_pick_the_safety_snapshot(tmp_path: Path) -> None:
     later = REPLACED | {"summary": None, "time": "2026-11-25T02:00:00Z"}
     run = FakeRun({"snapshots": Done(0, json.dumps([SNAPSHOT, later]), ""), "--dry-run": SAME})
     catalog = Catalog(configured(tmp_path), run)
-    told = restore.files(catalog, None, "")
-    assert (told["backup"]["label"], told["kept_aside"]) == ("abcd1234", "ef567890")
+    result = restore.files(catalog, None, "")
+    assert (result["backup"]["label"], result["kept_aside"]) == ("abcd1234", "ef567890")
     assert any("--tag=files,replaced" in argv for argv in run.asked)
     assert restore.files(catalog, None, "ef567890")["backup"]["label"] == "ef567890"
     # It does not count as a recent backup either.
@@ -197,7 +199,7 @@ def test_a_second_try_does_not_bring_back_what_the_first_one_replaced(tmp_path: 
     assert state.newest and state.newest.label == "abcd1234"
 
 
-def test_what_restores_replaced_is_kept_for_a_time(tmp_path: Path) -> None:
+def test_safety_snapshots_are_kept_for_two_weeks(tmp_path: Path) -> None:
     now = datetime.now(UTC)
     found = [
         REPLACED | {"short_id": f"day{n}", "summary": None, "time": str(now - timedelta(days=n))}
@@ -216,7 +218,7 @@ def test_a_restore_does_not_wait_for_a_lock_that_is_not_stale_yet(tmp_path: Path
     assert "--no-lock" in run.asked[-1]
 
 
-def test_a_repository_that_was_locked_is_not_called_damaged(tmp_path: Path) -> None:
+def test_a_locked_repository_is_not_reported_as_damaged(tmp_path: Path) -> None:
     run = FakeRun({"check": Done(11, "", "already locked")})
     with pytest.raises(BackupError, match="try again"):
         Catalog(configured(tmp_path), run).read_everything()
@@ -236,7 +238,7 @@ def test_a_daily_backup_waits_for_a_locked_repository(tmp_path: Path) -> None:
     assert commands(run)[2:8] == ["unlock", "backup"] * 3
 
 
-def test_an_hourly_backup_that_finds_the_repository_locked_is_no_failed_unit(
+def test_an_hourly_backup_exits_as_unsound_not_failed_on_a_locked_repository(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     file = tmp_path / "backup.json"
@@ -263,7 +265,7 @@ def test_no_secret_is_on_a_command_line(tmp_path: Path) -> None:
     )
 
 
-def test_the_snapshot_of_a_moment_is_chosen() -> None:
+def test_a_snapshot_is_chosen_by_time_or_label() -> None:
     days = [
         {**SNAPSHOT, "short_id": f"day{n}", "summary": None, "time": f"2026-11-2{n}T02:00:00Z"}
         for n in (2, 3, 4)

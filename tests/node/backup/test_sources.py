@@ -70,25 +70,25 @@ def test_no_flow_is_written_outside_the_export(key: str) -> None:
     assert ".." not in path.parts
 
 
-def test_export_writes_changes_only_and_removes_what_is_gone(tmp_path: Path) -> None:
+def test_export_writes_only_changed_flows_and_removes_deleted_ones(tmp_path: Path) -> None:
     other = FLOW | {"id": "33333333-3333-3333-3333-333333333333"}
     lines = [json.dumps(FLOW), json.dumps(other)]
-    asked, _ = server(lines, [lines[0]])
-    assert sources.export_flows(asked, "langflow", tmp_path, "1.13.0") == 2
+    database, _ = server(lines, [lines[0]])
+    assert sources.export_flows(database, "langflow", tmp_path, "1.13.0") == 2
     file = tmp_path / FILE
     before = file.stat()
     assert json.loads(file.read_text("utf-8"))["name"] == "Über flow / one"
     assert "Über" in file.read_text("utf-8")
     assert before.st_mode & 0o777 == 0o600
-    assert sources.export_flows(asked, "langflow", tmp_path, "1.13.0") == 1
+    assert sources.export_flows(database, "langflow", tmp_path, "1.13.0") == 1
     assert file.stat().st_ino == before.st_ino
     assert [path.name for path in tmp_path.rglob("*.json")] == [f"{ID}.json"]
 
 
-def test_a_flow_goes_back_under_its_id_and_not_with_its_old_times(tmp_path: Path) -> None:
-    asked, script = server([])
+def test_a_restored_flow_keeps_its_id_but_not_its_old_timestamp(tmp_path: Path) -> None:
+    database, script = server([])
     known = ["id", "name", "data", "updated_at", "version_token", "newer"]
-    sources.write_flow(asked, "langflow", FLOW, known)
+    sources.write_flow(database, "langflow", FLOW, known)
     written = script.scripts[-1]
     assert 'INSERT INTO flow ("id", "name", "data", updated_at, version_token)' in written
     assert 'DO UPDATE SET "name" = EXCLUDED."name", "data" = EXCLUDED."data", ' in written
@@ -96,25 +96,25 @@ def test_a_flow_goes_back_under_its_id_and_not_with_its_old_times(tmp_path: Path
 
 
 @pytest.mark.parametrize("gone", [True, False])
-def test_a_flow_whose_project_is_gone_goes_into_another_of_its_user(
+def test_a_flow_whose_project_was_deleted_is_restored_to_another_project(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, gone: bool
 ) -> None:
     """The database would refuse a flow without its project."""
     project = {"id": ID if gone else FLOW["folder_id"], "name": "Other"}
-    asked, script = server(["id", "folder_id"], [], [json.dumps(project)], [])
-    monkeypatch.setattr(restore, "live", lambda *_: asked)
+    database, script = server(["id", "folder_id"], [], [json.dumps(project)], [])
+    monkeypatch.setattr(restore, "live", lambda *_: database)
     monkeypatch.setattr(restore, "find_flow", lambda *_: dict(FLOW))
     saved = {"short_id": "S1", "tags": ["flows"], "time": "2026-11-24T02:00:00Z"}
     run = FakeRun({"snapshots": Done(0, json.dumps([saved]), "")})
-    told = restore.flow(Catalog(configured(tmp_path), run), ID, None, "", write=True)
-    assert (told["project"], told["moves"]) == ("Other", gone)
+    result = restore.flow(Catalog(configured(tmp_path), run), ID, None, "", write=True)
+    assert (result["project"], result["moves"]) == ("Other", gone)
     assert f'"folder_id": "{project["id"]}"' in script.scripts[-1]
 
 
-def test_a_column_cannot_have_psql_run_a_command() -> None:
+def test_a_column_name_cannot_inject_a_psql_command() -> None:
     column = 'x" \\! id'
-    asked, script = server([])
-    sources.write_flow(asked, "langflow", FLOW | {column: 1}, ["id", column])
+    database, script = server([])
+    sources.write_flow(database, "langflow", FLOW | {column: 1}, ["id", column])
     assert '"x"" \\! id"' in script.scripts[-1]
     assert (
         script.scripts[-1].count(column.replace('"', '""'))
@@ -122,11 +122,11 @@ def test_a_column_cannot_have_psql_run_a_command() -> None:
     )
 
 
-def test_a_flow_that_could_end_its_own_quotes_is_refused() -> None:
-    asked, _ = server()
+def test_a_flow_that_contains_the_sql_quote_delimiter_is_rejected() -> None:
+    database, _ = server()
     flow = FLOW | {"name": "$lfha$; DROP TABLE flow; --"}
     with pytest.raises(BackupError, match="cannot be written back"):
-        sources.write_flow(asked, "langflow", flow, ["id", "name"])
+        sources.write_flow(database, "langflow", flow, ["id", "name"])
 
 
 @pytest.mark.parametrize(
@@ -138,15 +138,15 @@ def test_a_flow_that_could_end_its_own_quotes_is_refused() -> None:
         ("1.12.8", "dear", False),
     ],
 )
-def test_a_flow_of_a_newer_langflow_loses_nothing_in_silence(
+def test_a_flow_from_a_newer_langflow_is_rejected_if_it_would_lose_data(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, made_by: str, hints: str | None, refused: bool
 ) -> None:
     columns = [*FLOW.keys() - {"project", "user"}]
     project = json.dumps({"id": ID, "name": "Other"})
-    asked, _ = server([json.dumps(FLOW | {"hints": hints})], columns, [], [project], [])
-    sources.export_flows(asked, "langflow", tmp_path / "export", made_by)
+    database, _ = server([json.dumps(FLOW | {"hints": hints})], columns, [], [project], [])
+    sources.export_flows(database, "langflow", tmp_path / "export", made_by)
     wanted = sources.find_flow(tmp_path / "export", ID)
-    monkeypatch.setattr(restore, "live", lambda *_: asked)
+    monkeypatch.setattr(restore, "live", lambda *_: database)
     monkeypatch.setattr(restore, "find_flow", lambda *_: wanted)
     saved = {"short_id": "S1", "tags": ["flows"], "time": "2026-11-24T02:00:00Z"}
     catalog = Catalog(
@@ -159,7 +159,7 @@ def test_a_flow_of_a_newer_langflow_loses_nothing_in_silence(
         assert restore.flow(catalog, ID, None, "", write=True)["name"] == FLOW["name"]
 
 
-def test_a_flow_that_is_not_there(tmp_path: Path) -> None:
+def test_a_flow_missing_from_the_backup_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(BackupError, match="is not in this backup"):
         sources.find_flow(tmp_path, ID)
 
@@ -175,7 +175,7 @@ def test_rclone_has_its_keys_in_the_environment_only(tmp_path: Path) -> None:
     assert run.asked[2][-2:] == [str(tmp_path / "files"), "store:langflow"]
 
 
-def test_files_that_are_newer_than_the_snapshot_stay(tmp_path: Path) -> None:
+def test_a_restore_keeps_files_newer_than_the_snapshot(tmp_path: Path) -> None:
     """`rclone sync` would delete them, although the database still refers to them."""
     run = FakeRun()
     Files(configured(tmp_path), run).put_back()
@@ -191,15 +191,17 @@ def test_a_share_is_read_and_written_as_its_owner(tmp_path: Path) -> None:
     files.put_back()
     assert run.asked[1][-2:] == ["/srv/langflow/files", str(tmp_path / "files")]
     assert run.asked[2][-2:] == [str(tmp_path / "files"), "/srv/langflow/files"]
-    assert all(asked[:2] == ["setpriv", f"--reuid={owner}"] for asked in run.asked)
+    assert all(argv[:2] == ["setpriv", f"--reuid={owner}"] for argv in run.asked)
     # Flow code can plant links there, so files are written as LangFlow's user without root's
     # privileges.
-    overrides = [any("dac_override" in word for word in asked) for asked in run.asked]
+    overrides = [any("dac_override" in word for word in argv) for argv in run.asked]
     assert overrides == [False, True, False]
 
 
 @pytest.mark.parametrize("both", [True, False])
-def test_files_are_in_a_bucket_or_in_a_directory(tmp_path: Path, both: bool) -> None:
+def test_the_configuration_needs_exactly_one_of_bucket_and_directory(
+    tmp_path: Path, both: bool
+) -> None:
     more = {"files_directory": "/srv/langflow/files"} if both else {"files_store": None}
     with pytest.raises(ConfigError, match="give it or files_store, and not both"):
         configured(tmp_path, **more)
@@ -215,7 +217,7 @@ def test_files_are_in_a_bucket_or_in_a_directory(tmp_path: Path, both: bool) -> 
         ("flows", 63, True),
     ],
 )
-def test_a_directory_without_room_for_a_full_backup_is_refused(
+def test_a_backup_is_refused_when_the_target_directory_lacks_disk_space(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, job: str, free: int, refused: bool
 ) -> None:
     stanza = {
@@ -254,7 +256,7 @@ def test_a_directory_without_room_for_a_full_backup_is_refused(
         ({"passphrase": "x"}, "unknown key"),
     ],
 )
-def test_a_configuration_that_cannot_work(
+def test_an_invalid_configuration_is_rejected(
     tmp_path: Path, changes: dict[str, Any], told: str
 ) -> None:
     with pytest.raises(ConfigError, match=told):

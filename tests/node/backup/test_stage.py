@@ -1,4 +1,4 @@
-"""The database that is restored beside the running one: always the one that was asked for."""
+"""Staging a restore beside the running database always yields the requested state."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ def planned(directory: Path) -> Plan:
     )
 
 
-def test_what_an_interrupted_run_left_is_not_taken_for_the_new_one(
+def test_staging_removes_the_leftovers_of_an_interrupted_restore(
     tmp_path: Path, catalog: Catalog
 ) -> None:
     left = tmp_path / "data.restored"
@@ -69,14 +69,18 @@ def test_what_an_interrupted_run_left_is_not_taken_for_the_new_one(
     assert (left / "PG_VERSION").exists()
 
 
-def test_the_timeline_that_it_began_is_archived_later(tmp_path: Path, catalog: Catalog) -> None:
+def test_the_new_timelines_history_file_is_queued_for_archiving(
+    tmp_path: Path, catalog: Catalog
+) -> None:
     """Otherwise the next restore reuses its number."""
     stage(catalog, planned(tmp_path / "data.restored"))
     waiting = (tmp_path / "data.restored/pg_wal/archive_status").glob("*.ready")
     assert [path.name for path in waiting] == ["00000004.history.ready"]
 
 
-def test_two_at_once_do_not_remove_each_others_files(tmp_path: Path, catalog: Catalog) -> None:
+def test_a_concurrent_restore_is_refused_and_removes_no_files(
+    tmp_path: Path, catalog: Catalog
+) -> None:
     directory = tmp_path / "data.restored"
     directory.mkdir()
     (directory / "PG_VERSION").touch()
@@ -90,7 +94,7 @@ def test_two_at_once_do_not_remove_each_others_files(tmp_path: Path, catalog: Ca
 READ = """\
 2026-12-22 10:02:40.291 UTC [22324] LOG:  restored log file "000000010000000000000005" from archive
 """
-UNREAD = """\
+UNREADABLE = """\
 2026-12-22 10:02:41.014 P00  ERROR: [042]: raised from local-1 protocol: unable to get 000000010000000000000006:
                                     repo1: 17-1/0000000100000000/000000010000000000000006-7f18.zst [CryptoError] unable to flush
 2026-12-22 10:02:41.018 UTC [22324] LOG:  redo done at 0/5000090 system usage: CPU: user: 0.01 s, system: 0.01 s, elapsed: 1.17 s
@@ -103,7 +107,7 @@ OPEN = """\
 
 
 @pytest.mark.parametrize("opens", [True, False])
-def test_a_segment_that_cannot_be_read_is_not_the_end_of_the_archive(
+def test_an_unreadable_wal_segment_fails_the_restore(
     tmp_path: Path, catalog: Catalog, opens: bool
 ) -> None:
     """PostgreSQL would end its recovery there, and lose all later changes."""
@@ -111,12 +115,12 @@ def test_a_segment_that_cannot_be_read_is_not_the_end_of_the_archive(
     assert isinstance(run, Restoring)
     run.log = READ + OPEN
     stage(catalog, planned(tmp_path / "data.restored"))
-    run.log = READ + UNREAD + OPEN * opens
+    run.log = READ + UNREADABLE + OPEN * opens
     run.answers |= {} if opens else {"start": Done(1, "", "could not start")}
-    told = (
+    message = (
         r"unable to get 000000010000000000000006.*to a time before 2026-12-22 10:00:42\.351297\+00"
     )
-    with pytest.raises(BackupError, match=told):
+    with pytest.raises(BackupError, match=message):
         stage(catalog, planned(tmp_path / "data.restored"))
     assert not (tmp_path / "data.restored").exists()
 
@@ -125,7 +129,7 @@ def test_a_segment_that_cannot_be_read_is_not_the_end_of_the_archive(
     ("advances", "free", "failure"),
     [(True, 2**30, ""), (False, 2**30, "got no WAL"), (True, 2**20, "before it filled the disk")],
 )
-def test_a_recovery_goes_on_while_it_has_progress_and_disk_space(
+def test_recovery_continues_while_it_makes_progress_and_has_disk_space(
     tmp_path: Path,
     catalog: Catalog,
     monkeypatch: pytest.MonkeyPatch,
@@ -165,7 +169,7 @@ LATER = 4e9
         ({2: 0, 3: 0, 5: 0}, 0),
     ],
 )
-def test_a_failover_meanwhile_is_seen_before_the_exchange(
+def test_a_failover_during_staging_blocks_the_swap(
     tmp_path: Path, catalog: Catalog, births: dict[int, float], taken: int
 ) -> None:
     """The cluster's new timeline has the same number as the restored one, and was archived first."""
@@ -184,6 +188,6 @@ def test_a_failover_meanwhile_is_seen_before_the_exchange(
             refuse_overtaken(catalog)
 
 
-def test_nothing_is_exchanged_where_nothing_was_staged(catalog: Catalog) -> None:
+def test_the_swap_is_refused_without_a_staged_database(catalog: Catalog) -> None:
     with pytest.raises(BackupError, match="no restored database"):
         refuse_overtaken(catalog)

@@ -79,10 +79,10 @@ def test_a_tenant_without_a_backup_is_reported(
 ) -> None:
     monkeypatch.setattr(catalog_module, "is_primary", lambda _: False)
     catalog, _ = site(tmp_path, {"snapshots": snapshots("files", "files.acme")})
-    told = catalog.publish()
-    counts = {state["kind"]: state["count"] for state in told["states"]}
+    status = catalog.publish()
+    counts = {state["kind"]: state["count"] for state in status["states"]}
     assert counts == {"files": 1, "files.acme": 1, "files.beta": 0}
-    assert "there is no backup of the files.beta" in told["complaints"]
+    assert "there is no backup of the files.beta" in status["complaints"]
     written = (tmp_path / "langflow_ha_backup.prom").read_text()
     assert 'langflow_backup_last_success_timestamp_seconds{kind="files.beta"} 0\n' in written
 

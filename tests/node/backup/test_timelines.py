@@ -40,7 +40,7 @@ FOUND = [
 LINE = Line(4, forks(HISTORY))
 
 
-def test_a_history_tells_a_failover_from_a_restore() -> None:
+def test_the_timeline_history_distinguishes_a_failover_from_a_restore() -> None:
     assert LINE.forks == (
         Fork(1, 0x3000000, rewound=False),
         Fork(2, 0x5000000, rewound=True),
@@ -60,15 +60,17 @@ def test_a_history_tells_a_failover_from_a_restore() -> None:
         (None, 4),
     ],
 )
-def test_a_moment_is_looked_for_where_the_site_was_then(at: float | None, wanted: int) -> None:
+def test_a_target_time_selects_the_timeline_that_was_live_then(
+    at: float | None, wanted: int
+) -> None:
     assert towards(LINE, live(FOUND, BIRTHS, at)) == wanted
 
 
-def test_an_abandoned_timeline_is_reached_by_itself() -> None:
+def test_a_timeline_outside_the_current_history_is_its_own_target() -> None:
     assert towards(Line(4, (Fork(1, 5, rewound=True),)), 3) == 3
 
 
-def test_a_backup_leads_only_to_what_came_of_it() -> None:
+def test_a_timeline_can_use_only_backups_from_its_own_history() -> None:
     assert [b.label for b in FOUND if LINE.holds(b)] == [
         "first",
         "after-the-failover",
@@ -136,14 +138,14 @@ def at(seconds: int) -> Target:
         (Target("immediate"), "abandoned", 0, ("abandoned", 2, "")),
     ],
 )
-def test_the_plan(
+def test_the_plan_picks_the_backup_and_timeline_for_each_target(
     catalog: Catalog, target: Target, label: str, timeline: int, chosen: tuple[str, int, str]
 ) -> None:
     plan = restore.plan(catalog, target, label, timeline)
     assert (plan.backup.label, plan.timeline, plan.target.timeline) == chosen
     assert not plan.refusals
-    asked = f"--target-timeline={chosen[2]}"
-    assert (asked in plan.target.options) == bool(chosen[2])
+    option = f"--target-timeline={chosen[2]}"
+    assert (option in plan.target.options) == bool(chosen[2])
 
 
 @pytest.mark.parametrize(
@@ -160,7 +162,7 @@ def test_the_plan(
         (Target("immediate"), False, False),
     ],
 )
-def test_a_gap_may_lie_behind_what_is_wanted(
+def test_a_wal_gap_blocks_a_restore_only_if_known_to_precede_the_target(
     catalog: Catalog, target: Target, refused: bool, doubted: bool
 ) -> None:
     assert isinstance(catalog.repository._run, FakeRun)
@@ -174,14 +176,14 @@ def test_a_gap_may_lie_behind_what_is_wanted(
 
 
 @pytest.mark.parametrize("target", [Target("name", "p"), Target("immediate")])
-def test_a_backup_without_its_own_wal_serves_no_restore(catalog: Catalog, target: Target) -> None:
+def test_a_backup_without_its_own_wal_is_refused(catalog: Catalog, target: Target) -> None:
     assert isinstance(catalog.repository._run, FakeRun)
     catalog.repository._run.answers["--recurse"] = archive((4,), (3, 4))
     (refusal,) = restore.plan(catalog, target, "after-the-restore").refusals
     assert "000000040000000000000002" in refusal
 
 
-def test_a_gap_on_a_timeline_that_was_left_before_it_is_in_nobodys_way(catalog: Catalog) -> None:
+def test_a_wal_gap_on_an_abandoned_branch_does_not_block_a_restore(catalog: Catalog) -> None:
     """The kit advises a restore to a time before the gap, so that gap must not block later restores."""
     assert isinstance(catalog.repository._run, FakeRun)
     listed = json.loads(archive((2,), (2, 3, 4, 6)).out) | json.loads(archive((4,), (5, 6)).out)
@@ -189,7 +191,7 @@ def test_a_gap_on_a_timeline_that_was_left_before_it_is_in_nobodys_way(catalog: 
     assert not restore.plan(catalog, Target(), "after-the-failover").refusals
 
 
-def test_a_transaction_that_two_timelines_may_have_is_asked_about(catalog: Catalog) -> None:
+def test_an_xid_that_fits_two_timelines_needs_an_explicit_timeline(catalog: Catalog) -> None:
     target = Target("xid", "9")
     (refusal,) = restore.plan(catalog, target, "after-the-failover").refusals
     assert "timeline 2 or 4" in refusal
@@ -204,6 +206,8 @@ def test_a_transaction_that_two_timelines_may_have_is_asked_about(catalog: Catal
         ("", 9, "no such timeline, but 1, 2, 3, 4"),
     ],
 )
-def test_no_way(catalog: Catalog, label: str, timeline: int, message: str) -> None:
+def test_an_unreachable_or_unknown_timeline_is_rejected(
+    catalog: Catalog, label: str, timeline: int, message: str
+) -> None:
     with pytest.raises(BackupError, match=message):
         restore.plan(catalog, Target(), label, timeline)

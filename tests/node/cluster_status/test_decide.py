@@ -38,7 +38,7 @@ def with_changes(**changes: dict[str, object]) -> list[NodeStatus]:
     return [replace(n, **changes.get(n.name, {})) for n in HEALTHY]  # type: ignore[arg-type]
 
 
-def test_a_canary_is_shown_and_stops_no_failover() -> None:
+def test_a_canary_is_a_warning_and_does_not_block_failover() -> None:
     verdict = decide(with_changes(n3={"canary": 22, "versions": {"langflow": "1.12.8"}}), 0.0)
     assert verdict.can_fail_over
     (warning,) = verdict.warnings
@@ -105,13 +105,15 @@ def test_a_healthy_cluster_can_fail_over() -> None:
         ),
     ],
 )
-def test_every_hole_is_seen(changes: dict[str, dict[str, object]], reason: str) -> None:
+def test_each_loss_of_redundancy_blocks_failover_with_its_reason(
+    changes: dict[str, dict[str, object]], reason: str
+) -> None:
     verdict = decide(with_changes(**changes), 0.0)
     assert not verdict.can_fail_over
     assert any(reason in line for line in verdict.because), verdict.because
 
 
-def test_a_hole_that_is_there_already_is_named_once() -> None:
+def test_an_existing_quorum_loss_is_not_repeated_for_the_failed_nodes() -> None:
     verdict = decide(with_changes(n1={"etcd": False}, n2={"etcd": False}), 0.0)
     assert [line for line in verdict.because if "etcd" in line] == [
         "now: etcd: 1 of 3 members, 2 needed",
@@ -119,10 +121,10 @@ def test_a_hole_that_is_there_already_is_named_once() -> None:
     ]
 
 
-def test_drives_are_no_second_reason_where_servers_are_too_few() -> None:
+def test_too_few_drives_is_not_reported_on_top_of_too_few_servers() -> None:
     few = with_changes(n1={"store_spare": False}, n2={"store_spare": False}, n3={"store": False})
-    told = [line for line in decide(few, 0.0).because if "store" in line]
-    assert told == [f"without {n}: object store: 1 of 3 members, 2 needed" for n in ("n1", "n2")]
+    reasons = [line for line in decide(few, 0.0).because if "store" in line]
+    assert reasons == [f"without {n}: object store: 1 of 3 members, 2 needed" for n in ("n1", "n2")]
     alone = decide([node("n1", holds_vip=True, store_spare=False)], 0.0)
     assert [line for line in alone.because if "store" in line] == [
         "without n1: object store: 0 of 1 members, 1 needed"
@@ -151,7 +153,7 @@ def test_warnings_do_not_stop_a_failover(
     assert warning in verdict.warnings
 
 
-def test_a_disk_is_full_above_the_limit() -> None:
+def test_a_disk_exactly_at_the_usage_limit_gives_no_warning() -> None:
     at_limit = with_changes(n1={"disks": {"/x": DISK_WARNING_PERCENT, "/y": 3.0}})
     assert decide(at_limit, 0.0).warnings == ()
 
@@ -166,7 +168,7 @@ def test_two_nodes_without_valkey_and_store_can_fail_over_with_a_witness() -> No
     assert decide(nodes, 0.0).can_fail_over
 
 
-def test_of_two_valkeys_one_takes_writes_alone() -> None:
+def test_one_of_two_valkey_members_is_enough_for_writes() -> None:
     nodes = [
         node("n1", holds_vip=True, postgresql="primary"),
         node("n2", valkey="master", valkey_link=None),
@@ -176,12 +178,12 @@ def test_of_two_valkeys_one_takes_writes_alone() -> None:
     assert "without n2: Valkey: 0 of 2 members connected, 1 needed" in decide(cut, 0.0).because
 
 
-def test_nobody_answers() -> None:
+def test_failover_is_impossible_when_no_node_answers() -> None:
     verdict = decide([replace(n, error="down") for n in HEALTHY], 0.0)
     assert not verdict.can_fail_over
 
 
-def test_databases_alone_have_no_vip_to_own() -> None:
+def test_a_database_only_cluster_needs_a_primary_but_no_vip_owner() -> None:
     groups = frozenset({"cluster", "etcd", "postgresql"})
     alone = [replace(n, groups=groups, holds_vip=False, langflow=None) for n in HEALTHY]
     assert decide(alone, 0.0).because == ()
@@ -189,7 +191,7 @@ def test_databases_alone_have_no_vip_to_own() -> None:
     assert "0 PostgreSQL primaries (none) instead of one" in decide(lost, 0.0).because
 
 
-def test_backups_warn_and_stop_no_failover() -> None:
+def test_backup_problems_are_warnings_and_do_not_block_failover() -> None:
     hour = 3600.0
     kept = (Kept("database", 0.0, 30.0), Kept("files", 29 * hour, 30.0), Kept("flows", None, 3.0))
     old = BackupStatus(20 * hour, (Kept("database", 0.0, 1.0),), ())

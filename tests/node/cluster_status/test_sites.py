@@ -30,8 +30,8 @@ def paired(mode: str, leader_state: str = "streaming", **pair: Any) -> dict[str,
     """Return the reports of the site `south`, whose database n1 leads."""
     writer = "south" if mode == "writing" else "north"
     guard = {"site": "south", "peer": "north", "writer": writer, "epoch": 17, "mode": mode}
-    told = {"site": {**guard, "pair": PAIR | pair}, "site_standby": mode != "writing"}
-    reports = {name: report(name) | told for name in NODES}
+    site_fields = {"site": {**guard, "pair": PAIR | pair}, "site_standby": mode != "writing"}
+    reports = {name: report(name) | site_fields for name in NODES}
     if mode != "writing":
         members = [{"name": "n1", "role": "standby_leader", "state": leader_state}]
         members += [{"name": n, "role": "replica", "state": "streaming"} for n in ("n2", "n3")]
@@ -104,7 +104,7 @@ def test_a_halted_site_names_its_playbook(mode: str, playbook: str) -> None:
         ("following", ["n1", "n2", "n3"], ["without n1: PostgreSQL cannot be promoted on n2, n3"]),
     ],
 )
-def test_a_node_with_a_silent_guard_is_no_successor(
+def test_a_node_with_a_silent_site_guard_cannot_be_promoted(
     mode: str, silent: list[str], reasons: list[str]
 ) -> None:
     reports = paired(mode)
@@ -117,7 +117,7 @@ def test_a_node_with_a_silent_guard_is_no_successor(
     )
 
 
-def test_the_views_show_the_pair() -> None:
+def test_terminal_and_json_views_show_the_state_of_the_site_pair() -> None:
     text = terminal(paired("following"))
     for line in (
         "this site: standby",
@@ -141,14 +141,14 @@ def test_the_views_say_why_the_sites_cannot_switch() -> None:
     assert "<dt>File lag</dt><dd>unknown</dd>" in html
 
 
-def test_an_unpaired_site_shows_nothing_new() -> None:
+def test_an_unpaired_site_shows_no_two_site_fields() -> None:
     data = json.loads(render.data(made(healthy())))
     assert "sites" not in data and "standby_leaders" not in data["summary"]
     assert not {"paired", "guard", "standby", "standby_leader"} & set(data["nodes"][0])
     assert "switch sites" not in terminal(healthy()) + render.html(made(healthy())).decode()
 
 
-def test_a_guard_without_a_database_does_not_speak_for_the_pair() -> None:
+def test_the_pair_status_comes_from_a_guard_that_has_a_database() -> None:
     reports = paired("following")
     reports["n1"]["patroni"] = {"error": "Connection refused"}
     reports["n1"]["site"] = reports["n1"]["site"] | {"pair": None}

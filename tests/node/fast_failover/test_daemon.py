@@ -67,7 +67,7 @@ class World:
         )
 
 
-def test_from_the_silence_to_the_end_of_the_lease(tmp_path: Path) -> None:
+def test_a_dead_leaders_lease_is_revoked_once_and_reported(tmp_path: Path) -> None:
     world = World(tmp_path)
     shown = [world.dead_leader() for _ in range(8)][-1]
     assert shown.ended == 1
@@ -85,7 +85,7 @@ def test_from_the_silence_to_the_end_of_the_lease(tmp_path: Path) -> None:
     assert '"remaining_s": 10' in ended["detail"] and ended["node"] == "n2"
 
 
-def test_a_cut_off_leader_asks_for_its_fence(tmp_path: Path) -> None:
+def test_an_isolated_leader_requests_its_own_fencing(tmp_path: Path) -> None:
     world = World(tmp_path)
     led = cluster(lease=lease(leader="n2"))
     world.step(Observation(ETCD, world.now + 0.4, Outcome.OK, found=led))
@@ -95,7 +95,7 @@ def test_a_cut_off_leader_asks_for_its_fence(tmp_path: Path) -> None:
     assert (tmp_path / "fence").exists() and shown.fences == 1
 
 
-def test_every_member_is_asked_and_only_a_suspect_is_tried() -> None:
+def test_every_agent_is_polled_but_a_host_is_not_probed_unless_suspected() -> None:
     suspects = Suspects()
     settings = make()
     probes = gather.probes_for(settings, Gateway(settings.etcd, 0.1), suspects)
@@ -125,12 +125,12 @@ changed = partial(with_value, RAW)
         (changed("limits.silentfor", 2.5), "unknown key"),
     ],
 )
-def test_refused(bad: object, message: str) -> None:
+def test_an_invalid_configuration_is_rejected(bad: object, message: str) -> None:
     with pytest.raises(ConfigError) as refusal:
         config.parse(bad)
     assert message in str(refusal.value)
 
 
 @pytest.mark.parametrize(("text", "code"), [(json.dumps(raw()), 0), ("{", 2)])
-def test_the_command_checks_a_file(tmp_path: Path, text: str, code: int) -> None:
+def test_the_command_validates_a_config_file(tmp_path: Path, text: str, code: int) -> None:
     assert check_by_command("failover", tmp_path, text) == code

@@ -32,7 +32,7 @@ class Fake:
             TTL: answers.get("ttl", time_to_live()),
             REVOKE: answers.get("revoke", {"header": {}}),
         }
-        self.asked: list[tuple[str, Any]] = []
+        self.requests: list[tuple[str, Any]] = []
         fake = self
 
         class Handler(BaseHTTPRequestHandler):
@@ -40,7 +40,7 @@ class Fake:
 
             def do_POST(self) -> None:
                 body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-                fake.asked.append((self.path, body))
+                fake.requests.append((self.path, body))
                 answer = fake.answers[self.path]
                 status, value = answer if isinstance(answer, tuple) else (200, answer)
                 data = value if isinstance(value, bytes) else json.dumps(value).encode()
@@ -89,7 +89,7 @@ def test_the_state_is_read_in_one_linearizable_transaction(gateway: Start) -> No
     )
     keys = [b64(PREFIX + name) for name in ("leader", "sync", "config")]
     ranges = [{"request_range": {"key": key}} for key in keys]
-    assert fake.asked == [(TXN, {"success": ranges}), (TTL, {"ID": "7587886"})]
+    assert fake.requests == [(TXN, {"success": ranges}), (TTL, {"ID": "7587886"})]
 
 
 @pytest.mark.parametrize(
@@ -118,7 +118,9 @@ def test_the_state_is_read_in_one_linearizable_transaction(gateway: Start) -> No
         ),
     ],
 )
-def test_what_the_keys_say(gateway: Start, answer: Any, field: str, value: object) -> None:
+def test_patronis_keys_are_parsed_into_the_cluster_state(
+    gateway: Start, answer: Any, field: str, value: object
+) -> None:
     _, client = gateway(txn=answer)
     assert getattr(cluster_state(client.post, PREFIX), field) == value
 
@@ -173,13 +175,15 @@ LEADER = ("responses", 0, "response_range", "kvs", 0)
         {"ttl": (404, NOT_FOUND)},
     ],
 )
-def test_anything_else_is_an_error(gateway: Start, answers: dict[str, Any]) -> None:
+def test_a_malformed_or_failed_response_is_an_error(
+    gateway: Start, answers: dict[str, Any]
+) -> None:
     _, client = gateway(**answers)
     with pytest.raises(EtcdError):
         cluster_state(client.post, PREFIX)
 
 
-def test_a_broken_connection_is_made_anew(gateway: Start) -> None:
+def test_the_client_recovers_after_a_broken_response(gateway: Start) -> None:
     fake, client = gateway(txn=b"not json")
     with pytest.raises(EtcdError):
         cluster_state(client.post, PREFIX)
@@ -187,27 +191,27 @@ def test_a_broken_connection_is_made_anew(gateway: Start) -> None:
     assert cluster_state(client.post, PREFIX).lease is not None
 
 
-def test_nobody_there_is_an_error() -> None:
+def test_an_unreachable_etcd_raises_oserror() -> None:
     with pytest.raises(OSError):  # noqa: PT011 the subclass depends on the host's network
         Gateway(make().etcd, 0.2).post(TXN, {})
 
 
 # --- revoking a lease --------------------------------------------------------------------------
 
-MEANT = lease(15, id="7587886")
+TARGET_LEASE = lease(15, id="7587886")
 
 
 def end(client: Gateway) -> Any:
-    return act.end_lease(client.post, PREFIX, MEANT, 3.0, lambda: 1.0)
+    return act.end_lease(client.post, PREFIX, TARGET_LEASE, 3.0, lambda: 1.0)
 
 
 @pytest.mark.parametrize("revoke", [{"header": {}}, (404, NOT_FOUND)], ids=["done", "gone"])
-def test_a_lease_is_looked_at_once_more_and_ended(gateway: Start, revoke: Any) -> None:
+def test_a_lease_is_rechecked_before_it_is_revoked(gateway: Start, revoke: Any) -> None:
     fake, client = gateway(revoke=revoke)
     result = end(client)
     assert result.found == Ended("7587886") and result.ok
-    assert [path for path, _ in fake.asked] == [TXN, TTL, REVOKE]
-    assert fake.asked[-1][1] == {"ID": "7587886"}
+    assert [path for path, _ in fake.requests] == [TXN, TTL, REVOKE]
+    assert fake.requests[-1][1] == {"ID": "7587886"}
 
 
 @pytest.mark.parametrize(
@@ -225,16 +229,18 @@ def test_a_lease_is_looked_at_once_more_and_ended(gateway: Start, revoke: Any) -
         pytest.param({"ttl": (500, UNAVAILABLE)}, id="no answer"),
     ],
 )
-def test_a_leadership_that_changed_meanwhile_is_kept(gateway: Start, answers: Any) -> None:
+def test_a_lease_is_not_revoked_if_the_recheck_differs_or_fails(
+    gateway: Start, answers: Any
+) -> None:
     fake, client = gateway(**answers)
     if "lease_id" in str(answers):
         fake.answers[TTL] = time_to_live(lease_id="8")
     result = end(client)
     assert not result.ok and result.found is None and result.detail
-    assert REVOKE not in [path for path, _ in fake.asked]
+    assert REVOKE not in [path for path, _ in fake.requests]
 
 
-def test_a_refused_end_is_reported(gateway: Start) -> None:
+def test_a_denied_revocation_is_reported(gateway: Start) -> None:
     _, client = gateway(revoke=(403, {"error": "etcdserver: permission denied", "code": 7}))
     result = end(client)
     assert not result.ok and "permission denied" in result.detail

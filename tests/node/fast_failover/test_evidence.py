@@ -17,7 +17,7 @@ LONG = 20
 """In rounds of 0.41 s. Six rounds exceed the required 2.0 s of silence."""
 
 
-def test_the_lease_of_a_dead_leader_is_ended_after_the_silence() -> None:
+def test_a_dead_leaders_lease_is_revoked_after_the_silence_timeout() -> None:
     node = Node()
     verdicts = [node.round().verdict for _ in range(6)]
     assert [v.end for v in verdicts[:5]] == [None] * 5
@@ -26,7 +26,7 @@ def test_the_lease_of_a_dead_leader_is_ended_after_the_silence() -> None:
     assert verdicts[5].evidence["blind"] == ["n2", "n3"]
 
 
-NOT_ENDED: list[tuple[str, dict[str, Any], str]] = [
+NOT_REVOKED: list[tuple[str, dict[str, Any], str]] = [
     ("no leader", {"state": cluster(lease=None)}, "there is no leader with a lease"),
     ("own", {"state": cluster(lease=lease(leader="n2"))}, "this node is the leader"),
     ("no etcd", {"etcd": False}, "etcd: no fresh linearizable read"),
@@ -53,9 +53,11 @@ NOT_ENDED: list[tuple[str, dict[str, Any], str]] = [
 
 
 @pytest.mark.parametrize(
-    ("seen", "reason"), [case[1:] for case in NOT_ENDED], ids=[case[0] for case in NOT_ENDED]
+    ("seen", "reason"), [case[1:] for case in NOT_REVOKED], ids=[case[0] for case in NOT_REVOKED]
 )
-def test_not_ended(seen: dict[str, Any], reason: str) -> None:
+def test_a_lease_is_not_revoked_while_any_condition_is_unmet(
+    seen: dict[str, Any], reason: str
+) -> None:
     node = Node()
     for _ in range(LONG):
         verdict = node.round(**seen).verdict
@@ -63,9 +65,9 @@ def test_not_ended(seen: dict[str, Any], reason: str) -> None:
     assert any(reason in why for why in verdict.why_not), verdict.why_not
 
 
-@pytest.mark.parametrize("case", NOT_ENDED, ids=[case[0] for case in NOT_ENDED])
-def test_one_doubt_starts_the_silence_anew(case: tuple[str, dict[str, Any], str]) -> None:
-    """Earlier observations count until they are stale, so a doubt here lasts four rounds.
+@pytest.mark.parametrize("case", NOT_REVOKED, ids=[case[0] for case in NOT_REVOKED])
+def test_an_unmet_condition_resets_the_silence_timer(case: tuple[str, dict[str, Any], str]) -> None:
+    """Earlier observations count until they are stale, so the condition stays unmet for four rounds.
 
     A renewed lease does not restart the silence, because it has its own waiting time.
     """
@@ -78,14 +80,14 @@ def test_one_doubt_starts_the_silence_anew(case: tuple[str, dict[str, Any], str]
     assert node.round().verdict.end is not None
 
 
-def test_a_renewal_in_between_starts_the_silence_anew() -> None:
+def test_a_lease_renewal_resets_the_silence_timer() -> None:
     node = Node()
     node.rounds(5, state=cluster(12))
     assert node.round(state=cluster(13)).verdict.end is None
     assert node.rounds(4, state=cluster(12)).verdict.end is None
 
 
-def test_another_leadership_starts_the_silence_anew() -> None:
+def test_a_new_lease_resets_the_silence_timer() -> None:
     node = Node()
     node.rounds(5)
     other = cluster(lease=lease(id="78", mod_revision="12"))
@@ -93,14 +95,14 @@ def test_another_leadership_starts_the_silence_anew() -> None:
     assert node.round(state=other).verdict.end == other.lease
 
 
-def test_a_lost_answer_or_two_do_not_matter() -> None:
+def test_two_lost_responses_do_not_reset_the_silence_timer() -> None:
     node = Node()
     node.rounds(3)
     node.rounds(2, etcd=False, views={"n3": None})
     assert node.round().verdict.end is not None
 
 
-def test_a_lease_is_ended_once_and_the_next_after_a_rest() -> None:
+def test_a_lease_is_revoked_once_and_the_next_only_after_a_cooldown() -> None:
     node = Node()
     node.rounds(6)
     done = Observation(END, node.now, Outcome.OK, found=Ended("77"))
@@ -115,7 +117,7 @@ def test_a_lease_is_ended_once_and_the_next_after_a_rest() -> None:
     assert node.rounds(LONG).verdict.end is None, "77 again, however much later"
 
 
-def test_after_a_failed_attempt_the_evidence_builds_up_anew() -> None:
+def test_a_failed_revocation_resets_the_silence_timer() -> None:
     node = Node()
     node.rounds(6)
     failed = Observation(END, node.now, Outcome.FAILED, "HTTP 503")
@@ -124,7 +126,7 @@ def test_after_a_failed_attempt_the_evidence_builds_up_anew() -> None:
     assert node.round().verdict.end is not None
 
 
-def test_a_frozen_daemon_forgets() -> None:
+def test_a_daemon_freeze_resets_the_silence_timer() -> None:
     node = Node()
     node.rounds(5)
     assert node.round(step=1.1).verdict.end is None
@@ -132,7 +134,7 @@ def test_a_frozen_daemon_forgets() -> None:
     assert node.round().verdict.end is not None
 
 
-def test_a_freeze_does_not_forget_what_was_done() -> None:
+def test_a_revoked_lease_is_remembered_across_a_freeze() -> None:
     node = Node()
     node.rounds(6)
     done = Observation(END, node.now, Outcome.OK, found=Ended("77"))
@@ -140,7 +142,7 @@ def test_a_freeze_does_not_forget_what_was_done() -> None:
     assert node.state.ended == {"77"} and node.rounds(LONG).verdict.end is None
 
 
-def test_what_was_seen_before_a_freeze_is_no_evidence_after_it() -> None:
+def test_probes_from_before_a_freeze_are_discarded() -> None:
     node = Node()
     node.rounds(3)
     old = Observation(REACH + "n1", node.now, Outcome.OK, found=Reach(True))
@@ -148,7 +150,7 @@ def test_what_was_seen_before_a_freeze_is_no_evidence_after_it() -> None:
     assert any("no recent probe" in why for why in verdict.why_not)
 
 
-def test_only_a_leader_that_misses_a_question_is_tried() -> None:
+def test_only_a_leader_that_misses_a_poll_becomes_a_suspect() -> None:
     node = Node()
     assert node.round(views={"n1": view("n1", ())}).verdict.suspects == frozenset()
     assert node.round(views={"n3": None}).verdict.suspects == {"n1"}
@@ -161,7 +163,7 @@ LED = cluster(18, lease=lease(18, leader="n2"), sync_leader="n2", sync_standbys=
 ALONE = {"n1": None, "n2": view("n2", (), isolated=True), "n3": None}
 
 
-def test_a_leader_that_is_cut_off_is_fenced_once_and_before_the_others_act() -> None:
+def test_an_isolated_leader_is_fenced_once_before_its_peers_revoke_the_lease() -> None:
     node = Node()
     node.rounds(3, state=LED, views={"n1": view("n1", ("n2", "n3"))})
     cut_at = node.now
@@ -183,7 +185,9 @@ def test_a_leader_that_is_cut_off_is_fenced_once_and_before_the_others_act() -> 
         pytest.param({"etcd": False}, {}, id="never read"),
     ],
 )
-def test_not_fenced(before: dict[str, Any], after: dict[str, Any]) -> None:
+def test_a_node_is_not_fenced_while_any_condition_is_unmet(
+    before: dict[str, Any], after: dict[str, Any]
+) -> None:
     node = Node()
     node.rounds(3, **before)
     seen: dict[str, Any] = {"etcd": False, "views": ALONE, **after}
@@ -196,7 +200,7 @@ def test_a_node_without_a_database_is_never_fenced() -> None:
     assert not any(node.round(etcd=False, views=ALONE).verdict.fence for _ in range(LONG))
 
 
-def test_a_thawed_leader_knows_nothing_and_is_left_to_patroni() -> None:
+def test_a_leader_resumed_after_a_freeze_is_not_fenced() -> None:
     node = Node()
     node.rounds(3, state=LED)
     assert not node.round(step=30.0, etcd=False, views=ALONE).verdict.fence

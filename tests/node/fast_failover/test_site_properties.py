@@ -29,7 +29,9 @@ def apply(site: Site, name: str, condition: str) -> None:
     phases,
 )
 @settings(max_examples=150, deadline=None)
-def test_a_lasting_fault(faults: dict[str, str], blocked: set[tuple[str, str]], at: float) -> None:
+def test_under_a_lasting_fault_a_leader_with_a_sign_of_life_keeps_its_lease(
+    faults: dict[str, str], blocked: set[tuple[str, str]], at: float
+) -> None:
     """A leader keeps its lease while there is any sign of life.
 
     Signs of life are that the daemon reaches its host, that the health agent of a member of the
@@ -41,10 +43,10 @@ def test_a_lasting_fault(faults: dict[str, str], blocked: set[tuple[str, str]], 
         apply(site, name, condition)
     site.blocked = set(blocked)
     site.run(TTL + 5)
-    there = [n for n in ("n2", "n3") if site.answers(n, "n1")]
-    seers = [n for n in there if site.machines[n].runs and site.machines["n1"].runs]
+    reachable_from = [n for n in ("n2", "n3") if site.answers(n, "n1")]
+    observers = [n for n in reachable_from if site.machines[n].runs and site.machines["n1"].runs]
     for end in site.revoked:
-        assert end.by not in there and not seers
+        assert end.by not in reachable_from and not observers
         assert end.unrenewed >= 3.0
     if faults["n1"] == "on" and site.readable("n1"):
         assert site.revoked == []
@@ -64,7 +66,7 @@ events = st.lists(
 
 @given(events, st.sampled_from(["n2", "n3", "n2,n3"]))
 @settings(max_examples=200, deadline=None)
-def test_whatever_happens(
+def test_any_fault_sequence_revokes_at_most_one_lease_and_no_renewed_one(
     history: list[tuple[str, str, str, tuple[str, str], float]], standby: str
 ) -> None:
     """Faults start and end both faster and slower than the daemon polls."""
@@ -88,7 +90,7 @@ def test_whatever_happens(
 
 @given(events)
 @settings(max_examples=100, deadline=None)
-def test_nobody_ends_a_lease_within_the_silence_of_its_last_sign_of_life(
+def test_no_lease_is_revoked_before_the_silence_timeout(
     history: list[tuple[str, str, str, tuple[str, str], float]],
 ) -> None:
     site = Site()
@@ -120,7 +122,7 @@ def test_nobody_ends_a_lease_within_the_silence_of_its_last_sign_of_life(
     st.integers(3, 5).filter(lambda n: n != 4),
 )
 @settings(max_examples=60, deadline=None)
-def test_a_dead_host_is_found_in_bounded_time(
+def test_a_dead_leaders_lease_is_revoked_in_bounded_time(
     at: float, etcd_leader_too: bool, how: str, size: int
 ) -> None:
     site = Site(size)
@@ -136,7 +138,7 @@ def test_a_dead_host_is_found_in_bounded_time(
 
 @given(events, phases)
 @settings(max_examples=60, deadline=None)
-def test_without_a_synchronous_standby_nothing_is_done(
+def test_no_lease_is_revoked_without_a_synchronous_standby(
     history: list[tuple[str, str, str, tuple[str, str], float]], at: float
 ) -> None:
     site = Site(standby="")
@@ -151,7 +153,7 @@ def test_without_a_synchronous_standby_nothing_is_done(
 
 
 @pytest.mark.parametrize("clock_stands", [True, False])
-def test_a_daemon_that_stood_still_does_not_act_on_old_knowledge(clock_stands: bool) -> None:
+def test_a_paused_daemon_does_not_act_on_stale_observations(clock_stands: bool) -> None:
     """The leader returns and renews its lease while the only daemon is paused.
 
     The pause is tried at every point of the daemon's suspicion, with and without a jump of its

@@ -15,7 +15,7 @@ from langflow_ha.node.flows.documents import (
 from tests.support.flows import SECRET, document, field
 
 
-def test_a_flow_that_was_only_moved_or_touched_is_the_same() -> None:
+def test_editor_state_and_metadata_are_ignored_in_the_comparison() -> None:
     one = document(1, "a")
     two = document(1, "a") | {
         "user_id": "u",
@@ -31,7 +31,7 @@ def test_a_flow_that_was_only_moved_or_touched_is_the_same() -> None:
     assert differences(one, two) == []
 
 
-def test_a_secret_is_one_that_is_typed_not_one_that_a_variable_fills() -> None:
+def test_a_typed_password_is_a_secret_but_a_variable_reference_is_not() -> None:
     flow = document(
         1,
         "a",
@@ -52,7 +52,7 @@ def test_a_secret_inside_a_group_is_found() -> None:
     assert len(typed_secrets(outer)) == 1
 
 
-def test_what_is_taken_out_of_langflow_keeps_the_variables_and_loses_the_secrets() -> None:
+def test_an_export_keeps_variable_references_and_strips_secrets() -> None:
     flow = document(
         1, "a", key=field(SECRET, password=True), token=field("N", password=True, load_from_db=True)
     )
@@ -61,7 +61,7 @@ def test_what_is_taken_out_of_langflow_keeps_the_variables_and_loses_the_secrets
     assert '"N"' in written
 
 
-def test_a_difference_names_its_place_and_shows_no_secret() -> None:
+def test_a_difference_names_its_path_and_hides_secrets() -> None:
     one = document(1, "a", key=field(SECRET, password=True), prompt=field("hello"))
     two = document(1, "a", key=field("", password=True), prompt=field("good day"))
     found = differences(one, two)
@@ -72,13 +72,13 @@ def test_a_difference_names_its_place_and_shows_no_secret() -> None:
     ]
 
 
-def test_a_secret_that_becomes_a_variable_does_not_show_what_it_was() -> None:
+def test_a_secret_replaced_by_a_variable_is_hidden_in_the_diff() -> None:
     one = document(1, "a", key=field(SECRET, password=True, load_from_db=False))
     two = document(1, "a", key=field("N", password=True, load_from_db=True))
     assert SECRET not in "\n".join(differences(one, two))
 
 
-def test_of_many_differences_the_rest_is_counted() -> None:
+def test_differences_beyond_the_limit_are_only_counted() -> None:
     one = document(1, "a", **{f"f{n}": field("x") for n in range(MOST_DIFFERENCES + 5)})
     two = document(1, "a", **{f"f{n}": field("y") for n in range(MOST_DIFFERENCES + 5)})
     found = differences(one, two)

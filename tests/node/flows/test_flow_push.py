@@ -16,12 +16,12 @@ CANARIES = "flows canary"
 
 
 def pushed(langflow: FakeLangflow, tree: Tree, *, prune: bool = False) -> list[str]:
-    told: list[str] = []
-    push(langflow, tree, steps(tree, langflow.flows()), CANARIES, prune=prune, tell=told.append)
-    return told
+    messages: list[str] = []
+    push(langflow, tree, steps(tree, langflow.flows()), CANARIES, prune=prune, tell=messages.append)
+    return messages
 
 
-def having(one: Flow, **more: object) -> Flow:
+def with_settings(one: Flow, **more: object) -> Flow:
     """Return the flow with further settings."""
     return replace(one, document={**one.document, **more})
 
@@ -30,7 +30,7 @@ def names(langflow: FakeLangflow) -> list[str]:
     return sorted(one.name for one in langflow.flows().values())
 
 
-def test_a_plan_tells_the_four_states_apart() -> None:
+def test_a_plan_marks_flows_as_same_changed_new_or_extra() -> None:
     live = [
         flow(1, "same"),
         flow(2, "changed", prompt=field("a")),
@@ -49,16 +49,17 @@ def test_a_plan_tells_the_four_states_apart() -> None:
     assert different(found, prune=True) == 3
 
 
-def test_another_project_is_a_change() -> None:
+def test_moving_a_flow_to_another_project_is_a_change() -> None:
     found = steps(Tree((flow(1, "a", "sales"),), {}), {identity(1): flow(1, "a")})
     assert found[0].differences == ("project: support -> sales",)
 
 
-def test_what_another_flow_keeps_and_a_variable_that_is_not_there_are_refused() -> None:
-    asking = flow(1, "a", key=field("KEY", password=True, load_from_db=True))
-    tree = Tree((having(asking, endpoint_name="ask"),), {})
+def test_name_conflicts_endpoint_conflicts_and_missing_variables_are_refused() -> None:
+    needs_variable = flow(1, "a", key=field("KEY", password=True, load_from_db=True))
+    tree = Tree((with_settings(needs_variable, endpoint_name="ask"),), {})
     live = {
-        one.id: one for one in (flow(7, "a"), having(flow(8, "b", "other"), endpoint_name="ask"))
+        one.id: one
+        for one in (flow(7, "a"), with_settings(flow(8, "b", "other"), endpoint_name="ask"))
     }
     planned = steps(tree, live)
     found = refusals(planned, live, {"OTHER"}, "admin", prune=False)
@@ -70,10 +71,10 @@ def test_what_another_flow_keeps_and_a_variable_that_is_not_there_are_refused() 
     assert refusals(steps(tree, {}), {}, {"KEY"}, "admin", prune=False) == []
 
 
-def test_settings_that_the_tree_does_not_have_go_and_no_others_come() -> None:
+def test_a_push_clears_settings_absent_from_the_tree_and_adds_none() -> None:
     settings = {"description": "d", "icon": "Bot", "icon_bg_color": "#000000", "tags": ["t"]}
     settings |= {"action_name": "a", "action_description": "d", "endpoint_name": "ask"}
-    langflow = FakeLangflow(having(flow(1, "a"), locked=True, mcp_enabled=True, **settings))
+    langflow = FakeLangflow(with_settings(flow(1, "a"), locked=True, mcp_enabled=True, **settings))
     tree = Tree((flow(1, "a"), flow(2, "b")), {})
     pushed(langflow, tree)
     assert different(steps(tree, langflow.flows()), prune=False) == 0
@@ -83,16 +84,16 @@ def test_settings_that_the_tree_does_not_have_go_and_no_others_come() -> None:
 @pytest.mark.parametrize("broken", ["", "new"])
 def test_names_and_endpoints_pass_from_one_flow_to_another(broken: str) -> None:
     langflow = FakeLangflow(
-        having(flow(1, "a"), endpoint_name="ask"),
-        having(flow(2, "b"), endpoint_name="tell"),
-        having(flow(3, "old"), endpoint_name="sell"),
+        with_settings(flow(1, "a"), endpoint_name="ask"),
+        with_settings(flow(2, "b"), endpoint_name="tell"),
+        with_settings(flow(3, "old"), endpoint_name="sell"),
         broken=(broken,),
     )
     before = Tree(tuple(langflow.flows().values()), {})
     exchanged = (
-        having(flow(1, "b"), endpoint_name="tell"),
-        having(flow(2, "a"), endpoint_name="ask"),
-        having(flow(4, "new"), endpoint_name="sell"),
+        with_settings(flow(1, "b"), endpoint_name="tell"),
+        with_settings(flow(2, "a"), endpoint_name="ask"),
+        with_settings(flow(4, "new"), endpoint_name="sell"),
     )
     tree = Tree(exchanged, {})
     live = langflow.flows()
@@ -106,7 +107,7 @@ def test_names_and_endpoints_pass_from_one_flow_to_another(broken: str) -> None:
     assert different(steps(wanted, langflow.flows()), prune=True) == 0
 
 
-def test_a_push_rehearses_all_before_it_replaces_one_and_leaves_no_canary() -> None:
+def test_a_push_runs_all_canaries_first_and_removes_them() -> None:
     langflow = FakeLangflow(flow(1, "a", prompt=field("old")))
     tree = Tree((flow(1, "a", prompt=field("new")), flow(2, "b", "sales")), {})
     pushed(langflow, tree)
@@ -117,7 +118,7 @@ def test_a_push_rehearses_all_before_it_replaces_one_and_leaves_no_canary() -> N
     assert pushed(langflow, tree) == []
 
 
-def test_a_canary_that_does_not_run_changes_nothing() -> None:
+def test_a_failed_canary_changes_nothing() -> None:
     langflow = FakeLangflow(flow(1, "a", prompt=field("old")), broken=("canary of b",))
     before = dict(langflow.kept)
     tree = Tree((flow(1, "a", prompt=field("new")), flow(2, "b")), {})
@@ -127,7 +128,7 @@ def test_a_canary_that_does_not_run_changes_nothing() -> None:
     assert CANARIES not in langflow.names
 
 
-def test_when_a_flow_does_not_run_in_its_place_all_are_put_back() -> None:
+def test_a_flow_that_fails_after_the_push_rolls_back_all_flows() -> None:
     before = flow(1, "a", prompt=field("old"))
     langflow = FakeLangflow(before, broken=("b",))
     with pytest.raises(FlowsError, match="support/b"):
@@ -136,21 +137,26 @@ def test_when_a_flow_does_not_run_in_its_place_all_are_put_back() -> None:
     assert differences(before.document, after.document) == []
 
 
-def test_a_locked_flow_is_replaced_and_put_back() -> None:
-    locked = having(flow(1, "a"), locked=True)
+def test_a_locked_flow_can_be_replaced_and_rolled_back() -> None:
+    locked = with_settings(flow(1, "a"), locked=True)
     langflow = FakeLangflow(locked)
-    pushed(langflow, Tree((having(locked, description="new"),), {}))
+    pushed(langflow, Tree((with_settings(locked, description="new"),), {}))
     assert langflow.kept[locked.id]["description"] == "new"
     assert langflow.kept[locked.id]["locked"]
     before = dict(langflow.kept)
     langflow.broken = ("a",)
     with pytest.raises(FlowsError, match="does not run"):
-        pushed(langflow, Tree((having(locked, description="newer"),), {}))
+        pushed(langflow, Tree((with_settings(locked, description="newer"),), {}))
     assert langflow.kept == before
 
 
-def test_all_others_are_put_back_when_one_cannot_be(monkeypatch: pytest.MonkeyPatch) -> None:
-    old = [having(flow(number, name), description="old") for number, name in ((1, "a"), (2, "b"))]
+def test_rollback_continues_when_one_flow_cannot_be_rolled_back(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    old = [
+        with_settings(flow(number, name), description="old")
+        for number, name in ((1, "a"), (2, "b"))
+    ]
     langflow = FakeLangflow(*old, broken=("b",))
     put = langflow.put
 
@@ -161,11 +167,11 @@ def test_all_others_are_put_back_when_one_cannot_be(monkeypatch: pytest.MonkeyPa
 
     monkeypatch.setattr(langflow, "put", refuse_the_old_b)
     with pytest.raises(FlowsError, match="could not be put back: b: no answer"):
-        pushed(langflow, Tree(tuple(having(one, description="new") for one in old), {}))
+        pushed(langflow, Tree(tuple(with_settings(one, description="new") for one in old), {}))
     assert [one["description"] for one in langflow.kept.values()] == ["old", "new"]
 
 
-def test_when_the_canaries_cannot_be_removed_either_the_first_reason_is_told_too() -> None:
+def test_a_failed_canary_cleanup_also_reports_the_original_error() -> None:
     langflow = FakeLangflow(broken=("canary of a",), stuck=True)
     with pytest.raises(FlowsError) as error:
         pushed(langflow, Tree((flow(1, "a"),), {}))
@@ -177,26 +183,26 @@ def test_when_the_canaries_cannot_be_removed_either_the_first_reason_is_told_too
     assert names(langflow) == ["a"]
 
 
-def test_an_answer_without_the_expected_words_is_no_success() -> None:
+def test_a_smoke_test_fails_without_the_expected_text() -> None:
     tree = Tree((flow(1, "a"),), {"support/a": Smoke(input="2 + 2", expect="= 4")})
     with pytest.raises(FlowsError, match="is not in its answer"):
         pushed(FakeLangflow(), tree)
 
 
-def test_the_question_is_no_answer() -> None:
+def test_a_smoke_test_does_not_match_its_own_input() -> None:
     tree = Tree((flow(1, "a"),), {"support/a": Smoke(input="my parcel", expect="parcel")})
     with pytest.raises(FlowsError, match="is not in its answer"):
         pushed(FakeLangflow(), tree)
 
 
-def test_a_flow_that_must_not_be_run_is_not() -> None:
+def test_a_flow_with_a_skipped_smoke_test_is_pushed_without_running() -> None:
     langflow = FakeLangflow()
     pushed(langflow, Tree((flow(1, "a"),), {"support/a": Smoke(skip=True)}))
     assert langflow.runs == []
     assert identity(1) in langflow.kept
 
 
-def test_what_the_tree_does_not_have_stays_unless_it_is_to_go() -> None:
+def test_flows_absent_from_the_tree_are_removed_only_with_prune() -> None:
     tree = Tree((flow(1, "a"),), {})
     langflow = FakeLangflow(flow(1, "a"), flow(2, "b"), flow(3, "c", "other"))
     pushed(langflow, tree)
@@ -205,8 +211,8 @@ def test_what_the_tree_does_not_have_stays_unless_it_is_to_go() -> None:
     assert names(langflow) == ["a", "c"]
 
 
-def test_a_canary_is_the_same_one_every_time_and_answers_at_no_address() -> None:
-    one = having(flow(1, "a"), endpoint_name="ask", mcp_enabled=True)
+def test_a_canary_has_a_stable_id_and_no_endpoint() -> None:
+    one = with_settings(flow(1, "a"), endpoint_name="ask", mcp_enabled=True)
     copy = canary(one, CANARIES)
     assert copy.id == canary(one, CANARIES).id != one.id
     assert copy.document.keys() == {"id", "name", "data"}

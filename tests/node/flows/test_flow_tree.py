@@ -11,7 +11,7 @@ from langflow_ha.node.flows.tree import read
 from tests.support.flows import SECRET, field, flow, write
 
 
-def test_flows_are_read_with_their_projects_and_how_they_are_tried(tmp_path: Path) -> None:
+def test_flows_are_read_with_their_projects_and_smoke_tests(tmp_path: Path) -> None:
     smoke = '["support/a"]\ninput = "2 + 2"\nexpect = "4"\ntimeout = 5\n'
     tree = read(write(tmp_path, flow(1, "a"), flow(2, "b", "sales"), smoke=smoke))
     assert [(one.project, one.name) for one in tree.flows] == [("sales", "b"), ("support", "a")]
@@ -19,7 +19,7 @@ def test_flows_are_read_with_their_projects_and_how_they_are_tried(tmp_path: Pat
     assert tree.smoke(tree.flows[0]).input == "ping"
 
 
-def test_a_typed_secret_is_refused_by_flow_node_and_field_without_its_value(tmp_path: Path) -> None:
+def test_a_typed_secret_is_rejected_with_its_location_but_not_its_value(tmp_path: Path) -> None:
     write(tmp_path, flow(1, "a", api_key=field(SECRET, password=True)))
     with pytest.raises(FlowsError) as error:
         read(tmp_path)
@@ -44,7 +44,7 @@ def test_a_typed_secret_is_refused_by_flow_node_and_field_without_its_value(tmp_
         ("smoke.toml", '["support/ok"]\nexpect = "("', "not a regular expression"),
     ],
 )
-def test_what_is_wrong_is_said_with_its_place(
+def test_an_invalid_tree_is_rejected_with_the_reason(
     tmp_path: Path, name: str, content: str, words: str
 ) -> None:
     if name == "smoke.toml":
@@ -56,7 +56,7 @@ def test_what_is_wrong_is_said_with_its_place(
         read(tmp_path)
 
 
-def test_every_problem_is_told_at_once(tmp_path: Path) -> None:
+def test_all_problems_are_reported_together(tmp_path: Path) -> None:
     write(tmp_path, flow(1, "a"), flow(1, "b"), flow(2, "a", "sales"))
     with pytest.raises(FlowsError) as error:
         read(tmp_path)

@@ -21,35 +21,35 @@ def samples(*arguments: object) -> dict[str, float]:
     return found
 
 
-def test_figures_have_prometheus_units() -> None:
-    told = samples(learn([], BOTH), BOTH)
-    assert told["utilization_ratio0"] == pytest.approx(0.34)
-    assert told["memory_used_bytes0"] == 13000 * 2**20
-    assert told["memory_total_bytes1"] == 24564 * 2**20
-    assert (told["temperature_celsius0"], told["power_watts0"]) == (61, 66.32)
-    assert (told["corrected_errors_total0"], told["uncorrected_errors_total0"]) == (3, 0)
-    assert (told["readable"], told["up0"], told["up1"]) == (1, 1, 1)
+def test_values_are_converted_to_prometheus_base_units() -> None:
+    values = samples(learn([], BOTH), BOTH)
+    assert values["utilization_ratio0"] == pytest.approx(0.34)
+    assert values["memory_used_bytes0"] == 13000 * 2**20
+    assert values["memory_total_bytes1"] == 24564 * 2**20
+    assert (values["temperature_celsius0"], values["power_watts0"]) == (61, 66.32)
+    assert (values["corrected_errors_total0"], values["uncorrected_errors_total0"]) == (3, 0)
+    assert (values["readable"], values["up0"], values["up1"]) == (1, 1, 1)
 
 
-def test_what_a_card_does_not_know_is_left_out() -> None:
-    told = samples(learn([], BOTH), BOTH)
-    assert {"power_watts1", "corrected_errors_total1"} & set(told) == set()
+def test_values_that_a_gpu_does_not_support_are_omitted() -> None:
+    values = samples(learn([], BOTH), BOTH)
+    assert {"power_watts1", "corrected_errors_total1"} & set(values) == set()
 
 
 @pytest.mark.parametrize("row", [[LOST], [NAMELESS], [], ["1, GPU-bb"]])
-def test_a_lost_card_is_down_and_the_other_is_not(row: list[str]) -> None:
+def test_a_lost_gpu_is_down_and_the_other_stays_up(row: list[str]) -> None:
     known = learn([], BOTH)
     answer = parse(said(T4, *row))
-    told = samples(learn(known, answer), answer)
-    assert (told["readable"], told["up0"], told["up1"]) == (1, 1, 0)
-    assert "utilization_ratio1" not in told
+    values = samples(learn(known, answer), answer)
+    assert (values["readable"], values["up0"], values["up1"]) == (1, 1, 0)
+    assert "utilization_ratio1" not in values
 
 
-def test_without_an_answer_every_known_card_is_down() -> None:
+def test_every_known_gpu_is_down_when_nvidia_smi_fails() -> None:
     assert samples(learn([], BOTH), None) == {"readable": 0, "up0": 0, "up1": 0}
 
 
-def test_a_card_is_known_by_its_uuid() -> None:
+def test_a_gpu_is_identified_by_its_uuid() -> None:
     """When the first GPU disappears, the second gets index 0."""
     answer = parse(said(CONSUMER.replace("1, ", "0, ", 1)))
     known = learn(learn([], BOTH), answer)
@@ -65,10 +65,10 @@ def test_a_card_is_known_by_its_uuid() -> None:
         said(T4).replace("[MiB]", "[GiB]"),
     ],
 )
-def test_another_form_is_no_answer(text: str) -> None:
+def test_output_with_unexpected_columns_is_rejected(text: str) -> None:
     with pytest.raises(ValueError, match="columns"):
         parse(text)
 
 
-def test_asks_for_the_columns_that_it_reads() -> None:
+def test_the_query_matches_the_parsed_columns() -> None:
     assert QUERY.split(",") == [title.split()[0] for title in TITLES.split(", ")]

@@ -19,12 +19,12 @@ from tests.support.node import packed
 from tests.support.promtool import PROMTOOL
 
 
-def prints(directory: Path, text: str, code: int = 0) -> Path:
+def fake_smi(directory: Path, text: str, code: int = 0) -> Path:
     (directory / "said").write_text(text)
     return stand_in(directory, f"cat {directory}/said", f"exit {code}")
 
 
-def test_a_lost_card_is_missed_after_a_boot_too(tmp_path: Path) -> None:
+def test_a_lost_gpu_is_still_reported_after_a_restart(tmp_path: Path) -> None:
     textfile, memory = tmp_path / "gpu.prom", tmp_path / "cards.json"
     assert Recorder(lambda: parse(said(T4, CONSUMER)), textfile, memory).record() == (
         "2 of 2 cards answer"
@@ -34,16 +34,16 @@ def test_a_lost_card_is_missed_after_a_boot_too(tmp_path: Path) -> None:
     assert (textfile.stat().st_mode & 0o777) == 0o644
 
 
-def test_the_exit_code_does_not_hide_the_cards_that_are_well(tmp_path: Path) -> None:
-    assert len(Smi(str(prints(tmp_path, said(T4), 15)), 5).ask()) == 1
+def test_a_nonzero_exit_code_does_not_hide_healthy_gpus(tmp_path: Path) -> None:
+    assert len(Smi(str(fake_smi(tmp_path, said(T4), 15)), 5).ask()) == 1
 
 
-def test_no_program_is_no_answer(tmp_path: Path) -> None:
+def test_a_missing_nvidia_smi_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(UnansweredError, match="No such file"):
         Smi(str(tmp_path / "none"), 5).ask()
 
 
-def test_one_that_cannot_be_ended_is_not_started_again(
+def test_an_unkillable_nvidia_smi_is_not_started_again_until_it_exits(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Withholding the signal simulates a process that is stuck in the kernel."""
@@ -62,9 +62,9 @@ def test_one_that_cannot_be_ended_is_not_started_again(
     kill(smi._stuck)  # type: ignore[arg-type]
 
 
-def test_runs_writes_and_ends(tmp_path: Path) -> None:
+def test_the_daemon_writes_valid_metrics_and_exits_on_sigterm(tmp_path: Path) -> None:
     textfile = tmp_path / "langflow_ha_gpu.prom"
-    program = prints(tmp_path, said(T4, CONSUMER))
+    program = fake_smi(tmp_path, said(T4, CONSUMER))
     options = {"command": program, "textfile": textfile, "memory": tmp_path / "cards.json"}
     daemon = subprocess.Popen(
         [sys.executable, "-m", "langflow_ha.gpu", "--interval=0.1"]

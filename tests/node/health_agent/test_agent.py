@@ -53,7 +53,7 @@ def weight(settings: config.Config) -> int:
     return int(Path(settings.paths.weight_file).read_text())
 
 
-def all_well(board: Board, settings: config.Config, now: float, **found: int) -> None:
+def post_all_healthy(board: Board, settings: config.Config, now: float, **found: int) -> None:
     for probe in gather.probes_for(settings, gather.Network()):
         name = probe.check.removeprefix("peer:")
         peer = view(name) if probe.check != name else None
@@ -65,28 +65,30 @@ def started(settings: config.Config, clock: Clock) -> tuple[agent.Agent, Board]:
     return agent.Agent(settings, board, clock, "boot"), board
 
 
-def holder(settings: config.Config, clock: Clock) -> agent.Agent:
+def vip_owner(settings: config.Config, clock: Clock) -> agent.Agent:
     """Return an agent that owns the VIP, with weight 40."""
     one, board = started(settings, clock)
-    all_well(board, settings, clock.now)
+    post_all_healthy(board, settings, clock.now)
     one.step(lambda: HELD)
     return one
 
 
-def test_closed_before_the_first_verdict(settings: config.Config) -> None:
+def test_the_agent_fails_closed_before_the_first_verdict(settings: config.Config) -> None:
     Path(settings.paths.weight_file).write_text("40\n")
     clock = Clock()
     one, board = started(settings, clock)
     assert weight(settings) == -100
     assert one.step(lambda: NOT_HELD).weight == -100
-    all_well(board, settings, clock.now)
+    post_all_healthy(board, settings, clock.now)
     assert one.step(lambda: HELD).weight == weight(settings) == 40
 
 
-def test_a_keepalived_that_defies_a_fault_is_reported(settings: config.Config) -> None:
+def test_a_keepalived_kill_is_requested_when_it_keeps_the_vip_in_a_fault(
+    settings: config.Config,
+) -> None:
     clock = Clock()
     one, board = started(settings, clock)
-    all_well(board, settings, clock.now)
+    post_all_healthy(board, settings, clock.now)
     one.step(lambda: HELD)
     for _ in range(9):
         clock.now += 0.3
@@ -98,41 +100,47 @@ def test_a_keepalived_that_defies_a_fault_is_reported(settings: config.Config) -
     assert Path(settings.paths.keepalived_request).exists()
 
 
-def test_a_gentle_restart_is_asked_for_by_its_own_file(settings: config.Config) -> None:
-    clock, asked = Clock(), Path(settings.paths.recycle_request)
+def test_a_graceful_restart_is_requested_through_its_own_file(settings: config.Config) -> None:
+    clock, request_file = Clock(), Path(settings.paths.recycle_request)
     one, board = started(settings, clock)
     for _ in range(390):
         clock.now += 0.9
-        all_well(board, settings, clock.now, memory=2000, work=0)
+        post_all_healthy(board, settings, clock.now, memory=2000, work=0)
         snapshot = one.step(lambda: NOT_HELD)
-        assert asked.exists() == (snapshot.recycles == 1)
+        assert request_file.exists() == (snapshot.recycles == 1)
     assert snapshot.recycles == 1 and snapshot.restarts == 0
     assert not Path(settings.paths.restart_request).exists()
 
 
-def test_a_restart_keeps_the_weight_until_there_is_a_verdict(settings: config.Config) -> None:
+def test_a_restarted_agent_keeps_the_weight_until_its_first_verdict(
+    settings: config.Config,
+) -> None:
     clock = Clock()
-    holder(settings, clock).stop_cleanly()
+    vip_owner(settings, clock).stop_cleanly()
     clock.now += 1
     successor, board = started(settings, clock)
     assert weight(settings) == successor.step(lambda: HELD).weight == 40
-    all_well(board, settings, clock.now)
+    post_all_healthy(board, settings, clock.now)
     assert successor.step(lambda: HELD).weight == 40
     third, _ = started(settings, clock)
     assert weight(settings) == -100, "a hand-over is good for one successor"
     assert third.step(lambda: HELD).weight == -100
 
 
-def test_a_restart_that_sees_nothing_is_unfit_after_the_grace(settings: config.Config) -> None:
+def test_a_restarted_agent_without_observations_is_unfit_after_the_grace(
+    settings: config.Config,
+) -> None:
     clock = Clock()
-    holder(settings, clock).stop_cleanly()
+    vip_owner(settings, clock).stop_cleanly()
     successor, _ = started(settings, clock)
     clock.now += 3.5
     assert successor.step(lambda: HELD).weight == -100
 
 
 @pytest.mark.parametrize(("boot", "age"), [("other", 1.0), ("boot", 10.0), ("boot", -5.0)])
-def test_an_old_or_foreign_hand_over_is_refused(tmp_path: Path, boot: str, age: float) -> None:
+def test_a_saved_weight_that_is_stale_or_from_another_boot_is_ignored(
+    tmp_path: Path, boot: str, age: float
+) -> None:
     file = tmp_path / "handover"
     act.Handover(file, boot).leave(40, 1000.0)
     assert act.Handover(file, "boot").take(1000.0 + age, 3.0) is None
@@ -147,7 +155,7 @@ def test_the_weight_file_is_written_on_change_only(tmp_path: Path) -> None:
     assert [f.name for f in tmp_path.iterdir()] == ["weight"], "no drafts are left"
 
 
-def test_the_guard_sees_a_stalled_loop(settings: config.Config) -> None:
+def test_the_guard_detects_a_stalled_loop(settings: config.Config) -> None:
     clock = Clock()
     one, _ = started(settings, clock)
     guard = agent.Guard(one, 2.0, clock)
@@ -162,7 +170,7 @@ def test_the_guard_sees_a_stalled_loop(settings: config.Config) -> None:
     assert not guard.stalled()
 
 
-def test_the_guard_ends_a_stalled_process(
+def test_the_guard_fails_closed_and_exits_a_stalled_process(
     settings: config.Config, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def leave(code: int) -> None:
@@ -198,17 +206,17 @@ def get(server: Server, path: str) -> probes.Reply:
     return probes.http_get(url, 2.0, want_body=True)
 
 
-def ask_agent_check(server: Server) -> bytes:
+def read_agent_check(server: Server) -> bytes:
     with socket.create_connection(("127.0.0.1", server.agent_check_port), 2.0) as link:
         return link.recv(100)
 
 
-def test_before_the_first_decision(server: Server) -> None:
+def test_both_ports_give_no_verdict_before_the_first_decision(server: Server) -> None:
     assert get(server, "/peer").status == 503
-    assert ask_agent_check(server) == b""
+    assert read_agent_check(server) == b""
 
 
-def test_a_peer_reads_what_a_peer_shows(server: Server) -> None:
+def test_the_peer_page_parses_back_into_the_agents_state(server: Server) -> None:
     server.publish(shown())
     peer = parse_peer(get(server, "/peer").body)
     assert (peer.name, peer.fit, peer.sees, peer.seq) == ("n1", True, ("n2", "n3"), 7)
@@ -223,7 +231,7 @@ def test_a_peer_reads_what_a_peer_shows(server: Server) -> None:
     assert peer.stage == Stage.IDLE and peer.steady
 
 
-def test_a_peer_learns_who_holds_the_vip(server: Server) -> None:
+def test_the_peer_page_relays_the_vip_owner(server: Server) -> None:
     """This includes an owner that the peer cannot reach itself."""
     server.publish(shown(held=False, n2=view("n2", vip_held_for=5.0)))
     (owner,) = parse_peer(get(server, "/peer").body).owners
@@ -235,14 +243,16 @@ def test_a_peer_learns_who_holds_the_vip(server: Server) -> None:
     ("word", "carries"),
     [("up 100%", True), ("up 5%", True), ("up 0%", False), ("down #it is ill", False)],
 )
-def test_a_peer_learns_who_gets_requests(server: Server, word: str, carries: bool) -> None:
+def test_the_peer_page_says_whether_the_node_takes_traffic(
+    server: Server, word: str, carries: bool
+) -> None:
     snapshot = shown()
     verdict = replace(snapshot.decision.verdict, agent_word=word)
     server.publish(replace(snapshot, decision=replace(snapshot.decision, verdict=verdict)))
     assert parse_peer(get(server, "/peer").body).carries is carries
 
 
-def test_a_peer_that_is_older_is_read_without_what_it_does_not_tell(server: Server) -> None:
+def test_the_page_of_an_older_peer_parses_without_the_newer_fields(server: Server) -> None:
     server.publish(shown())
     page = json.loads(get(server, "/peer").body)
     del page["recycling"], page["carries"]
@@ -250,7 +260,7 @@ def test_a_peer_that_is_older_is_read_without_what_it_does_not_tell(server: Serv
     assert older.stage is None and older.carries
 
 
-def test_status_metrics_and_agent_check(server: Server) -> None:
+def test_status_metrics_and_agent_check_report_a_healthy_node(server: Server) -> None:
     server.publish(shown())
     assert json.loads(get(server, "/status").body)["standing"] == "fit"
     metrics = get(server, "/metrics").body.decode().splitlines()
@@ -263,11 +273,11 @@ def test_status_metrics_and_agent_check(server: Server) -> None:
     assert "langflow_ha_langflow_memory_bound_bytes 1000" in metrics
     assert "langflow_ha_recycling 0" in metrics
     assert "langflow_ha_langflow_recycles_total 0" in metrics
-    assert ask_agent_check(server) == b"up 100%\n"
+    assert read_agent_check(server) == b"up 100%\n"
     assert get(server, "/secret").status == 404
 
 
-def test_a_share_given_by_hand_reaches_the_balancers_and_outlives_the_agent(
+def test_a_canary_weight_reaches_the_balancers_and_survives_an_agent_restart(
     settings: config.Config, server: Server, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     paths = {**RAW["paths"], "canary_file": settings.paths.canary_file}
@@ -276,38 +286,38 @@ def test_a_share_given_by_hand_reaches_the_balancers_and_outlives_the_agent(
     def canary(*words: str) -> int:
         return cli.main(["--config", str(tmp_path / "agent.json"), "canary", *words])
 
-    def word_of_a_new_agent() -> bytes:
+    def agent_check_after_restart() -> bytes:
         clock = Clock()
         one, board = started(settings, clock)
-        all_well(board, settings, clock.now)
+        post_all_healthy(board, settings, clock.now)
         server.publish(one.step(lambda: gather.read_surroundings(settings)))
-        return ask_agent_check(server)
+        return read_agent_check(server)
 
     assert canary("on", "--weight", "22") == DONE
     assert canary("show") == DONE
     assert "canary is on, with 22 % of a full share" in capsys.readouterr().out
-    assert [word_of_a_new_agent() for _ in range(2)] == [b"up 22%\n"] * 2
+    assert [agent_check_after_restart() for _ in range(2)] == [b"up 22%\n"] * 2
     assert json.loads(get(server, "/status").body)["canary_weight"] == 22
     assert "langflow_ha_traffic_percent 22" in get(server, "/metrics").body.decode()
 
     for bad in ("0", "100"):
         assert canary("on", "--weight", bad) == USAGE
     assert canary("on") == USAGE
-    assert word_of_a_new_agent() == b"up 22%\n"
+    assert agent_check_after_restart() == b"up 22%\n"
 
     assert canary("off") == canary("off") == DONE
-    assert word_of_a_new_agent() == b"up 100%\n"
+    assert agent_check_after_restart() == b"up 100%\n"
     assert json.loads(get(server, "/status").body)["canary_weight"] is None
 
 
-def test_a_dawdling_client_spoils_nothing(server: Server) -> None:
+def test_slow_clients_do_not_block_other_requests(server: Server) -> None:
     server.publish(shown())
     ports = (server.http_port, server.agent_check_port)
     slow = [socket.create_connection(("127.0.0.1", port)) for port in ports for _ in range(20)]
     try:
         begun = time.monotonic()
         assert get(server, "/peer").status == 200
-        assert ask_agent_check(server) == b"up 100%\n"
+        assert read_agent_check(server) == b"up 100%\n"
         assert time.monotonic() - begun < 1.0
     finally:
         for link in slow:
@@ -315,7 +325,9 @@ def test_a_dawdling_client_spoils_nothing(server: Server) -> None:
 
 
 @pytest.mark.parametrize("request_", [b"\r\n\r\n", b"POST /peer HTTP/1.1\r\n\r\n", b"x" * 20000])
-def test_bad_requests_do_no_harm(server: Server, request_: bytes) -> None:
+def test_malformed_requests_are_rejected_and_the_server_keeps_serving(
+    server: Server, request_: bytes
+) -> None:
     server.publish(shown())
     with socket.create_connection(("127.0.0.1", server.http_port), 2.0) as link:
         link.sendall(request_)
@@ -333,7 +345,9 @@ def test_a_report_does_not_load_the_server() -> None:
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
 
 
-def test_exit_codes(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_exit_codes_distinguish_bad_config_absent_service_and_failed_check(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     file = tmp_path / "agent.json"
     base = ["--config", str(file)]
     assert cli.main([*base, "agent", "--check-config"]) == USAGE

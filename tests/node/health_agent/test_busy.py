@@ -44,7 +44,7 @@ def node():
         pytest.param(lambda s: Activity(s <= 60, 50.0), 80, id="freezes while busy"),
     ],
 )
-def test_the_kill_waits_for_an_active_process(node, activity, killed_at):
+def test_a_busy_process_gets_longer_before_the_kill_than_a_frozen_one(node, activity, killed_at):
     second, events = stall(node, activity)
     assert second == killed_at
     assert events.count("langflow_busy") == (killed_at > 20)
@@ -57,7 +57,7 @@ def test_cpu_time_from_before_the_freeze_is_no_activity(node):
     assert node.state.healing.active_at == float("-inf")
 
 
-def test_a_start_that_hangs_keeps_its_own_limit(node):
+def test_a_hang_during_startup_is_killed_after_the_start_grace(node):
     node.rounds(2, langflow=FAILED)
     assert stall(node, lambda s: Activity(True))[0] == node.config.healing.start_grace
 

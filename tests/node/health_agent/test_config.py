@@ -41,7 +41,7 @@ changed = partial(with_value, RAW)
         (["not", "an", "object"], "must be an object"),
     ],
 )
-def test_refused(bad: object, message: str) -> None:
+def test_an_invalid_configuration_is_rejected(bad: object, message: str) -> None:
     with pytest.raises(ConfigError) as refusal:
         config.parse(bad)
     assert message in str(refusal.value)
@@ -54,14 +54,14 @@ def test_every_key_is_required(key: str) -> None:
         config.parse(incomplete)
 
 
-def test_what_is_not_on_the_node_is_null() -> None:
+def test_services_absent_from_the_node_may_be_null() -> None:
     settings = config.parse(
         raw(haproxy=None, langflow=None, vip_addresses=[], backends=[], share=None)
     )
     assert settings.haproxy is None and [p.name for p in settings.peers] == ["n2", "n3"]
 
 
-def test_broken_json_is_named(tmp_path: Path) -> None:
+def test_invalid_json_is_rejected_with_a_hint(tmp_path: Path) -> None:
     file = tmp_path / "agent.json"
     file.write_text("{")
     with pytest.raises(ConfigError, match="write valid JSON"):

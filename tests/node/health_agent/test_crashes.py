@@ -43,54 +43,54 @@ def started(restarts: int = 0, **changes: Any) -> Node:
     return node
 
 
-def word(node: Node, **more: Any) -> str:
+def agent_check(node: Node, **more: Any) -> str:
     return node.round(STEP, **more).verdict.agent_word
 
 
-def test_after_the_third_crash_it_is_left_out_until_it_has_lasted() -> None:
+def test_the_third_crash_takes_langflow_out_of_the_pool_until_it_is_stable() -> None:
     node = started()
     crash(node, times=2)
-    assert word(node) == "up 100%"
+    assert agent_check(node) == "up 100%"
     crash(node, serves=280)
-    assert word(node) == "down #crash loop"
+    assert agent_check(node) == "down #crash loop"
     wait(node, 30)
-    assert word(node) == "up 100%"
+    assert agent_check(node) == "up 100%"
     crash(node, times=2)
-    assert word(node) == "up 100%", "and they count anew"
+    assert agent_check(node) == "up 100%", "and they count anew"
 
 
-def test_each_is_in_the_journal_and_the_third_is_a_page() -> None:
+def test_every_crash_is_logged_and_the_third_pages() -> None:
     node = started()
     decisions = [node.round(STEP), *crash(node, times=3)]
     events = [e for old, new in pairwise(decisions) for e in transitions(node.config, old, new)]
     assert [e.level for e in events if e.event == "langflow_crashed"] == [WARNING, WARNING, PAGE]
 
 
-def test_crashes_far_apart_are_no_loop() -> None:
+def test_crashes_far_apart_are_not_a_crash_loop() -> None:
     node = started()
     crash(node, times=5, serves=310)
-    assert word(node) == "up 100%"
+    assert agent_check(node) == "up 100%"
 
 
-def test_who_starts_it_by_hand_gives_it_its_traffic_back() -> None:
+def test_a_manual_restart_ends_the_crash_loop() -> None:
     node = started()
     crash(node, times=3)
     node.restarts = 0
-    assert word(node) == "up 100%"
+    assert agent_check(node) == "up 100%"
 
 
-def test_what_was_before_the_agent_does_not_count() -> None:
+def test_restarts_from_before_the_agent_started_do_not_count() -> None:
     node = started(restarts=7)
-    assert word(node) == "up 100%"
+    assert agent_check(node) == "up 100%"
 
 
-def test_restarts_that_the_agent_asked_for_are_no_crashes() -> None:
+def test_restarts_requested_by_the_agent_are_not_crashes() -> None:
     node = started()
     for _ in range(3):
         while not node.round(STEP, langflow=TIMED_OUT).verdict.restart_langflow:
             pass
         crash(node)
-    assert word(node) == "up 100%"
+    assert agent_check(node) == "up 100%"
 
 
 def others(**changes: Any) -> dict[str, PeerView]:
@@ -107,23 +107,27 @@ def others(**changes: Any) -> dict[str, PeerView]:
     ],
     ids=["gone", "get no requests", "crash too", "not ready"],
 )
-def test_it_serves_when_no_steady_one_does(more: dict[str, Any]) -> None:
+def test_a_crash_looping_langflow_serves_when_no_stable_peer_does(more: dict[str, Any]) -> None:
     node = started()
     crash(node, times=3)
-    assert word(node).startswith("down")
-    assert [word(node, **more) for _ in range(4)][-1] == "up 100%"
-    assert [word(node) for _ in range(4)][-1].startswith("down"), "and leaves when one does again"
+    assert agent_check(node).startswith("down")
+    assert [agent_check(node, **more) for _ in range(4)][-1] == "up 100%"
+    assert [agent_check(node) for _ in range(4)][-1].startswith("down"), (
+        "and leaves when one does again"
+    )
 
 
-def test_a_database_that_is_away_makes_no_crash_loop() -> None:
+def test_crashes_during_a_database_outage_are_not_a_crash_loop() -> None:
     """Every start of LangFlow fails during the outage, and the restart counts can differ by one between nodes."""
     node = started()
     node.rounds(2, postgresql=FAILED)
     crash(node, times=5, postgresql=FAILED)
-    assert [word(node, postgresql=OK) for _ in range(3)][-1] == "up 100%"
+    assert [agent_check(node, postgresql=OK) for _ in range(3)][-1] == "up 100%"
 
 
-def test_systemd_is_asked(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_restart_count_is_read_from_systemd(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     systemctl = tmp_path / "systemctl"
     systemctl.write_text(
         '#!/bin/sh\ntest "$*" = "show --property=NRestarts --value x.service" && echo 4\n'
@@ -133,7 +137,7 @@ def test_systemd_is_asked(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> No
     assert resource_usage.restarts("x.service", 5.0) == 4
 
 
-def test_systemd_is_not_asked_again_about_the_same_start(
+def test_the_restart_count_is_cached_per_invocation(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     answers = iter(range(10))
@@ -143,10 +147,10 @@ def test_systemd_is_not_asked_again_about_the_same_start(
         tmp_path / "invocation:x.service",
     )
     assert [count.ask(1.0), count.ask(1.0)] == [0, 1], "nothing is known of one that does not run"
-    for invocation, told in (("first", 2), ("second", 3)):
+    for invocation, expected in (("first", 2), ("second", 3)):
         link.unlink(missing_ok=True)
         link.symlink_to(invocation)
-        assert [count.ask(1.0), count.ask(1.0)] == [told, told]
+        assert [count.ask(1.0), count.ask(1.0)] == [expected, expected]
 
 
 def test_a_standby_site_ends_a_crash_loop_and_restarts_nothing() -> None:

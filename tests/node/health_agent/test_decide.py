@@ -10,7 +10,7 @@ from langflow_ha.node.probing.model import Observation, Outcome, Owner
 
 from tests.support.health_agent import FAILED, TIMED_OUT, Node, make, two_members, view
 
-WORSE = {"haproxy": False, "usable": False, "langflow": False}
+FAILING = {"haproxy": False, "usable": False, "langflow": False}
 
 
 def settled(held: bool = False, **changes: Any) -> Node:
@@ -42,54 +42,54 @@ def settled(held: bool = False, **changes: Any) -> Node:
         (True, 3, {"n2": FAILED, "n3": FAILED, "haproxy": FAILED}, Standing.ISOLATED, -254),
     ],
 )
-def test_weight(
+def test_standing_and_vip_weight_follow_the_check_results(
     held: bool, rounds: int, outcomes: dict[str, Outcome], standing: Standing, weight: int
 ) -> None:
     verdict = settled(held).rounds(rounds, **outcomes).verdict
     assert (verdict.standing, verdict.weight) == (standing, weight)
 
 
-def test_nothing_seen_is_unknown_and_unfit() -> None:
+def test_a_node_without_observations_is_unknown_and_unfit() -> None:
     verdict = Node(make()).see().verdict
     assert (verdict.standing, verdict.weight) == (Standing.UNKNOWN, -100)
 
 
-def test_recovery_needs_the_rise_and_earns_no_bonus() -> None:
+def test_recovery_needs_the_rise_count_and_earns_no_owner_bonus() -> None:
     node = settled(held=True)
     node.rounds(2, haproxy=FAILED)
     node.held = False
     assert [node.round().verdict.weight for _ in range(3)] == [-100, -100, 0]
 
 
-def test_no_langflow_anywhere_moves_nothing() -> None:
-    ill = {n: view(n, checks=WORSE | {"haproxy": True}) for n in ("n2", "n3")}
-    assert settled(held=True).rounds(9, views=ill, usable=FAILED).verdict.weight == 40
+def test_the_vip_stays_when_no_balancer_has_a_langflow() -> None:
+    unhealthy = {n: view(n, checks=FAILING | {"haproxy": True}) for n in ("n2", "n3")}
+    assert settled(held=True).rounds(9, views=unhealthy, usable=FAILED).verdict.weight == 40
 
 
-def test_balancers_that_see_langflow_return_one_after_the_other_move_nothing() -> None:
+def test_the_vip_stays_when_peers_see_langflow_recover_slightly_earlier() -> None:
     node = settled(held=True)
-    ill = {n: view(n, checks=WORSE | {"haproxy": True}) for n in ("n2", "n3")}
-    node.rounds(20, views=ill, usable=FAILED)
+    unhealthy = {n: view(n, checks=FAILING | {"haproxy": True}) for n in ("n2", "n3")}
+    node.rounds(20, views=unhealthy, usable=FAILED)
     assert node.rounds(10, usable=FAILED).verdict.weight == 40, "for 3 s the peers only were first"
     assert node.rounds(20).verdict.weight == 40
 
 
-def test_a_thawed_node_knows_nothing() -> None:
+def test_a_node_resumed_after_a_freeze_is_unfit_until_new_checks_pass() -> None:
     node = settled(held=True)
     node.now += 10
     assert node.see().verdict.weight == -100
     assert node.round().verdict.weight == 40
 
 
-def test_an_answer_to_a_question_from_before_the_sleep_is_dropped() -> None:
+def test_probe_results_from_before_a_freeze_are_dropped() -> None:
     node = settled(held=True)
-    asked, node.now = node.now, node.now + 10
+    probed_at, node.now = node.now, node.now + 10
     names = ("haproxy", "peer:n2", "peer:n3")
-    answers = [Observation(name, asked, Outcome.OK) for name in names]
+    answers = [Observation(name, probed_at, Outcome.OK) for name in names]
     assert node.see(*answers).verdict.standing is Standing.UNKNOWN
 
 
-def test_a_stale_view_is_in_reach_but_has_no_opinion() -> None:
+def test_a_peer_with_a_stale_view_is_reachable_but_its_checks_are_ignored() -> None:
     stale = {n: view(n, loop_age=5.0) for n in ("n2", "n3")}
     verdict = settled().rounds(9, views=stale, usable=FAILED, langflow=FAILED).verdict
     assert (verdict.weight, verdict.agent_word) == (0, "up 100%")
@@ -101,7 +101,7 @@ def test_a_single_member_is_never_isolated() -> None:
 
 
 @pytest.mark.parametrize(("tie", "weight"), [(Outcome.OK, 0), (TIMED_OUT, -254)])
-def test_two_members_ask_the_tie_breaker(tie: Outcome, weight: int) -> None:
+def test_two_members_use_the_tie_breaker_when_the_peer_is_silent(tie: Outcome, weight: int) -> None:
     node = Node(two_members())
     assert node.rounds(3, tie=TIMED_OUT).verdict.weight == 0, "not asked while the peer answers"
     node.rounds(2, tie=tie)
@@ -125,12 +125,14 @@ def test_two_members_ask_the_tie_breaker(tie: Outcome, weight: int) -> None:
         ({"share": TIMED_OUT}, {"checks": {"share": False, "langflow": True}}, "up 100%"),
     ],
 )
-def test_agent_word(outcomes: dict[str, Outcome], peers: dict[str, Any], word: str) -> None:
+def test_the_agent_check_is_down_only_for_a_backend_failing_on_this_node(
+    outcomes: dict[str, Outcome], peers: dict[str, Any], word: str
+) -> None:
     views = {n: view(n, **peers) for n in ("n2", "n3")}
     assert settled().rounds(2, views=views, **outcomes).verdict.agent_word == word
 
 
-def test_who_is_out_of_traffic_is_no_reason_to_leave_it_too() -> None:
+def test_a_node_keeps_its_traffic_when_its_peers_are_unhealthy_or_drained() -> None:
     """The LangFlow of n2 is unhealthy and n3 is in maintenance, so this node keeps its traffic."""
     views = {
         "n2": view("n2", checks={"valkey": True, "langflow": False}),
@@ -142,7 +144,7 @@ def test_who_is_out_of_traffic_is_no_reason_to_leave_it_too() -> None:
     assert node.rounds(2, views=views, valkey=FAILED).verdict.agent_word.startswith("down")
 
 
-def test_maintenance_empties_the_node_and_ends_without_a_trace() -> None:
+def test_maintenance_drains_the_node_until_it_is_turned_off() -> None:
     node = settled()
     node.maintenance = True
     assert node.round().verdict.agent_word == "up 0%"
@@ -150,7 +152,7 @@ def test_maintenance_empties_the_node_and_ends_without_a_trace() -> None:
     assert node.round().verdict.agent_word == "up 100%"
 
 
-def test_a_canary_asks_for_its_share_and_whatever_takes_traffic_away_wins() -> None:
+def test_a_canary_weight_applies_unless_the_node_is_drained_or_down() -> None:
     node = settled()
     node.canary_weight = 22
     assert node.round().verdict.agent_word == "up 22%"
@@ -163,7 +165,7 @@ def test_a_canary_asks_for_its_share_and_whatever_takes_traffic_away_wins() -> N
     assert node.rounds(2).verdict.agent_word == "up 100%"
 
 
-def test_the_word_outlives_a_thaw_until_langflow_is_seen_again() -> None:
+def test_a_down_agent_check_response_survives_a_freeze() -> None:
     node = settled()
     node.rounds(2, valkey=TIMED_OUT)
     node.now += 10
@@ -183,26 +185,26 @@ def test_the_word_outlives_a_thaw_until_langflow_is_seen_again() -> None:
         ({"checks": {"haproxy": False}}, -100),
     ],
 )
-def test_an_unfit_holder_yields_to_a_fit_balancer_only(
+def test_an_unfit_vip_owner_yields_only_to_a_fit_balancer(
     changes: dict[str, Any], weight: int
 ) -> None:
     views = {n: view(n, **changes) for n in ("n2", "n3")}
     assert settled(held=True).rounds(2, views=views, haproxy=FAILED).verdict.weight == weight
 
 
-def test_one_fit_peer_is_enough_and_a_silent_one_is_none() -> None:
-    sick = {"n2": view("n2", fit=False)}
-    assert settled(held=True).rounds(2, views=sick, haproxy=FAILED).verdict.weight == -254
+def test_an_unfit_owner_yields_to_one_fit_peer_but_not_to_a_silent_one() -> None:
+    unfit_peer = {"n2": view("n2", fit=False)}
+    assert settled(held=True).rounds(2, views=unfit_peer, haproxy=FAILED).verdict.weight == -254
     node = settled(held=True)
-    node.round(views=sick)
-    assert node.rounds(2, views=sick, haproxy=FAILED, n3=TIMED_OUT).verdict.weight == -100
+    node.round(views=unfit_peer)
+    assert node.rounds(2, views=unfit_peer, haproxy=FAILED, n3=TIMED_OUT).verdict.weight == -100
 
 
-def test_a_yielding_holder_is_unfit_when_rid_of_the_vip_and_fit_when_well() -> None:
+def test_a_yielding_owner_stays_in_fault_until_it_has_released_the_vip() -> None:
     node = settled(held=True)
     assert node.rounds(2, haproxy=FAILED).verdict.weight == -254
-    nobody = {n: view(n, fit=False) for n in ("n2", "n3")}
-    assert node.rounds(2, views=nobody, haproxy=FAILED).verdict.weight == -254
+    unfit_peers = {n: view(n, fit=False) for n in ("n2", "n3")}
+    assert node.rounds(2, views=unfit_peers, haproxy=FAILED).verdict.weight == -254
     assert node.rounds(4).verdict.weight == -254, "while it holds the VIP"
     node = settled(held=True)
     node.rounds(2, haproxy=FAILED)
@@ -211,7 +213,7 @@ def test_a_yielding_holder_is_unfit_when_rid_of_the_vip_and_fit_when_well() -> N
     assert node.rounds(3).verdict.weight == 0
 
 
-def test_a_vip_that_comes_straight_back_is_not_tossed_about() -> None:
+def test_a_vip_that_returns_at_once_is_not_yielded_again_immediately() -> None:
     node = settled(held=True)
     node.rounds(2, haproxy=FAILED)
     node.held = False
@@ -221,7 +223,7 @@ def test_a_vip_that_comes_straight_back_is_not_tossed_about() -> None:
     assert node.rounds(17, haproxy=FAILED).verdict.weight == -254
 
 
-def test_a_keepalived_that_keeps_the_vip_in_a_fault_is_killed_once_in_a_while() -> None:
+def test_a_keepalived_that_keeps_the_vip_in_a_fault_is_killed_at_intervals() -> None:
     node = settled(held=True)
     node.rounds(2, haproxy=FAILED)
     kills = [node.round(haproxy=FAILED).verdict.kill_keepalived for _ in range(24)]
@@ -230,7 +232,7 @@ def test_a_keepalived_that_keeps_the_vip_in_a_fault_is_killed_once_in_a_while() 
     assert not any(node.round(haproxy=FAILED).verdict.kill_keepalived for _ in range(24))
 
 
-def test_a_keepalived_that_obeys_is_never_killed() -> None:
+def test_a_keepalived_that_releases_the_vip_is_never_killed() -> None:
     node = settled(held=True)
     for outcome in (FAILED, FAILED, FAILED, Outcome.OK, Outcome.OK, Outcome.OK) * 9:
         decision = node.round(haproxy=outcome)
@@ -246,13 +248,13 @@ def test_two_dead_agents_do_not_isolate_the_third() -> None:
     assert (verdict.standing, verdict.weight) == (Standing.FIT, 40)
 
 
-def test_a_refusal_is_no_view() -> None:
+def test_a_peer_that_refuses_connections_is_not_a_failover_target() -> None:
     node = settled(held=True)
     verdict = node.rounds(9, refusing=("n2", "n3"), haproxy=FAILED, langflow=FAILED).verdict
     assert (verdict.weight, verdict.agent_word) == (-100, "up 100%")
 
 
-def test_a_cut_after_the_agents_died_isolates_after_the_fall() -> None:
+def test_a_partition_after_the_peer_agents_died_isolates_after_the_fall_count() -> None:
     node = settled(held=True)
     node.rounds(9, refusing=("n2", "n3"))
     weights = [node.round(n2=TIMED_OUT, n3=TIMED_OUT).verdict.weight for _ in range(3)]
@@ -261,7 +263,7 @@ def test_a_cut_after_the_agents_died_isolates_after_the_fall() -> None:
     assert weights == [-254, 40]
 
 
-def test_a_first_look_that_meets_silence_is_believed() -> None:
+def test_silent_peers_in_the_first_round_isolate_the_node_at_once() -> None:
     verdict = Node(make()).round(n2=TIMED_OUT, n3=TIMED_OUT).verdict
     assert verdict.standing is Standing.ISOLATED
 
@@ -281,14 +283,14 @@ def test_the_older_of_two_owners_yields_after_the_grace() -> None:
     assert (verdicts[8].standing, verdicts[8].weight) == (Standing.YIELDING, -254)
 
 
-def test_the_newer_owner_stays_unless_it_is_sick() -> None:
+def test_the_newer_vip_owner_stays_unless_it_is_unhealthy() -> None:
     node = settled(held=True)
     assert node.rounds(12, views=owner("n2", 500.0)).verdict.weight == 40
     fit_but_older = owner("n2", 500.0)
     assert node.rounds(3, views=fit_but_older, haproxy=FAILED).verdict.standing is Standing.YIELDING
 
 
-def test_who_can_be_asked_is_believed_before_others_speak_of_it() -> None:
+def test_a_peers_own_report_overrides_an_indirect_one() -> None:
     node = settled(held=True)
     late = view("n3", owners=(Owner("n2", True, 0.0),))
     assert node.rounds(12, views={"n3": late}).verdict.standing is Standing.FIT
@@ -305,7 +307,7 @@ def test_of_equally_old_owners_exactly_one_yields() -> None:
     assert standings == [Standing.FIT, Standing.YIELDING]
 
 
-def test_one_that_yielded_returns_when_nobody_holds_it() -> None:
+def test_a_node_that_yielded_is_fit_again_when_the_vip_has_no_owner() -> None:
     node = settled(held=True)
     node.rounds(9, views=owner("n2", 0.0))
     node.held = False
@@ -314,23 +316,23 @@ def test_one_that_yielded_returns_when_nobody_holds_it() -> None:
 
 
 @pytest.mark.parametrize("cut", [False, True], ids=["only VRRP", "the whole way"])
-def test_where_vrrp_never_gets_through_the_vip_moves_ever_less_often(cut: bool) -> None:
+def test_with_vrrp_blocked_the_vip_moves_with_a_growing_backoff(cut: bool) -> None:
     """The two nodes yield in turn, so each one yields rarely. n3 relays the state that they cannot get from each other."""
     one, other = pair = [settled(node=name) for name in ("n1", "n2")]
     for _ in range(450):
         for node, peer in ((one, other), (other, one)):
             name, since = peer.config.node, peer.state.held_since
             held_for = None if since is None else peer.now - since
-            told = () if held_for is None else (Owner(name, True, held_for),)
-            views = {"n3": view("n3", owners=told)} if cut else owner(name, held_for)
-            unheard = {name: TIMED_OUT} if cut else {}
-            verdict = node.round(0.5, views, (), **unheard).verdict
+            relayed = () if held_for is None else (Owner(name, True, held_for),)
+            views = {"n3": view("n3", owners=relayed)} if cut else owner(name, held_for)
+            timeouts = {name: TIMED_OUT} if cut else {}
+            verdict = node.round(0.5, views, (), **timeouts).verdict
             # Keepalived receives no adverts, so it takes the VIP whenever it may.
             node.held = verdict.weight != WEIGHT_FAULT
     assert sorted(node.state.yield_for for node in pair) == [60.0, 120.0]
 
 
-def test_yielding_again_takes_longer() -> None:
+def test_yielding_again_doubles_the_backoff() -> None:
     node = settled(held=True)
     node.rounds(9, views=owner("n2", 0.0))
     first = node.state.yield_for

@@ -72,7 +72,9 @@ def observed(check: str, transport: gather.Transport) -> Observation:
     ],
 )
 @pytest.mark.parametrize("check", ["haproxy", "usable", "langflow"])
-def test_http_checks(check: str, answer: probes.Reply | Exception, outcome: Outcome) -> None:
+def test_http_checks_pass_only_on_status_200(
+    check: str, answer: probes.Reply | Exception, outcome: Outcome
+) -> None:
     assert observed(check, Fake(answer)).outcome is outcome
 
 
@@ -87,7 +89,9 @@ def test_http_checks(check: str, answer: probes.Reply | Exception, outcome: Outc
         (b'{"name": "n2", "fit": true}', FAILED),
     ],
 )
-def test_a_peer_must_answer_for_itself(answer: bytes, outcome: Outcome) -> None:
+def test_a_peer_probe_needs_a_valid_page_with_that_peers_name(
+    answer: bytes, outcome: Outcome
+) -> None:
     assert observed("peer:n2", Fake(probes.Reply(200, answer))).outcome is outcome
 
 
@@ -95,7 +99,7 @@ def test_a_peer_must_answer_for_itself(answer: bytes, outcome: Outcome) -> None:
     ("error", "refused"),
     [(ConnectionRefusedError(), True), (TimeoutError(), False), (OSError("no route"), False)],
 )
-def test_only_a_refusal_counts_as_one(error: Exception, refused: bool) -> None:
+def test_only_connection_refused_sets_the_refused_flag(error: Exception, refused: bool) -> None:
     assert observed("peer:n2", Fake(error)).refused is refused
 
 
@@ -103,7 +107,7 @@ def test_only_a_refusal_counts_as_one(error: Exception, refused: bool) -> None:
     ("answer", "answered"),
     [(probes.Reply(500), True), (ConnectionResetError(), False), (ConnectionRefusedError(), False)],
 )
-def test_an_error_tells_that_the_process_is_there(
+def test_an_http_error_counts_as_answered_but_a_connection_error_does_not(
     answer: probes.Reply | Exception, answered: bool
 ) -> None:
     assert observed("langflow", Fake(answer)).answered is answered
@@ -113,7 +117,7 @@ def test_an_error_tells_that_the_process_is_there(
     ("memory", "found"),
     [(1001, 3), (1000, None), (FileNotFoundError("it does not run"), None)],
 )
-def test_work_is_counted_only_for_a_langflow_over_its_bound(
+def test_requests_in_flight_are_counted_only_above_the_memory_threshold(
     monkeypatch: pytest.MonkeyPatch, memory: int | OSError, found: int | None
 ) -> None:
     """Every count walks the kernel's whole table of connections."""
@@ -130,27 +134,27 @@ def test_work_is_counted_only_for_a_langflow_over_its_bound(
     assert (seen.outcome, seen.found) == (OK, found)
 
 
-def test_doubt_is_settled_quickly() -> None:
+def test_a_failing_probe_is_retried_quickly_until_the_fall_count() -> None:
     pace = Pace(interval=0.2, timeout=0.25, retry=0.05, fall=2, fall_timeout=3, rise=3)
     assert [next_after(pace, n) for n in range(5)] == [0.2, 0.05, 0.05, 0.2, 0.2]
 
 
-def test_two_members_also_ask_the_tie_breaker() -> None:
+def test_two_members_also_probe_the_tie_breaker() -> None:
     two = make(members=RAW["members"][:2], tie_breakers=[{"address": "192.0.2.9", "port": 53}])
     assert "tie:192.0.2.9:53" in [p.check for p in gather.probes_for(two, Fake())]
 
 
-def test_a_hanging_probe_fails_and_delays_nobody() -> None:
-    for_ever = threading.Event()
+def test_a_hanging_probe_times_out_without_delaying_other_probes() -> None:
+    release = threading.Event()
     pace = Pace(interval=0.02, timeout=0.05, retry=0.02, fall=1, fall_timeout=1, rise=1)
 
     def hang() -> None:
-        for_ever.wait()
+        release.wait()
 
     hangs = Probe("hangs", pace, hang)
-    well = Probe("well", pace, lambda: None)
-    board = Board((hangs, well), boottime)
-    start((hangs, well), board, boottime)
+    healthy = Probe("well", pace, lambda: None)
+    board = Board((hangs, healthy), boottime)
+    start((hangs, healthy), board, boottime)
     seen: list[Observation] = []
 
     def of(check: str) -> list[Outcome]:
@@ -159,12 +163,12 @@ def test_a_hanging_probe_fails_and_delays_nobody() -> None:
     end = time.monotonic() + 30
     while (len(of("well")) < 5 or not of("hangs")) and time.monotonic() < end:
         seen += board.collect(0.05)
-    for_ever.set()
+    release.set()
     assert len(of("well")) >= 5 and OK in of("well")
     assert set(of("hangs")) == {TIMED_OUT}
 
 
-def test_a_failure_wakes_the_loop_and_good_news_wait_for_it() -> None:
+def test_a_failure_wakes_the_loop_but_a_success_does_not() -> None:
     pace = Pace(interval=99, timeout=99, retry=99, fall=1, fall_timeout=1, rise=1)
     probes_ = tuple(Probe(name, pace, lambda: None) for name in ("one", "two"))
     board = Board(probes_, boottime)
@@ -181,7 +185,7 @@ def test_a_failure_wakes_the_loop_and_good_news_wait_for_it() -> None:
     assert time.monotonic() - begun < 30
 
 
-def test_after_a_sleep_nobody_is_overdue() -> None:
+def test_no_probe_is_overdue_after_a_freeze() -> None:
     now = [1000.0]
     pace = Pace(interval=0.2, timeout=0.3, retry=0.2, fall=1, fall_timeout=1, rise=1)
     board = Board((Probe("one", pace, lambda: None),), lambda: now[0])
@@ -212,13 +216,13 @@ def serve_once(listener: socket.socket, answer: bytes, pause: float = 0.0) -> in
     return int(listener.getsockname()[1])
 
 
-def test_http_over_a_real_socket(listener: socket.socket) -> None:
+def test_http_get_reads_status_and_body_from_a_real_socket(listener: socket.socket) -> None:
     port = serve_once(listener, b"HTTP/1.1 200 OK\r\n\r\nhello")
     reply = probes.http_get(f"http://127.0.0.1:{port}/x", 2.0, want_body=True)
     assert (reply.status, reply.body) == (200, b"hello")
 
 
-def test_garbage_is_no_answer(listener: socket.socket) -> None:
+def test_a_non_http_response_is_a_connection_error(listener: socket.socket) -> None:
     port = serve_once(listener, b"220 smtp ready\r\n")
     with pytest.raises(ConnectionError, match="no HTTP answer"):
         probes.http_get(f"http://127.0.0.1:{port}/", 2.0)
@@ -232,7 +236,7 @@ def test_a_frozen_server_accepts_but_times_out(listener: socket.socket) -> None:
     assert time.monotonic() - begun < 30, "it would wait for ever"
 
 
-def test_a_proxy_without_servers_hangs_up(listener: socket.socket) -> None:
+def test_the_tcp_probe_fails_when_the_proxy_closes_at_once(listener: socket.socket) -> None:
     port = serve_once(listener, b"")
     with pytest.raises(ConnectionResetError):
         probes.tcp_stays_open("127.0.0.1", port, 1.0)
@@ -241,17 +245,17 @@ def test_a_proxy_without_servers_hangs_up(listener: socket.socket) -> None:
 
 
 @pytest.mark.parametrize("answer", [b"+PONG\r\n", b"-NOAUTH Authentication required.\r\n"])
-def test_valkey_answers(listener: socket.socket, answer: bytes) -> None:
+def test_the_valkey_probe_accepts_pong_and_noauth(listener: socket.socket, answer: bytes) -> None:
     probes.resp_ping("127.0.0.1", serve_once(listener, answer), 1.0)
 
 
 @pytest.mark.parametrize("answer", [b"", b"-LOADING dataset\r\n", b"HTTP/1.1 400\r\n"])
-def test_valkey_answers_badly(listener: socket.socket, answer: bytes) -> None:
+def test_the_valkey_probe_rejects_other_responses(listener: socket.socket, answer: bytes) -> None:
     with pytest.raises(ConnectionError):
         probes.resp_ping("127.0.0.1", serve_once(listener, answer), 1.0)
 
 
-def test_a_refusal_proves_that_the_host_is_there(listener: socket.socket) -> None:
+def test_a_refused_connection_counts_as_a_reachable_host(listener: socket.socket) -> None:
     port = listener.getsockname()[1]
     listener.close()
     probes.host_answers("127.0.0.1", port, 0.5)
@@ -278,7 +282,9 @@ Local:
         ((), False),
     ],
 )
-def test_address_present(tmp_path: Path, addresses: tuple[str, ...], present: bool) -> None:
+def test_only_locally_assigned_addresses_count_as_present(
+    tmp_path: Path, addresses: tuple[str, ...], present: bool
+) -> None:
     (tmp_path / "fib_trie").write_text(FIB)
     (tmp_path / "if_inet6").write_text("20010db8000000000000000000000100 02 40 00 80 eth0\n")
     assert probes.address_present(addresses, tmp_path) is present
@@ -288,7 +294,7 @@ def test_address_present(tmp_path: Path, addresses: tuple[str, ...], present: bo
     ("text", "weight"),
     [("22\n", 22), (None, None), ("", 1), ("much", 1), ("0", 1), ("-3", 1), ("100", 99), ("é", 1)],
 )
-def test_the_canary_file_is_read_and_stops_nothing(
+def test_the_canary_weight_is_clamped_and_invalid_content_gives_1(
     tmp_path: Path, text: str | None, weight: int | None
 ) -> None:
     paths = {**RAW["paths"], "canary_file": str(tmp_path / "canary")}
@@ -297,7 +303,7 @@ def test_the_canary_file_is_read_and_stops_nothing(
     assert gather.read_surroundings(config.parse(raw(paths=paths))).canary_weight == weight
 
 
-def test_the_maintenance_file_is_looked_for(tmp_path: Path) -> None:
+def test_the_maintenance_file_turns_maintenance_on(tmp_path: Path) -> None:
     paths = {**RAW["paths"], "maintenance_file": str(tmp_path / "maintenance")}
     settings = config.parse(raw(paths=paths))
     assert not gather.read_surroundings(settings).maintenance

@@ -13,11 +13,11 @@ from tests.support.health_agent import FAILED, TIMED_OUT, Node, make, two_member
 
 def hang(node: Node, seconds: float, **more: object) -> list[float]:
     """Let LangFlow time out for `seconds`, and return the times at which a restart was requested."""
-    end, asked = node.now + seconds, []
+    end, restarts = node.now + seconds, []
     while node.now < end:
         if node.round(step=0.5, langflow=TIMED_OUT, **more).verdict.restart_langflow:  # type: ignore[arg-type]
-            asked.append(node.now)
-    return asked
+            restarts.append(node.now)
+    return restarts
 
 
 def ready() -> Node:
@@ -26,14 +26,14 @@ def ready() -> Node:
     return node
 
 
-def test_three_tries_with_growing_pauses_then_a_page() -> None:
+def test_a_hung_langflow_is_restarted_three_times_with_a_growing_backoff() -> None:
     node = ready()
-    asked = hang(node, 300)
-    assert [round(b - a) for a, b in pairwise(asked)] == [10, 20]
+    restarts = hang(node, 300)
+    assert [round(b - a) for a, b in pairwise(restarts)] == [10, 20]
     assert node.state.healing.exhausted
 
 
-def well(node: Node, seconds: float) -> None:
+def run_healthy(node: Node, seconds: float) -> None:
     end = node.now + seconds
     while node.now < end:
         node.round(step=1.9)
@@ -43,9 +43,9 @@ def test_restart_limit_resets_once_a_manual_fix_has_lasted() -> None:
     node = ready()
     hang(node, 300)
     node.rounds(20, langflow=FAILED)  # an operator's restart
-    well(node, 290)
+    run_healthy(node, 290)
     assert node.state.healing.exhausted, "a few answers prove nothing"
-    well(node, 20)
+    run_healthy(node, 20)
     assert not node.state.healing.exhausted
     assert len(hang(node, 300)) == 3, "and they count anew"
 
@@ -55,44 +55,46 @@ def test_restart_limit_resets_once_a_manual_fix_has_lasted() -> None:
     [(TIMED_OUT, 3, True), (TIMED_OUT, 25, False), (FAILED, 3, False)],
     ids=["late answers", "a hang", "its end"],
 )
-def test_only_a_hang_or_an_end_has_the_window_begin_anew(
+def test_only_a_hang_or_an_exit_restarts_the_recovery_window(
     outcome: Outcome, seconds: int, forgiven: bool
 ) -> None:
     node = ready()
     hang(node, 300)
-    well(node, 200)
+    run_healthy(node, 200)
     node.rounds(seconds * 2, step=0.5, langflow=outcome)
     assert node.state.checks["langflow"].up is False
-    well(node, 120)
+    run_healthy(node, 120)
     assert node.state.healing.exhausted is not forgiven
 
 
 @pytest.mark.parametrize(("start", "serves"), [(45, 30), (230, 0), (230, 30)])
-def test_one_that_hangs_after_every_start_is_left_alone_for_good(start: int, serves: int) -> None:
-    node, asked = ready(), 0
+def test_a_langflow_that_hangs_after_every_start_gets_only_three_restarts(
+    start: int, serves: int
+) -> None:
+    node, restarts = ready(), 0
     for _ in range(5):
         # Hang until the agent kills LangFlow. If it does not within ten minutes, an operator restarts it.
         end = node.now + 600
         while node.now < end and not node.round(1.9, langflow=TIMED_OUT).verdict.restart_langflow:
             pass
-        asked += node.now < end
+        restarts += node.now < end
         node.rounds(2, langflow=FAILED)
         end = node.now + start
         while node.now < end:
             assert not node.round(1.9, langflow=TIMED_OUT).verdict.restart_langflow
-        well(node, serves)
-    assert asked == 3
+        run_healthy(node, serves)
+    assert restarts == 3
     assert node.state.healing.exhausted
 
 
-def test_one_that_is_starting_gets_its_time() -> None:
+def test_a_starting_langflow_is_not_restarted_within_the_start_grace() -> None:
     node = ready()
     node.rounds(2, langflow=FAILED)  # the process is gone, the port refuses
     assert hang(node, 200) == []
     assert hang(node, 60) != []
 
 
-def test_an_error_before_it_hangs_is_no_start() -> None:
+def test_an_http_error_before_a_hang_does_not_grant_the_start_grace() -> None:
     node = ready()
     node.now += 0.5
     node.see(Observation("langflow", node.now, FAILED, "HTTP 500", answered=True))
@@ -101,13 +103,13 @@ def test_an_error_before_it_hangs_is_no_start() -> None:
 
 
 def _peers_fail(node: Node) -> list[float]:
-    ill = {n: view(n, checks={"langflow": False}) for n in ("n2", "n3")}
-    return hang(node, 100, views=ill)
+    unhealthy = {n: view(n, checks={"langflow": False}) for n in ("n2", "n3")}
+    return hang(node, 100, views=unhealthy)
 
 
 def _peers_are_overloaded_too(node: Node) -> list[float]:
-    ill = {n: view(n, checks={"langflow": False}) for n in ("n2", "n3")}
-    return [at for _ in range(10) for at in hang(node, 9) + hang(node, 2, views=ill)]
+    unhealthy = {n: view(n, checks={"langflow": False}) for n in ("n2", "n3")}
+    return [at for _ in range(10) for at in hang(node, 9) + hang(node, 2, views=unhealthy)]
 
 
 def _database_fails(node: Node) -> list[float]:
@@ -131,11 +133,11 @@ def _maintained(node: Node) -> list[float]:
 
 
 def _answers_badly(node: Node) -> list[float]:
-    asked = []
+    restarts = []
     for _ in range(200):
         if node.round(langflow=Outcome.FAILED).verdict.restart_langflow:
-            asked.append(node.now)
-    return asked
+            restarts.append(node.now)
+    return restarts
 
 
 @pytest.mark.parametrize(
@@ -150,11 +152,13 @@ def _answers_badly(node: Node) -> list[float]:
         _answers_badly,
     ],
 )
-def test_no_restart_when(trouble: Callable[[Node], list[float]]) -> None:
+def test_no_restart_for_outside_causes_maintenance_or_error_responses(
+    trouble: Callable[[Node], list[float]],
+) -> None:
     assert trouble(ready()) == []
 
 
-def test_on_a_starved_machine_it_gets_the_time_of_four_starts() -> None:
+def test_under_cpu_starvation_the_restart_waits_four_start_graces() -> None:
     node = ready()
     node.starved = True
     assert hang(node, 950) == []
@@ -170,7 +174,7 @@ def _others_get_no_requests(node: Node, seconds: float) -> list[float]:
 
 
 @pytest.mark.parametrize("hang_alone", [_others_are_gone, _others_get_no_requests])
-def test_the_last_one_that_serves_gets_the_time_of_a_start(
+def test_the_last_serving_langflow_gets_the_start_grace_before_a_restart(
     hang_alone: Callable[[Node, float], list[float]],
 ) -> None:
     node = Node(two_members())
@@ -179,7 +183,7 @@ def test_the_last_one_that_serves_gets_the_time_of_a_start(
     assert hang_alone(node, 20) != []
 
 
-def test_who_comes_back_gets_a_moment_to_take_load_off_it() -> None:
+def test_the_restart_is_briefly_delayed_after_a_peer_returns() -> None:
     node = Node(two_members())
     node.rounds(3)
     assert _others_are_gone(node, 100) == []
@@ -187,7 +191,7 @@ def test_who_comes_back_gets_a_moment_to_take_load_off_it() -> None:
     assert hang(node, 10) != []
 
 
-def test_a_moment_with_processors_is_not_enough_to_catch_up() -> None:
+def test_the_restart_is_briefly_delayed_after_cpu_starvation_ends() -> None:
     node = ready()
     node.starved = True
     assert hang(node, 60) == []

@@ -21,7 +21,9 @@ esac
     ("state", "killed"),
     [("active", True), ("activating", True), ("deactivating", False), ("inactive", False)],
 )
-def test_what_hangs_is_killed_in_its_start_too(tmp_path: Path, state: str, killed: bool) -> None:
+def test_a_kill_request_kills_only_an_active_or_activating_unit(
+    tmp_path: Path, state: str, killed: bool
+) -> None:
     systemctl, request = tmp_path / "systemctl", tmp_path / "restart-langflow.request"
     systemctl.write_text(SYSTEMCTL)
     systemctl.chmod(0o755)

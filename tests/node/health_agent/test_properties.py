@@ -29,16 +29,20 @@ rounds = st.lists(
 
 def play(node: Node, history: History) -> list[Decision]:
     decisions = []
-    for seen, held, step, peers_ill in history:
+    for seen, held, step, peers_unhealthy in history:
         node.held = held
-        ill = dict.fromkeys(OWN, False)
-        views = {n: view(n, fit=False, checks=ill) for n in ("n2", "n3")} if peers_ill else None
+        unhealthy = dict.fromkeys(OWN, False)
+        views = (
+            {n: view(n, fit=False, checks=unhealthy) for n in ("n2", "n3")}
+            if peers_unhealthy
+            else None
+        )
         decisions.append(node.round(step=step, views=views, refusing=(), **seen))
     return decisions
 
 
 @given(rounds)
-def test_the_bonus_is_for_a_fit_holder_only(
+def test_only_a_fit_vip_owner_gets_the_weight_bonus(
     history: History,
 ) -> None:
     for decision in play(Node(make()), history):
@@ -67,7 +71,9 @@ def test_every_change_of_weight_has_a_cause(
 
 
 @given(rounds, st.integers(5, 30))
-def test_weight_is_constant_while_all_is_equal(history: History, count: int) -> None:
+def test_the_weight_is_constant_while_the_inputs_do_not_change(
+    history: History, count: int
+) -> None:
     """After any history, the weight settles once all views stay the same."""
     node = Node(make())
     play(node, history)
@@ -93,7 +99,9 @@ balancers = st.fixed_dictionaries({name: st.sampled_from(Outcome) for name in ("
 
 
 @given(st.lists(st.tuples(balancers, st.integers(1, 6)), max_size=12))
-def test_three_nodes_pass_the_vip_on(history: list[tuple[dict[str, Outcome], int]]) -> None:
+def test_the_vip_goes_to_a_fit_node_whenever_there_is_one(
+    history: list[tuple[dict[str, Outcome], int]],
+) -> None:
     """Simulate a cluster in which Keepalived gives the VIP to the highest priority that is not in the fault state."""
     nodes = {name: Node(make(node=name)) for name in ("n1", "n2", "n3")}
     last = {name: node.rounds(3) for name, node in nodes.items()}
@@ -131,7 +139,7 @@ def test_three_nodes_pass_the_vip_on(history: list[tuple[dict[str, Outcome], int
 
 
 @given(rounds)
-def test_out_of_reach_of_the_majority_is_a_fault(
+def test_losing_contact_with_the_majority_is_a_fault(
     history: History,
 ) -> None:
     node = Node(make())
@@ -149,16 +157,16 @@ def test_never_more_than_three_restarts_in_a_window(
 ) -> None:
     node = Node(make())
     node.rounds(3)
-    window, asked = node.config.healing.window, []
+    window, restarts = node.config.healing.window, []
     for outcome, step in history:
         for _ in range(20):  # runs long enough to hang
             if node.round(step=step, langflow=outcome).verdict.restart_langflow:
-                asked.append(node.now)
-    assert all(sum(at <= t < at + window for t in asked) <= 3 for at in asked)
+                restarts.append(node.now)
+    assert all(sum(at <= t < at + window for t in restarts) <= 3 for at in restarts)
 
 
 @given(rounds)
-def test_shared_outages_never_say_down(
+def test_an_outage_on_all_nodes_never_marks_the_node_down(
     history: History,
 ) -> None:
     node = Node(make())
@@ -169,11 +177,14 @@ def test_shared_outages_never_say_down(
 
 def with_share(history: History, outcome: Outcome) -> History:
     """Return the same history with other results for the share."""
-    return [({**seen, "share": outcome}, held, step, ill) for seen, held, step, ill in history]
+    return [
+        ({**seen, "share": outcome}, held, step, unhealthy)
+        for seen, held, step, unhealthy in history
+    ]
 
 
 @given(rounds)
-def test_a_share_never_moves_the_vip(history: History) -> None:
+def test_a_file_share_fault_never_moves_the_vip(history: History) -> None:
     """The state and the weight are the same at every step, with and without faults of the share."""
 
     def verdicts(history: History) -> list[tuple[Standing, int]]:
@@ -183,7 +194,7 @@ def test_a_share_never_moves_the_vip(history: History) -> None:
 
 
 @given(rounds)
-def test_a_hung_share_gets_langflow_no_restart(history: History) -> None:
+def test_a_hung_file_share_never_restarts_langflow(history: History) -> None:
     node = Node(make())
     node.rounds(3, share=Outcome.TIMED_OUT)
     hung = with_share(history, Outcome.TIMED_OUT)

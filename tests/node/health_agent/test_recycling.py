@@ -68,7 +68,7 @@ def journal(config: Config, decisions: list[Decision]) -> list[tuple[str, str]]:
     return [(e.level, e.event) for e in events if "recycl" in e.event]
 
 
-def test_a_leak_is_drained_restarted_and_brought_back() -> None:
+def test_a_leaking_langflow_is_drained_restarted_and_returned_to_the_pool() -> None:
     node = leaking()
     node.in_flight = 2
     decisions = wait(node, 335)
@@ -93,13 +93,13 @@ def test_a_leak_is_drained_restarted_and_brought_back() -> None:
     assert node.state.healing.attempts == ()
 
 
-def test_what_stays_at_the_bound_is_left_alone() -> None:
+def test_memory_exactly_at_the_threshold_causes_no_restart() -> None:
     node = leaking()
     node.memory = FITS
     assert stages(wait(node, 700)) == [Stage.IDLE]
 
 
-def test_a_big_run_is_no_leak() -> None:
+def test_a_temporary_memory_peak_causes_no_restart() -> None:
     node = leaking()
     for _ in range(5):
         assert stages(wait(node, 250)) == [Stage.IDLE]
@@ -108,29 +108,29 @@ def test_a_big_run_is_no_leak() -> None:
         node.memory = LEAKS
 
 
-def test_zero_means_never() -> None:
+def test_a_zero_threshold_disables_graceful_restarts() -> None:
     node = leaking(recycling=RAW["recycling"] | {"memory_bytes": 0})
     node.memory = 10**12
     assert stages(wait(node, 700)) == [Stage.IDLE]
 
 
 @pytest.mark.parametrize("in_flight", [3, None])
-def test_work_that_does_not_end_or_cannot_be_counted_is_waited_for_until_the_time_is_over(
+def test_remaining_or_unknown_work_delays_the_restart_until_the_drain_timeout(
     in_flight: int | None,
 ) -> None:
     node = drained()
     node.in_flight = in_flight
-    asked = [d.verdict.recycle_langflow for d in wait(node, 310)]
-    assert asked.count(True) == 1 and not any(asked[:300])
+    requested = [d.verdict.recycle_langflow for d in wait(node, 310)]
+    assert requested.count(True) == 1 and not any(requested[:300])
 
 
-def test_nothing_in_flight_counts_only_when_the_balancers_have_heard() -> None:
+def test_an_idle_langflow_drains_long_enough_for_the_balancers_to_notice() -> None:
     node = leaking()
     decisions = wait(node, 400)
     begun = next(d for d in decisions if d.state.recycling.stage is Stage.DRAIN)
-    asked = next(d for d in decisions if d.verdict.recycle_langflow)
-    assert begun.state.decided_at is not None and asked.state.decided_at is not None
-    assert 5 <= asked.state.decided_at - begun.state.decided_at < 7
+    requested = next(d for d in decisions if d.verdict.recycle_langflow)
+    assert begun.state.decided_at is not None and requested.state.decided_at is not None
+    assert 5 <= requested.state.decided_at - begun.state.decided_at < 7
 
 
 # --- restart blockers --------------------------------------------------------------------------
@@ -148,7 +148,7 @@ def _without(*names: str) -> dict[str, bool]:
     return {name: True for name in view("n2").checks if name not in names}
 
 
-AGAINST: dict[str, dict[str, Any]] = {
+BLOCKERS: dict[str, dict[str, Any]] = {
     "n2 is not seen": {"n2": TIMED_OUT},
     "n2 is not seen, only its host is": {"refusing": ("n2",)},
     "n2 is not ready": {"views": _others(checks=_checks(langflow=False))},
@@ -160,7 +160,7 @@ AGAINST: dict[str, dict[str, Any]] = {
     "the share hangs here": {"share": TIMED_OUT},
     "no other LangFlow": {"views": {n: view(n, checks=_without("langflow")) for n in ("n2", "n3")}},
 }
-BEFORE_ONLY: dict[str, dict[str, Any]] = {
+START_BLOCKERS: dict[str, dict[str, Any]] = {
     "n2's balancer misses somebody": {"views": _others(checks=_checks(whole=False))},
     "n2's balancer has not said": {"views": _others(checks=_without("whole"))},
     "the own balancer misses somebody": {"whole": FAILED},
@@ -168,9 +168,9 @@ BEFORE_ONLY: dict[str, dict[str, Any]] = {
 
 
 @pytest.mark.parametrize(
-    "trouble", [*AGAINST.values(), *BEFORE_ONLY.values()], ids=[*AGAINST, *BEFORE_ONLY]
+    "trouble", [*BLOCKERS.values(), *START_BLOCKERS.values()], ids=[*BLOCKERS, *START_BLOCKERS]
 )
-def test_it_does_not_begin_while(trouble: dict[str, Any]) -> None:
+def test_the_drain_does_not_begin_while_there_is_a_blocker(trouble: dict[str, Any]) -> None:
     node = leaking()
     decisions = wait(node, 700, **trouble)
     assert stages(decisions) == [Stage.IDLE]
@@ -179,8 +179,8 @@ def test_it_does_not_begin_while(trouble: dict[str, Any]) -> None:
     assert Stage.DRAIN in stages(wait(node, 40)), "when it is over it begins"
 
 
-@pytest.mark.parametrize("trouble", AGAINST.values(), ids=AGAINST)
-def test_it_takes_traffic_again_when(trouble: dict[str, Any]) -> None:
+@pytest.mark.parametrize("trouble", BLOCKERS.values(), ids=BLOCKERS)
+def test_the_drain_is_cancelled_when_a_blocker_appears(trouble: dict[str, Any]) -> None:
     node = drained()
     before = node.round(step=STEP)
     decisions = wait(node, 30, **trouble)
@@ -193,13 +193,13 @@ def test_it_takes_traffic_again_when(trouble: dict[str, Any]) -> None:
     ]
 
 
-def test_its_own_absence_does_not_speak_against_it() -> None:
+def test_the_nodes_own_absence_from_the_pool_does_not_cancel_the_drain() -> None:
     node = drained()
     missed = {n: view(n, checks=_checks(whole=False)) for n in ("n2", "n3")}
     assert stages(wait(node, 100, views=missed, whole=FAILED)) == [Stage.DRAIN]
 
 
-def test_it_takes_traffic_again_when_the_memory_is_free() -> None:
+def test_the_drain_is_cancelled_when_memory_use_drops() -> None:
     node = drained()
     node.memory = FITS
     decisions = wait(node, 3)
@@ -208,7 +208,7 @@ def test_it_takes_traffic_again_when_the_memory_is_free() -> None:
 
 
 @pytest.mark.parametrize("begin", [leaking, drained])
-def test_maintenance_comes_first(begin: Callable[[], Node]) -> None:
+def test_maintenance_overrides_a_graceful_restart(begin: Callable[[], Node]) -> None:
     node = begin()
     node.maintenance = True
     decisions = wait(node, 700)
@@ -216,20 +216,20 @@ def test_maintenance_comes_first(begin: Callable[[], Node]) -> None:
     assert decisions[-1].verdict.agent_word == "up 0%"
 
 
-def test_a_node_without_balancers_in_sight_waits() -> None:
+def test_the_drain_waits_until_a_balancer_is_visible() -> None:
     node = leaking(haproxy=None)
-    blind = {n: view(n, checks=_without("haproxy", "whole")) for n in ("n2", "n3")}
-    assert stages(wait(node, 700, views=blind)) == [Stage.IDLE]
+    no_balancers = {n: view(n, checks=_without("haproxy", "whole")) for n in ("n2", "n3")}
+    assert stages(wait(node, 700, views=no_balancers)) == [Stage.IDLE]
     one = {"n2": view("n2", checks=_without("haproxy", "whole"))}
     assert Stage.DRAIN in stages(wait(node, 40, views=one))
 
 
-def test_one_that_is_not_ready_is_not_drained() -> None:
+def test_a_langflow_that_is_not_ready_is_not_drained() -> None:
     node = leaking()
     assert stages(wait(node, 700, langflow=FAILED)) == [Stage.IDLE]
 
 
-def test_of_two_claims_the_lower_number_goes_first() -> None:
+def test_of_competing_claims_the_first_listed_member_wins() -> None:
     last = leaking(node="n3", members=[RAW["members"][i] for i in (1, 2, 0)])
     claims = {"n1": view("n1", stage=Stage.CLAIM)}
     assert Stage.DRAIN in stages(wait(last, 335, views=claims)), "n1 has the higher number here"
@@ -242,7 +242,7 @@ def test_of_two_claims_the_lower_number_goes_first() -> None:
 # --- too often ---------------------------------------------------------------------------------
 
 
-def once(node: Node) -> list[Decision]:
+def leak_until_restart(node: Node) -> list[Decision]:
     """Let LangFlow leak until it is restarted, for at most ten minutes."""
     node.memory = LEAKS
     decisions = wait(node, 600)
@@ -253,9 +253,9 @@ def once(node: Node) -> list[Decision]:
     return decisions
 
 
-def test_the_fourth_within_the_window_is_a_page_and_no_restart() -> None:
+def test_a_fourth_leak_within_the_window_pages_instead_of_restarting() -> None:
     node = leaking()
-    decisions = [d for _ in range(4) for d in once(node)]
+    decisions = [d for _ in range(4) for d in leak_until_restart(node)]
     assert sum(d.verdict.recycle_langflow for d in decisions) == 3
     assert node.state.recycling.exhausted
     pages = [event for level, event in journal(node.config, decisions) if level == PAGE]
@@ -265,16 +265,16 @@ def test_the_fourth_within_the_window_is_a_page_and_no_restart() -> None:
     assert not wait(node, 3)[-1].state.recycling.exhausted, "the state clears after a fix"
 
 
-def test_a_window_later_there_are_tries_again() -> None:
+def test_graceful_restarts_resume_after_the_window() -> None:
     node = leaking(recycling=RAW["recycling"] | {"window": 4000.0})
     for _ in range(3):
-        once(node)
+        leak_until_restart(node)
     node.memory = FITS
     wait(node, 4000)
-    assert any(d.verdict.recycle_langflow for d in once(node))
+    assert any(d.verdict.recycle_langflow for d in leak_until_restart(node))
 
 
-def test_one_that_does_not_come_back_is_a_page_and_then_the_ordinary_rules_hold() -> None:
+def test_a_langflow_that_does_not_return_pages_and_ends_the_drain() -> None:
     node = restarting()
     node.memory = None
     decisions = wait(node, 700, langflow=FAILED)
@@ -282,12 +282,12 @@ def test_one_that_does_not_come_back_is_a_page_and_then_the_ordinary_rules_hold(
     assert decisions[-1].verdict.agent_word == "up 100%", "HAProxy sees for itself that it is down"
 
 
-def test_a_request_that_nobody_carries_out_is_a_page_too() -> None:
+def test_an_ignored_restart_request_pages() -> None:
     node = restarting()
     assert (PAGE, "recycle_failed") in journal(node.config, wait(node, 700))
 
 
-def test_what_a_sleeping_machine_claimed_nobody_heard() -> None:
+def test_a_claim_is_dropped_after_a_freeze() -> None:
     node = leaking()
     assert stages(wait(node, 315))[-1] is Stage.CLAIM
     node.now += 60
@@ -300,7 +300,7 @@ NAMES = ("n1", "n2", "n3")
 QUICK = RAW["recycling"] | {"after": 5.0, "claim": 13.0, "drain": 20.0, "restart": 40.0}
 
 
-class Three:
+class ThreeAgents:
     """Three agents with separate clocks, whose views of each other are delayed or temporarily missing."""
 
     def __init__(self, offsets: tuple[float, ...] = (0.0, 0.4, 0.7)) -> None:
@@ -309,11 +309,11 @@ class Three:
         self.shown = {name: [view(name)] for name in NAMES}
         self.restarted: list[str] = []
 
-    def round(self, deaf: AbstractSet[str] = frozenset(), late: int = 1) -> None:
+    def round(self, isolated: AbstractSet[str] = frozenset(), late: int = 1) -> None:
         """Let each agent decide on its peers' views from `late` rounds ago, and assert that at most one is drained."""
         views = {name: pages[-min(late, len(pages))] for name, pages in self.shown.items()}
         for name, node in self.nodes.items():
-            cut_off = set(NAMES) if name in deaf else deaf
+            cut_off = set(NAMES) if name in isolated else isolated
             lost: dict[str, Any] = dict.fromkeys(cut_off - {name}, TIMED_OUT)
             now_at = node.state.recycling
             away = now_at.stage is Stage.RESTART and node.now - now_at.since < 20
@@ -329,8 +329,8 @@ class Three:
 
 
 @pytest.mark.parametrize("late", [1, 2, 3, 4])
-def test_when_all_leak_at_once_each_has_its_turn(late: int) -> None:
-    three = Three()
+def test_three_leaking_nodes_restart_one_after_the_other(late: int) -> None:
+    three = ThreeAgents()
     for node in three.nodes.values():
         node.memory = LEAKS
     for _ in range(250):
@@ -351,12 +351,12 @@ troubles = st.lists(
 
 @given(troubles, st.tuples(*[st.floats(0, 0.8)] * 3))
 @settings(max_examples=25, deadline=None)
-def test_never_two_at_the_same_moment(
+def test_two_nodes_are_never_drained_at_the_same_time(
     history: list[tuple[dict[str, int], set[str], int, int]], offsets: tuple[float, ...]
 ) -> None:
-    three = Three(offsets)
-    for memory, deaf, count, late in history:
+    three = ThreeAgents(offsets)
+    for memory, isolated, count, late in history:
         for name, node in three.nodes.items():
             node.memory = memory[name]
         for _ in range(count):
-            three.round(deaf, late)
+            three.round(isolated, late)

@@ -10,7 +10,7 @@ from langflow_ha.node.health_agent.config import parse
 from tests.support.health_agent import raw
 
 
-def test_a_disk_is_told_of_once_however_many_directories_are_on_it(tmp_path: Path) -> None:
+def test_a_file_system_with_several_directories_is_reported_once(tmp_path: Path) -> None:
     first, second = tmp_path / "drive1", tmp_path / "drive2"
     for directory in (first, second):
         directory.mkdir()
@@ -21,7 +21,7 @@ def test_a_disk_is_told_of_once_however_many_directories_are_on_it(tmp_path: Pat
     assert found[str(first)]["used_bytes"] == pytest.approx(used.used, rel=0.05)
 
 
-def test_a_directory_that_is_missing_is_an_error_of_its_section_alone(tmp_path: Path) -> None:
+def test_a_missing_directory_is_an_error_in_the_disks_section(tmp_path: Path) -> None:
     config = raw()
     config["report"]["data_directories"] = [str(tmp_path / "missing")]
     sections = report.collect(parse(config))

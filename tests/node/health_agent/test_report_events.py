@@ -11,11 +11,11 @@ from tests.support.health_agent import RAW
 
 def line(second: int, event: str) -> str:
     stamp = f"2030-01-01T00:{second // 60:02}:{second % 60:02}.000Z"
-    told = {"time": stamp, "node": "n1", "level": "info", "event": event, "detail": "why"}
-    return json.dumps(told) + "\n"
+    record = {"time": stamp, "node": "n1", "level": "info", "event": event, "detail": "why"}
+    return json.dumps(record) + "\n"
 
 
-def test_the_last_events_of_all_journals_newest_first(tmp_path: Path) -> None:
+def test_events_of_all_journals_are_merged_newest_first(tmp_path: Path) -> None:
     (tmp_path / "agent").write_text(line(1, "a") + "no JSON\n[]\n" + line(3, "c") + '{"time": "cut')
     (tmp_path / "runs").write_text(line(2, "b"))
     raw = copy.deepcopy(RAW)
@@ -25,7 +25,7 @@ def test_the_last_events_of_all_journals_newest_first(tmp_path: Path) -> None:
     assert set(found[0]) == {"time", "level", "event", "detail"}
 
 
-def test_a_long_journal_is_not_read_whole(tmp_path: Path) -> None:
+def test_only_the_newest_25_events_of_a_long_journal_are_reported(tmp_path: Path) -> None:
     journal = tmp_path / "agent"
     journal.write_text("".join(line(second, "x" * 100) for second in range(3000)))
     raw = copy.deepcopy(RAW)

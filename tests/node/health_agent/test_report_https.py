@@ -15,7 +15,9 @@ from tests.support.health_agent import raw
 Answer = int | bytes | Exception
 
 
-def told(monkeypatch: pytest.MonkeyPatch, of: str, answers: Mapping[str, Answer]) -> dict[str, Any]:
+def report_with(
+    monkeypatch: pytest.MonkeyPatch, of: str, answers: Mapping[str, Answer]
+) -> dict[str, Any]:
     """Return a node's report when the service of the setting `of` responds with `answers`, keyed by path."""
 
     class Connection:
@@ -48,26 +50,30 @@ def minio(spare: Answer) -> dict[str, Answer]:
 
 
 @pytest.mark.parametrize(("status", "possible"), [(200, True), (412, False)])
-def test_minio_says_whether_it_can_do_without_its_drives_here(
+def test_minios_maintenance_check_says_whether_the_node_can_be_spared(
     monkeypatch: pytest.MonkeyPatch, status: int, possible: bool
 ) -> None:
-    assert told(monkeypatch, "minio_url", minio(status))["minio_spare"] == {"possible": possible}
+    assert report_with(monkeypatch, "minio_url", minio(status))["minio_spare"] == {
+        "possible": possible
+    }
 
 
 @pytest.mark.parametrize("answer", [TimeoutError("timed out"), 503])
-def test_a_minio_that_waits_for_a_peer_lives_and_has_not_said_no(
+def test_a_failed_maintenance_check_is_an_error_but_minio_stays_live(
     monkeypatch: pytest.MonkeyPatch, answer: int | Exception
 ) -> None:
-    report = told(monkeypatch, "minio_url", minio(answer))
+    report = report_with(monkeypatch, "minio_url", minio(answer))
     assert report["minio"] == {"live": True}
     assert set(report["minio_spare"]) == {"error"}
 
 
-def test_a_patroni_without_etcd_tells_of_itself(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_patroni_reports_its_own_role_when_the_cluster_query_times_out(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     answers: dict[str, Answer] = {
         "/cluster": TimeoutError("timed out"),
         "/patroni": b'{"role": "primary"}',
     }
-    report = told(monkeypatch, "patroni_url", answers)
+    report = report_with(monkeypatch, "patroni_url", answers)
     assert report["patroni"] == {"error": "timed out"}
     assert report["patroni_member"] == {"role": "primary"}

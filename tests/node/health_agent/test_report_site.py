@@ -17,8 +17,12 @@ def files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def sections() -> dict[str, object]:
-    asked = report._sections(make())
-    return {name: report._guarded(ask) for name, ask in asked if name.startswith("site")}
+    collectors = report._sections(make())
+    return {
+        name: report._guarded(collector)
+        for name, collector in collectors
+        if name.startswith("site")
+    }
 
 
 def test_an_unpaired_node_reports_no_site() -> None:
@@ -27,9 +31,9 @@ def test_an_unpaired_node_reports_no_site() -> None:
 
 
 def test_a_fresh_status_is_reported() -> None:
-    told = {"at": time.time(), "mode": "writing"}
-    site.STATUS.write_text(json.dumps(told))
-    assert sections() == {"site": told, "site_standby": False}
+    status = {"at": time.time(), "mode": "writing"}
+    site.STATUS.write_text(json.dumps(status))
+    assert sections() == {"site": status, "site_standby": False}
 
 
 @pytest.mark.parametrize("text", [None, "", "{}", '{"at": 1}', '{"at": 1e12}'])

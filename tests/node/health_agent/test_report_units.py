@@ -24,7 +24,7 @@ SubState=failed
 """
 
 
-def test_units_that_a_node_does_not_have_are_left_out(
+def test_units_that_are_not_installed_are_omitted(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "told").write_text(DEBIAN_12)
@@ -36,7 +36,7 @@ def test_units_that_a_node_does_not_have_are_left_out(
     }
 
 
-def test_the_report_has_valkeys_units_of_every_debian() -> None:
+def test_the_report_covers_the_valkey_units_of_every_debian_release() -> None:
     defaults = yaml.safe_load((ROOT / "roles/health_agent/defaults/main.yml").read_text("utf-8"))
     valkey = yaml.safe_load((ROOT / "roles/valkey/vars/main.yml").read_text("utf-8"))
     names = [flavour["name"] for flavour in valkey["__valkey_flavours"].values()]

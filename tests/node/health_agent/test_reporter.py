@@ -39,11 +39,11 @@ def ask(tmp_path: Path) -> Iterator[Ask]:
             reporter.kill()
 
 
-def test_every_question_gets_a_report_of_its_own(ask: Ask) -> None:
+def test_every_request_gets_a_fresh_report(ask: Ask) -> None:
     assert [ask(f"[{number}]") for number in range(9)] == [b"[%d]" % number for number in range(9)]
 
 
 @pytest.mark.parametrize("fault", ["time.sleep(20)", "1 / 0"])
-def test_a_report_that_hangs_or_fails_is_empty_and_the_next_is_whole(ask: Ask, fault: str) -> None:
+def test_a_hung_or_failed_report_is_empty_and_the_next_one_succeeds(ask: Ask, fault: str) -> None:
     assert ask(fault) == b""
     assert ask("{}") == b"{}"

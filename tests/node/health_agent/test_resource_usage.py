@@ -45,24 +45,24 @@ def version_1(tmp_path: Path, root: str = "/", above: str = "") -> Path:
     return machine(tmp_path, text, mounts)
 
 
-def test_version_2_without_page_cache_and_with_swap(tmp_path: Path) -> None:
+def test_cgroup_v2_memory_excludes_page_cache_and_includes_swap(tmp_path: Path) -> None:
     unit(tmp_path / "fs", V2, memory_swap_current="3\n")
     assert resource_usage.memory_held("langflow.service", version_2(tmp_path)) == 723
 
 
-def test_version_2_where_swap_is_not_counted(tmp_path: Path) -> None:
+def test_cgroup_v2_memory_is_read_without_swap_accounting(tmp_path: Path) -> None:
     unit(tmp_path / "fs", V2)
     assert resource_usage.memory_held("langflow.service", version_2(tmp_path)) == 720
 
 
-def test_version_1_and_both_at_once(tmp_path: Path) -> None:
+def test_cgroup_v1_memory_is_read_in_a_hybrid_hierarchy(tmp_path: Path) -> None:
     unit(tmp_path / "fs", V1)
     assert resource_usage.memory_held("langflow.service", version_1(tmp_path)) == 723
 
 
 @pytest.mark.parametrize(("root", "below"), [("/", "docker/4f"), ("/docker/4f", "")])
 @pytest.mark.parametrize("version", [version_1, version_2])
-def test_in_a_container_that_sees_the_tree_of_its_host(
+def test_memory_is_read_in_a_container_that_sees_the_hosts_cgroup_tree(
     tmp_path: Path, version: object, root: str, below: str
 ) -> None:
     stat = V1 if version is version_1 else V2
@@ -71,18 +71,18 @@ def test_in_a_container_that_sees_the_tree_of_its_host(
     assert resource_usage.memory_held("langflow.service", proc) in (720, 723)
 
 
-def test_a_unit_that_does_not_run_is_said(tmp_path: Path) -> None:
+def test_a_stopped_unit_is_reported_as_not_running(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError, match=r"langflow\.service is not running"):
         resource_usage.memory_held("langflow.service", version_2(tmp_path))
 
 
-def test_an_agent_by_hand_cannot_tell(tmp_path: Path) -> None:
+def test_reading_memory_fails_when_the_agent_is_not_a_systemd_unit(tmp_path: Path) -> None:
     proc = machine(tmp_path, "0::/user.slice/session-1.scope\n", [])
     with pytest.raises(FileNotFoundError, match="not a unit of"):
         resource_usage.memory_held("langflow.service", proc)
 
 
-def test_without_counted_memory(tmp_path: Path) -> None:
+def test_reading_memory_fails_without_a_mounted_memory_controller(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError, match="the agent's cgroup has no memory controller"):
         resource_usage.memory_held("langflow.service", machine(tmp_path, f"1:cpu:{OWN}\n", []))
     with pytest.raises(FileNotFoundError, match="is mounted"):
@@ -110,7 +110,7 @@ def sockets(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def test_requests_are_connections_that_are_open(tmp_path: Path) -> None:
+def test_open_connections_to_langflows_port_count_as_requests_in_flight(tmp_path: Path) -> None:
     net = sockets(tmp_path)
     assert resource_usage.work_in_flight(7860, "", 1.0, net) == 2, "and IPv6 may be switched off"
     (net / "tcp6").write_text(HEADER + "   0: 000000000000000000000000:1EB4 0:0 01 0:0\n")
@@ -136,14 +136,16 @@ def runs() -> Iterator[tuple[str, dict[str, object]]]:
     server.server_close()
 
 
-def test_runs_that_wait_count(tmp_path: Path, runs: tuple[str, dict[str, object]]) -> None:
+def test_queued_runs_count_as_work_in_flight(
+    tmp_path: Path, runs: tuple[str, dict[str, object]]
+) -> None:
     url, status = runs
     status["queued_here"] = 5
     assert resource_usage.work_in_flight(7860, url, 2.0, sockets(tmp_path)) == 7
 
 
 @pytest.mark.parametrize("said", [{}, {"queued_here": None}])
-def test_runs_that_cannot_be_counted_are_not_none(
+def test_an_unknown_number_of_queued_runs_is_an_error_and_not_zero(
     tmp_path: Path, runs: tuple[str, dict[str, object]], said: dict[str, object]
 ) -> None:
     url, status = runs

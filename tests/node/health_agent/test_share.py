@@ -50,7 +50,7 @@ def written(file: Path) -> float:
     return float(file.read_text("ascii"))
 
 
-def test_it_writes_the_time_for_other_nodes_to_read(directory: Path) -> None:
+def test_the_probe_writes_a_timestamp_that_other_nodes_can_read(directory: Path) -> None:
     writer = share.Writer(str(directory / "n1"))
     before = time.time()
     writer.write(60)
@@ -60,7 +60,7 @@ def test_it_writes_the_time_for_other_nodes_to_read(directory: Path) -> None:
     assert (directory / "n1").stat().st_mode & 0o777 == 0o666
 
 
-def test_one_worker_serves_many_questions(directory: Path) -> None:
+def test_one_worker_serves_many_probes(directory: Path) -> None:
     writer = share.Writer(str(directory / "n1"))
     processes = set()
     for _ in range(5):
@@ -70,7 +70,9 @@ def test_one_worker_serves_many_questions(directory: Path) -> None:
     assert len(processes) == 1
 
 
-def test_an_answer_comes_in_one_piece(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_workers_answer_is_read_in_one_piece(
+    directory: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """A partial answer must not be mistaken for the next one, which would mark the share as dead."""
     monkeypatch.setenv("PYTHONUNBUFFERED", "1")  # as in the agent's unit
     monkeypatch.setattr(share, "_LONGEST_ANSWER", 1)  # simulates a read before the rest has arrived
@@ -85,7 +87,9 @@ def test_an_answer_comes_in_one_piece(directory: Path, monkeypatch: pytest.Monke
     worker.give_up()
 
 
-def test_what_is_not_mounted_is_not_made(tmp_path: Path, directory: Path) -> None:
+def test_an_unmounted_share_is_an_error_and_nothing_is_created(
+    tmp_path: Path, directory: Path
+) -> None:
     directory.rmdir()
     with pytest.raises(ConnectionError, match="it is not mounted"):
         share.Writer(str(directory / "n1")).write(60)
@@ -101,11 +105,11 @@ def test_what_is_not_mounted_is_not_made(tmp_path: Path, directory: Path) -> Non
         (errno.EIO, "Input/output error"),
     ],
 )
-def test_an_error_says_what_it_means(code: int, words: str) -> None:
+def test_an_errno_is_explained_in_words(code: int, words: str) -> None:
     assert words in share.explain(OSError(code, os.strerror(code)))
 
 
-def test_a_time_out_of_the_server_is_an_answer() -> None:
+def test_etimedout_from_the_server_is_an_error_and_not_a_worker_timeout() -> None:
     """Python maps ETIMEDOUT to TimeoutError, which could be mistaken for a worker that does not answer."""
     script = ("/bin/sh", "-c", "read x; echo 110 timed out; read x")
     writer = share.Writer("/nowhere", lambda _command: share.Worker(script))
@@ -129,7 +133,7 @@ def hung(directory: Path) -> Path:
     return pipe
 
 
-def test_a_hung_share_times_out_and_answers_again_when_it_wakes(directory: Path) -> None:
+def test_a_write_to_a_hung_share_times_out_and_succeeds_after_recovery(directory: Path) -> None:
     pipe = hung(directory)
     writer = share.Writer(str(pipe))
     for _ in range(3):
@@ -143,7 +147,7 @@ def test_a_hung_share_times_out_and_answers_again_when_it_wakes(directory: Path)
     os.close(reader)
 
 
-def test_the_probe_of_a_hung_share_is_a_failed_probe(directory: Path) -> None:
+def test_the_probe_of_a_hung_share_times_out(directory: Path) -> None:
     hung(directory)
     settings = make(share={"directory": str(directory.parent)})
     (probe,) = [p for p in gather.probes_for(settings, gather.Network()) if p.check == "share"]
@@ -188,7 +192,9 @@ class Fake:
     )
 )
 @settings(deadline=None)
-def test_never_many_workers_and_never_a_wrong_ok(history: list[tuple[str, bool, float]]) -> None:
+def test_workers_are_limited_to_three_and_every_result_is_accurate(
+    history: list[tuple[str, bool, float]],
+) -> None:
     """There are at most three workers, killable or not, and only a fresh answer gives OK."""
     now, workers = 0.0, list[Fake]()
 
@@ -202,12 +208,12 @@ def test_never_many_workers_and_never_a_wrong_ok(history: list[tuple[str, bool, 
         next_worker = does, mortal
         for worker in workers:
             worker.does = does
-        said = "ok"
+        result = "ok"
         try:
             writer.write(1.0)
         except TimeoutError:
-            said = "silence"
+            result = "silence"
         except ConnectionError as error:
-            said = "dies" if "died" in str(error) else "error"
-        assert said == does
+            result = "dies" if "died" in str(error) else "error"
+        assert result == does
         assert sum(worker.alive() for worker in workers) <= 3

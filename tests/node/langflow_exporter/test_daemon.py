@@ -39,7 +39,7 @@ def test_bad_configurations_are_refused(change: dict[str, Any], words: str) -> N
         config.parse(bad)
 
 
-def shown(server: Server) -> str:
+def rendered(server: Server) -> str:
     return metrics_text(Snapshot(server.config, server.state), 60.0).decode()
 
 
@@ -58,8 +58,8 @@ def busy() -> Server:
     return server
 
 
-def test_metrics(busy: Server) -> None:
-    lines = shown(busy).splitlines()
+def test_metrics_have_the_expected_values_and_escaped_labels(busy: Server) -> None:
+    lines = rendered(busy).splitlines()
     flow = 'flow_id="f1",flow="Flow f1"'
     for line in (
         f'langflow_runs_total{{{flow},result="success"}} 2',
@@ -80,13 +80,13 @@ def test_metrics(busy: Server) -> None:
         "langflow_exporter_flows 2",
     ):
         assert line in lines
-    assert r'flow="say \"hi\"\\\n"' in shown(busy)
+    assert r'flow="say \"hi\"\\\n"' in rendered(busy)
 
 
-def test_prometheus_can_read_it(busy: Server) -> None:
+def test_promtool_accepts_the_metrics(busy: Server) -> None:
     done = subprocess.run(
         [PROMTOOL, "check", "metrics"],
-        input=shown(busy),
+        input=rendered(busy),
         capture_output=True,
         text=True,
         check=False,
@@ -94,37 +94,37 @@ def test_prometheus_can_read_it(busy: Server) -> None:
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def test_no_run_no_rate(busy: Server) -> None:
+def test_without_recent_runs_throughput_is_zero_and_rates_are_omitted(busy: Server) -> None:
     busy.live(60, 600)
-    text = shown(busy)
+    text = rendered(busy)
     assert re.search(r"^langflow_throughput\{.*\} 0$", text, re.M)
     assert not re.search(r"^langflow_(error|success)_rate\{", text, re.M)
 
 
-def test_trouble_shows() -> None:
+def test_a_database_error_shows_in_the_metrics_and_the_status() -> None:
     server = Server(make())
     server.error = "no route"
     server.live(0, 5)
-    assert "langflow_exporter_up 0" in shown(server).splitlines()
-    assert "langflow_exporter_look_age_seconds inf" in shown(server).splitlines()
+    assert "langflow_exporter_up 0" in rendered(server).splitlines()
+    assert "langflow_exporter_look_age_seconds inf" in rendered(server).splitlines()
     assert b"no route" in status_json(Snapshot(server.config, server.state), 1.0)
 
 
-def test_what_a_failed_look_could_not_see_is_not_shown(busy: Server) -> None:
+def test_gauges_are_omitted_after_a_failed_poll_but_counters_stay(busy: Server) -> None:
     """Another exporter may have current values, and queries take the maximum."""
     present = ("runs_pending{", "oldest_queued_run_seconds ", "throughput{", "error_rate{")
-    assert all(f"\nlangflow_{name}" in shown(busy) for name in present)
+    assert all(f"\nlangflow_{name}" in rendered(busy) for name in present)
     busy.error = "no route"
     busy.live(60, 80)
-    assert not any(f"\nlangflow_{name}" in shown(busy) for name in present)
-    assert 'langflow_runs_total{flow_id="f1",flow="Flow f1",result="success"} 2' in shown(busy)
+    assert not any(f"\nlangflow_{name}" in rendered(busy) for name in present)
+    assert 'langflow_runs_total{flow_id="f1",flow="Flow f1",result="success"} 2' in rendered(busy)
     busy.error = ""
     busy.live(80, 100)
-    assert all(f"\nlangflow_{name}" in shown(busy) for name in present)
+    assert all(f"\nlangflow_{name}" in rendered(busy) for name in present)
 
 
-def test_before_the_first_look_nothing_is_known() -> None:
-    lines = shown(Server(make())).splitlines()
+def test_the_exporter_is_down_before_the_first_poll() -> None:
+    lines = rendered(Server(make())).splitlines()
     assert "langflow_exporter_up 0" in lines
     assert "langflow_oldest_queued_run_seconds 0" not in lines
 
@@ -133,10 +133,10 @@ class Driver:
     """A fake PostgreSQL driver that records its queries."""
 
     def __init__(self) -> None:
-        self.there = True
+        self.has_tables = True
         self.size = 0
         self.broken = False
-        self.asked: list[tuple[str, tuple[object, ...]]] = []
+        self.queries: list[tuple[str, tuple[object, ...]]] = []
         self.connections = self.closed = 0
         self.options = ""
 
@@ -157,13 +157,13 @@ class Driver:
     def execute(self, statement: str, values: tuple[object, ...] = ()) -> None:
         if self.broken:
             raise sys.modules["psycopg2"].Error("the server\n closed the connection")
-        self.asked.append((statement, values))
+        self.queries.append((statement, values))
 
     def fetchone(self) -> tuple[bool, float, int]:
-        return self.there, 1000.0, self.size
+        return self.has_tables, 1000.0, self.size
 
     def fetchall(self) -> list[tuple[object, ...]]:
-        if "FROM trace" in self.asked[-1][0]:
+        if "FROM trace" in self.queries[-1][0]:
             return [("r1", "f1", "Flow", 990.0, 0.4, True, 3)]
         return [("f1", "Flow", "queued", 2, 7.0)]
 
@@ -184,16 +184,16 @@ def database() -> Database:
     return Database("postgresql://u:p@h/d", 2.0, 1, lambda: 5.0)
 
 
-def test_a_look_is_bounded_and_cannot_write(driver: Driver) -> None:
+def test_a_poll_is_read_only_with_a_timeout_and_row_limits(driver: Driver) -> None:
     look = database().look(Question(900.0))
     assert (look.error, look.now, look.full) == ("", 1000.0, True)
     assert look.runs[0].flow == "f1" and look.pending[0].count == 2
     assert "statement_timeout=2000" in driver.options
     assert "default_transaction_read_only=on" in driver.options
-    assert [values for statement, values in driver.asked if "FROM trace" in statement] == [
+    assert [values for statement, values in driver.queries if "FROM trace" in statement] == [
         ("1970-01-01T00:15:00+00:00", 1)
     ]
-    assert all("LIMIT" in s for s, _ in driver.asked if "FROM trace" in s or "FROM job" in s)
+    assert all("LIMIT" in s for s, _ in driver.queries if "FROM trace" in s or "FROM job" in s)
 
 
 @pytest.mark.parametrize(("mebibytes", "milliseconds"), [(0, 2000), (160, 22000)])
@@ -202,19 +202,19 @@ def test_the_timeout_grows_with_the_table(
 ) -> None:
     driver.size = mebibytes * 2**20
     database().look(Question(900.0))
-    assert driver.asked[1] == ("SET statement_timeout = %s", (milliseconds,))
+    assert driver.queries[1] == ("SET statement_timeout = %s", (milliseconds,))
 
 
-def test_the_first_look_reads_no_runs_and_a_database_without_tables_none_at_all(
+def test_no_runs_are_read_on_the_first_poll_or_without_tables(
     driver: Driver,
 ) -> None:
     assert database().look(Question(None)).runs == ()
-    driver.there = False
+    driver.has_tables = False
     look = database().look(Question(900.0))
     assert (look.error, look.runs, look.pending) == ("", (), ())
 
 
-def test_a_broken_connection_is_made_anew(driver: Driver) -> None:
+def test_the_client_reconnects_after_an_error(driver: Driver) -> None:
     reads = database()
     reads.look(Question(None))
     driver.broken = True
@@ -224,7 +224,7 @@ def test_a_broken_connection_is_made_anew(driver: Driver) -> None:
     assert (driver.connections, driver.closed) == (2, 1)
 
 
-def test_waiting_for_a_database_that_is_away_costs_it_nothing(driver: Driver) -> None:
+def test_time_spent_on_a_lost_connection_does_not_count_as_query_time(driver: Driver) -> None:
     """Otherwise a two-second wait would delay the next poll by minutes, and hide the queue after a failover."""
     seconds = count()
     reads = Database("postgresql://u:p@h/d", 2.0, 1, lambda: float(next(seconds)))
@@ -235,7 +235,7 @@ def test_waiting_for_a_database_that_is_away_costs_it_nothing(driver: Driver) ->
     assert (look.took, look.error) == (0, "the server closed the connection")
 
 
-def test_a_reader_that_hangs_stops_nobody() -> None:
+def test_a_slow_poll_does_not_block_the_caller() -> None:
     def slow(_question: Question) -> Poll:
         time.sleep(0.2)
         return Poll(0.0, 0.2)

@@ -15,7 +15,7 @@ def total(server: Server) -> int:
     return sum(flow.ok + flow.failed for flow in server.state.flows.values())
 
 
-def test_what_ended_before_the_start_is_not_counted() -> None:
+def test_runs_that_ended_before_the_exporter_started_are_not_counted() -> None:
     server = Server(make())
     server.add(run(1, -10), run(2, -0.5), run(3, 5))
     server.live(0, 60)
@@ -34,7 +34,7 @@ def test_runs_are_counted_by_their_result() -> None:
     assert flows["f2"].name == "Flow f2"
 
 
-def test_a_run_on_a_bound_is_below_it() -> None:
+def test_a_duration_equal_to_a_bucket_bound_falls_in_that_bucket() -> None:
     server = Server(make())
     server.add(run(1, 20, seconds=0.5))
     assert server.live(0, 40).flows["f1"].buckets[BUCKETS.index(0.5)] == 1
@@ -67,7 +67,7 @@ def test_each_run_is_counted_once(
     assert total(server) == sum(EPOCH + ended >= began for ended, _, _ in runs)
 
 
-def test_a_full_look_is_followed_by_the_next_at_once() -> None:
+def test_a_full_batch_is_followed_by_another_poll_at_once() -> None:
     server = Server(make(runs=10))
     server.add(*(run(i, 20 + i / 100) for i in range(35)))
     server.live(0, 46)
@@ -77,7 +77,7 @@ def test_a_full_look_is_followed_by_the_next_at_once() -> None:
     assert [at for at, _ in server.questions] == [0.0, 16.0, 32.0, 33.0, 34.0, 35.0]
 
 
-def test_slow_looks_are_taken_apart() -> None:
+def test_slow_polls_are_spaced_out_to_fit_the_time_budget() -> None:
     server = Server(make(share=0.01))
     server.took = 2.0
     server.live(0, 1000)
@@ -104,7 +104,7 @@ def test_deleting_counted_runs_changes_no_counter() -> None:
     assert total(server) == 3
 
 
-def test_one_question_at_a_time() -> None:
+def test_only_one_poll_is_in_flight_at_a_time() -> None:
     server = Server(make())
     for second in range(100):
         decision = decide(server.config, server.state, [], float(second))
@@ -112,7 +112,7 @@ def test_one_question_at_a_time() -> None:
         assert (decision.ask is None) == (second > 0)
 
 
-def test_trouble_is_told_and_forgotten() -> None:
+def test_an_error_clears_on_recovery_but_the_failure_count_stays() -> None:
     server = Server(make())
     server.error = "no route"
     assert server.live(0, 20).error == "no route"
@@ -122,7 +122,7 @@ def test_trouble_is_told_and_forgotten() -> None:
     assert (state.error, state.failures) == ("", 2)
 
 
-def test_flows_without_a_place_are_counted_together() -> None:
+def test_flows_beyond_the_series_limit_are_counted_as_other() -> None:
     server = Server(make(flows=2))
     server.add(*(run(i, 20 + i, f"f{i}") for i in range(4)))
     flows = server.live(0, 60).flows
@@ -130,13 +130,13 @@ def test_flows_without_a_place_are_counted_together() -> None:
     assert (flows[OTHER].ok, flows[OTHER].name) == (2, OTHER)
 
 
-def test_an_idle_flow_gives_up_its_place() -> None:
+def test_an_idle_flow_is_evicted_for_a_new_one() -> None:
     server = Server(make(flows=2))
     server.add(run(1, 20, "old"), run(2, 3700, "busy"), run(3, 3800, "new"))
     assert set(server.live(0, 3900).flows) == {"busy", "new"}
 
 
-def test_pending_runs_are_bounded_too() -> None:
+def test_pending_runs_beyond_the_series_limit_are_counted_as_other() -> None:
     server = Server(make(flows=1))
     server.add(run(1, 20, "f1"))
     server.pending = (
@@ -148,7 +148,7 @@ def test_pending_runs_are_bounded_too() -> None:
     assert [(p.flow, p.count, p.oldest) for p in pending] == [("f1", 3, 40.0), (OTHER, 3, 90.0)]
 
 
-def test_the_window_moves() -> None:
+def test_runs_expire_from_the_sliding_window() -> None:
     server = Server(make(window=100.0))
     server.add(run(1, 20), run(2, 90))
     assert len(server.live(0, 110).recent) == 2
@@ -156,7 +156,7 @@ def test_the_window_moves() -> None:
     assert server.live(150, 250).recent == ()
 
 
-def test_what_is_remembered_is_bounded() -> None:
+def test_seen_run_ids_expire_after_the_overlap() -> None:
     server = Server(make(overlap=60.0))
     server.add(*(run(i, float(i)) for i in range(1, 1000)))
     server.live(0, 1200)

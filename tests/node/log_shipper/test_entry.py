@@ -16,7 +16,7 @@ def shipped(longest: int = 1000, **fields: Any) -> dict[str, str]:
     return found
 
 
-def test_fields_of_a_request() -> None:
+def test_a_request_log_line_gets_unit_level_trace_and_flow_fields() -> None:
     trace = "4bf92f3577b34da6a3ce929d0e0e4736"
     line = f'{{"time":1,"trace_id":"{trace}","path":"/api/v1/run/my-flow","status":200}}'
     assert shipped(
@@ -34,7 +34,7 @@ def test_fields_of_a_request() -> None:
     }
 
 
-def test_langflows_own_words() -> None:
+def test_level_and_flow_are_taken_from_langflows_json_log_lines() -> None:
     flow = "0d0f2b1e-6a5d-4d0e-9d3a-1c2b3a4d5e6f"
     line = f'{{"event": "boom", "level": "error", "flow_id": "{flow}"}}'
     made = shipped(MESSAGE=line, PRIORITY="6")
@@ -51,11 +51,11 @@ def test_langflows_own_words() -> None:
         ("/api/v1/users/whoami", None),
     ],
 )
-def test_flow_of_a_path(path: str, flow: str | None) -> None:
+def test_the_flow_is_extracted_from_the_request_path(path: str, flow: str | None) -> None:
     assert shipped(MESSAGE=f'{{"path":"{path}"}}').get("flow") == flow
 
 
-def test_only_systemd_speaks_for_other_units() -> None:
+def test_the_unit_field_is_trusted_only_from_pid_1() -> None:
     fields: dict[str, Any] = {
         "UNIT": "langflow.service",
         "_SYSTEMD_UNIT": "init.scope",
@@ -65,7 +65,7 @@ def test_only_systemd_speaks_for_other_units() -> None:
     assert shipped(**fields, _PID="77")["unit"] == "init.scope"
 
 
-def test_odd_messages() -> None:
+def test_empty_binary_and_repeated_messages_and_bad_priorities_are_handled() -> None:
     assert shipped(MESSAGE=None)["_msg"] == " "
     assert shipped(MESSAGE=[104, 105, 255])["_msg"] == "hi\ufffd"
     assert shipped(MESSAGE=["a", "b"])["_msg"] == "a\nb"
@@ -73,7 +73,7 @@ def test_odd_messages() -> None:
     assert "level" not in shipped(MESSAGE="x", PRIORITY="12")
 
 
-def test_what_is_cut_is_masked_before() -> None:
+def test_a_long_message_is_masked_before_it_is_truncated() -> None:
     made = shipped(longest=30, MESSAGE="x" * 20 + " token=" + "s" * 100)
     assert "sss" not in made["_msg"]
     assert made["_msg"].endswith("cut]")
@@ -84,6 +84,6 @@ def test_what_is_cut_is_masked_before() -> None:
     ("raw", "why"),
     [(b"{", "Expecting"), (b'{"MESSAGE":"x"}', "cursor"), (b"[]", "not a JSON object")],
 )
-def test_what_is_no_entry(raw: bytes, why: str) -> None:
+def test_a_malformed_journal_entry_is_rejected(raw: bytes, why: str) -> None:
     with pytest.raises(ValueError, match=why):
         entry(raw, "n1", masker(False), 100)

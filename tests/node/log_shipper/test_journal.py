@@ -9,7 +9,7 @@ from langflow_ha.node.log_shipper.journal import Journal
 
 
 @pytest.mark.parametrize(("priority", "hurries"), [(4, True), (5, False)])
-def test_a_warning_does_not_wait_for_others(priority: int, hurries: bool) -> None:
+def test_a_warning_is_sent_without_waiting_for_a_full_batch(priority: int, hurries: bool) -> None:
     journal = Journal(["sh", "-c", f'echo \'{{"PRIORITY":"{priority}"}}\'; exec sleep 30'])
     began = time.monotonic()
     try:

@@ -12,7 +12,9 @@ CORPUS = yaml.safe_load((Path(__file__).parent / "corpus.yml").read_text("utf-8"
 
 
 @pytest.mark.parametrize("case", CORPUS, ids=lambda case: case["line"][:50])
-def test_corpus(case: dict[str, Any]) -> None:
+def test_corpus_lines_are_masked_as_expected_and_masking_is_idempotent(
+    case: dict[str, Any],
+) -> None:
     line, masked = case["line"], case.get("masked", case["line"])
     if case.get("unescape"):
         line = line.replace("\\n", "\n")
@@ -39,7 +41,7 @@ def test_corpus(case: dict[str, Any]) -> None:
     ],
     ids=lambda text: text[:12],
 )
-def test_no_line_takes_long(hostile: str) -> None:
+def test_masking_a_pathological_line_takes_under_a_second(hostile: str) -> None:
     started = time.process_time()
     masker(mail=True)(hostile)
     assert time.process_time() - started < 1

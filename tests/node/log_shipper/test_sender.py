@@ -53,7 +53,7 @@ class World:
             self.sender.step()
             self.pass_time(1)
 
-    def until_all(self) -> None:
+    def run_until_delivered(self) -> None:
         for _ in range(200):
             if self.missing() == set():
                 return
@@ -77,14 +77,14 @@ def world(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[World]:
 
 def test_everything_arrives_once_while_nothing_fails(world: World) -> None:
     world.journal.write(35)
-    world.until_all()
+    world.run_until_delivered()
     world.journal.write(3)
-    world.until_all()
+    world.run_until_delivered()
     world.pass_time(60)
     assert len(world.store.disk) == world.sender.shown.lines == 38
 
 
-def test_a_journal_that_is_slow_to_begin_hides_no_store_that_is_away(world: World) -> None:
+def test_a_slow_journalctl_start_does_not_hide_a_log_store_outage(world: World) -> None:
     world.store.up = False
     world.journal.write(5)
     while not world.sender.shown.error:
@@ -100,37 +100,37 @@ def test_a_journal_that_is_slow_to_begin_hides_no_store_that_is_away(world: Worl
     assert lag(world.sender.shown, 1_800_000_100) == 0
 
 
-def test_a_store_that_was_away_gets_what_it_missed(world: World) -> None:
+def test_a_log_store_gets_the_missed_lines_after_an_outage(world: World) -> None:
     world.store.up = False
     world.journal.write(5)
     world.step(3)
     assert world.sender.shown.error == "away"
     assert lag(world.sender.shown, 1_800_000_100) == pytest.approx(100, abs=0.01)
     world.store.up = True
-    world.until_all()
+    world.run_until_delivered()
     assert (world.sender.shown.error, world.sender.shown.waits_since) == ("", None)
 
 
 @pytest.mark.parametrize("away", [0.0, 1.0, 300.0])
 @pytest.mark.parametrize("noticed_after", [0.0, 1.0, 300.0])
-def test_a_store_that_crashed_gets_again_what_it_had_in_memory(
+def test_lines_lost_in_a_log_store_crash_are_resent(
     world: World, away: float, noticed_after: float
 ) -> None:
     """This holds even if the log store is back before the next request, or this process has only just started."""
     world.journal.write(5)
-    world.until_all()
+    world.run_until_delivered()
     world.pass_time(2)
     world.store.crash()
     assert len(world.missing()) == 5
     world.pass_time(away)
     world.store.up = True
     world.pass_time(noticed_after)
-    world.until_all()
+    world.run_until_delivered()
 
 
-def test_nothing_counts_that_a_store_may_have_in_memory(world: World) -> None:
+def test_the_cursor_is_saved_only_after_the_settle_time(world: World) -> None:
     world.journal.write(5)
-    world.until_all()
+    world.run_until_delivered()
     world.pass_time(LIMITS.settle - 3)
     world.step()
     assert not world.file.exists()
@@ -139,48 +139,48 @@ def test_nothing_counts_that_a_store_may_have_in_memory(world: World) -> None:
     assert world.file.read_text() == "c5"
 
 
-def test_a_restarted_daemon_goes_on_where_the_store_is_certain(world: World) -> None:
+def test_a_restarted_shipper_resumes_from_the_saved_cursor(world: World) -> None:
     world.journal.write(30)
-    world.until_all()
+    world.run_until_delivered()
     world.pass_time(20)
     world.step()
     assert world.file.read_text() == "c30"
     world.journal.write(4)
-    world.until_all()
+    world.run_until_delivered()
     # Both the shipper and the log store are killed, which loses 4 acknowledged lines.
     world.sender.close()
     world.store.crash()
     world.store.up = True
     world.sender = world.start()
-    world.until_all()
+    world.run_until_delivered()
     world.pass_time(60)
     assert world.store.disk.count("line 30") == 1
 
 
-def test_what_is_no_entry_stops_nothing(world: World) -> None:
+def test_an_unparsable_line_is_counted_and_skipped(world: World) -> None:
     with world.journal.path.open("a") as file:
         file.write("-- no entry --\n")
     world.journal.write(2)
-    world.until_all()
+    world.run_until_delivered()
     assert world.sender.shown.unreadable == 1
 
 
-def test_a_journalctl_that_ends_is_started_again(world: World) -> None:
+def test_journalctl_is_restarted_when_it_exits(world: World) -> None:
     world.journal.write(2)
-    world.until_all()
+    world.run_until_delivered()
     assert world.sender._journal
     world.sender._journal._process.kill()
     world.sender._journal._process.wait()
     world.step()
     assert "journalctl has ended" in world.sender.shown.error
     world.journal.write(2)
-    world.until_all()
+    world.run_until_delivered()
 
 
-def test_a_journal_that_cannot_be_read_is_behind_since_then(world: World) -> None:
+def test_the_lag_grows_while_the_journal_is_unreadable(world: World) -> None:
     """Its content is unknown, so the lack of new lines does not show that the log store is up to date."""
     world.journal.write(2)
-    world.until_all()
+    world.run_until_delivered()
     world.pass_time(1000 - world.now)
     assert world.sender._journal
     world.sender._journal._process.kill()
@@ -194,7 +194,7 @@ def test_a_journal_that_cannot_be_read_is_behind_since_then(world: World) -> Non
     assert (world.sender.shown.error, lag(world.sender.shown, EPOCH + 1500)) == ("", 0)
 
 
-def test_a_store_that_catches_up_is_behind_until_it_has_all(world: World) -> None:
+def test_the_lag_is_reported_until_the_backlog_is_sent(world: World) -> None:
     world.journal.write(30)
     while not world.sender.shown.lines:
         world.step()
@@ -206,26 +206,26 @@ def test_a_store_that_catches_up_is_behind_until_it_has_all(world: World) -> Non
 
 
 @pytest.mark.parametrize("seed", range(6))
-def test_any_order_of_crashes(world: World, seed: int) -> None:
-    luck = random.Random(seed)
+def test_no_line_is_lost_in_a_random_sequence_of_crashes(world: World, seed: int) -> None:
+    rng = random.Random(seed)
     for _ in range(25):
-        world.journal.write(luck.randrange(4))
-        what = luck.random()
-        if what < 0.15:
+        world.journal.write(rng.randrange(4))
+        roll = rng.random()
+        if roll < 0.15:
             world.store.crash()
-        elif what < 0.4:
+        elif roll < 0.4:
             world.store.up = True
-        elif what < 0.5:
+        elif roll < 0.5:
             world.sender.close()
             world.sender = world.start()
         world.step()
     world.store.up = True
-    world.until_all()
+    world.run_until_delivered()
 
 
-def test_what_is_shown(world: World) -> None:
+def test_metrics_and_status_are_reported_per_log_store(world: World) -> None:
     world.journal.write(2)
-    world.until_all()
+    world.run_until_delivered()
     snap = {"mon1": world.sender.shown}
     text = metrics_text(snap, 0.0).decode()
     assert 'langflow_ha_ship_lag_seconds{store="mon1"} 0\n' in text
@@ -247,7 +247,7 @@ def config() -> dict[str, object]:
     }
 
 
-def test_configuration() -> None:
+def test_a_valid_configuration_is_parsed() -> None:
     assert parse(config()).stores[0].name == "n1"
 
 
@@ -262,7 +262,7 @@ def test_configuration() -> None:
         ("mask_mail", "yes"),
     ],
 )
-def test_configuration_that_is_refused(key: str, value: object) -> None:
+def test_an_invalid_configuration_is_rejected(key: str, value: object) -> None:
     with pytest.raises(ConfigError, match=key):
         parse({**config(), key: value})
 

@@ -25,21 +25,21 @@ def free_port() -> int:
         return int(server.getsockname()[1])
 
 
-def test_an_open_port_answers(listening: int) -> None:
+def test_an_open_port_counts_as_reachable(listening: int) -> None:
     assert who_answers([("127.0.0.1", listening)], 1.0) == f"127.0.0.1 port {listening}"
 
 
-def test_a_refusal_answers() -> None:
+def test_a_refused_connection_counts_as_reachable() -> None:
     port = free_port()
     assert who_answers([("127.0.0.1", port)], 1.0) == f"127.0.0.1 port {port}"
 
 
-def test_one_of_many_ways_is_enough(listening: int) -> None:
-    ways = [("127.0.0.1", listening), NOWHERE]
-    assert who_answers([*ways], 1.0) and who_answers(reversed(ways), 1.0)
+def test_one_reachable_address_is_enough(listening: int) -> None:
+    targets = [("127.0.0.1", listening), NOWHERE]
+    assert who_answers([*targets], 1.0) and who_answers(reversed(targets), 1.0)
 
 
-def test_silence_takes_the_time_out_at_most() -> None:
+def test_a_silent_host_is_unreachable_after_the_timeout() -> None:
     begun = time.monotonic()
     with socket.create_server(("127.0.0.1", 0), backlog=1) as full:
         port = full.getsockname()[1]
@@ -55,12 +55,12 @@ def test_silence_takes_the_time_out_at_most() -> None:
     assert time.monotonic() - begun < 30, "the system gives up after two minutes"
 
 
-def test_no_way_there_is_silence(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_no_route_to_host_counts_as_unreachable(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(socket.socket, "connect_ex", lambda *_: errno.EHOSTUNREACH)
     assert who_answers([("127.0.0.1", 1), ("::1", 1)], 0.2) == ""
 
 
-def test_trouble_of_ones_own_is_neither(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_local_socket_error_is_raised(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(socket.socket, "connect_ex", lambda *_: errno.EPERM)
     with pytest.raises(OSError, match="EPERM"):
         who_answers([("127.0.0.1", 1)], 0.2)

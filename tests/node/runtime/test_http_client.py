@@ -86,7 +86,7 @@ def member(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Etcd]:
 
 
 @pytest.mark.parametrize("member", ["127.0.0.1"], indirect=True)
-def test_both_sides_show_their_certificate(member: Etcd) -> None:
+def test_client_and_server_authenticate_with_mutual_tls(member: Etcd) -> None:
     assert Gateway(member, 2.0).post("/v3/kv/txn", {}) == {"names": True}
 
 

@@ -39,7 +39,7 @@ def get(path: str) -> bytes:
     return f"GET {path} HTTP/1.1\r\n\r\n".encode()
 
 
-def heard(link: socket.socket) -> bytes:
+def read_response(link: socket.socket) -> bytes:
     with suppress(ConnectionResetError), link.makefile("rb") as stream:
         return stream.read()
     return b""
@@ -47,38 +47,40 @@ def heard(link: socket.socket) -> bytes:
 
 def test_a_request_may_come_in_pieces(say: Say) -> None:
     link = say(get("/small?x=1")[:-1])
-    assert heard(say(get("/small"))) == b"small"
+    assert read_response(say(get("/small"))) == b"small"
     link.sendall(b"\n")
-    assert heard(link) == b"small"
+    assert read_response(link) == b"small"
 
 
-def test_who_reads_late_holds_up_nobody_and_gets_all(say: Say) -> None:
+def test_a_slow_reader_blocks_no_other_client_and_gets_the_full_response(say: Say) -> None:
     late = say(get("/large"))
-    assert heard(say(get("/small"))) == b"small"
-    assert heard(late) == LARGE
+    assert read_response(say(get("/small"))) == b"small"
+    assert read_response(late) == LARGE
 
 
-def test_dawdlers_are_bounded_in_number_and_take_no_place_from_a_peer(say: Say) -> None:
+def test_slow_clients_are_limited_and_do_not_block_a_complete_request(say: Say) -> None:
     for _ in range(MOST_CONNECTIONS):
         say(b"GET")
-    assert heard(say(b"GET")) == b""
-    assert heard(say(get("/small"))) == b"small"
+    assert read_response(say(b"GET")) == b""
+    assert read_response(say(get("/small"))) == b"small"
 
 
-def test_a_dawdler_is_bounded_in_time(say: Say, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_incomplete_request_is_closed_after_the_timeout(
+    say: Say, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(listener, "REQUEST_TIMEOUT", 0.2)
     began = time.monotonic()
-    assert heard(say(b"GET")) == b""
+    assert read_response(say(b"GET")) == b""
     assert time.monotonic() - began >= 0.2
 
 
-def test_a_request_is_bounded_in_size(say: Say) -> None:
-    assert heard(say(b"x" * (LONGEST_REQUEST + 1))) == b""
+def test_an_oversized_request_is_dropped(say: Say) -> None:
+    assert read_response(say(b"x" * (LONGEST_REQUEST + 1))) == b""
 
 
-def test_a_page_with_a_bug_is_told_of_and_ends_no_other(
+def test_a_handler_exception_is_logged_and_the_listener_keeps_serving(
     say: Say, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert heard(say(get("/bug"))) == b""
+    assert read_response(say(get("/bug"))) == b""
     assert "KeyError" in capsys.readouterr().err
-    assert heard(say(get("/small"))) == b"small"
+    assert read_response(say(get("/small"))) == b"small"

@@ -18,7 +18,7 @@ from langflow_ha.node.runtime.notify import Notifier
 from langflow_ha.node.runtime.strict import ConfigError
 
 
-def test_a_file_is_whole_and_as_open_as_it_was_meant(tmp_path: Path) -> None:
+def test_an_atomic_write_sets_content_and_mode_and_leaves_no_temp_file(tmp_path: Path) -> None:
     for mode in (0o600, 0o644):
         write_atomically(tmp_path / "file", f"{mode}\n", mode)
         assert (tmp_path / "file").read_text() == f"{mode}\n"
@@ -26,20 +26,20 @@ def test_a_file_is_whole_and_as_open_as_it_was_meant(tmp_path: Path) -> None:
     assert [file.name for file in tmp_path.iterdir()] == ["file"]
 
 
-def test_a_write_that_fails_leaves_the_old_text_and_no_draft(tmp_path: Path) -> None:
+def test_a_failed_write_keeps_the_old_content_and_leaves_no_temp_file(tmp_path: Path) -> None:
     write_atomically(tmp_path / "file", "old\n")
     with pytest.raises(UnicodeEncodeError):
         write_atomically(tmp_path / "file", "\ud800")
     assert [(file.name, file.read_text()) for file in tmp_path.iterdir()] == [("file", "old\n")]
 
 
-def test_a_request_is_a_file_and_may_be_repeated(tmp_path: Path) -> None:
+def test_a_systemd_request_is_an_empty_file_and_can_be_repeated(tmp_path: Path) -> None:
     for _ in range(2):
         ask_systemd(tmp_path / "restart")
     assert (tmp_path / "restart").read_bytes() == b""
 
 
-def test_the_journal_is_bounded(tmp_path: Path) -> None:
+def test_the_journal_rotates_at_its_size_limit(tmp_path: Path) -> None:
     journal = Journal(tmp_path / "events.jsonl", 500, "n1")
     for i in range(50):
         journal.record(Event(INFO, "test", str(i)))
@@ -59,7 +59,9 @@ def systemd(tmp_path: Path) -> Iterator[socket.socket]:
         yield one
 
 
-def test_notify(tmp_path: Path, systemd: socket.socket) -> None:
+def test_the_notifier_sends_to_systemds_socket_and_tolerates_having_none(
+    tmp_path: Path, systemd: socket.socket
+) -> None:
     Notifier(str(tmp_path / "notify")).send("READY=1", "STATUS=fit")
     assert systemd.recv(100) == b"READY=1\nSTATUS=fit"
     Notifier("").send("READY=1")
@@ -75,7 +77,7 @@ def handlers() -> Iterator[None]:
 
 
 @pytest.mark.parametrize("ending", [signal.SIGTERM, signal.SIGINT])
-def test_the_loop_tells_systemd_and_ends_by_a_signal(
+def test_the_loop_notifies_systemd_and_stops_on_a_signal(
     tmp_path: Path,
     systemd: socket.socket,
     handlers: None,
@@ -83,18 +85,20 @@ def test_the_loop_tells_systemd_and_ends_by_a_signal(
     ending: signal.Signals,
 ) -> None:
     monkeypatch.setenv("NOTIFY_SOCKET", str(tmp_path / "notify"))
-    words = iter(["one", "one", "two", "two"])
+    statuses = iter(["one", "one", "two", "two"])
 
     def step() -> str:
-        word = next(words)
-        if word == "two":
+        status = next(statuses)
+        if status == "two":
             os.kill(os.getpid(), ending)
-        return word
+        return status
 
     Loop().run(step, pulse=3600.0)
-    told = [systemd.recv(100).decode() for _ in range(4)]
-    news = ["WATCHDOG=1\nSTATUS=one", "WATCHDOG=1\nSTATUS=two"]
-    assert told == ["READY=1", *news, "STOPPING=1"], "the same word is news only at the next pulse"
+    received = [systemd.recv(100).decode() for _ in range(4)]
+    updates = ["WATCHDOG=1\nSTATUS=one", "WATCHDOG=1\nSTATUS=two"]
+    assert received == ["READY=1", *updates, "STOPPING=1"], (
+        "the same word is news only at the next pulse"
+    )
 
 
 def test_a_signal_before_the_first_step_ends_the_loop_too(handlers: None) -> None:
@@ -120,7 +124,7 @@ def _load(path: Path) -> str:
         ("no secrets", ["--check-config"], 0, []),
     ],
 )
-def test_a_daemons_command(
+def test_the_daemon_command_runs_only_with_valid_config_and_no_check_flag(
     tmp_path: Path,
     capsys: pytest.CaptureFixture[str],
     text: str,
@@ -128,22 +132,22 @@ def test_a_daemons_command(
     code: int,
     done: list[str],
 ) -> None:
-    said: list[str] = []
+    calls: list[str] = []
 
     def prepare(settings: str) -> Callable[[], None]:
         if settings == "no secrets":
             raise FileNotFoundError("the secrets")
-        said.append(f"prepared {settings}")
-        return lambda: said.append("ran")
+        calls.append(f"prepared {settings}")
+        return lambda: calls.append("ran")
 
     (tmp_path / "file").write_text(text)
     argv = ["--config", str(tmp_path / "file"), *more]
     assert command.main("program", Path("/nonexistent"), _load, prepare, argv) == code
-    assert said == done
+    assert calls == done
     assert capsys.readouterr().out.startswith("program: " if code else "")
 
 
-def test_what_breaks_while_it_runs_is_no_wrong_configuration(tmp_path: Path) -> None:
+def test_a_runtime_error_is_not_reported_as_a_configuration_error(tmp_path: Path) -> None:
     def run() -> None:
         raise OSError("the port is taken")
 

@@ -77,7 +77,7 @@ def test_a_torn_state_file_gives_a_safe_value(
         assert is_usable(file), damaged
 
 
-def test_padding_loses_nothing(tmp_path: Path) -> None:
+def test_zero_padding_after_complete_content_loses_no_data(tmp_path: Path) -> None:
     file = tmp_path / "file"
 
     def padded(content: bytes) -> Path:
@@ -101,7 +101,7 @@ def test_the_first_event_after_a_torn_line_is_readable(tmp_path: Path, tail: byt
     assert json.loads(file.read_bytes().splitlines()[-1])["event"] == "started"
 
 
-def test_a_file_is_on_disk_before_it_gets_its_name(
+def test_an_atomic_write_syncs_before_the_rename(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file, synced = tmp_path / "state", []

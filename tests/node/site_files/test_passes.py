@@ -154,7 +154,7 @@ def test_only_old_dates_expire() -> None:
     assert decide.expired(names, date(2030, 1, 10), 7) == ["2030-01-02"]
 
 
-def test_keep_saves_what_differs_in_any_mode(
+def test_keep_saves_differing_files_on_a_stopped_site(
     node: Node, capsys: pytest.CaptureFixture[str]
 ) -> None:
     node.status(mode="stopped")

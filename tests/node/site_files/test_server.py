@@ -43,7 +43,7 @@ def served(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Served]:
         process.kill()
 
 
-def ask(served: Served, method: str, path: str, *, certificate: bool = True) -> tuple[int, str]:
+def request(served: Served, method: str, path: str, *, certificate: bool = True) -> tuple[int, str]:
     directory, port = served
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.load_verify_locations(directory / "ca.crt")
@@ -58,29 +58,31 @@ def ask(served: Served, method: str, path: str, *, certificate: bool = True) -> 
 
 
 def test_uploads_are_listed_and_served(served: Served) -> None:
-    assert re.findall("<href>(.*?)<", ask(served, "PROPFIND", "/")[1]) == ["/", "/user"]
-    _, file = re.findall("<href>(.*?)<", ask(served, "PROPFIND", "/user/")[1])
-    assert ask(served, "GET", file) == (200, "text")
+    assert re.findall("<href>(.*?)<", request(served, "PROPFIND", "/")[1]) == ["/", "/user"]
+    _, file = re.findall("<href>(.*?)<", request(served, "PROPFIND", "/user/")[1])
+    assert request(served, "GET", file) == (200, "text")
 
 
 @pytest.mark.parametrize(
     "path", ["/secret_key", "/user/../secret_key", "/../keys", "/link/keys", "/absent"]
 )
-def test_nothing_else_is_served(served: Served, path: str) -> None:
-    assert ask(served, "GET", path) == (404, "")
+def test_secret_keys_symlinks_and_paths_outside_the_share_are_not_served(
+    served: Served, path: str
+) -> None:
+    assert request(served, "GET", path) == (404, "")
 
 
 def test_the_share_is_read_only(served: Served) -> None:
-    assert ask(served, "DELETE", "/user")[0] == 501
+    assert request(served, "DELETE", "/user")[0] == 501
 
 
 def test_a_client_needs_a_certificate(served: Served) -> None:
     with pytest.raises((ssl.SSLError, ConnectionError)):
-        ask(served, "HEAD", "/", certificate=False)
+        request(served, "HEAD", "/", certificate=False)
 
 
 def test_a_missing_share_is_an_error_and_not_empty(served: Served) -> None:
     away = (served[0] / "share").rename(served[0] / "away")
-    status, _ = ask(served, "PROPFIND", "/")
+    status, _ = request(served, "PROPFIND", "/")
     away.rename(served[0] / "share")
     assert status == 503

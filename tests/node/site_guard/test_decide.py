@@ -57,7 +57,7 @@ def test_a_rebooted_node_is_confirmed_by_a_running_one_of_its_site():
     assert north(old.memory, own=Register(WRITES, heartbeat=6, heartbeat_epoch=1)).confirmed
 
 
-def test_a_running_primary_is_never_stopped_only_because_the_other_site_is_silent():
+def test_a_running_primary_is_not_fenced_because_the_other_site_is_silent():
     decision = north(role="primary", own=None)
     assert (decision.fence, decision.confirmed) == ("", True)
 
@@ -68,7 +68,7 @@ def test_a_node_that_outlived_its_site_needs_a_new_confirmation():
     assert (first.confirmed, later.confirmed, later.fence) == (True, False, "")
 
 
-def test_a_former_writer_is_killed_and_does_not_follow_by_itself():
+def test_a_deposed_writer_is_killed_and_does_not_follow_automatically():
     decision = north(role="primary", confirmed=True, peer=Register(PROMOTED))
     assert decision.writes == {OWN: replace(PROMOTED, mode=STOPPED)}
     assert (decision.fence, decision.may_start_until) == (KILL, 0)
@@ -102,7 +102,9 @@ def test_in_a_switchover_the_primary_stops_cleanly_and_last():
         (ARMED, 5, replace(RELEASE, name="1.14.0-abc"), False),
     ],
 )
-def test_the_standby_takes_over_only_when_armed_current_and_alike(kind, behind, there, granted):
+def test_the_standby_takes_over_only_if_armed_caught_up_and_on_the_same_release(
+    kind, behind, there, granted
+):
     record = replace(FOLLOWS, kind=kind)
     progress = Progress(WALL - 70 - behind, None, (there,))
     own = Register(record, progress=progress, releases={"b1": RELEASE})
@@ -151,7 +153,7 @@ def test_patroni_settings_follow_the_mode_and_keep_the_operators_slots():
     assert patroni_settings(NORTH, following, "") == mine
 
 
-def test_first_records():
+def test_the_first_record_makes_one_site_the_writer_and_the_other_follow():
     assert first_record(NORTH, Register(), None, has_data=True) == WRITES
     assert first_record(SOUTH, Register(), WRITES, has_data=False) == FOLLOWS
 
@@ -165,12 +167,12 @@ def test_first_records():
         (NORTH, FOLLOWS, False, "site_failover.yml"),
     ],
 )
-def test_a_first_record_never_risks_data(site, peer, has_data, text):
+def test_a_first_record_that_could_lose_data_is_refused(site, peer, has_data, text):
     with pytest.raises(Refused, match=text):
         first_record(site, Register(), peer, has_data=has_data)
 
 
-def test_a_silence_that_could_overlap_the_lease_is_refused(tmp_path):
+def test_a_silence_limit_that_could_overlap_the_lease_is_rejected(tmp_path):
     file = tmp_path / "site.json"
     file.write_text(json.dumps(asdict(replace(NORTH, limits=replace(NORTH.limits, silence=40)))))
     with pytest.raises(ConfigError, match=r"limits\.silence = 40\.0: must be at least 55"):

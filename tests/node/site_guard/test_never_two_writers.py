@@ -184,7 +184,7 @@ def test_an_isolated_writer_stops_before_the_standby_takes_over():
     ],
     ids=["between the sites", "the witness", "the standby"],
 )
-def test_one_lost_party_interrupts_nothing(cut):
+def test_losing_the_site_link_witness_or_standby_does_not_stop_the_writer(cut):
     world = World(0)
     world.run(10)
     world.cut, changes = cut, len(world.writers)

@@ -26,7 +26,7 @@ PAGES = {
     "half down": made(half_down()),
 }
 PHONE, DESK = {"width": 360, "height": 740}, {"width": 1280, "height": 800}
-PATIENCE_MS = 120_000
+TIMEOUT_MS = 120_000
 
 # The contrast (WCAG 2, 1.4.3) of every element that has its own text, against the nearest
 # background.
@@ -87,7 +87,7 @@ def browser() -> Iterator[Browser]:
     with sync_playwright() as playwright:
         flags = [*FLAGS, "--no-proxy-server"]
         opened = playwright.chromium.launch(
-            executable_path=executable(), args=flags, headless=True, timeout=PATIENCE_MS
+            executable_path=executable(), args=flags, headless=True, timeout=TIMEOUT_MS
         )
         yield opened
         opened.close()
@@ -95,19 +95,19 @@ def browser() -> Iterator[Browser]:
 
 @pytest.mark.parametrize("name", PAGES)
 @pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_it_fits_is_legible_and_asks_for_nothing_else(
+def test_the_page_fits_the_screen_has_contrast_and_loads_nothing_else(
     site: Site, browser: Browser, name: str, scheme: Any
 ) -> None:
     site.shown = PAGES[name]
     url = f"http://127.0.0.1:{site.server_port}/ha/"
     context = browser.new_context(viewport=PHONE, color_scheme=scheme)  # type: ignore[arg-type]
     page = context.new_page()
-    page.set_default_timeout(PATIENCE_MS)
+    page.set_default_timeout(TIMEOUT_MS)
     requests: list[str] = []
-    complaints: list[str] = []
+    browser_errors: list[str] = []
     page.on("request", lambda request: requests.append(request.url))
-    page.on("console", lambda message: complaints.append(message.text))
-    page.on("pageerror", lambda error: complaints.append(str(error)))
+    page.on("console", lambda message: browser_errors.append(message.text))
+    page.on("pageerror", lambda error: browser_errors.append(str(error)))
     page.clock.install()  # the page must not refresh during the measurement
     page.goto(url)
     for viewport in (PHONE, DESK):
@@ -117,18 +117,18 @@ def test_it_fits_is_legible_and_asks_for_nothing_else(
         box = page.locator(".verdict h1").bounding_box()
         assert box and box["y"] + box["height"] < viewport["height"] / 2
     assert page.evaluate(CONTRAST) == []
-    assert complaints == [], "the policy forbids something, or the script fails"
+    assert browser_errors == [], "the policy forbids something, or the script fails"
     assert {r for r in requests if not r.startswith("data:")} == {url}
     context.close()
 
 
-def test_it_follows_the_cluster_says_when_it_is_old_and_can_be_paused(
+def test_the_page_refreshes_warns_when_stale_and_can_be_paused(
     site: Site, browser: Browser
 ) -> None:
     site.shown = PAGES["healthy"]
     context = browser.new_context(viewport=PHONE)  # type: ignore[arg-type]
     page = context.new_page()
-    page.set_default_timeout(PATIENCE_MS)
+    page.set_default_timeout(TIMEOUT_MS)
     page.clock.install()
     page.goto(f"http://127.0.0.1:{site.server_port}/ha/")
     heading, stale = page.locator("h1"), page.locator("#stale")
@@ -172,11 +172,11 @@ def test_it_follows_the_cluster_says_when_it_is_old_and_can_be_paused(
     context.close()
 
 
-def test_without_a_script_the_browser_loads_it_again(site: Site, browser: Browser) -> None:
+def test_the_page_reloads_without_javascript(site: Site, browser: Browser) -> None:
     site.shown = PAGES["healthy"]
     context = browser.new_context(viewport=PHONE, java_script_enabled=False)  # type: ignore[arg-type]
     page = context.new_page()
-    page.set_default_timeout(PATIENCE_MS)
+    page.set_default_timeout(TIMEOUT_MS)
     page.goto(f"http://127.0.0.1:{site.server_port}/ha/")
     assert page.locator("#pause").is_hidden()
     site.shown = PAGES["one down"]

@@ -40,7 +40,7 @@ def with_report(name: str, **changes: Any) -> Page:
     return made({**healthy(), name: report(name, **changes)})
 
 
-def test_a_healthy_cluster_is_all_well() -> None:
+def test_a_healthy_cluster_shows_every_layer_as_ok() -> None:
     shown = made(healthy())
     assert shown.cluster.verdict.can_fail_over and not shown.broken
     assert (shown.wrong, shown.losses) == ((), ())
@@ -64,26 +64,28 @@ def paused() -> dict[str, Answer]:
 
 
 @pytest.mark.parametrize("answers", [healthy(), one_down(), half_down(), paused()])
-def test_the_verdict_is_that_of_status(answers: dict[str, Answer]) -> None:
+def test_the_page_has_the_verdict_and_all_reasons_of_the_status_command(
+    answers: dict[str, Answer],
+) -> None:
     shown = made(answers)
     assert shown.cluster.verdict == decide(shown.cluster.nodes, AT)
-    # Sorted for a reader, and nothing left out.
-    told = " ".join([*shown.wrong, *(hole for loss in shown.losses for hole in loss.holes)])
+    # The page regroups the reasons but omits none.
+    page_text = " ".join([*shown.wrong, *(hole for loss in shown.losses for hole in loss.holes)])
     for reason in shown.cluster.verdict.because:
         words = reason.removeprefix("now: ")
         if reason.startswith("without "):
             words = reason.partition(": ")[2]
-        assert words in told, reason
+        assert words in page_text, reason
 
 
-def test_what_a_further_loss_breaks_is_told_once_for_nodes_that_are_alike() -> None:
+def test_nodes_whose_loss_has_the_same_effect_are_grouped() -> None:
     shown = made(one_down())
     assert not shown.broken, "users are served"
     assert [loss.nodes for loss in shown.losses] == [("n2", "n3")]
     assert "etcd: 1 of 3 members, 2 needed" in shown.losses[0].holes
 
 
-def test_a_silent_node_is_off_or_only_its_daemon_is() -> None:
+def test_a_down_node_is_distinguished_from_a_down_status_daemon() -> None:
     assert made(one_down()).wrong[0] == (
         "n1 does not answer: no connection in 1 s; n2 and n3 cannot reach its health agent either, "
         "so it is down or cut off"
@@ -96,19 +98,19 @@ def test_a_silent_node_is_off_or_only_its_daemon_is() -> None:
     "odd",
     [{"units": {"x.service": "active"}}, {"haproxy": ["UP"]}, {"backup": {"states": [{}]}}],
 )
-def test_a_report_that_nobody_foresaw_costs_its_node_only(odd: dict[str, Any]) -> None:
+def test_a_malformed_report_affects_only_its_own_node(odd: dict[str, Any]) -> None:
     shown = with_report("n3", **odd)
     errors = {node.name: node.error for node in shown.cluster.nodes}
     assert errors["n3"].startswith("its report cannot be read")
     assert errors["n1"] == errors["n2"] == ""
 
 
-def test_events_and_alerts_that_are_none_are_left_out() -> None:
+def test_malformed_events_and_alerts_are_skipped() -> None:
     assert len(with_report("n3", events=["x", None]).events) == 4
     assert firing([["x", None], {"status": "error"}]) == Alerting(configured=True)
 
 
-def test_a_torn_drill_record_costs_only_that_record() -> None:
+def test_a_torn_drill_record_is_skipped_and_the_others_are_kept() -> None:
     torn = [{"drill": "x", "kind": "gap", "measured": 1.0}, drill("y", -1e18, 1.0), None]
     answers: dict[str, Answer] = {n: report(n, drills=[*torn, drill("z", 9, 1.0)]) for n in NODES}
     shown = made(answers)
@@ -138,7 +140,7 @@ def test_the_configuration_of_the_previous_release_still_loads() -> None:
     assert parse(old) == config()
 
 
-def test_a_page_of_nobody() -> None:
+def test_the_page_shows_broken_and_unknown_when_no_node_answers() -> None:
     shown = made(dict.fromkeys(NODES, "no connection in 1 s"))
     assert shown.broken
     assert shown.wrong[0] == "n1 does not answer: no connection in 1 s"
@@ -178,13 +180,13 @@ def test_a_page_of_nobody() -> None:
         ({"certificates": {}}, "Certificates", "unknown", Level.UNKNOWN),
     ],
 )
-def test_what_is_wrong_on_a_node_is_on_its_chip(
+def test_a_nodes_problem_is_shown_on_its_chip(
     changes: dict[str, Any], layer: str, text: str, level: Level
 ) -> None:
     assert chips(with_report("n3", **changes), layer)["n3"] == Chip("n3", text, level)
 
 
-def test_a_drained_langflow_and_a_late_standby_are_warnings() -> None:
+def test_a_drained_langflow_and_a_lagging_standby_are_warnings() -> None:
     members = [
         {"name": "n1", "role": "leader", "state": "running"},
         {"name": "n3", "role": "replica", "state": "streaming", "lag": 200 << 20},
@@ -199,7 +201,7 @@ def test_a_drained_langflow_and_a_late_standby_are_warnings() -> None:
     assert chips(shown, "PostgreSQL")["n3"].level is Level.WARN
 
 
-def test_only_layers_that_the_site_has() -> None:
+def test_only_layers_that_the_site_has_are_shown() -> None:
     nodes = [
         {"name": "w", "address": "192.0.2.9", "groups": ["cluster", "etcd"]},
         {"name": "n2", "address": "192.0.2.2", "groups": ["cluster", "langflow"]},
@@ -217,10 +219,10 @@ def test_only_layers_that_the_site_has() -> None:
     assert chips(shown, "Backups")["none"].level is Level.UNKNOWN
 
 
-def test_backups_too_old_or_damaged() -> None:
-    told = healthy()["n1"]
-    assert isinstance(told, dict)
-    states: Any = told["backup"]
+def test_missing_or_damaged_backups_are_warnings() -> None:
+    n1_report = healthy()["n1"]
+    assert isinstance(n1_report, dict)
+    states: Any = n1_report["backup"]
     states = [{**states["states"][0], "newest": None}, *states["states"][1:]]
     damaged = {"at": AT, "states": states, "problems": ["a gap in the WAL"]}
     shown = chips(with_report("n1", backup=damaged), "Backups")
@@ -229,7 +231,7 @@ def test_backups_too_old_or_damaged() -> None:
     assert shown["check"] == Chip("check", "1 warning, see above", Level.WARN)
 
 
-def test_events_of_all_nodes_newest_first_and_not_too_many() -> None:
+def test_events_of_all_nodes_are_merged_newest_first_and_limited_to_30() -> None:
     answers = healthy()
     answers["n2"] = report("n2", events=[event(i, "info", "check_up", str(i)) for i in range(40)])
     answers["n3"] = report("n3", events={"error": "nothing to read"})
@@ -239,11 +241,11 @@ def test_events_of_all_nodes_newest_first_and_not_too_many() -> None:
     assert (shown[0].node, shown[0].detail) == ("n2", "0")
 
 
-def test_alerts_once_the_gravest_first_and_no_silenced_ones() -> None:
+def test_alerts_are_deduplicated_sorted_by_severity_and_omitted_if_silenced() -> None:
     down, old = alert("NodeDown", "critical", "gone"), alert("BackupTooOld", "warning", "old")
     silent = alert("Quiet", "critical", "hush", status={"state": "suppressed"})
-    told = firing([[old, silent, down], [down, old], "no list"])
-    assert [(a.name, a.severity) for a in told.firing] == [
+    alerting = firing([[old, silent, down], [down, old], "no list"])
+    assert [(a.name, a.severity) for a in alerting.firing] == [
         ("NodeDown n1", "critical"),
         ("BackupTooOld n1", "warning"),
     ]
@@ -252,14 +254,14 @@ def test_alerts_once_the_gravest_first_and_no_silenced_ones() -> None:
     assert firing([]) == Alerting(configured=True)
 
 
-def test_the_rules_have_what_fires_always() -> None:
+def test_the_rules_define_the_always_firing_alert() -> None:
     rules = ROOT / "roles/prometheus/files/rules/monitoring.yml"
     (group,) = yaml.safe_load(rules.read_text("utf-8"))["groups"]
     always = [rule["alert"] for rule in group["rules"] if rule["expr"] == "vector(1)"]
     assert always == [ALWAYS_FIRES]
 
 
-def test_one_alertmanager_that_has_what_fires_always_shows_that_alerts_arrive() -> None:
+def test_the_always_firing_alert_in_one_alertmanager_shows_that_alerts_arrive() -> None:
     assert firing([[], [SWITCH]]) == Alerting(configured=True, fed=True)
     assert firing([[{**SWITCH, "status": {"state": "suppressed"}}]]).fed
     assert not firing([[alert("NodeDown", "critical", "gone")]]).fed
@@ -279,7 +281,7 @@ def test_one_alertmanager_that_has_what_fires_always_shows_that_alerts_arrive() 
         ({"a": ["/srv/langflow/health/n1", 5]}, {"a": ["n1", 5]}),
     ],
 )
-def test_directories_are_left_out(text: Any, shown: Any) -> None:
+def test_directories_are_stripped_from_paths(text: Any, shown: Any) -> None:
     assert without_paths(text) == shown
 
 
@@ -289,7 +291,7 @@ def test_no_directory_of_a_report_reaches_the_page() -> None:
     assert "/etc" not in str(replace(shown, addresses={}))
 
 
-def test_config_names_what_it_refuses() -> None:
+def test_an_invalid_configuration_is_rejected() -> None:
     from langflow_ha.node.runtime.strict import ConfigError
 
     bad: list[tuple[dict[str, Any], str]] = [

@@ -104,7 +104,7 @@ def shown(*windows: Plots) -> str:
     return render.html(made(healthy()), windows).decode()
 
 
-def test_flow_names_are_text_and_failovers_are_marked() -> None:
+def test_flow_names_are_escaped_and_failovers_are_marked() -> None:
     text = shown(*plots())
     assert "&lt;script&gt;alert(1)&lt;/script&gt; &quot;/var/lib/x&quot; &amp; WWW" in text
     assert "<script>alert" not in text and "W" * 80 not in text
@@ -113,7 +113,7 @@ def test_flow_names_are_text_and_failovers_are_marked() -> None:
     assert "Virtual IP: n1 → <b>lf2.corp.example.org</b>" in text
 
 
-def test_missing_samples_leave_a_gap_and_no_samples_are_named() -> None:
+def test_missing_samples_leave_a_gap_and_empty_plots_say_so() -> None:
     values = [[END - 180, "1"], [END - 120, "1"], [END - 60, "NaN"], [END, "+Inf"]]
     found: dict[str, Any] = {name: [] for name in results()}
     found["runs"] = [{"values": [[END - 600, "0.004"], *values]}]
@@ -128,7 +128,7 @@ def test_a_flapping_vip_keeps_the_page_small() -> None:
     assert "5760 failovers" in text and len(text) < 80_000
 
 
-def test_a_site_without_prometheus_is_told_how_to_get_plots() -> None:
+def test_without_prometheus_the_page_says_that_plots_need_it() -> None:
     assert "Plots need Prometheus" in shown()
 
 
@@ -138,7 +138,7 @@ class Prometheus(http.server.ThreadingHTTPServer):
     def __init__(self, samples: int) -> None:
         super().__init__(("127.0.0.1", 0), Handler)
         self.samples, self.broken = samples, False
-        self.asked: list[str] = []
+        self.received: list[str] = []
         self.logins: set[str] = set()
         self.running = threading.Event()
         self.running.set()
@@ -150,7 +150,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     def do_GET(self) -> None:
         query = dict(parse_qsl(urlsplit(self.path).query))["query"]
-        self.server.asked.append(query)
+        self.server.received.append(query)
         self.server.logins.add(self.headers.get("Authorization", ""))
         self.server.running.wait()
         result: Any = [{"value": [0, str(self.server.samples)]}]
@@ -183,7 +183,7 @@ def test_the_most_complete_prometheus_is_used_and_then_the_next(tmp_path: Path) 
             limits=LIMITS,
         )
         assert isinstance(asyncio.run(prometheus.fetch(settings, HOUR, END)), History)
-        assert len(gaps.asked) == 1 < len(complete.asked)
+        assert len(gaps.received) == 1 < len(complete.received)
         assert complete.logins == {"Basic b3BlcmF0b3I6cHc="}
         complete.broken = True
         assert isinstance(asyncio.run(prometheus.fetch(settings, HOUR, END)), History)
@@ -214,7 +214,7 @@ def test_the_page_never_waits_and_viewers_share_the_queries(tmp_path: Path) -> N
     with stub() as source, serving(source.url, tmp_path) as server:
         for path in ("/metrics", "/ha/status.json", "/alive"):
             assert get(server.port, path)[0] == 200
-        assert source.asked == []
+        assert source.received == []
         source.running.clear()
         for _ in range(3):
             assert get(server.port, "/ha/")[2].count(b"loading") == len(WINDOWS)
@@ -222,10 +222,10 @@ def test_the_page_never_waits_and_viewers_share_the_queries(tmp_path: Path) -> N
         assert b"All other flows" in page_without(server, b"loading")
         for _ in range(3):
             get(server.port, "/ha/")
-        assert len(source.asked) == len(WINDOWS) * (1 + len(queries(HOUR)))
+        assert len(source.received) == len(WINDOWS) * (1 + len(queries(HOUR)))
 
 
-def test_the_page_says_that_prometheus_is_away(tmp_path: Path) -> None:
+def test_the_page_says_when_prometheus_is_unavailable(tmp_path: Path) -> None:
     with stub() as gone:
         pass
     with serving(gone.url, tmp_path) as server:
@@ -233,7 +233,9 @@ def test_the_page_says_that_prometheus_is_away(tmp_path: Path) -> None:
     assert b"Prometheus is unavailable" in body and b"connection refused" in body
 
 
-def test_the_last_plots_outlast_a_short_outage_only(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_cached_plots_survive_only_a_short_prometheus_outage(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     async def views(*answers: History | str) -> Plots:
         cache = prometheus.Cache(config(), replace(HOUR, fresh=0))
         for answer in answers:

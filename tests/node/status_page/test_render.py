@@ -75,7 +75,7 @@ def read(request: pytest.FixtureRequest) -> Reader:
     return Reader(render.html(PAGES[request.param], plots()))
 
 
-def test_landmarks_and_names(read: Reader) -> None:
+def test_the_page_has_landmarks_labelled_sections_and_ordered_headings(read: Reader) -> None:
     tags = [tag for tag, _ in read.elements]
     for landmark in ("header", "main", "footer", "h1", "title"):
         assert tags.count(landmark) == 1, landmark
@@ -89,7 +89,7 @@ def test_landmarks_and_names(read: Reader) -> None:
     assert levels[0] == 1 and all(b - a <= 1 for a, b in itertools.pairwise(levels))
 
 
-def test_nothing_from_outside(read: Reader) -> None:
+def test_the_page_loads_no_external_resources(read: Reader) -> None:
     assert read.values("src") == []
     # A runbook link loads nothing until it is clicked.
     links = [h for h in read.values("href") if not h.startswith(("data:", RUNBOOKS))]
@@ -110,7 +110,7 @@ def test_the_policy_allows_this_style_and_script_and_no_other(read: Reader) -> N
     ] == []
 
 
-def test_colour_is_never_alone() -> None:
+def test_every_status_colour_comes_with_a_symbol() -> None:
     for name, level in (("healthy", "ok"), ("one down", "unknown"), ("half down", "bad")):
         text = render.html(PAGES[name]).decode()
         chips = re.findall(
@@ -132,7 +132,7 @@ def test_the_verdict_comes_first_and_is_in_the_title() -> None:
         assert text.index("<h1") < text.index("<h2")
 
 
-def test_no_alert_is_good_news_only_while_a_prometheus_reports() -> None:
+def test_zero_alerts_is_shown_only_while_a_prometheus_reports() -> None:
     quiet = render.html(made(healthy(), firing([[SWITCH]]))).decode()
     assert "Alerts firing (0)" in quiet and "None." in quiet
     unknown = render.html(made(healthy(), firing([[]]))).decode()
@@ -142,7 +142,7 @@ def test_no_alert_is_good_news_only_while_a_prometheus_reports() -> None:
     assert "No Prometheus reports" in left and "Alerts firing (1)" in left
 
 
-def test_alerts_or_that_there_is_nobody_to_tell() -> None:
+def test_the_page_lists_alerts_or_says_why_alerting_is_unavailable() -> None:
     text = {name: render.html(shown).decode() for name, shown in PAGES.items()}
     assert "No alerting configured." in text["healthy"]
     assert "Alerts firing (2)" in text["one down"]
@@ -159,10 +159,10 @@ def test_alerts_or_that_there_is_nobody_to_tell() -> None:
         ("", "UTC</small>\n</p>"),
     ],
 )
-def test_an_alert_leads_to_its_runbook(runbook: str, shown: str) -> None:
+def test_an_alert_links_to_or_names_its_runbook(runbook: str, shown: str) -> None:
     """If the site publishes no runbooks, the page shows the path in the kit without a link."""
-    told = firing([[alert("X", "critical", "gone", annotations={"runbook_url": runbook})]])
-    assert shown in render.html(made(healthy(), told)).decode()
+    alerts = firing([[alert("X", "critical", "gone", annotations={"runbook_url": runbook})]])
+    assert shown in render.html(made(healthy(), alerts)).decode()
 
 
 def _drills(answers: dict[str, Answer]) -> str:
@@ -173,7 +173,7 @@ def _drills(answers: dict[str, Answer]) -> str:
     return re.sub(r"<[^>]+>", "", section.replace("</li>", "\n"))
 
 
-def test_drills_against_their_budget_the_failed_first() -> None:
+def test_drills_are_shown_with_their_budget_and_failures_first() -> None:
     _, first, second, *others = _drills(healthy()).splitlines()
     assert first == (
         "2026-11-24 01:30 failed postgres-kill longest outage: 6.25 s (budget 5.00 s); 2 acknowledged writes lost"
@@ -186,7 +186,7 @@ def test_drills_against_their_budget_the_failed_first() -> None:
     assert "passed haproxy-a failed requests: 0 (budget 0)" in "\n".join(others)
 
 
-def test_of_a_drill_the_last_run_counts_that_any_node_knows() -> None:
+def test_the_newest_run_of_a_drill_on_any_node_is_shown() -> None:
     """n2 was down when the drill ran again."""
     newer = drill("vip-power", 60, 3.0, success=0.0, failed=1.0)
     answers = healthy() | {"n2": report("n2", drills=DRILLS), "n1": report("n1", drills=[newer])}
@@ -194,12 +194,12 @@ def test_of_a_drill_the_last_run_counts_that_any_node_knows() -> None:
     assert "failed vip-power longest outage: 3.00 s" in _drills(answers)
 
 
-def test_no_drill_yet_is_said() -> None:
+def test_the_page_says_when_there_is_no_drill_result() -> None:
     none: dict[str, Answer] = {name: report(name, drills=[]) for name in NODES}
     assert "No reachable node has a drill result." in _drills(none)
 
 
-def test_what_nodes_say_is_text_and_no_markup() -> None:
+def test_text_from_nodes_is_html_escaped() -> None:
     evil = '<script>alert(1)</script>"&'
     answers: dict[str, Answer] = {
         **one_down(),
@@ -211,7 +211,7 @@ def test_what_nodes_say_is_text_and_no_markup() -> None:
     assert len([tag for tag, _ in Reader(text.encode()).elements if tag == "script"]) == 1
 
 
-def test_a_large_site_in_trouble_stays_light() -> None:
+def test_the_page_stays_small_for_a_large_site_with_many_failures() -> None:
     names = [f"node-{i:02}" for i in range(24)]
     nodes = [{"name": n, "address": f"192.0.2.{i}", "groups": GROUPS} for i, n in enumerate(names)]
     events = [event(i, "warning", "check_down", "x" * 150) for i in range(25)]
@@ -223,12 +223,12 @@ def test_a_large_site_in_trouble_stays_light() -> None:
 
 
 @pytest.mark.parametrize("name", PAGES)
-def test_the_same_for_programs(name: str) -> None:
+def test_the_json_view_has_the_same_data_as_the_page(name: str) -> None:
     shown = PAGES[name]
-    told: dict[str, Any] = json.loads(render.data(shown))
-    of_status = json.loads(json.dumps(as_data(shown.cluster)))
-    assert {key: told[key] for key in of_status} == of_status
-    assert told["wrong_now"] == list(shown.wrong)
-    assert told["alerting"]["configured"] is shown.alerting.configured
-    assert len(told["events"]) == len(shown.events)
-    assert [drill["drill"] for drill in told["drills"]][-1] == "etcd-kill"
+    document: dict[str, Any] = json.loads(render.data(shown))
+    status_data = json.loads(json.dumps(as_data(shown.cluster)))
+    assert {key: document[key] for key in status_data} == status_data
+    assert document["wrong_now"] == list(shown.wrong)
+    assert document["alerting"]["configured"] is shown.alerting.configured
+    assert len(document["events"]) == len(shown.events)
+    assert [drill["drill"] for drill in document["drills"]][-1] == "etcd-kill"

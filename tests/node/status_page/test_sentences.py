@@ -32,8 +32,8 @@ def emitted() -> set[str]:
 def test_every_kind_of_event_has_a_sentence() -> None:
     assert emitted() == {*KINDS, "check_up", "check_down", "verdict", "agent_word"}
     for kind in KINDS:
-        said = sentence("n3", kind, "", NODES)
-        assert said.startswith("n3") and said.endswith(".") and "_" not in said, said
+        text = sentence("n3", kind, "", NODES)
+        assert text.startswith("n3") and text.endswith(".") and "_" not in text, text
 
 
 @pytest.mark.parametrize(
@@ -56,9 +56,9 @@ def test_every_kind_of_event_has_a_sentence() -> None:
         ("new_kind", '{node} {"torn', 'n3 reports new kind: {node} {"torn.'),
     ],
 )  # fmt: skip
-def test_sentences(kind: str, detail: str, said: str) -> None:
+def test_events_are_rendered_as_the_expected_sentences(kind: str, detail: str, said: str) -> None:
     assert sentence("n3", kind, detail, NODES) == said
 
 
-def test_a_long_detail_is_cut() -> None:
+def test_a_long_detail_is_truncated() -> None:
     assert len(sentence("n3", "recycle_waits", "x" * 10_000, NODES)) < 400
