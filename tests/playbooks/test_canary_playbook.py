@@ -131,8 +131,8 @@ def test_promote_verdict_upgrades_the_remaining_nodes(world: World) -> None:
     out = canary(world, "-e", "canary_decide=true")
     assert world.code == 0, out
     assert world.versions() == [NEW, NEW] and world.shares() == {}
-    assert steps(world, "n2") == steps(world, "n1") == THROUGH, "nobody twice"
-    assert f"Every node has LangFlow {NEW}" in out or world.silences[-1].startswith("lift")
+    assert steps(world, "n2") == steps(world, "n1") == THROUGH, "each node is upgraded once"
+    assert world.silences[-1].startswith("lift")
 
 
 def test_abort_verdict_rolls_the_canary_back(world: World) -> None:

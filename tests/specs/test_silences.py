@@ -41,7 +41,9 @@ def steps(playbook: str) -> Iterator[tuple[str, str]]:
 )
 def test_silences_are_lifted_before_verification(playbook: str) -> None:
     silent: set[str] = set()
-    for verb, what in steps(f"{playbook}.yml"):
+    found = list(steps(f"{playbook}.yml"))
+    assert {"silence", "verify"} <= {verb for verb, _ in found}
+    for verb, what in found:
         if verb == "verify":
             assert not silent
         elif verb == "silence":

@@ -117,7 +117,9 @@ class Cursor:
     def __exit__(self, *_): pass
     def execute(self, statement, values=()):
         self.statement = statement
-        if "insert" in statement and next(state) == 2: raise Error("read-only")
+        if "insert" in statement and next(state) == 2:
+            with open("failed", "w") as file: file.write(values[0])
+            raise Error("read-only")
     def fetchone(self): return [False]
 class Connection:
     autocommit = False
@@ -127,7 +129,7 @@ def connect(**_): return Connection()
 """
 
 
-def test_writer_keeps_reporting_commits_after_a_failed_insert(tmp_path: Path) -> None:
+def test_writer_continues_after_a_failed_insert_and_does_not_report_it(tmp_path: Path) -> None:
     source = remote_scripts.source("node_writer")
     (tmp_path / "psycopg2.py").write_text(DRIVER)
     # The test must not switch to the postgres user.
@@ -149,6 +151,7 @@ def test_writer_keeps_reporting_commits_after_a_failed_insert(tmp_path: Path) ->
     process.wait()
     rows = [commit[0] for commit in commits if commit]
     assert len(set(rows)) == 5
+    assert (tmp_path / "failed").read_text() not in rows
     ends = [commit[2] for commit in commits if commit]
     assert ends == sorted(ends)
     assert abs(ends[-1] - time.time()) < 5

@@ -191,8 +191,16 @@ def test_the_client_recovers_after_a_broken_response(gateway: Start) -> None:
     assert cluster_state(client.post, PREFIX).lease is not None
 
 
-def test_an_unreachable_etcd_raises_oserror() -> None:
-    with pytest.raises(OSError):  # noqa: PT011 the subclass depends on the host's network
+def test_a_stopped_etcd_raises_oserror(gateway: Start) -> None:
+    fake, client = gateway()
+    fake.server.shutdown()
+    fake.server.server_close()
+    with pytest.raises(ConnectionRefusedError):
+        client.post(TXN, {})
+
+
+def test_a_missing_certificate_raises_oserror() -> None:
+    with pytest.raises(FileNotFoundError):
         Gateway(make().etcd, 0.2).post(TXN, {})
 
 
@@ -217,7 +225,10 @@ def test_a_lease_is_rechecked_before_it_is_revoked(gateway: Start, revoke: Any) 
 @pytest.mark.parametrize(
     "answers",
     [
-        pytest.param({"txn": transaction(lease_id="8")}, id="another lease"),
+        pytest.param(
+            {"txn": transaction(lease_id="8"), "ttl": time_to_live(lease_id="8")},
+            id="another lease",
+        ),
         pytest.param({"txn": transaction(leader="n3")}, id="another leader"),
         pytest.param({"txn": transaction(leader=None)}, id="no leader"),
         pytest.param(
@@ -233,8 +244,6 @@ def test_a_lease_is_not_revoked_if_the_recheck_differs_or_fails(
     gateway: Start, answers: Any
 ) -> None:
     fake, client = gateway(**answers)
-    if "lease_id" in str(answers):
-        fake.answers[TTL] = time_to_live(lease_id="8")
     result = end(client)
     assert not result.ok and result.found is None and result.detail
     assert REVOKE not in [path for path, _ in fake.requests]

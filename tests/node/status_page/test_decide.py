@@ -249,8 +249,8 @@ def test_alerts_are_deduplicated_sorted_by_severity_and_omitted_if_silenced() ->
         ("NodeDown n1", "critical"),
         ("BackupTooOld n1", "warning"),
     ]
-    odd = firing([[alert("Odd", "catastrophe", "?"), down]])
-    assert odd.firing[0].severity in ("catastrophe", "critical"), "an unknown word is grave"
+    unknown_first = firing([[old, alert("Odd", "catastrophe", "?")]])
+    assert [a.severity for a in unknown_first.firing] == ["catastrophe", "warning"]
     assert firing([]) == Alerting(configured=True)
 
 
