@@ -8,7 +8,7 @@ from typing import Any
 from langflow_ha.node.health_agent import config
 from langflow_ha.node.health_agent.config import Config
 from langflow_ha.node.health_agent.decide import Decision, decide
-from langflow_ha.node.health_agent.model import Stage, State, Surroundings
+from langflow_ha.node.health_agent.model import LocalFacts, Stage, State
 from langflow_ha.node.probing.model import Observation, Outcome, PeerView
 
 OK, FAILED, TIMED_OUT = Outcome.OK, Outcome.FAILED, Outcome.TIMED_OUT
@@ -208,7 +208,7 @@ class Node:
         return self.see(*seen)
 
     def see(self, *observations: Observation) -> Decision:
-        around = Surroundings(
+        around = LocalFacts(
             self.held, self.maintenance, self.canary_weight, self.starved, standby=self.standby
         )
         decision = decide(self.config, self.state, observations, around, self.now)

@@ -16,8 +16,8 @@ from langflow_ha.controller.bundle.cli import app
 from langflow_ha.controller.bundle.migrations import (
     Migration,
     UnknownRevisionError,
+    breaking_changes,
     graph,
-    harms,
     heads,
     parse,
     pending,
@@ -53,7 +53,7 @@ def script(
 def incompatibilities(*texts: str) -> list[str]:
     """Return the reasons why the two versions cannot run side by side."""
     found = [migration for text in texts if (migration := parse(text, "x.py"))]
-    return [reason for reasons in harms(found).values() for reason in reasons]
+    return [reason for reasons in breaking_changes(found).values() for reason in reasons]
 
 
 @pytest.mark.parametrize(

@@ -23,10 +23,10 @@ from langflow_ha import ROOT
 from langflow_ha.controller.drill import cli as drill_cli
 from langflow_ha.controller.drill import faults as drill_faults
 from langflow_ha.controller.drill.alerts import alarms, cli, judge, show
-from langflow_ha.controller.drill.alerts.alertmanager import overheard, paces, seconds
+from langflow_ha.controller.drill.alerts.alertmanager import paces, seconds, with_drill_receivers
 from langflow_ha.controller.drill.alerts.catalogue import CAUSES, SWITCH, chosen
 from langflow_ha.controller.drill.alerts.faults import FAULTS
-from langflow_ha.controller.drill.alerts.model import Expected, Heard, Pace, Result, Rule
+from langflow_ha.controller.drill.alerts.model import Expected, Notification, Pace, Result, Rule
 from langflow_ha.controller.drill.alerts.plan import planned
 from langflow_ha.controller.drill.alerts.traffic import TRAFFIC
 from langflow_ha.controller.drill.engine import Engine
@@ -124,7 +124,7 @@ def test_durations_are_parsed_and_trailing_text_is_rejected(text: str, value: fl
 
 
 def test_drill_config_mirrors_the_sites_routes_except_scale_out(tmp_path: Path) -> None:
-    made = overheard(CONFIG, "7", "http://127.0.0.1:1/", "http://127.0.0.1:1/refusing")
+    made = with_drill_receivers(CONFIG, "7", "http://127.0.0.1:1/", "http://127.0.0.1:1/refusing")
     first, _, *own = made["route"]["routes"]
     assert first["continue"] is True
     assert {route["receiver"] for route in first["routes"]} == {"langflow-ha-drill-7"}
@@ -140,8 +140,8 @@ def test_drill_config_mirrors_the_sites_routes_except_scale_out(tmp_path: Path) 
     assert done.returncode == 0, done.stderr
 
 
-def notification(at: float, name: str, *, firing: bool = True, **labels: str) -> Heard:
-    return Heard(at, firing, {"alertname": name, **labels})
+def notification(at: float, name: str, *, firing: bool = True, **labels: str) -> Notification:
+    return Notification(at, firing, {"alertname": name, **labels})
 
 
 def test_notifications_for_other_nodes_or_earlier_times_are_ignored() -> None:
@@ -153,11 +153,11 @@ def test_notifications_for_other_nodes_or_earlier_times_are_ignored() -> None:
         notification(14, "A", node="n2", firing=False),
         notification(20, "A", node="n1", firing=False),
     ]
-    notified = judge.told(messages, "A", ["n1"], 10)
+    notified = judge.first_firing(messages, "A", ["n1"], 10)
     assert notified == messages[3]
     assert judge.over(messages, "A", ["n1"], 13) == 20
     assert judge.over(messages, "A", ["n1"], 21) is None
-    assert judge.told(messages, "A", [], 10) == messages[1]
+    assert judge.first_firing(messages, "A", [], 10) == messages[1]
     assert judge.fires(messages[:4], "A", ["n1"])
     assert not judge.fires(messages, "A", ["n1"])
 
@@ -328,7 +328,7 @@ class World:
         def note(result: Result) -> None:
             self.results[result.alert] = result
 
-        await alarms.Alarms(engine, note).sound(chosen(names)[0])
+        await alarms.Alarms(engine, note).run_causes(chosen(names)[0])
 
 
 @pytest.fixture
@@ -373,8 +373,11 @@ def test_drill_waits_for_the_resolution_of_an_hours_level_alert(world: World) ->
 def test_resolution_before_the_undo_counts_only_for_self_clearing_alerts(
     fades: bool, end: float | None
 ) -> None:
-    messages = [Heard(10, True, {"alertname": "A"}), Heard(310, False, {"alertname": "A"})]
-    notified = alarms.Told(Result("A", "c", "minutes", Outcome.FAILED), fades, messages[0])
+    messages = [
+        Notification(10, True, {"alertname": "A"}),
+        Notification(310, False, {"alertname": "A"}),
+    ]
+    notified = alarms.TrackedAlert(Result("A", "c", "minutes", Outcome.FAILED), fades, messages[0])
     assert judge.over(messages, "A", [], notified.ends_from(undone=600)) == end
 
 

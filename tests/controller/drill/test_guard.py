@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 import typer
-from langflow_ha.controller.drill.guard import confirm_production, objection
+from langflow_ha.controller.drill.guard import confirm_production, refusal_reason
 from langflow_ha.controller.site.inventory import Site
 
 
@@ -31,7 +31,7 @@ def site(*, production: bool, name: str = "prod1") -> Site:
 def test_a_production_site_needs_its_name_or_a_terminal(
     production: bool, given: str, terminal: bool, expected: str
 ) -> None:
-    found = objection(site(production=production), given, terminal=terminal)
+    found = refusal_reason(site(production=production), given, terminal=terminal)
     assert expected in found
     assert bool(found) is bool(expected)
 
@@ -48,7 +48,7 @@ def test_a_production_site_needs_its_name_or_a_terminal(
 def test_a_site_with_the_default_name_is_confirmed_by_its_vip(
     name: str, given: str, expected: str
 ) -> None:
-    found = objection(site(production=True, name=name), given, terminal=False)
+    found = refusal_reason(site(production=True, name=name), given, terminal=False)
     assert expected in found
     assert bool(found) is bool(expected)
 

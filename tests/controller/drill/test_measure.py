@@ -155,7 +155,7 @@ def test_a_run_must_have_one_final_state_and_execute_at_most_once(
     state: str, later: str, executions: int, trouble: str
 ) -> None:
     run = BackgroundRun("1", "t", 0, state, 1.0, later, executions)
-    assert measure.run_trouble(run) == trouble
+    assert measure.run_problem(run) == trouble
 
 
 def test_settling_counts_from_the_later_of_fault_and_submission() -> None:

@@ -63,7 +63,7 @@ def test_old_and_missing_backups_are_reported() -> None:
         (Kind.FLOWS, "f", 1, True),
         (Kind.FILES, None, 0, False),
     ]
-    assert decide.complaints(states, at) == [
+    assert decide.age_warnings(states, at) == [
         "the newest backup of the database is 31 hours old, 30 are allowed",
         "there is no backup of the files",
     ]
@@ -72,7 +72,7 @@ def test_old_and_missing_backups_are_reported() -> None:
 def test_unreadable_backups_are_not_reported_as_missing() -> None:
     unreadable = Inventory(0, (), ("the target is away",), frozenset({Kind.FILES, Kind.FLOWS}))
     states = decide.states(unreadable, {Kind.DATABASE: 30.0, Kind.FLOWS: 3.0, Kind.FILES: 30.0})
-    assert decide.complaints(states, 0) == ["there is no backup of the database"]
+    assert decide.age_warnings(states, 0) == ["there is no backup of the database"]
 
 
 def test_a_backup_exactly_at_the_age_limit_is_recent_enough() -> None:
@@ -121,7 +121,7 @@ def test_choosing_fails_when_there_is_no_database_backup() -> None:
 def test_a_backup_of_a_newer_langflow_or_another_postgresql_is_rejected(
     database: str, made_by: str, words: list[str]
 ) -> None:
-    found = decide.misfits(
+    found = decide.version_mismatches(
         backup("a", 1, database=database, notes={"langflow-version": made_by}), "17", "1.13.0", []
     )
     assert len(found) == len(words)
@@ -140,7 +140,7 @@ def test_a_backup_with_an_older_schema_is_accepted_despite_a_newer_version(
 
     last = made("c", "1.13.0", schema)
     backups = [made("a", "1.12.8", "old"), made("b", "1.13.0", "new"), last]
-    assert (decide.misfits(last, "17", "1.12.8", backups) == []) is fits
+    assert (decide.version_mismatches(last, "17", "1.12.8", backups) == []) is fits
 
 
 def test_a_restore_needs_its_size_plus_a_tenth_in_free_disk_space() -> None:

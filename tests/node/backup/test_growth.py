@@ -193,7 +193,7 @@ def test_a_wal_gap_after_the_newest_backup_starts_a_new_backup(
     file.write_text(json.dumps(raw(tmp_path, textfile_directory="")))
     monkeypatch.setattr(cli, "is_primary", lambda _: True)
     monkeypatch.setattr(cli, "run", run)
-    assert cli.main(["--config", str(file), "check"]) == cli.UNSOUND
+    assert cli.main(["--config", str(file), "check"]) == cli.CHECK_FAILED
     assert (
         ["systemctl", "start", "--no-block", "langflow-ha-backup-run@diff.service"] in run.asked
     ) == started

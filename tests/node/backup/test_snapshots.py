@@ -246,7 +246,7 @@ def test_an_hourly_backup_exits_as_unsound_not_failed_on_a_locked_repository(
     monkeypatch.setattr(cli, "is_primary", lambda _: True)
     monkeypatch.setattr("langflow_ha.node.backup.catalog.is_primary", lambda _: False)
     monkeypatch.setattr(cli, "run", FakeRun({"backup": Done(11, "", "already locked")}))
-    assert cli.main(["--config", str(file), "run", "flows"]) == cli.UNSOUND
+    assert cli.main(["--config", str(file), "run", "flows"]) == cli.CHECK_FAILED
     assert "already locked" in capsys.readouterr().err
     monkeypatch.setattr(cli, "run", FakeRun({"backup": Done(1, "", "no way to it")}))
     assert cli.main(["--config", str(file), "run", "flows"]) == cli.FAILED

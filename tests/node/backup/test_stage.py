@@ -16,7 +16,7 @@ from langflow_ha.node.backup import postgres
 from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.model import Backup, BackupError, Kind
 from langflow_ha.node.backup.repository import Target
-from langflow_ha.node.backup.restore import Plan, refuse_overtaken, stage
+from langflow_ha.node.backup.restore import Plan, refuse_timeline_conflict, stage
 from langflow_ha.node.backup.shell import Done
 
 from tests.support.backup import FakeRun, configured
@@ -182,12 +182,12 @@ def test_a_failover_during_staging_blocks_the_swap(
         "repo-ls": Done(0, json.dumps(files), ""),
     }
     if not taken:
-        refuse_overtaken(catalog)
+        refuse_timeline_conflict(catalog)
     else:
         with pytest.raises(BackupError, match=f"timeline {taken} is in the archive.*run it again"):
-            refuse_overtaken(catalog)
+            refuse_timeline_conflict(catalog)
 
 
 def test_the_swap_is_refused_without_a_staged_database(catalog: Catalog) -> None:
     with pytest.raises(BackupError, match="no restored database"):
-        refuse_overtaken(catalog)
+        refuse_timeline_conflict(catalog)

@@ -17,7 +17,7 @@ CANARIES = "flows canary"
 
 def pushed(langflow: FakeLangflow, tree: Tree, *, prune: bool = False) -> list[str]:
     messages: list[str] = []
-    push(langflow, tree, steps(tree, langflow.flows()), CANARIES, prune=prune, tell=messages.append)
+    push(langflow, tree, steps(tree, langflow.flows()), CANARIES, prune=prune, log=messages.append)
     return messages
 
 

@@ -15,7 +15,7 @@ from typing import Any
 
 import pytest
 from langflow_ha.node.health_agent import act, agent, check, cli, config, gather
-from langflow_ha.node.health_agent.model import Stage, Surroundings
+from langflow_ha.node.health_agent.model import LocalFacts, Stage
 from langflow_ha.node.health_agent.server import Server
 from langflow_ha.node.health_agent.snapshot import Snapshot
 from langflow_ha.node.probing import probes
@@ -28,8 +28,8 @@ from langflow_ha.node.runtime.command import USAGE
 
 from tests.support.health_agent import FAILED, OK, RAW, Node, make, raw, view
 
-NOT_HELD = Surroundings(vip_held=False, maintenance=False)
-HELD = Surroundings(vip_held=True, maintenance=False)
+NOT_HELD = LocalFacts(vip_held=False, maintenance=False)
+HELD = LocalFacts(vip_held=True, maintenance=False)
 
 
 class Clock:
@@ -290,7 +290,7 @@ def test_a_canary_weight_reaches_the_balancers_and_survives_an_agent_restart(
         clock = Clock()
         one, board = started(settings, clock)
         post_all_healthy(board, settings, clock.now)
-        server.publish(one.step(lambda: gather.read_surroundings(settings)))
+        server.publish(one.step(lambda: gather.read_local_facts(settings)))
         return read_agent_check(server)
 
     assert canary("on", "--weight", "22") == DONE

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from langflow_ha.node.health_agent.model import WEIGHT_FAULT, Standing
+from langflow_ha.node.health_agent.model import WEIGHT_FAULT, VipEligibility
 from langflow_ha.node.probing.model import Observation, Outcome, Owner
 
 from tests.support.health_agent import FAILED, TIMED_OUT, Node, make, two_members, view
@@ -23,27 +23,27 @@ def settled(held: bool = False, **changes: Any) -> Node:
 @pytest.mark.parametrize(
     ("held", "rounds", "outcomes", "standing", "weight"),
     [
-        (False, 1, {}, Standing.FIT, 0),
-        (True, 1, {}, Standing.FIT, 40),
-        (True, 1, {"haproxy": FAILED}, Standing.FIT, 40),
-        (False, 2, {"haproxy": FAILED}, Standing.UNFIT, -100),
-        (True, 2, {"haproxy": FAILED}, Standing.YIELDING, -254),
-        (True, 2, {"haproxy": TIMED_OUT}, Standing.FIT, 40),
-        (True, 3, {"haproxy": TIMED_OUT}, Standing.YIELDING, -254),
-        (True, 15, {"usable": FAILED}, Standing.FIT, 40),
-        (True, 16, {"usable": FAILED}, Standing.YIELDING, -254),
-        (True, 3, {"haproxy": FAILED, "n2": TIMED_OUT}, Standing.YIELDING, -254),
-        (True, 9, {"langflow": TIMED_OUT}, Standing.FIT, 40),
-        (True, 9, {"postgresql": FAILED, "valkey": FAILED}, Standing.FIT, 40),
-        (True, 9, {"n2": TIMED_OUT}, Standing.FIT, 40),
-        (True, 2, {"n2": TIMED_OUT, "n3": TIMED_OUT}, Standing.FIT, 40),
-        (True, 3, {"n2": TIMED_OUT, "n3": TIMED_OUT}, Standing.ISOLATED, -254),
-        (True, 3, {"n2": FAILED, "n3": TIMED_OUT}, Standing.ISOLATED, -254),
-        (True, 3, {"n2": FAILED, "n3": FAILED, "haproxy": FAILED}, Standing.ISOLATED, -254),
+        (False, 1, {}, VipEligibility.FIT, 0),
+        (True, 1, {}, VipEligibility.FIT, 40),
+        (True, 1, {"haproxy": FAILED}, VipEligibility.FIT, 40),
+        (False, 2, {"haproxy": FAILED}, VipEligibility.UNFIT, -100),
+        (True, 2, {"haproxy": FAILED}, VipEligibility.YIELDING, -254),
+        (True, 2, {"haproxy": TIMED_OUT}, VipEligibility.FIT, 40),
+        (True, 3, {"haproxy": TIMED_OUT}, VipEligibility.YIELDING, -254),
+        (True, 15, {"usable": FAILED}, VipEligibility.FIT, 40),
+        (True, 16, {"usable": FAILED}, VipEligibility.YIELDING, -254),
+        (True, 3, {"haproxy": FAILED, "n2": TIMED_OUT}, VipEligibility.YIELDING, -254),
+        (True, 9, {"langflow": TIMED_OUT}, VipEligibility.FIT, 40),
+        (True, 9, {"postgresql": FAILED, "valkey": FAILED}, VipEligibility.FIT, 40),
+        (True, 9, {"n2": TIMED_OUT}, VipEligibility.FIT, 40),
+        (True, 2, {"n2": TIMED_OUT, "n3": TIMED_OUT}, VipEligibility.FIT, 40),
+        (True, 3, {"n2": TIMED_OUT, "n3": TIMED_OUT}, VipEligibility.ISOLATED, -254),
+        (True, 3, {"n2": FAILED, "n3": TIMED_OUT}, VipEligibility.ISOLATED, -254),
+        (True, 3, {"n2": FAILED, "n3": FAILED, "haproxy": FAILED}, VipEligibility.ISOLATED, -254),
     ],
 )
 def test_standing_and_vip_weight_follow_the_check_results(
-    held: bool, rounds: int, outcomes: dict[str, Outcome], standing: Standing, weight: int
+    held: bool, rounds: int, outcomes: dict[str, Outcome], standing: VipEligibility, weight: int
 ) -> None:
     verdict = settled(held).rounds(rounds, **outcomes).verdict
     assert (verdict.standing, verdict.weight) == (standing, weight)
@@ -51,7 +51,7 @@ def test_standing_and_vip_weight_follow_the_check_results(
 
 def test_a_node_without_observations_is_unknown_and_unfit() -> None:
     verdict = Node(make()).see().verdict
-    assert (verdict.standing, verdict.weight) == (Standing.UNKNOWN, -100)
+    assert (verdict.standing, verdict.weight) == (VipEligibility.UNKNOWN, -100)
 
 
 def test_recovery_needs_the_rise_count_and_earns_no_owner_bonus() -> None:
@@ -86,7 +86,7 @@ def test_probe_results_from_before_a_freeze_are_dropped() -> None:
     probed_at, node.now = node.now, node.now + 10
     names = ("haproxy", "peer:n2", "peer:n3")
     answers = [Observation(name, probed_at, Outcome.OK) for name in names]
-    assert node.see(*answers).verdict.standing is Standing.UNKNOWN
+    assert node.see(*answers).verdict.standing is VipEligibility.UNKNOWN
 
 
 def test_a_peer_with_a_stale_view_is_reachable_but_its_checks_are_ignored() -> None:
@@ -245,7 +245,7 @@ def test_a_keepalived_that_releases_the_vip_is_never_killed() -> None:
 
 def test_two_dead_agents_do_not_isolate_the_third() -> None:
     verdict = settled(held=True).rounds(9, refusing=("n2", "n3")).verdict
-    assert (verdict.standing, verdict.weight) == (Standing.FIT, 40)
+    assert (verdict.standing, verdict.weight) == (VipEligibility.FIT, 40)
 
 
 def test_a_peer_that_refuses_connections_is_not_a_failover_target() -> None:
@@ -265,7 +265,7 @@ def test_a_partition_after_the_peer_agents_died_isolates_after_the_fall_count() 
 
 def test_silent_peers_in_the_first_round_isolate_the_node_at_once() -> None:
     verdict = Node(make()).round(n2=TIMED_OUT, n3=TIMED_OUT).verdict
-    assert verdict.standing is Standing.ISOLATED
+    assert verdict.standing is VipEligibility.ISOLATED
 
 
 # --- two owners -------------------------------------------------------------------------------
@@ -279,21 +279,26 @@ def test_the_older_of_two_owners_yields_after_the_grace() -> None:
     node = settled(held=True)
     node.rounds(20)
     verdicts = [node.round(views=owner("n2", 0.3 * i)).verdict for i in range(9)]
-    assert [v.standing for v in verdicts[:6]] == [Standing.FIT] * 6, "a hand-over is no conflict"
-    assert (verdicts[8].standing, verdicts[8].weight) == (Standing.YIELDING, -254)
+    assert [v.standing for v in verdicts[:6]] == [VipEligibility.FIT] * 6, (
+        "a hand-over is no conflict"
+    )
+    assert (verdicts[8].standing, verdicts[8].weight) == (VipEligibility.YIELDING, -254)
 
 
 def test_the_newer_vip_owner_stays_unless_it_is_unhealthy() -> None:
     node = settled(held=True)
     assert node.rounds(12, views=owner("n2", 500.0)).verdict.weight == 40
     fit_but_older = owner("n2", 500.0)
-    assert node.rounds(3, views=fit_but_older, haproxy=FAILED).verdict.standing is Standing.YIELDING
+    assert (
+        node.rounds(3, views=fit_but_older, haproxy=FAILED).verdict.standing
+        is VipEligibility.YIELDING
+    )
 
 
 def test_a_peers_own_report_overrides_an_indirect_one() -> None:
     node = settled(held=True)
     late = view("n3", owners=(Owner("n2", True, 0.0),))
-    assert node.rounds(12, views={"n3": late}).verdict.standing is Standing.FIT
+    assert node.rounds(12, views={"n3": late}).verdict.standing is VipEligibility.FIT
 
 
 def test_of_equally_old_owners_exactly_one_yields() -> None:
@@ -304,15 +309,15 @@ def test_of_equally_old_owners_exactly_one_yields() -> None:
             age = node.now - (node.state.held_since or 0.0)
             decision = node.round(views=owner(other, age))
         standings.append(decision.verdict.standing)
-    assert standings == [Standing.FIT, Standing.YIELDING]
+    assert standings == [VipEligibility.FIT, VipEligibility.YIELDING]
 
 
 def test_a_node_that_yielded_is_fit_again_when_the_vip_has_no_owner() -> None:
     node = settled(held=True)
     node.rounds(9, views=owner("n2", 0.0))
     node.held = False
-    assert node.round(views=owner("n2", 1.0)).verdict.standing is Standing.YIELDING
-    assert node.round().verdict.standing is Standing.FIT
+    assert node.round(views=owner("n2", 1.0)).verdict.standing is VipEligibility.YIELDING
+    assert node.round().verdict.standing is VipEligibility.FIT
 
 
 @pytest.mark.parametrize("cut", [False, True], ids=["only VRRP", "the whole way"])

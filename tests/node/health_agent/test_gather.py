@@ -300,12 +300,12 @@ def test_the_canary_weight_is_clamped_and_invalid_content_gives_1(
     paths = {**RAW["paths"], "canary_file": str(tmp_path / "canary")}
     if text is not None:
         (tmp_path / "canary").write_text(text, encoding="utf-8")
-    assert gather.read_surroundings(config.parse(raw(paths=paths))).canary_weight == weight
+    assert gather.read_local_facts(config.parse(raw(paths=paths))).canary_weight == weight
 
 
 def test_the_maintenance_file_turns_maintenance_on(tmp_path: Path) -> None:
     paths = {**RAW["paths"], "maintenance_file": str(tmp_path / "maintenance")}
     settings = config.parse(raw(paths=paths))
-    assert not gather.read_surroundings(settings).maintenance
+    assert not gather.read_local_facts(settings).maintenance
     (tmp_path / "maintenance").touch()
-    assert gather.read_surroundings(settings).maintenance
+    assert gather.read_local_facts(settings).maintenance

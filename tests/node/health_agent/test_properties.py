@@ -7,7 +7,7 @@ from itertools import pairwise
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from langflow_ha.node.health_agent.decide import Decision
-from langflow_ha.node.health_agent.model import Standing
+from langflow_ha.node.health_agent.model import VipEligibility
 from langflow_ha.node.probing.model import Outcome
 
 from tests.support.health_agent import Node, make, view
@@ -89,7 +89,7 @@ def test_a_fault_means_isolated_or_yielding(
     history: History,
 ) -> None:
     for decision in play(Node(make()), history):
-        fault = decision.verdict.standing in (Standing.ISOLATED, Standing.YIELDING)
+        fault = decision.verdict.standing in (VipEligibility.ISOLATED, VipEligibility.YIELDING)
         assert (decision.verdict.weight == -254) == fault
         if decision.state.handing_over:
             assert decision.state.held_since is not None
@@ -147,7 +147,7 @@ def test_losing_contact_with_the_majority_is_a_fault(
     cut_off = {"n2": Outcome.TIMED_OUT, "n3": Outcome.TIMED_OUT}
     fall = node.config.paces.peer.fall_timeout
     verdict = node.rounds(fall, **cut_off).verdict
-    assert (verdict.standing, verdict.weight) == (Standing.ISOLATED, -254)
+    assert (verdict.standing, verdict.weight) == (VipEligibility.ISOLATED, -254)
 
 
 @given(st.lists(st.tuples(st.sampled_from(Outcome), st.floats(0.2, 1.9)), max_size=40))
@@ -187,7 +187,7 @@ def with_share(history: History, outcome: Outcome) -> History:
 def test_a_file_share_fault_never_moves_the_vip(history: History) -> None:
     """The state and the weight are the same at every step, with and without faults of the share."""
 
-    def verdicts(history: History) -> list[tuple[Standing, int]]:
+    def verdicts(history: History) -> list[tuple[VipEligibility, int]]:
         return [(d.verdict.standing, d.verdict.weight) for d in play(Node(make()), history)]
 
     assert verdicts(history) == verdicts(with_share(history, Outcome.OK))

@@ -27,7 +27,7 @@ def sections() -> dict[str, object]:
 
 def test_an_unpaired_node_reports_no_site() -> None:
     assert sections() == {}
-    assert not gather.read_surroundings(make()).standby
+    assert not gather.read_local_facts(make()).standby
 
 
 def test_a_fresh_status_is_reported() -> None:
@@ -45,4 +45,4 @@ def test_a_missing_damaged_or_stale_status_is_an_error(text: str | None) -> None
     found = sections()
     assert isinstance(found["site"], dict) and set(found["site"]) == {"error"}
     assert found["site_standby"] is True
-    assert gather.read_surroundings(make()).standby
+    assert gather.read_local_facts(make()).standby

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from langflow_ha.node.health_agent import gather, report
 from langflow_ha.node.health_agent.decide import decide
-from langflow_ha.node.health_agent.model import Standing, Surroundings
+from langflow_ha.node.health_agent.model import LocalFacts, VipEligibility
 from langflow_ha.node.health_agent.snapshot import Snapshot, metrics_text, peer_json
 from langflow_ha.node.probing import probes
 from langflow_ha.node.probing.peer import parse_peer
@@ -16,7 +16,7 @@ from langflow_ha.node.probing.peer import parse_peer
 from tests.support.health_agent import FAILED, RAW, Node, make, view
 
 
-def snapshot(node: Node, around: Surroundings) -> Snapshot:
+def snapshot(node: Node, around: LocalFacts) -> Snapshot:
     node.rounds(3)
     decision = decide(node.config, node.state, [], around, node.now)
     return Snapshot(node.config, decision, 0, "boot", 1, 0, 0, 0, 0, around)
@@ -34,7 +34,7 @@ def test_a_balancer_is_unfit_while_the_vips_interface_is_down_or_missing(
         (tmp_path / "eth1").mkdir()
         (tmp_path / "eth1/operstate").write_text(f"{state}\n")
     node = Node(make(vip_interface="eth1"))
-    snap = snapshot(node, gather.read_surroundings(node.config))
+    snap = snapshot(node, gather.read_local_facts(node.config))
     assert parse_peer(peer_json(snap, node.now)).fit is fit
     reasons = () if fit else ("eth1 is down, so Keepalived is in FAULT",)
     assert snap.decision.verdict.reasons == reasons
@@ -42,14 +42,14 @@ def test_a_balancer_is_unfit_while_the_vips_interface_is_down_or_missing(
 
 def test_the_vip_is_not_released_to_a_peer_without_keepalived() -> None:
     peer = Node(make(node="n2"))
-    stopped = snapshot(peer, Surroundings(False, False, keepalived=False))
+    stopped = snapshot(peer, LocalFacts(False, False, keepalived=False))
     views = {"n2": parse_peer(peer_json(stopped, peer.now)), "n3": view("n3", fit=False)}
     owner = Node(make())
     owner.held = True
     owner.rounds(3)
-    assert owner.rounds(3, views=views, haproxy=FAILED).verdict.standing is Standing.UNFIT
+    assert owner.rounds(3, views=views, haproxy=FAILED).verdict.standing is VipEligibility.UNFIT
     views["n2"] = replace(views["n2"], keepalived=True)
-    assert owner.round(views=views, haproxy=FAILED).verdict.standing is Standing.YIELDING
+    assert owner.round(views=views, haproxy=FAILED).verdict.standing is VipEligibility.YIELDING
 
 
 @pytest.mark.parametrize(
@@ -62,7 +62,7 @@ def test_only_minio_members_export_healing(
     if healing:
         (tmp_path / "healing").touch()
     node = Node(make(report={**RAW["report"], "minio_url": "https://127.0.0.1:1" * member}))
-    lines = metrics_text(snapshot(node, gather.read_surroundings(node.config)), node.now).decode()
+    lines = metrics_text(snapshot(node, gather.read_local_facts(node.config)), node.now).decode()
     samples = dict(line.split(" ", 1) for line in lines.splitlines())
     assert samples.get("langflow_ha_store_healing") == sample
 

@@ -27,30 +27,30 @@ def when(at: float) -> str:
     return datetime.fromtimestamp(at, UTC).strftime("%Y-%m-%d %H:%M:%S+00:00")
 
 
-def wrong(told: Mapping[str, Any]) -> list[str]:
+def wrong(status: Mapping[str, Any]) -> list[str]:
     """Return gaps, damage and kinds whose newest backup is too old or missing."""
-    return [*told["problems"], *told["complaints"]]
+    return [*status["problems"], *status["complaints"]]
 
 
-def page(told: Mapping[str, Any], node: str) -> RenderableType:
+def page(status: Mapping[str, Any], node: str) -> RenderableType:
     """Return the full listing: backups newest first, the last restore test, and the problems."""
     table = Table(box=None, pad_edge=False)
     for name in ("kind", "backup", "complete (UTC)", "age", "size", "stored", "took"):
         table.add_column(
             name, no_wrap=True, justify="right" if name in ("size", "stored") else "left"
         )
-    for backup in sorted(told["backups"], key=lambda one: (one["kind"], -one["at"])):
+    for backup in sorted(status["backups"], key=lambda one: (one["kind"], -one["at"])):
         table.add_row(
             f"{backup['kind']} {backup['type']}".strip(),
             backup["label"],
             when(backup["at"]),
-            age(told["at"] - backup["at"]),
+            age(status["at"] - backup["at"]),
             size(backup["size"]),
             size(backup["stored"]),
             f"{backup['seconds']:.0f} s",
         )
     parts: list[RenderableType] = [table, Text(f"as {node} sees the target")]
-    if restore_test := told.get("proof"):
+    if restore_test := status.get("proof"):
         outcome = "passed" if restore_test["passed"] else "FAILED"
         # No backup means that the test failed before the comparison; its only "difference" is the reason.
         what = (
@@ -60,10 +60,10 @@ def page(told: Mapping[str, Any], node: str) -> RenderableType:
         )
         parts.append(
             Text(
-                f"last restore test here: {outcome} {age(told['at'] - restore_test['at'])} ago, {what}"
+                f"last restore test here: {outcome} {age(status['at'] - restore_test['at'])} ago, {what}"
             )
         )
-    if found := wrong(told):
+    if found := wrong(status):
         parts += [Text(f"wrong: {problem}", style="red") for problem in found]
     else:
         parts.append(Text("every backup is recent, and the WAL archive has no gap", style="green"))

@@ -29,7 +29,12 @@ from langflow_ha.controller.bundle import (
 )
 from langflow_ha.controller.bundle import inventory as inventories
 from langflow_ha.controller.bundle.container import BuildError
-from langflow_ha.controller.bundle.migrations import UnknownRevisionError, harms, heads, pending
+from langflow_ha.controller.bundle.migrations import (
+    UnknownRevisionError,
+    breaking_changes,
+    heads,
+    pending,
+)
 from langflow_ha.controller.bundle.site_packages import REQUIREMENTS, SitePackages
 from langflow_ha.controller.containers.model import LabError
 
@@ -223,7 +228,7 @@ def migrations(
                 f"LangFlow {version} does not know the database's revision {error}: a newer LangFlow created it. "
                 "A schema cannot be downgraded; playbooks/upgrade_undo.yml restores the previous one"
             ) from error
-        harmful = harms(waiting)
+        harmful = breaking_changes(waiting)
     if as_json:
         report = {"pending": [m.revision for m in waiting], "harms": harmful}
         typer.echo(json.dumps(report | {"heads": heads(known)}))

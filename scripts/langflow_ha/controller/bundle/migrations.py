@@ -31,7 +31,7 @@ class UnknownRevisionError(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Harm:
+class BreakingChange:
     """A change that may break the previous version; `table` is the affected table, or empty if unknown."""
 
     what: str
@@ -47,7 +47,7 @@ class Migration:
     title: str
     creates: frozenset[str]
     """Tables that the migration creates."""
-    harms: tuple[Harm, ...]
+    harms: tuple[BreakingChange, ...]
 
 
 def _constants(module: ast.Module) -> dict[str, str]:
@@ -100,7 +100,7 @@ def parse(text: str, name: str) -> Migration | None:
     reader.read()
     if CONTRACT.search(ast.get_docstring(module) or ""):
         reader.harms.insert(
-            0, Harm("LangFlow marks it as CONTRACT: older versions must be stopped")
+            0, BreakingChange("LangFlow marks it as CONTRACT: older versions must be stopped")
         )
     return Migration(
         revision=str(revision),
@@ -130,15 +130,15 @@ class _Reader:
         self.opened: set[int] = set()
         self.connections = set(CONNECTIONS)
         self.creates: set[str] = set()
-        self.harms: list[Harm] = []
+        self.harms: list[BreakingChange] = []
 
     def read(self) -> None:
         """Fill `creates` and `harms`."""
         if "upgrade" not in self.functions:
-            self.harms.append(Harm("has no function upgrade()"))
+            self.harms.append(BreakingChange("has no function upgrade()"))
             return
         self.harms += [
-            Harm(f"uses {name}, which is not read")
+            BreakingChange(f"uses {name}, which is not read")
             for name in _imports(self.module)
             if not UNDERSTOOD.fullmatch(name) and name.split(".")[0] not in sys.stdlib_module_names
         ]
@@ -167,7 +167,7 @@ class _Reader:
                 plain.add(id(node.value))
         for node in bodies:
             if isinstance(node, ast.Name) and self._is_operations(node) and id(node) not in plain:
-                self.harms.append(Harm(f"uses {node.id} in a way that cannot be read"))
+                self.harms.append(BreakingChange(f"uses {node.id} in a way that cannot be read"))
 
     def _parameters(self, call: ast.Call) -> None:
         """Track the parameter names under which the module's functions receive the connection."""
@@ -221,12 +221,14 @@ class _Reader:
             self._operation(call, callee, self.batches.get(id(call.func.value)))
         elif isinstance(call.func, ast.Attribute) and callee in RUNS_SQL:
             if not _only_reads(call):
-                self.harms.append(Harm("runs SQL of its own"))
+                self.harms.append(BreakingChange("runs SQL of its own"))
         elif callee not in READERS and callee not in self.functions:
             for argument in (*call.args, *(keyword.value for keyword in call.keywords)):
                 if self._is_connection(argument):
                     self.harms.append(
-                        Harm(f"passes the database connection to {ast.unparse(call.func)}")
+                        BreakingChange(
+                            f"passes the database connection to {ast.unparse(call.func)}"
+                        )
                     )
 
     def _is_connection(self, node: ast.expr) -> bool:
@@ -247,7 +249,7 @@ class _Reader:
         )
         table = self._text(_argument(call, place, "table_name")) if batch is None else batch
         if name == "add_column":
-            what = _column_harm(_argument(call, 0 if batch is not None else 1, "column"))
+            what = _column_incompatibility(_argument(call, 0 if batch is not None else 1, "column"))
         elif name == "create_index":
             unique = _argument(call, 99, "unique")
             harmless = unique is None or _is(unique, False)
@@ -257,7 +259,7 @@ class _Reader:
         else:
             what = name.replace("_", " ")
         if what:
-            self.harms.append(Harm(f"{what}{f' ({table})' if table else ''}", table))
+            self.harms.append(BreakingChange(f"{what}{f' ({table})' if table else ''}", table))
 
 
 def _callee(node: ast.expr) -> str:
@@ -277,7 +279,7 @@ def _is(node: ast.expr | None, value: bool) -> bool:
     return isinstance(node, ast.Constant) and node.value is value
 
 
-def _column_harm(column: ast.expr | None) -> str:
+def _column_incompatibility(column: ast.expr | None) -> str:
     """Return why rows that the old version writes would not fit a new column, "" when they do."""
     if not isinstance(column, ast.Call) or _callee(column) != "Column":
         return "adds a column that cannot be read"
@@ -350,7 +352,7 @@ def pending(migrations: Mapping[str, Migration], at: Collection[str]) -> list[Mi
     return order
 
 
-def harms(waiting: Iterable[Migration]) -> dict[str, tuple[str, ...]]:
+def breaking_changes(waiting: Iterable[Migration]) -> dict[str, tuple[str, ...]]:
     """Return each migration's incompatible changes, or nothing if the two versions can run side by side.
 
     Changes to a table that one of these migrations creates are ignored, because the previous version does not use it.

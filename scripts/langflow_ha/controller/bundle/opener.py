@@ -86,7 +86,7 @@ def entries(manifest: Mapping[str, Any]) -> dict[str, Entry]:
     return found
 
 
-def unfit(manifest: Mapping[str, Any], machine: Machine) -> list[str]:
+def incompatibilities(manifest: Mapping[str, Any], machine: Machine) -> list[str]:
     """Return the reasons why an archive does not suit `machine`; empty if it does."""
     found = []
     if manifest["architecture"] != machine.architecture:
@@ -245,7 +245,7 @@ def check(path: Path, key: Path, machine: Machine, say: Say) -> dict[str, Any]:
         say(f"signed by {verify(signed, signature, key)}")
         manifest: dict[str, Any] = json.loads(signed)
         expected = entries(manifest)
-        problems = unfit(manifest, machine) or differences(expected, _measure(archive))
+        problems = incompatibilities(manifest, machine) or differences(expected, _measure(archive))
     if problems:
         raise OpenError("\n".join([f"{path.name} is refused, nothing was changed:", *problems]))
     say(

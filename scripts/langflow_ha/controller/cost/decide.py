@@ -10,8 +10,8 @@ from langflow_ha.controller.cost.look import AGENT
 from langflow_ha.node.health_agent.server import AGENT_CHECK
 from langflow_ha.node.probing.checks import HAPROXY, PEER, TIE_BREAKER, USABLE
 
-STEERING = "(threads of the health agent)"
-STEERING_THREADS = (HAPROXY, USABLE, PEER, TIE_BREAKER, AGENT_CHECK)
+ROUTING = "(threads of the health agent)"
+ROUTING_THREADS = (HAPROXY, USABLE, PEER, TIE_BREAKER, AGENT_CHECK)
 """Name prefixes of the agent threads that serve the VIP and the balancers. They would exist without monitoring or self-healing."""
 GROUPS = {
     # Self-healing and VIP reporting. The agent's decisions and responses also serve failover, but are counted here.
@@ -33,7 +33,7 @@ GROUPS = {
         "keepalived.service",
         "haproxy.service",
         "backend-proxy.service",
-        STEERING,
+        ROUTING,
     ),
     # Catch-all, so that a new unit counts towards the limits.
     "rest": ("langflow-ha-*.service",),
@@ -75,9 +75,9 @@ def parsed(text: str) -> Sample:
         units = {name: (float(cpu), float(kib)) for name, (cpu, kib) in found["units"].items()}
         if AGENT in units:
             threads = found["threads"].items()
-            steering = sum(cpu for name, cpu in threads if name.startswith(STEERING_THREADS))
+            routing_cpu = sum(cpu for name, cpu in threads if name.startswith(ROUTING_THREADS))
             cpu, kib = units[AGENT]
-            units |= {AGENT: (cpu - steering, kib), STEERING: (steering, 0.0)}
+            units |= {AGENT: (cpu - routing_cpu, kib), ROUTING: (routing_cpu, 0.0)}
         children = {name: float(cpu) for name, cpu in found["children"].items()}
         return Sample(float(found["at"]), units, float(found["ended"]), children)
     except (KeyError, TypeError, AttributeError) as error:

@@ -28,7 +28,7 @@ def proof(site: Site) -> tuple[str, str]:
     return "name", site.name
 
 
-def objection(site: Site, given: str, *, terminal: bool) -> str:
+def refusal_reason(site: Site, given: str, *, terminal: bool) -> str:
     """Return why drills must not run on the site, or "" if they may or a prompt is still possible.
 
     `given` is the name or address from the command line. Unlike a plain yes, it identifies the site, so a reused command line does not
@@ -51,7 +51,7 @@ def objection(site: Site, given: str, *, terminal: bool) -> str:
 
 def confirm_production(site: Site, given: str) -> None:
     """Exit with 2 unless drills may run on the site; prompt for confirmation if there is a terminal."""
-    refusal = objection(site, given, terminal=sys.stdin.isatty())
+    refusal = refusal_reason(site, given, terminal=sys.stdin.isatty())
     if not refusal and site.production and not given:
         typer.secho(
             f"{site.name} ({site.inventory}) is a production site; drills break things on purpose.",

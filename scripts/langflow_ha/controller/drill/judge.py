@@ -166,7 +166,7 @@ def _client_checks(e: Evidence) -> list[Check]:
     """Check the results of background runs and webhooks."""
     found = []
     if e.runs:
-        wrong = [problem for run in e.runs if (problem := measure.run_trouble(run))]
+        wrong = [problem for run in e.runs if (problem := measure.run_problem(run))]
         found.append(
             Check(
                 "background runs ended once and ran once",
@@ -204,7 +204,7 @@ def _failed_share(e: Evidence) -> Check:
         latest_end = measure.outage_end(e.requests, cls, e.undo_at, e.load_end)
         if _is_announced(e.drill):
             latest_end = e.load_end
-        longest_s = _excused_s(e.drill, cls)
+        longest_s = _allowed_downtime_s(e.drill, cls)
         counted = measure.outside_outage(e.requests, cls, e.fault_at, latest_end, longest_s)
         if failed := sum(not r.ok for r in counted):
             ok = ok and failed <= max(FAILED_FEW, FAILED_SHARE * len(counted))
@@ -218,7 +218,7 @@ def _is_announced(drill: Drill) -> bool:
     return drill.budget.kind is BudgetKind.GAP and drill.fault == "none"
 
 
-def _excused_s(drill: Drill, cls: str) -> float:
+def _allowed_downtime_s(drill: Drill, cls: str) -> float:
     """Return how long `cls` may be down because of the fault."""
     kind = drill.budget.kind
     if kind is BudgetKind.RECOVERY or cls in drill.clean or _is_announced(drill):
@@ -372,7 +372,7 @@ def recorded(e: Evidence, figure: float | None, results: tuple[Check, ...]) -> R
         writable=measure.changes(measure.holders(e.samples, "pg"), e.fault_at),
         masters=measure.changes(measure.holders(e.samples, "valkey"), e.fault_at),
         runs=len(e.runs),
-        runs_wrong=sum(bool(measure.run_trouble(run)) for run in e.runs),
+        runs_wrong=sum(bool(measure.run_problem(run)) for run in e.runs),
         runs_settled_s=_rounded(measure.settling(e.runs, e.fault_at)),
         samples=len(e.samples),
         safety_only=e.drill.safety_only,

@@ -167,7 +167,7 @@ def admissible(updates: Iterable[Update]) -> frozenset[str]:
     return frozenset(u.revision for u in known if u.end > last_start)
 
 
-def run_trouble(run: BackgroundRun) -> str:
+def run_problem(run: BackgroundRun) -> str:
     """Return what is wrong with a background run, "" when it ended once and ran once."""
     if run.state not in DEFINITE:
         return f"no definite state ({run.state or 'no answer'})"

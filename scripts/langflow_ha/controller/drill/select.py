@@ -144,8 +144,8 @@ def refusal(drill: Drill, view: ClusterView, active: list[str]) -> str:
         if not view.backup.kept:
             return f"the backups cannot be read, and a drill may need one: {'; '.join(view.backup.problems)}"
         for kept in view.backup.kept:
-            if complaint := kept.complaint(view.at):
-                return f"{complaint}: a drill may need it; make one first (langflow-ha-backup run, on the primary)"
+            if warning := kept.age_warning(view.at):
+                return f"{warning}: a drill may need it; make one first (langflow-ha-backup run, on the primary)"
     unhealthy = [
         node.name for node in view.nodes if "langflow" in node.groups and not node.langflow
     ]

@@ -94,8 +94,8 @@ def with_local(addresses: Iterable[str]) -> list[str]:
 def private_except(listed: Iterable[str]) -> list[str]:
     """Return the private networks without the listed ones."""
     rest: list[Any] = [ip_network(each) for each in PRIVATE]
-    for hole in map(ip_network, listed):
-        around = [n for n in rest if n.overlaps(hole) and n.prefixlen < hole.prefixlen]
-        rest = [n for n in rest if not n.overlaps(hole)]
-        rest += [part for network in around for part in network.address_exclude(hole)]
+    for excluded in map(ip_network, listed):
+        around = [n for n in rest if n.overlaps(excluded) and n.prefixlen < excluded.prefixlen]
+        rest = [n for n in rest if not n.overlaps(excluded)]
+        rest += [part for network in around for part in network.address_exclude(excluded)]
     return [_text(network) for network in rest]

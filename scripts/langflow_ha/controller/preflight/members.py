@@ -59,7 +59,7 @@ class Members:
         return [host for host in (*with_data, *self.left_out) if host in members]
 
 
-def strangers(site: Members) -> Iterator[Problem]:
+def unlisted_members(site: Members) -> Iterator[Problem]:
     """Report running members that the inventory omits, by mistake or because they still have to be removed."""
     for component in (*BY_NAME, "valkey"):
         for name in site.running(component):
@@ -177,7 +177,7 @@ def limited(site: Members) -> Iterator[Problem]:
 
 def problems(site: Members, skip: Collection[str] = ()) -> list[Problem]:
     """Return all membership problems."""
-    checks = (renamed, strangers, layout, drives, quorum, limited)
+    checks = (renamed, unlisted_members, layout, drives, quorum, limited)
     found = [problem for check in checks for problem in check(site)]
     return [problem for problem in dict.fromkeys(found) if problem.check not in skip]
 

@@ -268,7 +268,7 @@ def resources(host: str, node: Node) -> Iterator[Problem]:
         )
 
 
-def room(host: str, node: Node) -> Iterator[Problem]:
+def disk_space(host: str, node: Node) -> Iterator[Problem]:
     """Reject file systems that are too small or too full for the components that use them."""
     free = int(node.node["minimum_free_disk_mb"])
     for disk in node.seen["disks"]:
@@ -624,7 +624,7 @@ def notes(nodes: Mapping[str, Node]) -> Iterator[Note]:
 
 
 NODE_CHECKS = (
-    system, proxy, resources, room, store, backups, certificate, network, ports, packet_filter, share,
+    system, proxy, resources, disk_space, store, backups, certificate, network, ports, packet_filter, share,
     tenant_limits,
 )  # fmt: skip
 

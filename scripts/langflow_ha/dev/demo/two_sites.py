@@ -95,10 +95,10 @@ async def _ready(sites: Sequence[Site]) -> Site:
     """Return the writing site once the other one could take over."""
     remote = SshRemote()
 
-    async def objection() -> str:
+    async def switchover_blocker() -> str:
         return state.not_switchable(*await state.read(sites, remote))
 
-    if reason := await runner.until(objection, READY_S):
+    if reason := await runner.until(switchover_blocker, READY_S):
         raise StepError(reason)
     return (await state.read(sites, remote))[0].site
 

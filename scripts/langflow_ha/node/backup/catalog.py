@@ -132,7 +132,7 @@ class Catalog:
             "at": inventory.at,
             "states": [_listed(state) for state in states],
             "problems": list(inventory.problems),
-            "complaints": decide.complaints(states, inventory.at),
+            "complaints": decide.age_warnings(states, inventory.at),
             "backups": [_listed(backup) for backup in inventory.backups],
             "proof": last_test,
         }

@@ -32,11 +32,11 @@ from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.create import JOBS, bridge_gap, make
 from langflow_ha.node.backup.model import BackupError, LockedError
 from langflow_ha.node.backup.postgres import is_primary, is_standby, is_standby_leader, live
-from langflow_ha.node.backup.repository import UNMADE, Target, explained
+from langflow_ha.node.backup.repository import STANZA_MISSING, Target, explained
 from langflow_ha.node.backup.shell import run
 from langflow_ha.node.runtime.strict import ConfigError
 
-OK, FAILED, USAGE, UNSOUND = 0, 1, 2, 3
+OK, FAILED, USAGE, CHECK_FAILED = 0, 1, 2, 3
 NOT_HERE = "this node is not the primary: nothing to do here"
 TARGETS = ("default", "immediate", "time", "xid", "name")
 
@@ -51,7 +51,7 @@ def _make(catalog: Catalog, arguments: argparse.Namespace) -> int:
     except LockedError as error:
         # `verify` can hold the lock for hours. The next hourly run catches up, and an alert watches the backup age.
         print(error, file=sys.stderr)
-        return UNSOUND
+        return CHECK_FAILED
     finally:
         catalog.publish()
     return OK
@@ -70,7 +70,7 @@ def _check(catalog: Catalog, _: argparse.Namespace) -> int:
         done = catalog.repository.call("check")
         if done.code:
             print(explained(done, "checking the archive"), file=sys.stderr)
-            code = UNSOUND
+            code = CHECK_FAILED
     status = catalog.publish()
     problems = status["problems"] + status["complaints"]
     for problem in problems:
@@ -81,7 +81,7 @@ def _check(catalog: Catalog, _: argparse.Namespace) -> int:
                 print("started a differential backup, so that later changes can be restored")
         except BackupError as error:
             print(error, file=sys.stderr)
-    return UNSOUND if problems else code
+    return CHECK_FAILED if problems else code
 
 
 def _verify(catalog: Catalog, _: argparse.Namespace) -> int:
@@ -95,7 +95,7 @@ def _verify(catalog: Catalog, _: argparse.Namespace) -> int:
     catalog.publish()
     for line in found:
         print(line, file=sys.stderr)
-    return UNSOUND if found else OK
+    return CHECK_FAILED if found else OK
 
 
 def _init(catalog: Catalog, arguments: argparse.Namespace) -> int:
@@ -106,7 +106,7 @@ def _init(catalog: Catalog, arguments: argparse.Namespace) -> int:
     # A standby site needs its repositories in advance: PostgreSQL archives from the moment of a promotion.
     if primary or is_standby_leader(catalog.config.database):
         info = catalog.repository.info()
-        changed = not info or all(s["status"]["code"] in UNMADE for s in info)
+        changed = not info or all(s["status"]["code"] in STANZA_MISSING for s in info)
         if changed and create:
             catalog.repository.create(*([] if primary else ["--no-online"]))
         elif not changed:
@@ -163,7 +163,7 @@ def _swap(catalog: Catalog, arguments: argparse.Namespace) -> int:
 
 
 def _fits(catalog: Catalog, _: argparse.Namespace) -> int:
-    restore.refuse_overtaken(catalog)
+    restore.refuse_timeline_conflict(catalog)
     return OK
 
 
@@ -248,12 +248,12 @@ def _run_restore_test(catalog: Catalog, point: str, claimed: checksums.Checksums
     finally:
         catalog.publish()
     print(json.dumps(data))
-    return OK if data["passed"] else UNSOUND
+    return OK if data["passed"] else CHECK_FAILED
 
 
 def _check_reachable(catalog: Catalog, _: argparse.Namespace) -> int:
     """Fail if this node sees no repository in the target."""
-    if all(stanza["status"]["code"] in UNMADE for stanza in catalog.repository.info()):
+    if all(stanza["status"]["code"] in STANZA_MISSING for stanza in catalog.repository.info()):
         raise BackupError(
             "this node finds no repository in the target: mount backup_directory here as on the "
             "other database nodes"

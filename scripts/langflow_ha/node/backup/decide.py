@@ -49,7 +49,7 @@ def states(
     return found
 
 
-def complaints(states_now: Sequence[State], at: float) -> list[str]:
+def age_warnings(states_now: Sequence[State], at: float) -> list[str]:
     """Return one message for every kind without a recent backup."""
     found = []
     for state in states_now:
@@ -212,7 +212,9 @@ def release(version: str) -> tuple[int, ...]:
     return tuple(numbers)
 
 
-def misfits(backup: Backup, postgresql: str, langflow: str, backups: Sequence[Backup]) -> list[str]:
+def version_mismatches(
+    backup: Backup, postgresql: str, langflow: str, backups: Sequence[Backup]
+) -> list[str]:
     """Return why a backup is incompatible with the installed versions, given all database `backups`."""
     found = []
     if release(backup.database)[:1] != release(postgresql)[:1]:

@@ -34,7 +34,7 @@ RECOVERY = re.compile(
     r"\s*(restore_command|recovery_target\w*|recovery_end_command|archive_mode)\b"
 )
 
-UNGIVEN = re.compile(r" P\d\d +ERROR: (\[\d+\]: .*)")
+ARCHIVE_GET_ERROR = re.compile(r" P\d\d +ERROR: (\[\d+\]: .*)")
 """The error that pgBackRest writes to the server log when it cannot read an archived file."""
 LAST = re.compile(r"last completed transaction was at log time (.*)")
 
@@ -44,7 +44,7 @@ def cut_short(log: str) -> str:
 
     PostgreSQL treats unreadable WAL as the end of the archive and starts up, which would silently lose all later transactions.
     """
-    read_error = UNGIVEN.search(log)
+    read_error = ARCHIVE_GET_ERROR.search(log)
     if not read_error:
         return ""
     last = LAST.search(log)

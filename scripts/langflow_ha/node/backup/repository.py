@@ -16,7 +16,7 @@ from langflow_ha.node.backup.shell import Done, Run
 USER = "postgres"
 EMPTY = (1, 2, 3)
 """pgBackRest's status codes for a stanza without a backup, which is not an error: no path, no valid backup, no data."""
-UNMADE = (1, 3)
+STANZA_MISSING = (1, 3)
 """The status codes that mean the stanza must still be created."""
 BUSY = 50
 """pgBackRest's exit code for a lock that another process holds."""
@@ -194,7 +194,7 @@ class Repository:
             if "time" in file
         }
 
-    def births(self, info: Sequence[Mapping[str, Any]]) -> dict[int, float]:
+    def timeline_start_times(self, info: Sequence[Mapping[str, Any]]) -> dict[int, float]:
         """Return when each timeline's history file was archived (seconds since the epoch)."""
         text = self.demand(
             "listing the timelines",

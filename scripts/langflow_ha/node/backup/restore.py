@@ -85,7 +85,7 @@ def _line(
     catalog: Catalog, info: Sequence[Mapping[str, Any]], at: float | None, timeline: int
 ) -> timelines.Line:
     """Return the timeline to follow: `timeline` if set, else the one for time `at` (None: now)."""
-    found, timeline_starts = backups(info), catalog.repository.births(info)
+    found, timeline_starts = backups(info), catalog.repository.timeline_start_times(info)
 
     def line(number: int) -> timelines.Line:
         text = catalog.repository.history(info, number) if number in timeline_starts else ""
@@ -116,7 +116,7 @@ def plan(catalog: Catalog, target: Target, label: str, timeline: int = 0) -> Pla
         target = replace(target, timeline="current" if same else str(line.timeline))
     data = Path(database.data_directory)
     free = shutil.disk_usage(data.parent).free
-    refusals = decide.misfits(
+    refusals = decide.version_mismatches(
         backup, database.version, catalog.config.langflow_version, backups(info)
     )
     recovery_line = line or timelines.Line(timelines.of(backup))
@@ -129,7 +129,7 @@ def plan(catalog: Catalog, target: Target, label: str, timeline: int = 0) -> Pla
     blockers, warnings = decide.lost(wal, backup, target, at)
     refusals += blockers
     if line and target.type == "xid" and not timeline:
-        refusals += timelines.doubts(target.value, line, backup)
+        refusals += timelines.ambiguous_xid_refusals(target.value, line, backup)
     directory = str(data) + STAGED
     return Plan(
         backup,
@@ -186,7 +186,7 @@ def _staged(scratch: Scratch, chosen: Plan) -> float:
     return watch.seconds
 
 
-def refuse_overtaken(catalog: Catalog) -> None:
+def refuse_timeline_conflict(catalog: Catalog) -> None:
     """Raise BackupError if the staged database's timeline, or a later one, was archived after staging.
 
     A failover of the running cluster takes the same timeline number, and the archive would then reject the restored database's WAL permanently. A
@@ -197,7 +197,7 @@ def refuse_overtaken(catalog: Catalog) -> None:
     if history is None:
         raise BackupError(f"{staged} contains no restored database: run the restore again")
     staged_timeline, at = int(history.stem, 16), history.stat().st_mtime
-    timeline_starts = catalog.repository.births(catalog.repository.info())
+    timeline_starts = catalog.repository.timeline_start_times(catalog.repository.info())
     taken = [
         n
         for n, started in timeline_starts.items()

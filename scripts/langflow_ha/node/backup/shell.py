@@ -16,7 +16,7 @@ from typing import Any, Protocol
 from langflow_ha.node.backup.model import BackupError
 
 SEARCH_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-TELLING_LINES = 4
+ERROR_LINES = 4
 MARKED = re.compile(r"ERROR:|HINT:|FATAL")
 STAMP = re.compile(r"^\d{4}-\d\d-\d\d [\d:.]+ P\d\d +")
 """The timestamp and process number that start a pgBackRest log line."""
@@ -37,7 +37,7 @@ class Done:
         """The reason for a failure: the first error or hint lines, or else the last lines of output."""
         lines = [line.strip() for line in (self.error or self.out).splitlines() if line.strip()]
         marked = [STAMP.sub("", line) for line in lines if MARKED.search(line)]
-        relevant = marked[:TELLING_LINES] or lines[-TELLING_LINES:]
+        relevant = marked[:ERROR_LINES] or lines[-ERROR_LINES:]
         return "; ".join(relevant) or f"exit code {self.code}"
 
     @property

@@ -89,7 +89,7 @@ def towards(newest: Line, wanted: int) -> int:
     return next((fork.timeline for fork in later if fork.rewound), newest.timeline)
 
 
-def doubts(transaction: str, line: Line, backup: Backup) -> list[str]:
+def ambiguous_xid_refusals(transaction: str, line: Line, backup: Backup) -> list[str]:
     """Return a refusal if the transaction ID is ambiguous, because IDs are reused after a restore."""
     stop = _number(backup.lsn_stop)
     left = [str(fork.timeline) for fork in line.forks if fork.rewound and fork.lsn >= stop]
@@ -101,9 +101,11 @@ def doubts(transaction: str, line: Line, backup: Backup) -> list[str]:
     ]
 
 
-def refuse_unknown(wanted: int, found: Sequence[Backup], births: Mapping[int, float]) -> None:
+def refuse_unknown(
+    wanted: int, found: Sequence[Backup], timeline_starts: Mapping[int, float]
+) -> None:
     """Raise BackupError for a timeline that the archive does not have."""
-    known = sorted({*births, *map(of, found)})
+    known = sorted({*timeline_starts, *map(of, found)})
     if wanted not in known:
         known_text = ", ".join(map(str, known))
         raise BackupError(

@@ -33,7 +33,7 @@ def _members(nodes: Sequence[NodeStatus], group: str) -> list[NodeStatus]:
     return [node for node in nodes if group in node.groups]
 
 
-def holes(everybody: Sequence[NodeStatus], left: Sequence[NodeStatus]) -> list[str]:
+def unmet_requirements(everybody: Sequence[NodeStatus], left: Sequence[NodeStatus]) -> list[str]:
     """Return the requirements that `left`, the remaining nodes of `everybody`, cannot meet.
 
     Quorums are counted over all members in the inventory, including any that have been down for a long time.
@@ -55,10 +55,10 @@ def holes(everybody: Sequence[NodeStatus], left: Sequence[NodeStatus]) -> list[s
     if halted:
         del tiers["postgresql"]
     found = [
-        hole
+        requirement
         for group, check in tiers.items()
         if (members := _members(everybody, group))
-        for hole in check(members, _members(alive, group), _members(lost, group))
+        for requirement in check(members, _members(alive, group), _members(lost, group))
     ]
     return [*([halted] if halted else []), *found, *_tenants(everybody, alive)]
 
@@ -273,7 +273,7 @@ def backup_warnings(nodes: Sequence[NodeStatus], now: float) -> list[str]:
     if not looked or is_standby(nodes):
         return []
     newest = max(looked, key=lambda backup: backup.at)
-    found = [kept.complaint(now) for kept in newest.kept]
+    found = [kept.age_warning(now) for kept in newest.kept]
     if now - newest.at > LOOK_S:
         found.append(f"the backups have not been checked for {(now - newest.at) / 3600:.0f} h")
     return [f"backup: {text}" for text in (*found, *newest.problems) if text]
@@ -281,12 +281,14 @@ def backup_warnings(nodes: Sequence[NodeStatus], now: float) -> list[str]:
 
 def losses(nodes: Sequence[NodeStatus]) -> dict[str, tuple[str, ...]]:
     """Return, for each node, the additional requirements that its loss would break."""
-    base = holes(nodes, nodes)
+    base = unmet_requirements(nodes, nodes)
     return {
         lost.name: tuple(
-            hole
-            for hole in holes(nodes, [node for node in nodes if node is not lost])
-            if hole not in base
+            requirement
+            for requirement in unmet_requirements(
+                nodes, [node for node in nodes if node is not lost]
+            )
+            if requirement not in base
         )
         for lost in nodes
     }
@@ -295,8 +297,12 @@ def losses(nodes: Sequence[NodeStatus]) -> dict[str, tuple[str, ...]]:
 def decide(nodes: Sequence[NodeStatus], now: float) -> Verdict:
     """Return whether the cluster survives the loss of any one node now (seconds since the epoch)."""
     because = wrong_now(nodes)
-    because += [f"now: {hole}" for hole in holes(nodes, nodes)]
-    because += [f"without {lost}: {hole}" for lost, new in losses(nodes).items() for hole in new]
+    because += [f"now: {requirement}" for requirement in unmet_requirements(nodes, nodes)]
+    because += [
+        f"without {lost}: {requirement}"
+        for lost, new in losses(nodes).items()
+        for requirement in new
+    ]
     return Verdict(
         can_fail_over=not because,
         because=tuple(because),

@@ -29,7 +29,7 @@ class Kept:
     at: float | None
     limit_hours: float
 
-    def complaint(self, now: float) -> str:
+    def age_warning(self, now: float) -> str:
         """Return a warning if the backup is missing or too old at `now`, or else an empty string."""
         if self.at is None:
             return f"there is no backup of the {self.kind}"

@@ -156,7 +156,7 @@ def _guard(section: Mapping[str, Any]) -> SiteStatus | None:
     )
 
 
-def _complaint(unit: str, state: Mapping[str, Any]) -> str:
+def _unit_problem(unit: str, state: Mapping[str, Any]) -> str:
     """Return the unit's problem, or an empty string if there is none.
 
     systemd reports a unit in a crash loop as `activating` most of the time.
@@ -192,9 +192,9 @@ def traffic(reports: Mapping[str, Mapping[str, Any]]) -> dict[str, str]:
 
 def drills(reports: Iterable[Mapping[str, Any]]) -> tuple[DrillStatus, ...]:
     """Return the last run of each drill across all nodes, newest first. A node that missed the last run reports an older one."""
-    told = [rows for report in reports if isinstance(rows := report.get("drills"), list)]
+    drill_lists = [rows for report in reports if isinstance(rows := report.get("drills"), list)]
     # A truncated metrics file gives incomplete rows.
-    complete = (row for rows in told for row in rows if row.keys() >= DRILL_KEYS)
+    complete = (row for rows in drill_lists for row in rows if row.keys() >= DRILL_KEYS)
     runs = sorted(map(_drill, complete), key=lambda run: run.at)
     last = {run.drill: run for run in runs}
     return tuple(run for run in reversed(runs) if run is last[run.drill])
@@ -234,7 +234,7 @@ def node_status(
     guard = _guard(_section(report, "site"))
     standby = report.get("site_standby") is True
     watched = {u: state for u, state in units.items() if not (standby and u == LANGFLOW_UNIT)}
-    problems = [text for unit, state in watched.items() if (text := _complaint(unit, state))]
+    problems = [text for unit, state in watched.items() if (text := _unit_problem(unit, state))]
     if "site" in report and guard is None:
         problems.append(f"its site guard is silent: {report['site'].get('error')}")
     # Without unit states from systemd, Keepalived's state is unknown and only the agent's standing counts.
@@ -307,15 +307,15 @@ def cluster_view(
 
     A node's entry in `answers` is either its report or an error message.
     """
-    reports = {name: told for name, told in answers.items() if isinstance(told, dict)}
+    reports = {name: answer for name, answer in answers.items() if isinstance(answer, dict)}
     states = traffic(reports)
     now = datetime.fromtimestamp(at, UTC)
     nodes = []
     for name, of_node in groups.items():
-        told = answers[name]
-        if isinstance(told, dict):
-            nodes.append(node_status(name, of_node, told, now, states.get(name, "")))
+        answer = answers[name]
+        if isinstance(answer, dict):
+            nodes.append(node_status(name, of_node, answer, now, states.get(name, "")))
         else:
-            nodes.append(NodeStatus(name, of_node, error=told))
+            nodes.append(NodeStatus(name, of_node, error=answer))
     verdict, last_drills = decide(nodes, at), drills(reports.values())
     return ClusterView(site, vips, at, tuple(nodes), verdict, last_drills, site_status(nodes))

@@ -140,7 +140,7 @@ def work(arguments: argparse.Namespace, lines: list[str]) -> dict[str, Any]:
         raise FlowsError("\n".join(no))
     if arguments.verb == "push":
         push(
-            langflow, tree, planned, arguments.canary_project, prune=arguments.prune, tell=lines.append
+            langflow, tree, planned, arguments.canary_project, prune=arguments.prune, log=lines.append
         )  # fmt: skip
     return result
 

@@ -11,14 +11,14 @@ from langflow_ha.node.flows.api import Langflow, afterwards
 from langflow_ha.node.flows.model import Flow, FlowsError, State, Step, Tree
 from langflow_ha.node.flows.plan import aside, canary, shared
 
-Tell = Callable[[str], None]
+Log = Callable[[str], None]
 
 
-def try_out(langflow: Langflow, key: str, tree: Tree, flow: Flow, as_: Flow, tell: Tell) -> None:
+def try_out(langflow: Langflow, key: str, tree: Tree, flow: Flow, as_: Flow, log: Log) -> None:
     """Run the smoke test on a flow or its canary, and raise FlowsError if it fails."""
     smoke = tree.smoke(flow)
     if smoke.skip:
-        tell(f"not run, as smoke.toml says: {as_.name}")
+        log(f"not run, as smoke.toml says: {as_.name}")
         return
     started = time.monotonic()
     try:
@@ -29,7 +29,7 @@ def try_out(langflow: Langflow, key: str, tree: Tree, flow: Flow, as_: Flow, tel
         raise FlowsError(
             f"{flow.path}: {as_.name!r} ran, but {smoke.expect!r} is not in its answer: {answer[:400]}"
         )
-    tell(f"runs, {time.monotonic() - started:.1f} s: {as_.name}")
+    log(f"runs, {time.monotonic() - started:.1f} s: {as_.name}")
 
 
 @contextmanager
@@ -44,13 +44,13 @@ def _canaries(langflow: Langflow, project: str) -> Iterator[str]:
 
 
 def _rehearse(
-    langflow: Langflow, key: str, tree: Tree, changes: Sequence[Flow], project: str, tell: Tell
+    langflow: Langflow, key: str, tree: Tree, changes: Sequence[Flow], project: str, log: Log
 ) -> None:
     with _canaries(langflow, project) as place:
         for flow in changes:
             copy = canary(flow, project)
             langflow.put(copy, place)
-            try_out(langflow, key, tree, flow, copy, tell)
+            try_out(langflow, key, tree, flow, copy, log)
 
 
 class _Flows:
@@ -77,7 +77,7 @@ class _Flows:
         self._now[flow.id] = flow
         self._langflow.put(flow, self._projects[flow.project], before)
 
-    def put_back(self, tell: Tell) -> None:
+    def put_back(self, log: Log) -> None:
         """Roll back all changed flows in reverse order, and raise FlowsError for those that fail."""
         errors = []
         for flow in reversed(list(self._now.values())):
@@ -90,7 +90,7 @@ class _Flows:
                 else:
                     self._langflow.remove(flow.id)
                     del self._now[flow.id]
-                tell(f"put back: {(before or flow).name}")
+                log(f"put back: {(before or flow).name}")
             except FlowsError as error:
                 errors.append(f"{(before or flow).name}: {error}")
         if errors:
@@ -104,7 +104,7 @@ def push(
     project: str,
     *,
     prune: bool,
-    tell: Tell,
+    log: Log,
 ) -> None:
     """Test every changed flow as a canary in `project`, then push and test each flow, then prune.
 
@@ -114,15 +114,15 @@ def push(
     extras = [step.flow for step in planned if step.state is State.EXTRA] if prune else []
     with langflow.api_key() as key:
         if changes:
-            _rehearse(langflow, key, tree, changes, project, tell)
+            _rehearse(langflow, key, tree, changes, project, log)
         flows = _Flows(langflow, (step.before for step in planned if step.before))
         try:
             for flow in changes:
                 flows.put(flow)
-                try_out(langflow, key, tree, flow, flow, tell)
+                try_out(langflow, key, tree, flow, flow, log)
         except FlowsError as error:
             try:
-                flows.put_back(tell)
+                flows.put_back(log)
             except FlowsError as second:
                 raise FlowsError(
                     f"{error}\nand it could not be put back: {second}. Once LangFlow answers, push the commit before"
@@ -130,4 +130,4 @@ def push(
             raise
     for flow in extras:
         langflow.remove(flow.id)
-        tell(f"removed: {flow.name}")
+        log(f"removed: {flow.name}")

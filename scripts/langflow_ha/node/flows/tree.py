@@ -35,9 +35,9 @@ def read(directory: Path) -> Tree:
         except FlowsError as error:
             problems.append(str(error))
     problems += judge(flows)
-    smokes: Mapping[str, Smoke] = {}
+    smoke_tests: Mapping[str, Smoke] = {}
     try:
-        smokes = _smokes(
+        smoke_tests = _read_smoke_tests(
             directory / SMOKE_FILE, {flow.path.removesuffix(".json") for flow in flows}
         )
     except FlowsError as error:
@@ -46,7 +46,7 @@ def read(directory: Path) -> Tree:
         problems.append("there is no flow in it: <project>/<file>.json")
     if problems:
         raise FlowsError("\n".join(problems))
-    return Tree(tuple(flows), smokes)
+    return Tree(tuple(flows), smoke_tests)
 
 
 def _flow(path: Path, relative: Path) -> Flow:
@@ -91,7 +91,7 @@ def judge(flows: list[Flow]) -> Iterator[str]:
             )
 
 
-def _smokes(path: Path, known: set[str]) -> dict[str, Smoke]:
+def _read_smoke_tests(path: Path, known: set[str]) -> dict[str, Smoke]:
     if not path.exists():
         return {}
     try:

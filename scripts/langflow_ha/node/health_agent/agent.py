@@ -21,7 +21,7 @@ from langflow_ha.node.health_agent import act, gather
 from langflow_ha.node.health_agent.config import Config
 from langflow_ha.node.health_agent.decide import Decision, decide
 from langflow_ha.node.health_agent.events import transitions
-from langflow_ha.node.health_agent.model import WEIGHT_UNFIT, Standing, State, Surroundings
+from langflow_ha.node.health_agent.model import WEIGHT_UNFIT, LocalFacts, State, VipEligibility
 from langflow_ha.node.health_agent.server import Server
 from langflow_ha.node.health_agent.snapshot import Snapshot
 from langflow_ha.node.probing.board import Board, start
@@ -54,12 +54,12 @@ class Agent:
         self._inherited = self._handover.take(self._began, config.limits.restart_grace)
         self._weight_file.write(WEIGHT_UNFIT if self._inherited is None else self._inherited)
 
-    def step(self, read_surroundings: Callable[[], Surroundings]) -> Snapshot:
+    def step(self, read_local_facts: Callable[[], LocalFacts]) -> Snapshot:
         """Wait up to one tick for observations, decide, act, and return the snapshot to publish."""
         observations = self._board.collect(self._config.limits.tick)
         before, now = self._last, self._clock()
         state = before.state if before else State()
-        around = read_surroundings()
+        around = read_local_facts()
         new = decide(self._config, state, observations, around, now)
         self._last = new
         self._seq += 1
@@ -103,7 +103,7 @@ class Agent:
         """Return the verdict's weight, or the saved weight after a restart until there is a verdict."""
         if self._inherited is not None:
             young = now - self._began <= self._config.limits.restart_grace
-            if young and new.verdict.standing is Standing.UNKNOWN:
+            if young and new.verdict.standing is VipEligibility.UNKNOWN:
                 return self._inherited
             self._inherited = None
         return new.verdict.weight
@@ -153,7 +153,7 @@ def run(config: Config, boot_id: str) -> None:
     threading.Thread(target=guard.watch, name="guard", daemon=True).start()
 
     def step() -> str:
-        snapshot = agent.step(lambda: gather.read_surroundings(config))
+        snapshot = agent.step(lambda: gather.read_local_facts(config))
         guard.beat()
         server.publish(snapshot)
         return f"{snapshot.decision.verdict.standing}, weight {snapshot.weight}"

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from langflow_ha.node.health_agent import gather
 from langflow_ha.node.health_agent.config import Config
-from langflow_ha.node.health_agent.model import Surroundings
+from langflow_ha.node.health_agent.model import LocalFacts
 from langflow_ha.node.probing.board import observe
 from langflow_ha.node.probing.checks import HAPROXY, LANGFLOW, PEER, SHARE, USABLE
 from langflow_ha.node.probing.model import Observation
@@ -31,13 +31,13 @@ class Result:
 
 def run(config: Config, name: str, net: gather.Transport) -> list[Result]:
     """Run one check, or with `all` every check that applies to this node."""
-    around = gather.read_surroundings(config)
+    around = gather.read_local_facts(config)
     names = NAMES if name == "all" else (name,)
     results = [_run_one(config, each, net, around) for each in names]
     return [r for r in results if r.code != ABSENT] if name == "all" else results
 
 
-def _run_one(config: Config, name: str, net: gather.Transport, around: Surroundings) -> Result:
+def _run_one(config: Config, name: str, net: gather.Transport, around: LocalFacts) -> Result:
     wanted: Callable[[str], bool] = {
         "haproxy": lambda check: check in (HAPROXY, USABLE),
         "langflow": lambda check: check == LANGFLOW,
@@ -65,7 +65,7 @@ def _peers(config: Config, seen: list[Observation]) -> Result:
     return Result("peers", OK if enough else FAILED, detail)
 
 
-def _vip(config: Config, seen: list[Observation], around: Surroundings) -> Result:
+def _vip(config: Config, seen: list[Observation], around: LocalFacts) -> Result:
     if not config.vip_addresses:
         return Result("vip", ABSENT, "not on this node")
     owners = [config.node] if around.vip_held else []

@@ -25,14 +25,14 @@ from langflow_ha.node.health_agent.model import (
     WEIGHT_UNFIT,
     CheckState,
     Healing,
+    LocalFacts,
     Recycling,
-    Standing,
     State,
-    Surroundings,
     Verdict,
+    VipEligibility,
 )
 from langflow_ha.node.health_agent.recycling import forget, recycle
-from langflow_ha.node.health_agent.restart_blockers import hindrances
+from langflow_ha.node.health_agent.restart_blockers import restart_blockers
 from langflow_ha.node.health_agent.state_queries import (
     fresh_views,
     own_backends_work,
@@ -69,7 +69,7 @@ def decide(
     config: Config,
     before: State,
     observations: Sequence[Observation],
-    around: Surroundings,
+    around: LocalFacts,
     now: float,
 ) -> Decision:
     """Merge `observations` (oldest first) into the state and return the decision at time `now`."""
@@ -83,9 +83,12 @@ def decide(
     state = _settle_no_backend(config, state, now)
     standing, reasons = _standing(config, state, around, now)
     state = _settle_handover(config, state, standing, now)
-    if state.handing_over and standing is not Standing.ISOLATED:
-        standing, reasons = Standing.YIELDING, (*reasons, "releasing the VIP to a healthy peer")
-    isolated = standing is Standing.ISOLATED
+    if state.handing_over and standing is not VipEligibility.ISOLATED:
+        standing, reasons = (
+            VipEligibility.YIELDING,
+            (*reasons, "releasing the VIP to a healthy peer"),
+        )
+    isolated = standing is VipEligibility.ISOLATED
     state, kill_keepalived = _settle_unreleased_vip(config, state, standing, now)
     if around.standby:
         # LangFlow is stopped on purpose. Earlier failures would never clear, because only a ready LangFlow resets them.
@@ -95,17 +98,17 @@ def decide(
         state.healing,
         observations,
         ready=up(state, LANGFLOW) is True,
-        only_here=not isolated and not around.maintenance and _trouble_is_ours(config, state),
+        only_here=not isolated and not around.maintenance and _hang_is_local(config, state),
         alone=not _serving_peers(config, state),
         starved=around.starved,
         now=now,
     )
-    recycling, gently = recycle(
+    recycling, graceful_restart = recycle(
         config.recycling,
         state.recycling,
         observations,
         ready=up(state, LANGFLOW) is True,
-        hindrances=tuple(hindrances(config, state, around, isolated=isolated)),
+        hindrances=tuple(restart_blockers(config, state, around, isolated=isolated)),
         now=now,
     )
     state = replace(state, healing=healing, recycling=recycling)
@@ -118,7 +121,7 @@ def decide(
             reasons=reasons,
             agent_word=word,
             restart_langflow=restart,
-            recycle_langflow=gently,
+            recycle_langflow=graceful_restart,
             kill_keepalived=kill_keepalived,
             canary_weight=around.canary_weight if config.langflow else None,
         ),
@@ -166,11 +169,11 @@ def _count(pace: Pace, before: CheckState, observation: Observation) -> CheckSta
     answers, silences = (before.answers + 1, 0) if there else (0, before.silences + 1)
     gone = silences >= pace.fall_timeout
     return CheckState(
-        up=_believed(before.up, seen=ok, risen=successes >= pace.rise, fallen=fallen),
+        up=_debounced(before.up, seen=ok, risen=successes >= pace.rise, fallen=fallen),
         successes=successes,
         failures=failures,
         refusals=refusals,
-        reached=_believed(before.reached, seen=there, risen=answers >= pace.rise, fallen=gone),
+        reached=_debounced(before.reached, seen=there, risen=answers >= pace.rise, fallen=gone),
         answers=answers,
         silences=silences,
         at=observation.at,
@@ -178,14 +181,14 @@ def _count(pace: Pace, before: CheckState, observation: Observation) -> CheckSta
     )
 
 
-def _believed(before: bool | None, *, seen: bool, risen: bool, fallen: bool) -> bool:
+def _debounced(before: bool | None, *, seen: bool, risen: bool, fallen: bool) -> bool:
     """Return the new up state. The first observation counts at once, because there is no earlier state to flap from."""
     if before is None:
         return seen
     return not fallen if before else risen
 
 
-def _held_since(before: State, around: Surroundings, now: float) -> float | None:
+def _held_since(before: State, around: LocalFacts, now: float) -> float | None:
     if not around.vip_held:
         return None
     return now if before.held_since is None else before.held_since
@@ -194,38 +197,40 @@ def _held_since(before: State, around: Surroundings, now: float) -> float | None
 # --- the VIP ---------------------------------------------------------------------------------
 
 
-def _weight(standing: Standing, vip_held: bool) -> int:
+def _weight(standing: VipEligibility, vip_held: bool) -> int:
     match standing:
-        case Standing.FIT:
+        case VipEligibility.FIT:
             return WEIGHT_BONUS if vip_held else WEIGHT_FIT
-        case Standing.ISOLATED | Standing.YIELDING:
+        case VipEligibility.ISOLATED | VipEligibility.YIELDING:
             return WEIGHT_FAULT
-        case Standing.UNFIT | Standing.UNKNOWN:
+        case VipEligibility.UNFIT | VipEligibility.UNKNOWN:
             return WEIGHT_UNFIT
 
 
 def _standing(
-    config: Config, state: State, around: Surroundings, now: float
-) -> tuple[Standing, tuple[str, ...]]:
+    config: Config, state: State, around: LocalFacts, now: float
+) -> tuple[VipEligibility, tuple[str, ...]]:
     """Decide whether this node may own the VIP. The first matching rule wins."""
     isolated = _isolated(config, state)
     if isolated:
-        return Standing.ISOLATED, ("cannot reach a majority of the members",)
+        return VipEligibility.ISOLATED, ("cannot reach a majority of the members",)
     unknown = tuple(f"{c}: not checked yet" for c in _needed(config) if up(state, c) is None)
     if isolated is None or unknown:
-        return Standing.UNKNOWN, unknown
+        return VipEligibility.UNKNOWN, unknown
     if state.yielding:
-        return Standing.YIELDING, ("another node also holds the VIP, so this node releases it",)
+        return VipEligibility.YIELDING, (
+            "another node also holds the VIP, so this node releases it",
+        )
     if not around.vip_link:
-        return Standing.UNFIT, (f"{config.vip_interface} is down, so Keepalived is in FAULT",)
+        return VipEligibility.UNFIT, (f"{config.vip_interface} is down, so Keepalived is in FAULT",)
     if config.haproxy and not up(state, HAPROXY):
-        return Standing.UNFIT, (f"haproxy: {state.checks[HAPROXY].detail}",)
+        return VipEligibility.UNFIT, (f"haproxy: {state.checks[HAPROXY].detail}",)
     if (
         state.no_backend_since is not None
         and now - state.no_backend_since >= config.limits.blind_grace
     ):
-        return Standing.UNFIT, ("HAProxy reaches no LangFlow, but a peer's HAProxy does",)
-    return Standing.FIT, ()
+        return VipEligibility.UNFIT, ("HAProxy reaches no LangFlow, but a peer's HAProxy does",)
+    return VipEligibility.FIT, ()
 
 
 def _needed(config: Config) -> Iterator[str]:
@@ -261,7 +266,7 @@ def _isolated(config: Config, state: State) -> bool | None:
     return None if None in ties else True
 
 
-def _settle_handover(config: Config, state: State, standing: Standing, now: float) -> State:
+def _settle_handover(config: Config, state: State, standing: VipEligibility, now: float) -> State:
     """Make an unfit owner release the VIP to a fit peer at once.
 
     With -100 alone, Keepalived keeps advertising, and the peers take about a second to take over. In FAULT it resigns, and the VIP moves in
@@ -273,7 +278,7 @@ def _settle_handover(config: Config, state: State, standing: Standing, now: floa
     if state.handing_over:
         return state
     recently = now - state.handed_over_at < _NEXT_HANDOVER
-    if standing is not Standing.UNFIT or recently or not _has_successor(config, state, now):
+    if standing is not VipEligibility.UNFIT or recently or not _has_successor(config, state, now):
         return state
     return replace(state, handing_over=True, handed_over_at=now)
 
@@ -300,7 +305,7 @@ def _settle_no_backend(config: Config, state: State, now: float) -> State:
 
 
 def _settle_unreleased_vip(
-    config: Config, state: State, standing: Standing, now: float
+    config: Config, state: State, standing: VipEligibility, now: float
 ) -> tuple[State, bool]:
     """Decide whether to kill a Keepalived that keeps the VIP despite a fault.
 
@@ -362,7 +367,7 @@ def _loses(config: Config, state: State, held_for: float, others: Sequence[Owner
 # --- LangFlow --------------------------------------------------------------------------------
 
 
-def _agent_word(config: Config, state: State, around: Surroundings) -> str:
+def _agent_word(config: Config, state: State, around: LocalFacts) -> str:
     """Return the response to HAProxy's agent check; "" = no response yet.
 
     The agent sends only `up`, `down` and a percentage. `ready`, `drain` and `maint` would override what an operator set through HAProxy's
@@ -403,7 +408,7 @@ def _serving_peers(config: Config, state: State) -> list[PeerView]:
     return [view for view in views if view.carries and view.checks.get(LANGFLOW)]
 
 
-def _trouble_is_ours(config: Config, state: State) -> bool:
+def _hang_is_local(config: Config, state: State) -> bool:
     """Return whether a hang would be local to this node and caused by LangFlow itself.
 
     A LangFlow blocked on a hung share cannot be killed, and resumes when the share recovers.

@@ -32,12 +32,12 @@ def _of_checks(old: Decision | None, new: Decision) -> Iterator[Event]:
 
 
 def _of_peers(config: Config, old: Decision | None, new: Decision) -> Iterator[Event]:
-    deaf_before = _deaf(config, old) if old else set()
-    for name in sorted(_deaf(config, new) - deaf_before):
+    one_way_before = _one_way_peers(config, old) if old else set()
+    for name in sorted(_one_way_peers(config, new) - one_way_before):
         yield Event(WARNING, "one_way_link", f"{name} answers, but cannot reach this node's agent")
 
 
-def _deaf(config: Config, decision: Decision) -> set[str]:
+def _one_way_peers(config: Config, decision: Decision) -> set[str]:
     """Return the peers that this node reaches but that cannot reach it, which indicates a one-way firewall fault."""
     views = fresh_views(config, decision.state)
     return {

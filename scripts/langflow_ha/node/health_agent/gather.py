@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 
 from langflow_ha.node.health_agent import canary, pressure, resource_usage, site
 from langflow_ha.node.health_agent.config import Backend, Config, Langflow, Share
-from langflow_ha.node.health_agent.model import Activity, Surroundings
+from langflow_ha.node.health_agent.model import Activity, LocalFacts
 from langflow_ha.node.health_agent.share import Writer
 from langflow_ha.node.health_agent.state_queries import pace_of
 from langflow_ha.node.probing import probes
@@ -101,9 +101,9 @@ def probes_for(config: Config, transport: Transport) -> tuple[Probe, ...]:
     )
 
 
-def read_surroundings(config: Config, proc: Path = Path("/proc/self/net")) -> Surroundings:
+def read_local_facts(config: Config, proc: Path = Path("/proc/self/net")) -> LocalFacts:
     """Read the local facts that are cheap enough to read on every iteration."""
-    return Surroundings(
+    return LocalFacts(
         vip_held=probes.address_present(config.vip_addresses, proc),
         maintenance=os.access(config.paths.maintenance_file, os.F_OK),
         canary_weight=canary.weight(config.paths.canary_file),

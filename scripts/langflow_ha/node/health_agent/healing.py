@@ -133,8 +133,8 @@ def _hung(rules: HealingRules, healing: Healing, now: float) -> bool:
         return True
     # The port opens long before LangFlow can answer, so one that was never ready is still starting. The only serving LangFlow may just be
     # slow under the full load, and restarting it would cause an outage.
-    spared_since = max(answerless_since, healing.alone_at)
-    return healing.ready_before and now - spared_since >= rules.hung_after
+    grace_start = max(answerless_since, healing.alone_at)
+    return healing.ready_before and now - grace_start >= rules.hung_after
 
 
 def _settle(rules: HealingRules, healing: Healing, ready: bool, now: float) -> Healing:

@@ -37,7 +37,7 @@ OUT = (Stage.DRAIN, Stage.RESTART)
 
 
 @dataclass(frozen=True, slots=True)
-class Surroundings:
+class LocalFacts:
     """Local facts that take microseconds to read, so they are read on every iteration instead of probed."""
 
     vip_held: bool
@@ -165,7 +165,7 @@ class State:
     agent_word: str = ""
 
 
-class Standing(StrEnum):
+class VipEligibility(StrEnum):
     """A node's eligibility to own the VIP."""
 
     UNKNOWN = "unknown"
@@ -179,7 +179,7 @@ class Standing(StrEnum):
 class Verdict:
     """What the agent tells Keepalived, HAProxy and systemd after one decision."""
 
-    standing: Standing
+    standing: VipEligibility
     weight: int
     reasons: tuple[str, ...]
     agent_word: str
@@ -192,4 +192,4 @@ class Verdict:
 
     @property
     def fit(self) -> bool:
-        return self.standing is Standing.FIT
+        return self.standing is VipEligibility.FIT

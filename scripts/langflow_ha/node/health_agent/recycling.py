@@ -17,7 +17,7 @@ from langflow_ha.node.health_agent.model import Recycling, Stage
 from langflow_ha.node.probing.checks import MEMORY, WORK
 from langflow_ha.node.probing.model import Observation
 
-_HEARD = 5.0
+_DRAIN_PROPAGATION = 5.0
 """Seconds after which every balancer has polled the agent and its last requests to this node have started."""
 
 
@@ -91,7 +91,7 @@ def _drain(rules: RecyclingRules, current: Recycling, *, now: float) -> tuple[Re
     # Below the threshold, no restart is needed: the process has exited, or the memory belonged to work that has finished.
     if current.hindrances or current.over_since is None:
         return replace(current, stage=Stage.IDLE), False
-    counted = current.counted_at - current.since >= _HEARD
+    counted = current.counted_at - current.since >= _DRAIN_PROPAGATION
     if not (counted and current.in_flight == 0) and now - current.since < rules.drain:
         return current, False
     return replace(current, stage=Stage.RESTART, since=now, gone=False), True

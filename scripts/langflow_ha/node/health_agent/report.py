@@ -213,8 +213,8 @@ def _valkey(report: Report) -> dict[str, str]:
 
 def _backup(file: Path) -> dict[str, Any]:
     """Return the result of the last check by `langflow-ha-backup`, without the list of all backups."""
-    told = json.loads(read_state(file))
-    return {key: told[key] for key in ("at", "states", "problems")}
+    status = json.loads(read_state(file))
+    return {key: status[key] for key in ("at", "states", "problems")}
 
 
 def _disks(directories: tuple[str, ...]) -> dict[str, dict[str, int]]:
@@ -244,8 +244,8 @@ def _events(journals: list[Path]) -> list[dict[str, str]]:
             lines = stream.read().decode("utf-8", "replace").splitlines()
         for line in lines:
             with suppress(ValueError, KeyError, TypeError):  # the first or last line may be partial
-                told = json.loads(line)
-                found.append({key: str(told[key]) for key in ("time", "level", "event", "detail")})
+                entry = json.loads(line)
+                found.append({key: str(entry[key]) for key in ("time", "level", "event", "detail")})
     return sorted(found, key=lambda event: event["time"], reverse=True)[:_MOST_EVENTS]
 
 

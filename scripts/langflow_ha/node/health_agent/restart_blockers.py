@@ -8,14 +8,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from langflow_ha.node.health_agent.config import Config
-from langflow_ha.node.health_agent.model import OUT, Stage, State, Surroundings
+from langflow_ha.node.health_agent.model import OUT, LocalFacts, Stage, State
 from langflow_ha.node.health_agent.state_queries import fresh_views, own_backends_work, up
 from langflow_ha.node.probing.checks import HAPROXY, LANGFLOW, WHOLE
 from langflow_ha.node.probing.model import PeerView
 
 
-def hindrances(
-    config: Config, state: State, around: Surroundings, *, isolated: bool
+def restart_blockers(
+    config: Config, state: State, around: LocalFacts, *, isolated: bool
 ) -> Iterator[str]:
     """Yield each blocker. Without blockers, all other nodes are healthy and serving."""
     if around.maintenance:
@@ -56,13 +56,15 @@ def _of_balancers(config: Config, state: State, views: dict[str, PeerView]) -> I
 
     The result is meaningless while this node is itself drained.
     """
-    told = {name: view.checks.get(WHOLE) for name, view in views.items() if HAPROXY in view.checks}
+    all_serving = {
+        name: view.checks.get(WHOLE) for name, view in views.items() if HAPROXY in view.checks
+    }
     if config.haproxy:
-        told[config.node] = up(state, WHOLE)
+        all_serving[config.node] = up(state, WHOLE)
     yield from (
         f"{name} reports a LangFlow that gets no traffic"
-        for name, whole in told.items()
+        for name, whole in all_serving.items()
         if not whole
     )
-    if not told:
+    if not all_serving:
         yield "no balancer is reachable"

@@ -32,9 +32,9 @@ class Server(PageServer[Snapshot]):
         listener = bound(address, agent_check_port)
         self.agent_check_port = listener.getsockname()[1]
         self.serve([address], http_port)
-        threads.start(AGENT_CHECK, lambda: self._tell_balancers(listener))
+        threads.start(AGENT_CHECK, lambda: self._serve_agent_checks(listener))
 
-    def _tell_balancers(self, listener: socket.socket) -> None:
+    def _serve_agent_checks(self, listener: socket.socket) -> None:
         """Answer agent checks sequentially. Nothing is read, so no client can block the next one."""
         while True:
             try:

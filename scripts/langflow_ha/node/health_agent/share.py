@@ -50,11 +50,11 @@ class Worker:
         """Return the response, or "" if the worker is dead. Raises `TimeoutError` after `left` seconds."""
         self.link.settimeout(max(left, 0.001))
         try:
-            said = self.link.recv(_LONGEST_ANSWER)
+            reply = self.link.recv(_LONGEST_ANSWER)
         except ConnectionResetError:
-            said = b""
+            reply = b""
         self.asked_at = None
-        return said.decode("utf-8", "replace").strip()
+        return reply.decode("utf-8", "replace").strip()
 
     def give_up(self) -> None:
         """Kill the worker without waiting. A process in uninterruptible sleep dies only when it wakes."""
@@ -98,7 +98,7 @@ class Writer:
     def _ready_worker(self) -> Worker:
         self._given_up = [worker for worker in self._given_up if worker.alive()]
         worker = self._worker
-        if worker is not None and worker.alive() and not self._hopeless(worker):
+        if worker is not None and worker.alive() and not self._should_replace(worker):
             return worker
         if worker is not None:
             worker.give_up()
@@ -106,7 +106,7 @@ class Writer:
         self._worker = self._start(self._command)
         return self._worker
 
-    def _hopeless(self, worker: Worker) -> bool:
+    def _should_replace(self, worker: Worker) -> bool:
         """Return whether the worker has hung for long and the cap allows another one."""
         since = worker.asked_at
         long = since is not None and self._clock() - since >= _REPLACE_AFTER

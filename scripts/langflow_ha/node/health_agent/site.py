@@ -27,8 +27,8 @@ def standby() -> bool:
 
 def status(now: float) -> Any:
     """Return the guard's status. Raises `OSError`, `KeyError` or `ValueError` if it is missing, damaged or stale."""
-    told = json.loads(read_state(STATUS))
-    age = now - told["at"]
+    guard_status = json.loads(read_state(STATUS))
+    age = now - guard_status["at"]
     if abs(age) > STALE_S:
         raise ValueError(f"its last status is {age:.0f} s old")
-    return told
+    return guard_status

@@ -9,7 +9,7 @@ from functools import cached_property
 from langflow_ha.node.health_agent.config import Config
 from langflow_ha.node.health_agent.decide import Decision
 from langflow_ha.node.health_agent.healing import in_crash_loop
-from langflow_ha.node.health_agent.model import OUT, Standing, Surroundings
+from langflow_ha.node.health_agent.model import OUT, LocalFacts, VipEligibility
 from langflow_ha.node.health_agent.state_queries import owners_in_reach
 from langflow_ha.node.probing.checks import PEER, TIE_BREAKER
 from langflow_ha.node.runtime.pages import as_json
@@ -29,7 +29,7 @@ class Snapshot:
     restarts: int
     recycles: int
     journal_dropped: int
-    around: Surroundings
+    around: LocalFacts
 
     @cached_property
     def timeless(self) -> bytes:
@@ -40,7 +40,7 @@ class Snapshot:
             {
                 "name": self.config.node,
                 "fit": verdict.fit,
-                "isolated": verdict.standing is Standing.ISOLATED,
+                "isolated": verdict.standing is VipEligibility.ISOLATED,
                 "checks": {
                     name: check.up
                     for name, check in state.checks.items()
@@ -108,7 +108,7 @@ def _metrics(snap: Snapshot, now: float) -> Iterator[str]:
     yield from gauge("vip_held", "1 while this node holds the VIP.", state.held_since is not None)
     yield from gauge("vip_weight", "Weight added to the VRRP priority.", snap.weight)
     yield from gauge("fit", "1 while this node may hold the VIP.", verdict.fit)
-    isolated = verdict.standing is Standing.ISOLATED
+    isolated = verdict.standing is VipEligibility.ISOLATED
     yield from gauge("isolated", "1 while this node cannot reach a majority.", isolated)
     yield from gauge("yielding", "1 while this node yields to a second owner.", state.yielding)
     up = {name: bool(check.up) for name, check in own.items()}

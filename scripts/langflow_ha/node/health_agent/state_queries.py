@@ -41,8 +41,10 @@ def owners_in_reach(config: Config, state: State, now: float) -> tuple[Owner, ..
 def owners_reported_by_peers(config: Config, state: State) -> tuple[Owner, ...]:
     """Return the members without a fresh view that own the VIP according to another peer."""
     views = fresh_views(config, state)
-    unheard = {peer.name for peer in config.peers} - views.keys()
-    return tuple(owner for view in views.values() for owner in view.owners if owner.name in unheard)
+    without_view = {peer.name for peer in config.peers} - views.keys()
+    return tuple(
+        owner for view in views.values() for owner in view.owners if owner.name in without_view
+    )
 
 
 def up(state: State, check: str) -> bool | None:

@@ -110,8 +110,8 @@ def _keep_asking(probe: Probe, board: Board, clock: Clock) -> None:
 
 def next_after(pace: Pace, failures: int) -> float:
     """Return the seconds until the next probe, given the number of consecutive failures."""
-    in_doubt = 0 < failures < max(pace.fall, pace.fall_timeout)
-    return min(pace.retry, pace.interval) if in_doubt else pace.interval
+    failure_unconfirmed = 0 < failures < max(pace.fall, pace.fall_timeout)
+    return min(pace.retry, pace.interval) if failure_unconfirmed else pace.interval
 
 
 def _overdue_after(pace: Pace) -> float:

@@ -10,7 +10,7 @@ LONGEST_REQUEST = 8192
 MOST_CONNECTIONS = 64
 
 
-def asked(head: bytes) -> tuple[bytes, bytes]:
+def parse_request(head: bytes) -> tuple[bytes, bytes]:
     """Return a request's method and its path without the query. Raises ValueError for a malformed request."""
     method, path, _ = head.split(b"\r\n", 1)[0].split(b" ", 2)
     return method, path.partition(b"?")[0]

@@ -13,7 +13,12 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
 from langflow_ha.node.runtime import threads
-from langflow_ha.node.runtime.http import END_OF_HEAD, LONGEST_REQUEST, MOST_CONNECTIONS, asked
+from langflow_ha.node.runtime.http import (
+    END_OF_HEAD,
+    LONGEST_REQUEST,
+    MOST_CONNECTIONS,
+    parse_request,
+)
 
 REQUEST_TIMEOUT = 1.0
 """Timeout in seconds for one request and its response."""
@@ -113,7 +118,7 @@ class Listener:
             head += piece
             if not piece or len(head) > LONGEST_REQUEST:
                 return
-        rest = memoryview(self._respond(*asked(head)))
+        rest = memoryview(self._respond(*parse_request(head)))
         while rest:
             try:
                 # MSG_MORE holds back the end of the response, so that it shares a packet with the close.

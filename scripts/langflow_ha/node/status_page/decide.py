@@ -16,10 +16,10 @@ from langflow_ha.node.cluster_status.decide import (
     LAG_WARNING_BYTES,
     backup_warnings,
     conflicts,
-    holes,
     losses,
     silent,
     suspended,
+    unmet_requirements,
 )
 from langflow_ha.node.cluster_status.model import Admission, ClusterView, NodeStatus
 from langflow_ha.node.cluster_status.report import cluster_view, drills, node_status, traffic
@@ -56,7 +56,7 @@ def page(config: Config, answers: Mapping[str, Answer], alerting: Alerting, at: 
     }
     cluster = cluster_view(config.site, config.vips, groups, answers, at)
     nodes = cluster.nodes
-    open_now = holes(nodes, nodes)
+    open_now = unmet_requirements(nodes, nodes)
     return Page(
         cluster=cluster,
         served_by=config.node,
@@ -64,7 +64,7 @@ def page(config: Config, answers: Mapping[str, Answer], alerting: Alerting, at: 
         service=service(cluster),
         broken=bool(open_now),
         wrong=(
-            *out_of_sight(nodes, answers),
+            *unresponsive_messages(nodes, answers),
             *open_now,
             *conflicts(nodes),
             *suspended(nodes),
@@ -76,17 +76,17 @@ def page(config: Config, answers: Mapping[str, Answer], alerting: Alerting, at: 
     )
 
 
-def readable(name: str, groups: frozenset[str], told: Answer, at: float) -> Answer:
+def readable(name: str, groups: frozenset[str], answer: Answer, at: float) -> Answer:
     """Return the report, or an error text if it is malformed, so that one bad report cannot break the page."""
-    if isinstance(told, dict):
-        if isinstance(rows := told.get("drills"), list):
-            told = {**told, "drills": list(filter(_is_drill, rows))}
+    if isinstance(answer, dict):
+        if isinstance(rows := answer.get("drills"), list):
+            answer = {**answer, "drills": list(filter(_is_drill, rows))}
         try:
-            node_status(name, groups, told, datetime.fromtimestamp(at, UTC))
-            traffic({name: told})
+            node_status(name, groups, answer, datetime.fromtimestamp(at, UTC))
+            traffic({name: answer})
         except (AttributeError, KeyError, TypeError, ValueError) as error:
             return f"its report cannot be read ({error!r}); it may run another release of the kit"
-    return told
+    return answer
 
 
 def _is_drill(row: object) -> bool:
@@ -128,14 +128,16 @@ def service(cluster: ClusterView) -> str:
 
 def grouped(lost: Mapping[str, Sequence[str]]) -> tuple[Loss, ...]:
     """Group the nodes whose loss would break the same things, in node order."""
-    by_holes: dict[tuple[str, ...], list[str]] = {}
+    by_unmet: dict[tuple[str, ...], list[str]] = {}
     for node, new in lost.items():
         if new:
-            by_holes.setdefault(tuple(new), []).append(node)
-    return tuple(Loss(tuple(nodes), new) for new, nodes in by_holes.items())
+            by_unmet.setdefault(tuple(new), []).append(node)
+    return tuple(Loss(tuple(nodes), new) for new, nodes in by_unmet.items())
 
 
-def out_of_sight(nodes: Sequence[NodeStatus], answers: Mapping[str, Answer]) -> Iterator[str]:
+def unresponsive_messages(
+    nodes: Sequence[NodeStatus], answers: Mapping[str, Answer]
+) -> Iterator[str]:
     """Yield a message for each unresponsive node, including whether other health agents reach it."""
     for name, text in silent(nodes).items():
         reachability = {other: _sees(report, name) for other, report in answers.items()}
@@ -346,12 +348,12 @@ def _backups(cluster: ClusterView) -> tuple[Chip, ...]:
         Chip(
             kept.kind,
             "none" if kept.at is None else f"{age(cluster.at - kept.at)} old",
-            Level.WARN if kept.complaint(cluster.at) else Level.OK,
+            Level.WARN if kept.age_warning(cluster.at) else Level.OK,
         )
         for kept in backup.kept
     ]
     warnings = backup_warnings(cluster.nodes, cluster.at)
-    complaints = sum(bool(kept.complaint(cluster.at)) for kept in backup.kept)
-    if more := len(warnings) - complaints:
+    age_warning_count = sum(bool(kept.age_warning(cluster.at)) for kept in backup.kept)
+    if more := len(warnings) - age_warning_count:
         chips.append(Chip("check", f"{more} warning{'s' * (more > 1)}, see above", Level.WARN))
     return tuple(chips)

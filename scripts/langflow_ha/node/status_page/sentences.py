@@ -83,7 +83,7 @@ _MEASURED = {
     ACTIVITY: "CPU use",
 }
 _BACKENDS = {"postgresql": "the database", "valkey": "Valkey"}
-_STANDINGS = {
+_ELIGIBILITY_TEMPLATES = {
     "fit": "{node} is eligible for the virtual IP",
     "unfit": "{node} is unfit for the virtual IP{why}",
     "isolated": "{node} is cut off from the majority and may not own the virtual IP",
@@ -99,8 +99,8 @@ def sentence(node: str, kind: str, detail: str, nodes: Collection[str]) -> str:
     if kind in ("check_up", "check_down"):
         check, _, text = detail.partition(": ")
         template, other = _check(check, up=kind == "check_up")
-    elif kind == "verdict" and (standing := re.split(r"\W", detail)[0]) in _STANDINGS:
-        template, text = _STANDINGS[standing], detail.partition(": ")[2]
+    elif kind == "verdict" and (standing := re.split(r"\W", detail)[0]) in _ELIGIBILITY_TEMPLATES:
+        template, text = _ELIGIBILITY_TEMPLATES[standing], detail.partition(": ")[2]
     elif kind == "agent_word":
         word, _, text = detail.partition(" #")
         template, other = _agent_check_template(word), word.removeprefix("up ")

@@ -12,7 +12,7 @@ from langflow_ha.node.runtime.http import (
     LONGEST_REQUEST,
     MOST_CONNECTIONS,
     answer,
-    asked,
+    parse_request,
 )
 from langflow_ha.node.runtime.listener import bound
 from langflow_ha.node.runtime.pages import JSON, TEXT
@@ -89,7 +89,9 @@ class Server:
         self._connections += 1
         try:
             async with asyncio.timeout(self._config.limits.answer + _SLACK_S):
-                writer.write(await self._respond(*asked(await reader.readuntil(END_OF_HEAD))))
+                writer.write(
+                    await self._respond(*parse_request(await reader.readuntil(END_OF_HEAD)))
+                )
                 await writer.drain()
                 writer.close()
                 await writer.wait_closed()

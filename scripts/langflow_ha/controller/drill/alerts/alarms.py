@@ -16,8 +16,19 @@ from langflow_ha.controller.drill.alerts.alertmanager import paces
 from langflow_ha.controller.drill.alerts.catalogue import SWITCH
 from langflow_ha.controller.drill.alerts.faults import FAULTS
 from langflow_ha.controller.drill.alerts.few import Few
-from langflow_ha.controller.drill.alerts.model import Cause, Expected, Heard, Pace, Result, Rule
-from langflow_ha.controller.drill.alerts.receivers import Receivers, configuration, told
+from langflow_ha.controller.drill.alerts.model import (
+    Cause,
+    Expected,
+    Notification,
+    Pace,
+    Result,
+    Rule,
+)
+from langflow_ha.controller.drill.alerts.receivers import (
+    Receivers,
+    configuration,
+    notify_drill_fault,
+)
 from langflow_ha.controller.drill.alerts.traffic import TRAFFIC
 from langflow_ha.controller.drill.catalogue import chosen
 from langflow_ha.controller.drill.clients.http import ApiError
@@ -44,12 +55,12 @@ Note = Callable[[Result], None]
 
 
 @dataclass
-class Told:
+class TrackedAlert:
     """One alert, tracked from its firing notification to its resolved notification."""
 
     result: Result
     fades: bool
-    message: Heard | None = None
+    message: Notification | None = None
 
     @property
     def last_moment(self) -> float:
@@ -89,7 +100,7 @@ class Alarms(Engine):
         self._looking = asyncio.Lock()
         self._seen: ClusterView | None = None
 
-    async def sound(self, causes: Sequence[Cause]) -> str:
+    async def run_causes(self, causes: Sequence[Cause]) -> str:
         """Inject `causes`; return why the cluster is unhealthy afterwards, or "" if it recovered.
 
         Raises SessionError if the drill cannot start or no notification arrives at all.
@@ -101,7 +112,7 @@ class Alarms(Engine):
             raise SessionError(reason)
         self._over = {cause.id: asyncio.Event() for cause in causes}
         async with self._listening():
-            if not await self._dead_mans_switch_arrives():
+            if not await self._heartbeat_alert_arrives():
                 raise SessionError("no message of Alertmanager's came; nothing was broken")
             async with asyncio.TaskGroup() as group:
                 for cause in causes:
@@ -121,7 +132,7 @@ class Alarms(Engine):
                 for node in self._watchers:
                     config = await configuration(self.remote, node)
                     self.paces = paces(config)
-                    fault = told(config, f"{time.time():.0f}")
+                    fault = notify_drill_fault(config, f"{time.time():.0f}")
                     for orders in phases(self.site, fault, [node.name], LONGEST_S):
                         await self._break_all(orders, undo)
                 yield
@@ -132,7 +143,7 @@ class Alarms(Engine):
         finally:
             await self.receivers.stop()
 
-    async def _dead_mans_switch_arrives(self) -> bool:
+    async def _heartbeat_alert_arrives(self) -> bool:
         """Wait for the always-firing dead man's switch, which proves that notifications arrive."""
         (tracked,) = await self._await_firing(SWITCH, SWITCH.alerts, (), time.time())
         result = judge.judged(tracked.result)
@@ -181,10 +192,10 @@ class Alarms(Engine):
 
     async def _await_firing(
         self, cause: Cause, alerts: Sequence[Expected], names: tuple[str, ...], started: float
-    ) -> list[Told]:
+    ) -> list[TrackedAlert]:
         """Wait until each alert's firing notification arrives or times out."""
         found = [
-            Told(
+            TrackedAlert(
                 Result(
                     expected.name,
                     cause.title,
@@ -204,7 +215,7 @@ class Alarms(Engine):
         while open_ := [t for t in found if not t.message and time.time() < t.last_moment]:
             await asyncio.sleep(POLL_S)
             for one in open_:
-                one.message = judge.told(
+                one.message = judge.first_firing(
                     self.receivers.heard, one.result.alert, cause.about(names), started
                 )
                 if one.message:
@@ -212,7 +223,7 @@ class Alarms(Engine):
                     self.say(f"{one.result.alert}: notified after {one.result.told_s:.0f} s")
         return found
 
-    async def _ended(self, cause: Cause, found: list[Told], undone: float) -> list[Result]:
+    async def _ended(self, cause: Cause, found: list[TrackedAlert], undone: float) -> list[Result]:
         """Wait for the resolved notification of each fired alert; let dependent causes start after `CLEAR_S`."""
         while open_ := [t for t in found if t.awaits_end(undone)]:
             await asyncio.sleep(POLL_S)

@@ -30,7 +30,9 @@ def seconds(text: str) -> float:
     return float(sum(int(number) * _UNITS[unit] for number, unit in parts))
 
 
-def overheard(config: Mapping[str, Any], run: str, url: str, refusing: str) -> dict[str, Any]:
+def with_drill_receivers(
+    config: Mapping[str, Any], run: str, url: str, refusing: str
+) -> dict[str, Any]:
     """Return the configuration with a receiver for all alerts at `url`, and one at `refusing` for the dead man's switch.
 
     The second receiver can reject notifications. The switch is sent every minute, so deliveries then keep failing.

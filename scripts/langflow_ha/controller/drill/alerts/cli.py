@@ -94,4 +94,4 @@ def alerts(
 
 async def _run(site: Site, causes: Sequence[Cause], note: Callable[[Result], None]) -> str:
     async with session(site, speaker()) as engine:
-        return await Alarms(engine, note).sound(causes)
+        return await Alarms(engine, note).run_causes(causes)

@@ -16,7 +16,7 @@ from langflow_ha.controller.drill.faults.script import (
 )
 from langflow_ha.node.runtime.drills import COLLECTED
 
-DEAF = f"{DIRECTORY}/deaf"
+REJECT_FLAG = f"{DIRECTORY}/deaf"
 """While this file exists, the second receiver rejects notifications (`node_receiver.py`)."""
 
 _PSQL = "runuser -u postgres -- psql -XAtq"
@@ -124,7 +124,7 @@ def _poll_backups(*pauses: int) -> str:
     )
 
 
-_TOLD = f"{COLLECTED}/langflow_ha_backup.prom"
+_BACKUP_METRICS = f"{COLLECTED}/langflow_ha_backup.prom"
 _BACKUPS = "/etc/langflow-ha/backup.json"
 _MAKES_BACKUPS = f"""test -e {_BACKUPS} || {{ echo "this site makes no backups" >&2; exit 1; }}"""
 # Simulates an unmounted directory: present, empty and read-only. PostgreSQL archives from its own mount namespace, which needs the mount
@@ -160,12 +160,12 @@ test ! -e $DIRECTORY/damage.json || mv -f $DIRECTORY/damage.json {_DAMAGE}
 {_poll_backups(1)}"""
 
 _TIMERS = "$DIRECTORY/backups_unknown.timers"
-_UNTOLD = f"""\
+_BACKUP_METRICS_GONE = f"""\
 {_MAKES_BACKUPS}
 systemctl list-units --plain --no-legend 'langflow-ha-backup-*.timer' | cut -d' ' -f1 > {_TIMERS}
 systemctl stop $(cat {_TIMERS})
-rm -f {_TOLD}"""
-_TOLD_AGAIN = f"""\
+rm -f {_BACKUP_METRICS}"""
+_BACKUP_METRICS_BACK = f"""\
 test ! -s {_TIMERS} || systemctl start $(cat {_TIMERS})
 rm -f {_TIMERS}
 {_poll_backups(1)}"""
@@ -301,7 +301,9 @@ FAULTS: dict[str, Fault] = faults.FAULTS | {
             f"langflow_backup_maximum_age_seconds{_BACKUP} 3600",
         ),
         _synthetic("proof_failed", 'langflow_backup_verify_success{of="drill"} 0'),
-        _backdated("proof_old", _TOLD, "langflow_backup_verify_timestamp_seconds", _MAKES_BACKUPS),
+        _backdated(
+            "proof_old", _BACKUP_METRICS, "langflow_backup_verify_timestamp_seconds", _MAKES_BACKUPS
+        ),
         _backdated(
             "flows_unwatched",
             f"{COLLECTED}/langflow_ha_flows.prom",
@@ -319,7 +321,7 @@ FAULTS: dict[str, Fault] = faults.FAULTS | {
             f"langflow:runs:increase1h{_FLOW} 200",
         ),
         Fault("backup_damaged", _DAMAGED, _UNDAMAGED),
-        Fault("backups_unknown", _UNTOLD, _TOLD_AGAIN),
+        Fault("backups_unknown", _BACKUP_METRICS_GONE, _BACKUP_METRICS_BACK),
         Fault("backups_gone", _BACKUPS_GONE, _BACKUPS_BACK, inject_s=120),
         _filtered(
             "exporter_cut",

@@ -9,7 +9,14 @@ import yaml
 
 from langflow_ha import ROOT
 from langflow_ha.controller.drill.alerts.alertmanager import seconds
-from langflow_ha.controller.drill.alerts.model import Cause, Expected, Heard, Pace, Result, Rule
+from langflow_ha.controller.drill.alerts.model import (
+    Cause,
+    Expected,
+    Notification,
+    Pace,
+    Result,
+    Rule,
+)
 from langflow_ha.controller.drill.model import Outcome
 
 RULES = ROOT / "roles/prometheus/files/rules"
@@ -43,7 +50,7 @@ def end_limit_s(expected: Expected, pace: Pace) -> float | None:
     return expected.ends_s + pace.again_s + MARGIN_S
 
 
-def _matches(notification: Heard, name: str, nodes: Collection[str]) -> bool:
+def _matches(notification: Notification, name: str, nodes: Collection[str]) -> bool:
     """Tell whether the alert has this name and, if it has a node label, concerns one of `nodes`."""
     place = notification.labels.get("node")
     return notification.labels.get("alertname") == name and (
@@ -51,24 +58,34 @@ def _matches(notification: Heard, name: str, nodes: Collection[str]) -> bool:
     )
 
 
-def told(heard: Sequence[Heard], name: str, nodes: Collection[str], since: float) -> Heard | None:
+def first_firing(
+    notifications: Sequence[Notification], name: str, nodes: Collection[str], since: float
+) -> Notification | None:
     """Return the first firing notification after `since`."""
-    return next((h for h in heard if h.at >= since and h.firing and _matches(h, name, nodes)), None)
+    return next(
+        (h for h in notifications if h.at >= since and h.firing and _matches(h, name, nodes)), None
+    )
 
 
-def over(heard: Sequence[Heard], name: str, nodes: Collection[str], since: float) -> float | None:
+def over(
+    notifications: Sequence[Notification], name: str, nodes: Collection[str], since: float
+) -> float | None:
     """Return the time of the first resolved notification after `since`.
 
     It need not match the first firing notification, which can be for a real alert of the same name, such as for the site's own outdated
     backups.
     """
-    ends = (h.at for h in heard if h.at >= since and not h.firing and _matches(h, name, nodes))
+    ends = (
+        h.at for h in notifications if h.at >= since and not h.firing and _matches(h, name, nodes)
+    )
     return next(ends, None)
 
 
-def fires(heard: Sequence[Heard], name: str, nodes: Collection[str]) -> bool:
+def fires(notifications: Sequence[Notification], name: str, nodes: Collection[str]) -> bool:
     """Tell whether any matching alert is firing according to its latest notification."""
-    last = {tuple(sorted(h.labels.items())): h.firing for h in heard if _matches(h, name, nodes)}
+    last = {
+        tuple(sorted(h.labels.items())): h.firing for h in notifications if _matches(h, name, nodes)
+    }
     return any(last.values())
 
 

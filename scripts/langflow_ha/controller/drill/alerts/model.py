@@ -68,7 +68,7 @@ class Pace:
 
 
 @dataclass(frozen=True, slots=True)
-class Heard:
+class Notification:
     """One alert in one Alertmanager notification."""
 
     at: float

@@ -12,8 +12,8 @@ import yaml
 
 from langflow_ha.controller.drill import remote_scripts, tasks
 from langflow_ha.controller.drill.alerts import alertmanager
-from langflow_ha.controller.drill.alerts.faults import DEAF
-from langflow_ha.controller.drill.alerts.model import Heard
+from langflow_ha.controller.drill.alerts.faults import REJECT_FLAG
+from langflow_ha.controller.drill.alerts.model import Notification
 from langflow_ha.controller.drill.faults import Fault
 from langflow_ha.controller.site.inventory import Node
 from langflow_ha.controller.site.remote import Remote, RemoteError
@@ -27,7 +27,7 @@ class Receivers:
     """Collects the notifications from all Alertmanagers."""
 
     def __init__(self, nodes: Sequence[Node], remote: Remote) -> None:
-        self.heard: list[Heard] = []
+        self.heard: list[Notification] = []
         self._nodes = nodes
         self._remote = remote
         self._tasks: list[asyncio.Task[None]] = []
@@ -50,7 +50,7 @@ class Receivers:
         source = remote_scripts.source("node_receiver")
         while True:
             try:
-                command = f"python3 -u - {PORT} {DEAF}"
+                command = f"python3 -u - {PORT} {REJECT_FLAG}"
                 async for line in self._remote.stream(node, command, source):
                     self._listening.add(node.name)
                     self.heard += parse(line, time.time())
@@ -59,10 +59,10 @@ class Receivers:
             await asyncio.sleep(1)
 
 
-def parse(line: str, at: float) -> list[Heard]:
+def parse(line: str, at: float) -> list[Notification]:
     """Parse the alerts in one line; return [] for other output, such as a login banner."""
     try:
-        return [Heard(at, bool(a["firing"]), dict(a["labels"])) for a in json.loads(line)]
+        return [Notification(at, bool(a["firing"]), dict(a["labels"])) for a in json.loads(line)]
     except (ValueError, KeyError, TypeError):
         return []
 
@@ -77,11 +77,12 @@ async def configuration(remote: Remote, node: Node) -> dict[str, Any]:
     return found
 
 
-def told(config: dict[str, Any], run: str) -> Fault:
+def notify_drill_fault(config: dict[str, Any], run: str) -> Fault:
     """Return a `Fault` that makes an Alertmanager with this configuration also notify the drill."""
     url = f"http://127.0.0.1:{PORT}"
     text = yaml.safe_dump(
-        alertmanager.overheard(config, run, f"{url}/", f"{url}/refusing"), sort_keys=False
+        alertmanager.with_drill_receivers(config, run, f"{url}/", f"{url}/refusing"),
+        sort_keys=False,
     )
     return Fault(
         "alerts_heard",

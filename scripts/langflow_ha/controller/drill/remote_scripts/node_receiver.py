@@ -46,9 +46,9 @@ class Receiver(BaseHTTPRequestHandler):
         """Log nothing, because standard error is not read."""
 
 
-def main(port: int, deaf: str) -> None:
+def main(port: int, reject_flag: str) -> None:
     """Listen until the controller is gone. Raises OSError when the port is taken."""
-    Receiver.deaf = Path(deaf)
+    Receiver.deaf = Path(reject_flag)
     server = ThreadingHTTPServer(("127.0.0.1", port), Receiver)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     while True:

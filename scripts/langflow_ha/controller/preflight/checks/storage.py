@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from langflow_ha.controller.preflight.checks.names import shown
 from langflow_ha.controller.preflight.model import Note, Problem, Site, listing
 
-FILER = re.compile(r"[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f:]+")
+NFS_HOST = re.compile(r"[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|[0-9A-Fa-f:]+")
 DIRECTORY = re.compile(r"(/[A-Za-z0-9_][A-Za-z0-9_.-]*)+")
 NOBODY = 65534
 BUCKET = re.compile(r"[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]")
@@ -53,10 +53,10 @@ def share(site: Site) -> Iterator[Problem]:
     if site.value("storage_backend") != "nfs":
         return
     servers = site.members("nfs_server")
-    filer, directory = site.value("external_nfs_server"), site.value("external_shared_directory")
+    nfs_host, directory = site.value("external_nfs_server"), site.value("external_shared_directory")
     places = {
         f"group nfs_server ({listing(servers)})": servers,
-        f"external_nfs_server ({filer})": filer,
+        f"external_nfs_server ({nfs_host})": nfs_host,
         f"external_shared_directory ({directory})": directory,
     }
     named = [place for place, configured in places.items() if configured]
@@ -90,16 +90,16 @@ def share(site: Site) -> Iterator[Problem]:
 
 
 def _share_settings(site: Site) -> Iterator[Problem]:
-    filer, export = site.value("external_nfs_server"), site.value("external_nfs_export")
-    if filer and not FILER.fullmatch(filer):
+    nfs_host, export = site.value("external_nfs_server"), site.value("external_nfs_export")
+    if nfs_host and not NFS_HOST.fullmatch(nfs_host):
         yield Problem(
             "storage",
             "external_nfs_server",
-            shown("external_nfs_server", filer),
+            shown("external_nfs_server", nfs_host),
             "is neither an address nor a name",
             "write the path into external_nfs_export, and IPv6 addresses without brackets",
         )
-    if filer and not export:
+    if nfs_host and not export:
         yield Problem(
             "storage",
             "external_nfs_export",
