@@ -1,6 +1,6 @@
 ---
 # Two sites: a running site gains a standby site, then switchovers, site losses, rejoins, the witness and DNS.
-# Takes about 95 minutes on two idle cores, so not part of `make test`: `make molecule S=sites`.
+# Takes 65 to 95 minutes on two idle cores, so not part of `make test`: `make molecule S=sites`.
 # One file against a running lab: `LAB_NAME=molecule-sites pytest -s molecule/sites/manual/test_loss.py`. Either site may be the writer.
 ansible:
   env:
