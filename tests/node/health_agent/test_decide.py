@@ -280,7 +280,7 @@ def test_the_older_of_two_owners_yields_after_the_grace() -> None:
     node.rounds(20)
     verdicts = [node.round(views=owner("n2", 0.3 * i)).verdict for i in range(9)]
     assert [v.standing for v in verdicts[:6]] == [VipEligibility.FIT] * 6, (
-        "a hand-over is no conflict"
+        "a brief overlap during a VIP switchover is not split brain"
     )
     assert (verdicts[8].standing, verdicts[8].weight) == (VipEligibility.YIELDING, -254)
 
