@@ -31,6 +31,10 @@ health_agent_backends: >-
       + ([{'name': 'valkey', 'kind': 'resp', 'address': '127.0.0.1', 'port': 6379}] if __members.valkey else []))
      if __is.langflow else [] }}
 health_agent_share_directory: "{{ __share_directory if __is.langflow and __storage == 'nfs' else '' }}"
+# Only while the feature is on, because a stopped unit may remain after it is turned off.
+health_agent_report_feature_units: >-
+  {{ (['langflow-ha-pooler.service'] if __pgbouncer and __is.postgresql else [])
+     + (['langflow-ha-sso.service'] if __sso and __is.balancer else []) }}
 health_agent_report_certificates: >-
   {{ ['/etc/langflow-ha/tls/node.crt'] + (['/etc/langflow-ha/tls/edge.pem'] if __is.balancer else []) }}
 health_agent_report_patroni_url: "{{ backup_patroni_url if __is.postgresql else '' }}"

@@ -76,6 +76,7 @@ health_agent_report_units:
   - redis-sentinel.service
   - minio.service
   - nfs-server.service
+health_agent_report_feature_units: []
 health_agent_report_packages:
   - keepalived
   - haproxy

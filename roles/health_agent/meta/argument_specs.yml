@@ -197,6 +197,11 @@ argument_specs:
           - redis-sentinel.service
           - minio.service
           - nfs-server.service
+      health_agent_report_feature_units:
+        description: Further units for the report, those of the optional features that are turned on.
+        type: list
+        elements: str
+        default: []
       health_agent_report_packages:
         description: Packages whose version the report shows when they are installed.
         type: list

@@ -17,6 +17,11 @@ ACTIVE = {"active": "active", "sub": "running", "restarts": "0"}
 UNITS = dict.fromkeys(("keepalived.service", "valkey-sentinel.service", "etcd.service"), ACTIVE)
 NO_LINK = {"valkey": {"role": "slave", "master_link_status": "down"}}
 NOT_READY = {"langflow": {"error": "refused"}}
+POOLER, SSO = "langflow-ha-pooler", "langflow-ha-sso"
+
+
+def with_unit(name: str, state: str) -> dict[str, Any]:
+    return {"units": {**UNITS, f"{name}.service": {"active": state}}}
 
 
 def view(
@@ -80,6 +85,42 @@ def test_a_non_streaming_standby_only_warns_while_enough_others_stream() -> None
 def test_the_only_standby_must_stream_even_if_patroni_still_calls_it_synchronous() -> None:
     because = view(("running", "running")).verdict.because
     assert any(line.startswith("without n1: PostgreSQL: 0 of 2") for line in because)
+
+
+@pytest.mark.parametrize(
+    ("unit", "stopped_on", "because"),
+    [
+        (POOLER, "n1", ("now: PgBouncer is not running on n1",)),
+        (POOLER, "n2", ("without n1: PgBouncer is not running on n2",)),
+        (POOLER, "n3", ()),
+        (SSO, "n1", ("now: oauth2-proxy is not running on n1",)),
+        (SSO, "n3", ("without n1: oauth2-proxy is not running on n3",)),
+        (SSO, "n2 n3", ("without n1: oauth2-proxy is not running on n2, n3",)),
+    ],
+)
+def test_a_stopped_pooler_or_sign_on_proxy_fails_the_verdict_where_it_is_needed(
+    unit: str, stopped_on: str, because: tuple[str, ...]
+) -> None:
+    verdict = view(**dict.fromkeys(stopped_on.split(), with_unit(unit, "inactive"))).verdict
+    assert tuple(line.partition(", so ")[0] for line in verdict.because) == because
+    advised = [w.partition(":")[0] for w in verdict.warnings if f"`systemctl start {unit}`" in w]
+    assert advised == stopped_on.split()
+
+
+@pytest.mark.parametrize("unit", [POOLER, SSO])
+@pytest.mark.parametrize(
+    ("state", "runs"),
+    [("active", True), ("reloading", True), ("activating", False), ("failed", False)],
+)
+def test_a_daemon_counts_while_it_reloads_but_not_between_restarts(
+    unit: str, state: str, runs: bool
+) -> None:
+    assert view(n2=with_unit(unit, state)).verdict.can_fail_over is runs
+
+
+def test_a_balancer_that_cannot_take_the_vip_needs_no_sign_on_proxy() -> None:
+    unfit = {**with_unit(SSO, "inactive"), "agent": {"standing": "unfit"}}
+    assert view(n3=unfit).verdict.can_fail_over
 
 
 def test_reinit_is_not_advised_while_there_is_no_primary() -> None:

@@ -4,7 +4,9 @@ from pathlib import Path
 
 import pytest
 import yaml
+from jinja2.nativetypes import NativeEnvironment
 from langflow_ha import ROOT
+from langflow_ha.node.cluster_status.report import POOLER_UNIT, SSO_UNIT
 from langflow_ha.node.health_agent.config import parse
 from langflow_ha.node.health_agent.report import collect
 
@@ -42,3 +44,16 @@ def test_the_report_covers_the_valkey_units_of_every_debian_release() -> None:
     names = [flavour["name"] for flavour in valkey["__valkey_flavours"].values()]
     wanted = {f"{name}-{part}.service" for name in names for part in ("server", "sentinel")}
     assert wanted <= set(defaults["health_agent_report_units"])
+
+
+@pytest.mark.parametrize(
+    ("pgbouncer", "sso", "units"),
+    [(True, False, [POOLER_UNIT]), (False, True, [SSO_UNIT]), (False, False, [])],
+)
+def test_the_unit_of_a_feature_is_reported_only_while_the_feature_is_on(
+    pgbouncer: bool, sso: bool, units: list[str]
+) -> None:
+    wiring = yaml.safe_load((ROOT / "playbooks/group_vars/all/health.yml").read_text("utf-8"))
+    template = NativeEnvironment().from_string(wiring["health_agent_report_feature_units"])
+    groups = {"postgresql": True, "balancer": True}
+    assert template.render(__pgbouncer=pgbouncer, __sso=sso, __is=groups) == units

@@ -71,12 +71,18 @@ def _tenants(everybody: Nodes, alive: Nodes) -> Iterator[str]:
 
 
 def _balancer(members: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:
-    if not any(
-        n.standing in ("fit", "") and n.keepalived is not False and not n.certificate_expired
+    candidates = [
+        n
         for n in alive
-    ):
+        if n.standing in ("fit", "") and n.keepalived is not False and not n.certificate_expired
+    ]
+    if not candidates:
         reasons = "; ".join(f"{n.name}: {n.standing_reason}" for n in members if n.standing_reason)
         yield "no balancer that can take the VIP" + (f" ({reasons})" if reasons else "")
+    # Keepalived ignores oauth2-proxy, so any candidate may get the VIP.
+    owners = [n for n in alive if n.holds_vip] or candidates
+    if stopped := [n for n in owners if n.sso is False]:
+        yield f"oauth2-proxy is not running on {_names(stopped)}, so single sign-on fails when the VIP is there"
 
 
 def _langflow(members: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:
@@ -92,11 +98,15 @@ def _langflow(members: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:
 
 def _postgresql(members: Nodes, alive: Nodes, lost: Nodes) -> Iterator[str]:
     successors = [n for n in alive if n.postgresql == "replica" and n.synchronous]
-    if not any(n.postgresql == "primary" for n in alive):
+    primaries = [n for n in alive if n.postgresql == "primary"]
+    if not primaries:
         if not successors:
             yield "no primary and no synchronous standby of PostgreSQL"
             return
         yield from _vetoed(members, successors)
+    # Patroni ignores PgBouncer, so any successor may be promoted.
+    if stopped := [n for n in primaries or successors if n.pooler is False]:
+        yield f"PgBouncer is not running on {_names(stopped)}, so LangFlow has no database when the primary is there"
     yield from _copies(members, alive, lost)
 
 

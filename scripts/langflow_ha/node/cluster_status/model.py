@@ -142,6 +142,8 @@ class NodeStatus:
     """Why the health agent considers the node not fit."""
     keepalived: bool | None = None
     """Keepalived is running. Without it, even a healthy node cannot take the VIP."""
+    sso: bool | None = None
+    """oauth2-proxy is running. None without single sign-on."""
     weight: int | None = None
     traffic: str = ""
     """State of this node's LangFlow in the balancers: UP, DRAIN, MAINT, DOWN."""
@@ -167,6 +169,8 @@ class NodeStatus:
     """The names of the cluster and of this member, as `patronictl` takes them."""
     patroni_paused: bool = False
     """This node reports that Patroni is paused, which applies to the whole cluster."""
+    pooler: bool | None = None
+    """PgBouncer is running. None if the site does not use it."""
     etcd: bool | None = None
     etcd_alarm: str = ""
     """`NOSPACE` or `CORRUPT`. An alarm applies to the whole cluster."""

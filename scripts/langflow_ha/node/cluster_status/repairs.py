@@ -23,7 +23,13 @@ def repairs(node: NodeStatus, nodes: Sequence[NodeStatus]) -> list[str]:
         *_postgresql(node, nodes),
         *_etcd(node, nodes),
         *_valkey(node, nodes),
+        *([_start("PgBouncer", "langflow-ha-pooler")] if node.pooler is False else []),
+        *([_start("oauth2-proxy", "langflow-ha-sso")] if node.sso is False else []),
     ]
+
+
+def _start(daemon: str, unit: str) -> str:
+    return f"{daemon} is not running. There, run `systemctl start {unit}`. If it stops again, see `journalctl -u {unit}`"
 
 
 def _langflow(node: NodeStatus, nodes: Sequence[NodeStatus]) -> Iterator[str]:

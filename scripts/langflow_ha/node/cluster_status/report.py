@@ -29,6 +29,8 @@ SENTINEL_UNITS = ("valkey-sentinel.service", "redis-sentinel.service")
 LANGFLOW_UNIT = "langflow.service"
 KEEPALIVED_UNIT = "keepalived.service"
 ETCD_UNIT = "etcd.service"
+POOLER_UNIT = "langflow-ha-pooler.service"
+SSO_UNIT = "langflow-ha-sso.service"
 VALKEY_FULL = 0.98
 """Share of `maxmemory` that counts as full. Valkey refuses a write that does not fit, so its use stays just below the limit."""
 DRILL_KEYS = {"drill", "kind", "budget", "success", "skipped", "lost_writes", "last_run_timestamp"}
@@ -93,6 +95,11 @@ def _valkey_full(info: Mapping[str, Any]) -> bool:
     used = int(info.get("used_memory", 0)) - int(info.get("mem_not_counted_for_evict", 0))
     refuses = info.get("role") == "master" and info.get("maxmemory_policy") == "noeviction"
     return refuses and 0 < limit * VALKEY_FULL <= used
+
+
+def _running(units: Mapping[str, Any], name: str) -> bool | None:
+    """Return whether a unit runs, or None if the report does not list it."""
+    return units[name].get("active") in ("active", "reloading") if name in units else None
 
 
 def _crashing(unit: Mapping[str, Any]) -> bool:
@@ -261,6 +268,7 @@ def node_status(
         standing=str(agent.get("standing", "")) or ("unknown" if "balancer" in groups else ""),
         standing_reason=", ".join(agent.get("reasons", ())),
         keepalived=runs if "balancer" in groups else None,
+        sso=_running(units, SSO_UNIT),
         weight=agent.get("weight"),
         traffic=traffic_state,
         declined=str(agent.get("agent_check", "")).startswith("down"),
@@ -271,6 +279,7 @@ def node_status(
         langflow_restarts=int(_section(units, LANGFLOW_UNIT).get("restarts", 0)),
         canary=agent.get("canary_weight"),
         **(_patroni(name, report) if "postgresql" in groups else {}),
+        pooler=_running(units, POOLER_UNIT),
         etcd=(str(etcd.get("health", "false")).lower() == "true") if "etcd" in groups else None,
         etcd_alarm=reason.removeprefix("ALARM ") if reason.startswith("ALARM ") else "",
         etcd_crashing=_crashing(_section(units, ETCD_UNIT)),
