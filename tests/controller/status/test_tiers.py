@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 from typing import Any
 
 import pytest
@@ -71,9 +72,8 @@ def test_a_non_streaming_asynchronous_standby_fails_the_verdict(state: str) -> N
         "PostgreSQL: 1 of 3 copies up to date, 2 needed; redundancy is reduced (not streaming: n3)"
     )
     assert verdict.because == (f"without n1: {reason}", f"without n2: {reason}")
-    (warning,) = verdict.warnings
-    assert warning.startswith("n3: redundancy is reduced")
-    assert warning.endswith("patronictl reinit blue n3") is (state not in ("starting", "stopped"))
+    assert verdict.warnings[0].startswith("n3: redundancy is reduced")
+    assert verdict.warnings[-1].endswith("patronictl reinit blue n3")
 
 
 def test_a_non_streaming_standby_only_warns_while_enough_others_stream() -> None:
@@ -125,6 +125,28 @@ def test_a_balancer_that_cannot_take_the_vip_needs_no_sign_on_proxy() -> None:
 
 def test_reinit_is_not_advised_while_there_is_no_primary() -> None:
     assert "reinit" not in " ".join(view(("stopped", "running", "running")).verdict.warnings)
+
+
+@pytest.mark.parametrize(
+    ("states", "patroni", "commands"),
+    [
+        (("running", "streaming", "start failed"), "active", ["patronictl reinit blue n3"]),
+        (("running", "streaming", "stopped"), "inactive", ["systemctl start patroni"]),
+        (("running", "streaming", "creating replica"), "active", []),
+        (("stopped", "running", "start failed"), "active", []),
+        (("stopped", "running", "stopped"), "inactive", []),
+    ],
+)
+def test_a_standby_that_is_down_gets_one_command_while_another_node_leads(
+    states: tuple[str, ...], patroni: str, commands: list[str]
+) -> None:
+    warnings = " ".join(view(states, n3=with_unit("patroni", patroni)).verdict.warnings)
+    assert re.findall(r"(?:patronictl reinit \w+|systemctl start) \w+", warnings) == commands
+
+
+def test_reinit_is_not_advised_for_a_standby_that_a_paused_patroni_leaves_stopped() -> None:
+    paused = {"patroni": {"state": "stopped", "role": "replica", "pause": True}}
+    assert "reinit" not in " ".join(view(n3=paused).verdict.warnings)
 
 
 def test_minio_healing_fails_the_verdict_equally_for_every_node() -> None:

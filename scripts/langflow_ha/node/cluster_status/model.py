@@ -165,6 +165,8 @@ class NodeStatus:
     streaming: bool | None = None
     """The replica receives WAL from the primary. False while it replays the archive or waits for WAL that is gone."""
     lag_bytes: int | None = None
+    patroni: bool | None = None
+    """Patroni is running, whether or not PostgreSQL is."""
     patroni_member: tuple[str, ...] = ()
     """The names of the cluster and of this member, as `patronictl` takes them."""
     patroni_paused: bool = False

@@ -56,12 +56,25 @@ def _postgresql(node: NodeStatus, nodes: Sequence[NodeStatus]) -> Iterator[str]:
     if node.standby_leader:
         if node.streaming is False:
             yield "the standby leader does not stream from the other site (docs/sites.md)"
+        return
     # Without a leader no standby streams, and a standby's data may be the newest.
-    elif node.streaming is False and sum(n.leads for n in nodes) == 1:
-        command = shlex.join(("patronictl", "reinit", *(node.patroni_member or ("SITE", "NODE"))))
+    if "postgresql" not in node.groups or node.leads or sum(n.leads for n in nodes) != 1:
+        return
+    command = shlex.join(("patronictl", "reinit", *(node.patroni_member or ("SITE", "NODE"))))
+    if node.patroni is False:
+        yield _start("Patroni", "patroni")
+    elif node.streaming is False:
         yield (
             f"redundancy is reduced: its PostgreSQL standby does not stream (state: {node.postgresql_state}). "
             f"If it does not catch up by itself, run on a database node: {command}"
+        )
+    # A paused Patroni starts nothing, and "creating replica" is a clone in progress.
+    elif not (
+        node.postgresql or node.patroni_paused or node.postgresql_state == "creating replica"
+    ):
+        yield (
+            f"its PostgreSQL standby is down (state: {node.postgresql_state or 'unknown'}). "
+            f"If it does not start by itself, run on a database node: {command}"
         )
 
 

@@ -29,6 +29,7 @@ SENTINEL_UNITS = ("valkey-sentinel.service", "redis-sentinel.service")
 LANGFLOW_UNIT = "langflow.service"
 KEEPALIVED_UNIT = "keepalived.service"
 ETCD_UNIT = "etcd.service"
+PATRONI_UNIT = "patroni.service"
 POOLER_UNIT = "langflow-ha-pooler.service"
 SSO_UNIT = "langflow-ha-sso.service"
 VALKEY_FULL = 0.98
@@ -279,6 +280,7 @@ def node_status(
         langflow_restarts=int(_section(units, LANGFLOW_UNIT).get("restarts", 0)),
         canary=agent.get("canary_weight"),
         **(_patroni(name, report) if "postgresql" in groups else {}),
+        patroni=_running(units, PATRONI_UNIT),
         pooler=_running(units, POOLER_UNIT),
         etcd=(str(etcd.get("health", "false")).lower() == "true") if "etcd" in groups else None,
         etcd_alarm=reason.removeprefix("ALARM ") if reason.startswith("ALARM ") else "",
