@@ -6,6 +6,7 @@ Ansible does not flush what it writes, so a power cut during a playbook can leav
 
 from __future__ import annotations
 
+import json
 import os
 import subprocess
 import sys
@@ -22,16 +23,48 @@ PATTERNS = (
     "etc/etcd/etcd*.env",
     *(f"etc/systemd/system/{name}*" for name in ("backend-proxy", "langflow", "minio")),
     *("etc/systemd/system/*.d/*langflow-ha*", "etc/systemd/system/minio.service.d/*"),
+    # The share's unit is named after a directory that the operator chooses.
+    "etc/systemd/system/*.mount",
+    *("etc/nfs.conf.d/langflow-ha*", "etc/systemd/journald.conf.d/langflow-ha*"),
+    *("etc/hosts", "etc/cloud/templates/hosts.debian.tmpl"),
+    *("etc/chrony/sources.d/site.sources", "etc/chrony/sources.d/previous.sources"),
+    # The playbook that repairs everything else needs these.
+    *("etc/ansible/facts.d/langflow_ha*", "etc/langflow-ha-daemons"),
+    *("etc/apt/apt.conf.d/*langflow-ha*", "etc/apt/langflow-ha-sources.d/*"),
+    *("etc/apt/sources.list.d/debian.sources", "etc/needrestart/conf.d/langflow-ha*"),
+    "etc/postgresql-common/createcluster.d/langflow-ha*",
+    # The scripts that the units run.
+    *("usr/local/*/langflow-ha*", "usr/local/libexec/backend-proxy*"),
+    *("usr/local/lib/langflow-ha*/**/*", "opt/langflow-ha/bin/*"),
 )
 LARGEST = 1 << 20
 SETTLED_S = 60
 """By this age, the kernel has written a file to disk."""
 
 
-def is_torn(content: bytes, copy: bytes) -> bool:
-    """A file that has lost only whole lines counts as edited."""
-    cut = content != copy and copy.startswith(content) and not content.endswith(b"\n")
-    return cut or b"\0" in content
+def is_json(content: bytes) -> bool:
+    """Tell whether this is a JSON object or array. A password can be a JSON number by chance."""
+    try:
+        return isinstance(json.loads(content), dict | list)
+    except ValueError:
+        return False
+
+
+def is_invalid(content: bytes, copy: bytes) -> bool:
+    """Tell whether the file has damage that nobody would write on purpose."""
+    return b"\0" in content or (is_json(copy) and not is_json(content))
+
+
+def is_cut(content: bytes, copy: bytes) -> bool:
+    """Tell whether the file ends inside a line. A file that has lost only whole lines counts as edited."""
+    if content == copy or content.endswith(b"\n") or is_json(content):
+        return False
+    return copy.endswith(b"\n") or copy.startswith(content)
+
+
+def aside(copy: Path) -> Path:
+    """Return where the torn version of a file is kept."""
+    return copy.with_name(f"{copy.name}.torn")
 
 
 def files(root: Path) -> Iterator[tuple[Path, Path]]:
@@ -51,17 +84,20 @@ def write(file: Path, content: bytes) -> None:
         os.fsync(stream.fileno())
 
 
-def keep(root: Path, now: float) -> None:
+def keep(root: Path, now: float, booted: float) -> None:
     """Copy the settled text files, and delete the copies of deleted files."""
     found = dict(files(root))
-    for stale in set((root / COPIES).rglob("*")) - set(found.values()):
+    for stale in set((root / COPIES).rglob("*")) - {*found.values(), *map(aside, found.values())}:
         if stale.is_file():
             stale.unlink()
     for file, copy in found.items():
-        content = file.read_bytes()
-        if b"\0" in content or now - file.stat().st_ctime < SETTLED_S:
+        content, changed = file.read_bytes(), file.stat().st_ctime
+        old = copy.read_bytes() if copy.exists() else b""
+        # No power cut has torn what was written since the boot, such as a certificate without a last newline.
+        torn = is_invalid(content, old) or (changed < booted and is_cut(content, old))
+        if torn or now - changed < SETTLED_S:
             continue
-        if not copy.exists() or copy.read_bytes() != content:
+        if not copy.exists() or old != content:
             copy.parent.mkdir(parents=True, exist_ok=True)
             write(new := root / COPIES / "new", content)
             new.rename(copy)
@@ -71,16 +107,26 @@ def restore(root: Path) -> list[Path]:
     """Restore the torn files, and return them."""
     restored = []
     for file, copy in files(root):
-        if copy.exists() and is_torn(file.read_bytes(), content := copy.read_bytes()):
-            write(file, content)
-            restored.append(file)
-            print(f"{file} was torn and is restored from a copy, which may be older. Run site.yml.")
+        if not copy.exists():
+            continue
+        try:
+            content, old = file.read_bytes(), copy.read_bytes()
+            if is_invalid(content, old) or is_cut(content, old):
+                write(aside(copy), content)
+                write(file, old)
+                restored.append(file)
+                print(
+                    f"{file} was torn and is restored from a copy, which may be older. Run site.yml."
+                )
+                print(f"The torn file is kept as {aside(copy)}.")
+        except OSError as error:
+            print(f"{file} is not restored: {error}")
     return restored
 
 
 if __name__ == "__main__":
     if sys.argv[1:] == ["keep"]:
-        keep(Path("/"), time.time())
+        keep(Path("/"), time.time(), time.time() - time.clock_gettime(time.CLOCK_BOOTTIME))
     elif sys.argv[1:] != ["restore"]:
         sys.exit(__doc__)
     elif any("systemd" in file.parts for file in restore(Path("/"))):
