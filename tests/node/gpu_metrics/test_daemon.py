@@ -86,3 +86,17 @@ def test_the_daemon_writes_valid_metrics_and_exits_on_sigterm(tmp_path: Path) ->
         assert daemon.wait(10) == 0
     finally:
         daemon.kill()
+
+
+@pytest.mark.parametrize(("length", "zeros"), [(0, 0), (20, 0), (0, 512), (20, 512), (None, 512)])
+def test_torn_known_cards_are_kept_aside_and_learned_again(
+    tmp_path: Path, length: int | None, zeros: int
+) -> None:
+    textfile, memory = tmp_path / "gpu.prom", tmp_path / "cards.json"
+    Recorder(lambda: parse(said(T4, CONSUMER)), textfile, memory).record()
+    memory.write_bytes(torn := memory.read_bytes()[:length] + bytes(zeros))
+    status = Recorder(lambda: parse(said(T4)), textfile, memory).record()
+    aside = [file.read_bytes() for file in tmp_path.glob("*.damaged")]
+    assert (status, aside) == (
+        ("1 of 2 cards answer", []) if length is None else ("1 of 1 cards answer", [torn])
+    )

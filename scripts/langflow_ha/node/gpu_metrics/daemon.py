@@ -11,6 +11,7 @@ from pathlib import Path
 
 from langflow_ha.node.gpu_metrics.cards import Answer, Card, learn, lines
 from langflow_ha.node.gpu_metrics.smi import Smi, UnansweredError
+from langflow_ha.node.runtime import strict
 from langflow_ha.node.runtime.clock import boottime
 from langflow_ha.node.runtime.files import write_atomically
 from langflow_ha.node.runtime.loop import Loop
@@ -23,6 +24,17 @@ _PULSE = 5.0
 _TICK = 1.0
 
 
+def _known_cards(memory: Path) -> list[Card]:
+    try:
+        return list(strict.build(tuple[Card, ...], strict.read_json(memory)))
+    except FileNotFoundError:
+        return []
+    except strict.ConfigError:
+        aside = memory.replace(f"{memory}.damaged")
+        print(f"The list of known cards is damaged and is kept as {aside}.", flush=True)
+        return []
+
+
 class Recorder:
     """A metrics writer that saves the known cards, so that a missing card is still reported after a reboot."""
 
@@ -30,9 +42,7 @@ class Recorder:
         self._ask = ask
         self._textfile = textfile
         self._memory = memory
-        self._known = (
-            [Card(**card) for card in json.loads(memory.read_text())] if memory.exists() else []
-        )
+        self._known = _known_cards(memory)
         self._said = ""
 
     def record(self) -> str:
