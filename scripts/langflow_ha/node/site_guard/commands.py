@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import fcntl
 import json
+import sys
+import time
 from contextlib import suppress
 from dataclasses import replace
 
+from langflow_ha.node.runtime import strict
 from langflow_ha.node.site_guard import act, database, gather, keep
 from langflow_ha.node.site_guard.config import RUNTIME, Config
 from langflow_ha.node.site_guard.model import (
@@ -72,6 +75,12 @@ def initialize(config: Config) -> bool:
         peer = None
         with suppress(OSError):
             peer = places[PEER].read_any().record
+        if peer is None and gather.SAVED.exists():
+            # The damaged record may have said that the other site has taken over.
+            raise Refused(
+                f"{gather.SAVED} is damaged, and {config.peer.name} gives no record. Run the playbook again when it answers."
+                f" If {config.peer.name} is lost for good, move the file away first."
+            )
         record = first_record(config, own, peer, has_data=database.inspect(config) is not None)
     if not places[OWN].write(own, record):
         raise Refused("The site's record changed meanwhile. Run the playbook again.")
@@ -147,9 +156,14 @@ def keep_once(config: Config, epoch: int, fork_xid: int) -> str:
     # An interrupted controller can leave the previous command running.
     with (RUNTIME / "keep.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        if keep.report_file(epoch).exists():
-            return keep.report_file(epoch).read_text()
+        report = keep.report_file(epoch)
+        with suppress(FileNotFoundError, strict.ConfigError):
+            return json.dumps(strict.read_json(report))
         _require_stopped(config)
+        if report.exists():
+            # The dumps beside a torn report may be torn too.
+            aside = report.parent.rename(keep.KEPT / f"damaged-{epoch}-{int(time.time())}")
+            print(f"{report} is damaged. That copy is kept as {aside}.", file=sys.stderr)
         return json.dumps(keep.keep(config, epoch, fork_xid))
 
 

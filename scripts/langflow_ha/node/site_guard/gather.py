@@ -10,6 +10,7 @@ import subprocess
 from pathlib import Path
 
 from langflow_ha.node.runtime import strict
+from langflow_ha.node.runtime.files import read_state
 from langflow_ha.node.runtime.http_client import request
 from langflow_ha.node.site_guard.config import STATE, Config
 from langflow_ha.node.site_guard.model import Member, Record, Release
@@ -49,7 +50,7 @@ def release() -> Release | None:
     """Return what LangFlow would run on this node, or None before it is installed."""
     try:
         name = Path("/opt/langflow/current").readlink().name
-        text = Path("/etc/langflow/langflow.env").read_text("utf-8")
+        text = read_state(Path("/etc/langflow/langflow.env"))
     except OSError:
         return None
     values = dict(re.findall(r'^(\w+)="(.*)"$', text, re.MULTILINE))

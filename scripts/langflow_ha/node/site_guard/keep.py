@@ -55,6 +55,8 @@ def keep(config: Config, epoch: int, fork_xid: int) -> dict[str, Any]:
     )
     report = {"directory": str(target), "node": config.node, "rows": rows if fork_xid else None}
     report |= json.loads(files.stdout)
+    # The report allows the rewind, so the copy must be on disk first.
+    subprocess.run(["sync", "--file-system", target], check=True)
     write_atomically(report_file(epoch), json.dumps(report))
     return report
 
