@@ -7,3 +7,4 @@ __prometheus_salt: "$2b$10${{ ((prometheus_site ~ prometheus_node_name ~ 'promet
 __prometheus_drop_torn_chunks: >-
   /bin/sh -c 'for f in DATA/chunks_head/0*; do od -An -tx1 -N8 "$$f" 2>/dev/null | grep -q "01 30 bc 91 .. .. .. .."
   || rm -fv DATA/chunks_head/0*; done'
+__prometheus_repair: /usr/local/sbin/langflow-ha-prometheus-repair
