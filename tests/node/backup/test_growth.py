@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import itertools
 import json
 import shutil
 from collections.abc import Callable
@@ -11,6 +12,7 @@ from typing import Any
 
 import pytest
 from langflow_ha.node.backup import (
+    checksums,
     cli,
     create,
     decide,
@@ -58,6 +60,62 @@ def test_output_is_passed_on_in_whole_lines() -> None:
     script = "cat; printf half; echo lost >&2; exit 2"
     done = shell.run(["sh", "-c", script], stdin="a\u2028b\nc\n", each_line=lines.append)
     assert (lines, done) == (["a\u2028b", "c"], Done(2, "", "lost\n"))
+
+
+def test_an_export_fetches_each_flow_with_its_own_statement(tmp_path: Path) -> None:
+    scripts: list[str] = []
+
+    def psql(_: Any, *, stdin: str, **__: Any) -> Done:
+        scripts.append(stdin)
+        return Done(0, "", "")
+
+    sources.export_flows(Server("/run", 5432, "langflow", psql), "langflow", tmp_path, "1")
+    (script,) = scripts
+    assert "statement_timeout = '600s'" in script
+    assert "SELECT 'FETCH streamed' FROM" in script
+
+
+@pytest.mark.parametrize(
+    ("archived", "target_code", "commands"),
+    [
+        pytest.param([*"123456789", ""], 0, ["poll"] * 10 + ["backup"], id="progress"),
+        pytest.param(["1"] * 10, 0, ["poll"] * 3 + ["backup"], id="stalled archiver"),
+        pytest.param(["1"] * 10, 49, [], id="dead target"),
+    ],
+)
+def test_a_database_backup_waits_only_while_the_archiver_makes_progress(
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    archived: list[str],
+    target_code: int,
+    commands: list[str],
+) -> None:
+    counts, seen = iter(archived), []
+    clock = itertools.count(step=checksums.ARCHIVE_S * 0.6)
+    fake_time = SimpleNamespace(monotonic=lambda: next(clock), sleep=lambda _: None)
+    monkeypatch.setattr(checksums, "time", fake_time)
+
+    def run(argv: Any, *, stdin: str = "", **_: Any) -> Done:
+        if "pg_stat_archiver" in stdin:
+            seen.append("poll")
+            return Done(0, next(counts), "")
+        if "backup" in argv:
+            seen.append("backup")
+            return Done(1, "", "pgBackRest's reason")
+        return Done(target_code, "[]", "pgBackRest's reason") if "info" in argv else Done(0, "", "")
+
+    with pytest.raises(BackupError, match="pgBackRest's reason"):
+        create.make(Catalog(configured(tmp_path), run), "full")
+    assert seen == commands
+
+
+def test_rclone_does_not_hold_the_listing_of_the_bucket_in_memory(tmp_path: Path) -> None:
+    run = FakeRun()
+    files = sources.Files(configured(tmp_path), run)
+    files.gather()
+    files.put_back()
+    assert [argv[2] for argv in run.asked] == ["size", "sync", "copy"]
+    assert "fast-list" not in str([run.asked, run.environments]).lower().replace("_", "-")
 
 
 def test_an_interrupted_export_deletes_no_flow(tmp_path: Path) -> None:

@@ -46,7 +46,7 @@ class Script:
         self.scripts.append(script)
         return self.answers.pop(0)
 
-    def stream(self, query: str, name: str, each_row: Callable[[str], None], limit_s: int) -> None:
+    def stream(self, query: str, name: str, each_row: Callable[[str], None]) -> None:
         for row in self.lines(query, name):
             each_row(row)
 

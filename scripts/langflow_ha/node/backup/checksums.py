@@ -53,6 +53,11 @@ ARCHIVES = """
 SELECT 1 FROM pg_stat_archiver
 WHERE NOT pg_is_in_recovery() AND last_archived_time > coalesce(last_failed_time, '-infinity')
 """
+BACKLOG = """
+SELECT archived_count FROM pg_stat_archiver
+WHERE EXISTS (SELECT FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready')
+"""
+"""Prints the number of archived files, or nothing if no file waits for the archiver."""
 ARCHIVE_S = 180.0
 """How long to wait for an archiver that makes no progress."""
 POLL_S = 1.0
@@ -161,6 +166,21 @@ def _archived(server: Server) -> None:
     raise BackupError(
         f"WAL segment {segment} was not archived, nor any other for {ARCHIVE_S:.0f} s: `langflow-ha-backup check` says why"
     )
+
+
+def await_backlog(server: Server) -> None:
+    """Wait until no WAL waits for the archiver, because pgBackRest's `archive-timeout` ignores progress.
+
+    A stalled archiver ends the wait without an error, so that pgBackRest names the cause.
+    """
+    seen: list[str] = []
+    until = 0.0
+    while archived := server.lines(BACKLOG):
+        if archived != seen:
+            seen, until = archived, time.monotonic() + ARCHIVE_S
+        elif time.monotonic() > until:
+            return
+        time.sleep(POLL_S)
 
 
 def mark(server: Server, point: str) -> None:

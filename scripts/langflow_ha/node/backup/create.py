@@ -6,10 +6,10 @@ import shutil
 import sys
 from pathlib import Path
 
-from langflow_ha.node.backup import decide
+from langflow_ha.node.backup import checksums, decide
 from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.model import PER_TENANT, BackupError, Kind, LockedError
-from langflow_ha.node.backup.postgres import TENANT_QUERY_S, Server, live
+from langflow_ha.node.backup.postgres import Server, live
 from langflow_ha.node.backup.repository import backups
 from langflow_ha.node.backup.sources import Files, export_flows, local_copy
 
@@ -52,10 +52,9 @@ def _snapshot(catalog: Catalog, kind: Kind) -> str:
         Files(config, catalog.run).gather()
         description = "files"
     elif kind is Kind.FLOWS:
-        limit_s = TENANT_QUERY_S if config.tenant else 0
         server = live(config.database, catalog.run)
         number = export_flows(
-            server, config.database.application, directory, config.langflow_version, limit_s
+            server, config.database.application, directory, config.langflow_version
         )
         description = f"{number} flows"
     else:
@@ -102,6 +101,9 @@ def start(catalog: Catalog, job: str) -> None:
 def _database(catalog: Catalog, type_: str, *options: str) -> str:
     config = catalog.config
     server = live(config.database, catalog.run)
+    # Fails at once if the target is dead, instead of waiting for an archiver that cannot reach it.
+    catalog.repository.info()
+    checksums.await_backlog(server)
     notes = {"langflow-version": config.langflow_version}
     if schema := _schema(server, config.database.application):
         notes["langflow-schema"] = schema

@@ -26,8 +26,16 @@ LAST_FREE = 256 * 2**20
 POLL_S = 0.5
 OWN = "postgres"
 """The maintenance database, in which applications cannot create objects."""
-TENANT_QUERY_S = 600
-"""Limits a query in a tenant's database, where the tenant's locks could otherwise hold up the work for all others."""
+QUERY_S = 600
+"""Limits a statement in an application's database, where one tenant's locks could otherwise hold up the work for all others."""
+STREAM = """
+SET statement_timeout = '{limit_s}s';
+SET idle_in_transaction_session_timeout = 0;
+BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;
+DECLARE streamed NO SCROLL CURSOR FOR {query};
+SELECT 'FETCH streamed' FROM ({query}) counted \\gexec
+"""
+"""One statement for each row, so that the timeout applies to a row. From psql 17 on, FETCH_COUNT runs a single statement."""
 NOT_YET = "not accepting connections"
 HBA = "pg_hba.scratch.conf"
 RECOVERY = re.compile(
@@ -113,11 +121,9 @@ class Server:
         # Not splitlines(): user text may contain Unicode line separators.
         return [line for line in done.out.split("\n") if line]
 
-    def stream(
-        self, query: str, name: str, each_row: Callable[[str], None], limit_s: int = 0
-    ) -> None:
-        """Pass the rows of a query to `each_row` as they arrive, for at most `limit_s` (0: no limit); raises BackupError like `lines`."""
-        script = f"SET statement_timeout = {limit_s * 1000};\n\\set FETCH_COUNT 1\n{query}"
+    def stream(self, query: str, name: str, each_row: Callable[[str], None]) -> None:
+        """Pass the rows of a query to `each_row` as they arrive; raises BackupError like `lines`, or if a row takes over `QUERY_S`."""
+        script = STREAM.format(limit_s=QUERY_S, query=query)
         done = self.run(self.command(name), user=USER, stdin=script, each_line=each_row)
         if done.code:
             raise BackupError(f"database {name}: {done.reason}")

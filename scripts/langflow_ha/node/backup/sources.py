@@ -19,7 +19,7 @@ from langflow_ha.node.runtime.files import write_atomically
 
 FLOWS = """
 SELECT to_jsonb(f) || jsonb_build_object('project', p.name, 'user', u.username)
-FROM flow f JOIN "user" u ON u.id = f.user_id LEFT JOIN folder p ON p.id = f.folder_id;
+FROM flow f JOIN "user" u ON u.id = f.user_id LEFT JOIN folder p ON p.id = f.folder_id
 """
 VOLATILE = ("updated_at", "version_token", "last_modified_by")
 """Columns that change even when the flow does not, and would distort comparisons."""
@@ -155,9 +155,7 @@ def flow_path(flow: Mapping[str, Any]) -> str:
     return f"{project.rstrip('-')}/{slug(str(flow['id']))}.json"
 
 
-def export_flows(
-    server: Server, database: str, directory: Path, version: str, limit_s: int = 0
-) -> int:
+def export_flows(server: Server, database: str, directory: Path, version: str) -> int:
     """Export every user's flows to one file each, delete obsolete files, and return the number of flows.
 
     Each file records the LangFlow `version`. The flows come from the database, because LangFlow's API (1.13) shows each user, even the superuser,
@@ -178,7 +176,7 @@ def export_flows(
             path.parent.mkdir(mode=0o700, exist_ok=True)
             write_atomically(path, text, mode=0o600)
 
-    server.stream(FLOWS, database, export, limit_s)
+    server.stream(FLOWS, database, export)
     for file in _files(directory):
         if file not in expected:
             Path(file).unlink()

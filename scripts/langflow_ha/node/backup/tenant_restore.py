@@ -20,7 +20,7 @@ from langflow_ha.node.backup import disk_space, metrics, restore
 from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.config import Tenant
 from langflow_ha.node.backup.model import BackupError
-from langflow_ha.node.backup.postgres import OWN, TENANT_QUERY_S, Scratch, Server, cleared, live
+from langflow_ha.node.backup.postgres import OWN, QUERY_S, Scratch, Server, cleared, live
 from langflow_ha.node.backup.repository import USER
 
 STAGED = "_staged_restore"
@@ -48,7 +48,7 @@ def unreadable(server: Server, tenants: Sequence[Tenant]) -> list[str]:
         owner = replace(server, login=tenant.role)
         queries = {tenant.database: "SELECT count(*) FROM flow", tenant.vector_database: "SELECT 1"}
         for name, query in queries.items():
-            done = owner.psql(f"SET statement_timeout = '{TENANT_QUERY_S}s'; {query}", name)
+            done = owner.psql(f"SET statement_timeout = '{QUERY_S}s'; {query}", name)
             if done.code:
                 found.append(f"{name} of tenant {tenant.name} cannot be read: {done.reason}")
     return found
