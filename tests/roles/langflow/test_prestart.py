@@ -230,6 +230,7 @@ def test_knows_schema_exit_code_depends_only_on_the_schema(
     [
         ("schema", "/opt/langflow/current/venv/bin/python -I {lib}/langflow_prestart.py --show-schema"),
         ("--release /r knows-schema", "/r/venv/bin/python -I {lib}/langflow_prestart.py --knows-schema"),
+        ("--release /r --environment /other --limit-memory migration", "/r/venv/bin/langflow migration"),
         ("--release /r migration", "/r/venv/bin/langflow migration"),
         ("--release /r --environment /other script x.py", "/r/venv/bin/python -I x.py"),
     ],
@@ -240,6 +241,8 @@ def test_langflow_admin_runs_the_command_in_the_requested_release(
     stub = tmp_path / "systemd-run"
     stub.write_text('#!/bin/sh\necho "$@"\n')
     stub.chmod(0o755)
+    (tmp_path / "systemctl").write_text("#!/bin/sh\necho 4096\n")
+    (tmp_path / "systemctl").chmod(0o755)
     done = subprocess.run(
         [FILES / "langflow-admin", *words.split()],
         env={"PATH": f"{tmp_path}:/usr/bin:/bin"},
@@ -251,3 +254,4 @@ def test_langflow_admin_runs_the_command_in_the_requested_release(
     options, _, command = done.stdout.strip().partition(" -- ")
     assert command == ran.format(lib="/usr/local/lib/langflow-ha")
     assert ("EnvironmentFile=/other" in options) == ("--environment" in words)
+    assert ("MemoryMax=4096" in options) == ("--limit-memory" in words)

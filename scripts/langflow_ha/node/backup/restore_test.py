@@ -123,7 +123,9 @@ def langflows_verdict(catalog: Catalog) -> str | None:
     scratch_address = f"@127.0.0.1:{config.scratch_port}/"
     write_atomically(override, text.replace(live_address, scratch_address), mode=0o600)
     try:
-        done = catalog.run([ADMIN, "--environment", str(override), "check-integrity"])
+        done = catalog.run(
+            [ADMIN, "--environment", str(override), "--limit-memory", "check-integrity"]
+        )
     finally:
         override.unlink()
     output = (done.out + done.error).strip()
