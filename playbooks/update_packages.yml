@@ -15,6 +15,17 @@
 
     - name: Read the cluster status before the node's update
       ansible.builtin.include_tasks: tasks/status.yml
+
+    - name: Wait for a MinIO heal that is still running
+      when: "'still healing' in __cluster_status.stdout and 'health' not in update_packages_accept | default([]) | as_list"
+      block:
+        - name: Wait for the MinIO heal before the update
+          ansible.builtin.include_role:
+            name: minio
+            tasks_from: await_heal
+
+        - name: Read the cluster status after the heal
+          ansible.builtin.include_tasks: tasks/status.yml
   roles:
     - role: update_packages
 
@@ -83,6 +94,12 @@
         - name: Record that the node is back in service
           ansible.builtin.set_fact:
             __update_packages_away: false
+
+        - name: Wait for the MinIO heal
+          ansible.builtin.include_role:
+            name: minio
+            tasks_from: await_heal
+          when: __is.minio
 
         - name: Wait until the cluster can fail over again
           ansible.builtin.include_tasks: tasks/status.yml

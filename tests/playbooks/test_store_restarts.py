@@ -82,3 +82,17 @@ def test_first_deployment_needs_no_confirmation(site: Path) -> None:
     (site / "systemctl").write_text("#!/bin/sh\necho 0\n")
     done = run_playbook("-i", site / "hosts.json", site / "play.yml", path=site)
     assert done.returncode == 0, said(done)
+
+
+@pytest.mark.parametrize(("code", "asked", "passes"), [(0, 2, True), (2, 2, True), (3, 1, False)])
+def test_the_wait_for_the_heal_stops_at_the_first_stalled_member(
+    site: Path, code: int, asked: int, passes: bool
+) -> None:
+    (site / "play.yml").write_text(PLAY.replace("running", "await_heal"))
+    variables = {
+        "minio_heal_hosts": ["same", "memory"],
+        "__minio_heal_command": ["sh", "-c", f"echo $0 >> {site}/asked; exit {code}"],
+    }
+    done = run_playbook("-i", site / "hosts.json", site / "play.yml", "-e", json.dumps(variables))
+    assert (done.returncode == 0) == passes, said(done)
+    assert (site / "asked").read_text().split() == ["await-heal"] * asked

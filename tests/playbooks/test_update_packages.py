@@ -100,6 +100,7 @@ def test_nodes_are_updated_one_at_a_time_with_the_leader_last(nodes: World) -> N
             *AWAIT_HEALTHY,
             *EXIT_MAINTENANCE,
         ),
+        "minio await_heal",
         "verify main",
     ]
     assert calls(nodes, "n1") == [
@@ -117,6 +118,7 @@ def test_nodes_are_updated_one_at_a_time_with_the_leader_last(nodes: World) -> N
             *AWAIT_HEALTHY,
             *EXIT_MAINTENANCE,
         ),
+        "minio await_heal",
         "verify main",
     ]
     last = max(i for i, line in enumerate(nodes.log) if line == "n2 haproxy undrain n2")
@@ -198,7 +200,8 @@ def test_first_failure_stops_the_update_and_the_next_run_resumes_at_that_node(no
     nodes.fails, nodes.healthy, nodes.traffic = "", False, {"n2": "DRAIN"}
     (nodes.path / "log").write_text("")
     out = update(nodes)
-    assert calls(nodes, "n2")[-4:] == EXIT_MAINTENANCE and calls(nodes, "n1") == []
+    assert calls(nodes, "n2")[-5:] == [*EXIT_MAINTENANCE, "minio await_heal"]
+    assert calls(nodes, "n1") == []
     assert "The node gets traffic again. No other node is updated" in out
     assert [line.split()[0] for line in nodes.silences] == ["silence", "lift"]
     assert nodes.code != 0 and not (nodes.path / "out").exists()

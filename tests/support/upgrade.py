@@ -36,7 +36,7 @@ ENTRIES = {
     "valkey": ("hand_over", "restart", "wait"),
     "keepalived": ("locate", "restart", "await"),
     "etcd": ("restart", "await"),
-    "minio": ("restart", "wait", "fill"),
+    "minio": ("restart", "wait", "fill", "await_heal"),
     "backend_proxy": ("restart", "wait"),
     "alertmanager": ("silence", "lift"),
     "flows": ("main",),

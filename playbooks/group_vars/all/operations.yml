@@ -36,6 +36,7 @@ maintenance_status: "{{ __cluster_status.stdout | from_json }}"
 switchover_status: "{{ __cluster_status.stdout | from_json }}"
 # How many times a playbook polls, every 5 s, for the cluster to be able to fail over again after a node returns.
 __patience: 60
+minio_heal_hosts: "{{ groups['minio'] | default([]) }}"
 # Components that a package update may restart, in this order. The role's `restart` tasks run if one of the units uses outdated files.
 # `await` names the tasks that wait until the component is healthy. `after_absence` replaces them if the component was down.
 __parts:

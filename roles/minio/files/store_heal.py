@@ -8,6 +8,7 @@ import fcntl
 import json
 import os
 import re
+import signal
 import subprocess
 import sys
 import time
@@ -32,6 +33,10 @@ PLAIN_NAME = re.compile(r"[\w./-]*\w", re.ASCII)
 CHECK_SECONDS = 10
 SETTLE_SECONDS = 45
 """A member heals only this long after its start. The members need that time to reconnect each other's drives."""
+MOST_ATTEMPTS = 3
+"""A wait for the heal fails after this many failed attempts."""
+STALLED = 3
+"""The exit code when nothing advances."""
 
 Record = dict[str, Any]
 
@@ -129,6 +134,7 @@ def heal_since(since: float, present: Callable[[], bool]) -> None:
                 if not present():
                     raise HealError("a member left during the heal")
                 checked = time.monotonic()
+            watch.touch(watch.PROGRESS)
             yield item
 
     incomplete = 0
@@ -155,6 +161,7 @@ def heal(present: Callable[[], bool]) -> None:
         marked, began = modified(watch.HEALING), time.time()
         if not marked:
             return
+        watch.touch(watch.ATTEMPT)
         heal_since(modified(watch.COMPLETE) - MARGIN, present)
         # A restart of this member renews the marker.
         if not present() or modified(watch.HEALING) != marked:
@@ -225,8 +232,12 @@ def scrub(paths: list[str], scan: str) -> None:
     """Check everything under the paths, or all buckets. Raises HealError if damage remains."""
     with exclusive():
         results = (result for place in paths or buckets() for result in walk(place, scan))
+        damaged = 0
         try:
-            damaged = sum(result in ("incomplete", "unreadable") for result in results)
+            for result in results:
+                # A heal may be waiting for this scrub.
+                watch.touch(watch.PROGRESS)
+                damaged += result in ("incomplete", "unreadable")
         except KeyboardInterrupt:
             for place in paths:
                 stop(place)
@@ -235,9 +246,56 @@ def scrub(paths: list[str], scan: str) -> None:
         raise HealError(f"{damaged} objects could not be repaired; the lines above name them")
 
 
+def exit_when_stalled(seconds: int) -> None:
+    """Exit once nothing has advanced for `seconds`. A signal also ends a wait for the lock or for a hung client."""
+
+    def check(*_: object) -> None:
+        left = int(modified(watch.PROGRESS) + seconds - time.time())
+        if left <= 0:
+            print(
+                f"Healing made no progress for {seconds} s (minio_heal_wait_seconds). See `journalctl -u langflow-ha-store-heal` "
+                f"and `minio-client --config-dir {CLIENT_DIRECTORY} admin info ha`, then run this again.",
+                file=sys.stderr,
+            )
+            sys.exit(STALLED)
+        signal.alarm(left)
+
+    signal.signal(signal.SIGALRM, check)
+    signal.alarm(max(seconds, 1))
+
+
+def await_heal() -> None:
+    """Wait until this member's heal has succeeded. Raises HealError if it keeps failing."""
+    attempts = set()
+    while modified(watch.HEALING):
+        attempts.add(modified(watch.ATTEMPT))
+        # The first may predate this wait, and the last is still running.
+        if len(attempts) > MOST_ATTEMPTS + 1:
+            raise HealError("The heal keeps failing. See `journalctl -u langflow-ha-store-heal`.")
+        time.sleep(1)
+
+
+def await_drives() -> None:
+    """Wait until all drives are online, and MinIO has filled those that were empty."""
+    seen: list[Record] = []
+    while True:
+        (record,) = client("admin", "info", "ha")
+        servers = record.get("info", {}).get("servers") or [{}]
+        # A member that does not answer may list no drives.
+        drives = [drive for server in servers for drive in server.get("drives") or [{}]]
+        if all(drive.get("state") == "ok" and not drive.get("healing") for drive in drives):
+            return
+        counters = [drive["heal_info"] for drive in drives if drive.get("heal_info")]
+        if any(counter not in seen for counter in counters):
+            seen = counters
+            watch.touch(watch.PROGRESS)
+        time.sleep(5)
+
+
 def main() -> None:
     """Run the command line."""
     parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--stall-seconds", type=int, help="fail after this long without progress")
     commands = parser.add_subparsers(dest="command", required=True)
     healing = commands.add_parser("heal", help="heal after an absence that was noticed")
     healing.add_argument("--now", action="store_true", help="try once, even if none was noticed")
@@ -247,7 +305,11 @@ def main() -> None:
     scrubbing.add_argument("--bucket", required=True, help="the bucket that contains the path")
     scrubbing.add_argument("--missing", action="store_true", help="do not verify checksums")
     scrubbing.add_argument("path", nargs="?", help="default: all buckets")
+    commands.add_parser("await-heal", help="wait for this member's heal")
+    commands.add_parser("await-drives", help="wait until all drives are online and filled")
     given = parser.parse_args()
+    if given.stall_seconds is not None:
+        exit_when_stalled(given.stall_seconds)
 
     def present() -> bool:
         return watch.check(given.ca_file, given.members)
@@ -256,6 +318,10 @@ def main() -> None:
         if given.command == "scrub":
             paths = [] if given.path is None else [f"{given.bucket}/{given.path}"]
             scrub(paths, "normal" if given.missing else "deep")
+        elif given.command == "await-heal":
+            await_heal()
+        elif given.command == "await-drives":
+            await_drives()
         elif given.now:
             watch.touch(watch.HEALING)
             heal(present)

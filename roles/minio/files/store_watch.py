@@ -17,6 +17,10 @@ COMPLETE = f"{STATE}/complete"
 """Objects older than this file's mtime have all their parts. The state is in the mtime, which a power cut cannot tear."""
 ERRORS = f"{STATE}/errors"
 """MinIO's count of failed requests to other members at the last check. A torn file only causes one more heal."""
+PROGRESS = f"{STATE}/progress"
+"""Its mtime is when a heal or scrub last advanced."""
+ATTEMPT = f"{STATE}/attempt"
+"""Its mtime is when the last attempt to heal began."""
 TIMEOUT = 8
 
 

@@ -113,7 +113,7 @@ argument_specs:
       minio_heal_wait_seconds:
         type: int
         default: 600
-        description: Seconds that the entry point C(healed) waits for drives that are healing.
+        description: Seconds without progress after which a wait for healing fails. The entry point C(healed) waits this long in total, and only reports.
       minio_found_seconds:
         type: int
         default: 25
@@ -157,6 +157,14 @@ argument_specs:
   fill:
     short_description: Heal objects written while this member was down, and wait until every drive is healed
     options: *options
+  await_heal:
+    short_description: Wait while the members heal, and fail if a heal stalls or keeps failing
+    options:
+      minio_heal_hosts:
+        type: list
+        elements: str
+        required: true
+        description: Inventory names of the members.
   healed:
     short_description: Wait until every drive is healed
     options: *options

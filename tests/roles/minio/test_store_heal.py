@@ -6,6 +6,7 @@ import importlib
 import json
 import sys
 from collections.abc import Iterator
+from contextlib import nullcontext, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
@@ -61,7 +62,7 @@ class Store:
 @pytest.fixture
 def store(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Store:
     """A member that was complete at the time 5000 and has noticed an absence since."""
-    for name in ("HEALING", "COMPLETE", "ERRORS"):
+    for name in ("HEALING", "COMPLETE", "ERRORS", "PROGRESS", "ATTEMPT"):
         monkeypatch.setattr(watch, name, str(tmp_path / name))
     monkeypatch.setattr(heal, "CLIENT_DIRECTORY", str(tmp_path))
     monkeypatch.setattr(heal, "client", Store())
@@ -156,6 +157,57 @@ def test_errors_between_two_checks_count_once() -> None:
     assert list(map(watch.has_new_errors, readings)) == [False, True, False, False, True]
     Path(watch.ERRORS).write_bytes(bytes(512))
     assert [watch.has_new_errors(ERRORS % 3) for _ in range(2)] == [True, False]
+
+
+@pytest.mark.parametrize("work", [lambda: heal.heal(lambda: True), lambda: heal.scrub([], "deep")])
+def test_the_stall_limit_ends_only_a_wait_without_progress(store, monkeypatch, work):
+    alarms, handlers = [], []
+    monkeypatch.setattr(heal.signal, "alarm", alarms.append)
+    monkeypatch.setattr(heal.signal, "signal", lambda _, handler: handlers.append(handler))
+    heal.exit_when_stalled(600)
+    (on_alarm,) = handlers
+    work()
+    on_alarm()
+    assert len(alarms) == 2
+    watch.touch(watch.PROGRESS, 5000)
+    with pytest.raises(SystemExit) as ended:
+        on_alarm()
+    assert ended.value.code == heal.STALLED
+
+
+@pytest.mark.parametrize("failures", [2, 10])
+def test_the_wait_ends_when_the_heal_succeeds_or_keeps_failing(store, monkeypatch, failures):
+    attempts = iter([False] * failures + [True])
+
+    def attempt(_):
+        succeeds = next(attempts)
+        with suppress(heal.HealError):
+            heal.heal(lambda: succeeds)
+        # Attempts in a test can share a timestamp.
+        watch.touch(watch.ATTEMPT, heal.modified(watch.ATTEMPT) + len(store.walked))
+
+    monkeypatch.setattr(heal.time, "sleep", attempt)
+    with pytest.raises(heal.HealError, match="keeps failing") if failures > 2 else nullcontext():
+        heal.await_heal()
+    assert Path(watch.HEALING).exists() == (failures > 2)
+
+
+@pytest.mark.parametrize(("items", "progress"), [([1, 2], True), ([1, 1], False)])
+def test_a_healing_drive_makes_progress_when_its_counters_change(
+    store, monkeypatch, items, progress
+):
+    drives = [{"state": "ok", "healing": True, "heal_info": {"items_healed": n}} for n in items]
+    drives += [{"state": "ok"}]
+    touched = []
+
+    def info(*_):
+        yield {"info": {"servers": [{"endpoint": "me", "drives": [drives.pop(0)]}]}}
+
+    monkeypatch.setattr(heal, "client", info)
+    monkeypatch.setattr(watch, "touch", touched.append)
+    heal.await_drives()
+    assert drives == []
+    assert touched == [watch.PROGRESS] * (1 + progress)
 
 
 WHOLE = json.dumps({"version": "1", "format": "xl"}).encode()
