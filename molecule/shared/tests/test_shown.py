@@ -21,7 +21,7 @@ def test_every_node_was_watched(record: Path, lab: Lab) -> None:
     assert {node.name for node in lab.nodes} <= {p.name for p in (record / shown.RESULTS).iterdir()}
     assert "TASK [" in (record / shown.OUTPUT).read_text("utf-8")
     # Patroni runs only on nodes, so this proves that their processes are recorded.
-    assert b"/usr/bin/patroni" in (record / shown.COMMAND_LINES).read_bytes()
+    assert b"patroni /etc/patroni/config.yml" in (record / shown.COMMAND_LINES).read_bytes()
 
 
 def test_no_secret_was_shown(record: Path, secrets: dict[str, str]) -> None:

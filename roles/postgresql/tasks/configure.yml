@@ -14,7 +14,7 @@
     owner: root
     group: root
     mode: "0755"
-  loop: [patroni-etcd-order, patroni-check-config, patroni-clock-step, patroni-repair-files, patroni-stuck-standby]
+  loop: [patroni, patroni-etcd-order, patroni-check-config, patroni-clock-step, patroni-repair-files, patroni-stuck-standby]
 
 - name: Prepare the parent of a custom PostgreSQL data directory
   ansible.builtin.import_tasks: place.yml
