@@ -1,5 +1,5 @@
 ---
-# Faults of months of running: long absences, damaged files, growing data and second failures.
+# Faults of months of running: growing data, lost WAL and second failures.
 # Not part of `make test`: `make molecule S=longrun`.
 ansible:
   env:

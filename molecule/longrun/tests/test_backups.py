@@ -2,11 +2,7 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Callable
-
-import pytest
-from langflow_ha.dev.lab.model import Lab
 
 On = Callable[..., str]
 WORK = "/var/lib/langflow-ha-backup"
@@ -24,19 +20,6 @@ FROM (SELECT flow AS f FROM flow WHERE length(data::text) >= 180000 ORDER BY len
 """
 
 
-def sql(statement: str) -> str:
-    return f"cd /; runuser -u postgres -- psql -XqAt -d langflow -c {shlex.quote(statement)}"
-
-
-@pytest.fixture
-def primary(lab: Lab, on: On) -> str:
-    names = [node.name for node in lab.nodes if "postgresql" in node.groups]
-    (found,) = (
-        name for name in names if on(name, sql("SELECT pg_is_in_recovery()")).strip() == "f"
-    )
-    return found
-
-
 def run_job(on: On, node: str, job: str) -> str:
     """Run a backup through its unit, after any run that a timer began, and return systemd's result."""
     unit = f"langflow-ha-backup-run@{job}.service"
@@ -47,14 +30,16 @@ def run_job(on: On, node: str, job: str) -> str:
     ).strip()
 
 
-def test_800_flows_of_a_starters_size_are_exported(on: On, primary: str, code: str) -> None:
+def test_800_flows_of_a_starters_size_are_exported(
+    on: On, sql: On, primary: str, code: str
+) -> None:
     exported = f'grep -rlF \'"name": "{code}-\' {WORK}/flows | wc -l'
     try:
-        on(primary, sql(COPY_STARTER.format(code=code)))
+        sql(primary, COPY_STARTER.format(code=code))
         assert run_job(on, primary, "flows") == "success"
         assert int(on(primary, exported)) == FLOWS
     finally:
-        on(primary, sql(f"DELETE FROM flow WHERE name LIKE '{code}-%'"))
+        sql(primary, f"DELETE FROM flow WHERE name LIKE '{code}-%'")
         result = run_job(on, primary, "flows")
     assert (result, int(on(primary, exported))) == ("success", 0)
 

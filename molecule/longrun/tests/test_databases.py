@@ -1,4 +1,4 @@
-"""A standby returns after its WAL is gone, and Valkey starts with a torn append-only file."""
+"""A standby returns after its WAL is gone, the primary outlasts an etcd election, and Valkey starts with a torn append-only file."""
 
 from __future__ import annotations
 
@@ -9,6 +9,16 @@ from lab_fixtures import until
 from lab_valkey import VALKEY, valkey
 
 On = Callable[..., str]
+LEAD_ETCD = """
+set -a; . /etc/etcd/etcdctl.env
+etcdctl move-leader $(etcdctl member list | grep -F "$(sed -n 's/^ETCD_ADVERTISE_CLIENT_URLS=//p' /etc/etcd/etcd.env)" | cut -d, -f1)
+"""
+STALL_DISK = """
+timeout 3.5 strace -f -qq -o /dev/null -e trace=fdatasync -e inject=fdatasync:delay_enter=3s -p $(systemctl show -P MainPID etcd) &
+sleep 0.3
+etcdctl put /test-stall now || true
+wait $! || [ $? = 124 ]
+"""
 PSQL = "cd /; runuser -u postgres -- psql -XAtq"
 
 
@@ -64,6 +74,17 @@ def test_a_standby_whose_wal_is_gone_streams_again(on: On, code: str) -> None:
         if not streams():
             on(primary, f"patronictl reinit --force {scope} {standby}", check=False)
         until(streams, "the standby to stream")
+
+
+def test_the_primary_stays_when_a_slow_disk_costs_etcd_its_leadership(on: On, primary: str) -> None:
+    """The member answers the lease renewal that was waiting with "not a primary lessor"."""
+    on(primary, "apt-get install --yes --no-install-recommends strace")
+    since = on(primary, "date +%s").strip()
+    for _ in range(8):
+        on(primary, f"{LEAD_ETCD}sleep 1{STALL_DISK}sleep 4")
+    journal = on(primary, f"journalctl --sync; journalctl -u patroni --since=@{since}")
+    assert "Demoting self" not in journal
+    assert with_role(on, "Leader") == primary
 
 
 def test_valkey_starts_with_zeros_at_the_end_of_its_append_only_file(on: On, code: str) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Callable
 from uuid import uuid4
 
@@ -14,14 +13,9 @@ OLD = 3000
 
 
 def test_old_traces_are_deleted_and_new_ones_and_messages_stay(
-    site: Site, on: Callable[..., str]
+    site: Site, on: Callable[..., str], sql: Callable[..., str], primary: str
 ) -> None:
-    def sql(node: str, statement: str) -> str:
-        psql = "runuser -u postgres -- psql -XAtq -v ON_ERROR_STOP=1 langflow"
-        return on(node, f"cd /; {psql} -c {shlex.quote(statement)}").strip()
-
     databases = [node.name for node in site.nodes if "postgresql" in node.groups]
-    (primary,) = (node for node in databases if sql(node, "SELECT pg_is_in_recovery()") == "f")
     flow = uuid4()
     counts = f"""
         SELECT (SELECT count(*) FROM trace WHERE flow_id = '{flow}'),

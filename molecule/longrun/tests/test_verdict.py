@@ -1,12 +1,14 @@
-"""The verdict knows Keepalived's FAULT state, and the agent starts with torn state files."""
+"""The verdict knows Keepalived's FAULT state, a full Valkey and etcd's alarms, and the agent starts with torn state files."""
 
 from __future__ import annotations
 
 import json
+import shlex
 from collections.abc import Callable
 from typing import Any
 
 from lab_fixtures import until
+from lab_valkey import valkey
 
 Run = Callable[..., str]
 Status = Callable[[], dict[str, Any]]
@@ -31,6 +33,16 @@ rm /run/agent.json /run/keepalived.conf
 ip link delete users0
 """
 LAST_STATE = "journalctl -u keepalived -n 200 -o cat | grep -o 'Entering [A-Z]* STATE' | tail -n 1"
+ETCD = "set -a; . /etc/etcd/etcdctl.env; "
+RAISE_ALARM = """
+import json, os, ssl, urllib.request
+context = ssl.create_default_context(cafile=os.environ["ETCDCTL_CACERT"])
+context.load_cert_chain(os.environ["ETCDCTL_CERT"], os.environ["ETCDCTL_KEY"])
+url = os.environ["ETCDCTL_ENDPOINTS"].split(",")[0] + "/v3/maintenance/"
+def post(path, **body):
+    return json.load(urllib.request.urlopen(url + path, json.dumps(body).encode(), context=context))
+post("alarm", action="ACTIVATE", alarm="CORRUPT", memberID=post("status")["header"]["member_id"])
+"""
 
 
 def standbys(status: Status) -> list[str]:
@@ -93,3 +105,29 @@ def test_the_agent_starts_with_torn_state_files(on: Run, status: Status) -> None
     finally:
         on(node, f"rm -f {canary}; systemctl start langflow-ha-agent")
         until(lambda: status()["verdict"]["can_fail_over"], "a healthy cluster")
+
+
+def reasons(status: Status) -> str:
+    return " ".join(status()["verdict"]["because"])
+
+
+def test_the_verdict_is_no_while_valkey_is_full(on: Run, status: Status) -> None:
+    standbys(status)
+    (master,) = status()["summary"]["valkey_masters"]
+    limit = valkey(on, master, "config get maxmemory").split()[-1]
+    try:
+        valkey(on, master, "config set maxmemory 1")
+        until(lambda: "Valkey is at its memory limit" in reasons(status), "a no for Valkey", 60)
+    finally:
+        valkey(on, master, f"config set maxmemory {limit}")
+        standbys(status)
+
+
+def test_the_verdict_is_no_while_etcd_has_an_alarm(on: Run, status: Status) -> None:
+    standbys(status)
+    try:
+        on("n1", f"{ETCD}python3 -c {shlex.quote(RAISE_ALARM)}")
+        until(lambda: "etcd has the alarm CORRUPT" in reasons(status), "a no for etcd", 60)
+    finally:
+        on("n1", f"{ETCD}etcdctl alarm disarm")
+        standbys(status)

@@ -86,6 +86,20 @@ async def test_systemd_restarts_a_dead_pgbouncer(user, on, primary):
     assert await run_code(user, "message.text = 'ran'") == "ran"
 
 
+def test_the_verdict_is_no_while_the_standbys_have_no_pgbouncer(site, on, status, primary):
+    standbys = [n.name for n in site.nodes if "postgresql" in n.groups and n.name != primary]
+    until(lambda: status()["verdict"]["can_fail_over"], "a healthy cluster")
+    try:
+        for node in standbys:
+            on(node, "systemctl stop langflow-ha-pooler")
+        reason = f"without {primary}: PgBouncer is not running"
+        until(lambda: reason in str(status()["verdict"]["because"]), "a no for PgBouncer")
+    finally:
+        for node in standbys:
+            on(node, "systemctl start langflow-ha-pooler")
+    until(lambda: status()["verdict"]["can_fail_over"], "a healthy cluster")
+
+
 def test_a_second_run_changes_nothing(playbook):
     assert set(re.findall(r"changed=(\d+)", playbook("site.yml"))) == {"0"}
 

@@ -1,4 +1,4 @@
-"""The rebuild of an etcd member with damaged data. molecule/longrun runs it against a real cluster."""
+"""The rebuild of an etcd member with damaged data. molecule/absence runs it against a real cluster."""
 
 from __future__ import annotations
 

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import re
 import shlex
-import subprocess
 
 import pytest
 from lab_code import run_code
 from lab_commands import run
 from lab_fixtures import until
-from lab_user import lab_name
 from lab_valkey import VALKEY, valkey
 from langflow_ha.dev.demo.steps import tool
 
@@ -34,31 +32,8 @@ for number in range(1, {WRITES} + 1):
 FLOOD = "for _ = 1, 32 do redis.call('set', KEYS[1], string.rep('x', 1048576), 'ex', 60) end"
 
 
-@pytest.fixture
-def node(status):
-    """A node that leads nothing. The cluster can fail over before and after the test."""
-
-    def healthy():
-        found = status()
-        return found if found["verdict"]["can_fail_over"] else None
-
-    nodes = until(healthy, "a healthy cluster")["nodes"]
-    yield min(nodes, key=lambda n: (n["postgresql"] == "primary", n["valkey"] == "master"))["name"]
-    until(healthy, "a healthy cluster", 300)
-
-
 def other_than(node):
     return "n2" if node == "n1" else "n1"
-
-
-def advice(status, node, fault):
-    """Wait for the warning about this fault, and return it."""
-
-    def look():
-        warnings = status()["verdict"]["warnings"]
-        return next((w for w in warnings if w.startswith(f"{node}: ") and fault in w), "")
-
-    return until(look, f"status to say of {node}: {fault}", 300)
 
 
 def etcd_has(on, node, key):
@@ -83,7 +58,7 @@ def test_etcd_catches_up_from_a_snapshot(on, node, code):
 
 
 def test_a_damaged_etcd_rebuilds_itself_once_and_then_as_status_says(
-    on, status, playbook, node, code
+    on, status, advice, playbook, node, code
 ):
     on(other_than(node), f"{LOCAL_ETCD}etcdctl put {code} kept")
     data = "/var/lib/etcd/langflow-ha"
@@ -94,12 +69,23 @@ def test_a_damaged_etcd_rebuilds_itself_once_and_then_as_status_says(
     assert on(node, f"stat -c %s {data}/member.damaged/snap/db").strip() == "9000"
 
     on(node, damage)
-    assert "move its data directory" in advice(status, node, "etcd does not start")
+    assert "move its data directory" in advice(node, "etcd does not start")
     assert not status()["verdict"]["can_fail_over"]
     on(node, f"systemctl stop etcd; mv {data} /var/lib/etcd/{code}")
     playbook("site.yml")
 
     assert etcd_has(on, node, code) == "kept"
+
+
+def test_a_standby_with_a_torn_control_file_is_repaired_as_status_says(on, advice, node):
+    on(node, "systemctl stop patroni; truncate -s 9 /var/lib/postgresql/*/*/global/pg_control")
+
+    on(node, re.findall("`(.*?)`", advice(node, "Patroni is not running"))[0])
+    command = advice(node, "its PostgreSQL standby is down").rpartition("database node: ")[2]
+    on(node, f"echo y | {command}")
+
+    receiver = 'cd /; runuser -u postgres -- psql -XAtc "SELECT status FROM pg_stat_wal_receiver"'
+    until(lambda: on(node, receiver, check=False).strip() == "streaming", "the new clone")
 
 
 def test_a_valkey_master_that_missed_a_failover_returns_as_a_replica(on, status, node, code):
@@ -124,7 +110,7 @@ def test_a_valkey_master_that_missed_a_failover_returns_as_a_replica(on, status,
 
 @pytest.mark.anyio
 async def test_a_node_that_missed_a_rotation_is_repaired_as_status_says(
-    site, on, status, playbook, user, node
+    site, on, status, advice, power, playbook, user, node
 ):
     """rotate_secrets.yml needs all nodes, so a node misses it by being reverted to a VM snapshot."""
     files = f"/etc/langflow* /etc/patroni /etc/$(basename {VALKEY}) {VALKEY}/*.conf"
@@ -133,19 +119,18 @@ async def test_a_node_that_missed_a_rotation_is_repaired_as_status_says(
     playbook("rotate_secrets.yml")
     units = f"langflow $(basename {VALKEY})-sentinel $(basename {VALKEY})-server"
     on(node, f"systemctl stop {units}; tar -xPf /root/snapshot.tar; rm /root/snapshot.tar")
-    for action in ("power-off", "power-on"):
-        subprocess.run([tool("langflow-ha"), "lab", action, "--name", lab_name(), node], check=True)
+    power(node, "off", "on")
 
-    assert "Run playbooks/site.yml" in advice(status, node, "rejects LangFlow's password")
+    assert "Run playbooks/site.yml" in advice(node, "rejects LangFlow's password")
     assert not status()["verdict"]["can_fail_over"]
-    (command,) = re.findall("`(.*)`", advice(status, node, "Valkey has an outdated password"))
+    (command,) = re.findall("`(.*)`", advice(node, "Valkey has an outdated password"))
     on(node, command)
     playbook("site.yml")
 
     assert await run_code(user.on(node), "pass", "back") == "back"
 
 
-def test_a_node_boots_with_torn_configuration_files(on, node):
+def test_a_node_boots_with_torn_configuration_files(on, power, node):
     cut = "/etc/patroni/config.yml /etc/langflow/langflow.env /etc/minio/minio.env"
     empty = "/etc/langflow-ha/firewall.nft /etc/systemd/system/langflow-ha-agent.service"
     padded = "/etc/etcd/etcd.env /etc/haproxy/haproxy.cfg /etc/langflow-ha/tls/node.crt"
@@ -157,8 +142,7 @@ def test_a_node_boots_with_torn_configuration_files(on, node):
     before = on(node, f"sha256sum {files}; stat -c '%U %G %a' {files}")
 
     on(node, f"truncate -s 20 {cut}; truncate -s 0 {empty}; truncate -s +512 {padded}")
-    for action in ("power-off", "power-on"):
-        subprocess.run([tool("langflow-ha"), "lab", action, "--name", lab_name(), node], check=True)
+    power(node, "off", "on")
 
     units = "langflow-ha-agent etcd patroni haproxy minio langflow"
     until(
