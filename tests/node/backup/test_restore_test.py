@@ -48,7 +48,7 @@ def test_the_integrity_check_runs_against_the_scratch_server(
 
     def run(argv: Sequence[str], **_: Any) -> Done:
         environments.append(Path(argv[2]).read_text())
-        assert list(argv[3:]) == ["--limit-memory", "check-integrity"]
+        assert list(argv[3:]) == ["--low-priority", "check-integrity"]
         return answer
 
     assert langflows_verdict(Catalog(configured(tmp_path), run)) == verdict

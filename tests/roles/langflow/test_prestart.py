@@ -230,7 +230,7 @@ def test_knows_schema_exit_code_depends_only_on_the_schema(
     [
         ("schema", "/opt/langflow/current/venv/bin/python -I {lib}/langflow_prestart.py --show-schema"),
         ("--release /r knows-schema", "/r/venv/bin/python -I {lib}/langflow_prestart.py --knows-schema"),
-        ("--release /r --environment /other --limit-memory migration", "/r/venv/bin/langflow migration"),
+        ("--release /r --environment /other --low-priority migration", "/r/venv/bin/langflow migration"),
         ("--release /r migration", "/r/venv/bin/langflow migration"),
         ("--release /r --environment /other script x.py", "/r/venv/bin/python -I x.py"),
     ],
@@ -254,4 +254,5 @@ def test_langflow_admin_runs_the_command_in_the_requested_release(
     options, _, command = done.stdout.strip().partition(" -- ")
     assert command == ran.format(lib="/usr/local/lib/langflow-ha")
     assert ("EnvironmentFile=/other" in options) == ("--environment" in words)
-    assert ("MemoryMax=4096" in options) == ("--limit-memory" in words)
+    for limit in ("MemoryMax=4096", "CPUWeight=20"):
+        assert (limit in options) == ("--low-priority" in words)

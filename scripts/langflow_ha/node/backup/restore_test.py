@@ -124,7 +124,7 @@ def langflows_verdict(catalog: Catalog) -> str | None:
     write_atomically(override, text.replace(live_address, scratch_address), mode=0o600)
     try:
         done = catalog.run(
-            [ADMIN, "--environment", str(override), "--limit-memory", "check-integrity"]
+            [ADMIN, "--environment", str(override), "--low-priority", "check-integrity"]
         )
     finally:
         override.unlink()
