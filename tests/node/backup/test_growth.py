@@ -5,7 +5,7 @@ from __future__ import annotations
 import itertools
 import json
 import shutil
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -76,27 +76,28 @@ def test_an_export_fetches_each_flow_with_its_own_statement(tmp_path: Path) -> N
 
 
 @pytest.mark.parametrize(
-    ("archived", "target_code", "commands"),
+    ("backlog", "target_code", "commands"),
     [
-        pytest.param([*"123456789", ""], 0, ["poll"] * 10 + ["backup"], id="progress"),
+        pytest.param("9876543210", 0, ["poll"] * 10 + ["backup"], id="progress"),
         pytest.param(["1"] * 10, 0, ["poll"] * 3 + ["backup"], id="stalled archiver"),
+        pytest.param("23232", 0, ["poll"] * 3 + ["backup"], id="busy site"),
         pytest.param(["1"] * 10, 49, [], id="dead target"),
     ],
 )
-def test_a_database_backup_waits_only_while_the_archiver_makes_progress(
+def test_a_database_backup_waits_only_while_the_wal_backlog_shrinks(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
-    archived: list[str],
+    backlog: Iterable[str],
     target_code: int,
     commands: list[str],
 ) -> None:
-    counts, seen = iter(archived), []
+    counts, seen = iter(backlog), []
     clock = itertools.count(step=checksums.ARCHIVE_S * 0.6)
     fake_time = SimpleNamespace(monotonic=lambda: next(clock), sleep=lambda _: None)
     monkeypatch.setattr(checksums, "time", fake_time)
 
     def run(argv: Any, *, stdin: str = "", **_: Any) -> Done:
-        if "pg_stat_archiver" in stdin:
+        if "pg_ls_archive_statusdir" in stdin:
             seen.append("poll")
             return Done(0, next(counts), "")
         if "backup" in argv:

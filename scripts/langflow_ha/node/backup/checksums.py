@@ -7,6 +7,7 @@ counts and checksums.
 
 from __future__ import annotations
 
+import math
 import subprocess
 import time
 from collections.abc import Sequence
@@ -53,11 +54,7 @@ ARCHIVES = """
 SELECT 1 FROM pg_stat_archiver
 WHERE NOT pg_is_in_recovery() AND last_archived_time > coalesce(last_failed_time, '-infinity')
 """
-BACKLOG = """
-SELECT archived_count FROM pg_stat_archiver
-WHERE EXISTS (SELECT FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready')
-"""
-"""Prints the number of archived files, or nothing if no file waits for the archiver."""
+BACKLOG = "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'"
 ARCHIVE_S = 180.0
 """How long to wait for an archiver that makes no progress."""
 POLL_S = 1.0
@@ -169,15 +166,14 @@ def _archived(server: Server) -> None:
 
 
 def await_backlog(server: Server) -> None:
-    """Wait until no WAL waits for the archiver, because pgBackRest's `archive-timeout` ignores progress.
+    """Wait while the WAL backlog shrinks, because pgBackRest's `archive-timeout` ignores progress.
 
-    A stalled archiver ends the wait without an error, so that pgBackRest names the cause.
+    A backlog that does not shrink ends the wait without an error, so that pgBackRest names the cause.
     """
-    seen: list[str] = []
-    until = 0.0
-    while archived := server.lines(BACKLOG):
-        if archived != seen:
-            seen, until = archived, time.monotonic() + ARCHIVE_S
+    least, until = math.inf, 0.0
+    while waiting := sum(map(int, server.lines(BACKLOG))):
+        if waiting < least:
+            least, until = waiting, time.monotonic() + ARCHIVE_S
         elif time.monotonic() > until:
             return
         time.sleep(POLL_S)
