@@ -127,17 +127,19 @@ def judge(copy: Copy, cluster: Cluster, wanted: Wanted) -> tuple[list[str], list
             " (~/.langflow/knowledge_bases), and they cannot be adopted. Check that directory. If it has none, or you will recreate them"
             f""" in the cluster, override the check: -e '{{"adopt_accept": ["{KNOWLEDGE_BASES}"]}}'."""
         )
-    namesake = next((u for u in copy.users if u.name.lower() == cluster.superuser.lower()), None)
+    same_name_user = next(
+        (u for u in copy.users if u.name.lower() == cluster.superuser.lower()), None
+    )
     default = next((u for u in copy.users if u.name == DEFAULT_SUPERUSER and u.superuser), None)
     claimed = cluster.superuser == DEFAULT_SUPERUSER
-    if namesake and not namesake.superuser:
+    if same_name_user and not same_name_user.superuser:
         refusals.append(
-            f"the old instance has a user {namesake.name} who is not a superuser, and LangFlow does not start when"
+            f"the old instance has a user {same_name_user.name} who is not a superuser, and LangFlow does not start when"
             " langflow_superuser is such a user: choose another name for langflow_superuser."
         )
-    elif namesake and not namesake.password_fits and not (default and claimed):
+    elif same_name_user and not same_name_user.password_fits and not (default and claimed):
         refusals.append(
-            f"the old instance has a superuser {namesake.name} whose password is not this site's"
+            f"the old instance has a superuser {same_name_user.name} whose password is not this site's"
             " secret_langflow_superuser_password. Import that password (`langflow-ha secrets set superuser --from-file FILE`),"
             " or choose another name for langflow_superuser."
         )

@@ -60,10 +60,8 @@ def run(script: str, old: str, new: str, *options: str) -> Run:
     for secret in (old, new):
         text = text.replace(secret, "***")
     clean = not broke and not code and re.search(r"\b0 failures", text) is not None
-    complaints = [
-        line.strip() for line in text.splitlines() if re.search("error|warning", line, re.I)
-    ]
-    return Run(clean, broke, "; ".join(complaints))
+    errors = [line.strip() for line in text.splitlines() if re.search("error|warning", line, re.I)]
+    return Run(clean, broke, "; ".join(errors))
 
 
 def attempt(script: str, old: str, new: str) -> Run:

@@ -64,7 +64,7 @@ def missing_instructions(cpuinfo: str) -> list[str]:
     return [name for name in X86_64_V2 if name not in there]
 
 
-def standing(directory: str) -> Path:
+def nearest_existing(directory: str) -> Path:
     """Return the directory, or its nearest existing parent."""
     path = Path(directory)
     return next(place for place in (path, *path.parents) if place.exists())
@@ -74,7 +74,7 @@ def disks() -> list[dict[str, Any]]:
     """Return the file systems of the data directories, each with its directories, size and free space in MiB."""
     found: dict[int, dict[str, Any]] = {}
     for directory in ROOM:
-        there = standing(directory)
+        there = nearest_existing(directory)
         room = os.statvfs(there)
         disk = {
             "places": [],
@@ -265,7 +265,11 @@ def share(server: str, directory: str) -> dict[str, Any]:
 def on_system(directories: list[str]) -> list[str]:
     """Return the directories that are, or will be created, on a system file system."""
     system = {Path(directory).stat().st_dev for directory in SYSTEM}
-    return [directory for directory in directories if standing(directory).stat().st_dev in system]
+    return [
+        directory
+        for directory in directories
+        if nearest_existing(directory).stat().st_dev in system
+    ]
 
 
 def distrust(certificates: list[str], authorities: list[str]) -> str:

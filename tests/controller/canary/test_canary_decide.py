@@ -14,9 +14,9 @@ from langflow_ha.controller.canary.decide import (
     Verdict,
     at_least_as_many,
     decide,
+    health_problems,
     slower_in_pairs,
     together,
-    troubles_of,
 )
 from langflow_ha.controller.canary.look import step_of
 from langflow_ha.node.cluster_status.model import NodeStatus
@@ -34,8 +34,8 @@ def traffic(requests: int, errors: int = 0, *pairs: tuple[float, int], like: int
     return Traffic(requests, errors, times(*(pairs or ((like, requests - errors),))))
 
 
-def verdict(canary: Traffic, rest: Traffic, *troubles: str) -> Verdict:
-    return decide(canary, rest, troubles, WANTED)
+def verdict(canary: Traffic, rest: Traffic, *problems: str) -> Verdict:
+    return decide(canary, rest, problems, WANTED)
 
 
 def test_a_canary_as_good_as_the_other_nodes_is_promoted() -> None:
@@ -95,7 +95,7 @@ def test_a_canary_that_is_slower_throughout_is_aborted() -> None:
 
 def test_slightly_slower_requests_abort_only_if_the_rest_has_none() -> None:
     canary = traffic(300, 0, (100, 225), (120, 75))
-    assert verdict(canary, traffic(3000)).do == ABORT, "the rest never took so long"
+    assert verdict(canary, traffic(3000)).do == ABORT, "no request on the other nodes was this slow"
     usual = traffic(3000, 0, (100, 2700), (120, 300))
     assert verdict(traffic(300, 0, (100, 250), (120, 50)), usual).do == PROMOTE
 
@@ -126,10 +126,10 @@ def langflow(name: str, ready: bool, restarts: int = 0) -> NodeStatus:
 
 def test_only_health_problems_specific_to_the_canary_count() -> None:
     up, down = langflow("n1", True), langflow("n2", False)
-    assert troubles_of(langflow("n3", True), [up, down]) == ()
-    assert troubles_of(langflow("n3", False), [down]) == ()
-    assert "not ready, and elsewhere it is" in troubles_of(langflow("n3", False), [up, down])[0]
-    assert "started again 2 times" in troubles_of(langflow("n3", True, 2), [up])[0]
+    assert health_problems(langflow("n3", True), [up, down]) == ()
+    assert health_problems(langflow("n3", False), [down]) == ()
+    assert "not ready, and elsewhere it is" in health_problems(langflow("n3", False), [up, down])[0]
+    assert "started again 2 times" in health_problems(langflow("n3", True, 2), [up])[0]
 
 
 def test_fishers_exact_test_matches_published_values() -> None:
@@ -144,7 +144,7 @@ def test_mann_whitney_test_matches_the_textbook_formula() -> None:
     same = {1: 50, 2: 50}
     assert slower_in_pairs(same, same) == pytest.approx((0.5, 0.5))
     assert slower_in_pairs({}, same) == (0.5, 1.0)
-    assert slower_in_pairs({3: 9}, {3: 9}) == (0.5, 1.0), "all alike: there is nothing to tell"
+    assert slower_in_pairs({3: 9}, {3: 9}) == (0.5, 1.0), "identical latencies show no difference"
     often, chance = slower_in_pairs({9: 50}, {1: 50})
     assert often == 1.0 and chance < 1e-10
     # The textbook formula without ties or continuity correction gives U = 28 of 30 pairs

@@ -133,7 +133,9 @@ def test_drill_config_mirrors_the_sites_routes_except_scale_out(tmp_path: Path) 
     assert made["receivers"][:3] == CONFIG["receivers"]
     assert [r.get("group_interval") for r in first["routes"]] == [None, "1s", None, "300s"]
     paced = {"seconds": Pace(0, 1), "minutes": Pace(30, 300), "hours": Pace(300, 300)}
-    assert paces(made) == paces(CONFIG) == paced, "nobody waits an hour for an end"
+    assert paces(made) == paces(CONFIG) == paced, (
+        "a drill must not wait an hour for a resolved notification"
+    )
     file = tmp_path / "alertmanager.yml"
     file.write_text(yaml.safe_dump(made))
     done = subprocess.run([AMTOOL, "check-config", file], capture_output=True, check=False)
@@ -369,15 +371,17 @@ def test_drill_waits_for_the_resolution_of_an_hours_level_alert(world: World) ->
     assert differ.ended_s is not None
 
 
-@pytest.mark.parametrize(("fades", "end"), [(True, 310), (False, None)])
+@pytest.mark.parametrize(("self_resolving", "end"), [(True, 310), (False, None)])
 def test_resolution_before_the_undo_counts_only_for_self_clearing_alerts(
-    fades: bool, end: float | None
+    self_resolving: bool, end: float | None
 ) -> None:
     messages = [
         Notification(10, True, {"alertname": "A"}),
         Notification(310, False, {"alertname": "A"}),
     ]
-    notified = alarms.TrackedAlert(Result("A", "c", "minutes", Outcome.FAILED), fades, messages[0])
+    notified = alarms.TrackedAlert(
+        Result("A", "c", "minutes", Outcome.FAILED), self_resolving, messages[0]
+    )
     assert judge.over(messages, "A", [], notified.ends_from(undone=600)) == end
 
 

@@ -91,7 +91,7 @@ def test_a_good_run_passes() -> None:
         ({"samples": owners(back_at=115.0)}, "did not take the VIP back"),
         ({"requests": requests((112.0, 114.0))}, "no second outage"),
         ({"integrity": "files missing"}, "check-integrity: files missing"),
-        ({"trouble": "undo on n1: no answer"}, "drill execution: undo"),
+        ({"execution_error": "undo on n1: no answer"}, "drill execution: undo"),
         (
             {"samples": owners() + [Sample(n, 105.0, "pg", True) for n in ("n2", "n3")]},
             "never two writable databases",

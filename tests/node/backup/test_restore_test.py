@@ -13,7 +13,7 @@ import pytest
 from langflow_ha.node.backup import catalog, cli, restore_test
 from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.model import BackupError
-from langflow_ha.node.backup.restore_test import Result, langflows_verdict
+from langflow_ha.node.backup.restore_test import Result, run_integrity_check
 from langflow_ha.node.backup.shell import Done
 
 from tests.support.backup import FakeRun, configured, raw
@@ -51,9 +51,11 @@ def test_the_integrity_check_runs_against_the_scratch_server(
         assert list(argv[3:]) == ["--low-priority", "check-integrity"]
         return answer
 
-    assert langflows_verdict(Catalog(configured(tmp_path), run)) == verdict
+    assert run_integrity_check(Catalog(configured(tmp_path), run)) == verdict
     assert environments == [settings.read_text().replace(":5432/", ":5499/")]
-    assert not (tmp_path / "integrity.env").exists(), "it has the database's password"
+    assert not (tmp_path / "integrity.env").exists(), (
+        "the file with the database password must be removed"
+    )
 
 
 @pytest.mark.parametrize("absent", ["langflow.env", "langflow-admin"])
@@ -62,7 +64,7 @@ def test_a_node_without_langflow_skips_the_integrity_check(
 ) -> None:
     (settings.parent / absent).unlink()
     run = FakeRun({})
-    assert langflows_verdict(Catalog(configured(tmp_path), run)) is None
+    assert run_integrity_check(Catalog(configured(tmp_path), run)) is None
     assert run.asked == []
 
 

@@ -160,7 +160,7 @@ LATER = 4e9
 
 
 @pytest.mark.parametrize(
-    ("births", "taken"),
+    ("start_times", "taken"),
     [
         ({2: 0, 3: 0}, 0),
         ({2: 0, 3: 0, 4: LATER}, 4),
@@ -170,12 +170,12 @@ LATER = 4e9
     ],
 )
 def test_a_failover_during_staging_blocks_the_swap(
-    tmp_path: Path, catalog: Catalog, births: dict[int, float], taken: int
+    tmp_path: Path, catalog: Catalog, start_times: dict[int, float], taken: int
 ) -> None:
     """The cluster's new timeline has the same number as the restored one, and was archived first."""
     stage(catalog, planned(tmp_path / "data.restored"))
     info = [{"status": {"code": 0}, "db": [{"id": 1, "version": "17"}], "backup": []}]
-    files = {f"{n:08X}.history": {"type": "file", "time": born} for n, born in births.items()}
+    files = {f"{n:08X}.history": {"type": "file", "time": born} for n, born in start_times.items()}
     assert isinstance(catalog.repository._run, FakeRun)
     catalog.repository._run.answers |= {
         "info": Done(0, json.dumps(info), ""),

@@ -22,7 +22,7 @@ HISTORY = (
     "3\t0/5000100\tno recovery target specified\n"
 )
 """A failover, then a point-in-time restore, which starts two timelines: one by itself and one through Patroni."""
-BIRTHS = {2: 200.0, 3: 500.0, 4: 501.0}
+START_TIMES = {2: 200.0, 3: 500.0, 4: 501.0}
 
 
 def backup(label: str, at: float, timeline: int, stop: str) -> Backup:
@@ -63,7 +63,7 @@ def test_the_timeline_history_distinguishes_a_failover_from_a_restore() -> None:
 def test_a_target_time_selects_the_timeline_that_was_live_then(
     at: float | None, wanted: int
 ) -> None:
-    assert towards(LINE, live(FOUND, BIRTHS, at)) == wanted
+    assert towards(LINE, live(FOUND, START_TIMES, at)) == wanted
 
 
 def test_a_timeline_outside_the_current_history_is_its_own_target() -> None:
@@ -104,13 +104,15 @@ def catalog(tmp_path: Path) -> Catalog:
         for b in FOUND
     ]
     info = [{"status": {"code": 0}, "db": [{"id": 1, "version": "17"}], "backup": raw}]
-    births = {f"{n:08X}.history": {"type": "file", "time": at} for n, at in BIRTHS.items()}
+    start_times = {
+        f"{n:08X}.history": {"type": "file", "time": at} for n, at in START_TIMES.items()
+    }
     wal = archive((1, 2, 4), range(2, 8))
     run = FakeRun(
         {
             "info": Done(0, json.dumps(info), ""),
             "--recurse": wal,
-            "repo-ls": Done(0, json.dumps(births), ""),
+            "repo-ls": Done(0, json.dumps(start_times), ""),
             "archive/blue/17-1/00000002.history": Done(0, HISTORY.splitlines()[0], ""),
             "repo-get": Done(0, HISTORY, ""),
         }

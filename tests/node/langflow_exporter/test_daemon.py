@@ -229,7 +229,9 @@ def test_time_spent_on_a_lost_connection_does_not_count_as_query_time(driver: Dr
     seconds = count()
     reads = Database("postgresql://u:p@h/d", 2.0, 1, lambda: float(next(seconds)))
     driver.broken = True
-    assert reads.look(Question(None)).took == 1, "it was there, and gave a statement up"
+    assert reads.look(Question(None)).took == 1, (
+        "a failed statement on a live connection counts as query time"
+    )
     driver.closed = 2
     look = reads.look(Question(None))
     assert (look.took, look.error) == (0, "the server closed the connection")
@@ -242,5 +244,5 @@ def test_a_slow_poll_does_not_block_the_caller() -> None:
 
     reader = Reader(slow)
     reader.ask(Question(None))
-    assert reader.news(0.01) == []
-    assert reader.news(5.0) == [Poll(0.0, 0.2)]
+    assert reader.results(0.01) == []
+    assert reader.results(5.0) == [Poll(0.0, 0.2)]

@@ -93,18 +93,18 @@ def test_the_loop_notifies_systemd_and_stops_on_a_signal(
             os.kill(os.getpid(), ending)
         return status
 
-    Loop().run(step, pulse=3600.0)
+    Loop().run(step, watchdog_interval=3600.0)
     received = [systemd.recv(100).decode() for _ in range(4)]
     updates = ["WATCHDOG=1\nSTATUS=one", "WATCHDOG=1\nSTATUS=two"]
     assert received == ["READY=1", *updates, "STOPPING=1"], (
-        "the same word is news only at the next pulse"
+        "an unchanged status must wait for the next watchdog notification"
     )
 
 
 def test_a_signal_before_the_first_step_ends_the_loop_too(handlers: None) -> None:
     loop = Loop()
     os.kill(os.getpid(), signal.SIGTERM)
-    loop.run(lambda: pytest.fail("a step after the signal"), pulse=1.0)
+    loop.run(lambda: pytest.fail("a step after the signal"), watchdog_interval=1.0)
 
 
 def _load(path: Path) -> str:

@@ -67,10 +67,10 @@ def together(parts: Iterable[Traffic]) -> Traffic:
     return Traffic(requests, errors, times)
 
 
-def decide(canary: Traffic, rest: Traffic, troubles: tuple[str, ...], wanted: int) -> Verdict:
-    """Return the verdict, given the canary's `troubles` (see `troubles_of`) and the `wanted` minimum of requests per side."""
+def decide(canary: Traffic, rest: Traffic, problems: tuple[str, ...], wanted: int) -> Verdict:
+    """Return the verdict, given the canary's `problems` (see `health_problems`) and the `wanted` minimum of requests per side."""
     errors = at_least_as_many(canary.errors, canary.requests, rest.errors, rest.requests)
-    bad = [*troubles]
+    bad = [*problems]
     if errors < CERTAIN:
         bad.append(f"more errors than the rest{_chance(errors)}")
     bad += _slower(canary.times, rest.times)
@@ -92,7 +92,7 @@ def decide(canary: Traffic, rest: Traffic, troubles: tuple[str, ...], wanted: in
     return Verdict(PROMOTE, ("neither more errors than the rest nor slower",))
 
 
-def troubles_of(canary: NodeStatus, rest: Iterable[NodeStatus]) -> tuple[str, ...]:
+def health_problems(canary: NodeStatus, rest: Iterable[NodeStatus]) -> tuple[str, ...]:
     """Return the canary's own LangFlow problems, ignoring those that affect every node, such as a database outage."""
     found = []
     if not canary.langflow and any(node.langflow for node in rest):

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
-from langflow_ha.controller.canary.decide import Traffic, Verdict, decide, together, troubles_of
+from langflow_ha.controller.canary.decide import Traffic, Verdict, decide, health_problems, together
 from langflow_ha.controller.filters.members import member_name
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Remote, RemoteError
@@ -70,7 +70,7 @@ async def compare(
         since,
         canary,
         others,
-        decide(canary, others, troubles_of(node, rest), requests),
+        decide(canary, others, health_problems(node, rest), requests),
     )
 
 

@@ -40,9 +40,9 @@ from langflow_ha.controller.drill.terminal import (
     failure_lines,
     fresh_seed,
     outcome_line,
+    progress_printer,
     publish,
     span_line,
-    speaker,
 )
 from langflow_ha.controller.site.inventory import Site, SiteError, load_site
 from langflow_ha.controller.site.options import (
@@ -188,7 +188,7 @@ async def _run(
     seed: int,
     load: float,
 ) -> None:
-    say = speaker()
+    say = progress_printer()
     if any(drill.hold_drawn for drill in drills):
         say(f"seed {seed}: --seed {seed} repeats the same durations")
     if load != 1:
@@ -318,7 +318,7 @@ def during_command(
 async def _during(
     site: Site, command: list[str], drill: Drill, load: float, *, allow_degraded: bool
 ) -> Record:
-    async with session(site, speaker(), load=load) as engine:
+    async with session(site, progress_printer(), load=load) as engine:
         # Skip `check-integrity`, which LangFlow versions before 1.13 lack.
         return await during.During(engine, command, allow_degraded=allow_degraded).run(
             drill, integrity=False

@@ -256,7 +256,7 @@ class Engine:
             hooks=load.hooks,
             readers=backlog.readers,
             restarted=sorted(name for name, id_ in before.items() if after.get(name) != id_),
-            trouble=failure,
+            execution_error=failure,
             seed=self.seed,
         )
 

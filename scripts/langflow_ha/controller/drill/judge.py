@@ -69,7 +69,7 @@ class Evidence:
     """Clients that read events through a LangFlow that is not a target."""
     restarted: Sequence[str] = ()
     """Nodes whose LangFlow restarted during the drill."""
-    trouble: str = ""
+    execution_error: str = ""
     """What went wrong with the drill itself (injection, undo)."""
     seed: int = 0
     extra_checks: Sequence[Check] = field(default_factory=tuple)
@@ -102,7 +102,7 @@ def checks(evidence: Evidence) -> tuple[Check, ...]:
     e = evidence
     line = [p for p in measure.holders(e.samples, "vip") if p.at >= e.fault_at - 2]
     found = [
-        Check("drill execution", not e.trouble, e.trouble),
+        Check("drill execution", not e.execution_error, e.execution_error),
         Check("steady state afterwards", e.steady_s is not None, e.unsteady),
         Check(
             "acknowledged writes are intact",

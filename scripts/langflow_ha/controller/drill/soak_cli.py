@@ -21,8 +21,8 @@ from langflow_ha.controller.drill.terminal import (
     console,
     fresh_seed,
     outcome_line,
+    progress_printer,
     publish,
-    speaker,
 )
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.options import (
@@ -66,7 +66,7 @@ def soak(
     confirm_production(site, yes_production)
     journal = record.Journal(directory or site.state_directory)
     records: list[Record] = []
-    say = speaker()
+    say = progress_printer()
 
     def note(result: Record) -> None:
         journal.add(result)

@@ -62,7 +62,7 @@ def carry_out(work: Coroutine[Any, Any, Result]) -> Result:
         raise typer.Exit(130) from None
 
 
-def speaker() -> Callable[[str], None]:
+def progress_printer() -> Callable[[str], None]:
     """Return a function that prints a line prefixed with the elapsed seconds."""
     started = time.monotonic()
 

@@ -12,7 +12,7 @@ from langflow_ha.controller.drill.catalogue import chosen
 from langflow_ha.controller.drill.model import Record
 from langflow_ha.controller.drill.record import Journal
 from langflow_ha.controller.drill.session import only_one, session
-from langflow_ha.controller.drill.terminal import console, speaker
+from langflow_ha.controller.drill.terminal import console, progress_printer
 from langflow_ha.controller.models import lab_servers
 from langflow_ha.controller.site.inventory import Site, load_site
 from langflow_ha.controller.site.remote import SshRemote
@@ -126,7 +126,7 @@ async def _drills(
     site: Site, drill: str, count: int, *, with_plain: bool
 ) -> tuple[list[Record], list[Record]]:
     drills = chosen([drill], "full")
-    async with session(site, speaker()) as engine:
+    async with session(site, progress_printer()) as engine:
         kit = await runs.repeated(engine, drills, count, runs.KIT)
         if not with_plain or not failover.newest(kit, drill, count):
             return kit, []

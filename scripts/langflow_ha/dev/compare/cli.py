@@ -15,7 +15,7 @@ from langflow_ha.controller.drill.catalogue import chosen
 from langflow_ha.controller.drill.guard import ProductionOption, confirm_production
 from langflow_ha.controller.drill.model import Outcome, Record
 from langflow_ha.controller.drill.session import SessionError, session
-from langflow_ha.controller.drill.terminal import speaker
+from langflow_ha.controller.drill.terminal import progress_printer
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.options import (
     InventoryOption,
@@ -73,7 +73,7 @@ async def _compare(
     site: Site, remote: Remote, ids: list[str], repeat: int
 ) -> tuple[list[Record], list[Record]]:
     drills = chosen(ids, "full")
-    async with session(site, speaker(), remote) as engine:
+    async with session(site, progress_printer(), remote) as engine:
         kit = await repeated(engine, drills, repeat, KIT)
         async with plain_recipe(engine):
             plain = await repeated(engine, drills, repeat, PLAIN)

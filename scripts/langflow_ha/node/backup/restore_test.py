@@ -101,11 +101,11 @@ def run_test(catalog: Catalog, point: str, claimed: checksums.Checksums) -> Resu
                 *checksums.differences(claimed, restored),
                 *tenant_restore.unreadable(scratch.server, config.tenants),
             ),
-            integrity=langflows_verdict(catalog),
+            integrity=run_integrity_check(catalog),
         )
 
 
-def langflows_verdict(catalog: Catalog) -> str | None:
+def run_integrity_check(catalog: Catalog) -> str | None:
     """Run LangFlow's integrity check with its own settings, pointed at the scratch server.
 
     Returns None if this node has no LangFlow, or a version without the command (before 1.13).

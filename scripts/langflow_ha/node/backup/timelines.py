@@ -67,12 +67,12 @@ def forks(history: str) -> tuple[Fork, ...]:
     )
 
 
-def live(found: Sequence[Backup], births: Mapping[int, float], at: float | None) -> int:
+def live(found: Sequence[Backup], start_times: Mapping[int, float], at: float | None) -> int:
     """Return the timeline that was active at time `at` (None: now).
 
-    `births` says when each history file was archived. The oldest timeline has no such file and is known only from its backups.
+    `start_times` says when each history file was archived. The oldest timeline has no such file and is known only from its backups.
     """
-    known = [number for number, started in births.items() if at is None or started <= at]
+    known = [number for number, started in start_times.items() if at is None or started <= at]
     known += [of(backup) for backup in found if at is None or backup.at <= at]
     return max(known, default=1)
 

@@ -33,13 +33,13 @@ def _members(nodes: Sequence[NodeStatus], group: str) -> list[NodeStatus]:
     return [node for node in nodes if group in node.groups]
 
 
-def unmet_requirements(everybody: Sequence[NodeStatus], left: Sequence[NodeStatus]) -> list[str]:
-    """Return the requirements that `left`, the remaining nodes of `everybody`, cannot meet.
+def unmet_requirements(all_nodes: Sequence[NodeStatus], left: Sequence[NodeStatus]) -> list[str]:
+    """Return the requirements that `left`, the remaining nodes of `all_nodes`, cannot meet.
 
     Quorums are counted over all members in the inventory, including any that have been down for a long time.
     """
     alive = [node for node in left if node.reachable]
-    lost = [node for node in everybody if node not in left]
+    lost = [node for node in all_nodes if node not in left]
     tiers = {
         "balancer": _balancer,
         "langflow": _langflow,
@@ -48,8 +48,8 @@ def unmet_requirements(everybody: Sequence[NodeStatus], left: Sequence[NodeStatu
         "minio": _minio,
         "valkey": _valkey,
     }
-    halted = halt(everybody)
-    if is_standby(everybody):
+    halted = halt(all_nodes)
+    if is_standby(all_nodes):
         del tiers["langflow"]
         tiers["postgresql"] = _standby_postgresql
     if halted:
@@ -57,15 +57,15 @@ def unmet_requirements(everybody: Sequence[NodeStatus], left: Sequence[NodeStatu
     found = [
         requirement
         for group, check in tiers.items()
-        if (members := _members(everybody, group))
+        if (members := _members(all_nodes, group))
         for requirement in check(members, _members(alive, group), _members(lost, group))
     ]
-    return [*([halted] if halted else []), *found, *_tenants(everybody, alive)]
+    return [*([halted] if halted else []), *found, *_tenants(all_nodes, alive)]
 
 
-def _tenants(everybody: Nodes, alive: Nodes) -> Iterator[str]:
+def _tenants(all_nodes: Nodes, alive: Nodes) -> Iterator[str]:
     names = {node.name for node in alive}
-    for tenant in () if is_standby(everybody) else tenants_of(everybody):
+    for tenant in () if is_standby(all_nodes) else tenants_of(all_nodes):
         if names.isdisjoint(tenant.ready):
             yield f"tenant {tenant.name} has no LangFlow that is ready and in traffic"
 

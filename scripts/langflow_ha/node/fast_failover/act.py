@@ -40,6 +40,6 @@ def _blocker(now: ClusterState, lease: Lease, not_renewed_for: float) -> str:
     ):
         return "the leader or its lease has changed"
     renewed = now.lease.remaining > lease.remaining
-    if renewed or now.lease.surely_unrenewed < not_renewed_for:
+    if renewed or now.lease.min_seconds_since_renewal < not_renewed_for:
         return "the lease was renewed meanwhile"
     return "Patroni was paused meanwhile" if now.paused else ""

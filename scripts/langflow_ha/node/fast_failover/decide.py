@@ -21,7 +21,7 @@ from langflow_ha.node.fast_failover.model import (
     Verdict,
 )
 from langflow_ha.node.probing.model import Observation, Seen
-from langflow_ha.node.probing.witnesses import blind, fresh_views, note, signs_of_life
+from langflow_ha.node.probing.witnesses import fresh_views, members_not_seeing, note, signs_of_life
 
 ETCD, END = "etcd", "end"
 
@@ -165,7 +165,7 @@ def _waits(config: Config, state: State, now: float) -> Iterator[str]:
     if state.since is None or now - state.since < limits.silent_for:
         yield "not unreachable for long enough"
     lease = _lease(config, state, now)
-    if lease is None or lease.surely_unrenewed < limits.not_renewed_for:
+    if lease is None or lease.min_seconds_since_renewal < limits.not_renewed_for:
         yield "the lease may have been renewed just now"
     if now - state.ended_at < limits.rest:
         yield "this node revoked a lease recently"
@@ -235,7 +235,7 @@ def _evidence(config: Config, state: State, now: float) -> dict[str, object]:
         "silent_s": round(now - state.since, 3) if state.since is not None else None,
         "tried_age_s": round(now - reachability.at, 3) if reachability else None,
         "members": len(config.members),
-        "blind": blind(config.node, views, leader),
+        "blind": members_not_seeing(config.node, views, leader),
         "seers": sorted(n for n, v in views.items() if leader in v.sees),
         "view_age_s": {n: round(now - s.at, 3) for n, s in sorted(state.views.items())},
         "sync_standbys": list(cluster.sync_standbys) if cluster else [],

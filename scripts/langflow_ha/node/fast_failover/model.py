@@ -24,7 +24,7 @@ class Lease:
     """Seconds left, rounded down by etcd."""
 
     @property
-    def surely_unrenewed(self) -> int:
+    def min_seconds_since_renewal(self) -> int:
         """Return the minimum number of seconds since the last renewal.
 
         etcd rounds the remaining TTL down, so the elapsed time can appear up to one second too long.

@@ -102,8 +102,8 @@ class Agent:
     def _effective_weight(self, new: Decision, now: float) -> int:
         """Return the verdict's weight, or the saved weight after a restart until there is a verdict."""
         if self._inherited is not None:
-            young = now - self._began <= self._config.limits.restart_grace
-            if young and new.verdict.standing is VipEligibility.UNKNOWN:
+            just_started = now - self._began <= self._config.limits.restart_grace
+            if just_started and new.verdict.standing is VipEligibility.UNKNOWN:
                 return self._inherited
             self._inherited = None
         return new.verdict.weight

@@ -329,8 +329,8 @@ def _check_recycling(config: Config) -> None:
     above_zero("recycling", dataclasses.replace(rules, memory_bytes=1))
     # A peer counts as reachable until it has failed `fall_timeout` times, and its report can be old too. The claim must last long enough
     # for every node to learn of one restart before another can begin.
-    blind = (peer.fall_timeout + 1) * (peer.interval + 2 * peer.timeout)
-    least = 2 * (config.limits.peer_view_age + blind) + config.limits.stall
+    detection_time = (peer.fall_timeout + 1) * (peer.interval + 2 * peer.timeout)
+    least = 2 * (config.limits.peer_view_age + detection_time) + config.limits.stall
     if rules.claim < least:
         raise ConfigError(
             "recycling.claim",

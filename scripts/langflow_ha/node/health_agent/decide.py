@@ -2,7 +2,7 @@
 
 `decide` merges new observations into the state and answers four questions, each in one function:
 
-- `_standing`: may this node own the VIP?
+- `_vip_eligibility`: may this node own the VIP?
 - `_agent_word`: may its LangFlow receive traffic?
 - `healing.heal`: does its LangFlow need a restart because it hangs?
 - `recycling.recycle`: does its LangFlow need a restart because it leaks memory?
@@ -81,7 +81,7 @@ def decide(
     state = replace(state, decided_at=now, held_since=_held_since(before, around, now))
     state = _settle_split_brain(config, state, now)
     state = _settle_no_backend(config, state, now)
-    standing, reasons = _standing(config, state, around, now)
+    standing, reasons = _vip_eligibility(config, state, around, now)
     state = _settle_handover(config, state, standing, now)
     if state.handing_over and standing is not VipEligibility.ISOLATED:
         standing, reasons = (
@@ -108,7 +108,7 @@ def decide(
         state.recycling,
         observations,
         ready=up(state, LANGFLOW) is True,
-        hindrances=tuple(restart_blockers(config, state, around, isolated=isolated)),
+        blockers=tuple(restart_blockers(config, state, around, isolated=isolated)),
         now=now,
     )
     state = replace(state, healing=healing, recycling=recycling)
@@ -207,7 +207,7 @@ def _weight(standing: VipEligibility, vip_held: bool) -> int:
             return WEIGHT_UNFIT
 
 
-def _standing(
+def _vip_eligibility(
     config: Config, state: State, around: LocalFacts, now: float
 ) -> tuple[VipEligibility, tuple[str, ...]]:
     """Decide whether this node may own the VIP. The first matching rule wins."""

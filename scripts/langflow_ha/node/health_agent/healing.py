@@ -126,14 +126,14 @@ def _hung(rules: HealingRules, healing: Healing, now: float) -> bool:
         return False
     # A CPU-starved LangFlow cannot catch up, and a restart needs even more CPU. Killing a slow start would only discard minutes of
     # progress.
-    answerless_since = max(healing.hung_since, healing.starved_at)
-    if now - answerless_since >= rules.start_grace:
+    unresponsive_since = max(healing.hung_since, healing.starved_at)
+    if now - unresponsive_since >= rules.start_grace:
         return True
     if now - healing.hung_since >= _STARVED_GRACES * rules.start_grace:
         return True
     # The port opens long before LangFlow can answer, so one that was never ready is still starting. The only serving LangFlow may just be
     # slow under the full load, and restarting it would cause an outage.
-    grace_start = max(answerless_since, healing.alone_at)
+    grace_start = max(unresponsive_since, healing.alone_at)
     return healing.ready_before and now - grace_start >= rules.hung_after
 
 

@@ -27,12 +27,12 @@ def recycle(
     observations: Iterable[Observation],
     *,
     ready: bool,
-    hindrances: Sequence[str],
+    blockers: Sequence[str],
     now: float,
 ) -> tuple[Recycling, bool]:
     """Return the new recycling state and whether to request the restart now.
 
-    `observations` holds new observations of any check, oldest first. `ready` is the local LangFlow's readiness. `hindrances` are the blockers that
+    `observations` holds new observations of any check, oldest first. `ready` is the local LangFlow's readiness. `blockers` are the conditions that
     prevent or abort a drain.
     """
     current = before
@@ -41,7 +41,7 @@ def recycle(
     current = replace(
         current,
         attempts=tuple(at for at in current.attempts if now - at < rules.window),
-        hindrances=tuple(hindrances),
+        hindrances=tuple(blockers),
     )
     match current.stage:
         case Stage.IDLE | Stage.CLAIM:

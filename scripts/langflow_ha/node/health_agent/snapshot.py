@@ -32,7 +32,7 @@ class Snapshot:
     around: LocalFacts
 
     @cached_property
-    def timeless(self) -> bytes:
+    def static_peer_json(self) -> bytes:
         """Return the time-independent part of `/peer` as JSON. It is cached, because peers poll several times per decision."""
         state, verdict = self.decision.state, self.decision.verdict
         peers = {n.removeprefix(PEER): c for n, c in state.checks.items() if n.startswith(PEER)}
@@ -68,7 +68,7 @@ def peer_json(snap: Snapshot, now: float) -> bytes:
             for owner in owners_in_reach(snap.config, state, now)
         ],
     }
-    return snap.timeless.removesuffix(b"}") + b", " + as_json(ages).removeprefix(b"{")
+    return snap.static_peer_json.removesuffix(b"}") + b", " + as_json(ages).removeprefix(b"{")
 
 
 def status_json(snap: Snapshot, now: float) -> bytes:

@@ -27,23 +27,23 @@ class Reader:
     def __init__(self, look: Callable[[Question], Poll]) -> None:
         self._look = look
         self._questions: queue.SimpleQueue[Question] = queue.SimpleQueue()
-        self._looks: queue.SimpleQueue[Poll] = queue.SimpleQueue()
+        self._results: queue.SimpleQueue[Poll] = queue.SimpleQueue()
         threading.Thread(target=self._work, name="reader", daemon=True).start()
 
     def ask(self, question: Question) -> None:
-        """Queue a poll, whose result `news` returns later."""
+        """Queue a poll, whose result `results` returns later."""
         self._questions.put(question)
 
-    def news(self, timeout: float) -> list[Poll]:
+    def results(self, timeout: float) -> list[Poll]:
         """Return the next result as a list, which is empty if none arrives within `timeout` seconds."""
         try:
-            return [self._looks.get(timeout=timeout)]
+            return [self._results.get(timeout=timeout)]
         except queue.Empty:
             return []
 
     def _work(self) -> None:
         while True:
-            self._looks.put(self._look(self._questions.get()))
+            self._results.put(self._look(self._questions.get()))
 
 
 def run(config: Config, secrets: Secrets) -> None:
@@ -58,7 +58,7 @@ def run(config: Config, secrets: Secrets) -> None:
 
     def step() -> str:
         nonlocal state
-        decision = decide(config, state, reader.news(_TICK), boottime())
+        decision = decide(config, state, reader.results(_TICK), boottime())
         state = decision.state
         if decision.ask:
             reader.ask(decision.ask)

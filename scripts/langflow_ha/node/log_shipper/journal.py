@@ -13,8 +13,8 @@ from langflow_ha.node.log_shipper.entry import FIELDS
 
 _PIECE = 256 * 1024
 _WARNING_OR_WORSE = re.compile(rb'"PRIORITY":"[0-4]"')
-"""Warnings and worse, see syslog(3). They may precede a node's crash, so they are batched for at most `_HURRY` seconds."""
-_HURRY = 1.0
+"""Warnings and worse, see syslog(3). They may precede a node's crash, so they are batched for at most `_URGENT_BATCH_SECONDS` seconds."""
+_URGENT_BATCH_SECONDS = 1.0
 _CURSOR = re.compile(r"s=[0-9a-f]{32};i=[0-9a-f]+;b=[0-9a-f]{32}(;[a-z]=[0-9a-f]+){3,}")
 
 
@@ -61,7 +61,7 @@ class Journal:
                 if len(taken) == 1:
                     end = time.monotonic() + gather
                 if _WARNING_OR_WORSE.search(taken[-1]):
-                    end = min(end, time.monotonic() + _HURRY)
+                    end = min(end, time.monotonic() + _URGENT_BATCH_SECONDS)
             left = end - time.monotonic()
             if self._lines or left <= 0:
                 return taken

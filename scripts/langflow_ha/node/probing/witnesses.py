@@ -41,7 +41,7 @@ def fresh_views(hosts: Hosts, fresh: float, now: float) -> dict[str, PeerView]:
     }
 
 
-def blind(node: str, views: Mapping[str, PeerView], about: str) -> list[str]:
+def members_not_seeing(node: str, views: Mapping[str, PeerView], about: str) -> list[str]:
     """Return the members that cannot see `about` but can see this node.
 
     The second condition excludes agents that have just started or are isolated, which see no node at all.
@@ -73,5 +73,5 @@ def signs_of_life(
     views = fresh_views(hosts, fresh, now)
     if observers := sorted(name for name, view in views.items() if about in view.sees):
         yield f"{about}: seen by {', '.join(observers)}"
-    if len(blind(node, views, about)) < majority:
+    if len(members_not_seeing(node, views, about)) < majority:
         yield f"fewer than {majority} members report that they cannot reach {about}"

@@ -22,19 +22,19 @@ class Loop:
         signal.signal(signal.SIGTERM, self._stop)
         signal.signal(signal.SIGINT, self._stop)
 
-    def run(self, step: Callable[[], str], pulse: float) -> None:
+    def run(self, step: Callable[[], str], watchdog_interval: float) -> None:
         """Repeat `step`, which returns the line that `systemctl status` shows.
 
-        `pulse` is the interval between watchdog notifications in seconds, a fraction of WatchdogSec. A changed line is sent at once.
+        `watchdog_interval` is the interval between watchdog notifications in seconds, a fraction of WatchdogSec. A changed line is sent at once.
         """
-        notifier, pulse_at, shown = Notifier(), 0.0, ""
+        notifier, notify_at, shown = Notifier(), 0.0, ""
         notifier.send("READY=1")
         while not self._stopping.is_set():
             status = step()
             now = boottime()
-            if now >= pulse_at or status != shown:
+            if now >= notify_at or status != shown:
                 notifier.send("WATCHDOG=1", f"STATUS={status}")
-                pulse_at, shown = now + pulse, status
+                notify_at, shown = now + watchdog_interval, status
         notifier.send("STOPPING=1")
 
     def _stop(self, _signal: int, _frame: FrameType | None) -> None:

@@ -191,13 +191,13 @@ def _writes(
         record.kind == ARMED
         and _holds(seen, WITNESS, record)
         and silence(memory, seen, WITNESS, now) >= config.limits.silence
-        and not promotion_obstacle(config, memory, seen, now, wall)
+        and not promotion_blocker(config, memory, seen, now, wall)
     ):
         return {WITNESS: Record(next_epoch(wall, record), config.site.name, GRANTED, FOLLOWING)}
     return {}
 
 
-def promotion_obstacle(config: Config, memory: Memory, seen: Seen, now: float, wall: float) -> str:
+def promotion_blocker(config: Config, memory: Memory, seen: Seen, now: float, wall: float) -> str:
     """Return why an automatic failover would do harm; "" if it would not."""
     own = seen.registers[OWN]
     last_heartbeat = wall - min(silence(memory, seen, place, now) for place in (OWN, WITNESS))

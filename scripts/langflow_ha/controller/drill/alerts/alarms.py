@@ -59,7 +59,7 @@ class TrackedAlert:
     """One alert, tracked from its firing notification to its resolved notification."""
 
     result: Result
-    fades: bool
+    self_resolving: bool
     message: Notification | None = None
 
     @property
@@ -69,7 +69,7 @@ class TrackedAlert:
 
     def ends_from(self, undone: float) -> float:
         """Return the time from which a resolved notification counts."""
-        return self.message.at if self.fades and self.message else undone
+        return self.message.at if self.self_resolving and self.message else undone
 
     def awaits_end(self, undone: float) -> bool:
         """Whether a resolved notification is still expected and its deadline has not passed."""
@@ -208,7 +208,7 @@ class Alarms(Engine):
                     end_limit_s=judge.end_limit_s(expected, self._pace(expected)),
                     soonest_s=self._rule(expected).lasts_s,
                 ),
-                expected.fades,
+                expected.self_resolving,
             )
             for expected in alerts
         ]

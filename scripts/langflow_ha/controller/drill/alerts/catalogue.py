@@ -123,7 +123,7 @@ CAUSES: tuple[Cause, ...] = (
         "Background runs of half an hour, more than LangFlow executes at once",
         (
             # Resolves ten minutes after the last submission, five of which have passed when it fires.
-            Expected("LangflowQueueGrowing", seen_s=150, ends_s=420, fades=True),
+            Expected("LangflowQueueGrowing", seen_s=150, ends_s=420, self_resolving=True),
             Expected("LangflowQueueStuck", seen_s=690, ends_s=120),
         ),
         traffic="queued_runs",

@@ -21,7 +21,12 @@ from langflow_ha.controller.drill.alerts.plan import planned
 from langflow_ha.controller.drill.guard import ProductionOption, confirm_production
 from langflow_ha.controller.drill.model import Outcome
 from langflow_ha.controller.drill.session import session
-from langflow_ha.controller.drill.terminal import DirectoryOption, carry_out, console, speaker
+from langflow_ha.controller.drill.terminal import (
+    DirectoryOption,
+    carry_out,
+    console,
+    progress_printer,
+)
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.options import (
     InventoryOption,
@@ -93,5 +98,5 @@ def alerts(
 
 
 async def _run(site: Site, causes: Sequence[Cause], note: Callable[[Result], None]) -> str:
-    async with session(site, speaker()) as engine:
+    async with session(site, progress_printer()) as engine:
         return await Alarms(engine, note).run_causes(causes)

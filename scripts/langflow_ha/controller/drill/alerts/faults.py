@@ -64,10 +64,10 @@ def _in_own_unit(
     interpreter: str = "/bin/bash",
     undo: str = "true",
     *,
-    modest: bool = True,
+    low_priority: bool = True,
 ) -> Fault:
-    """Run a program in its own unit until the undo; `modest` gives it the lowest CPU priority."""
-    share = " --nice=19 --property=CPUWeight=1" if modest else ""
+    """Run a program in its own unit until the undo; `low_priority` gives it the lowest CPU priority."""
+    share = " --nice=19 --property=CPUWeight=1" if low_priority else ""
     unit, file = f"langflow-ha-drill-{id_.replace('_', '-')}", f"$DIRECTORY/{id_}.program"
     return Fault(
         id_,
@@ -78,9 +78,9 @@ def _in_own_unit(
     )
 
 
-def _pressure(id_: str, what: str, *, modest: bool) -> Fault:
+def _pressure(id_: str, what: str, *, low_priority: bool) -> Fault:
     program = remote_scripts.source("node_pressure")
-    return _in_own_unit(id_, f"{program}\n{what}()", "python3", modest=modest)
+    return _in_own_unit(id_, f"{program}\n{what}()", "python3", low_priority=low_priority)
 
 
 def _stopped(id_: str, *units: str) -> Fault:
@@ -260,9 +260,9 @@ FAULTS: dict[str, Fault] = faults.FAULTS | {
             "systemd-run --quiet --unit=langflow-ha-drill-fails /bin/false",
             "systemctl reset-failed langflow-ha-drill-fails.service 2>/dev/null || true",
         ),
-        _pressure("processors_busy", "processors", modest=True),
+        _pressure("processors_busy", "processors", low_priority=True),
         # At low priority on busy CPUs, this would not fill the memory before the alert is due.
-        _pressure("memory_full", "memory", modest=False),
+        _pressure("memory_full", "memory", low_priority=False),
         Fault("disk_filled", _DISK_FILLED, f"rm -f {FILLER}"),
         _in_own_unit(
             "disk_busy",

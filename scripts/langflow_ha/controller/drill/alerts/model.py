@@ -17,7 +17,7 @@ class Expected:
     """Time allowed for the rule to detect the cause, covering scrapes, recording rules and rate windows."""
     ends_s: float | None = 90.0
     """Time allowed for the rule to clear after the undo; None if the alert never resolves."""
-    fades: bool = False
+    self_resolving: bool = False
     """Whether the alert resolves while the cause lasts. Resolution is then timed from the firing notification, not the undo."""
 
 
@@ -93,7 +93,7 @@ class Result:
     """Time from the cause to the firing notification."""
     limit_s: float = 0.0
     ended_s: float | None = None
-    """Time to the resolved notification, from the undo or, with `fades`, from the firing notification."""
+    """Time to the resolved notification, from the undo or, with `self_resolving`, from the firing notification."""
     end_limit_s: float | None = None
     """None if no resolved notification was expected."""
     soonest_s: float = 0.0

@@ -29,7 +29,7 @@ def say(value: object) -> None:
 class Receiver(BaseHTTPRequestHandler):
     """Handles Alertmanager's notifications."""
 
-    deaf: Path
+    reject_flag: Path
 
     def do_POST(self) -> None:
         """Forward a notification to the controller, or reject it."""
@@ -38,7 +38,7 @@ class Receiver(BaseHTTPRequestHandler):
         if not refusing:
             alerts = json.loads(body)["alerts"]
             say([{"firing": a["status"] == "firing", "labels": a["labels"]} for a in alerts])
-        self.send_response(403 if refusing and self.deaf.exists() else 200)
+        self.send_response(403 if refusing and self.reject_flag.exists() else 200)
         self.send_header("Content-Length", "0")
         self.end_headers()
 
@@ -48,7 +48,7 @@ class Receiver(BaseHTTPRequestHandler):
 
 def main(port: int, reject_flag: str) -> None:
     """Listen until the controller is gone. Raises OSError when the port is taken."""
-    Receiver.deaf = Path(reject_flag)
+    Receiver.reject_flag = Path(reject_flag)
     server = ThreadingHTTPServer(("127.0.0.1", port), Receiver)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     while True:

@@ -11,7 +11,7 @@ from langflow_ha.controller.drill import plan
 from langflow_ha.controller.drill.model import Drill, Record
 from langflow_ha.controller.drill.record import Journal
 from langflow_ha.controller.drill.sites import runner, state
-from langflow_ha.controller.drill.terminal import console, outcome_line, speaker
+from langflow_ha.controller.drill.terminal import console, outcome_line, progress_printer
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.options import site_or_exit
 from langflow_ha.controller.site.remote import SshRemote
@@ -58,7 +58,7 @@ async def run(
     load: float,
 ) -> None:
     """Run the drills in rounds, because a site loss needs a failback before it can be repeated."""
-    say, count = speaker(), repeat or drills[0].repetitions
+    say, count = progress_printer(), repeat or drills[0].repetitions
     async with runner.session(sites, say, vault, seed, load) as each:
         for repetition in range(1, count + 1):
             for drill in drills:

@@ -26,7 +26,7 @@ class Course:
     """When the lost site was off and the failover was confirmed; 0 for planned work."""
     answered_at: float = 0.0
     """When the starter flow answered at the new site; 0 if none ran."""
-    trouble: str = ""
+    execution_error: str = ""
     checks: list[Check] = field(default_factory=list)
 
 
@@ -34,7 +34,7 @@ def rto(e: Evidence, course: Course) -> float | None:
     """Return the downtime of planned work, or the time from a failover's confirmation until rows and the starter flow work."""
     since = course.confirmed_at
     ends = [r.end for r in e.requests if r.cls == "write" and r.ok and r.start >= since]
-    if course.trouble or max(ends, default=0.0) <= e.fault_at:
+    if course.execution_error or max(ends, default=0.0) <= e.fault_at:
         return None
     if since:
         return max(min(ends), course.answered_at) - since
@@ -59,7 +59,7 @@ def judge(e: Evidence, course: Course, new_nodes: Sequence[str]) -> Record:
     ]
     scope = "the new site's" if course.confirmed_at else "acknowledged"
     checks = [
-        Check("drill execution", not course.trouble, course.trouble),
+        Check("drill execution", not course.execution_error, course.execution_error),
         Check("steady state afterwards", e.steady_s is not None, e.unsteady),
         Check("the other site became writable", promoted_at < math.inf),
         single_site.one_database(e),

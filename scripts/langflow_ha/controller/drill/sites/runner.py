@@ -174,7 +174,7 @@ class Runner:
                         raise command.CommandError(f"after the rejoin: {reason}")
                 await self._sites("switchover", other, other.name)
         except (command.CommandError, RemoteError) as error:
-            course.trouble = str(error)
+            course.execution_error = str(error)
         course.undo_at = time.time()
         return course
 
@@ -210,7 +210,7 @@ class Runner:
                 return "the client has not recovered"
             return rule(*await state.read(self.sites, self.remote))
 
-        if course.trouble:
+        if course.execution_error:
             return "the sites were not switched"
         reason = await until(unsteady_reason, drill.steady_s)
         return f"not within {drill.steady_s:g} s: {reason}" if reason else ""
@@ -220,10 +220,10 @@ def _wait_s(drill: Drill) -> float:
     return SLOW_MACHINE * WAIT_S if drill.safety_only else WAIT_S
 
 
-async def until(objection: Callable[[], Awaitable[str]], seconds: float) -> str:
+async def until(find_blocker: Callable[[], Awaitable[str]], seconds: float) -> str:
     """Poll until no blocker is reported; return the last one after `seconds`."""
     end = time.monotonic() + seconds
-    while (reason := await objection()) and time.monotonic() < end:
+    while (reason := await find_blocker()) and time.monotonic() < end:
         await asyncio.sleep(POLL_S)
     return reason
 
