@@ -1,4 +1,4 @@
-# `make help` lists the targets. Each sets up what it needs.
+# `make help` lists the targets. Each target installs its own prerequisites.
 SHELL := /bin/sh
 .DEFAULT_GOAL := help
 .SHELLFLAGS := -euc

@@ -1,5 +1,5 @@
 ---
-- name: Make the lab a company's site
+- name: Configure the lab as a company's site
   hosts: localhost
   gather_facts: false
   vars:
@@ -12,14 +12,14 @@
         PYTHONPATH: "{{ playbook_dir }}/../shared/lib"
       changed_when: true
 
-    - name: Expect preflight to refuse the nodes that have daemons of their own
+    - name: Expect preflight to refuse the nodes that already run unmanaged daemons
       ansible.builtin.command:
         argv: [ansible-playbook, -i, "{{ inventory }}", "{{ playbook_dir }}/../../playbooks/preflight.yml"]
       register: refused
       changed_when: false
       failed_when: refused.rc == 0 or ['haproxy of n1.', 'keepalived of n2.', 'redis of n2.'] | reject('in', refused.stdout) | length > 0
 
-    - name: Hand those daemons over to the kit
+    - name: Let the kit take over the unmanaged daemons
       ansible.builtin.copy:
         content: "take_over: [haproxy, keepalived, redis]\n"
         dest: "{{ inventory }}/group_vars/all/take_over.yml"

@@ -22,7 +22,7 @@
         argv: "{{ playbook + ['--check', project ~ '/playbooks/adopt.yml'] }}"
       register: refused
       changed_when: false
-      # A message longer than a line is folded.
+      # Ansible wraps long messages.
       failed_when: refused.rc == 0 or refused.stdout | regex_replace('\s+', ' ') is not search('langflow-ha secrets set langflow-secret-key')
 
     - name: Import the old instance's secret key

@@ -18,7 +18,7 @@
         argv: [ansible-playbook, "{{ inventory }}", "--extra-vars=adopt_yes=molecule-{{ scenario }}", "{{ project }}/playbooks/adopt_undo.yml"]
       changed_when: true
 
-    - name: Return to the old instance
+    - name: Start the old instance again
       ansible.builtin.command:
         argv: [ansible-playbook, "{{ inventory }}", "--inventory={{ project }}/molecule/shared/old/hosts.yml", "{{ project }}/molecule/shared/old/again.yml"]
       changed_when: true

@@ -30,12 +30,12 @@
             peer: {interval: 0.25, timeout: 0.3, retry: 0.25, fall: 3, fall_timeout: 3, rise: 2}
             langflow: {interval: 5.0, timeout: 4.0, retry: 2.0, fall: 2, fall_timeout: 2, rise: 1}
             backend: {interval: 3.0, timeout: 2.0, retry: 1.0, fall: 2, fall_timeout: 2, rise: 1}
-            # As on a site: only the scenario nfs has a share, and no LangFlow beside it.
+            # The share check keeps its production values. Only the scenario `nfs` has a share, and it runs no real LangFlow.
             share: {interval: 1.0, timeout: 1.5, retry: 0.25, fall: 2, fall_timeout: 2, rise: 2}
             burden: {interval: 10.0, timeout: 4.0, retry: 5.0, fall: 2, fall_timeout: 2, rise: 1}
           prometheus_scrape_interval: 30s
-          # Elsewhere LangFlow gives way to its database, Valkey and the store. Here whoever asks or changes all nodes at once fills both
-          # cores: with the tenth of one that was left to it, each flow kept it from answering for three seconds.
+          # By default LangFlow has a lower CPU weight than PostgreSQL, Valkey and MinIO. In a lab, a command that runs on all nodes saturates
+          # both cores. The default weight then leaves LangFlow a tenth of a core, and each flow run blocks it for three seconds.
           langflow_cpu_weight: 500
         dest: "{{ variables }}/checks.yml"
         mode: "0644"

@@ -1,6 +1,6 @@
 ---
 # Runs each operation in the scenario's vars/operations.yml under client load.
-- name: Change a serving cluster
+- name: Run day-two operations on the cluster under load
   hosts: localhost
   gather_facts: false
   environment: "{{ plain }}"
@@ -12,7 +12,7 @@
     - name: Check that at least one operation is selected
       ansible.builtin.assert:
         that: chosen | length > 0
-        fail_msg: "OPERATIONS is '{{ wanted }}': give a regular expression that is in one of {{ operations | map(attribute='name') }}"
+        fail_msg: "OPERATIONS is '{{ wanted }}': give a regular expression that matches one of {{ operations | map(attribute='name') }}"
         quiet: true
 
     - name: Remove the previous client impact table
@@ -30,5 +30,5 @@
     - name: Check that no operation failed
       ansible.builtin.assert:
         that: failed_operations is undefined
-        fail_msg: "Failed: {{ failed_operations | default([]) | join('; ') }}. What clients noticed: {{ noticed }}"
+        fail_msg: "Failed: {{ failed_operations | default([]) | join('; ') }}. The client impact is in {{ noticed }}"
         quiet: true

@@ -1,5 +1,5 @@
 ---
-- name: Give the running site a standby site
+- name: Add a standby site to the running site
   hosts: localhost
   gather_facts: false
   environment: "{{ plain }}"

@@ -1,5 +1,5 @@
 ---
-- name: Start with a single site
+- name: Configure the lab to deploy only the first site
   hosts: localhost
   gather_facts: false
   vars_files: [../shared/vars/operator.yml]

@@ -1,5 +1,5 @@
 ---
-# Day-two operations on two sites, as docs/sites.md orders them: an upgrade, certificates, secrets, flows, a restore, and backups after a switchover.
+# Day-two operations on two sites, in the order that docs/sites.md gives: an upgrade, certificates, secrets, flows, a restore, and backups after a switchover.
 # Not part of `make test`: `make molecule S=sitesdaytwo`.
 ansible:
   env:

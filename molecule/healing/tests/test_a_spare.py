@@ -75,7 +75,7 @@ def test_an_overload_adds_the_spare(
     # Responses do not name their node, but the balancer's log does.
     log = on("n1", "journalctl", "--unit=haproxy", "--output=cat", '--grep="status":200,')
     served = [line["time"] for line in map(json.loads, log.splitlines()) if line["server"] == "n2"]
-    assert served, "the new node answered nobody"
+    assert served, "the new node served no request"
     figure("from the alert to the receiver", told - fired)
     figure("from the receiver to the first answer of the new node", min(served) - told)
     figure("from the receiver to the end of the playbook", done - told)

@@ -36,25 +36,25 @@
         chdir: "{{ contents }}"
         creates: "{{ inventory }}/{{ wheel }}"
 
-    - name: Name the wheel in the inventory
+    - name: Add the wheel to the inventory
       ansible.builtin.copy:
         content: "---\nlangflow_extra_requirements: [{{ wheel }}]\n"
         dest: "{{ inventory }}/group_vars/all/packages.yml"
         mode: "0644"
 
-    - name: Remove the lock of an earlier run
+    - name: Remove the lock file of an earlier run
       ansible.builtin.command:
         argv: [find, "{{ inventory }}", -maxdepth, "1", -name, "requirements-*.txt", -delete]
       changed_when: true
 
-    - name: Check that preflight asks for the lock
+    - name: Check that preflight asks for the lock file
       ansible.builtin.command:
         argv: "{{ playbook + [project ~ '/playbooks/preflight.yml'] }}"
       register: refused
       changed_when: false
       failed_when: refused.rc == 0 or refused.stdout is not search('bundle\s+lock')
 
-    - name: Lock, build and run site.yml under load
+    - name: Lock and build the bundle, then run site.yml under load
       ansible.builtin.include_tasks: ../../shared/tasks/under_load.yml
       vars:
         work:

@@ -52,7 +52,7 @@
         ANSIBLE_ROLES_PATH: "{{ old_kit }}/roles"
         ANSIBLE_ACTION_PLUGINS: "{{ old_kit }}/plugins/action"
         ANSIBLE_FILTER_PLUGINS: "{{ old_kit }}/plugins/filter"
-        # Only to save time: the nodes end up the same.
+        # This only saves time. It does not change what is deployed.
         ANSIBLE_STRATEGY: accelerated
         ANSIBLE_STRATEGY_PLUGINS: "{{ project }}/plugins/strategy"
       changed_when: true

@@ -1,6 +1,6 @@
 ---
 # The steps of docs/upgrade-notes.md. No request may fail.
-- name: Move the lab to this kit
+- name: Upgrade the lab to the current kit
   hosts: localhost
   connection: local
   gather_facts: false

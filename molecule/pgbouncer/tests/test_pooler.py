@@ -40,7 +40,7 @@ def pooled(on, primary):
 
 @pytest.fixture
 def switch(site, playbook, user, acme):
-    """Sets the switch and deploys it; returns what the users got meanwhile."""
+    """Sets `pgbouncer_enabled` and deploys it; returns the responses that users got meanwhile."""
 
     def deploy(value):
         settings = site.inventory / "group_vars/all/pgbouncer.yml"
@@ -70,7 +70,7 @@ async def test_an_idle_langflow_holds_no_connection(user, acme, on, unit):
     for node in ("n1", "n2"):
         assert unit in on(node, "ss -Htln --cgroup"), "ss does not name the unit's sockets"
         assert not sockets(on, node, "dport = :5432", unit)
-        # Health checks and LangFlow's timers connect for moments.
+        # Health checks and LangFlow's timers open short-lived connections.
         until(
             lambda node=node: not sockets(on, node, "dport = :6432", unit),
             f"{unit} on {node} has no database connection",

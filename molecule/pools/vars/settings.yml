@@ -11,5 +11,5 @@ langflow_v1_timeout_seconds: 45
 gateway_verify_tokens: true
 gateway_requests_per_address: 100000
 gateway_requests_per_credential: 5000
-# HAProxy's first window begins at its start, and a count decays from the second on. The tests must end within the first.
+# The first rate limit window begins when HAProxy starts. Counts decay in later windows, so the tests must end within the first.
 gateway_window_seconds: 3600

@@ -185,5 +185,7 @@ def test_a_store_that_is_away_costs_files_alone(lab: Lab, user: httpx.Client, up
         assert user.get("/api/v1/flows/").status_code == 200
     end = time.monotonic() + PATIENCE_S
     while user.get(f"/api/v2/files/{file}").content != content:
-        assert time.monotonic() < end, "the file does not come back with the store"
+        assert time.monotonic() < end, (
+            "the file is still unreadable after the object store has returned"
+        )
         time.sleep(1)

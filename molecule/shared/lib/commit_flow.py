@@ -1,6 +1,6 @@
-"""Commit the drills' echo flow to a repository of flows, which is made when there is none.
+"""Commit the drills' echo flow to a repository of flows, which is created if it does not exist.
 
-commit_flow.py REPOSITORY [STATEMENT…]: what its input executes.
+commit_flow.py REPOSITORY [STATEMENT…]: the flow's input component executes the statements.
 """
 
 from __future__ import annotations

@@ -28,6 +28,6 @@ def run(site: Site, *command: str) -> str:
 
 @pytest.fixture(scope="session")
 def playbook(site: Site) -> Callable[..., str]:
-    """Ansible shares the cores with the nodes, so it runs behind them."""
+    """Ansible shares the cores with the nodes, so it runs at low CPU priority."""
     command = str(ROOT / "scripts/behind"), tool("ansible-playbook")
     return lambda name, *more: run(site, *command, str(ROOT / "playbooks" / name), *more)

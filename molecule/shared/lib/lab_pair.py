@@ -30,7 +30,7 @@ LIGHT = 0.2
 """The share of the drills' load for rows that name no rate. All nodes share two cores."""
 TABLE = "inet lab_cut"
 CLONED, REWOUND = "created using basebackup", "running pg_rewind"
-"""What Patroni logs."""
+"""Messages in Patroni's log."""
 
 
 @pytest.fixture(scope="session")

@@ -1,4 +1,4 @@
-"""Log in at a lab's tenants, change them, and watch them meanwhile."""
+"""Log in to a lab's tenants, edit them in the inventory, and monitor them during a change."""
 
 from __future__ import annotations
 
@@ -76,7 +76,7 @@ async def answers_during(work: Callable[[], object], *users: Client) -> Answers:
 
 
 def invocations(site: Site, on: Callable[..., str]) -> set[str]:
-    """Return a line for each running daemon, which changes when it restarts. A timer's job is no daemon."""
+    """Return a line for each running daemon, which changes when it restarts. Services that a timer starts are left out."""
     script = """
 for unit in $(systemctl list-units --type=service --state=running --plain --no-legend | cut -d' ' -f1 | grep -v ^user@); do
   systemctl show -P TriggeredBy "$unit" | grep -qF .timer || echo "$(hostname) $unit $(systemctl show -P InvocationID "$unit")"

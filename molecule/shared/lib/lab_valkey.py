@@ -1,4 +1,4 @@
-"""Ask a node's Valkey, which is Redis on Debian 12."""
+"""Query a node's Valkey, which is Redis on Debian 12."""
 
 from collections.abc import Callable
 

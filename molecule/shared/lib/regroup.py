@@ -9,7 +9,7 @@ import yaml
 
 
 def regroup(file: Path, host: str, first: str, *others: str) -> None:
-    """Have a host in these groups and no other; the first gets its addresses."""
+    """Move a host into exactly these groups. Its addresses are written in the first group."""
     inventory = yaml.safe_load(file.read_text("utf-8"))
     groups = inventory["all"]["children"]
     addresses = groups["cluster"]["hosts"][host]

@@ -23,11 +23,11 @@ from pathlib import Path
 from langflow_ha import ROOT
 
 DIRECTORY = "SHOWN_DIRECTORY"
-"""Variable that tells the command where it is watched."""
+"""The environment variable that gives the command the directory of the record."""
 OUTPUT, RESULTS, COMMAND_LINES = "output", "results", "command-lines"
 PAUSE_S = 0.05
 LOOKS = 3
-"""How often a process is looked at: a new one has its parent's command line until it begins its own."""
+"""How many times each command line is read. A new process has its parent's command line until it calls exec."""
 
 
 def environment(directory: Path) -> dict[str, str]:

@@ -1,6 +1,6 @@
-"""Fill a single-node LangFlow through its API as people would, and print what has to be there after a move.
+"""Fill a single-node LangFlow through its API as users would, and print the data that must exist after the adoption.
 
-Standard library only, because it runs on a node. Users, a flow, a credential, a file and an API key.
+It creates users, a flow, a credential, a file and an API key. It runs on a node, so it uses only the standard library.
 Usage: fill.py URL FLOW_FILE SUPERUSER, with the superuser's password on standard input.
 """
 

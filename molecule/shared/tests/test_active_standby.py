@@ -20,7 +20,7 @@ with socket.socket(socket.AF_UNIX) as admin:
 
 def test_one_langflow_serves_and_the_other_is_warm(lab: Lab) -> None:
     if lab.mode != "active_standby":
-        pytest.skip("every LangFlow of this lab serves")
+        pytest.skip("this lab is not in active/standby mode")
     for node in (node for node in lab.nodes if "balancer" in node.groups):
         code, output = Engine().execute(node.container, "python3", "-c", SHOW)
         assert code == 0, output

@@ -35,7 +35,7 @@ asyncio.run(main())
 def old(lab: Lab) -> dict[str, Any]:
     file = lab.directory / "old-instance.json"
     if not file.exists():
-        pytest.skip("this scenario adopts nothing, or has not yet")
+        pytest.skip("no instance has been adopted into this lab")
     found: dict[str, Any] = json.loads(file.read_text("utf-8"))
     return found
 

@@ -1,4 +1,4 @@
-"""Central logs, where a site has them: a line is masked, reaches both stores, and is found. No scenario turns them on."""
+"""With central logs enabled, a line is masked, reaches both log stores, and can be queried. The scenario `alerts` enables them."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def test_a_line_of_every_node_is_masked_and_found_by_its_trace(
 def test_a_point_of_a_dashboards_curve_leads_to_the_logs_of_its_node(
     operator: httpx.Client, stores: list[NodeSpec]
 ) -> None:
-    """With the node and the time filled in as Grafana does."""
+    """The node and the time are substituted into the query as Grafana does."""
     plugin = runpy.run_path(str(ROOT / "roles/grafana/filter_plugins/grafana_dashboard.py"))
     curve = {"title": "curve", "queries": {"{{node}}": "up"}}
     described = {"uid": "u", "title": "t", "rows": [{"title": "row", "panels": [curve]}]}

@@ -30,9 +30,9 @@ JOBS = {
     "minio": ("minio",),
     "monitoring": ("prometheus", "alertmanager"),
 }
-"""What is asked on every node of a group."""
+"""The Prometheus jobs that scrape every node of a group, by group."""
 SOME = {"status": "balancer", "langflow_exporter": "langflow"}
-"""What is asked on the first two nodes of a group."""
+"""The Prometheus jobs that scrape only the first two nodes of a group, each with its group."""
 MADE_UP = "/var/lib/prometheus/node-exporter/test.prom"
 
 
@@ -54,7 +54,7 @@ def _eventually(seconds: float, look: Callable[..., bool], *arguments: object) -
 def watching(lab: Lab) -> list[NodeSpec]:
     found = [node for node in lab.nodes if "monitoring" in node.groups]
     if not found:
-        pytest.skip("nobody watches this lab")
+        pytest.skip("this lab has no monitoring nodes")
     return found
 
 

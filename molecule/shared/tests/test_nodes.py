@@ -28,10 +28,10 @@ UNITS = {
         "langflow-ha-prometheus-long",
     ),
 }
-"""Units that run on the nodes of a group; Valkey's names differ between the releases."""
+"""The units that run on the nodes of each group. Valkey is left out, because its unit names differ between Debian releases."""
 
 FAST_FAILOVER = {"etcd": ("langflow-ha-failover",), "postgresql": ("langflow-ha-fence.path",)}
-"""As UNITS, where there are three etcd members."""
+"""Further units by group, which run only on a site with three etcd members."""
 
 EXPOSURE_MAX = {
     "langflow": 3.0,
@@ -44,10 +44,10 @@ EXPOSURE_MAX = {
     "prometheus-alertmanager": 3.0,
     "langflow-ha-prometheus-long": 3.0,
 }
-"""Highest `systemd-analyze security` level of the units that the kit brings along."""
+"""The highest allowed `systemd-analyze security` exposure level of each unit that the kit installs."""
 
 WILDCARD_PORTS = {22, 80, 443, 9190}
-"""May listen on every address. LangFlow's metrics (9190) know no other way; the packet filter guards them."""
+"""Ports that may listen on every address. LangFlow cannot bind its metrics port (9190) to one address, so the firewall protects it."""
 
 SECRET_PLACES = (
     "/etc /opt/langflow-ha /usr/local /var/lib/langflow-ha /run/langflow-ha /var/log /tmp"
@@ -64,7 +64,7 @@ def _members(lab: Lab, node: NodeSpec) -> tuple[str, ...]:
 
 
 def _units(lab: Lab, node: NodeSpec) -> list[str]:
-    """Units of the table that are wanted on a node."""
+    """Return the units of the table that must run on the node."""
     fast = sum("etcd" in other.groups for other in lab.nodes) >= 3
     tables = (UNITS, FAST_FAILOVER) if fast and "etcd" in node.groups else (UNITS,)
     return [u for group in _members(lab, node) for table in tables for u in table.get(group, ())]
@@ -139,7 +139,7 @@ def test_secrets_are_on_no_command_line_and_in_no_journal(
 
 
 def test_facts_hold_no_secret(host: Any, secrets: dict[str, str]) -> None:
-    """The kit keeps them in memory; an operator's Ansible may keep them in files."""
+    """The kit caches facts in memory, but an operator's Ansible may cache them in files."""
     facts = json.dumps(host.ansible("setup")["ansible_facts"])
     assert [name for name, value in secrets.items() if value in facts] == []
 

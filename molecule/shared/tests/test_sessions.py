@@ -1,4 +1,4 @@
-"""A user's session and builds do not belong to the node that began them."""
+"""A user's session and builds work on every node, not only on the one that started them."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ STICKY = "LANGFLOW_NODE"
 """The balancer's cookie: a request that carries it goes to the node that it names."""
 LOGGED_S = 60.0
 FOR_USERS = "/api/v1/projects/"
-"""Refused without a valid session, unlike pages that answer nobody in particular."""
+"""An endpoint that requires a valid session, unlike the public pages."""
 
 
 def stranger(lab: Lab) -> httpx.Client:
@@ -77,7 +77,7 @@ def test_a_session_holds_on_every_node(
     browser: httpx.Client, lab: Lab, trace: str, served_by: Callable[[int], list[str]]
 ) -> None:
     if lab.mode != "active_active":
-        pytest.skip("one node serves")
+        pytest.skip("only one LangFlow node serves in active/standby mode")
     nodes = langflow_nodes(lab)
     answers = [
         browser.get("/api/v1/users/whoami", headers=traced(trace)) for _ in range(4 * len(nodes))
@@ -91,7 +91,7 @@ def test_a_build_is_followed_on_another_node(
     browser: httpx.Client, lab: Lab, trace: str, served_by: Callable[[int], list[str]]
 ) -> None:
     if lab.mode != "active_active":
-        pytest.skip("builds are followed on the node that serves")
+        pytest.skip("in active/standby mode, builds never move to another node")
     nodes = langflow_nodes(lab)
     document = json.loads(
         files("langflow_ha.controller.drill").joinpath("data/echo_flow.json").read_text()

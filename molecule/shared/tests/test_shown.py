@@ -13,7 +13,7 @@ from langflow_ha.dev.lab.model import Lab
 @pytest.fixture
 def record() -> Path:
     if shown.DIRECTORY not in os.environ:
-        pytest.skip("nobody watched: `make molecule` does")
+        pytest.skip("this run was not recorded; `make molecule` records it with shown.py")
     return Path(os.environ[shown.DIRECTORY])
 
 

@@ -1,4 +1,4 @@
-"""Traces, where a site has them: the run of a flow is found by its id in every store, and in the logs."""
+"""With traces enabled, a flow run is found by its trace id in every trace store and in the logs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Nothing of one tenant works at another, and one tenant's trouble costs another no request."""
+"""One tenant's credentials and data are unusable at another, and a fault in one tenant fails no request of another."""
 
 import asyncio
 from collections import Counter

@@ -1,6 +1,6 @@
 ---
 # The lab's inventory sets the version, as on a real site. Every later step changes this file.
-- name: Begin with an older release
+- name: Prepare the lab for an older LangFlow release
   hosts: localhost
   gather_facts: false
   vars_files: [../../shared/vars/operator.yml, ../vars/steps.yml]

@@ -1,6 +1,6 @@
 ---
 # Under load: expects an outage, no lost acknowledged write, and an automatic rollback to the older release.
-- name: Try a release that cannot start
+- name: Test an upgrade to a release that cannot start
   hosts: localhost
   gather_facts: false
   environment: "{{ plain }}"
@@ -17,7 +17,7 @@
       ansible.builtin.include_tasks: "{{ project }}/molecule/shared/tasks/under_load.yml"
       vars:
         work:
-          name: "`upgrade.yml` to a release that cannot start, and back by itself"
+          name: "`upgrade.yml` to a release that cannot start, with automatic rollback"
           options: [--outage, "900"]
           fails_with: The database was restored to the restore point
           run: [upgrade.yml, '--extra-vars={"langflow_extra_environment": {"LANGFLOW_CONFIG_DIR": "/proc/nowhere"}}']

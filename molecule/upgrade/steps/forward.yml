@@ -23,7 +23,7 @@
       ansible.builtin.include_tasks: "{{ project }}/molecule/shared/tasks/under_load.yml"
       vars:
         work:
-          name: "`upgrade.yml` to 1.13.0, by the announced stop"
+          name: "`upgrade.yml` to 1.13.0, as an offline upgrade"
           options: [--outage, "900"]
           run: [upgrade.yml]
 

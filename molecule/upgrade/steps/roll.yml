@@ -18,7 +18,7 @@
         - {version: 1.12.7, run: [upgrade_undo.yml]}
         # Requests in flight fail when the canary crashes.
         - version: 1.12.8
-          name: "`canary.yml` to a release that crashes, and back by itself"
+          name: "`canary.yml` to a release that crashes, with automatic rollback"
           first: ["{{ run_script + ['--args=' ~ playbook_dir ~ '/../files/crash_once.sh 1.12.8', 'n3'] }}"]
           options: [--outage, "30"]
           fails_with: LangFlow crashed or hung

@@ -28,7 +28,7 @@ Status = Callable[[], dict[str, Any]]
 
 
 class Traffic:
-    """Requests that share a trace, by which the balancers' access logs tell who served them."""
+    """Requests that share a trace id, so that the balancers' access logs show which nodes served them."""
 
     def __init__(self, site: Site, user: Client, on: Callable[..., str]) -> None:
         self._site, self._user, self._on = site, user, on
