@@ -24,7 +24,7 @@ import yaml
 HERE = Path(__file__).resolve().parent
 
 HELPER_ROLES = ("node_daemon", "schedule", "unread")
-"""Only other roles set their variables."""
+"""Roles whose variables only other roles set."""
 JSON_WRITERS = {
     "node/cluster_status/model.py": "Kept BackupStatus DrillStatus NodeStatus Verdict ClusterView as_data",
     "controller/drill/model.py": "Record Check ClassStats",
@@ -84,7 +84,7 @@ class Checkout:
         ]
 
     def playbooks(self) -> Iterator[str]:
-        """All but the fragments that only other playbooks name."""
+        """Every playbook except the fragments that only other playbooks import."""
         for file in self.root.glob("playbooks/*.yml"):
             fragment = f"import_playbook: {file.name}" in self.plays
             if not self.release or not fragment or re.search(rf"\b{file.name}", self.manual):

@@ -28,7 +28,7 @@ BAD_INPUT = {
 
 
 class Parsing(BaseException):
-    """Carries a program's parser out before the program acts."""
+    """Raised to capture a program's argument parser before the program acts."""
 
 
 def options(path: str, parser: argparse.ArgumentParser) -> Iterator[str]:

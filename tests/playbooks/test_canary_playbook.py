@@ -34,7 +34,7 @@ def test_only_the_canary_is_upgraded_and_gets_its_traffic_share(world: World) ->
     out = canary(world)
     assert world.code == 0, out
     assert world.versions() == [OLD, NEW]
-    assert world.shares() == {"n2": "11"}, "a tenth of all is a ninth of what the other one has"
+    assert world.shares() == {"n2": "11"}, "10 % of all traffic is 11 % of the other node's weight"
     assert steps(world, "n2") == THROUGH and steps(world, "n1") == []
     assert "langflow install" in world.calls("n2") and "langflow install" not in world.calls("n1")
     assert "Method: canary" in out and "Verdict: undecided" in out
@@ -53,10 +53,10 @@ def test_only_the_canary_is_upgraded_and_gets_its_traffic_share(world: World) ->
     clear_log(world)
     out = canary(world, "-e", "canary_share=20")
     assert world.code == 0 and f"n2 has LangFlow {NEW}: nothing to do" in out, out
-    assert world.shares() == {"n2": "25"}, "a second run gives it another share, and compares again"
+    assert world.shares() == {"n2": "25"}, "a second run must apply the new traffic share"
     assert steps(world, "n1") == steps(world, "n2") == []
     out = canary(world, "-e", "canary_share=20")
-    assert out.count("changed=0") == 2, "a third changes nothing"
+    assert out.count("changed=0") == 2, "a third run must change nothing"
 
 
 def test_canary_stays_until_promoted_and_the_upgrade_can_still_be_rolled_back(world: World) -> None:
@@ -74,7 +74,9 @@ def test_canary_stays_until_promoted_and_the_upgrade_can_still_be_rolled_back(wo
     world.verdict = PROMOTE
     out = canary(world)
     assert world.code == 0 and "Verdict: promote" in out
-    assert steps(world, "n1") == [], "a verdict decides nothing unless it is told to"
+    assert steps(world, "n1") == [], (
+        "a verdict must not be applied unless the operator asks for that"
+    )
 
     world.fails = "n1 verify flow"
     out = world.run("upgrade.yml")
@@ -88,7 +90,7 @@ def test_canary_stays_until_promoted_and_the_upgrade_can_still_be_rolled_back(wo
     assert world.versions() == [NEW, NEW] and world.shares() == {}
     assert steps(world, "n1") == THROUGH and steps(world, "n2") == []
     assert (world.path / "nodes/n1/upgrade.json").read_text() == record, (
-        "the way back is the one of before the canary"
+        "the rollback record from before the canary must be kept"
     )
     out = world.run("upgrade_undo.yml", version=OLD)
     assert world.code == 0 and world.versions() == [OLD, OLD], out

@@ -53,7 +53,9 @@ def test_removed_node_switches_over_then_stops_then_leaves_etcd_and_the_firewall
         "n3 was removed, and the cluster tolerates the loss of any one node. Take it out of the group removed"
         in out
     )
-    assert not [call for call in site.calls("n3") if call.endswith("main")], "n3 is nobody's node"
+    assert not [call for call in site.calls("n3") if call.endswith("main")], (
+        "no role may be deployed to the removed node n3"
+    )
 
 
 def test_removed_node_stops_before_the_next_one_switches_over(site: Leaving) -> None:

@@ -54,9 +54,11 @@ def test_ca_trust_store_is_updated_after_an_interrupted_run(tmp_path: Path) -> N
     )
     assert (tmp_path / "called").read_text() == "cut\n"
     there = {file.name for file in (tmp_path / "cut/share").iterdir()}
-    assert there == {"site-company.crt", "own.crt"}, "one has left the inventory"
+    assert there == {"site-company.crt", "own.crt"}, (
+        "a CA that has left the inventory must be removed"
+    )
     assert (tmp_path / "bare/share/site-company.crt").exists(), (
-        "the package that reads it comes later"
+        "the CA must be written even before ca-certificates is installed"
     )
 
 

@@ -65,7 +65,7 @@ def test_report_lists_what_an_upgrade_would_change(node: Path) -> None:
         {"name": "haproxy", "from": "3.0.10-1", "to": "3.0.11-1+deb13u1"},
         {"name": "linux-image-6.12.50-amd64", "from": "", "to": "6.12.50-1"},
     ]
-    assert found["kept_back"] == ["openjdk-21"], "what is held is said by itself"
+    assert found["kept_back"] == ["openjdk-21"], "held packages must be reported separately"
     assert found["held"] == ["patroni"]
     assert (found["can_tell"], found["stale"], found["boot"]) == (True, ["haproxy.service"], True)
     assert (found["container"], found["unattended"], found["broken"]) == (False, True, "")

@@ -46,7 +46,7 @@ def test_maintenance_on_drains_and_switches_over_and_off_undrains(
     (world.path / "log").write_text("")
     world.healthy, world.traffic = False, {"n1": "DRAIN"}
     out = maintenance(world, "n1", "on")
-    assert world.code == 0, "who is out already is no reason to refuse"
+    assert world.code == 0, "a node that is already drained must not cause a refusal"
     assert "changed=0" in out
 
     (world.path / "log").write_text("")

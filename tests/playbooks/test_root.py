@@ -84,7 +84,7 @@ def test_proxy_password_stays_out_of_the_output_and_in_a_private_file(tmp_path: 
     assert proxy in written.read_text()
     assert mode(written) == 0o600
     configure("")
-    assert not written.exists(), "it would stay with its password"
+    assert not written.exists(), "the unused file must be removed, because it holds a password"
 
 
 def langflow_unit(tmp_path: Path, release: str, **variables: Any) -> list[str]:

@@ -28,7 +28,9 @@ def test_every_node_gets_the_deployment_duration_metric(tmp_path: Path) -> None:
     (tmp_path / "hosts.json").write_text(json.dumps(hosts))
     done = run_playbook("-i", tmp_path / "hosts.json", tmp_path / "play.yml")
     assert done.returncode == 0, said(done)
-    assert re.findall(r"changed=(\d+)", done.stdout) == ["1", "1"], "the command that waits"
+    assert re.findall(r"changed=(\d+)", done.stdout) == ["1", "1"], (
+        "only the test's own delay task may report a change"
+    )
     for name in nodes:
         text = (tmp_path / name / "langflow_ha_site.prom").read_text()
         took = re.search(r"^langflow_ha_site_run_seconds (\d+)$", text, re.M)

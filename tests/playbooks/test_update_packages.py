@@ -122,7 +122,9 @@ def test_nodes_are_updated_one_at_a_time_with_the_leader_last(nodes: World) -> N
         "verify main",
     ]
     last = max(i for i, line in enumerate(nodes.log) if line == "n2 haproxy undrain n2")
-    assert all("n2 " in line for line in nodes.log[: last + 1]), "n1 begins when n2 is back"
+    assert all("n2 " in line for line in nodes.log[: last + 1]), (
+        "n1 must not start before n2 is undrained"
+    )
     reported = out.split("n2 still has processes that use outdated files: ")[1].split(
         ". Those that"
     )[0]
@@ -144,7 +146,7 @@ def test_primary_is_updated_after_the_vip_owner(nodes: World) -> None:
     out = update(nodes)
     assert nodes.code == 0, out
     turns = [line.split()[0] for line in nodes.log if line.endswith("update_packages change")]
-    assert turns == ["n1", "n2"], "or the primary may go to n1, and from there again"
+    assert turns == ["n1", "n2"], "in the other order, the primary might switch over twice"
 
 
 def test_check_mode_reports_pending_updates_and_changes_nothing(nodes: World) -> None:
@@ -205,7 +207,9 @@ def test_first_failure_stops_the_update_and_the_next_run_resumes_at_that_node(no
     assert "The node gets traffic again. No other node is updated" in out
     assert [line.split()[0] for line in nodes.silences] == ["silence", "lift"]
     assert nodes.code != 0 and not (nodes.path / "out").exists()
-    assert "minio fill" in calls(nodes, "n2"), "the store may have been away in the run before"
+    assert "minio fill" in calls(nodes, "n2"), (
+        "MinIO must be healed, because it may have been down during the previous run"
+    )
 
 
 def test_unfinished_node_is_resumed_even_if_no_balancer_shows_it_drained(nodes: World) -> None:

@@ -36,7 +36,9 @@ def test_rolling_upgrade_takes_one_node_at_a_time_with_the_vip_owner_last(world:
         "silence 192.0.2.11 upgrade 2h",
         "lift 192.0.2.11 upgrade",
     ]
-    assert "LangflowApiTimeout" not in world.silences[0], "users are to notice nothing"
+    assert "LangflowApiTimeout" not in world.silences[0], (
+        "a rolling upgrade must not silence alerts about user impact"
+    )
 
     (world.path / "log").write_text("")
     out = world.run("upgrade.yml")
@@ -152,7 +154,9 @@ def test_another_node_migrates_if_the_first_becomes_unreachable(world: World) ->
     assert dict(zip(NODES, world.versions(), strict=True)) == {lost: OLD, other: NEW}
     assert "restore main" not in " ".join(world.log)
     left = {"n1": "192.0.2.11", "n2": "192.0.2.12"}[other]
-    assert world.silences[-1] == f"lift {left} upgrade", "by an Alertmanager that is left"
+    assert world.silences[-1] == f"lift {left} upgrade", (
+        "a reachable Alertmanager must lift the silence"
+    )
 
 
 def test_dead_database_node_is_reported_before_an_offline_upgrade(world: World) -> None:

@@ -18,5 +18,7 @@ def test_every_scenario_has_tests_and_a_verify_step() -> None:
     for scenario in SCENARIOS:
         own = yaml.safe_load((scenario / "molecule.yml").read_text("utf-8"))
         directory = scenario / own.get("verifier", {}).get("directory", shared)
-        assert list(Path(directory).rglob("test_*.py")), f"{scenario.name}: none in {directory}"
+        assert list(Path(directory).rglob("test_*.py")), (
+            f"{scenario.name} has no tests in {directory}"
+        )
         assert "verify" in own["scenario"]["test_sequence"], scenario.name

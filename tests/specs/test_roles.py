@@ -101,7 +101,9 @@ def test_main_yml_only_includes_other_tasks(role: str) -> None:
     allowed = {"import_tasks", "include_tasks", "import_role", "include_role", "meta"}
     for task in load(ROOT / "roles" / role / "tasks" / "main.yml") or []:
         modules = {key.removeprefix("ansible.builtin.") for key in task}
-        assert modules & allowed, f"roles/{role}/tasks/main.yml works itself: {task.get('name')}"
+        assert modules & allowed, (
+            f"roles/{role}/tasks/main.yml may only include other tasks: {task.get('name')}"
+        )
 
 
 @pytest.mark.parametrize("role", ROLES)

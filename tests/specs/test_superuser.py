@@ -30,5 +30,5 @@ def test_search_path_is_pg_catalog_outside_the_postgres_database() -> None:
         for session in sessions(yaml.safe_load(file.read_text("utf-8")), {})
     ]
     elsewhere = [session for session in found if session[1] != "postgres"]
-    assert elsewhere, "the search finds nothing"
+    assert elsewhere, "found no task that connects to an application database"
     assert [s for s in elsewhere if "search_path=pg_catalog" not in s[2].split()] == []

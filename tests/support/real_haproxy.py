@@ -119,5 +119,5 @@ def until(condition: Callable[[], object], what: str) -> None:
     """Wait generously for a condition."""
     end = time.monotonic() + 30
     while not condition():
-        assert time.monotonic() < end, f"waited in vain until {what}"
+        assert time.monotonic() < end, f"timed out waiting until {what}"
         time.sleep(0.02)

@@ -71,7 +71,7 @@ def isolated(*addresses: str) -> Iterator[None]:
 
 
 def nft(*arguments: str) -> str:
-    assert NAMESPACE.readlink() != _OUTSIDE, "nftables runs only in a test's namespace"
+    assert NAMESPACE.readlink() != _OUTSIDE, "nftables may run only in a test's network namespace"
     command = [f"{UNPACKED}/usr/sbin/nft", *arguments]
     return subprocess.check_output(command, env=ENVIRONMENT, text=True)
 

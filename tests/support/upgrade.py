@@ -290,7 +290,9 @@ class World:
         }
         directory = self.path / "roles" / role
         # The stub would be written into the project's own role.
-        assert not directory.is_symlink(), f"{role} is a real role"
+        assert not directory.is_symlink(), (
+            f"{role} links to the project's own role and cannot be stubbed"
+        )
         tasks = directory / "tasks"
         tasks.mkdir(parents=True, exist_ok=True)
         (tasks / f"{entry}.yml").write_text(

@@ -131,7 +131,7 @@ def test_helper_functions_called_by_upgrade_are_analysed() -> None:
         "passes the database connection to fill",
     ]
     assert incompatibilities(script("pass", beside=beside)) == [], (
-        "what upgrade() does not name is not run"
+        "a helper that upgrade() does not call must be ignored"
     )
 
 
@@ -150,7 +150,7 @@ def test_changing_a_table_created_in_the_same_upgrade_is_compatible() -> None:
     makes = script("op.create_table('new')", "b", "a")
     changes = script("op.drop_column('new', 'x')", "c", "b")
     assert incompatibilities(makes, changes) == []
-    assert incompatibilities(changes) == ["drop column (new)"], "it was there before this upgrade"
+    assert incompatibilities(changes) == ["drop column (new)"], "the table predates this upgrade"
 
 
 def test_a_migration_marked_contract_is_incompatible() -> None:

@@ -54,7 +54,9 @@ class World:
         with pytest.raises(OpenError) as refused:
             self.open(machine, key)
         site = self.into.parent
-        assert not site.exists() or list(site.iterdir()) == [], "something was written"
+        assert not site.exists() or list(site.iterdir()) == [], (
+            "a refused archive must write no file"
+        )
         return str(refused.value)
 
     def repack(self, change: Callable[[list[tuple[tarfile.TarInfo, bytes]]], None]) -> None:

@@ -77,7 +77,7 @@ def test_node_script_runs_standalone_and_fails_if_journalctl_fails(tmp_path: Pat
     done = run()
     assert json.loads(done.stdout)["n3"]["requests"] == 1 and "--since=-600s" in done.stderr
     journal.write_text("#!/bin/sh\nexit 3\n")
-    assert run().returncode != 0, "no log is not the same as no requests"
+    assert run().returncode != 0, "an unreadable log must not count as zero requests"
 
 
 def node(name: str) -> Node:

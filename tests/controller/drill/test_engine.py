@@ -576,7 +576,7 @@ def test_a_random_hold_time_is_kept_even_without_an_outage(world: World) -> None
     world.remote.harmless = True
     drill = quick("haproxy-kill", hold_s=0.5, hold_max_s=60.0, hold_drawn=True)
     expected = drawn(drill, 1, 1).hold_s
-    assert 1.0 < expected < 3.0, "else the hold says nothing about the draw"
+    assert 1.0 < expected < 3.0, "the random hold time must be distinguishable from the limits"
     generous = replace(drill, budget=Budget(BudgetKind.GAP, 60, ("ui",)))
     record = asyncio.run(world.drill(generous))
     assert record.outcome is Outcome.PASSED, record.reason

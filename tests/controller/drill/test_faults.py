@@ -417,12 +417,14 @@ def test_patroni_pause_and_resume_fail_unless_they_take_effect(node: Path) -> No
     assert pause
     assert run(faults.injection_script(pause, AROUND, 90)).returncode == 0
     assert (node / "notes.paused").exists()
-    assert run(faults.injection_script(pause, AROUND, 90)).returncode == 0, "paused by another"
+    assert run(faults.injection_script(pause, AROUND, 90)).returncode == 0, (
+        "an already paused cluster is no error"
+    )
     (node / "patronictl").write_text("#!/bin/sh\ntest $3 != show-config || echo 'pause: true'\n")
     stuck = run(faults.undo_script(pause))
     assert stuck.returncode != 0
     assert "still paused" in stuck.stderr
-    assert list((node / "run").iterdir()), "the timer tries again"
+    assert list((node / "run").iterdir()), "the undo must stay armed, so that the timer retries it"
     (node / "patronictl").write_text("#!/bin/sh\n")
     assert run(faults.injection_script(pause, AROUND, 90)).returncode != 0
 

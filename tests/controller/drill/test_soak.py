@@ -37,7 +37,7 @@ def test_the_seed_sets_the_order_and_a_round_has_every_drill_once() -> None:
         found = sorted(step.drill.id for step in first[start : start + len(POOL)])
         assert found == sorted(drill.id for drill in POOL)
     holds = {s.drill.hold_s for s in first if s.drill.id == "host-freeze-60"}
-    assert len(holds) == 3, "each round meets another moment"
+    assert len(holds) == 3, "each round must use a different hold time"
 
 
 def test_plan_is_a_prefix_of_the_run_and_grows_with_the_duration() -> None:

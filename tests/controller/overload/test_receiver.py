@@ -128,10 +128,12 @@ def site(tmp_path: Path, pair: tuple[Path, Path]) -> Iterator[Site]:
 def test_an_overload_adds_one_spare_once(site: Site) -> None:
     site.touch("hold")
     assert site.post(FIRING) == 202
-    assert [site.post(FIRING) for _ in range(3)] == [200] * 3, "while it is being added"
+    assert [site.post(FIRING) for _ in range(3)] == [200] * 3, (
+        "no run may start while a spare is being added"
+    )
     (site.path / "hold").unlink()
     site.settle()
-    assert site.post(FIRING) == 200, "and within the cooldown"
+    assert site.post(FIRING) == 200, "no run may start during the cooldown"
     assert site.runs == 1
     groups = yaml.safe_load((site.path / "overload.yml").read_text())["all"]["children"]
     assert groups == {g: {"hosts": {"n4": {}}} for g in ("cluster", "langflow")}
@@ -155,7 +157,7 @@ def test_each_cooldown_allows_one_more_spare_until_none_is_left(site: Site) -> N
         site.settle()
         assert read_spares(site.path / "overload.yml") == spares
         site.clock.now += 3600
-    assert site.runs == 2, "there are no more"
+    assert site.runs == 2, "no run may start once all spares are in use"
 
 
 def test_a_resolved_alert_adds_no_spare(site: Site) -> None:
@@ -187,7 +189,7 @@ def test_a_failed_playbook_pages_and_returns_500_until_retried(site: Site) -> No
     site.touch("fail-site.yml")
     assert site.post(FIRING) == 202
     site.settle()
-    assert site.post(FIRING) == 500, "so that Alertmanager calls somebody"
+    assert site.post(FIRING) == 500, "the webhook must fail, so that an alert pages"
     (page, *_) = [e for e in site.journal() if e["event"] == "overload_run_failed"]
     assert page["level"] == "page" and "exit code 1" in page["detail"]
     assert (site.path / "run.log").read_text() == ("what preflight.yml said\nwhat site.yml said\n")
@@ -205,7 +207,9 @@ def test_a_failed_preflight_keeps_the_spare_out_of_the_inventory(site: Site) -> 
     assert site.post(FIRING) == 202
     site.settle()
     assert site.runs == 0 and not (site.path / "overload.yml").exists()
-    assert read_spares(site.path / "trial.yml") == ("n4",), "it was judged with the spare"
+    assert read_spares(site.path / "trial.yml") == ("n4",), (
+        "preflight must have checked the inventory with the spare"
+    )
     assert site.post(FIRING) == 500
     (page, *_) = [e for e in site.journal() if e["event"] == "overload_run_failed"]
     assert page["level"] == "page" and "preflight failed" in page["detail"]
@@ -214,7 +218,7 @@ def test_a_failed_preflight_keeps_the_spare_out_of_the_inventory(site: Site) -> 
     assert site.post(FIRING) == 202
     site.settle()
     assert site.runs == 1 and read_spares(site.path / "overload.yml") == ("n5",), (
-        "the first may be dead"
+        "the next spare must be tried, because the first may be dead"
     )
 
 

@@ -74,7 +74,9 @@ def _play(directory: Path, *options: str, prove: bool = False, renew_before_days
 
 def test_an_interrupted_renewal_is_completed_by_a_later_run(tmp_path: Path) -> None:
     (tmp_path / "authority").write_text(json.dumps(_make_ca(tmp_path)))
-    assert "msg: left alone" in _play(tmp_path), "what starts now reads the first certificate"
+    assert "msg: left alone" in _play(tmp_path), (
+        "a new node's services read the first certificate at startup"
+    )
     first = (tmp_path / "node.crt").read_text()
     assert "msg: marked" in _play(tmp_path, renew_before_days=400)
     renewed = (tmp_path / "node.crt").read_text()

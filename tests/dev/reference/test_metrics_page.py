@@ -26,7 +26,7 @@ def test_every_stored_metric_is_listed_with_its_source_type_and_help() -> None:
         ("prometheus_build_info", "gauge"),
         ("prometheus_http_request_duration_seconds", "histogram"),
         ("prometheus_rule_group_duration_seconds", "summary"),
-    ], "go_goroutines is told and dropped"
+    ], "go_goroutines is exported but not stored, so it must not be listed"
     assert "| `node_load1` | gauge | 1m load average. |" in page
 
 
@@ -66,7 +66,9 @@ def test_the_committed_metrics_page_is_up_to_date() -> None:
     assert page.startswith(HEAD)
     assert page.endswith(two_sites())
     written = dict(re.findall(r"^## (\w+)\n\nFrom (.+)\.$", page, re.M))
-    assert written == SOURCES, "write it from a site that has everything, as the scenario alerts"
+    assert written == SOURCES, (
+        "generate the page from a site with every component, such as the scenario alerts"
+    )
 
 
 class Node:
@@ -76,7 +78,7 @@ class Node:
         self.answer, self.last_script = answer, ""
 
     async def run(self, _node: Any, script: str, *, timeout: float) -> Completed:
-        assert timeout > 30, "one question may take that long"
+        assert timeout > 30, "a single query may take 30 s"
         self.last_script = script
         return self.answer
 

@@ -88,7 +88,9 @@ def test_the_invocation_id_is_read_from_systemds_link(tmp_path: Path) -> None:
     link.unlink()
     link.touch()
     assert gather.running_start(link) is None
-    assert gather.running_start(tmp_path / "nowhere" / "link") is None, "systemd says nothing"
+    assert gather.running_start(tmp_path / "nowhere" / "link") is None, (
+        "without systemd's directory, the invocation is unknown"
+    )
 
 
 class Langflow(BaseHTTPRequestHandler):
@@ -167,7 +169,9 @@ def test_only_the_latest_close_requests_are_sent_once_per_retry_interval(port: i
     answer.set()
     assert closed("job-1", "job-3") == ["job-1", "job-3"]
     now[0] += LIMITS.retry
-    assert closed("job-3", "job-1") == ["job-3", "job-1"], "they are still queued"
+    assert closed("job-3", "job-1") == ["job-3", "job-1"], (
+        "runs that are still queued must be closed again"
+    )
 
 
 changed = partial(with_value, RAW)

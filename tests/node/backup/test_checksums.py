@@ -110,4 +110,4 @@ def test_a_restore_point_names_the_backup_that_a_restore_starts_from(
     assert marked == ["upgrade-1"]
     monkeypatch.setattr(restore, "plan", lambda *_: replace(plan, refusals=("no room",)))
     assert cli.main(["--config", str(file), "point", "upgrade-2"]) == 1
-    assert marked == ["upgrade-1"], "what could not be restored from is no way back"
+    assert marked == ["upgrade-1"], "a refused restore point must not be marked for a rollback"

@@ -71,8 +71,10 @@ def test_a_dead_leaders_lease_is_revoked_once_and_reported(tmp_path: Path) -> No
     world = World(tmp_path)
     shown = [world.dead_leader() for _ in range(8)][-1]
     assert shown.ended == 1
-    assert world.etcd.asked[-2:] == ["/v3/lease/revoke", "close"], "it would be stale next time"
-    assert world.dead_leader().ended == 1, "and not again"
+    assert world.etcd.asked[-2:] == ["/v3/lease/revoke", "close"], (
+        "the etcd connection must be closed, or it would be stale at the next use"
+    )
+    assert world.dead_leader().ended == 1, "the lease must be revoked only once"
     assert world.etcd.asked.count("/v3/lease/revoke") == 1
     status = json.loads(status_json(shown, world.now))
     assert status["leases_ended"] == 1 and status["suspects"] == ["n1"]

@@ -114,7 +114,9 @@ def test_a_lease_is_revoked_once_and_the_next_only_after_a_cooldown() -> None:
     node.now += 60
     assert node.rounds(6, state=after).verdict.end == after.lease
     node.now += 600
-    assert node.rounds(LONG).verdict.end is None, "77 again, however much later"
+    assert node.rounds(LONG).verdict.end is None, (
+        "the first lease must never be revoked a second time"
+    )
 
 
 def test_a_failed_revocation_resets_the_silence_timer() -> None:

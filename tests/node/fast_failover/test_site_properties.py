@@ -85,7 +85,7 @@ def test_any_fault_sequence_revokes_at_most_one_lease_and_no_renewed_one(
     for end in site.revoked:
         assert end.unrenewed >= 3.0, "a leader that renews its lease keeps it"
         assert end.by != end.leader
-        assert len(site.revoked) == 1, "one leadership, one end"
+        assert len(site.revoked) == 1, "a leader's lease must be revoked only once"
 
 
 @given(events)
@@ -173,4 +173,4 @@ def test_a_paused_daemon_does_not_act_on_stale_observations(clock_stands: bool) 
         apply(site, "n2", "on")
         site.run(TTL)
         assert site.revoked == [], f"after an outage of {outage * STEP:.1f} s"
-    assert outage >= 30, "a suspicion was interrupted at every moment"
+    assert outage >= 30, "the pause must have been tried at every point of the suspicion"

@@ -78,7 +78,9 @@ def test_a_push_clears_settings_absent_from_the_tree_and_adds_none() -> None:
     tree = Tree((flow(1, "a"), flow(2, "b")), {})
     pushed(langflow, tree)
     assert different(steps(tree, langflow.flows()), prune=False) == 0
-    assert "icon" not in langflow.kept[identity(2)], "the editor shows an empty one as none at all"
+    assert "icon" not in langflow.kept[identity(2)], (
+        "a push must not add an empty icon, which the editor treats as no icon"
+    )
 
 
 @pytest.mark.parametrize("broken", ["", "new"])

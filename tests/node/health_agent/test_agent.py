@@ -123,7 +123,7 @@ def test_a_restarted_agent_keeps_the_weight_until_its_first_verdict(
     post_all_healthy(board, settings, clock.now)
     assert successor.step(lambda: HELD).weight == 40
     third, _ = started(settings, clock)
-    assert weight(settings) == -100, "a hand-over is good for one successor"
+    assert weight(settings) == -100, "only the next agent process may inherit the weight"
     assert third.step(lambda: HELD).weight == -100
 
 
@@ -151,8 +151,8 @@ def test_the_weight_file_is_written_on_change_only(tmp_path: Path) -> None:
     file = act.WeightFile(tmp_path / "weight")
     assert [file.write(w) for w in (0, 0, 40, 40)] == [True, False, True, False]
     file.path.unlink()
-    assert file.write(40), "and when somebody has removed it"
-    assert [f.name for f in tmp_path.iterdir()] == ["weight"], "no drafts are left"
+    assert file.write(40), "a removed weight file must be written again"
+    assert [f.name for f in tmp_path.iterdir()] == ["weight"], "no temporary file may remain"
 
 
 def test_the_guard_detects_a_stalled_loop(settings: config.Config) -> None:
@@ -236,7 +236,9 @@ def test_the_peer_page_relays_the_vip_owner(server: Server) -> None:
     server.publish(shown(held=False, n2=view("n2", vip_held_for=5.0)))
     (owner,) = parse_peer(get(server, "/peer").body).owners
     assert (owner.name, owner.fit) == ("n2", True)
-    assert owner.held_for == pytest.approx(5.0 + 1.2), "that old is the word"
+    assert owner.held_for == pytest.approx(5.0 + 1.2), (
+        "the relayed time must include the age of the peer's report"
+    )
 
 
 @pytest.mark.parametrize(

@@ -56,7 +56,7 @@ def test_the_third_crash_takes_langflow_out_of_the_pool_until_it_is_stable() -> 
     wait(node, 30)
     assert agent_check(node) == "up 100%"
     crash(node, times=2)
-    assert agent_check(node) == "up 100%", "and they count anew"
+    assert agent_check(node) == "up 100%", "the crash count must restart at zero"
 
 
 def test_every_crash_is_logged_and_the_third_pages() -> None:
@@ -113,7 +113,7 @@ def test_a_crash_looping_langflow_serves_when_no_stable_peer_does(more: dict[str
     assert agent_check(node).startswith("down")
     assert [agent_check(node, **more) for _ in range(4)][-1] == "up 100%"
     assert [agent_check(node) for _ in range(4)][-1].startswith("down"), (
-        "and leaves when one does again"
+        "it must leave the pool once a stable peer serves again"
     )
 
 
@@ -146,7 +146,9 @@ def test_the_restart_count_is_cached_per_invocation(
         resource_usage.RestartCount("x.service", tmp_path),
         tmp_path / "invocation:x.service",
     )
-    assert [count.ask(1.0), count.ask(1.0)] == [0, 1], "nothing is known of one that does not run"
+    assert [count.ask(1.0), count.ask(1.0)] == [0, 1], (
+        "the count of a stopped unit must not be cached"
+    )
     for invocation, expected in (("first", 2), ("second", 3)):
         link.unlink(missing_ok=True)
         link.symlink_to(invocation)

@@ -70,7 +70,9 @@ def test_the_vip_stays_when_peers_see_langflow_recover_slightly_earlier() -> Non
     node = settled(held=True)
     unhealthy = {n: view(n, checks=FAILING | {"haproxy": True}) for n in ("n2", "n3")}
     node.rounds(20, views=unhealthy, usable=FAILED)
-    assert node.rounds(10, usable=FAILED).verdict.weight == 40, "for 3 s the peers only were first"
+    assert node.rounds(10, usable=FAILED).verdict.weight == 40, (
+        "the peers only saw the recovery 3 s earlier, so the VIP must stay"
+    )
     assert node.rounds(20).verdict.weight == 40
 
 
@@ -103,7 +105,9 @@ def test_a_single_member_is_never_isolated() -> None:
 @pytest.mark.parametrize(("tie", "weight"), [(Outcome.OK, 0), (TIMED_OUT, -254)])
 def test_two_members_use_the_tie_breaker_when_the_peer_is_silent(tie: Outcome, weight: int) -> None:
     node = Node(two_members())
-    assert node.rounds(3, tie=TIMED_OUT).verdict.weight == 0, "not asked while the peer answers"
+    assert node.rounds(3, tie=TIMED_OUT).verdict.weight == 0, (
+        "the tie-breaker must be ignored while the peer answers"
+    )
     node.rounds(2, tie=tie)
     assert node.rounds(3, n2=TIMED_OUT, tie=tie).verdict.weight == weight
 
@@ -205,7 +209,9 @@ def test_a_yielding_owner_stays_in_fault_until_it_has_released_the_vip() -> None
     assert node.rounds(2, haproxy=FAILED).verdict.weight == -254
     unfit_peers = {n: view(n, fit=False) for n in ("n2", "n3")}
     assert node.rounds(2, views=unfit_peers, haproxy=FAILED).verdict.weight == -254
-    assert node.rounds(4).verdict.weight == -254, "while it holds the VIP"
+    assert node.rounds(4).verdict.weight == -254, (
+        "the fault state must last while the node owns the VIP"
+    )
     node = settled(held=True)
     node.rounds(2, haproxy=FAILED)
     node.held = False

@@ -179,9 +179,9 @@ def test_a_failure_wakes_the_loop_but_a_success_does_not() -> None:
     assert time.monotonic() - begun >= 0.2
 
     board.post(Observation("one", boottime(), FAILED))
-    assert len(board.collect(60)) == 1, "one that came between two decisions"
+    assert len(board.collect(60)) == 1, "a failure between two decisions must end the next wait"
     threading.Timer(0.05, board.post, [Observation("two", boottime(), TIMED_OUT)]).start()
-    assert len(board.collect(60)) == 1, "and one during the wait"
+    assert len(board.collect(60)) == 1, "a failure during the wait must end it"
     assert time.monotonic() - begun < 30
 
 
@@ -229,11 +229,13 @@ def test_a_non_http_response_is_a_connection_error(listener: socket.socket) -> N
 
 
 def test_a_frozen_server_accepts_but_times_out(listener: socket.socket) -> None:
-    port = listener.getsockname()[1]  # the kernel accepts for a process that never does
+    port = listener.getsockname()[
+        1
+    ]  # the kernel completes the handshake although the process never accepts
     begun = time.monotonic()
     with pytest.raises(TimeoutError):
         probes.http_get(f"http://127.0.0.1:{port}/", 0.2)
-    assert time.monotonic() - begun < 30, "it would wait for ever"
+    assert time.monotonic() - begun < 30, "the probe ignored its timeout"
 
 
 def test_the_tcp_probe_fails_when_the_proxy_closes_at_once(listener: socket.socket) -> None:

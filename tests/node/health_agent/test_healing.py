@@ -44,10 +44,10 @@ def test_restart_limit_resets_once_a_manual_fix_has_lasted() -> None:
     hang(node, 300)
     node.rounds(20, langflow=FAILED)  # an operator's restart
     run_healthy(node, 290)
-    assert node.state.healing.exhausted, "a few answers prove nothing"
+    assert node.state.healing.exhausted, "a short healthy period must not reset the restart limit"
     run_healthy(node, 20)
     assert not node.state.healing.exhausted
-    assert len(hang(node, 300)) == 3, "and they count anew"
+    assert len(hang(node, 300)) == 3, "the restart count must start again at zero"
 
 
 @pytest.mark.parametrize(

@@ -77,7 +77,7 @@ def test_the_weight_is_constant_while_the_inputs_do_not_change(
     """After any history, the weight settles once all views stay the same."""
     node = Node(make())
     play(node, history)
-    held, node.held = node.held, False  # Keepalived obeys a fault, if there was one
+    held, node.held = node.held, False  # Keepalived releases the VIP in the fault state
     node.rounds(4)
     node.held = held
     weights = {node.round().verdict.weight for _ in range(count)}
@@ -132,7 +132,7 @@ def test_the_vip_goes_to_a_fit_node_whenever_there_is_one(
                     weights[holder] != -254 or new[holder].state.handed_over_at < nodes[holder].now
                 )
             ranks = {n: 200 - i + weights[n] for i, n in enumerate(nodes) if weights[n] != -254}
-            assert ranks, "somebody may always hold it"
+            assert ranks, "at least one node must be eligible for the VIP"
             fit = [n for n in nodes if new[n].verdict.fit]
             holder, last = max(ranks, key=lambda name: ranks[name]), new
             assert not fit or holder in fit

@@ -73,7 +73,7 @@ def test_a_leaking_langflow_is_drained_restarted_and_returned_to_the_pool() -> N
     node.in_flight = 2
     decisions = wait(node, 335)
     assert decisions[-1].verdict.agent_word.startswith("down #")
-    assert decisions[-1].verdict.standing == "fit", "its balancer goes on"
+    assert decisions[-1].verdict.standing == "fit", "the node must stay eligible for the VIP"
     node.in_flight = 0
     decisions += wait(node, 6)
     assert sum(d.verdict.recycle_langflow for d in decisions) == 1
@@ -89,7 +89,9 @@ def test_a_leaking_langflow_is_drained_restarted_and_returned_to_the_pool() -> N
         "recycle_restart_requested",
         "recycle_done",
     ]
-    assert not any(d.verdict.restart_langflow for d in decisions), "it is no failure"
+    assert not any(d.verdict.restart_langflow for d in decisions), (
+        "a graceful restart must not count as the restart of a hung LangFlow"
+    )
     assert node.state.healing.attempts == ()
 
 
@@ -176,7 +178,7 @@ def test_the_drain_does_not_begin_while_there_is_a_blocker(trouble: dict[str, An
     assert stages(decisions) == [Stage.IDLE]
     assert journal(node.config, decisions) == [(WARNING, "recycle_waits")]
     assert not decisions[-1].state.recycling.exhausted
-    assert Stage.DRAIN in stages(wait(node, 40)), "when it is over it begins"
+    assert Stage.DRAIN in stages(wait(node, 40)), "the drain must begin once the blocker is gone"
 
 
 @pytest.mark.parametrize("trouble", BLOCKERS.values(), ids=BLOCKERS)
@@ -232,7 +234,9 @@ def test_a_langflow_that_is_not_ready_is_not_drained() -> None:
 def test_of_competing_claims_the_first_listed_member_wins() -> None:
     last = leaking(node="n3", members=[RAW["members"][i] for i in (1, 2, 0)])
     claims = {"n1": view("n1", stage=Stage.CLAIM)}
-    assert Stage.DRAIN in stages(wait(last, 335, views=claims)), "n1 has the higher number here"
+    assert Stage.DRAIN in stages(wait(last, 335, views=claims)), (
+        "n1 is listed after n3 here, so n3 must win"
+    )
     first = leaking(node="n3")
     claims = {name: view(name, stage=Stage.CLAIM) for name in ("n1", "n2")}
     peers = {**claims}
@@ -279,7 +283,9 @@ def test_a_langflow_that_does_not_return_pages_and_ends_the_drain() -> None:
     node.memory = None
     decisions = wait(node, 700, langflow=FAILED)
     assert journal(node.config, decisions)[-1] == (PAGE, "recycle_failed")
-    assert decisions[-1].verdict.agent_word == "up 100%", "HAProxy sees for itself that it is down"
+    assert decisions[-1].verdict.agent_word == "up 100%", (
+        "the drain must end, because HAProxy's own check detects a stopped LangFlow"
+    )
 
 
 def test_an_ignored_restart_request_pages() -> None:
@@ -325,7 +331,7 @@ class ThreeAgents:
         for name, node in self.nodes.items():
             self.shown[name].append(replace(view(name), stage=node.state.recycling.stage))
         out = [n for n, node in self.nodes.items() if node.state.recycling.stage in OUT]
-        assert len(out) <= 1, f"{out} are out together"
+        assert len(out) <= 1, f"{out} are drained at the same time"
 
 
 @pytest.mark.parametrize("late", [1, 2, 3, 4])

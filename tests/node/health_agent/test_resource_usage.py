@@ -112,7 +112,9 @@ def sockets(tmp_path: Path) -> Path:
 
 def test_open_connections_to_langflows_port_count_as_requests_in_flight(tmp_path: Path) -> None:
     net = sockets(tmp_path)
-    assert resource_usage.work_in_flight(7860, "", 1.0, net) == 2, "and IPv6 may be switched off"
+    assert resource_usage.work_in_flight(7860, "", 1.0, net) == 2, (
+        "the count must also work with IPv6 disabled"
+    )
     (net / "tcp6").write_text(HEADER + "   0: 000000000000000000000000:1EB4 0:0 01 0:0\n")
     assert resource_usage.work_in_flight(7860, "", 1.0, net) == 3
 

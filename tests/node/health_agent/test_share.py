@@ -140,7 +140,7 @@ def test_a_write_to_a_hung_share_times_out_and_succeeds_after_recovery(directory
         begun = time.monotonic()
         with pytest.raises(TimeoutError):
             writer.write(0.3)
-        assert time.monotonic() - begun < 30, "it would wait for ever"
+        assert time.monotonic() - begun < 30, "the write ignored its timeout"
     reader = os.open(pipe, os.O_RDONLY | os.O_NONBLOCK)
     pipe.unlink()  # the next write finds an ordinary file
     writer.write(60)
@@ -153,7 +153,7 @@ def test_the_probe_of_a_hung_share_times_out(directory: Path) -> None:
     (probe,) = [p for p in gather.probes_for(settings, gather.Network()) if p.check == "share"]
     begun = time.monotonic()
     observation = observe(probe, boottime)
-    assert time.monotonic() - begun < probe.pace.timeout + 30, "it would wait for ever"
+    assert time.monotonic() - begun < probe.pace.timeout + 30, "the write ignored its timeout"
     assert observation.outcome is Outcome.TIMED_OUT
 
 

@@ -84,7 +84,7 @@ def test_slow_polls_are_spaced_out_to_fit_the_time_budget() -> None:
     assert len(server.questions) == 5, "2 s of work in 200 s is one percent"
     quick = Server(make(share=0.01))
     quick.live(0, 1000)
-    assert 60 <= len(quick.questions) <= 67, "every 15 s"
+    assert 60 <= len(quick.questions) <= 67, "fast polls must run every 15 s"
 
 
 def test_a_very_slow_poll_leaves_no_five_minute_gap() -> None:

@@ -52,7 +52,9 @@ def test_a_silent_host_is_unreachable_after_the_timeout() -> None:
         assert who_answers([("127.0.0.1", port)], 0.3) == ""
         for link in waiting:
             link.close()
-    assert time.monotonic() - begun < 30, "the system gives up after two minutes"
+    assert time.monotonic() - begun < 30, (
+        "the probe must use its own timeout, not the kernel's two minutes"
+    )
 
 
 def test_no_route_to_host_counts_as_unreachable(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -117,7 +117,9 @@ def test_the_page_fits_the_screen_has_contrast_and_loads_nothing_else(
         box = page.locator(".verdict h1").bounding_box()
         assert box and box["y"] + box["height"] < viewport["height"] / 2
     assert page.evaluate(CONTRAST) == []
-    assert browser_errors == [], "the policy forbids something, or the script fails"
+    assert browser_errors == [], (
+        "the browser reported a Content Security Policy violation or a script error"
+    )
     assert {r for r in requests if not r.startswith("data:")} == {url}
     context.close()
 

@@ -55,7 +55,7 @@ class Reader(HTMLParser):
         assert self.open == []
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        assert len(dict(attrs)) == len(attrs), f"{tag}: an attribute twice"
+        assert len(dict(attrs)) == len(attrs), f"{tag} has a duplicate attribute"
         self.elements.append((tag, dict(attrs)))
         if tag not in VOID:
             self.open.append(tag)

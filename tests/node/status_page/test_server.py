@@ -106,7 +106,7 @@ def test_concurrent_readers_share_one_report_request(server: Server, unit: FakeR
     assert unit.request_count == 1
     time.sleep(LIMITS["fresh"])
     get(server.port, "/ha/")
-    assert unit.request_count == 2, "an old answer is none"
+    assert unit.request_count == 2, "a stale report must be fetched again"
 
 
 def test_metrics_reuse_a_recent_report_but_the_page_fetches_a_fresh_one(
@@ -118,7 +118,7 @@ def test_metrics_reuse_a_recent_report_but_the_page_fetches_a_fresh_one(
     get(server.port, "/report/lately")
     assert unit.request_count == 1
     get(server.port, "/ha/")
-    assert unit.request_count == 2, "a person wants to know how it is now"
+    assert unit.request_count == 2, "the page must fetch a fresh report"
 
 
 @pytest.mark.parametrize(

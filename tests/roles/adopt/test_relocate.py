@@ -73,4 +73,6 @@ def test_file_appears_only_when_completely_written(script: ModuleType, tmp_path:
     assert not copied.exists()
     assert asyncio.run(share.save_file_stream(FLOW, "a.txt", chunks(b"who", b"le"))) == 5
     assert copied.read_bytes() == b"whole"
-    assert [path.name for path in tmp_path.iterdir()] == [FLOW], "the first try left something"
+    assert [path.name for path in tmp_path.iterdir()] == [FLOW], (
+        "the failed first attempt left a file behind"
+    )

@@ -31,9 +31,13 @@ def test_full_backup_retention_is_by_time_and_archiving_is_synchronous() -> None
     parser = configparser.ConfigParser()
     parser.read_string(environment.get_template("pgbackrest.conf.j2").render(given))
     kept = parser["global"]
-    assert kept["repo1-retention-full-type"] == "time", "pgBackRest counts them otherwise"
+    assert kept["repo1-retention-full-type"] == "time", (
+        "by default, pgBackRest retains a number of backups instead of days"
+    )
     assert int(kept["repo1-retention-full"]) == values["backup_retention_database_days"]
-    assert "archive-async" not in kept, "it ignores archive-push-queue-max for a rejected segment"
+    assert "archive-async" not in kept, (
+        "asynchronous archiving ignores archive-push-queue-max for a rejected segment"
+    )
 
 
 def test_each_backup_job_starts_the_unit_instance_of_its_name() -> None:

@@ -45,7 +45,7 @@ def test_node_in_maintenance_serves_sticky_builds_but_no_new_ones(tmp_path: Path
         responder.response = b"up 0%\n"
         end = time.monotonic() + 10
         while any(row["weight"] != "0" for row in found.command.servers("n1").values()):
-            assert time.monotonic() < end, "a backend does not ask the agent"
+            assert time.monotonic() < end, "a backend did not apply the agent check's weight"
             time.sleep(0.05)
         assert found.client.post(BUILD, json={}).status_code == 200
         found.client.cookies.clear()

@@ -17,7 +17,7 @@ def test_requests_are_served_when_every_readiness_check_times_out(tmp_path: Path
         found.langflow.delay_s = 0.6
         end = time.monotonic() + 10
         while not _is_down(found):
-            assert time.monotonic() < end, "the readiness check has more patience than it should"
+            assert time.monotonic() < end, "the readiness check did not time out"
             time.sleep(0.05)
         # This is long enough for the other check to exceed a 200 ms timeout too.
         time.sleep(2)

@@ -12,7 +12,7 @@ from tests.support.real_haproxy import Edge, checked, configuration, edge
 
 FORM = re.compile(r"00-(?P<trace>[0-9a-f]{32})-(?P<span>[0-9a-f]{16})-(?P<flags>0[01])")
 TRACE, SPAN = "4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7"
-# Below and above a threshold of three quarters, by the digits that decide.
+# Trace ids whose sampling digits are below and above a threshold of 75 %.
 LOW, HIGH = "4bf92f3577b34da6a3bfffffffffffff", "4bf92f3577b34da6a3c0000000000000"
 PERCENT = 25
 

@@ -1,4 +1,4 @@
-"""The day that VictoriaLogs names as damaged is set aside."""
+"""The daily partition that VictoriaLogs reports as damaged is set aside."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The heal after an absence: what it covers, and when it may remove its marker."""
+"""MinIO's healing after a member was down: which objects it covers, and when it may remove its marker."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ class Store:
 
 @pytest.fixture
 def store(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Store:
-    """A member that was complete at the time 5000 and has noticed an absence since."""
+    """A member that had all objects at time 5000 and has since detected that it was down."""
     for name in ("HEALING", "COMPLETE", "ERRORS", "PROGRESS", "ATTEMPT"):
         monkeypatch.setattr(watch, name, str(tmp_path / name))
     monkeypatch.setattr(heal, "CLIENT_DIRECTORY", str(tmp_path))

@@ -65,7 +65,9 @@ def test_a_tenant_has_its_own_keys_and_a_bucket_at_each_site(tmp_path: Path) -> 
     )
     config = replace(configuration(tmp_path, templar), keys_file=str(tmp_path / "keys"))
     assert config.tenants == (Tenant("acme", "tenant-acme", "far"),)
-    assert "acme-secret" not in (tmp_path / "config").read_text(), "everybody can read this file"
+    assert "acme-secret" not in (tmp_path / "config").read_text(), (
+        "a world-readable file must hold no secret"
+    )
     content = templar.template(trust_as_template("{{ __site_files_keys_content }}"))
     (tmp_path / "keys").write_text(json.dumps(content))
     assert [keys(config, name).secret_key for name in ("", "acme")] == ["secret", "acme-secret"]

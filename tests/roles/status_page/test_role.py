@@ -101,7 +101,7 @@ def test_status_page_requires_an_operator_network_and_a_password() -> None:
         "use_backend status_page if status_page",
         "default_backend langflow",
     ]
-    assert "http-request del-header authorization" in lines, "the password goes no further"
+    assert "http-request del-header authorization" in lines, "HAProxy must not forward the password"
     # This node's own status page comes first, and the other nodes' are backups.
     own = lines.index("server n2 b:7954 check")
     assert lines[own + 1] == "server n1 a:7954 check backup"

@@ -81,4 +81,4 @@ def test_flow_check_is_retried_after_a_gateway_timeout_and_cleaned_up(
     (tmp_path / "flow.yml").write_text(yaml.safe_dump([play]))
     done = run_playbook(tmp_path / "flow.yml")
     assert done.returncode == 0 and not langflow.slow, said(done)
-    assert langflow.kept == set(), "nothing that the check made is left"
+    assert langflow.kept == set(), "the check must delete everything that it created"
