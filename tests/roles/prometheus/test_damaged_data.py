@@ -11,6 +11,9 @@ from langflow_ha import ROOT
 from tests.support.monitoring import rendered
 from tests.support.promtool import PROMETHEUS, PROMTOOL
 
+UNNAMED = '"err":"opening storage failed: mmap, size 0: invalid argument"'
+"""What Debian 13's Prometheus says of an empty index."""
+
 
 @pytest.fixture
 def data(tmp_path):
@@ -34,9 +37,10 @@ def start(data):
     return line
 
 
-def repair(data, error):
+def repair(data, error, promtool=f'{PROMTOOL} "$@"'):
     """Run the script as the unit does, and return the names of what it has set aside."""
-    for name, text in {"journalctl": 'echo "$ERROR"', "setpriv": 'shift 3; "$@"'}.items():
+    stubs = {"journalctl": 'echo "$ERROR"', "setpriv": 'shift 3; "$@"', "promtool": promtool}
+    for name, text in stubs.items():
         (data.parent / name).write_text(f"#!/bin/sh\n{text}\n")
         (data.parent / name).chmod(0o755)
     unit = {"SERVICE_RESULT": "exit-code", "INVOCATION_ID": "1", "ERROR": error}
@@ -80,6 +84,15 @@ def test_an_intact_block_that_cannot_be_opened_stays(data, cause):
     block = next(data.glob("0*")).name
     error = f'"err":"opening storage failed: reloadBlocks: corrupted block {block}: {cause}"'
     assert repair(data, error) == []
+    assert repair(data, UNNAMED, f"echo {cause}; exit 1") == []
+
+
+def test_a_block_that_prometheus_does_not_name_is_found(data):
+    block = next(data.glob("0*"))
+    (block / "index").write_bytes(b"")
+    assert repair(data, UNNAMED, "exit 127") == []
+    assert repair(data, UNNAMED) == [block.name]
+    assert start(data) == ""
 
 
 @pytest.mark.parametrize(
