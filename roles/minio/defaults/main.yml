@@ -39,7 +39,7 @@ minio_noncurrent_days: 30
 # The scrub reads every part on every drive and repairs checksum mismatches. Schedule it off-peak, as a systemd calendar expression.
 minio_scrub_enabled: true
 minio_scrub_calendar: "Sun *-*-* 02:30:00"
-# For tasks_from healed: how long to wait for drives that are healing.
+# A wait for healing fails after this long without progress.
 minio_heal_wait_seconds: 600
 # Delay between the restarts of two members. A restarted member misses objects until it has found its peers, so clients with health
 # checks wait before they use it. The kit's proxies wait for 15 s without a slow response.
