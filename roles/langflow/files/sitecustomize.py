@@ -30,13 +30,20 @@ def without_version_check(module: ModuleType) -> None:
     vars(module)["fetch_latest_version"] = lambda *_, **__: None
 
 
-def with_shared_health_checks(module: ModuleType) -> None:
-    """Wrap the application that gunicorn serves."""
+def with_cheaper_requests(module: ModuleType) -> None:
+    """Adjust the application that gunicorn serves."""
     from langflow_health_checks import SharedHealthChecks
+    from langflow_requests import inline_middleware, skip_unrelated_routers
 
-    server = module.LangflowApplication
-    load = server.load
-    server.load = lambda self: SharedHealthChecks(load(self))
+    load = module.LangflowApplication.load
+
+    def adjusted(self: Any) -> SharedHealthChecks:
+        application = load(self)
+        inline_middleware(application)
+        return SharedHealthChecks(application)
+
+    skip_unrelated_routers()
+    module.LangflowApplication.load = adjusted
 
 
 def without_pool(module: ModuleType, **connect: str) -> None:
@@ -183,7 +190,7 @@ ADJUSTMENTS = {
     "langflow.api.v1.endpoints": with_run_deadline,
     "langflow.services.telemetry_writer.service": without_pool,
     "langflow.utils.version": without_version_check,
-    "langflow.server": with_shared_health_checks,
+    "langflow.server": with_cheaper_requests,
 }
 
 

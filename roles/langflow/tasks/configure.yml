@@ -33,7 +33,7 @@
     owner: root
     group: root
     mode: "0644"
-  loop: [langflow_health_checks.py, sitecustomize.py]
+  loop: [langflow_health_checks.py, langflow_requests.py, sitecustomize.py]
   notify: Mark langflow for a restart
 
 - name: Write the LangFlow environment file

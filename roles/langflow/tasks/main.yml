@@ -23,6 +23,7 @@
       - /etc/systemd/system/langflow.service
       - /opt/langflow/current
       - "{{ __langflow_lib }}/startup/langflow_health_checks.py"
+      - "{{ __langflow_lib }}/startup/langflow_requests.py"
       - "{{ __langflow_lib }}/startup/sitecustomize.py"
     unread_since: /run/systemd/units/invocation:langflow.service
     unread_notify: Mark langflow for a restart
