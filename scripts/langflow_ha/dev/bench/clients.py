@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 import asyncio
-import ssl
 import time
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
-from urllib.parse import urlsplit
 
 import httpx
 
-Send = Callable[[], Awaitable[httpx.Response]]
+from langflow_ha.controller.drill.clients import fresh
+
+Send = Callable[[], Awaitable[httpx.Response | fresh.Response]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,42 +27,13 @@ class Result:
         return self.status == 200
 
 
-async def post_fresh(
-    url: str, context: ssl.SSLContext, headers: Mapping[str, str], body: bytes
-) -> httpx.Response:
-    """POST over a new connection; the response body is not decoded.
-
-    On bare streams: in a lab the clients share the cluster's CPUs, and httpx needs several times as much.
-    """
-    parts = urlsplit(url)
-    reader, writer = await asyncio.open_connection(parts.hostname, parts.port or 443, ssl=context)
-    try:
-        fields = {
-            "host": parts.netloc,
-            "connection": "close",
-            "content-length": len(body),
-            **headers,
-        }
-        lines = [
-            f"POST {parts.path} HTTP/1.1",
-            *(f"{name}: {value}" for name, value in fields.items()),
-        ]
-        writer.write("\r\n".join([*lines, "", ""]).encode() + body)
-        status, *fields_sent = (await reader.readuntil(b"\r\n\r\n")).strip().split(b"\r\n")
-        content = await reader.read()
-    finally:
-        writer.transport.abort()
-    pairs = [(name, value) for name, _, value in (line.partition(b": ") for line in fields_sent)]
-    return httpx.Response(int(status.split()[1]), headers=pairs, content=content)
-
-
 async def one(send: Send, timeout: float) -> Result:
     """Send one request; give up after `timeout` seconds."""
     started = time.monotonic()
     try:
         async with asyncio.timeout(timeout):
             answer = await send()
-    except (httpx.HTTPError, OSError, EOFError):
+    except (httpx.HTTPError, OSError, ValueError):
         return Result(time.monotonic() - started, 0)
     return Result(time.monotonic() - started, answer.status_code, "retry-after" in answer.headers)
 

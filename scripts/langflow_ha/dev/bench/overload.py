@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable
 
 import httpx
 
-from langflow_ha.controller.drill.clients import leftovers
+from langflow_ha.controller.drill.clients import fresh, leftovers
 from langflow_ha.controller.drill.clients.http import Api, tls_context
 from langflow_ha.controller.drill.engine import INVOCATION
 from langflow_ha.controller.drill.session import logged_in, only_one
@@ -18,7 +18,7 @@ from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.models.server import ModelServer
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote
-from langflow_ha.dev.bench.clients import Result, Send, closed_loop, open_loop, post_fresh
+from langflow_ha.dev.bench.clients import Result, Send, closed_loop, open_loop
 from langflow_ha.dev.bench.targets import Measurement, Step
 
 TIMEOUT_S = 10.0
@@ -73,8 +73,8 @@ def echo(site: Site, api: Api, key: str) -> Send:
     url = f"{site.url}/api/v1/run/{api.echo_id}"
     headers = {"x-api-key": key, "content-type": "application/json"}
 
-    async def send() -> httpx.Response:
-        answer = await post_fresh(url, context, headers, b'{"input_value": "benchmark"}')
+    async def send() -> fresh.Response:
+        answer = await fresh.request(url, context, headers, b'{"input_value": "benchmark"}')
         if answer.status_code == 200 and b"benchmark" not in answer.content:
             raise httpx.DecodingError("wrong answer")
         return answer

@@ -1,4 +1,4 @@
-"""HTTP clients for the cluster: a lightweight request on a new connection, and LangFlow's API."""
+"""The drills' clients of LangFlow's pages and API."""
 
 from __future__ import annotations
 
@@ -11,11 +11,10 @@ from collections.abc import Sequence
 from contextlib import AbstractAsyncContextManager
 from pathlib import Path
 from typing import Any
-from urllib.parse import urlsplit
 
 import httpx
 
-from langflow_ha.controller.drill.clients import flows
+from langflow_ha.controller.drill.clients import flows, fresh
 from langflow_ha.controller.drill.model import Acknowledged
 from langflow_ha.controller.models.client import Client, Flow, Streamed
 
@@ -56,34 +55,10 @@ def tls_context(ca_file: Path | None) -> ssl.SSLContext:
 
 
 async def fetch_fresh(url: str, context: ssl.SSLContext | None) -> int:
-    """GET `url` on a new connection, like a new user, and return the status.
-
-    Raw streams keep twenty TLS requests per second from costing more CPU than the cluster itself on a small machine. Raises OSError
-    (including TimeoutError) and ValueError.
-    """
-    parts = urlsplit(url)
-    host = parts.hostname or ""
-    port = parts.port or (443 if parts.scheme == "https" else 80)
+    """GET `url` like a new user and return the status. Raises OSError (including TimeoutError) and ValueError."""
     async with asyncio.timeout(PAGE_S):
-        async with asyncio.timeout(CONNECT_S):
-            reader, writer = await asyncio.open_connection(
-                host, port, ssl=context if parts.scheme == "https" else None
-            )
-        try:
-            name = f"[{host}]" if ":" in host else host
-            writer.write(
-                f"GET {parts.path or '/'} HTTP/1.1\r\nHost: {name}\r\n"
-                "Accept: */*\r\nConnection: close\r\n\r\n".encode()
-            )
-            head = await reader.readuntil(b"\r\n\r\n")
-            await reader.read(65536)
-        except asyncio.IncompleteReadError as error:
-            raise ConnectionResetError("closed before the answer") from error
-        finally:
-            # Abort the transport, because a TLS shutdown with a dead balancer takes 30 s.
-            with contextlib.suppress(OSError, RuntimeError):
-                writer.transport.abort()
-    return int(head.split()[1])
+        answer = await fresh.request(url, context, {"accept": "*/*"}, connect_s=CONNECT_S)
+    return answer.status_code
 
 
 def client(url: str, ca_file: Path | None) -> httpx.AsyncClient:
