@@ -48,7 +48,7 @@ def test_a_large_body_goes_both_ways(tls, scheme):
 
 def test_an_untrusted_certificate_is_an_error(tls):
     with pytest.raises(ssl.SSLCertVerificationError):
-        exchange(lambda *_: None, tls[0], None, "https")
+        exchange(lambda _, writer: writer.close(), tls[0], None, "https")
 
 
 def test_a_connection_that_ends_before_the_answer_is_an_error():
