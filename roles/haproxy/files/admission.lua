@@ -1,5 +1,6 @@
 -- Admission control: sets each server's maxconn from the lag of its LangFlow's event loop, and bounds the queues.
--- The lag is the latency of /health. Unlike the latency of runs, it does not depend on how long a flow waits for a model.
+-- The lag is the latency of a probe of /health (roles/langflow/files/langflow_health_checks.py).
+-- Unlike the latency of runs, it does not depend on how long a flow waits for a model.
 -- A probe costs LangFlow some milliseconds, which a busy node needs for its work.
 local STEP_MS, BUSY_STEP_MS = 250, 750
 local TARGET = tonumber(os.getenv("LANGFLOW_HA_TARGET_LAG_MS")) / 1000
@@ -20,7 +21,8 @@ local API = { backends = { "langflow", "langflow_alive" }, target = 2 * TARGET, 
 local CLASSES = { RUNS, API }
 
 -- By the suffix of a pool's backends; a site without pools has the one pool "". A tenant counts as a pool.
--- Each of a pool's nodes has the last lag, the end of the busy period, and the moving average of the runs in flight.
+-- Each of a pool's nodes has the last lag, the end of the busy period, and the moving average of the runs in flight
+-- while it does not lag.
 local pools = {}
 
 local function pool_of(txn)
@@ -110,7 +112,10 @@ local function control(pool, name, address)
             end
         end
         core.msleep(math.max(10, (busy and BUSY_STEP_MS or STEP_MS) - math.floor(1000 * (now() - began))))
-        node.runs = node.runs + (counts[RUNS].in_flight - node.runs) * math.min(1, (now() - began) / AVERAGE_SECONDS)
+        -- Runs that pile up in a lagging node must not lengthen the queue as well.
+        if node.lag <= TARGET then
+            node.runs = node.runs + (counts[RUNS].in_flight - node.runs) * math.min(1, (now() - began) / AVERAGE_SECONDS)
+        end
     end
 end
 

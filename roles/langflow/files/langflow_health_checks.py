@@ -1,9 +1,10 @@
-"""Share one health check result per second between all balancers and the health agent.
+"""Share one health check result per second between all balancers and the health agent, and answer the probe for lag.
 
 Each check costs LangFlow 10 to 20 ms of its only thread. A shared result is still sent by that thread, so a LangFlow
 that is frozen or dead is noticed as fast as without it. A lost database is noticed up to a second later.
 """
 
+import asyncio
 import time
 from collections.abc import Awaitable, Callable
 from typing import Any
@@ -15,8 +16,9 @@ Application = Callable[[Message, Receive, Send], Awaitable[None]]
 
 PATHS = ("/health", "/health_check")
 SHARED_SECONDS = 1.0
-# Clients' requests have the first header. Admission control sends the second: it measures the whole latency.
-NOT_SHARED = {b"x-forwarded-for", b"cache-control"}
+# Admission control's probe waits for this many turns of the event loop, as a light API request does. A few turns would miss
+# a node that is full of runs, each of which needs hundreds.
+PROBE_TURNS = 64
 
 
 def is_check(scope: Message) -> bool:
@@ -24,7 +26,7 @@ def is_check(scope: Message) -> bool:
     return (
         scope.get("method") == "GET"
         and scope["path"] in PATHS
-        and NOT_SHARED.isdisjoint(name for name, _ in scope["headers"])
+        and b"x-forwarded-for" not in dict(scope["headers"])
     )
 
 
@@ -38,6 +40,12 @@ class SharedHealthChecks:
 
     async def __call__(self, scope: Message, receive: Receive, send: Send) -> None:
         if not is_check(scope):
+            await self._application(scope, receive, send)
+            return
+        # Only admission control sends this header.
+        if b"cache-control" in dict(scope["headers"]):
+            for _ in range(PROBE_TURNS):
+                await asyncio.sleep(0)
             await self._application(scope, receive, send)
             return
         expires, response = self._results.get(scope["path"], (0.0, []))

@@ -66,6 +66,27 @@ def test_other_requests_always_reach_langflow(other):
     assert [langflow.fetch(**other), langflow.fetch(**other)] == [(200, "2"), (200, "3")]
 
 
+@pytest.mark.parametrize(
+    ("headers", "waits"),
+    [([b"cache-control"], True), ([b"cache-control", b"x-forwarded-for"], False), ([], False)],
+)
+def test_only_the_probe_for_lag_waits_for_other_work(headers, waits):
+    async def finishes_after_other_work():
+        async def work():
+            for _ in range(50):
+                await asyncio.sleep(0)
+
+        async def send(_):
+            pass
+
+        other = asyncio.create_task(work())
+        scope = {"method": "GET", "path": "/health", "headers": [(h, b"") for h in headers]}
+        await Langflow().served(scope | {"type": "http"}, None, send)
+        return other.done()
+
+    assert asyncio.run(finishes_after_other_work()) == waits
+
+
 def test_an_unfinished_response_is_not_shared():
     langflow = Langflow()
     langflow.finishes = False
