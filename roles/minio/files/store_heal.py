@@ -30,7 +30,6 @@ SINGLE_COST = 200
 MOST_SINGLES = 10_000
 PLAIN_NAME = re.compile(r"[\w./-]*\w", re.ASCII)
 """The client mangles a name that a URL must escape, and then heals nothing."""
-CHECK_SECONDS = 10
 SETTLE_SECONDS = 45
 """A member heals only this long after its start. The members need that time to reconnect each other's drives."""
 BOOT_SECONDS = 120
@@ -132,7 +131,7 @@ def heal_since(since: float, present: Callable[[], bool]) -> None:
     def watched(items: Iterable[Any]) -> Iterator[Any]:
         nonlocal checked
         for item in items:
-            if time.monotonic() - checked > CHECK_SECONDS:
+            if time.monotonic() - checked > watch.CHECK_SECONDS:
                 if not present():
                     raise HealError("a member left during the heal")
                 checked = time.monotonic()

@@ -1,14 +1,15 @@
 """Notice that a MinIO member is away, and then hand over to store_heal.py.
 
-Usage: store_watch.py CA_FILE ADDRESS:PORT... (this member first). A timer runs it every few seconds, so it imports little.
+Usage: store_watch.py CA_FILE ADDRESS:PORT... (this member first). It nearly always runs, so it imports little.
 """
 
-# Importing pathlib would add to every start.
+# Importing pathlib would add to its memory.
 # ruff: noqa: PTH110, PTH118, PTH120, PTH123
 import os
 import socket
 import ssl
 import sys
+import time
 
 STATE = "/var/lib/langflow-ha-store"
 HEALING = f"{STATE}/healing"
@@ -22,6 +23,8 @@ PROGRESS = f"{STATE}/progress"
 ATTEMPT = f"{STATE}/attempt"
 """Its mtime is when the last attempt to heal began."""
 TIMEOUT = 8
+CHECK_SECONDS, CHECKS = 10, 60
+"""The timer starts the script again after these checks. Setting up its sandbox costs more CPU than several checks."""
 
 
 def get(context: ssl.SSLContext, member: str, path: str) -> bytes | None:
@@ -77,11 +80,13 @@ def check(ca_file: str, members: list[str]) -> bool:
 
 
 def main(ca_file: str, *members: str) -> None:
-    """Check once, and become the heal if one is due."""
-    if os.path.exists(HEALING) or not check(ca_file, list(members)):
-        heal = os.path.join(os.path.dirname(__file__), "store_heal.py")
-        os.execv(sys.executable, [sys.executable, "-BS", heal, "heal", ca_file, *members])  # noqa: S606
-    touch(COMPLETE)
+    """Check repeatedly, and become the heal as soon as one is due."""
+    for number in range(CHECKS):
+        time.sleep(CHECK_SECONDS if number else 0)
+        if os.path.exists(HEALING) or not check(ca_file, list(members)):
+            heal = os.path.join(os.path.dirname(__file__), "store_heal.py")
+            os.execv(sys.executable, [sys.executable, "-BS", heal, "heal", ca_file, *members])  # noqa: S606
+        touch(COMPLETE)
 
 
 if __name__ == "__main__":

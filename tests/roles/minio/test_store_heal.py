@@ -160,6 +160,18 @@ def test_an_unreadable_object_fails_the_scrub_but_not_the_heal(store: Store) -> 
         heal.scrub([], "deep")
 
 
+@pytest.mark.parametrize("absent_at", [None, 30])
+def test_the_watch_keeps_checking_and_becomes_the_heal(store, monkeypatch, absent_at):
+    Path(watch.HEALING).unlink()
+    store.uptimes["me"] = 0
+    monkeypatch.setattr(watch, "check", lambda *_: store.uptimes["me"] != absent_at)
+    monkeypatch.setattr(watch.os, "execv", lambda *_: sys.exit("heals"))
+    with pytest.raises(SystemExit, match="heals") if absent_at else nullcontext():
+        watch.main("ca.crt", "me", "other")
+    assert store.uptimes["me"] == (absent_at or 590)
+    assert heal.modified(watch.COMPLETE) > 5000
+
+
 @pytest.mark.usefixtures("store")
 def test_errors_between_two_checks_count_once() -> None:
     readings = [b"", ERRORS % 3, ERRORS % 3, b"", ERRORS % 3]
