@@ -20,5 +20,12 @@
   hosts: cluster
   gather_facts: false
   become: true
+  pre_tasks:
+    - name: Cache the group members as a fact
+      ansible.builtin.set_fact:
+        __checked:
+          groups: "{{ groups }}"
+          members: "{{ __members_of_inventory }}"
+      run_once: true # noqa: run-once[task]
   roles:
     - role: preflight

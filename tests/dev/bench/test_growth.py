@@ -6,15 +6,27 @@ import pytest
 from langflow_ha.dev.bench import growth
 from langflow_ha.dev.demo.steps import StepError
 
+AFTERWARDS = """
+- hosts: n1
+  gather_facts: false
+  tasks:
+    - assert: {that: __members.langflow | length == 10}
+      vars: {__members_of_inventory: "{{ undef() }}"}
+    - add_host: {name: n4, groups: monitoring}
+    - assert: {that: "'n4' in __members.monitoring | map(attribute='name')"}
+"""
+
 
 @pytest.mark.parametrize(("largest", "met"), [(260, True), (270, False)])
 def test_the_time_per_host_must_not_rise(largest, met):
     assert growth.judge({3: 16, 10: 29, 30: 80, 100: largest}).met is met
 
 
-def test_preflight_accepts_the_stubbed_site(tmp_path):
+def test_preflight_accepts_ten_stubbed_hosts_and_its_cache_follows_the_groups(tmp_path):
     growth.write_kit(tmp_path)
-    growth.write_inventory(tmp_path, 4)
+    growth.write_inventory(tmp_path, 10)
+    with (tmp_path / "playbooks/preflight.yml").open("a") as playbook:
+        playbook.write(AFTERWARDS)
     assert growth.cpu_seconds(tmp_path, "preflight.yml")
 
 

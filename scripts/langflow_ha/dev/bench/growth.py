@@ -70,6 +70,7 @@ def write_inventory(kit: Path, hosts: int) -> None:
     artefacts.checksum_file(minio).write_text(f"{artefacts.sha256(minio)}  minio\n", "utf-8")
     extra = {
         "minio_binary": str(minio),
+        "postgresql_max_connections": 300 + 40 * hosts,
         "__installed_release": langflow.release("debian13", langflow.VERSION),
     }
     (kit / "extra.yml").write_text(yaml.safe_dump(extra), "utf-8")
