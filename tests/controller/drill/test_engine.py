@@ -78,7 +78,7 @@ class FakeLangflow:
                 writer.write(
                     f"HTTP/1.1 {status} X\r\nContent-Length: {len(text)}\r\n\r\n".encode() + text
                 )
-                if "Connection: close" in head:
+                if "connection: close" in head.lower():
                     break
         except (asyncio.IncompleteReadError, asyncio.CancelledError, ConnectionError):
             pass
