@@ -17,7 +17,7 @@ local SHORTEST_QUEUE, LONGEST_QUEUE = 6, 48
 --   burst:  how many more requests an idle node accepts at once
 --   probed: with fewer requests than this, the lag is not worth a probe
 local RUNS = { backends = { "langflow_runs", "langflow_runs_alive" }, target = TARGET, least = 2, burst = 16, probed = 2 }
-local API = { backends = { "langflow", "langflow_alive" }, target = 2 * TARGET, least = 4, burst = 32, probed = 6 }
+local API = { backends = { "langflow", "langflow_alive" }, target = 4 * TARGET, least = 4, burst = 32, probed = 6 }
 local CLASSES = { RUNS, API }
 
 -- By the suffix of a pool's backends; a site without pools has the one pool "". A tenant counts as a pool.
