@@ -32,8 +32,6 @@ PLAIN_NAME = re.compile(r"[\w./-]*\w", re.ASCII)
 """The client mangles a name that a URL must escape, and then heals nothing."""
 SETTLE_SECONDS = 45
 """A member heals only this long after its start. The members need that time to reconnect each other's drives."""
-BOOT_SECONDS = 120
-"""A heal waits at most this long for the host's boot to finish."""
 MOST_ATTEMPTS = 3
 """A wait for the heal fails after this many failed attempts."""
 STALLED = 3
@@ -204,31 +202,11 @@ def hand_over(me: str, present: Callable[[], bool]) -> None:
         print(f"The heal is left to {', '.join(sorted(starting))}.", flush=True)
 
 
-def booting() -> bool:
-    """Tell whether systemd is still starting this host's services."""
-    state = subprocess.run(
-        ["/usr/bin/systemctl", "is-system-running"], capture_output=True, check=False
-    )
-    return state.stdout.strip() == b"starting"
-
-
-def await_boot() -> bool:
-    """Wait for the end of the boot, and tell whether there was one.
-
-    A heal loads every member. The others carry this host's traffic until its services have started.
-    """
-    waited = 0
-    while waited < BOOT_SECONDS and booting():
-        time.sleep(3)
-        waited += 3
-    return waited > 0
-
-
 def keep_healing(me: str, present: Callable[[], bool]) -> None:
     """Wait for all members and heal, until that has succeeded."""
     pause = 2
     # After its own start, or once its heal has begun, a member may know of damage that the others have not seen.
-    responsible = await_boot()
+    responsible = False
     while modified(watch.HEALING):
         if not present():
             pause = 2

@@ -67,7 +67,6 @@ def store(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Store:
     monkeypatch.setattr(heal, "CLIENT_DIRECTORY", str(tmp_path))
     monkeypatch.setattr(heal, "client", Store())
     monkeypatch.setattr(heal.time, "sleep", heal.client.sleep)
-    monkeypatch.setattr(heal, "booting", lambda: False)
     watch.touch(watch.COMPLETE, 5000)
     watch.touch(watch.HEALING, 5010)
     return heal.client
@@ -119,14 +118,6 @@ def test_only_a_member_that_restarted_heals_its_absence(store, restarted, heals)
     assert ("ha/files/new" in store.walked) == heals
     assert not Path(watch.HEALING).exists()
     assert not heals or min(store.uptimes.values()) >= heal.SETTLE_SECONDS
-
-
-@pytest.mark.parametrize(("boot_ends", "heals_at"), [(9, 45), (90, 90), (9999, 120)])
-def test_the_heal_waits_a_limited_time_for_the_boot(store, monkeypatch, boot_ends, heals_at):
-    store.uptimes["me"] = 0
-    monkeypatch.setattr(heal, "booting", lambda: store.uptimes["me"] < boot_ends)
-    heal.keep_healing("me", lambda: True)
-    assert (store.walked, store.uptimes["me"]) == (["ha/files/new"], heals_at)
 
 
 def test_a_member_that_reconnects_the_drives_too_late_heals_by_itself(store):
