@@ -166,7 +166,7 @@ argument_specs:
       haproxy_admission_target_lag_ms:
         type: int
         default: 200
-        description: Time for 64 turns of a LangFlow's event loop above which its limit for runs falls. The rest of the API tolerates four times as much.
+        description: Event loop lag of a LangFlow (about the latency of a light API request) above which its limit for runs falls. The rest of the API tolerates four times as much.
       haproxy_admission_max_in_flight:
         type: int
         default: 200

@@ -1,6 +1,6 @@
 """Share one health check result per second between all balancers and the health agent, and answer the probe for lag.
 
-Each check costs LangFlow 10 to 20 ms of its only thread. A shared result is still sent by that thread, so a LangFlow
+Each check costs LangFlow time on its only thread. A shared result is still sent by that thread, so a LangFlow
 that is frozen or dead is noticed as fast as without it. A lost database is noticed up to a second later.
 """
 
