@@ -34,6 +34,8 @@ class _Handler(BaseHTTPRequestHandler):
         time.sleep(node.delay_s + (node.lag_s if path == "/health" else 0))
         if path.startswith("/api/v1/run/"):
             node.model_answers.wait()
+        if path == "/health" and self.headers["x-forwarded-for"]:
+            node.health_answers.wait()
         if path == "/api/v1/users/whoami":
             return self._answer({TOKEN: 200, None: 403}.get(self.headers["authorization"], 401))
         if path == SCRIPT_PATH:
@@ -131,6 +133,9 @@ class LangFlow(ThreadingHTTPServer):
         self.model_answers = threading.Event()
         """Runs wait while this is cleared."""
         self.model_answers.set()
+        self.health_answers = threading.Event()
+        """Clients' requests for /health wait while this is cleared."""
+        self.health_answers.set()
 
     def __enter__(self):
         threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
@@ -138,6 +143,7 @@ class LangFlow(ThreadingHTTPServer):
 
     def __exit__(self, *_):
         self.model_answers.set()
+        self.health_answers.set()
         self.shutdown()
         self.server_close()
 

@@ -63,7 +63,7 @@ def test_a_lagging_node_sheds_runs_serves_the_rest_and_recovers(tmp_path):
         assert found.client.post("/api/v1/webhook/some-flow", json={}).status_code == 200
 
 
-def test_a_standing_api_queue_sheds_runs_and_api_requests_but_not_logins(tmp_path):
+def test_a_standing_api_queue_sheds_runs_and_api_requests_but_not_logins_or_health(tmp_path):
     slow = "/api/v1/run/by-get"
     with (
         edge(tmp_path, haproxy_admission_max_in_flight=4, **TOLERANT) as found,
@@ -76,9 +76,23 @@ def test_a_standing_api_queue_sheds_runs_and_api_requests_but_not_logins(tmp_pat
         time.sleep(1.6)
         assert found.client.post("/api/v1/flows/", json={}).status_code == 503
         assert found.client.post(RUN, json={}).status_code == 503
+        assert found.client.get("/health").status_code == 200
         waiting.append(pool.submit(found.client.post, "/api/v1/login"))
         until(lambda: queued(found, ("langflow", "langflow_alive")) >= 7, "the login queues")
         found.langflow.model_answers.set()
+        assert {request.result().status_code for request in waiting} == {200}
+
+
+def test_a_flood_of_health_requests_is_admitted_like_other_requests(tmp_path):
+    with edge(tmp_path, **TOLERANT) as found, ThreadPoolExecutor(70) as pool:
+        found.langflow.health_answers.clear()
+        waiting = [pool.submit(found.client.get, "/health") for _ in range(70)]
+
+        def in_flight():
+            return [int(found.stats(name)["scur"]) for name in ("langflow_sticky", "langflow")]
+
+        until(lambda: in_flight() == [64, 6], "the requests beyond the bound take slots")
+        found.langflow.health_answers.set()
         assert {request.result().status_code for request in waiting} == {200}
 
 
