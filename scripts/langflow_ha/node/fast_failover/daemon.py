@@ -11,12 +11,14 @@ from pathlib import Path
 from langflow_ha.node.fast_failover import act, events
 from langflow_ha.node.fast_failover.config import Config
 from langflow_ha.node.fast_failover.decide import decide
+from langflow_ha.node.fast_failover.etcd_leader import Mover
 from langflow_ha.node.fast_failover.gather import probes_for
 from langflow_ha.node.fast_failover.model import Decision, Lease, State
 from langflow_ha.node.fast_failover.snapshot import Snapshot, metrics_text, status_json
 from langflow_ha.node.probing.board import Board, start
 from langflow_ha.node.probing.hosts import Suspects
 from langflow_ha.node.probing.model import Observation
+from langflow_ha.node.runtime import threads
 from langflow_ha.node.runtime.clock import Clock, boottime
 from langflow_ha.node.runtime.etcd import Gateway
 from langflow_ha.node.runtime.files import ask_systemd
@@ -85,6 +87,7 @@ def run(config: Config) -> None:
     server: PageServer[Snapshot] = PageServer(pages, boottime)
     server.serve(config.listen_addresses, config.http_port)
     start(all_probes, board, boottime)
+    threads.start("etcd-leader", lambda: Mover(config).run(daemon.journal))
 
     def step() -> str:
         snapshot = daemon.step(boottime)

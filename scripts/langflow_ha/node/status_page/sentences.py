@@ -51,6 +51,8 @@ KINDS = {
     "lease_to_be_ended": "{node} found the database primary {leader} dead and starts a fast failover",
     "lease_ended": "{node} revoked the lease of the database primary {leader}, so that a standby can take over",
     "lease_not_ended": "{node} did not revoke the lease of the database primary {leader}{why}",
+    "etcd_leader_moved": "{node} is the database primary and handed over etcd's leadership{why}",
+    "etcd_leader_not_moved": "{node} is the database primary and could not hand over etcd's leadership{why}",
     "fence_requested": "{node} is the database primary but is cut off, and stops its database to prevent split brain",
     "node_silent": "{node} lost contact with {other}, which may have queued background runs",
     "node_back": "{node} is in contact with {other} again",
