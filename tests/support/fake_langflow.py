@@ -23,7 +23,9 @@ class _Handler(BaseHTTPRequestHandler):
         node, path = self.server, urlsplit(self.path).path
         node.seen[path] += 1
         if path == "/primary":
-            return self._answer(200 if node.primary else 503)
+            role = "primary" if node.primary and not node.in_recovery else "replica"
+            status = {"role": role, "tags": {"role": "replica"}}
+            return self._answer(200 if node.primary else 503, json.dumps(status).encode())
         if not node.alive:
             return self._answer(503)
         if path.startswith("/api/v1/webhook-events/"):
@@ -118,6 +120,8 @@ class LangFlow(ThreadingHTTPServer):
     alive = True
     ready = True
     primary = True
+    in_recovery = False
+    """Patroni has the leader key, but has not promoted PostgreSQL yet."""
     delay_s = 0.0
     lag_s = 0.0
     """Further delay of /health, by which the edge measures the event loop's lag."""

@@ -41,7 +41,7 @@ def proxy(directory, wait_seconds, pooler_port=0):
         .from_string(template)
         .render(values)
     )
-    text = re.sub(r" check-ssl .*| verifyhost n1", "", text).replace("meth OPTIONS", "meth GET")
+    text = re.sub(r" check-ssl .*| verifyhost n1", "", text)
     text = text.replace("/run/backend-proxy", str(directory))
     text = text.replace("/etc/backend-proxy", str(ROLE / "files"))
     with LangFlow("n1", ("127.0.0.2", port)) as database, running(directory, text):
@@ -69,6 +69,20 @@ def test_a_connection_waits_for_the_next_primary_but_a_health_check_does_not(tmp
             database.primary = True
             link.settimeout(20)
             assert b" 200 " in link.recv(100)
+
+
+def test_a_new_leader_gets_no_connection_until_it_is_promoted(tmp_path):
+    with (
+        proxy(tmp_path, 60) as (database, port, _),
+        socket.create_connection(("127.0.0.1", port), timeout=20) as link,
+    ):
+        link.sendall(b"GET /query HTTP/1.0\r\n\r\n")
+        database.in_recovery = database.primary = True
+        checks = database.seen["/primary"]
+        until(lambda: database.seen["/primary"] > checks + 4, "the leader was checked")
+        assert not database.seen["/query"]
+        database.in_recovery = False
+        assert b" 200 " in link.recv(100)
 
 
 def test_pgbouncer_route_follows_the_primary(tmp_path):
