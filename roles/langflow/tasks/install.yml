@@ -112,6 +112,7 @@
           - --pipe
           - --unit=langflow-install-release
           - --property=CPUWeight=5
+          - --nice=19  # for hosts without the cpu controller, such as some containers
           - --property=IOWeight=10
           - /usr/bin/python3
           - "{{ __langflow_lib }}/langflow_install_release.py"
