@@ -42,7 +42,7 @@ def successors(node: str, cluster: ClusterState, voters: Iterable[Voter]) -> lis
 
 
 class Mover:
-    """Hands over etcd's leadership when two checks in a row find it on the primary, so not in the middle of a failover."""
+    """Transfers etcd's leadership away from the primary. It waits for a second check, so that it never acts during a failover."""
 
     def __init__(self, config: Config, connect: Callable[[Etcd, float], Gateway] = Gateway) -> None:
         self._config = config
@@ -50,7 +50,7 @@ class Mover:
         self._due = False
 
     def check(self) -> Event | None:
-        """Check once, and return an event if a hand-over was attempted."""
+        """Check once, and return an event if a leadership transfer was attempted."""
         due, self._due = self._due, False
         with closing(self._connect(self._config.etcd, TIMEOUT_SECONDS)) as local:
             candidates = self._candidates(local)
@@ -63,7 +63,7 @@ class Mover:
                 local.post("/v3/maintenance/transfer-leadership", {"targetID": successor.id})
             except OSError as error:
                 return Event(WARNING, "etcd_leader_not_moved", str(error) or type(error).__name__)
-        return Event(INFO, "etcd_leader_moved", f"{successor.name} leads")
+        return Event(INFO, "etcd_leader_moved", f"the new etcd leader is {successor.name}")
 
     def run(self, journal: Journal) -> None:
         """Check until the process ends."""
@@ -87,7 +87,7 @@ class Mover:
         return []
 
     def _is_healthy(self, voter: Voter) -> bool:
-        """etcd drops writes while it waits for a successor that does not answer."""
+        """Tell whether a member has quorum. etcd drops writes while it waits for a successor that does not answer."""
         url = urlsplit(voter.url)
         etcd = replace(self._config.etcd, address=url.hostname or "", port=url.port or 0)
         with suppress(OSError), closing(self._connect(etcd, TIMEOUT_SECONDS)) as remote:
