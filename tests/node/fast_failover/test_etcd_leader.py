@@ -77,8 +77,8 @@ def test_the_synchronous_standby_leads_if_no_other_member_can(unfit):
         {"primary": None},
         {"leader": "11"},
         {"settings": {"pause": True}},
-        {"down": {"192.0.2.2"}},
-        {"down": {"192.0.2.1", "192.0.2.3"}},
+        {"down": ["192.0.2.2"]},
+        {"down": ["192.0.2.1", "192.0.2.3"]},
     ],
     ids=str,
 )
