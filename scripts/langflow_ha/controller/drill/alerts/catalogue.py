@@ -210,7 +210,7 @@ CAUSES: tuple[Cause, ...] = (
         "one of monitoring",
     ),
     Cause(
-        "processors",
+        "cpu",
         "All CPUs of the LangFlow nodes busy",
         # The five-minute rate reaches the threshold only near the end of its window. With other load on the machine, such as this drill, it
         # drops below only when the fault has left the window.
@@ -218,7 +218,7 @@ CAUSES: tuple[Cause, ...] = (
             Expected("LangflowCpuBusy", seen_s=360, ends_s=390),
             Expected("LangflowOverloaded", seen_s=380, ends_s=390),
         ),
-        "processors_busy",
+        "cpu_busy",
         "all of langflow",
     ),
     Cause(

@@ -260,7 +260,7 @@ FAULTS: dict[str, Fault] = faults.FAULTS | {
             "systemd-run --quiet --unit=langflow-ha-drill-fails /bin/false",
             "systemctl reset-failed langflow-ha-drill-fails.service 2>/dev/null || true",
         ),
-        _pressure("processors_busy", "processors", low_priority=True),
+        _pressure("cpu_busy", "cpu", low_priority=True),
         # At low priority on busy CPUs, this would not fill the memory before the alert is due.
         _pressure("memory_full", "memory", low_priority=False),
         Fault("disk_filled", _DISK_FILLED, f"rm -f {FILLER}"),

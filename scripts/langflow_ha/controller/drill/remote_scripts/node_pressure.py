@@ -24,7 +24,7 @@ def _ticks() -> tuple[int, int]:
     return sum(numbers), numbers[3]
 
 
-def processors() -> None:
+def cpu() -> None:
     """Keep total CPU utilisation, including that of other processes, at `BUSY`."""
     for _ in range((os.cpu_count() or 1) - 1):
         if os.fork() == 0:
