@@ -63,7 +63,7 @@ def is_cut(content: bytes, copy: bytes) -> bool:
 
 
 def aside(copy: Path) -> Path:
-    """Return where the torn version of a file is kept."""
+    """Return the path at which the torn version of a file is kept."""
     return copy.with_name(f"{copy.name}.torn")
 
 
@@ -85,7 +85,7 @@ def write(file: Path, content: bytes) -> None:
 
 
 def keep(root: Path, now: float, booted: float) -> None:
-    """Copy the settled text files, and delete the copies of deleted files."""
+    """Copy the text files that are safely on disk, and delete the copies of deleted files."""
     found = dict(files(root))
     for stale in set((root / COPIES).rglob("*")) - {*found.values(), *map(aside, found.values())}:
         if stale.is_file():
@@ -93,7 +93,7 @@ def keep(root: Path, now: float, booted: float) -> None:
     for file, copy in found.items():
         content, changed = file.read_bytes(), file.stat().st_ctime
         old = copy.read_bytes() if copy.exists() else b""
-        # No power cut has torn what was written since the boot, such as a certificate without a last newline.
+        # A file written since the boot cannot have been cut by a power loss, even if it lacks a final newline.
         torn = is_invalid(content, old) or (changed < booted and is_cut(content, old))
         if torn or now - changed < SETTLED_S:
             continue
@@ -130,6 +130,6 @@ if __name__ == "__main__":
     elif sys.argv[1:] != ["restore"]:
         sys.exit(__doc__)
     elif any("systemd" in file.parts for file in restore(Path("/"))):
-        # systemd has planned this boot without the torn units.
+        # systemd loaded the units before they were restored, so reload and start them.
         subprocess.run(["/usr/bin/systemctl", "daemon-reload"], check=True)
         subprocess.run(["/usr/bin/systemctl", "--no-block", "start", "default.target"], check=True)

@@ -1,7 +1,7 @@
 -- Admission control: sets each server's maxconn from the lag of its LangFlow's event loop, and bounds the queues.
 -- The lag is the latency of a probe of /health (roles/langflow/files/langflow_health_checks.py).
 -- Unlike the latency of runs, it does not depend on how long a flow waits for a model.
--- A probe costs LangFlow some milliseconds, which a busy node needs for its work.
+-- A busy node is probed less often, because each probe costs LangFlow some milliseconds of CPU time.
 local STEP_MS, BUSY_STEP_MS = 250, 750
 local TARGET = tonumber(os.getenv("LANGFLOW_HA_TARGET_LAG_MS")) / 1000
 local MOST = tonumber(os.getenv("LANGFLOW_HA_MAX_IN_FLIGHT"))
@@ -20,7 +20,7 @@ local RUNS = { backends = { "langflow_runs", "langflow_runs_alive" }, target = T
 local API = { backends = { "langflow", "langflow_alive" }, target = 4 * TARGET, least = 4, burst = 32, probed = 6 }
 local CLASSES = { RUNS, API }
 
--- By the suffix of a pool's backends; a site without pools has the one pool "". A tenant counts as a pool.
+-- Keyed by the suffix of a pool's backends, which is "" on a site without pools. A tenant counts as a pool.
 -- Each of a pool's nodes has the last lag, the end of the busy period, and the moving average of the runs in flight
 -- while it does not lag.
 local pools = {}

@@ -1,5 +1,5 @@
--- Requests to the API wait here while there is no database primary, and during a planned switchover. Without that they
--- would fail one after the other. HAProxy 3.0 cannot wait and check again by itself (3.2 has "http-request pause").
+-- Queues API requests while there is no database primary, and during a planned switchover, so that they
+-- do not fail. HAProxy 3.0 cannot wait and check again by itself (3.2 has "http-request pause").
 local STEP_MS = 100
 local MOST_SECONDS = 30
 local OUTAGE_SECONDS = tonumber(os.getenv("LANGFLOW_HA_DATABASE_WAIT_SECONDS"))

@@ -5,7 +5,7 @@ local ANSWER_SECONDS = 10
 local RENEWAL_KEPT_SECONDS = 30
 local SIGNED_OUT = "__Host-langflow_signed_out=1"
 
--- By session cookie: questions in flight, and recent renewals. Some providers end a session when a refresh token is used twice,
+-- Keyed by session cookie: pending requests to oauth2-proxy, and recent renewals. Some providers end a session when a refresh token is used twice,
 -- so all requests with the same cookie must share one renewal.
 local questions = {}
 
@@ -92,7 +92,7 @@ core.register_action("sso_session", { "http-req" }, function(txn)
     if others ~= "" then
         txn.http:req_add_header("cookie", others)
     end
-    -- A slow response can bring a renewed session back after the logout, so a marker voids it until the next sign-in.
+    -- A slow response can bring a renewed session back after the logout, so a marker invalidates it until the next sign-in.
     local logs_out = txn.f:method() == "POST" and txn.f:path() == "/api/v1/logout"
     if logs_out or others:find(SIGNED_OUT, 1, true) then
         local cookies = { logs_out and SIGNED_OUT .. "; Path=/; Secure; HttpOnly; SameSite=Lax; Max-Age=2592000" or nil }

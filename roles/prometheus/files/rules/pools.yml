@@ -23,7 +23,7 @@ groups:
           / sum by (pool) (label_replace(
             rate(haproxy_backend_sessions_total{job="haproxy",proxy=~"langflow_(runs|runs_alive|shed)_(editor|runner|worker)"}[2m]),
             "pool", "$1", "proxy", ".*_(.*)")) >= 0
-      # LangflowOverloaded for one pool. The overload hook reads the label `pool`.
+      # LangflowOverloaded for one pool. The overload receiver reads the label `pool`.
       - alert: LangflowPoolOverloaded
         expr: >-
           avg by (pool) (node:cpu_busy:ratio_rate5m * on (node) group_left (pool) langflow:pool_member:info) > 0.9

@@ -56,7 +56,7 @@ groups:
     rules:
       - record: langflow:run_duration_seconds:p99_baseline
         expr: avg_over_time(langflow:run_duration_seconds:p99_1h[7d] offset 1d)
-  # Windows of the error budget. It is the first LangFlow's, so the responses of the tenants' backends are subtracted.
+  # Windows of the error budget. It covers only the first LangFlow, so the responses of the tenants' backends are subtracted.
   - name: langflow-edge
     interval: 30s
     rules:
