@@ -33,5 +33,7 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
         """Fill both loaders' caches, which the workers inherit."""
         for loader in (filter_loader, test_loader):
             list(loader.all())
+            # Jinja's own filters are found only after a search of ansible.builtin, which imports more modules.
+            loader.get("string")
         # A worker's garbage collector would write to every inherited object, and so copy the whole heap.
         gc.freeze()

@@ -79,13 +79,19 @@ def _option(name: str, raw: Mapping[str, Any]) -> Option:
     )
 
 
+def _read(path: Path) -> Any:
+    # The pure Python loader needs a second for the specs, in every run of a playbook.
+    loader = yaml.CSafeLoader if yaml.__with_libyaml__ else yaml.SafeLoader
+    return yaml.load(path.read_text("utf-8"), loader)  # noqa: S506 - both loaders are safe
+
+
 def load_specs(root: Path = ROOT) -> Specs:
     """Read `roles/*/meta/argument_specs.yml` under `root`."""
     roles: dict[str, dict[str, Entry]] = {}
     summaries: dict[tuple[str, str], str] = {}
     for path in sorted(root.glob("roles/*/meta/argument_specs.yml")):
         role = path.parents[1].name
-        entries = (yaml.safe_load(path.read_text("utf-8")) or {}).get("argument_specs", {})
+        entries = (_read(path) or {}).get("argument_specs", {})
         roles[role] = {}
         for entry, body in entries.items():
             options = body.get("options") or {}
@@ -99,7 +105,7 @@ def wiring(root: Path = ROOT) -> dict[str, Any]:
     return {
         name: value
         for path in sorted(root.glob("playbooks/group_vars/**/*.yml"))
-        for name, value in yaml.safe_load(path.read_text("utf-8")).items()
+        for name, value in _read(path).items()
     }
 
 
