@@ -8,7 +8,7 @@
   check_mode: false
 
 - name: Start and enable the backup timers
-  ansible.builtin.systemd_service:
+  systemd_service:
     name: "langflow-ha-backup-{{ item.name }}.timer"
     state: started
     enabled: true

@@ -25,7 +25,7 @@
   ansible.builtin.import_tasks: proxy.yml
 
 - name: Configure the offline package archive
-  ansible.builtin.import_tasks: archive.yml
+  ansible.builtin.include_tasks: archive.yml
   when: base_package_archive | length > 0
 
 - name: Restore the node's own apt sources if no archive is set

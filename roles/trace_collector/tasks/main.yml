@@ -1,12 +1,12 @@
 ---
 - name: Install the trace collector
-  ansible.builtin.import_tasks: install.yml
+  ansible.builtin.include_tasks: install.yml
   when: trace_collector_enabled
 
 - name: Configure the trace collector
-  ansible.builtin.import_tasks: configure.yml
+  ansible.builtin.include_tasks: configure.yml
   when: trace_collector_enabled
 
 - name: Run the trace collector
-  ansible.builtin.import_tasks: service.yml
+  ansible.builtin.include_tasks: service.yml
   when: trace_collector_enabled
