@@ -7,7 +7,7 @@ import gc
 import os
 import sys
 from collections.abc import Callable, Sequence
-from functools import cache, partial, wraps
+from functools import cache, lru_cache, partial, wraps
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from types import ModuleType
@@ -164,6 +164,13 @@ def with_quick_manifest_search(module: ModuleType) -> None:
     vars(module)["_distribution_manifest_path"] = manifest_path
 
 
+def with_quick_scrapes(module: ModuleType) -> None:
+    """A scrape escapes the same few labels for thousands of samples, and slows requests meanwhile. It grows with each route in use."""
+    for name in ("_escape", "escape_label_name"):
+        if escape := vars(module).get(name):
+            vars(module)[name] = lru_cache(maxsize=4096)(escape)
+
+
 class DeferredClass:
     """Stands in for a class whose module runs only when the class is used."""
 
@@ -191,6 +198,7 @@ ADJUSTMENTS = {
     "langflow.services.telemetry_writer.service": without_pool,
     "langflow.utils.version": without_version_check,
     "langflow.server": with_cheaper_requests,
+    "prometheus_client.openmetrics.exposition": with_quick_scrapes,
 }
 
 

@@ -191,3 +191,18 @@ def test_a_v1_run_ends_at_its_deadline(tmp_path: Path, limit: str, run: str, pri
         printed_by(tmp_path, module, source, program, LANGFLOW_HA_V1_TIMEOUT=limit).strip()
         == printed
     )
+
+
+def test_a_scrape_escapes_each_label_once(tmp_path: Path) -> None:
+    package = tmp_path / "prometheus_client/openmetrics"
+    package.mkdir(parents=True)
+    (package.parent / "__init__.py").touch()
+    (package / "exposition.py").write_text(
+        "calls = []\n"
+        "def _escape(text): calls.append(text); return text.upper()\n"
+        "def generate(): return ''.join(map(_escape, 'abab'))\n"
+    )
+    program = "from prometheus_client.openmetrics.exposition import *; print(generate(), calls)"
+    environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
+    printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
+    assert printed == "ABAB ['a', 'b']\n"
