@@ -24,10 +24,13 @@ for archive in /out/wheels/*.tar.gz /out/wheels/*.zip; do
 done
 cp /build/bin/uv /out/uv
 step "bytecode"
-# Compiled once, here, instead of on every node: two minutes of processor time each. Unchecked: an installed release is not
-# edited, and the times of its files are the installation's.
+# Compiling here saves every node two minutes of CPU time. Python does not compare the bytecode with the source, because an
+# installed release is never edited.
 /build/bin/uv --quiet --no-config venv --python /usr/bin/python3 /release
-PYC_INVALIDATION_MODE=UNCHECKED_HASH /build/bin/uv --quiet --no-config pip install --python /release/bin/python \
-    --offline --no-deps --compile-bytecode /out/wheels/*.whl
+/build/bin/uv --quiet --no-config pip install --python /release/bin/python --offline --no-deps /out/wheels/*.whl
 cd /release/lib/python3*/site-packages
-find . -name '*.pyc' -print0 | sort -z | tar --create --gzip --null --files-from - --file /out/bytecode.tar.gz
+# The packages' own tests are a seventh of the code. Exit code 1 means that some file, such as a template, is not valid Python.
+python3 -W ignore -m compileall -qq -j 0 --invalidation-mode unchecked-hash -x /tests/ "$PWD" || [ $? = 1 ]
+test -d langflow/__pycache__
+find . -name '*.pyc' -print0 | sort -z |
+    tar --create --use-compress-program 'gzip --fast' --null --files-from - --file /out/bytecode.tar.gz
