@@ -1,61 +1,53 @@
-"""The table in docs/drills.md matches the drill catalogue exactly."""
+"""The tables in docs/drills.md and docs/benchmarks.md match the drill catalogue."""
 
 from __future__ import annotations
 
 from langflow_ha import ROOT
 from langflow_ha.controller.drill.catalogue import CATALOGUE, KNOWN
+from langflow_ha.controller.drill.catalogue.classes import ALL
 from langflow_ha.controller.drill.clients.load import HEAVY
 from langflow_ha.controller.drill.faults import FAULTS
-from langflow_ha.controller.drill.model import Budget, BudgetKind
+from langflow_ha.controller.drill.model import BudgetKind, Drill
 
 SECTIONS = {"A": 7, "L": 9, "D": 14, "R": 4, "S": 3, "N": 2, "O": 3, "B": 3, "X": 3, "U": 2}
 """Number of faults in each section of the project's fault catalogue."""
 
 
-def shown(budget: Budget) -> str:
+def shown(drill: Drill) -> str:
+    budget = drill.budget
     classes = ", ".join(budget.classes)
     if budget.kind is BudgetKind.FAILED:
-        return f"{budget.limit:g} failed {classes}"
+        every_class = set(ALL) <= set(budget.classes) == set(drill.classes)
+        return f"{budget.limit:g} failed" + ("" if every_class else f" {classes}")
     unit = [] if budget.kind is BudgetKind.MOVES else ["s"]
     return " ".join([budget.kind, *([classes] if classes else []), f"{budget.limit:g}", *unit])
 
 
-def table() -> list[list[str]]:
-    page = (ROOT / "docs/drills.md").read_text("utf-8").split("## The catalogue")[1]
-    lines = page.split("\n## ")[0].splitlines()
-    rows = [
-        [cell.strip() for cell in line.strip("|").split("|")] for line in lines if line[:1] == "|"
-    ]
-    assert rows[0][:4] == ["row", "drill", "fault", "budget"]
-    return rows[2:]
+def table(page: str, heading: str) -> list[list[str]]:
+    """Return the rows of the first table under a heading."""
+    section = (ROOT / "docs" / page).read_text("utf-8").split(f"\n## {heading}\n")[1]
+    lines = section[section.index("\n|") :].split("\n\n")[0].strip().splitlines()
+    return [[cell.strip(" `") for cell in line.strip("|").split("|")] for line in lines[2:]]
 
 
 def test_documented_table_matches_the_drill_catalogue() -> None:
-    documented = {tuple(row[:4]) for row in table() if row[1] != "-"}
-    drills = {
-        (
-            drill.row or "-",
-            f"`{drill.id}`" + (f" ({drill.profile})" if drill.profile != "short" else ""),
-            drill.title,
-            shown(drill.budget),
-        )
-        for drill in KNOWN
-    }
-    assert sorted(documented ^ drills) == []
+    documented = {tuple(row[:3]) for row in table("benchmarks.md", "Failover times")}
+    assert sorted(documented ^ {(d.id, d.title, shown(d)) for d in CATALOGUE}) == []
 
 
-def test_each_row_has_a_measurement_or_a_reason_for_having_no_drill() -> None:
-    for row, drill, fault, _, last in table():
-        assert fault and last, row
-        assert (last == "not measured yet" or last[:1].isdigit()) is (drill != "-"), (row, last)
+def test_each_drill_has_a_measurement() -> None:
+    results = {row[0]: row[3] for row in table("benchmarks.md", "Failover times")}
+    results |= {row[0]: row[1] for row in table("benchmarks.md", "Two sites")}
+    assert set(results) == {drill.id for drill in KNOWN}
+    for drill, result in results.items():
+        assert result == "not measured yet" or result[:1].isdigit(), drill
 
 
-def test_every_fault_of_the_catalogue_is_accounted_for() -> None:
+def test_every_fault_has_a_drill_or_a_reason_for_having_none() -> None:
     wanted = {f"{letter}{i + 1}" for letter, count in SECTIONS.items() for i in range(count)}
-    found = [id_ for row, *_ in table() for id_ in row.split() if id_ != "-"]
-    assert set(found) == wanted
-    without = [row for row, drill, *_ in table() if drill == "-"]
-    assert not {id_ for id_ in without if found.count(id_) > 1}
+    drilled = {id_ for drill in KNOWN for id_ in drill.row.split()}
+    explained = [id_ for id_, _, reason in table("drills.md", "The catalogue") if reason]
+    assert sorted(explained) == sorted(wanted - drilled) and drilled <= wanted
 
 
 def test_every_fault_is_used_by_a_drill() -> None:

@@ -1,6 +1,7 @@
-"""The drills as data, one module per section of the table in `docs/drills.md`.
+"""The drills as data, one module per area.
 
-To add a drill, add an entry here and a row to that table. A new fault goes in `faults/`. The budgets are the kit's own targets.
+To add a drill, add an entry here and a row to "Failover times" in `docs/benchmarks.md`.
+A new fault goes in `faults/`. The budgets are the kit's own targets.
 """
 
 from __future__ import annotations
