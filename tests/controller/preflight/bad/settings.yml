@@ -145,18 +145,18 @@
     - message: 'cluster_further_addresses of n1 = 198.18.10.12: is a node''s cluster address'
       fix: list the other addresses of this very node, or remove it
 
-- name: a bound for gentle restarts above the limit
+- name: a threshold for graceful restarts above the limit
   set:
     health_agent_recycle_percent: 120
   expect:
     - message: 'health_agent_recycle_percent = 120: is not from 0 to 95'
       fix: set the share of langflow_memory_high above which LangFlow is restarted gently, or 0 for never
 
-- name: gentle restarts where memory has no limit
+- name: graceful restarts where memory has no limit
   set:
     langflow_memory_high: infinity
   expect:
-    - message: 'langflow_memory_high = infinity: has no number of bytes that a bound for gentle restarts could be a share of'
+    - message: 'langflow_memory_high = infinity: is not a size in bytes, so the memory threshold for graceful restarts cannot be computed from it'
       fix: write it like 3G, or set health_agent_recycle_percent to 0
 
 - name: a port that only HAProxy would know

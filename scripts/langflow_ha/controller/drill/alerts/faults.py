@@ -135,7 +135,7 @@ views="1 $(systemctl show --property=MainPID --value patroni.service | grep -vx 
 _BACKUPS_GONE = f"""\
 {_MAKES_BACKUPS}
 place=$(sed -n 's/^ *"target_directory": "\\(.*\\)",$/\\1/p' {_BACKUPS})
-test -n "$place" || {{ echo "the backups are in a bucket, which nobody here can take away" >&2; exit 1; }}
+test -n "$place" || {{ echo "the backups are in a bucket, which this drill cannot make unavailable" >&2; exit 1; }}
 {_PLACES}
 for view in $views; do
   inside $view "findmnt --source langflow-ha-drill || mount -t tmpfs -o ro,size=4k langflow-ha-drill '$place'" >/dev/null

@@ -283,7 +283,7 @@ def memory_bound(site: Site) -> Iterator[Problem]:
                 "memory_bound",
                 "langflow_memory_high",
                 str(high),
-                "has no number of bytes that a bound for gentle restarts could be a share of",
+                "is not a size in bytes, so the memory threshold for graceful restarts cannot be computed from it",
                 "write it like 3G, or set health_agent_recycle_percent to 0",
             )
 
