@@ -16,7 +16,7 @@ langflow_superuser_password: "{{ secret_langflow_superuser_password }}"
 langflow_superuser_former_password: "{{ secret_langflow_superuser_password_former | default('') }}"
 # While the database may still be encrypted with the previous key, no other playbook may deploy the new one.
 langflow_secret_key: >-
-  {{ undef(hint="LangFlow's own key is being changed: run playbooks/rotate_langflow_key.yml first.")
+  {{ undef(hint="A rotation of LangFlow's secret key has not finished: run playbooks/rotate_langflow_key.yml first.")
      if secret_langflow_secret_key_former is defined else secret_langflow_secret_key }}
 langflow_cache_signing_key: "{{ secret_langflow_cache_signing_key }}"
 langflow_database_user: "{{ __database_login }}"

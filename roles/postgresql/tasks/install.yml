@@ -10,7 +10,7 @@
         postgresql_members does not list postgresql_node_name={{ postgresql_node_name }} with postgresql_address={{ postgresql_address }}
         exactly once: correct the list.
     - that: "{{ postgresql_patroni_ttl >= 20 }}"
-      message: "postgresql_patroni_ttl={{ postgresql_patroni_ttl }} is below Patroni's floor: use 20 or more."
+      message: "postgresql_patroni_ttl={{ postgresql_patroni_ttl }} is below Patroni's minimum: use 20 or more."
     - that: "{{ postgresql_patroni_ttl >= postgresql_patroni_loop_wait + 2 * postgresql_patroni_retry_timeout }}"
       message: >-
         postgresql_patroni_ttl={{ postgresql_patroni_ttl }} is below postgresql_patroni_loop_wait + 2 * postgresql_patroni_retry_timeout

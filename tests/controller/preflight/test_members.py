@@ -226,7 +226,7 @@ def test_adding_a_node_is_rejected_if_limit_excludes_a_member(told: Reports) -> 
     lists = wanted("n1", "n2", "n3", "n4", etcd=outside, minio=outside)
     (found,) = judge(told, lists)
     assert (found.check, found.variable, found.value) == ("limit", "--limit", "n1, n2, n4")
-    assert "n3 would not learn of it" in found.reason
+    assert "n3 would not be updated" in found.reason
     assert judge(told, lists, skip=("limit",)) == []
 
 

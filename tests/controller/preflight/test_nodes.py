@@ -242,8 +242,8 @@ def test_valkey_on_mixed_debian_releases_is_rejected(records: Records) -> None:
         result["node"]["components"] = ["cluster", "valkey"]
     records["n2"]["observation"]["os"] |= {"codename": "bookworm"}
     assert messages(judge(records)) == [
-        "group valkey = n1 trixie, n2 bookworm, n3 trixie: these releases of Debian bring different versions, and the "
-        "older one cannot copy from the newer: after a failover it would have no data"
+        "group valkey = n1 trixie, n2 bookworm, n3 trixie: these Debian releases ship different server versions, and the "
+        "older cannot replicate from the newer: after a failover it would have no data"
     ]
 
 
@@ -267,10 +267,10 @@ def test_a_missing_or_down_vip_interface_is_rejected(records: Records) -> None:
 def test_a_vip_outside_the_interfaces_subnets_is_rejected(records: Records) -> None:
     records["n2"]["observation"]["interfaces"][1]["addresses"] = ["198.18.10.12/28"]
     assert messages(judge(records)) == [
-        "vip_ipv4 = 198.18.10.100/24: n2 has no IPv4 subnet on eth0 that it is in "
-        "(there: 198.18.10.0/28)",
-        "vip_ipv6 = fd00:198:18:10::100/64: n2 has no IPv6 subnet on eth0 that it is in "
-        "(there: none)",
+        "vip_ipv4 = 198.18.10.100/24: n2 has no IPv4 subnet on eth0 that contains this address "
+        "(found: 198.18.10.0/28)",
+        "vip_ipv6 = fd00:198:18:10::100/64: n2 has no IPv6 subnet on eth0 that contains this address "
+        "(found: none)",
     ]
 
 
@@ -278,8 +278,8 @@ def test_an_ipv4_vip_prefix_that_differs_from_its_subnet_is_rejected(records: Re
     for result in records.values():
         result["node"]["vips"] = ["198.18.10.100/25", "fd00:198:18:10::100/96"]
     assert messages(judge(records)) == [
-        "vip_ipv4 = 198.18.10.100/25: its subnet on eth0 is 198.18.10.0/24; with another prefix its owner would "
-        "send from the virtual address, which other nodes do not let in"
+        "vip_ipv4 = 198.18.10.100/25: its subnet on eth0 is 198.18.10.0/24; with another prefix the VIP owner would "
+        "send from the virtual address, which the other nodes' firewalls reject"
     ]
 
 
@@ -354,7 +354,7 @@ def test_minio_drives_on_the_system_disk_are_rejected(records: Records) -> None:
     records["n2"]["observation"]["on_system"] = ["/var/lib/minio/drive1", "/var/lib/minio/drive2"]
     assert messages(judge(records)) == [
         "minio_drives of n2 = /var/lib/minio/drive1, /var/lib/minio/drive2: would be on the file system of / or "
-        "/var/lib, and a full store would stop the node"
+        "/var/lib, so MinIO could fill it and stop the node"
     ]
 
 

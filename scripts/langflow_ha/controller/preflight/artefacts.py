@@ -13,7 +13,7 @@ from langflow_ha.controller.preflight.model import Problem, listing
 from langflow_ha.controller.preflight.nodes import Node
 
 LINE = re.compile(r"(?P<digest>[0-9a-f]{64}) [ *](?P<path>.+)")
-ARCHIVE = "or open the archive of the kit again (docs/airgap.md)"
+ARCHIVE = "or unpack the kit's archive again (docs/airgap.md)"
 FIX = (
     "build the artefacts again (langflow-ha bundle build; --logs for central_logs, --traces for traces_enabled, "
     "--only sso for single sign-on), "
@@ -35,10 +35,8 @@ def bundle_problems(nodes: Iterable[Node]) -> list[Problem]:
 
 def _release_problems(system: str, version: str, nodes: list[Node]) -> list[Problem]:
     if not langflow.lock_file(system, version).is_file():
-        reason = (
-            f"the kit has no lock of it for {system}, only of {listing(langflow.locked_versions())}"
-        )
-        fix = f"take one of these, or make it: langflow-ha bundle lock --version {version} --before DATE"
+        reason = f"the kit has no lock file of this version for {system}, only of {listing(langflow.locked_versions())}"
+        fix = f"use one of these versions, or create the lock file: langflow-ha bundle lock --version {version} --before DATE"
         return [Problem("artefact", "langflow_version", version, reason, fix)]
     settings = nodes[0].node
     requirements = settings.get("langflow_requirements", [])

@@ -66,14 +66,14 @@ def unlisted_members(site: Members) -> Iterator[Problem]:
             if name in site.wanted[component] or name in site.leaving:
                 continue
             if name in site.removed:
-                reason = "is in the group removed, and still takes part"
-                fix = f"run {REMOVE}: it takes {name} out in the right order, dead or alive"
-            else:
-                reason = (
-                    "takes part in the running cluster, and this inventory does not have it there"
-                )
+                reason = "is in the group removed, but is still a member of the running cluster"
                 fix = (
-                    f"put {name} back into the group {component}; if it is to go, dead or alive, move it into the "
+                    f"run {REMOVE}: it removes {name} in the right order, even if the node is down"
+                )
+            else:
+                reason = "is a member of the running cluster, but the inventory does not list it in this group"
+                fix = (
+                    f"put {name} back into the group {component}; to remove it, even if it is down, move it into the "
                     f"group removed (with its ansible_host) and run {REMOVE}"
                 )
             yield Problem("lost_member", f"group {component}", name, reason, fix)
@@ -88,7 +88,7 @@ def renamed(site: Members) -> Iterator[Problem]:
                 "renamed",
                 "site_name",
                 site.site_name,
-                f"the running database is that of the site {name}; under another name its members would found an empty one",
+                f"the running database belongs to the site {name}; under another name Patroni would bootstrap a new, empty database",
                 f"set it back to {name}: a site keeps the name that it was deployed with",
             )
 
@@ -138,11 +138,11 @@ def quorum(site: Members) -> Iterator[Problem]:
     for component, fix in (
         (
             "etcd",
-            "the others have to come back with their disks; if all are lost, see playbooks/restore.yml",
+            "bring the other members back with their disks; if all are lost, see playbooks/restore.yml",
         ),
         (
             "minio",
-            "bring machines back with their drives; objects that are lost come from a backup",
+            "bring machines back with their drives; restore lost objects from a backup",
         ),
     ):
         holders, members = site.holders(component), site.running(component)
@@ -169,8 +169,8 @@ def limited(site: Members) -> Iterator[Problem]:
             "limit",
             "--limit",
             listing(site.told),
-            f"{listing(new)} is not deployed yet, and {listing(site.left_out)} would not learn of it: their packet "
-            "filters and member lists keep it out",
+            f"{listing(new)} is not deployed yet, and {listing(site.left_out)} would not be updated: their "
+            "firewalls and member lists would reject it",
             "run it without --limit; nodes that are up to date do not change",
         )
 

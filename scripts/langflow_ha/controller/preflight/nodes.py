@@ -326,7 +326,7 @@ def store(host: str, node: Node) -> Iterator[Problem]:
             "store_disk",
             f"minio_drives of {host}",
             listing(drives),
-            "would be on the file system of / or /var/lib, and a full store would stop the node",
+            "would be on the file system of / or /var/lib, so MinIO could fill it and stop the node",
             "mount a file system of its own (XFS) there or above; or, if you monitor its free space, set "
             "minio_allow_root_disk: true",
         )
@@ -340,8 +340,8 @@ def certificate(_host: str, node: Node) -> Iterator[Problem]:
             "edge_certificate_file",
             "",
             f"the nodes would not trust it: {reason}",
-            "name the file with your authority's certificate in extra_ca_certificates; those between the two belong into "
-            "edge_certificate_file, below the site's own",
+            "list your root CA's certificate file in extra_ca_certificates, and put intermediate certificates into "
+            "edge_certificate_file, after the site's own certificate",
         )
 
 
@@ -399,7 +399,7 @@ def network(host: str, node: Node) -> Iterator[Problem]:
                 "vip_subnet",
                 variable,
                 text,
-                f"{host} has no IPv{vip.version} subnet on {name} that it is in (there: {seen})",
+                f"{host} has no IPv{vip.version} subnet on {name} that contains this address (found: {seen})",
                 "choose it from the subnet of that interface, or set vip_interface of "
                 f"{host} to the right one",
             )
@@ -417,8 +417,8 @@ def network(host: str, node: Node) -> Iterator[Problem]:
                 "vip_prefix",
                 variable,
                 text,
-                f"its subnet on {name} is {listing(str(found) for found in around)}; with another prefix its owner would "
-                "send from the virtual address, which other nodes do not let in",
+                f"its subnet on {name} is {listing(str(found) for found in around)}; with another prefix the VIP owner would "
+                "send from the virtual address, which the other nodes' firewalls reject",
                 f"write {vip.ip}/{around[0].prefixlen}",
             )
 
@@ -509,7 +509,7 @@ def clocks(nodes: Mapping[str, Node]) -> Iterator[Problem]:
     if not nodes:
         return
     limit = min(float(n.node["maximum_clock_skew_seconds"]) for n in nodes.values())
-    fix = "set the clock there and keep it by NTP (timedatectl timesync-status, chronyc tracking)"
+    fix = "set the node's clock and synchronise it with NTP (timedatectl timesync-status, chronyc tracking)"
     wrong = {h: n for h, n in nodes.items() if abs(n.offset) - n.uncertainty > limit}
     names = list(nodes)
     pairs = [
@@ -564,7 +564,7 @@ def replicas(nodes: Mapping[str, Node]) -> Iterator[Problem]:
             "valkey_release",
             "group valkey",
             listing(f"{host} {release}" for host, release in releases.items()),
-            "these releases of Debian bring different versions, and the older one cannot copy from the newer: after a "
+            "these Debian releases ship different server versions, and the older cannot replicate from the newer: after a "
             "failover it would have no data",
             "install the same release on all of them; while you replace them one by one: "
             "preflight_skip: [valkey_release]",
@@ -618,8 +618,8 @@ def notes(nodes: Mapping[str, Node]) -> Iterator[Note]:
         yield Note(
             "unattended-upgrades",
             f"on ({listing(hosts)})",
-            "It restarts databases and balancers at a time of its own, on all nodes in the same night. Switch it off there "
-            "(apt-get purge unattended-upgrades), and update node by node: docs/updates.md.",
+            "It restarts databases and balancers without coordination, on all nodes in the same night. Switch it off there "
+            "(apt-get purge unattended-upgrades), and use rolling updates: docs/updates.md.",
         )
 
 

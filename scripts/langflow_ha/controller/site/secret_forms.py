@@ -54,7 +54,7 @@ def weakness(value: str) -> str:
     for word in COMMON:
         # A common word is a weakness only if the rest of the value is short.
         if word in lower and len(value) - len(word) < SHORTEST:
-            return f'is built round "{word}", which is tried first'
+            return f'is based on "{word}", which is easy to guess'
     if len(set(value)) < FEWEST_KINDS:
         return f"uses fewer than {FEWEST_KINDS} different characters"
     return ""

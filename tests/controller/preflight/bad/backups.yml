@@ -39,8 +39,8 @@
     backup_s3_endpoint: http://s3.example.org
     backup_s3_bucket: backup
   expect:
-    - message: 'backup_s3_endpoint = http://s3.example.org: pgBackRest speaks to object stores over TLS only'
-      fix: use https://; add its authority to extra_ca_certificates if it is your own
+    - message: 'backup_s3_endpoint = http://s3.example.org: pgBackRest connects to object storage only over TLS'
+      fix: use https://; if a private CA signed its certificate, add that CA to extra_ca_certificates
 
 - name: bucket as URL
   set:
@@ -74,7 +74,7 @@
   groups:
     minio: []
   expect:
-    - message: 'backup_target = minio: storage_backend is s3: the cluster has no store of its own'
+    - message: 'backup_target = minio: storage_backend is s3: the cluster runs no MinIO'
       fix: use directory or s3
 
 - name: the same object store for files and backups

@@ -31,7 +31,7 @@
     edge_private_key_file: /pki/good.key
   expect:
     - message: 'edge_certificate_file = /pki/expired.crt: expired on 2026-10-22'
-      fix: have it renewed, and put the site's own certificate first in the file
+      fix: renew it, and put the site's own certificate first in the file
 
 - name: not yet valid
   set:
@@ -39,7 +39,7 @@
     edge_private_key_file: /pki/good.key
   expect:
     - message: 'edge_certificate_file = /pki/future.crt: is valid only from 2026-11-30'
-      fix: have it renewed, and put the site's own certificate first in the file
+      fix: renew it, and put the site's own certificate first in the file
 
 - name: another certificate's key
   set:
@@ -84,11 +84,11 @@
       - /pki/expired.crt
   expect:
     - message: 'extra_ca_certificates = /pki/gone.pem: there is no such file on the controller'
-      fix: correct the file or its path; start that with "{{ inventory_dir }}/" or "/"
+      fix: correct the file or its path; start the path with "{{ inventory_dir }}/" or "/"
     - message: 'extra_ca_certificates = /pki/garbage: contains no certificate in PEM format'
-      fix: correct the file or its path; start that with "{{ inventory_dir }}/" or "/"
+      fix: correct the file or its path; start the path with "{{ inventory_dir }}/" or "/"
     - message: 'extra_ca_certificates = /pki/expired.crt: expired on 2026-10-22 (CN=edge)'
-      fix: correct the file or its path; start that with "{{ inventory_dir }}/" or "/"
+      fix: correct the file or its path; start the path with "{{ inventory_dir }}/" or "/"
 
 - name: own CA is no certificate
   set:

@@ -31,9 +31,9 @@
   expect:
     - message: "trace_sample_percent = 101: is not a percentage"
       fix: use a number from 0 to 100, such as 1 or 0.1
-    - message: "trace_flows = my flow: is neither a flow's id or name as it stands in a path, nor the beginning of a path"
+    - message: 'trace_flows = my flow: is not a flow ID, a flow name as it appears in a URL, or a URL path prefix'
       fix: write it like my-flow or /api/v2/workflows
-    - message: "trace_flows = \"}: is neither a flow's id or name as it stands in a path, nor the beginning of a path"
+    - message: 'trace_flows = "}: is not a flow ID, a flow name as it appears in a URL, or a URL path prefix'
       fix: write it like my-flow or /api/v2/workflows
     - message: "trace_forward_url = otel.example.org:4318: is not a URL that starts with http:// or https://"
       fix: write it like https://otel.example.org/v1/traces

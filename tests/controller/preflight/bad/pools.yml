@@ -6,7 +6,8 @@
     langflow_editor: [n1, n2]
     langflow_runner: [n2, n3]
   expect:
-    - message: 'group langflow_runner = n2: n2 is in langflow_editor, langflow_runner, but a node has one LangFlow with one capacity'
+    - message: 'group langflow_runner = n2: n2 is in langflow_editor, langflow_runner, but a node runs one LangFlow,
+        which can serve only one pool'
       fix: keep n2 in one of these groups
 
 - name: a pool with one member in production

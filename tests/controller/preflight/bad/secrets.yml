@@ -58,7 +58,7 @@
   set:
     secret_minio_root_password: minioadmin2026!xy
   expect:
-    - message: 'secret_minio_root_password = (17 characters): is built round "minioadmin", which is tried first'
+    - message: 'secret_minio_root_password = (17 characters): is based on "minioadmin", which is easy to guess'
       fix: 'run: langflow-ha secrets init --inventory <directory of this inventory> --rotate secret_minio_root_password'
 
 - name: secret of one letter
@@ -82,8 +82,8 @@
   expect:
     - message: 'secret_langflow_secret_key = (31 characters): is not a Fernet key (32 bytes in URL-safe base64,
         44 characters)'
-      fix: 'take over the key of the old installation unchanged, or for a new site run: langflow-ha secrets init
-        --inventory <directory of this inventory> --rotate secret_langflow_secret_key'
+      fix: 'copy the key of the old installation unchanged, or for a new site run: langflow-ha secrets init --inventory
+        <directory of this inventory> --rotate secret_langflow_secret_key'
 
 - name: secret that YAML read as a number
   set:
@@ -96,5 +96,6 @@
   set:
     secret_langflow_secret_key_former: m7Kq2Zt9Lw4Xc8Vb1Jh5Ng3Rd6Fs0PaTy2Ue5Io8Pq0=
   expect:
-    - message: "secret_langflow_secret_key_former = (44 characters): LangFlow's own key is being changed"
-      fix: run playbooks/rotate_langflow_key.yml first; it takes this value away
+    - message: 'secret_langflow_secret_key_former = (44 characters): a rotation of LangFlow''s secret key has not
+        finished'
+      fix: run playbooks/rotate_langflow_key.yml first; it finishes the rotation and removes this value

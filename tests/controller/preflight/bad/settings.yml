@@ -6,41 +6,41 @@
     langflow_version: latest
   expect:
     - message: 'langflow_version = latest: is a moving target: two nodes installed on different days would differ'
-      fix: name one release in full, such as 1.13.0
+      fix: give an exact version, such as 1.13.0
 
 - name: version of a component stable
   set:
     haproxy_version: stable
   expect:
     - message: 'haproxy_version = stable: is a moving target: two nodes installed on different days would differ'
-      fix: name one release in full, such as 1.13.0
+      fix: give an exact version, such as 1.13.0
 
 - name: version range
   set:
     langflow_version: '>=1.13'
   expect:
-    - message: 'langflow_version = >=1.13: is not one release'
-      fix: name one release in full, such as 1.13.0
+    - message: 'langflow_version = >=1.13: is not an exact version'
+      fix: give an exact version, such as 1.13.0
 
 - name: version with a wildcard
   set:
     base_version: 3.x
   expect:
-    - message: 'base_version = 3.x: is not one release but a range or a word'
-      fix: name one release in full, such as 1.13.0
+    - message: 'base_version = 3.x: is a range or a label, not an exact version'
+      fix: give an exact version, such as 1.13.0
 
 - name: incomplete version
   set:
     langflow_version: '1.13'
   expect:
-    - message: 'langflow_version = 1.13: is not one release'
-      fix: name one release in full, such as 1.13.0
+    - message: 'langflow_version = 1.13: is not an exact version'
+      fix: give an exact version, such as 1.13.0
 
 - name: site name with a blank
   set:
     site_name: Blue Site
   expect:
-    - message: 'site_name = Blue Site: is used in names of services and keys, so it is a lower-case word'
+    - message: 'site_name = Blue Site: is used in names of services and keys, so it must be a lower-case word'
       fix: use up to 31 of a-z, 0-9 and hyphens, starting with a letter
 
 - name: packages from an archive and from a mirror
@@ -55,8 +55,8 @@
   set:
     apt_mirror: http://mirror.example.org/debian
   expect:
-    - message: 'apt_mirror = http://mirror.example.org/debian: is set without apt_security_mirror, and together they
-        replace the nodes'' own sources, also of security updates'
+    - message: 'apt_mirror = http://mirror.example.org/debian: is set without apt_security_mirror; the two
+        replace all of the nodes'' apt sources, including security updates'
       fix: set apt_security_mirror too, or empty both to keep the nodes' own package sources
 
 - name: S3 in clear text
@@ -68,7 +68,7 @@
     minio: []
   expect:
     - message: 'external_s3_endpoint = http://s3.example.org: files and keys would cross the network in clear text'
-      fix: use https://; or set site_environment to test if this is a laboratory
+      fix: use https://; or set site_environment to test if this is a test site
 
 - name: proxy without scheme
   set:
@@ -107,7 +107,7 @@
       - ntp.example.org iburst
   expect:
     - message: 'ntp_servers = ntp.example.org iburst: is neither a host name nor an address'
-      fix: list names or addresses only; options are the kit's
+      fix: list names or addresses only; the kit sets the server options itself
 
 - name: laboratory settings in production
   set:
@@ -116,12 +116,13 @@
     operator_networks:
       - 0.0.0.0/0
   expect:
-    - message: 'firewall_enabled = false: databases, queue and inner ports would be open to every network'
-      fix: set it to true; or set site_environment to test if this is a laboratory
-    - message: 'time_sync_enabled = false: leases and certificates go wrong when clocks drift apart'
-      fix: set it to true; or set site_environment to test if this is a laboratory
-    - message: 'operator_networks = 0.0.0.0/0: SSH and the inner ports would be open to everyone'
-      fix: list the networks of your administrators; or set site_environment to test if this is a laboratory
+    - message: 'firewall_enabled = false: the databases, the queue and other internal ports would be open to every
+        network'
+      fix: set it to true; or set site_environment to test if this is a test site
+    - message: 'time_sync_enabled = false: leader leases and certificate checks fail when the clocks drift apart'
+      fix: set it to true; or set site_environment to test if this is a test site
+    - message: 'operator_networks = 0.0.0.0/0: SSH and the internal ports would be open to everyone'
+      fix: list the networks of your administrators; or set site_environment to test if this is a test site
 
 - name: fast failover without survivors
   set:
@@ -141,16 +142,17 @@
       cluster_further_addresses: [n1.example.org, 198.18.10.12, "fd00:198:18:10::11"]
   expect:
     - message: 'cluster_further_addresses of n1 = n1.example.org: is not an IP address'
-      fix: list the other addresses of this very node, or remove it
+      fix: list only this node's own additional addresses, or remove it
     - message: 'cluster_further_addresses of n1 = 198.18.10.12: is a node''s cluster address'
-      fix: list the other addresses of this very node, or remove it
+      fix: list only this node's own additional addresses, or remove it
 
 - name: a threshold for graceful restarts above the limit
   set:
     health_agent_recycle_percent: 120
   expect:
     - message: 'health_agent_recycle_percent = 120: is not from 0 to 95'
-      fix: set the share of langflow_memory_high above which LangFlow is restarted gently, or 0 for never
+      fix: set the percentage of langflow_memory_high above which LangFlow is restarted gracefully, or 0 to disable
+        these restarts
 
 - name: graceful restarts where memory has no limit
   set:
@@ -172,11 +174,11 @@
     langflow_memory_high: 6G
     valkey_maxmemory: 1gb
   expect:
-    - message: 'langflow_memory_high = 6G: is not below langflow_memory_max (4G): LangFlow is killed before it is slowed down
-        or restarted gently'
+    - message: 'langflow_memory_high = 6G: is not below langflow_memory_max (4G): the kernel would kill LangFlow before
+        it is throttled or restarted gracefully'
       fix: raise langflow_memory_max too, or lower langflow_memory_high
-    - message: 'valkey_maxmemory = 1gb: is not below valkey_memory_max (1G): Valkey is killed before it is full, and needs more
-        than its data while it rewrites its log'
+    - message: 'valkey_maxmemory = 1gb: is not below valkey_memory_max (1G): the kernel would kill Valkey before it is
+        full; Valkey also needs extra memory to rewrite its append-only file'
       fix: raise valkey_memory_max too, or lower valkey_maxmemory
 
 - name: a quote in the proxy's password

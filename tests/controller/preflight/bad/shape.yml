@@ -54,8 +54,8 @@
       - n3
       - n4
   expect:
-    - message: 'group etcd = n1, n2, n3, n4: 4 is an even number of etcd members: it survives no more losses than
-        3, and a split in the middle stops both halves'
+    - message: 'group etcd = n1, n2, n3, n4: 4 is an even number of etcd members: it survives no more losses than 3, and
+        an even network split stops both halves'
       fix: add one or take one away; a small witness node will do as the extra etcd member
 
 - name: too few etcd members
@@ -114,8 +114,8 @@
       - n3
       - n4
   expect:
-    - message: 'group valkey = n1, n2, n3, n4: 4 is an even number of Sentinels: it survives no more losses than
-        3, and a split in the middle stops both halves'
+    - message: 'group valkey = n1, n2, n3, n4: 4 is an even number of Sentinels: it survives no more losses than 3, and
+        an even network split stops both halves'
       fix: add one or take one away; a small witness node will do as the extra Sentinel
 
 - name: active_active without Valkey
@@ -132,8 +132,8 @@
       - n1
       - n2
   expect:
-    - message: 'group minio = n1, n2: with fewer than three MinIO nodes files are lost or read-only with one node
-        (found 2, needed 3)'
+    - message: 'group minio = n1, n2: with fewer than three MinIO nodes, one failure loses the files or makes them
+        read-only (found 2, needed 3)'
       fix: put at least 3 hosts into the group minio
 
 - name: two nodes without a witness
@@ -145,14 +145,14 @@
     - message: 'group valkey = n1, n2: active_active shares queue and cache in Valkey, whose Sentinels need a majority
         (found 2, needed 3)'
       fix: put at least 3 hosts into the group valkey
-    - message: 'group minio = n1, n2: with fewer than three MinIO nodes files are lost or read-only with one node
-        (found 2, needed 3)'
+    - message: 'group minio = n1, n2: with fewer than three MinIO nodes, one failure loses the files or makes them
+        read-only (found 2, needed 3)'
       fix: put at least 3 hosts into the group minio
-    - message: 'group etcd = n1, n2: 2 is an even number of etcd members: it survives no more losses than 1, and
-        a split in the middle stops both halves'
+    - message: 'group etcd = n1, n2: 2 is an even number of etcd members: it survives no more losses than 1, and an even
+        network split stops both halves'
       fix: add one or take one away; a small witness node will do as the extra etcd member
-    - message: 'group valkey = n1, n2: 2 is an even number of Sentinels: it survives no more losses than 1, and
-        a split in the middle stops both halves'
+    - message: 'group valkey = n1, n2: 2 is an even number of Sentinels: it survives no more losses than 1, and an even
+        network split stops both halves'
       fix: add one or take one away; a small witness node will do as the extra Sentinel
     - message: 'group cluster = n1, n2: two nodes cannot distinguish a dead peer from a network partition'
       fix: add a witness node (etcd and Sentinel only) as inventories/minimal shows
@@ -182,7 +182,8 @@
       fix: use the address that the node has in the cluster's network
     - message: 'vip_ipv4 = 198.18.10.100/24: its subnet 198.18.10.0/24 does not contain the address of n2 127.0.0.1,
         so the virtual IP would be unreachable there'
-      fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
+      fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to the balancers'
+        interface in the virtual IP's subnet
 
 - name: same address twice
   hosts:
@@ -197,8 +198,8 @@
     n2:
       ansible_host: fd00:198:18:10::12
   expect:
-    - message: 'ansible_host of n2 = fd00:198:18:10::12: is an IPv6 address, and the nodes speak IPv4 with each other'
-      fix: set cluster_address of n2 to its IPv4 address; for users the cluster has an IPv6 one with vip_ipv6
+    - message: 'ansible_host of n2 = fd00:198:18:10::12: is an IPv6 address, but the nodes use IPv4 between each other'
+      fix: set cluster_address of n2 to its IPv4 address; to serve users over IPv6, set vip_ipv6
 
 - name: host names of a company
   add_hosts:

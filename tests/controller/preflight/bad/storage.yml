@@ -46,7 +46,7 @@
   groups:
     minio: []
   expect:
-    - message: 'storage_backend = nfs: its location is not set'
+    - message: 'storage_backend = nfs: no share is configured'
       fix: either put one host into the group nfs_server, or name your filer (external_nfs_server and
         external_nfs_export), or a directory that you mount (external_shared_directory)
 
@@ -59,7 +59,7 @@
   groups:
     minio: []
   expect:
-    - message: 'storage_backend = nfs: the files are in external_nfs_server (198.18.10.40) and in
+    - message: 'storage_backend = nfs: more than one share is configured: external_nfs_server (198.18.10.40) and
         external_shared_directory (/mnt/filer)'
       fix: either put one host into the group nfs_server, or name your filer (external_nfs_server and
         external_nfs_export), or a directory that you mount (external_shared_directory)
@@ -71,14 +71,14 @@
     minio: []
     nfs_server: [n1, n2]
   expect:
-    - message: 'group nfs_server = n1, n2: two servers do not have the same files'
+    - message: 'group nfs_server = n1, n2: NFS servers do not replicate, so each would have different files'
       fix: keep one; to avoid a single point of failure, use minio or an NFS appliance (docs/storage.md)
-    - message: 'group nfs_server = n1: a machine that mounts its own export can lock up when memory runs short, and
-        its loss would take a LangFlow or a database along'
-      fix: use a machine without either, such as the witness
-    - message: 'group nfs_server = n2: a machine that mounts its own export can lock up when memory runs short, and
-        its loss would take a LangFlow or a database along'
-      fix: use a machine without either, such as the witness
+    - message: 'group nfs_server = n1: a machine that mounts its own export can lock up when memory runs short, and its
+        loss would also take down a LangFlow or a database node'
+      fix: use a machine that runs neither LangFlow nor PostgreSQL, such as the witness
+    - message: 'group nfs_server = n2: a machine that mounts its own export can lock up when memory runs short, and its
+        loss would also take down a LangFlow or a database node'
+      fix: use a machine that runs neither LangFlow nor PostgreSQL, such as the witness
 
 - name: filer as mount takes it, without a path
   set:
@@ -100,7 +100,8 @@
   groups:
     minio: []
   expect:
-    - message: 'external_shared_directory = mnt/filer: is not an absolute path of letters, digits and ._- below the root'
+    - message: 'external_shared_directory = mnt/filer: must be an absolute path other than /, with only letters, digits
+        and ._-'
       fix: write it like /srv/langflow
     - message: 'shared_files_owner_id = 0: NFS servers map root to nobody'
       fix: use one between 1 and 65533 that no other user has on the nodes, such as 860
@@ -113,7 +114,7 @@
   groups:
     minio: []
   expect:
-    - message: 'external_shared_directory = /: is not an absolute path of letters, digits and ._- below the root'
+    - message: 'external_shared_directory = /: must be an absolute path other than /, with only letters, digits and ._-'
       fix: write it like /srv/langflow
     - message: 'shared_files_owner_id = 65534: is not a valid user ID'
       fix: use one between 1 and 65533 that no other user has on the nodes, such as 860

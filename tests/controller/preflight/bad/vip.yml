@@ -41,7 +41,8 @@
   expect:
     - message: 'vip_ipv4 = 198.18.99.100/24: its subnet 198.18.99.0/24 does not contain the address of n1 198.18.10.11,
         n2 198.18.10.12, n3 198.18.10.13, so the virtual IP would be unreachable there'
-      fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
+      fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to the balancers'
+        interface in the virtual IP's subnet
 
 - name: one balancer in another subnet
   hosts:
@@ -50,7 +51,8 @@
   expect:
     - message: 'vip_ipv4 = 198.18.10.100/24: its subnet 198.18.10.0/24 does not contain the address of n3 198.18.20.13,
         so the virtual IP would be unreachable there'
-      fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
+      fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to the balancers'
+        interface in the virtual IP's subnet
 
 - name: another subnet is good where the interface is named
   hosts:
@@ -63,7 +65,8 @@
   expect:
     - message: 'vip_ipv4 = 198.18.99.100/24: its subnet 198.18.99.0/24 does not contain the address of n3 198.18.10.13,
         so the virtual IP would be unreachable there'
-      fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to their interface in the other one
+      fix: choose the virtual address and its prefix from the balancers' subnet, or set vip_interface to the balancers'
+        interface in the virtual IP's subnet
 
 - name: broadcast address
   set:
@@ -104,7 +107,8 @@
   set:
     vip_fqdn: 203.0.113.7
   expect:
-    - message: 'vip_fqdn = 203.0.113.7: is an address, but not a virtual one (198.18.10.100, fd00:198:18:10::100)'
+    - message: 'vip_fqdn = 203.0.113.7: is an IP address, but not one of the site''s virtual IPs (198.18.10.100,
+        fd00:198:18:10::100)'
       fix: use the site's public host name, or leave it empty
 
 - name: two sites with one virtual address and router id
@@ -172,7 +176,7 @@
     - message: 'vip_ipv4 = 198.18.10.100/24: is the virtual address of the sites blue and green at once'
       fix: give each site its own
     - message: 'vip_router_id = 51: the sites blue and green share the subnet 198.18.10.0/24 and this router id,
-        so each would take the other''s adverts for its own'
+        so each would take the other''s VRRP advertisements for its own'
       fix: give each site its own router id
     - message: 'vip_ipv6 = fd00:198:18:10::100/64: is the virtual address of the sites blue and green at once'
       fix: give each site its own
@@ -246,5 +250,5 @@
       - m3
   expect:
     - message: 'vip_router_id = 51: the sites blue and green share the subnet 198.18.10.0/24 and this router id,
-        so each would take the other''s adverts for its own'
+        so each would take the other''s VRRP advertisements for its own'
       fix: give each site its own router id

@@ -53,8 +53,8 @@ def bucket(site: Site) -> Iterator[Problem]:
             "backup",
             "backup_s3_endpoint",
             endpoint,
-            "pgBackRest speaks to object stores over TLS only",
-            "use https://; add its authority to extra_ca_certificates if it is your own",
+            "pgBackRest connects to object storage only over TLS",
+            "use https://; if a private CA signed its certificate, add that CA to extra_ca_certificates",
         )
     if name and not BUCKET.fullmatch(name):
         yield Problem(
@@ -73,7 +73,7 @@ def own_store(site: Site) -> Iterator[Problem]:
             "backup",
             "backup_target",
             "minio",
-            f"storage_backend is {site.value('storage_backend')}: the cluster has no store of its own",
+            f"storage_backend is {site.value('storage_backend')}: the cluster runs no MinIO",
             "use directory or s3",
         )
 

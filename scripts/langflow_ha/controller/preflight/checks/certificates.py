@@ -118,7 +118,7 @@ def _contents(
         )
         return
     leaf = chain[0]
-    fix = "have it renewed, and put the site's own certificate first in the file"
+    fix = "renew it, and put the site's own certificate first in the file"
     reason = _out_of_date(site, leaf)
     if reason:
         yield Problem("certificate", *chain_file, reason, fix)
@@ -201,7 +201,7 @@ def extra_authorities(site: Site) -> Iterator[Problem]:
             "extra_ca_certificates",
             str(path),
             reason,
-            'correct the file or its path; start that with "{{ inventory_dir }}/" or "/"',
+            'correct the file or its path; start the path with "{{ inventory_dir }}/" or "/"',
         )
 
 

@@ -30,7 +30,7 @@ SMALLEST_POOL = 10
 NOT_A_HASH = r"(?!md5[0-9a-f]{32}\Z|SCRAM-SHA-256\$)"
 PATRONI_LOGIN = (
     re.compile(NOT_A_HASH + r"(?!.*\$\$)[ -~]+"),
-    "must be printable ASCII without $$, and no password hash: Patroni could not create the user",
+    "must be printable ASCII without $$, and must not be a password hash: Patroni could not create the user",
 )
 PASSWORDS = {
     "secret_postgresql_superuser_password": PATRONI_LOGIN,
@@ -42,7 +42,7 @@ PASSWORDS = {
     ),
     "secret_langflow_database_password": (
         re.compile(NOT_A_HASH + r"[^\x00-\x1f\x7f]+"),
-        "must have no line break or other control character, and be no password hash",
+        "must have no line break or other control character, and must not be a password hash",
     ),
     "secret_valkey_password": (
         re.compile(r"[A-Za-z0-9._~-]+"),
@@ -138,7 +138,7 @@ def pool_size(site: Site) -> Iterator[Problem]:
             "connections",
             "pgbouncer_pool_size",
             str(size),
-            "a request can hold one connection and wait for another, so a few would block each other",
+            "a request can hold one connection while it waits for a second, so a few requests could deadlock a pool this small",
             f"set it to {SMALLEST_POOL} or more",
         )
 

@@ -69,7 +69,7 @@ def traces(site: Site) -> Iterator[Problem]:
                 "traces",
                 "trace_flows",
                 str(flow),
-                "is neither a flow's id or name as it stands in a path, nor the beginning of a path",
+                "is not a flow ID, a flow name as it appears in a URL, or a URL path prefix",
                 "write it like my-flow or /api/v2/workflows",
             )
     if url and bad_url(str(url)):

@@ -15,7 +15,7 @@ _CONTROL = (
 )
 _TEMPLATE = (
     re.compile(r"\{\{"),
-    "contains {{, which the alerting would run as a template",
+    "contains {{, which Prometheus or Alertmanager would evaluate as a template",
     "remove the braces; in a URL, write %7B%7B",
 )
 _PADDED = (

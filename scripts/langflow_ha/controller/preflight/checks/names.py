@@ -23,13 +23,13 @@ from langflow_ha.controller.site.secret_forms import DATABASE_LOGIN, FORMER, PRE
 
 # Names from LangFlow's documentation or from earlier versions of this kit.
 REMOVED = {
-    "vip_interface_name": "use vip_interface, on the host",
-    "langflow_replicas": "the number of hosts in the group langflow decides. Remove it",
+    "vip_interface_name": "set vip_interface as a host variable instead",
+    "langflow_replicas": "each host in the group langflow runs one replica. Remove it",
     "langflow_mode": "use langflow_ha_mode",
     "langflow_auto_login": "auto-login gives everyone the superuser's rights. Remove it",
-    "langflow_database_url": "the kit makes it from the cluster's own database. Remove it",
-    "backup_retention_full": "it counted backups; use backup_retention_database_days",
-    "langflow_cache_type": "any other cache than the kit's breaks builds across nodes. Remove it",
+    "langflow_database_url": "the kit builds this URL for the cluster's own database. Remove it",
+    "backup_retention_full": "retention is now set in days, not as a number of backups; use backup_retention_database_days",
+    "langflow_cache_type": "the kit sets the cache type, and any other breaks flow builds across nodes. Remove it",
 }
 
 OWN_PREFIXES = ("langflow_", "vip_")

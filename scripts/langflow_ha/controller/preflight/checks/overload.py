@@ -35,7 +35,7 @@ def hook(site: Site) -> Iterator[Problem]:
         yield _problem(
             "overload_url",
             url,
-            "is not where a receiver could be",
+            "is not a valid URL for the overload receiver",
             "write it like https://controller.example.org:8790/overload",
         )
     if len(token) < SHORTEST_TOKEN:
@@ -44,14 +44,14 @@ def hook(site: Site) -> Iterator[Problem]:
             "overload_token",
             f"{len(token)} characters",
             "could be guessed",
-            f"put {SHORTEST_TOKEN} or more into the vault (openssl rand -hex 24)",
+            f"put a token of {SHORTEST_TOKEN} or more characters into the vault (openssl rand -hex 24)",
         )
     minutes = site.value("overload_cooldown_minutes")
     if isinstance(minutes, int) and minutes < 1:
         yield _problem(
             "overload_cooldown_minutes",
             str(minutes),
-            "would add one spare after the other",
+            "without a cooldown, one overload would add all spare nodes in a row",
             "set it to the minutes that a new node needs to take effect, such as 60",
         )
 

@@ -74,7 +74,7 @@ def _equal_settings(site: Site) -> dict[str, tuple[str | None, str]]:
         ),
         "gateway_verify_tokens": (
             str(site.value("gateway_verify_tokens")).lower(),
-            "the balancers of each site see the tokens of both",
+            "each site's balancers must verify tokens that either site issued",
         ),
     }
 
@@ -97,7 +97,7 @@ def settings(site: Site, other: Site) -> Iterator[Problem]:
             "pair_settings",
             "vip_fqdn",
             "",
-            "is not set, but users reach a pair of sites by a name",
+            "is not set, but two sites need one DNS name that can point to either",
             "set the same public name in both inventories",
         )
     first = site.value("first_writing_site")
@@ -214,7 +214,7 @@ def witness(own: Side, peer: Side) -> Iterator[Problem]:
         if host in nodes or own.addresses[host] in filter(None, nodes.values()):
             yield problem(
                 f"{host} is also in the group cluster of a site, so it would be lost with that site",
-                "use a machine at a third place, or remove the group and promote manually",
+                "use a machine at a third location, or remove the group and promote manually",
             )
 
 

@@ -22,7 +22,7 @@ def partition(site: Site) -> Iterator[Problem]:
         pools = [group for group in GROUPS if host in site.members(group)]
         runs_langflow = host in site.members("langflow")
         if len(pools) > 1:
-            why = f"{host} is in {listing(pools)}, but a node has one LangFlow with one capacity"
+            why = f"{host} is in {listing(pools)}, but a node runs one LangFlow, which can serve only one pool"
             yield _problem(pools[-1], host, why, f"keep {host} in one of these groups")
         elif pools and not runs_langflow:
             why = f"{host} is in {pools[0]} but not in langflow, so it would run no LangFlow"

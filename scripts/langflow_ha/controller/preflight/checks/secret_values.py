@@ -80,7 +80,7 @@ def fernet(site: Site) -> Iterator[Problem]:
             name,
             shown(name, value),
             "is not a Fernet key (32 bytes in URL-safe base64, 44 characters)",
-            "take over the key of the old installation unchanged, or for a new site "
+            "copy the key of the old installation unchanged, or for a new site "
             + ROTATE.format(name=name),
         )
 
@@ -93,8 +93,8 @@ def unfinished(site: Site) -> Iterator[Problem]:
             "secret",
             name,
             shown(name, site.raw(name)),
-            "LangFlow's own key is being changed",
-            "run playbooks/rotate_langflow_key.yml first; it takes this value away",
+            "a rotation of LangFlow's secret key has not finished",
+            "run playbooks/rotate_langflow_key.yml first; it finishes the rotation and removes this value",
         )
 
 

@@ -29,12 +29,12 @@ CEILINGS = {
     "langflow": (
         "langflow_memory_high",
         "langflow_memory_max",
-        "LangFlow is killed before it is slowed down or restarted gently",
+        "the kernel would kill LangFlow before it is throttled or restarted gracefully",
     ),
     "valkey": (
         "valkey_maxmemory",
         "valkey_memory_max",
-        "Valkey is killed before it is full, and needs more than its data while it rewrites its log",
+        "the kernel would kill Valkey before it is full; Valkey also needs extra memory to rewrite its append-only file",
     ),
 }
 """Role → (soft memory limit, limit at which the kernel kills the daemon, consequence if the first is not lower)."""
@@ -61,7 +61,7 @@ def site_name(site: Site) -> Iterator[Problem]:
             "site_name",
             "site_name",
             shown("site_name", name),
-            "is used in names of services and keys, so it is a lower-case word",
+            "is used in names of services and keys, so it must be a lower-case word",
             "use up to 31 of a-z, 0-9 and hyphens, starting with a letter",
         )
 
@@ -81,7 +81,7 @@ def versions(site: Site) -> Iterator[Problem]:
                 continue
             seen.add((name, str(value)))
             text = str(value).strip()
-            fix = "name one release in full, such as 1.13.0"
+            fix = "give an exact version, such as 1.13.0"
             if text.lower() in MOVING:
                 yield Problem(
                     "version",
@@ -91,10 +91,10 @@ def versions(site: Site) -> Iterator[Problem]:
                     fix,
                 )
             elif name == "langflow_version" and not LANGFLOW.fullmatch(text):
-                yield Problem("version", name, shown(name, text), "is not one release", fix)
+                yield Problem("version", name, shown(name, text), "is not an exact version", fix)
             elif text and not PINNED.fullmatch(text):
                 yield Problem(
-                    "version", name, text, "is not one release but a range or a word", fix
+                    "version", name, text, "is a range or a label, not an exact version", fix
                 )
 
 
@@ -189,7 +189,7 @@ def package_sources(site: Site) -> Iterator[Problem]:
                 "packages",
                 name,
                 shown(name, site.value(name)),
-                f"is set without {other}, and together they replace the nodes' own sources, also of security updates",
+                f"is set without {other}; the two replace all of the nodes' apt sources, including security updates",
                 f"set {other} too, or empty both to keep the nodes' own package sources",
             )
 
@@ -225,7 +225,7 @@ def time_servers(site: Site) -> Iterator[Problem]:
                 "ntp_servers",
                 text,
                 "is neither a host name nor an address",
-                "list names or addresses only; options are the kit's",
+                "list names or addresses only; the kit sets the server options itself",
             )
 
 
@@ -258,7 +258,7 @@ def further_addresses(site: Site) -> Iterator[Problem]:
                     f"cluster_further_addresses of {host}",
                     str(item),
                     "is not an IP address" if address is None else "is a node's cluster address",
-                    "list the other addresses of this very node, or remove it",
+                    "list only this node's own additional addresses, or remove it",
                 )
 
 
@@ -276,7 +276,7 @@ def memory_bound(site: Site) -> Iterator[Problem]:
                 "health_agent_recycle_percent",
                 str(percent),
                 f"is not from 0 to {HIGHEST_BOUND}",
-                "set the share of langflow_memory_high above which LangFlow is restarted gently, or 0 for never",
+                "set the percentage of langflow_memory_high above which LangFlow is restarted gracefully, or 0 to disable these restarts",
             )
         elif int(percent) and not SIZE.fullmatch(str(high)):
             yield Problem(
@@ -317,13 +317,13 @@ def production(site: Site) -> Iterator[Problem]:
     """Reject settings that are acceptable in a lab but unsafe in production."""
     if site.value("site_environment") != "production":
         return
-    fix_end = "; or set site_environment to test if this is a laboratory"
+    fix_end = "; or set site_environment to test if this is a test site"
     if site.value("firewall_enabled") is False:
         yield Problem(
             "production",
             "firewall_enabled",
             "false",
-            "databases, queue and inner ports would be open to every network",
+            "the databases, the queue and other internal ports would be open to every network",
             "set it to true" + fix_end,
         )
     if site.value("time_sync_enabled") is False and not site.value("ntp_servers"):
@@ -331,7 +331,7 @@ def production(site: Site) -> Iterator[Problem]:
             "production",
             "time_sync_enabled",
             "false",
-            "leases and certificates go wrong when clocks drift apart",
+            "leader leases and certificate checks fail when the clocks drift apart",
             "set it to true" + fix_end,
         )
     for network in site.value("operator_networks") or []:
@@ -340,7 +340,7 @@ def production(site: Site) -> Iterator[Problem]:
                 "production",
                 "operator_networks",
                 str(network),
-                "SSH and the inner ports would be open to everyone",
+                "SSH and the internal ports would be open to everyone",
                 "list the networks of your administrators" + fix_end,
             )
     endpoint = site.value("external_s3_endpoint") or ""

@@ -75,7 +75,7 @@ def membership(site: Site) -> Iterator[Problem]:
                 f"group {REMOVED}",
                 host,
                 f"{host} is marked for removal, but is also in {group}",
-                f"take {host} out of every other group; is it to stay, out of {REMOVED}",
+                f"take {host} out of every other group, or out of the group {REMOVED} if it should stay",
             )
     for group in sorted(set(site.groups) - {*GROUPS, REMOVED, "all", "ungrouped"}):
         close = get_close_matches(group, GROUPS, n=1, cutoff=0.75)
@@ -103,7 +103,7 @@ def _needed(site: Site) -> Iterator[tuple[str, int, str]]:
         yield (
             "minio",
             3,
-            "with fewer than three MinIO nodes files are lost or read-only with one node",
+            "with fewer than three MinIO nodes, one failure loses the files or makes them read-only",
         )
 
 
@@ -127,7 +127,7 @@ def sizes(site: Site) -> Iterator[Problem]:
                 f"group {group}",
                 listing(site.members(group)),
                 f"{count} is an even number of {voter}s: it survives no more losses than "
-                f"{count - 1}, and a split in the middle stops both halves",
+                f"{count - 1}, and an even network split stops both halves",
                 f"add one or take one away; a small witness node will do as the extra {voter}",
             )
     if len(site.members("etcd")) > LARGEST_ETCD:
@@ -179,8 +179,8 @@ def addresses(site: Site) -> Iterator[Problem]:
                 "address",
                 f"{name} of {host}",
                 str(value),
-                "is an IPv6 address, and the nodes speak IPv4 with each other",
-                f"set cluster_address of {host} to its IPv4 address; for users the cluster has an IPv6 one with vip_ipv6",
+                "is an IPv6 address, but the nodes use IPv4 between each other",
+                f"set cluster_address of {host} to its IPv4 address; to serve users over IPv6, set vip_ipv6",
             )
         else:
             owners.setdefault(str(address), []).append(host)

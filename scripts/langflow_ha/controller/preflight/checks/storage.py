@@ -65,7 +65,9 @@ def share(site: Site) -> Iterator[Problem]:
             "storage",
             "storage_backend",
             "nfs",
-            f"the files are in {' and in '.join(named)}" if named else "its location is not set",
+            f"more than one share is configured: {' and '.join(named)}"
+            if named
+            else "no share is configured",
             "either put one host into the group nfs_server, or name your filer (external_nfs_server and "
             "external_nfs_export), or a directory that you mount (external_shared_directory)",
         )
@@ -74,7 +76,7 @@ def share(site: Site) -> Iterator[Problem]:
             "storage",
             "group nfs_server",
             listing(servers),
-            "two servers do not have the same files",
+            "NFS servers do not replicate, so each would have different files",
             "keep one; to avoid a single point of failure, use minio or an NFS appliance (docs/storage.md)",
         )
     for host in sorted({*servers} & {*site.members("langflow"), *site.members("postgresql")}):
@@ -83,8 +85,8 @@ def share(site: Site) -> Iterator[Problem]:
             "group nfs_server",
             host,
             "a machine that mounts its own export can lock up when memory runs short, and its loss would "
-            "take a LangFlow or a database along",
-            "use a machine without either, such as the witness",
+            "also take down a LangFlow or a database node",
+            "use a machine that runs neither LangFlow nor PostgreSQL, such as the witness",
         )
     yield from _share_settings(site)
 
@@ -114,7 +116,7 @@ def _share_settings(site: Site) -> Iterator[Problem]:
                 "storage",
                 name,
                 shown(name, path),
-                "is not an absolute path of letters, digits and ._- below the root",
+                "must be an absolute path other than /, with only letters, digits and ._-",
                 "write it like /srv/langflow",
             )
     owner = site.value("shared_files_owner_id")
@@ -145,8 +147,8 @@ def notes(site: Site) -> Iterator[Note]:
         yield Note(
             "group nfs_server",
             listing(servers),
-            "one server is a single point of failure: while it is away uploads and downloads wait, and its disk "
-            "is the only copy of the files. Use minio or a filer where that is too little.",
+            "one server is a single point of failure: while it is down, uploads and downloads block, and its disk "
+            "is the only copy of the files. If that is not acceptable, use minio or an NFS appliance.",
         )
 
 

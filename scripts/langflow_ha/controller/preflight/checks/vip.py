@@ -107,7 +107,7 @@ def in_subnet(site: Site) -> Iterator[Problem]:
                 f"its subnet {interface.network} does not contain the address of {listing(outside)}, "
                 "so the virtual IP would be unreachable there",
                 "choose the virtual address and its prefix from the balancers' subnet, "
-                "or set vip_interface to their interface in the other one",
+                "or set vip_interface to the balancers' interface in the virtual IP's subnet",
             )
 
 
@@ -137,7 +137,7 @@ def public_name(site: Site) -> Iterator[Problem]:
                 "vip_name",
                 "vip_fqdn",
                 name,
-                f"is an address, but not a virtual one ({listing(str(vip) for vip in own)})",
+                f"is an IP address, but not one of the site's virtual IPs ({listing(str(vip) for vip in own)})",
                 "use the site's public host name, or leave it empty",
             )
     elif not FQDN.fullmatch(name):
@@ -179,7 +179,7 @@ def between_sites(sites: Sequence[Site]) -> Iterator[Problem]:
                         str(shared),
                         f"the sites {one.name} and {other.name} share the subnet "
                         f"{interface.network} and this router id, so each would take the other's "
-                        "adverts for its own",
+                        "VRRP advertisements for its own",
                         "give each site its own router id",
                     )
 
