@@ -296,8 +296,10 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--stall-seconds", type=int, help="fail after this long without progress")
     commands = parser.add_subparsers(dest="command", required=True)
-    healing = commands.add_parser("heal", help="heal after an absence that was noticed")
-    healing.add_argument("--now", action="store_true", help="try once, even if none was noticed")
+    healing = commands.add_parser("heal", help="heal this member after a detected outage")
+    healing.add_argument(
+        "--now", action="store_true", help="try once, even if no outage was detected"
+    )
     healing.add_argument("ca_file")
     healing.add_argument("members", nargs="+", help="ADDRESS:PORT, this member first")
     scrubbing = commands.add_parser("scrub", prog="langflow-ha-store-scrub")

@@ -189,7 +189,7 @@ changed = partial(with_value, RAW)
         (changed("limits.stagger", 0), "must be above 0"),
         (changed("limits.fresh", 1.7), "must be above poll plus timeout"),
         (changed("limits.stall", 8.5), "must be below silent_for"),
-        (changed("limits.retry", 2.5), "must not be below call"),
+        (changed("limits.retry", 2.5), "must not be below limits.call"),
         (changed("limits.silentfor", 2.5), "unknown key"),
     ],
 )

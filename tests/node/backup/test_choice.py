@@ -91,7 +91,7 @@ def test_the_newest_backup_before_the_target_is_chosen() -> None:
     ("target", "at", "label", "message"),
     [
         (Target("time", "then"), 99.0, "", "the oldest backup is newer"),
-        (Target(), None, "z", "there is no backup z; there are a, b"),
+        (Target(), None, "z", "there is no backup z; available backups: a, b"),
     ],
 )
 def test_a_too_early_target_or_an_unknown_label_is_rejected(
@@ -112,9 +112,9 @@ def test_choosing_fails_when_there_is_no_database_backup() -> None:
         ("17", "1.13.0", []),
         ("17", "1.12.4", []),
         ("17", "", []),
-        ("17", "1.13.1", ["LangFlow 1.13.1, here is 1.13.0"]),
+        ("17", "1.13.1", ["LangFlow 1.13.1, but this node has 1.13.0"]),
         ("17", "1.14.0rc1", ["LangFlow 1.14.0rc1"]),
-        ("18", "1.13.0", ["PostgreSQL 18, here is 17"]),
+        ("18", "1.13.0", ["PostgreSQL 18, but this node has 17"]),
         ("16", "2.0.0", ["PostgreSQL 16", "LangFlow 2.0.0"]),
     ],
 )

@@ -153,7 +153,9 @@ def test_a_flow_from_a_newer_langflow_is_rejected_if_it_would_lose_data(
         configured(tmp_path), FakeRun({"snapshots": Done(0, json.dumps([saved]), "")})
     )
     if refused:
-        with pytest.raises(BackupError, match=r"1\.14\.0, and 1\.13\.0 here cannot keep its hints"):
+        with pytest.raises(
+            BackupError, match=r"1\.14\.0, and the installed 1\.13\.0 has no columns for its hints"
+        ):
             restore.flow(catalog, ID, None, "", write=False)
     else:
         assert restore.flow(catalog, ID, None, "", write=True)["name"] == FLOW["name"]
@@ -203,7 +205,7 @@ def test_the_configuration_needs_exactly_one_of_bucket_and_directory(
     tmp_path: Path, both: bool
 ) -> None:
     more = {"files_directory": "/srv/langflow/files"} if both else {"files_store": None}
-    with pytest.raises(ConfigError, match="give it or files_store, and not both"):
+    with pytest.raises(ConfigError, match="set exactly one of files_directory and files_store"):
         configured(tmp_path, **more)
 
 
@@ -249,8 +251,8 @@ def test_a_backup_is_refused_when_the_target_directory_lacks_disk_space(
 @pytest.mark.parametrize(
     ("changes", "told"),
     [
-        ({"target_directory": "/srv"}, "not both"),
-        ({"target_store": None}, "not both"),
+        ({"target_directory": "/srv"}, "set exactly one"),
+        ({"target_store": None}, "set exactly one"),
         ({"ages": [{"kind": "tapes", "hours": 1}]}, "must be one of"),
         ({"ages": [{"kind": "files", "hours": 0}]}, "above 0"),
         ({"passphrase": "x"}, "unknown key"),

@@ -184,7 +184,9 @@ def test_a_failover_during_staging_blocks_the_swap(
     if not taken:
         refuse_timeline_conflict(catalog)
     else:
-        with pytest.raises(BackupError, match=f"timeline {taken} is in the archive.*run it again"):
+        with pytest.raises(
+            BackupError, match=f"timeline {taken} is in the archive.*run the restore again"
+        ):
             refuse_timeline_conflict(catalog)
 
 

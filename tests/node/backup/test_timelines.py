@@ -204,8 +204,8 @@ def test_an_xid_that_fits_two_timelines_needs_an_explicit_timeline(catalog: Cata
 @pytest.mark.parametrize(
     ("label", "timeline", "message"),
     [
-        ("abandoned", 0, "timeline 2, from which no way leads to timeline 4.*restore_timeline 2"),
-        ("", 9, "no such timeline, but 1, 2, 3, 4"),
+        ("abandoned", 0, "timeline 2 and is not in the history of timeline 4.*restore_timeline 2"),
+        ("", 9, "no such timeline; choose one of 1, 2, 3, 4"),
     ],
 )
 def test_an_unreachable_or_unknown_timeline_is_rejected(

@@ -168,7 +168,7 @@ def test_rollback_continues_when_one_flow_cannot_be_rolled_back(
         put(one, project, before)
 
     monkeypatch.setattr(langflow, "put", refuse_the_old_b)
-    with pytest.raises(FlowsError, match="could not be put back: b: no answer"):
+    with pytest.raises(FlowsError, match="the rollback failed: b: no answer"):
         pushed(langflow, Tree(tuple(with_settings(one, description="new") for one in old), {}))
     assert [one["description"] for one in langflow.kept.values()] == ["old", "new"]
 

@@ -33,10 +33,10 @@ def test_a_typed_secret_is_rejected_with_its_location_but_not_its_value(tmp_path
         ("support/a.json", "{", "is not JSON"),
         ("support/a.json", "[]", "is not a flow"),
         ("support/a.json", '{"name": "a", "data": {}}', "data.nodes"),
-        ("support/a.json", '{"name": "a", "data": {"nodes": []}}', "no UUID"),
-        ("a.json", "{}", "one directory a project"),
-        ("x/y/a.json", "{}", "one directory a project"),
-        ("support/a.txt", "", "there is no flow"),
+        ("support/a.json", '{"name": "a", "data": {"nodes": []}}', "not a UUID"),
+        ("a.json", "{}", "with one directory per project"),
+        ("x/y/a.json", "{}", "with one directory per project"),
+        ("support/a.txt", "", "has no flows"),
         ("smoke.toml", "x", "smoke.toml"),
         ("smoke.toml", '["support/z"]', "names no flow"),
         ("smoke.toml", '["support/ok"]\nwhat = 1', "nothing else"),
@@ -63,4 +63,4 @@ def test_all_problems_are_reported_together(tmp_path: Path) -> None:
     lines = str(error.value).splitlines()
     assert len(lines) == 2
     assert "id" in lines[0]
-    assert "name a is that of" in lines[1]
+    assert "name a is also used by" in lines[1]

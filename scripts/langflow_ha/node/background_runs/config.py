@@ -80,5 +80,5 @@ def parse(raw: object) -> Config:
     literal_addresses([*listening, *addresses(config.members)])
     check_times(config.limits)
     if config.limits.retry < config.limits.call:
-        raise ConfigError("limits.retry", config.limits.retry, "must not be below call")
+        raise ConfigError("limits.retry", config.limits.retry, "must not be below limits.call")
     return config

@@ -214,7 +214,7 @@ def at_restore_point(server: Server, point: str) -> Checksums:
             raise BackupError("there is no table to compare yet")
         _archived(server)
         return found
-    raise BackupError(f"no moment without writers in {TRIES} tries: {refusal}")
+    raise BackupError(f"could not lock the tables against writes in {TRIES} tries: {refusal}")
 
 
 def differences(claimed: Checksums, restored: Checksums) -> list[str]:

@@ -289,10 +289,14 @@ def _arguments() -> argparse.ArgumentParser:
     )
     command("reach", _check_reachable, "see whether this node reads the same target as the primary")
     command("resume", _resume, "after the promotion of this site: make a backup of every kind")
-    command("rehearse", _rehearse, "on the primary: run `figures`, then `prove`")
+    command("rehearse", _rehearse, "on the primary: run a restore test (`figures`, then `prove`)")
     for name, act, text in (
-        ("plan", _plan, "what a restore of the database would do, as JSON"),
-        ("stage", _stage, "restore the database beside the running one, up to its opening"),
+        ("plan", _plan, "print the plan of a database restore as JSON"),
+        (
+            "stage",
+            _stage,
+            "restore and recover the database beside the running one, without replacing it",
+        ),
     ):
         subparser = command(name, act, text)
         subparser.add_argument("--tenant", default="", help="only this tenant's databases")
@@ -311,24 +315,26 @@ def _arguments() -> argparse.ArgumentParser:
     command(
         "swap", _swap, "replace a stopped tenant's databases with the staged ones"
     ).add_argument("--tenant", required=True)
-    files = command("files", _files, "bring back LangFlow's files that are gone or altered")
-    flow = command("flow", _flow, "put one flow back as it was")
+    files = command("files", _files, "restore LangFlow's missing or changed files")
+    flow = command("flow", _flow, "restore one flow")
     flow.add_argument("id", type=UUID)
     for subparser in (files, flow):
-        subparser.add_argument("--tenant", default="", help="only this tenant's")
+        subparser.add_argument("--tenant", default="", help="only this tenant's data")
         subparser.add_argument("--at", default="", help="use the newest backup before this time")
         subparser.add_argument("--label", default="", help="backup to use")
         subparser.add_argument("--plan", action="store_true", help="only print the plan")
     command(
-        "point", _point, "on the primary: name this moment, and wait until a restore can end there"
+        "point", _point, "on the primary: write a named restore point and wait until it is archived"
     ).add_argument("name", type=_restore_point_name)
     marked = command(
-        "figures", _checksums, "write a restore point; rows and checksum of every table there"
+        "figures",
+        _checksums,
+        "write a restore point and print each table's row count and checksum at that point",
     )
     prove_parser = command(
         "prove",
         _restore_test,
-        "restore to that point, compare with the row counts and checksums on standard input",
+        "restore to the point that `figures` wrote, and compare with its output on standard input",
     )
     for subparser in (marked, prove_parser):
         subparser.add_argument("--point", required=True, type=_restore_point_name)

@@ -147,11 +147,15 @@ def parse(raw: object) -> Config:
     config: Config = build(Config, given)
     if (config.target_store is None) == (not config.target_directory):
         raise ConfigError(
-            "target_directory", config.target_directory, "give it or target_store, and not both"
+            "target_directory",
+            config.target_directory,
+            "set exactly one of target_directory and target_store",
         )
     if (config.files_store is None) == (not config.files_directory):
         raise ConfigError(
-            "files_directory", config.files_directory, "give it or files_store, and not both"
+            "files_directory",
+            config.files_directory,
+            "set exactly one of files_directory and files_store",
         )
     for age in config.ages:
         if age.kind not in list(Kind):

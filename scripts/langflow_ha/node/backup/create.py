@@ -60,7 +60,7 @@ def _snapshot(catalog: Catalog, kind: Kind) -> str:
     else:
         description = "the configuration"
         if not directory.is_dir():
-            raise BackupError(f"{directory} is not there: run site.yml, which puts it there")
+            raise BackupError(f"{directory} does not exist: run site.yml to create it")
     _save(catalog, kind, directory)
     return description
 

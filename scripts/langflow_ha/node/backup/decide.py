@@ -149,8 +149,8 @@ def lost(
     ]
     unsure = [gap for gap in found if target.type in ("xid", "name") and gap not in blocking]
     warnings = [
-        f"WAL is missing in the archive: {gap}. What came after it cannot be reached from this backup, and it is not known "
-        f"whether {target.type} {target.value} did: if so, the restore fails beside the running database"
+        f"WAL is missing in the archive: {gap}. A restore from this backup cannot pass the gap, and it is not known "
+        f"whether {target.type} {target.value} comes after it. If so, the restore fails and leaves the running database unchanged"
         for gap in unsure
     ]
     return refusals, warnings
@@ -180,17 +180,17 @@ def chosen(
             if backup.label == label:
                 if line and not line.holds(backup):
                     raise BackupError(
-                        f"backup {label} is of timeline {timelines.of(backup)}, from which no way leads to timeline "
+                        f"backup {label} is on timeline {timelines.of(backup)} and is not in the history of timeline "
                         f"{line.timeline}: choose another restore_backup, or restore_timeline {timelines.of(backup)}"
                     )
                 return backup
         known = ", ".join(backup.label for backup in databases)
-        raise BackupError(f"there is no backup {label}; there are {known}")
+        raise BackupError(f"there is no backup {label}; available backups: {known}")
     candidates = [b for b in databases if at is None or b.at <= at]
     if not candidates:
         raise BackupError(
             f"restore_target {target.value}: the oldest backup is newer "
-            f"({databases[0].label}); a restore can go back only to its end"
+            f"({databases[0].label}); the earliest possible target is the end of that backup"
         )
     leading = [b for b in candidates if line is None or line.holds(b)]
     if line and not leading:
@@ -219,7 +219,7 @@ def version_mismatches(
     found = []
     if release(backup.database)[:1] != release(postgresql)[:1]:
         found.append(
-            f"backup {backup.label} is of PostgreSQL {backup.database}, here is {postgresql}: "
+            f"backup {backup.label} was made with PostgreSQL {backup.database}, but this node has {postgresql}: "
             f"install postgresql_version {backup.database}"
         )
     backup_version = backup.notes.get("langflow-version", "")
@@ -227,7 +227,7 @@ def version_mismatches(
         langflow, backup, backups
     ):
         found.append(
-            f"backup {backup.label} is of LangFlow {backup_version}, here is {langflow}: an older LangFlow cannot "
+            f"backup {backup.label} was made with LangFlow {backup_version}, but this node has {langflow}: an older LangFlow cannot "
             f"use a newer schema; set langflow_version to {backup_version} or later and run upgrade.yml, then site.yml"
         )
     return found

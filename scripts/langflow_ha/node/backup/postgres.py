@@ -256,8 +256,8 @@ class Scratch:
         ]
         if any("before configured recovery target was reached" in line for line in errors):
             errors.append(
-                "the archive ends, or lacks a WAL segment, before the target; all that a timeline has comes with "
-                "restore_type=default and its restore_timeline"
+                "the archive ends, or lacks a WAL segment, before the target; to restore to the end of a timeline, use "
+                "restore_type=default with that restore_timeline"
             )
         return "; ".join(errors[-3:]) or done.reason
 

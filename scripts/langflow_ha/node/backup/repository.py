@@ -55,7 +55,7 @@ def explained(done: Done, doing: str) -> BackupError:
     if "do not match the database" in text or "ArchiveMismatch" in text:
         return BackupError(
             f"{doing}: the repository belongs to another database cluster. To bring that one back, run "
-            "playbooks/restore.yml; to start anew beside it, choose another backup_directory or bucket "
+            "playbooks/restore.yml; to start a new repository and keep this one, choose another backup_directory or bucket "
             f"(pgBackRest: {text})"
         )
     return BackupError(f"{doing}: {text}")

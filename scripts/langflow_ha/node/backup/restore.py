@@ -206,7 +206,7 @@ def refuse_timeline_conflict(catalog: Catalog) -> None:
     if taken:
         raise BackupError(
             f"the cluster failed over while the database was restored beside it: timeline {max(taken)} is in the archive, "
-            f"and the restored one began {staged_timeline}. No database was replaced: run it again"
+            f"and the restored database started timeline {staged_timeline}. No database was replaced: run the restore again"
         )
 
 

@@ -117,7 +117,7 @@ def run_integrity_check(catalog: Catalog) -> str | None:
     live_address = f"@127.0.0.1:{config.database.port}/"
     if live_address not in text:
         raise BackupError(
-            f"{ENVIRONMENT} does not lead to {live_address}: what to replace is unknown"
+            f"{ENVIRONMENT} has no database URL with {live_address}, so the integrity check cannot be pointed at the restored database"
         )
     override = config.work / "integrity.env"
     scratch_address = f"@127.0.0.1:{config.scratch_port}/"

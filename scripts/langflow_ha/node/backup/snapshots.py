@@ -36,7 +36,7 @@ def explained(done: Done, doing: str) -> BackupError:
         return BackupError(f"{doing}: there is no repository in the target yet; run site.yml")
     if done.code == LOCKED:
         return LockedError(
-            f"{doing}: another node is at work in the repository, or died at it less than half an hour ago; "
+            f"{doing}: the repository is locked by another node, which is using it or crashed less than half an hour ago; "
             f"try again after that time (restic: {done.reason})"
         )
     text = done.reason
@@ -169,7 +169,7 @@ class Snapshots:
         if old:
             self.demand("removing the data that restores replaced", "forget", "--quiet", *old)
         self.demand(
-            "thinning out old snapshots",
+            "expiring old snapshots",
             *("forget", "--quiet", "--prune", *(f"--tag={series(kind, name)}" for name in names)),
             "--group-by=tags",
             *(f"--keep-daily={keep.days}", f"--keep-weekly={keep.weeks}"),

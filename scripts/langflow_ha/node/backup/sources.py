@@ -239,7 +239,7 @@ def refuse_newer(flow: Mapping[str, Any], columns: Sequence[str], version: str) 
     lost = sorted(name for name in flow.keys() - ADDED - {*columns} if flow[name] is not None)
     if lost and release(flow_version) > release(version):
         raise BackupError(
-            f"flow {flow['id']} was saved under LangFlow {flow_version}, and {version} here cannot keep its {', '.join(lost)}: "
+            f"flow {flow['id']} was saved under LangFlow {flow_version}, and the installed {version} has no columns for its {', '.join(lost)}: "
             f"set langflow_version to {flow_version} or later and run upgrade.yml, or choose a backup from before the upgrade"
         )
 

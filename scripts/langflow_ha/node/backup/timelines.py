@@ -96,7 +96,7 @@ def ambiguous_xid_refusals(transaction: str, line: Line, backup: Backup) -> list
     if not left:
         return []
     return [
-        f"transaction {transaction} may be one of timeline {', '.join(left)} or {line.timeline}, because a restore "
+        f"transaction {transaction} may belong to timeline {', '.join(left)} or {line.timeline}, because a restore "
         "lies between them: choose one with restore_timeline"
     ]
 
@@ -109,5 +109,5 @@ def refuse_unknown(
     if wanted not in known:
         known_text = ", ".join(map(str, known))
         raise BackupError(
-            f"restore_timeline {wanted}: the archive has no such timeline, but {known_text}"
+            f"restore_timeline {wanted}: the archive has no such timeline; choose one of {known_text}"
         )

@@ -109,7 +109,7 @@ class Langflow:
         except RefusedError as error:
             if error.status in (400, 401, 403):
                 raise FlowsError(
-                    f"LangFlow does not let {self.user!r} in: check flows_owner and flows_owner_password, or the superuser's"
+                    f"LangFlow refused the login of {self.user!r}: check flows_owner and flows_owner_password, or the superuser's password"
                 ) from error
             raise
         self._token = str(answer["access_token"])

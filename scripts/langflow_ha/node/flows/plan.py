@@ -57,7 +57,7 @@ def refusals(
     for flow in changing:
         found += [
             f"{flow.path}: LangFlow has another flow with the {key} {flow.document[key]!r} ({other.id}, project {other.project}): "
-            "change it or remove the flow there, or take it into the tree"
+            "change that value, delete the other flow in LangFlow, or pull it into the repository"
             for other in remaining
             for key in shared(flow, other)
         ]

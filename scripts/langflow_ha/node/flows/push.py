@@ -18,7 +18,7 @@ def try_out(langflow: Langflow, key: str, tree: Tree, flow: Flow, as_: Flow, log
     """Run the smoke test on a flow or its canary, and raise FlowsError if it fails."""
     smoke = tree.smoke(flow)
     if smoke.skip:
-        log(f"not run, as smoke.toml says: {as_.name}")
+        log(f"smoke test skipped by smoke.toml: {as_.name}")
         return
     started = time.monotonic()
     try:
@@ -125,7 +125,7 @@ def push(
                 flows.put_back(log)
             except FlowsError as second:
                 raise FlowsError(
-                    f"{error}\nand it could not be put back: {second}. Once LangFlow answers, push the commit before"
+                    f"{error}\nand the rollback failed: {second}. Once LangFlow answers, push the previous commit"
                 ) from error
             raise
     for flow in extras:

@@ -27,7 +27,7 @@ def read(directory: Path) -> Tree:
         relative = path.relative_to(directory)
         if len(relative.parts) != 2:
             problems.append(
-                f"{relative}: put it into <project>/<file>.json, one directory a project"
+                f"{relative}: put it into <project>/<file>.json, with one directory per project"
             )
             continue
         try:
@@ -43,7 +43,7 @@ def read(directory: Path) -> Tree:
     except FlowsError as error:
         problems.append(str(error))
     if not flows and not problems:
-        problems.append("there is no flow in it: <project>/<file>.json")
+        problems.append("the directory has no flows: expected <project>/<file>.json")
     if problems:
         raise FlowsError("\n".join(problems))
     return Tree(tuple(flows), smoke_tests)
@@ -51,7 +51,9 @@ def read(directory: Path) -> Tree:
 
 def _flow(path: Path, relative: Path) -> Flow:
     if path.is_symlink() or path.stat().st_size > LARGEST:
-        raise FlowsError(f"{relative}: must be a file of at most {LARGEST} bytes, no link")
+        raise FlowsError(
+            f"{relative}: must be a file of at most {LARGEST} bytes, not a symbolic link"
+        )
     try:
         document = json.loads(path.read_text("utf-8"))
     except ValueError as error:
@@ -69,7 +71,7 @@ def _flow(path: Path, relative: Path) -> Flow:
         identity = str(UUID(str(document.get("id"))))
     except ValueError as error:
         raise FlowsError(
-            f"{relative}: id is {document.get('id')!r}, no UUID: take the flow by flows_verb=pull, which keeps its id"
+            f"{relative}: id is {document.get('id')!r}, which is not a UUID: export the flow with flows_verb=pull, which keeps its id"
         ) from error
     return Flow(str(relative), relative.parts[0], {**document, "id": identity})
 
@@ -81,7 +83,7 @@ def judge(flows: list[Flow]) -> Iterator[str]:
         for flow in flows:
             value = str(flow.document.get(of) or "")
             if value and value in seen:
-                yield f"{flow.path}: {what} {value} is that of {seen[value]} too, but must be unique for a user"
+                yield f"{flow.path}: {what} {value} is also used by {seen[value]}, but must be unique per user"
             seen.setdefault(value, flow.path)
     for flow in flows:
         for field in typed_secrets(flow.document):

@@ -72,7 +72,11 @@ def _parser() -> argparse.ArgumentParser:
     share = verbs.add_parser("canary", help="reduce the local LangFlow's share of traffic")
     share.add_argument("state", choices=("on", "off", "show"))
     share.add_argument(
-        "--weight", type=int, default=0, metavar="PERCENT", help="of a full share, for `on`"
+        "--weight",
+        type=int,
+        default=0,
+        metavar="PERCENT",
+        help="with `on`: percentage of a node's normal traffic",
     )
     return parser
 

@@ -69,12 +69,12 @@ def _parser() -> argparse.ArgumentParser:
     )
     parser.add_argument("--config", type=Path, default=DEFAULT_PATH)
     commands = parser.add_subparsers(dest="command", required=True)
-    commands.add_parser("copy", help="wait for a running pass, then run one")
+    commands.add_parser("copy", help="copy the files now, after any running copy has finished")
     keep = commands.add_parser(
-        "keep", help="save the files that only this site has in this version"
+        "keep", help="save the files that are missing or different at the other site"
     )
     keep.add_argument("directory", type=Path)
-    commands.add_parser("pull", help="the timer's pass, which runs only on the standby leader")
+    commands.add_parser("pull", help="the periodic copy; runs only on the standby leader")
     commands.add_parser("serve", help="serve the share read-only to the other site")
     commands.add_parser("check-config", help="validate the configuration")
     return parser

@@ -30,7 +30,9 @@ def _parser() -> argparse.ArgumentParser:
     add = parser.add_subparsers(dest="command").add_parser
     add("run", help="run the guard")
     add("init", help="give a new site its first record")
-    add("leave", help="forget the other site").add_argument("--check", action="store_true")
+    add("leave", help="unpair this site from the other one").add_argument(
+        "--check", action="store_true"
+    )
     add("report", help="print this node's state").add_argument("--beyond", action="store_true")
     change = add("change", help="replace the site's record")
     change.add_argument("epoch", type=int)
@@ -39,7 +41,7 @@ def _parser() -> argparse.ArgumentParser:
     change.add_argument("--clone", action="store_true")
     add("fence", help="tell this node about a newer record").add_argument("record", type=_record)
     add("arm", help="give the witness a record").add_argument("record", type=_record)
-    add("disarm", help="empty the witness")
+    add("disarm", help="delete the witness's record")
     add("keep", help="keep a former writer's data").add_argument("record", type=_record)
     add("discard", help="remove a former writer's data")
     add("repair-slot", help="drop the other site's slot if it is lost")
