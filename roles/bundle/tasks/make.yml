@@ -15,7 +15,7 @@
     ANSIBLE_INVENTORY: ""
     ANSIBLE_VAULT_PASSWORD_FILE: "{{ lookup('ansible.builtin.config', 'DEFAULT_VAULT_PASSWORD_FILE') or '' }}"
   register: __bundle_made
-  changed_when: "' would be made' in __bundle_made.stdout or 'carry it over' in __bundle_made.stdout"
+  changed_when: "' would be made' in __bundle_made.stdout or 'transfer the archive' in __bundle_made.stdout"
   check_mode: false
 
 - name: Show the bundle's contents

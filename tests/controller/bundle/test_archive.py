@@ -75,7 +75,7 @@ def test_debian_12_has_redis_and_no_database() -> None:
 
 
 def test_an_unknown_component_is_named() -> None:
-    with pytest.raises(ValueError, match="--component 'database': there are cluster, balancer"):
+    with pytest.raises(ValueError, match="--component 'database': use one of cluster, balancer"):
         components.checked(["etcd", "database"])
 
 
@@ -170,7 +170,7 @@ def test_existing_archive_is_rebuilt_only_when_forced_or_inputs_change(
     planned = CliRunner().invoke(app, [*command, "--plan"])
     assert (planned.exit_code, made) == (0, []), planned.output
     assert f"{target} would be made" in planned.output
-    assert "not in it, as it is not committed: README.md" in planned.output
+    assert "left out of the archive because they are not committed: README.md" in planned.output
     for options, times in ([], 1), ([], 1), (["--again"], 2):
         done = CliRunner().invoke(app, [*command, *options])
         assert (done.exit_code, len(made)) == (0, times), done.output

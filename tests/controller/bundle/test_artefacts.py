@@ -81,7 +81,10 @@ def test_every_shipped_lock_file_is_valid(version: str, system: str) -> None:
 def test_a_version_without_a_lock_is_rejected_with_the_lock_command() -> None:
     result = CliRunner().invoke(app, ["build", "--only", "langflow", "--version", "9.9.9"])
     assert result.exit_code == 1
-    assert "there is no lock of it for debian13, only of 1.12.8, 1.13.0" in result.output
+    assert (
+        "there is no lock file of this version for debian13, only of 1.12.8, 1.13.0"
+        in result.output
+    )
     assert "bundle lock --version 9.9.9" in result.output
 
 

@@ -64,7 +64,7 @@ def test_normalise_is_idempotent(name: str) -> None:
 def test_a_lock_with_an_index_url_or_another_version_is_rejected() -> None:
     line = f"langflow-base==1.2.3 --hash=sha256:{A}\n"
     assert lock.checked(line, "1.2.3") == line
-    with pytest.raises(ValueError, match="names an address"):
+    with pytest.raises(ValueError, match="contains a URL"):
         lock.checked(f"--index-url https://mirror.example/simple\n{line}", "1.2.3")
     with pytest.raises(ValueError, match=r"has langflow-base 1\.2\.3, not 1\.2\.4"):
         lock.checked(line, "1.2.4")

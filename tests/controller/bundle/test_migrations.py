@@ -89,24 +89,24 @@ def test_additive_migrations_are_backward_compatible(body: str) -> None:
         ("op.alter_column(TABLE, 'x', type_=sa.Text())", "alter column (flow)"),
         ("op.create_unique_constraint('u', TABLE, ['x'])", "create unique constraint (flow)"),
         ("op.create_check_constraint('c', TABLE, 'x > 1')", "create check constraint"),
-        ("op.create_index('ix', TABLE, ['x'], unique=True)", "forbids equal values"),
-        ("op.create_index('ix', TABLE, ['x'], unique=UNIQUE)", "forbids equal values"),
-        ("op.add_column(TABLE, sa.Column('x', sa.Text(), nullable=False))", "must be filled"),
-        ("op.add_column(TABLE, sa.Column('x', sa.Text(), nullable=N))", "must be filled"),
+        ("op.create_index('ix', TABLE, ['x'], unique=True)", "adds a unique index"),
+        ("op.create_index('ix', TABLE, ['x'], unique=UNIQUE)", "adds a unique index"),
+        ("op.add_column(TABLE, sa.Column('x', sa.Text(), nullable=False))", "NOT NULL"),
+        ("op.add_column(TABLE, sa.Column('x', sa.Text(), nullable=N))", "NOT NULL"),
         (
             "op.add_column(TABLE, sa.Column('x', sa.Text(), nullable=False, server_default=None))",
-            "must be filled",
+            "NOT NULL",
         ),
-        ("op.add_column(TABLE, sa.Column('x', sa.Text(), **more))", "cannot be read"),
-        ("op.add_column(TABLE, column)", "cannot be read"),
-        ("op.add_column(TABLE, sa.Column('x', sa.Text(), unique=True))", "of a key"),
+        ("op.add_column(TABLE, sa.Column('x', sa.Text(), **more))", "cannot analyse"),
+        ("op.add_column(TABLE, column)", "cannot analyse"),
+        ("op.add_column(TABLE, sa.Column('x', sa.Text(), unique=True))", "primary key"),
         ("op.execute('UPDATE flow SET x = 1')", "execute"),
         ("op.execute('SELECT 1')", "execute"),
         ("op.bulk_insert(table, rows)", "writes rows"),
-        ("op.get_bind().execute(sa.text('UPDATE x SET y = 1'))", "runs SQL of its own"),
-        ("conn.execute(sa.text('SELECT 1 INTO y'))", "runs SQL of its own"),
-        ("conn.execute(sa.text(QUERY))", "runs SQL of its own"),
-        ("conn.execute(sa.update(table).values(x=1))", "runs SQL of its own"),
+        ("op.get_bind().execute(sa.text('UPDATE x SET y = 1'))", "runs raw SQL"),
+        ("conn.execute(sa.text('SELECT 1 INTO y'))", "runs raw SQL"),
+        ("conn.execute(sa.text(QUERY))", "runs raw SQL"),
+        ("conn.execute(sa.update(table).values(x=1))", "runs raw SQL"),
         ("c = op.get_bind()\nbackfill(c)", "passes the database connection to backfill"),
         ("Session(bind=op.get_bind())", "passes the database connection to Session"),
         ("o = op\no.drop_table('x')", "uses op in a way"),
@@ -115,8 +115,8 @@ def test_additive_migrations_are_backward_compatible(body: str) -> None:
         ("b = op.batch_alter_table('x')\nb.__enter__().drop_column('y')", "batch alter table"),
         ("with op.batch_alter_table('x') as b:\n    b.drop_column('y')", "drop column (x)"),
         ("with op.batch_alter_table('x') as b:\n    b.alter_column('y')", "alter column (x)"),
-        ("import langflow.fill", "uses langflow.fill, which is not read"),
-        ("from alembic import context", "uses alembic.context, which is not read"),
+        ("import langflow.fill", "uses langflow.fill, which this check does not analyse"),
+        ("from alembic import context", "uses alembic.context, which this check does not analyse"),
     ],
 )
 def test_destructive_or_unanalysable_migrations_are_incompatible(body: str, words: str) -> None:
@@ -191,7 +191,7 @@ def test_an_unknown_database_revision_is_rejected() -> None:
 
 
 def test_a_missing_parent_revision_is_rejected() -> None:
-    with pytest.raises(ValueError, match="follows one that is not there"):
+    with pytest.raises(ValueError, match="depends on a revision that is missing"):
         pending(known(a=(), c=("b",)), ("a",))
 
 
@@ -232,9 +232,9 @@ HARMFUL = HARMLESS | {"c.py": script("op.drop_table(TABLE)", "c", "b")}
 @pytest.mark.parametrize(
     ("scripts", "at", "code", "words"),
     [
-        (HARMLESS, "a", 0, "1 migrations wait, 0 forbid"),
+        (HARMLESS, "a", 0, "1 migrations are pending, 0 of them prevent"),
         (HARMFUL, "a", 3, "c (Change something): drop table (flow)"),
-        (HARMFUL, "c", 0, "0 migrations wait"),
+        (HARMFUL, "c", 0, "0 migrations are pending"),
         (HARMFUL, "z", 1, "does not know the database's revision z"),
         ({}, "a", 1, "has no migrations"),
     ],

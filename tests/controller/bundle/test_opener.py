@@ -108,7 +108,7 @@ def test_a_valid_archive_unpacks_only_into_a_new_directory(world: World) -> None
         "minio",
     ]
     assert not (world.into / ".kit").exists()
-    with pytest.raises(OpenError, match="each archive gets a directory of its own"):
+    with pytest.raises(OpenError, match="each archive needs its own directory"):
         world.open()
 
 
@@ -145,14 +145,14 @@ def test_truncated_missing_and_extra_files_are_all_reported(world: World) -> Non
     text = world.refused()
     assert "artefacts/minio: expected 7 bytes, found 3" in text
     assert "alpha-1.0-py3-none-any.whl: expected 5 bytes, found no such file" in text
-    assert "artefacts/other: expected no such file" in text
+    assert "artefacts/other: this file is not listed" in text
 
 
 def test_an_altered_manifest_fails_the_signature_check(world: World) -> None:
     content = world.file.read_bytes().replace(b'"size": 7', b'"size": 8')
     world.file.write_bytes(content)
     text = world.refused()
-    assert text.startswith("manifest.json: expected a signature for langflow-ha-bundle")
+    assert text.startswith("manifest.json: its signature for langflow-ha-bundle is not valid")
     assert "it was altered after it was signed" in text
 
 
@@ -174,7 +174,7 @@ def test_a_signature_for_another_namespace_is_rejected(
     monkeypatch.setattr(opener, "NAMESPACE", "file")
     archive.pack(world.tree, made, world.key, world.file)
     monkeypatch.undo()
-    assert "expected a signature for langflow-ha-bundle" in world.refused()
+    assert "its signature for langflow-ha-bundle is not valid" in world.refused()
 
 
 def test_another_architecture_or_python_version_is_rejected(world: World) -> None:
@@ -232,7 +232,7 @@ def test_a_missing_or_malformed_key_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="make a key with `ssh-keygen"):
         archive.check_key(tmp_path / "none")
     (tmp_path / "bad").write_text("no key")
-    with pytest.raises(BuildError, match="does not sign"):
+    with pytest.raises(BuildError, match=r"signing with --key .* failed"):
         archive.check_key(tmp_path / "bad")
     (tmp_path / "bad").chmod(0o600)
     with pytest.raises(OpenError, match=r"expected public keys as in a \.pub file"):

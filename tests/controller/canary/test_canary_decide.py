@@ -128,7 +128,7 @@ def test_only_health_problems_specific_to_the_canary_count() -> None:
     up, down = langflow("n1", True), langflow("n2", False)
     assert health_problems(langflow("n3", True), [up, down]) == ()
     assert health_problems(langflow("n3", False), [down]) == ()
-    assert "not ready, and elsewhere it is" in health_problems(langflow("n3", False), [up, down])[0]
+    assert "not ready on the canary" in health_problems(langflow("n3", False), [up, down])[0]
     assert "started again 2 times" in health_problems(langflow("n3", True, 2), [up])[0]
 
 

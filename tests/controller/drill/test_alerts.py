@@ -409,7 +409,7 @@ def test_no_fault_is_injected_without_the_dead_mans_switch_alert(
     world.remote.silent = ("LangflowDeadMansSwitch",)
     monkeypatch.setattr(judge, "MARGIN_S", -60.0)
     monkeypatch.setattr(alarms, "LATE_S", 0.3)
-    with pytest.raises(SessionError, match="nothing was broken"):
+    with pytest.raises(SessionError, match="no fault was injected"):
         asyncio.run(world.sound("LangflowUnitFailed"))
     assert set(world.results) == {"LangflowDeadMansSwitch"}
     assert not any(world.remote.messages)

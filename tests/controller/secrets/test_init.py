@@ -225,12 +225,12 @@ def test_setting_the_same_value_twice_keeps_the_previous_value(site: tuple[Path,
     ("arguments", "stdin", "words"),
     [
         ((KEY, "--from-file", "-"), "too-short", "not a Fernet key"),
-        (("valkey", "--from-file", "-"), "", "not empty"),
+        (("valkey", "--from-file", "-"), "", "non-empty"),
         (("superuser", "--from-file", "-"), "Summer-2026!", "on the old instance first"),
         (("valkey", "--from-file", "/nowhere"), "", "No such file"),
         ((KEY,), "", "give one of"),
         ((KEY, "--previous"), "", "no previous value"),
-        (("nothing-like-it", "--previous"), "", "no single secret fits"),
+        (("nothing-like-it", "--previous"), "", "does not match exactly one secret"),
     ],
 )
 def test_set_rejects_invalid_input_and_leaves_the_vault_unchanged(

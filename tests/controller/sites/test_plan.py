@@ -143,7 +143,7 @@ def test_a_failover_needs_nothing_from_the_lost_site_and_shows_the_loss():
     [
         (STANDBY, WRITER, False, "north still writes"),
         (site("south", FIRST, FOLLOWING, peer_primary="198.18.0.11"), LOST, False, "still writes"),
-        (STANDBY, LOST, True, "the witness hears it"),
+        (STANDBY, LOST, True, "the witness receives its heartbeats"),
         (
             site("south", FIRST, FOLLOWING, release=replace(RELEASE, name="1.12.8-abc")),
             LOST,

@@ -48,7 +48,7 @@ def test_a_spare_is_not_a_cluster_member_and_can_be_removed() -> None:
 
 
 def test_removing_an_original_node_or_growing_the_tiers_topology_is_refused() -> None:
-    with pytest.raises(LabError, match="was not added last"):
+    with pytest.raises(LabError, match="is not the last added node"):
         without_node(plan("d"), "n3")
     with pytest.raises(LabError, match="topology 'tiers'"):
         with_added_node(plan("d", "tiers"))

@@ -43,7 +43,7 @@ def test_a_counter_is_listed_with_its_total_suffix() -> None:
 
 @pytest.mark.parametrize("text", ["", "{}", '{"told": [{}], "kept": []}'])
 def test_malformed_input_is_rejected(text: str) -> None:
-    with pytest.raises(ValueError, match=r"not what|Expecting"):
+    with pytest.raises(ValueError, match=r"unexpected response|Expecting"):
         metrics(text)
 
 

@@ -249,7 +249,7 @@ def sign(file: Path, key: Path) -> Path:
     # Keep stdin on the terminal: ssh-keygen may prompt for a passphrase or a token touch.
     done = subprocess.run(command, stderr=subprocess.PIPE, text=True, check=False)
     if done.returncode or not signature.is_file():
-        raise BuildError(f"--key {key} does not sign: {done.stderr.strip()}")
+        raise BuildError(f"signing with --key {key} failed: {done.stderr.strip()}")
     return signature
 
 
@@ -360,4 +360,6 @@ def make(plan: Plan, extra: Sequence[Path], key: Path, target: Path, say: Say) -
     sign(script, key)
     digest = artefacts.seal(target)
     say(f"{target}: {artefacts.megabytes(target)}, sha256 {digest}")
-    say(f"carry it over with {script.name}, {script.name}.sig: docs/airgap.md")
+    say(
+        f"transfer the archive to the site together with {script.name}, {script.name}.sig: docs/airgap.md"
+    )

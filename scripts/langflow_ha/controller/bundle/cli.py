@@ -72,7 +72,7 @@ def _say(text: str) -> None:
 def _known(systems: list[str]) -> list[str]:
     for system in systems:
         if system not in langflow.PYTHON:
-            raise ValueError(f"--os {system!r}: there are {', '.join(langflow.PYTHON)}")
+            raise ValueError(f"--os {system!r}: use one of {', '.join(langflow.PYTHON)}")
     return systems
 
 
@@ -119,7 +119,7 @@ def build(
         selected = _known(systems or ["debian13"])
         parts = set(only or ("langflow", "minio"))
         if unknown := parts - {"langflow", "minio", "logs", "traces", "sso"}:
-            raise ValueError(f"--only {min(unknown)!r}: it is langflow, minio, logs, traces or sso")
+            raise ValueError(f"--only {min(unknown)!r}: use langflow, minio, logs, traces or sso")
         if "langflow" in parts:
             default, site = _site(inventory)
             for system in selected:
@@ -234,7 +234,7 @@ def migrations(
         typer.echo(json.dumps(report | {"heads": heads(known)}))
     else:
         _say(
-            f"{len(waiting)} migrations wait, {len(harmful)} forbid two versions beside each other"
+            f"{len(waiting)} migrations are pending, {len(harmful)} of them prevent a rolling upgrade"
         )
         for name, reasons in harmful.items():
             typer.echo(f"  {name}: {', '.join(reasons)}")
@@ -305,7 +305,7 @@ def archive(
         archives.check_locks(plan)
         target = output or archives.DIRECTORY / f"{plan.stem}.tar"
         if changed := archives.uncommitted():
-            _say(f"not in it, as it is not committed: {', '.join(changed)}")
+            _say(f"left out of the archive because they are not committed: {', '.join(changed)}")
         _say(f"{plan.kit}; components {', '.join(plan.components)}")
         for name, file, version in plan.files():
             state = "is there" if artefacts.is_sealed(file) else "would be built"
@@ -313,7 +313,9 @@ def archive(
         for system in plan.all_systems():
             _say(f"packages for {system}: {', '.join(plan.wanted(system))}")
         if not again and archives.is_current(target, plan, key):
-            _say(f"{target} is there ({artefacts.megabytes(target)}); --again for today's packages")
+            _say(
+                f"{target} already exists ({artefacts.megabytes(target)}); use --again to rebuild it with the latest packages"
+            )
             return
         if only_plan:
             _say(f"{target} would be made")

@@ -73,7 +73,7 @@ def checked(names: Iterable[str]) -> list[str]:
     """Return the names in table order; raise ValueError for an unknown name."""
     selected = set(names)
     if unknown := sorted(selected - set(components())):
-        raise ValueError(f"--component {unknown[0]!r}: there are {', '.join(components())}")
+        raise ValueError(f"--component {unknown[0]!r}: use one of {', '.join(components())}")
     return [name for name in components() if name in selected]
 
 

@@ -42,7 +42,7 @@ def needed_lock(system: str, version: str, site: SitePackages | None = None) -> 
     found = lock_file(system, version)
     if not found.is_file():
         raise ValueError(
-            f"--version {version!r}: there is no lock of it for {system}, only of {', '.join(locked_versions())}; "
+            f"--version {version!r}: there is no lock file of this version for {system}, only of {', '.join(locked_versions())}; "
             f"make one with `langflow-ha bundle lock --version {version} --before DATE`"
         )
     return site.check_lock(found, version) if site else found

@@ -51,7 +51,7 @@ def parse(text: str) -> list[Pin]:
 def checked(text: str, version: str) -> str:
     """Return the lock unchanged; raise ValueError if it contains a URL or pins another LangFlow version."""
     if found := re.search(r"^.*://.*$", text, re.M):
-        raise ValueError(f"the lock names an address: {found[0].strip()[:80]!r}")
+        raise ValueError(f"the lock contains a URL: {found[0].strip()[:80]!r}")
     pins = {pin.name: pin.version for pin in parse(text)}
     if pins.get("langflow-base") != version:
         raise ValueError(f"the lock has langflow-base {pins.get('langflow-base')}, not {version}")
@@ -77,7 +77,9 @@ def rewrite(wheels: Mapping[str, str], pins: Iterable[Pin]) -> str:
         name, version = wheel_project(filename)
         pin = by_name.pop(name, None)
         if pin is None:
-            raise ValueError(f"{filename} is not in the lock, or there twice")
+            raise ValueError(
+                f"{filename} is not in the lock, or the bundle has two wheels of this package"
+            )
         if pin.version != version:
             raise ValueError(f"{filename} is in the bundle, the lock has {pin.version}")
         lines.append(f"{name}=={version} --hash=sha256:{digest}\n")

@@ -138,7 +138,7 @@ class _Reader:
             self.harms.append(BreakingChange("has no function upgrade()"))
             return
         self.harms += [
-            BreakingChange(f"uses {name}, which is not read")
+            BreakingChange(f"uses {name}, which this check does not analyse")
             for name in _imports(self.module)
             if not UNDERSTOOD.fullmatch(name) and name.split(".")[0] not in sys.stdlib_module_names
         ]
@@ -167,7 +167,9 @@ class _Reader:
                 plain.add(id(node.value))
         for node in bodies:
             if isinstance(node, ast.Name) and self._is_operations(node) and id(node) not in plain:
-                self.harms.append(BreakingChange(f"uses {node.id} in a way that cannot be read"))
+                self.harms.append(
+                    BreakingChange(f"uses {node.id} in a way that this check cannot analyse")
+                )
 
     def _parameters(self, call: ast.Call) -> None:
         """Track the parameter names under which the module's functions receive the connection."""
@@ -221,7 +223,7 @@ class _Reader:
             self._operation(call, callee, self.batches.get(id(call.func.value)))
         elif isinstance(call.func, ast.Attribute) and callee in RUNS_SQL:
             if not _only_reads(call):
-                self.harms.append(BreakingChange("runs SQL of its own"))
+                self.harms.append(BreakingChange("runs raw SQL"))
         elif callee not in READERS and callee not in self.functions:
             for argument in (*call.args, *(keyword.value for keyword in call.keywords)):
                 if self._is_connection(argument):
@@ -253,7 +255,7 @@ class _Reader:
         elif name == "create_index":
             unique = _argument(call, 99, "unique")
             harmless = unique is None or _is(unique, False)
-            what = "" if harmless else "forbids equal values that were allowed"
+            what = "" if harmless else "adds a unique index"
         elif name == "bulk_insert":
             what = "writes rows"
         else:
@@ -282,18 +284,18 @@ def _is(node: ast.expr | None, value: bool) -> bool:
 def _column_incompatibility(column: ast.expr | None) -> str:
     """Return why rows that the old version writes would not fit a new column, "" when they do."""
     if not isinstance(column, ast.Call) or _callee(column) != "Column":
-        return "adds a column that cannot be read"
+        return "adds a column that this check cannot analyse"
     if any(keyword.arg is None for keyword in column.keywords):
-        return "adds a column that cannot be read"
+        return "adds a column that this check cannot analyse"
     nullable, default = _argument(column, 99, "nullable"), _argument(column, 99, "server_default")
     for name in ("unique", "primary_key"):
         given = _argument(column, 99, name)
         if given is not None and not _is(given, False):
-            return "adds a column of a key"
+            return "adds a unique or primary key column"
     if nullable is None or _is(nullable, True):
         return ""
     if not _is(nullable, False) or default is None or _is_none(default):
-        return "adds a column that must be filled, without a default"
+        return "adds a NOT NULL column without a default"
     return ""
 
 
@@ -346,7 +348,7 @@ def pending(migrations: Mapping[str, Migration], at: Collection[str]) -> list[Mi
             if revision not in done and done.issuperset(migration.parents)
         )
         if not ready:
-            raise ValueError("a migration follows one that is not there")
+            raise ValueError("a migration depends on a revision that is missing")
         done.update(ready)
         order += [migrations[revision] for revision in ready]
     return order

@@ -119,7 +119,7 @@ def differences(promised: Mapping[str, Entry], found: Mapping[str, tuple[int, st
                 f"{path}: expected sha256 {entry.sha256}, found {digest}: a byte was altered; {AGAIN}"
             )
     for path in sorted(found.keys() - promised.keys()):
-        problems.append(f"{path}: expected no such file, as {MANIFEST} does not name it: {AGAIN}")
+        problems.append(f"{path}: this file is not listed in {MANIFEST}: {AGAIN}")
     return problems
 
 
@@ -163,7 +163,7 @@ def verify(signed: bytes, signature: bytes, key_file: Path, name: str = MANIFEST
         any_signer = _ssh_keygen("-Y", "check-novalidate", *common, stdin=signed)
     if any_signer.returncode:
         raise OpenError(
-            f"{name}: expected a signature for {NAMESPACE} that fits it, found one that does not "
+            f"{name}: its signature for {NAMESPACE} is not valid "
             f"({good.stderr.decode().strip() or 'damaged'}): it was altered after it was signed; {AGAIN}"
         )
     listed = _ssh_keygen("-l", "-f", str(key_file)).stdout.decode()
@@ -298,7 +298,7 @@ def unpack(path: Path, key: Path, into: Path, machine: Machine, say: Say) -> dic
     """Verify an archive and unpack it into the new directory `into`; return the manifest."""
     if into.exists():
         raise OpenError(
-            f"--into {into}: expected nothing, found something: each archive gets a directory of its own; "
+            f"--into {into}: this path already exists, and each archive needs its own directory; "
             "name a new one, and keep your inventory outside of it"
         )
     manifest = check(path, key, machine, say)

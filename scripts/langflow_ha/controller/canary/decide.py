@@ -89,14 +89,14 @@ def decide(canary: Traffic, rest: Traffic, problems: tuple[str, ...], wanted: in
         )
     if caveats:
         return Verdict(UNDECIDED, tuple(caveats))
-    return Verdict(PROMOTE, ("neither more errors than the rest nor slower",))
+    return Verdict(PROMOTE, ("no more errors than the rest, and no slower",))
 
 
 def health_problems(canary: NodeStatus, rest: Iterable[NodeStatus]) -> tuple[str, ...]:
     """Return the canary's own LangFlow problems, ignoring those that affect every node, such as a database outage."""
     found = []
     if not canary.langflow and any(node.langflow for node in rest):
-        found.append("LangFlow is not ready, and elsewhere it is")
+        found.append("LangFlow is not ready on the canary, but is ready on other nodes")
     if canary.langflow_restarts:
         found.append(f"LangFlow crashed or hung: started again {canary.langflow_restarts} times")
     return tuple(found)

@@ -59,7 +59,7 @@ def cost(
     for node, of_node in found.items():
         groups = watching(of_node)
         core, megabytes = (sum(taken) for taken in zip(*groups.values(), strict=True))
-        console.print(f"{node}: watching takes {core:.1%} of a core and {megabytes:.0f} MiB:")
+        console.print(f"{node}: monitoring uses {core:.1%} of a core and {megabytes:.0f} MiB:")
         each = (f"{name} {of_core:.1%}, {mib:.0f} MiB" for name, (of_core, mib) in groups.items())
         console.print(f"    {'; '.join(each)}")
         if core * 100 > most_core or megabytes > most_megabytes:
@@ -95,7 +95,7 @@ async def _samples(site: Site, remote: Remote) -> dict[str, Sample]:
 def table(found: dict[str, list[Cost]], seconds: float) -> Table:
     """Return one row per unit, with its highest CPU and memory use on any node."""
     shown = Table(
-        title=f"Over {seconds:g} s, on the node where it is most",
+        title=f"Highest use on any node over {seconds:g} s",
         title_justify="left",
         pad_edge=False,
     )

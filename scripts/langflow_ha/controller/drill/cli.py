@@ -67,7 +67,7 @@ def _drills(ids: list[str] | None, profile: str) -> tuple[Drill, ...]:
         return chosen(ids or [], profile)
     except KeyError as error:
         raise typer.BadParameter(
-            f"{error.args[0]!r}: `langflow-ha drill list` shows them", param_hint="--drill"
+            f"{error.args[0]!r} is not a drill: see `langflow-ha drill list`", param_hint="--drill"
         ) from error
 
 
@@ -109,7 +109,10 @@ def run(
     textfile: TextfileOption = None,
     directory: DirectoryOption = None,
     integrity: Annotated[
-        str, typer.Option(help="langflow check-integrity (20 s of one core): each, last or never.")
+        str,
+        typer.Option(
+            help="When to run langflow check-integrity (20 s of one core): each, last or never."
+        ),
     ] = "last",
     seed: SeedOption = 0,
     load: LoadOption = 1.0,

@@ -140,5 +140,6 @@ def full_name(name: str) -> str:
     if len(matches) == 1:
         return matches[0]
     raise KeyError(
-        f"no single secret fits {name!r}; the candidates are: " + ", ".join(matches or GENERATORS)
+        f"{name!r} does not match exactly one secret; the candidates are: "
+        + ", ".join(matches or GENERATORS)
     )

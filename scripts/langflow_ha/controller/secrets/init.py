@@ -167,14 +167,14 @@ def set_secret(
             "has to get a new one first, as LangFlow's documentation says under key rotation"
         )
     if not value or "\n" in value:
-        raise ValueError(f"{name}: one line that is not empty is needed")
+        raise ValueError(f"{name}: the value must be a single, non-empty line")
     if any(mark in value for mark in ("{{", "{%", "{#")):
         raise ValueError(
             f"{name}: Ansible would read {{{{, {{% or {{# as a template; use a value without them"
         )
     if name == "secret_langflow_superuser_password" and (reason := weakness(value)):
         raise ValueError(
-            f"{name}: this one {reason}, and site.yml would refuse it; change it on the old instance first"
+            f"{name}: this password {reason}, and site.yml would refuse it; change it on the old instance first"
         )
     old = present.get(name)
     if value == old:

@@ -102,7 +102,7 @@ def describe(inventory: Inventory) -> dict[str, Any]:
             for group in GROUPS
         }
     except MemberError as error:
-        raise PeerError(str(error), "do that with the other site's inventory") from error
+        raise PeerError(str(error), "apply this fix to the other site's inventory") from error
     try:
         tenants = resolve_all(site.get("tenants"), inventory.groups.get("langflow", ()))
     except (AttributeError, KeyError, TypeError, ValueError) as error:

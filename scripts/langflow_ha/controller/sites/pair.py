@@ -97,5 +97,5 @@ async def wait(
         if done():
             return
         if time.monotonic() > deadline:
-            raise StepError(f"waited {seconds:g} s without success until {what}")
+            raise StepError(f"timed out after {seconds:g} s of waiting until {what}")
         await asyncio.sleep(pause)

@@ -158,7 +158,7 @@ def failover(here: SiteView, there: SiteView, *, witness_hears_it: bool) -> Plan
     reached = there.record or any(report.peer_record for report in here.reports.values())
     evidence = still_writes(here, there)
     if witness_hears_it and not reached and not is_writer:
-        evidence.append(f"{there.name} is cut off but alive (the witness hears it)")
+        evidence.append(f"{there.name} is cut off but alive (the witness receives its heartbeats)")
     if evidence:
         raise RefusedError(
             f"{evidence[0]}. Use playbooks/site_switchover.yml, or power it off first"

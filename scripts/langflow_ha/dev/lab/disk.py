@@ -114,7 +114,9 @@ def detach(engine: Engine, directory: Path, say: Callable[[str], None]) -> None:
     if images:
         _in_helper(engine, directory, images[0], _DETACH, names)
     elif names:
-        say(f"without an image loop devices stay: losetup --list shows those of {directory}")
+        say(
+            f"the loop devices stay attached because no lab image is left to detach them: losetup --list shows those of {directory}"
+        )
 
 
 def _format(file: Path) -> None:

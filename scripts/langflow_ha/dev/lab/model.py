@@ -279,7 +279,7 @@ def _layout(topology: str, nodes: int, systems: Sequence[str]) -> list[_Place]:
     if topology == "s3":
         return [_Place("n1", systems[0] if systems else "debian13", SHARED_GROUPS)]
     if topology not in TOPOLOGIES:
-        raise LabError(f"unknown topology {topology!r}; there are {', '.join(TOPOLOGIES)}")
+        raise LabError(f"unknown topology {topology!r}; use one of {', '.join(TOPOLOGIES)}")
     if not 1 <= nodes <= 9:
         raise LabError(f"--nodes {nodes}: a lab has 1 to 9 nodes")
     selected = list(systems) or ["debian13"]
@@ -343,7 +343,9 @@ def without_node(lab: Lab, name: str) -> Lab:
     """Return the lab without its last added node; raise LabError if `name` is any other node."""
     node = lab.node(name)
     if node is not lab.nodes[-1] or node.groups not in (ADDED_GROUPS, (SPARE,)):
-        raise LabError(f"{name} was not added last; `lab replace` loses a node, `lab down` all")
+        raise LabError(
+            f"{name} is not the last added node; `lab replace` wipes any node, and `lab down` removes the whole lab"
+        )
     return replace(lab, nodes=lab.nodes[:-1])
 
 
@@ -370,13 +372,13 @@ def plan(
     network6 = ipaddress.IPv6Network(default_subnet6(subnet))
     mode = mode or ("active_standby" if topology in ("tiers", "sites") else "active_active")
     if mode not in ("active_active", "active_standby"):
-        raise LabError(f"--mode {mode!r}: it is active_active or active_standby")
+        raise LabError(f"--mode {mode!r}: use active_active or active_standby")
     if memory < LEAST_MEMORY:
         raise LabError(f"--memory {memory}: a VM needs at least {LEAST_MEMORY} MiB")
     specs = []
     for index, place in enumerate(_layout(topology, nodes, systems)):
         if place.os not in RELEASES:
-            raise LabError(f"--os {place.os!r}: there are {', '.join(RELEASES)}")
+            raise LabError(f"--os {place.os!r}: use one of {', '.join(RELEASES)}")
         specs.append(_spec(name, network, network6, index, place, memory))
     return Lab(
         name=name,

@@ -61,7 +61,7 @@ def metrics(known: str) -> str:
         # The tenants' jobs repeat the metrics of `langflow` and `runs`.
         series = {(one["job"], one["__name__"]) for one in kept if one["job"] not in JOBS}
     except (KeyError, TypeError) as error:
-        raise ValueError(f"not what a Prometheus knows: {error!r}") from error
+        raise ValueError(f"unexpected response from Prometheus: {error!r}") from error
     found = {}
     for job, name in series:
         names = [name.removesuffix(part) for part in _PARTS]
@@ -71,7 +71,9 @@ def metrics(known: str) -> str:
             # OpenMetrics metadata names a counter without the `_total` suffix that queries use.
             found[job, family if kind in ("histogram", "summary") else name] = kind, text
     if unknown := {job for job, _ in found} - SOURCES.keys():
-        raise ValueError(f"say in metrics.SOURCES who answers for {', '.join(sorted(unknown))}")
+        raise ValueError(
+            f"add the source of these scrape jobs to metrics.SOURCES: {', '.join(sorted(unknown))}"
+        )
     for name in _site_guard():
         found.pop(("node", name), None)
     sections = "".join(f"{line}\n" for job in SOURCES for line in _section(job, found))

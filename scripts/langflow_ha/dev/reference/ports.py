@@ -49,7 +49,7 @@ def _place(text: str) -> str:
         if re.fullmatch(pattern, text):
             return re.sub(pattern, words, text)
     if not re.fullmatch(r"\w+", text):
-        raise ValueError(f"__firewall_map: say in ports.EXPRESSIONS what {text!r} comes to")
+        raise ValueError(f"__firewall_map: add a description of {text!r} to ports.EXPRESSIONS")
     return text
 
 

@@ -113,7 +113,9 @@ class Alarms(Engine):
         self._over = {cause.id: asyncio.Event() for cause in causes}
         async with self._listening():
             if not await self._heartbeat_alert_arrives():
-                raise SessionError("no message of Alertmanager's came; nothing was broken")
+                raise SessionError(
+                    "no notification arrived from Alertmanager, so no fault was injected"
+                )
             async with asyncio.TaskGroup() as group:
                 for cause in causes:
                     group.create_task(self._run(cause))
@@ -139,7 +141,7 @@ class Alarms(Engine):
                 if undo_error := await self._undo(undo):
                     self.say(undo_error)
         except RemoteError as error:
-            raise SessionError(f"Alertmanager cannot be listened to: {error}") from error
+            raise SessionError(f"cannot receive Alertmanager's notifications: {error}") from error
         finally:
             await self.receivers.stop()
 

@@ -74,7 +74,7 @@ CAUSES: tuple[Cause, ...] = (
     ),
     Cause(
         "probes",
-        "The probes' way to the virtual IP cut",
+        "The probes cut off from the virtual IP",
         (Expected("LangflowApiTimeout", seen_s=20),),
         "probe_cut",
         "all of monitoring",
@@ -263,7 +263,7 @@ CAUSES: tuple[Cause, ...] = (
     ),
     Cause(
         "recycled",
-        "A LangFlow that was restarted for its memory as often as it may",
+        "A LangFlow that has reached its limit of graceful restarts",
         (Expected("LangflowRecycledTooOften"),),
         "recycled_often",
         "one of monitoring",
@@ -271,7 +271,7 @@ CAUSES: tuple[Cause, ...] = (
     ),
     Cause(
         "recycle-waits",
-        "A LangFlow that waits for its restart",
+        "A LangFlow whose graceful restart is postponed",
         (Expected("LangflowRecycleWaits"),),
         "recycle_waits",
         "one of monitoring",
@@ -282,7 +282,7 @@ CAUSES: tuple[Cause, ...] = (
     ),
     Cause(
         "certificate",
-        "A certificate that ends in five days",
+        "A certificate that expires in five days",
         # The rule looks back 15 minutes, so the synthetic sample still counts after the undo.
         (Expected("LangflowCertificateEnds", ends_s=990),),
         "certificate_old",
@@ -372,7 +372,7 @@ CAUSES: tuple[Cause, ...] = (
         "all of postgresql",
         after=("backups-gone",),
         made_up=True,
-        left_out="rests while the backups cannot be read, which is tried here",
+        left_out="cannot fire while another cause of this drill makes the backups unreadable",
     ),
     Cause(
         "backups-unknown",

@@ -65,7 +65,7 @@ async def _submitted(api: Api, token: str, flow: str) -> str:
                 return str(answer.json()["job_id"])
             text = f"a background run was refused: {answer.status_code} {answer.text[:200]}"
         except httpx.HTTPError as error:
-            text = f"a background run was not taken: {str(error) or type(error).__name__}"
+            text = f"a background run could not be submitted: {str(error) or type(error).__name__}"
         await asyncio.sleep(attempt)
     raise ApiError(text)
 
