@@ -134,7 +134,7 @@ def test_comparison_sums_the_logs_of_all_balancers() -> None:
     assert found.versions == {"n3": "1.12.8", "n1": "1.12.7", "n2": "1.12.7"}
     assert found.verdict.do == PROMOTE
     assert cli.table(found).row_count == 2
-    assert cli.lines(found)[-1].startswith("verdict: promote: neither more errors")
+    assert cli.lines(found)[-1].startswith("verdict: promote: no more errors")
 
 
 def test_comparison_window_excludes_traffic_from_before_the_canary() -> None:
