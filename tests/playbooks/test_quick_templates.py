@@ -30,10 +30,12 @@ PLAY = r"""
       loop: [1, 2]
     - set_fact:
         later: set
-    - debug:
-        msg: "{{ broken }}"
-      register: failure
-      ignore_errors: true
+    - block:
+        - debug:
+            msg: "{{ broken }}"
+      rescue:
+        - set_fact:
+            names_the_variable: "{{ ansible_failed_result.msg is search('missing. is undefined') }}"
     - copy:
         dest: "{{ output }}/{{ inventory_hostname }}.json"
         content: "{{ results | to_json }}"
@@ -46,7 +48,7 @@ PLAY = r"""
           included: "{{ lookup('template', 'outer.j2') }}"
           unsafe: "{{ not_a_template }}"
           changed_in_place: ["{% set _ = numbers.append(2) %}{{ numbers }}", "{{ numbers }}"]
-          failure: "{{ failure.msg is search('missing. is undefined') }}"
+          failure: "{{ names_the_variable }}"
 """
 FILES = {
     "backslash.j2": r"{{ 'a\nb' | length }}",
@@ -105,6 +107,7 @@ def test_results_equal_those_of_stock_ansible_with_less_work(tmp_path, stock):
     assert quick.results[1]["loop"] == ["b-1-unset", "b-2-unset"]
     assert quick.results[1]["backslash"] == [4, 3]
     assert quick.results[1]["syntax"] == ["1 << 2 >>", "{{ 1 }} 2"]
+    assert quick.results[1]["failure"] is True
     assert quick.compilations_of_label == 1 < stock.compilations_of_label
     assert quick.wraps_of_unused == 0 < stock.wraps_of_unused
 
