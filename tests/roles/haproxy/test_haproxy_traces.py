@@ -45,6 +45,12 @@ def test_without_a_header_each_request_gets_a_trace_of_its_own(traced: Edge) -> 
         assert (line["trace_id"], line["sampled"], line["path"]) == (trace, flags, "/x")
 
 
+@pytest.mark.parametrize("method", ["GET", "POST", "PATCH"])
+def test_the_log_has_the_method(traced: Edge, method: str) -> None:
+    answer = traced.client.request(method, "/x")
+    assert traced.line_of(answer.headers["x-trace-id"])["method"] == method
+
+
 def test_sampling_is_decided_by_the_trace_id(traced: Edge) -> None:
     seen = [sent(traced) for _ in range(300)]
     for trace, _, flags in seen:
