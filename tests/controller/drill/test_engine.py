@@ -18,7 +18,7 @@ import pytest
 from langflow_ha.controller.drill import during
 from langflow_ha.controller.drill import engine as engine_module
 from langflow_ha.controller.drill.catalogue import CATALOGUE
-from langflow_ha.controller.drill.clients import http, verify
+from langflow_ha.controller.drill.clients import heavy, http, verify
 from langflow_ha.controller.drill.clients.http import Api, client
 from langflow_ha.controller.drill.clients.load import Load
 from langflow_ha.controller.drill.engine import INTEGRITY, INVOCATION, STARTING, Engine
@@ -50,6 +50,8 @@ class FakeLangflow:
         self.loses_writes = False
         self.stale = False
         self.first_job_state = "completed"
+        self.job_s = 0.0
+        self.job_ends: dict[str, float] = {}
         self.runs_each = 1
         self.serves_one_run_in = 1
         self.runs = itertools.count()
@@ -138,7 +140,10 @@ class FakeLangflow:
                 token = json.loads(body)["idempotency_key"]
                 self.executions[token] = self.runs_each
                 self.jobs[number] = "completed" if self.jobs else self.first_job_state
+                self.job_ends[number] = time.time() + self.job_s
                 return 200, {"job_id": number, "status": "queued"}
+            case "GET", "/api/v2/workflows" if time.time() < self.job_ends[params["job_id"]]:
+                return 200, {"status": "queued"}
             case "GET", "/api/v2/workflows":
                 return 200, {"status": self.jobs[params["job_id"]]}
             case "POST", _ if path.startswith("/api/v1/webhook/"):
@@ -356,6 +361,19 @@ def test_safety_only_passes_on_a_machine_that_the_load_saturates(world: World) -
     record = asyncio.run(world.drill(quick("haproxy-kill", safety_only=True)))
     assert record.outcome is Outcome.PASSED, record.reason
     assert record.classes["run"].failed >= 3
+
+
+@pytest.mark.parametrize(
+    ("safety_only", "outcome"), [(True, Outcome.PASSED), (False, Outcome.SKIPPED)]
+)
+def test_only_safety_only_waits_for_slow_background_runs(world, monkeypatch, safety_only, outcome):
+    monkeypatch.setattr(heavy, "TIMEOUT_S", 0.5)
+    monkeypatch.setattr(engine_module, "SLOW_MACHINE", 100)
+    monkeypatch.setattr(engine_module, "WARM_UP_MAX_S", 2.0)
+    world.langflow.job_s = 1.0
+    drill = quick("haproxy-kill", classes=("ui", "background"), safety_only=safety_only)
+    record = asyncio.run(world.drill(drill))
+    assert record.outcome is outcome, record.reason
 
 
 def test_safety_only_fails_if_a_class_is_never_served_again(world: World) -> None:

@@ -65,8 +65,8 @@ def for_safety_only(drill: Drill) -> Drill:
     return replace(drill, safety_only=True, steady_s=SLOW_MACHINE * drill.steady_s)
 
 
-def _wait_s(drill: Drill, usual_s: float) -> float:
-    return SLOW_MACHINE * usual_s if drill.safety_only else usual_s
+def _patience(drill: Drill) -> float:
+    return SLOW_MACHINE if drill.safety_only else 1
 
 
 def _recovered(drill: Drill, load: Clients, classes: Sequence[str], since: float) -> bool:
@@ -150,7 +150,7 @@ class Engine:
             if silent := await watchers.start():
                 reason = f"no samples from {', '.join(silent)}: is python3 installed?"
                 return skipped(drill, self.site.name, repetition, started, reason)
-            load.start(drill.classes)
+            load.start(drill.classes, _patience(drill))
             await self._warm_up(drill, load)
             reason = unfit(load.requests, drill) or await self._fill(drill, names, backlog)
             if reason:
@@ -171,7 +171,7 @@ class Engine:
 
     async def _warm_up(self, drill: Drill, load: Clients) -> None:
         """Run the load until every class has had a success or the warm-up times out."""
-        limit = time.monotonic() + _wait_s(drill, WARM_UP_MAX_S)
+        limit = time.monotonic() + _patience(drill) * WARM_UP_MAX_S
         await asyncio.sleep(WARM_UP_S)
         while time.monotonic() < limit and unfit(load.requests, drill):
             await asyncio.sleep(POLL_S)
@@ -194,7 +194,7 @@ class Engine:
 
     async def _healthy_again(self, drill: Drill) -> str:
         """Wait until the cluster is healthy again; return why it is not, or "" on success."""
-        until = time.monotonic() + _wait_s(drill, SETTLE_S)
+        until = time.monotonic() + _patience(drill) * SETTLE_S
         while reason := refusal(drill, await self.view(), []):
             if time.monotonic() > until:
                 return reason
@@ -395,8 +395,8 @@ class Engine:
 
     async def _verify(self, evidence: Evidence, load: Clients, *, integrity: bool) -> Evidence:
         """Read back all acknowledged writes, wait for background runs and run LangFlow's integrity check."""
-        lost, unverified = await self._missing(load, _wait_s(evidence.drill, VERIFY_S))
-        await load.settle(evidence.runs, _wait_s(evidence.drill, SETTLE_S))
+        lost, unverified = await self._missing(load, _patience(evidence.drill) * VERIFY_S)
+        await load.settle(evidence.runs, _patience(evidence.drill) * SETTLE_S)
         found: str | None = None
         nodes = [node for node in self.site.nodes if "langflow" in node.groups]
         if integrity and nodes and not unverified:

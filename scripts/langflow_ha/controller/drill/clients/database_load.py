@@ -38,7 +38,7 @@ class DatabaseLoad:
         self._tasks: list[asyncio.Task[None]] = []
         self._source = remote_scripts.source("node_writer")
 
-    def start(self, classes: Iterable[str]) -> None:
+    def start(self, classes: Iterable[str], patience: float = 1.0) -> None:
         """See `Clients.start`."""
         for cls in classes:
             self._tasks += [asyncio.create_task(self._write(cls, node)) for node in self._nodes]

@@ -50,6 +50,7 @@ class HeavyClients:
         self.updates: list[Update] = []
         self.runs: list[BackgroundRun] = []
         self.hooks: list[Hook] = []
+        self.patience = 1.0
         self._flow = ""
         self._large: Acknowledged | None = None
         self._creating = asyncio.Lock()
@@ -152,7 +153,7 @@ class HeavyClients:
         follower = asyncio.create_task(follow(self.api, run))
         self._followers.add(follower)
         follower.add_done_callback(self._followers.discard)
-        await asyncio.wait([follower], timeout=TIMEOUT_S)
+        await asyncio.wait([follower], timeout=self.patience * TIMEOUT_S)
         if run.state not in DEFINITE:
             return Answer(False, 200, "background run did not end", retries)
         if run.state != "completed":

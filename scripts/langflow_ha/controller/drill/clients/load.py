@@ -62,8 +62,8 @@ class Clients(Protocol):
     def backlog(self, site: Site, remote: Remote) -> Backlog:
         """Return a `Backlog` that can fill one node with background runs before the fault."""
 
-    def start(self, classes: Collection[str]) -> None:
-        """Start sending and return immediately."""
+    def start(self, classes: Collection[str], patience: float = 1.0) -> None:
+        """Start sending and return immediately. `patience` multiplies the time that a background run may take."""
 
     async def stop(self) -> float:
         """Stop sending, wait a limited time for pending requests, and return when sending stopped."""
@@ -129,8 +129,9 @@ class Load:
         """See `Clients.backlog`."""
         return LangflowBacklog(site, remote, self.api)
 
-    def start(self, classes: Collection[str]) -> None:
+    def start(self, classes: Collection[str], patience: float = 1.0) -> None:
         """See `Clients.start`."""
+        self.heavy.patience = patience
         for cls in classes:
             interval, action = self.classes[cls]
             interval /= self.share
