@@ -44,6 +44,19 @@ def with_cheaper_requests(module: ModuleType) -> None:
 
     skip_unrelated_routers()
     module.LangflowApplication.load = adjusted
+    # LangFlow is about to collect garbage and freeze what it has imported. That collection takes a second and finds next to nothing.
+    gc.freeze()
+
+
+def with_frozen_heap(module: ModuleType) -> None:
+    """Exempt what a worker has loaded at its start from garbage collection. Each full collection would block all requests for half a second."""
+    serve = module.Server.main_loop
+
+    async def main_loop(self: Any) -> None:
+        gc.freeze()
+        await serve(self)
+
+    module.Server.main_loop = main_loop
 
 
 def without_pool(module: ModuleType, **connect: str) -> None:
@@ -198,6 +211,7 @@ ADJUSTMENTS = {
     "langflow.services.telemetry_writer.service": without_pool,
     "langflow.utils.version": without_version_check,
     "langflow.server": with_cheaper_requests,
+    "uvicorn.server": with_frozen_heap,
     "prometheus_client.openmetrics.exposition": with_quick_scrapes,
 }
 

@@ -33,6 +33,19 @@ def test_the_served_application_shares_health_checks(tmp_path: Path) -> None:
     assert printed == "SharedHealthChecks\n"
 
 
+def test_a_worker_serves_with_a_frozen_heap(tmp_path: Path) -> None:
+    (tmp_path / "uvicorn").mkdir()
+    (tmp_path / "uvicorn/__init__.py").touch()
+    (tmp_path / "uvicorn/server.py").write_text(
+        "import gc\nclass Server:\n"
+        "    async def main_loop(self): print(any(o is self.loaded for o in gc.get_objects()))\n"
+    )
+    program = "import asyncio; from uvicorn.server import *; s = Server(); s.loaded = []; asyncio.run(s.main_loop())"
+    environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
+    printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
+    assert printed == "False\n"
+
+
 def test_the_pool_for_knowledge_base_locks_tests_its_connections(tmp_path: Path) -> None:
     package = tmp_path / "langflow/services/knowledge_base_storage"
     package.mkdir(parents=True)
