@@ -12,6 +12,7 @@ from urllib.parse import urlsplit
 
 TOKEN = "Bearer valid"
 FLOW_ID = "0b9d6c1e-5a43-4f0e-9d7a-3c2b1a098f7e"
+LOCKED_FLOW = f"/api/v1/flows/{FLOW_ID}"
 SCRIPT_PATH = "/assets/index-CpAth-6K.js"
 SCRIPT = b"".join(b"let v%d = %d;\n" % (n, n * n) for n in range(100_000))
 
@@ -36,6 +37,8 @@ class _Handler(BaseHTTPRequestHandler):
         time.sleep(node.delay_s + (node.lag_s if path == "/health" else 0))
         if path.startswith("/api/v1/run/"):
             node.model_answers.wait()
+        if path == LOCKED_FLOW:
+            node.row_is_free.wait()
         if path == "/health" and self.headers["x-forwarded-for"]:
             node.health_answers.wait()
         if path == "/api/v1/users/whoami":
@@ -140,6 +143,9 @@ class LangFlow(ThreadingHTTPServer):
         self.health_answers = threading.Event()
         """Clients' requests for /health wait while this is cleared."""
         self.health_answers.set()
+        self.row_is_free = threading.Event()
+        """Requests for LOCKED_FLOW wait while this is cleared."""
+        self.row_is_free.set()
 
     def __enter__(self):
         threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
@@ -148,6 +154,7 @@ class LangFlow(ThreadingHTTPServer):
     def __exit__(self, *_):
         self.model_answers.set()
         self.health_answers.set()
+        self.row_is_free.set()
         self.shutdown()
         self.server_close()
 

@@ -65,6 +65,7 @@ core.register_action("wait_while_held", { "http-req" }, function(txn)
             break
         end
         waiting[request] = true
+        txn:set_var("txn.held", true)
         core.msleep(STEP_MS)
     end
     waiting[request] = nil

@@ -77,7 +77,7 @@ def test_weighted_backend_persists_only_requests_that_need_stickiness() -> None:
     weighted, sticky = (sections()[name] for name in ("langflow_weighted", "langflow_sticky"))
     assert only(weighted, "cookie") == only(sticky, "cookie") != []
     assert only(weighted, "ignore-persist") == ["ignore-persist unless { var(txn.same_server) -m bool }"]  # fmt: skip
-    assert "http-request set-var(txn.same_server) bool(true) if wants_same_server" in sections()["edge"]  # fmt: skip
+    assert "acl wants_same_server var(txn.same_server) -m bool" in sections()["edge"]
 
 
 def test_node_header_selects_that_node_unless_it_is_drained() -> None:

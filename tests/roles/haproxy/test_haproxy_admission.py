@@ -5,6 +5,10 @@ from __future__ import annotations
 import time
 from concurrent.futures import ThreadPoolExecutor
 
+import httpx
+import pytest
+
+from tests.support.fake_langflow import LOCKED_FLOW
 from tests.support.real_haproxy import edge, until
 
 RUN = "/api/v1/run/some-flow"
@@ -94,6 +98,47 @@ def test_a_flood_of_health_requests_is_admitted_like_other_requests(tmp_path):
         until(lambda: in_flight() == [64, 6], "the requests beyond the bound take slots")
         found.langflow.health_answers.set()
         assert {request.result().status_code for request in waiting} == {200}
+
+
+def test_polling_a_background_run_takes_a_slot_but_its_event_stream_does_not(tmp_path):
+    with edge(tmp_path, **TOLERANT) as found:
+
+        def backend(path):
+            return found.line_of(found.client.get(path).headers["x-trace-id"])["backend"]
+
+        assert backend("/api/v2/workflows?job_id=1") == "langflow"
+        assert backend("/api/v2/workflows/1/events") == "langflow_sticky"
+
+
+def test_saves_of_one_flow_cannot_pile_up_even_if_their_clients_give_up(tmp_path):
+    with edge(tmp_path, **TOLERANT) as found:
+        found.langflow.row_is_free.clear()
+        for number in range(1, 7):
+            with pytest.raises(httpx.ReadTimeout):
+                found.client.patch(LOCKED_FLOW, json={}, timeout=httpx.Timeout(30, read=0.3))
+            until(lambda n=number: found.langflow.seen[LOCKED_FLOW] == n, "the save has arrived")
+
+        for method in ("PATCH", "PUT"):
+            shed = found.client.request(method, LOCKED_FLOW, json={})
+            assert (shed.status_code, shed.headers["retry-after"]) == (503, "5")
+        assert found.langflow.seen[LOCKED_FLOW] == 6
+        assert found.client.patch("/api/v1/flows/another", json={}).status_code == 200
+
+        found.langflow.row_is_free.set()
+        until(lambda: found.client.patch(LOCKED_FLOW, json={}).is_success, "saves are admitted")
+
+
+def test_saves_that_waited_for_a_switchover_are_all_admitted(tmp_path):
+    with edge(tmp_path, **TOLERANT) as found, ThreadPoolExecutor(10) as pool:
+        found.langflow.row_is_free.clear()
+        found.command.hold(30)
+        saves = [pool.submit(found.client.patch, LOCKED_FLOW, json={}) for _ in range(10)]
+        until(lambda: found.command.ask("show sess").count("fe=edge") >= 10, "the saves wait")
+        time.sleep(0.5)
+        found.command.hold(0)
+        until(lambda: found.langflow.seen[LOCKED_FLOW] == 10, "the saves have arrived")
+        found.langflow.row_is_free.set()
+        assert {save.result().status_code for save in saves} == {200}
 
 
 def test_admission_limit_is_capped_by_max_in_flight(tmp_path):
