@@ -5,11 +5,11 @@ from __future__ import annotations
 import json
 import os
 import runpy
-import subprocess
-import sys
 
 import pytest
 from langflow_ha import ROOT
+
+from tests.support.real_ansible import run_play
 
 pytestmark = pytest.mark.playbooks
 
@@ -57,10 +57,9 @@ FILES = {
     "outer.j2": "{% for local in [1, 2] %}{% include 'inner.j2' %}{% endfor %}",
     "inner.j2": "{{ local }}:{{ label }};",
 }
-# Runs the playbook, and logs each compilation and each wrapped variable, also in the workers.
+# Logs each compilation and each wrapped variable, also in the workers.
 COUNTING = """
-import sys
-from ansible.cli.playbook import main
+import ansible.cli.playbook
 from ansible._internal._templating import _jinja_bits as jinja, _lazy_containers as lazy
 
 def logged(function, log):
@@ -72,25 +71,15 @@ def logged(function, log):
 
 jinja.AnsibleEnvironment._parse = logged(jinja.AnsibleEnvironment._parse, "compiled")
 lazy._LazyValue.__init__ = logged(lazy._LazyValue.__init__, "wrapped")
-main()
 """
 
 
 class Run:
     def __init__(self, directory, before="", **environment):
-        for name, text in (FILES | {"play.yml": PLAY}).items():
+        for name, text in FILES.items():
             (directory / name).write_text(text)
         options = ["-i", "a,b", "-c", "local", "--forks", "1", "-e", f"output={directory}"]
-        done = subprocess.run(
-            [sys.executable, "-c", before + COUNTING, "play.yml", *options],
-            cwd=directory,
-            env={**os.environ, "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), **environment},
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            text=True,
-            check=False,
-        )
-        assert done.returncode == 0, done.stdout + done.stderr
+        run_play(directory, PLAY, *options, before=before + COUNTING, **environment)
         self.results = [json.loads((directory / f"{host}.json").read_text()) for host in "ab"]
         self.compilations_of_label = (directory / "compiled").read_text().count("later | default")
         self.wraps_of_unused = (directory / "wrapped").read_text().count(repr("never read"))

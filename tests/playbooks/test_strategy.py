@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import os
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
-from langflow_ha import ROOT
+
+from tests.support.real_ansible import run_play
 
 pytestmark = pytest.mark.playbooks
 
@@ -27,18 +25,7 @@ PLAY = """
 
 
 def run(tmp_path: Path, *options: str, before: str = "", **environment: str) -> str:
-    (tmp_path / "play.yml").write_text(PLAY)
-    program = f"{before}\nfrom ansible.cli.playbook import main\nmain()"
-    done = subprocess.run(
-        [sys.executable, "-c", program, tmp_path / "play.yml", *options],
-        env={**os.environ, "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), **environment},
-        stdin=subprocess.DEVNULL,
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    assert done.returncode == 0, done.stdout + done.stderr
-    return " ".join((done.stdout + done.stderr).split())
+    return " ".join(run_play(tmp_path, PLAY, *options, before=before, **environment).split())
 
 
 def test_mitogen_is_the_default(tmp_path):
