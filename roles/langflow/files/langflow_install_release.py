@@ -19,8 +19,12 @@ import shutil
 import subprocess
 import sys
 import tarfile
+import threading
+import time
 from pathlib import Path
 from typing import Any
+
+FLUSH_SECONDS = 0.5
 
 
 class BundleError(Exception):
@@ -144,6 +148,16 @@ def install(bundle: Path, release: Path, *, bundle_sha256: str, lock_sha256: str
     os.sync()
 
 
+def flush_steadily() -> None:
+    """Write dirty pages to disk until the process ends.
+
+    The kernel would otherwise write over a gigabyte at once, which stalls the node's daemons for seconds.
+    """
+    while True:
+        time.sleep(FLUSH_SECONDS)
+        os.sync()
+
+
 def main() -> int:
     """Parse the arguments, install the release and report any error."""
     parser = argparse.ArgumentParser(
@@ -155,6 +169,7 @@ def main() -> int:
     parser.add_argument("--release", type=Path, required=True)
     options = parser.parse_args()
     os.umask(0o022)
+    threading.Thread(target=flush_steadily, daemon=True).start()
     try:
         install(
             options.bundle,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import importlib.util
 import json
+import subprocess
 import sys
 import tarfile
 from pathlib import Path
@@ -84,6 +85,20 @@ def test_bytecode_is_made_on_the_node_only_when_the_bundle_has_none(
     installer.install(path, release, bundle_sha256=installer.sha256(path), lock_sha256="l")
     assert ("--compile-bytecode" in Path(f"{release}.called").read_text()) is not compiled
     assert [file.read_bytes() for file in release.rglob("*.pyc")] == [b"code"] * compiled
+
+
+def test_the_disk_is_flushed_while_the_wheels_are_installed(tmp_path: Path) -> None:
+    (tmp_path / "b").mkdir()
+    # This uv succeeds only after a flush.
+    (tmp_path / "b/uv").write_text(
+        f"#!/bin/sh\ntimeout 20 sh -c 'until [ -e {tmp_path}/flushed ]; do sleep 0.1; done'\n"
+    )
+    path = bundle(tmp_path, tmp_path / "b")
+    program = f"import os, runpy; os.sync = lambda: open('flushed', 'w').close(); runpy.run_path('{SCRIPT}', run_name='__main__')"
+    options = [f"--bundle={path}", f"--bundle-sha256={installer.sha256(path)}", "--lock-sha256=l"]
+    command = [sys.executable, "-c", program, *options, f"--release={tmp_path}/release"]
+    subprocess.run(command, cwd=tmp_path, check=True)
+    assert (tmp_path / "release/.complete").exists()
 
 
 def test_a_wrong_digest_touches_nothing(tmp_path: Path) -> None:
