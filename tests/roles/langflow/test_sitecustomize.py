@@ -11,15 +11,19 @@ import pytest
 from langflow_ha import ROOT
 
 
+def output_of(program: str, packages: Path) -> str:
+    """Run a program with the startup hook and the fake packages."""
+    environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{packages}"}
+    return subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
+
+
 def test_only_the_version_check_is_replaced(tmp_path: Path) -> None:
     (tmp_path / "langflow/utils").mkdir(parents=True)
     (tmp_path / "langflow/utils/version.py").write_text(
         "VERSION = '1.13.0'\ndef fetch_latest_version(name, *, include_prerelease): return 'asked'\n"
     )
     program = "from langflow.utils.version import *; print(VERSION, fetch_latest_version('a', include_prerelease=False))"
-    environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
-    printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
-    assert printed == "1.13.0 None\n"
+    assert output_of(program, tmp_path) == "1.13.0 None\n"
 
 
 def test_the_served_application_shares_health_checks(tmp_path: Path) -> None:
@@ -28,9 +32,7 @@ def test_the_served_application_shares_health_checks(tmp_path: Path) -> None:
         "class LangflowApplication:\n    def load(self): return 'application'\n"
     )
     program = "from langflow.server import *; print(type(LangflowApplication().load()).__name__)"
-    environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
-    printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
-    assert printed == "SharedHealthChecks\n"
+    assert output_of(program, tmp_path) == "SharedHealthChecks\n"
 
 
 def test_a_worker_serves_with_a_frozen_heap(tmp_path: Path) -> None:
@@ -41,9 +43,7 @@ def test_a_worker_serves_with_a_frozen_heap(tmp_path: Path) -> None:
         "    async def main_loop(self): print(any(o is self.loaded for o in gc.get_objects()))\n"
     )
     program = "import asyncio; from uvicorn.server import *; s = Server(); s.loaded = []; asyncio.run(s.main_loop())"
-    environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
-    printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
-    assert printed == "False\n"
+    assert output_of(program, tmp_path) == "False\n"
 
 
 def test_the_pool_for_knowledge_base_locks_tests_its_connections(tmp_path: Path) -> None:
@@ -53,9 +53,7 @@ def test_the_pool_for_knowledge_base_locks_tests_its_connections(tmp_path: Path)
         "create_async_engine = dict\ndef lock(): return create_async_engine(pool_size=20)\n"
     )
     program = "from langflow.services.knowledge_base_storage.runtime import *; print(lock())"
-    environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
-    printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
-    assert printed == "{'pool_pre_ping': True, 'pool_size': 20}\n"
+    assert output_of(program, tmp_path) == "{'pool_pre_ping': True, 'pool_size': 20}\n"
 
 
 @pytest.mark.parametrize(
@@ -216,6 +214,4 @@ def test_a_scrape_escapes_each_label_once(tmp_path: Path) -> None:
         "def generate(): return ''.join(map(_escape, 'abab'))\n"
     )
     program = "from prometheus_client.openmetrics.exposition import *; print(generate(), calls)"
-    environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
-    printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
-    assert printed == "ABAB ['a', 'b']\n"
+    assert output_of(program, tmp_path) == "ABAB ['a', 'b']\n"
