@@ -70,6 +70,8 @@ __langflow_environment_common:
   LANGFLOW_PROMETHEUS_PORT: "{{ langflow_metrics_port }}"
   # Health checks would be most of the requests in LangFlow's HTTP metrics and traces.
   OTEL_PYTHON_FASTAPI_EXCLUDED_URLS: "/health(_check)?$"
+  # On by default, and costs CPU time for each SQL statement even when no trace is sent.
+  LANGFLOW_OTEL_DB_SPANS: "{{ langflow_trace_database | bool | lower }}"
   DO_NOT_TRACK: "true"
   LANGFLOW_DO_NOT_TRACK: "true"
   LANGFLOW_MODELS_DEV_REFRESH: "false"
@@ -212,7 +214,6 @@ __langflow_environment_traces:
   # Requests follow the balancer's sampling decision. The ratio applies to traces that LangFlow starts itself.
   OTEL_TRACES_SAMPLER: "{{ 'parentbased_traceidratio' if langflow_trace_endpoint else 'always_off' }}"
   OTEL_TRACES_SAMPLER_ARG: "{{ langflow_trace_sample_ratio }}"
-  LANGFLOW_OTEL_DB_SPANS: "{{ langflow_trace_database | lower }}"
 
 # LangFlow derives the public key. Without a given key, each node would generate its own.
 __langflow_environment_tokens:

@@ -83,3 +83,8 @@ def test_the_timeouts_follow_the_longest_run():
     assert found["LANGFLOW_WORKER_TIMEOUT"] == "3600"
     assert found["LANGFLOW_REDIS_QUEUE_TTL"] == "2400"
     assert found["GUNICORN_CMD_ARGS"] == "--graceful-timeout=1800"
+
+
+def test_sql_statements_are_instrumented_only_on_request():
+    assert environment()["LANGFLOW_OTEL_DB_SPANS"] == "false"
+    assert environment(langflow_trace_database="yes")["LANGFLOW_OTEL_DB_SPANS"] == "true"
