@@ -6,6 +6,7 @@ Python imports this file automatically, because the unit has its directory in PY
 import gc
 import os
 import sys
+from abc import ABCMeta
 from collections.abc import Callable, Sequence
 from functools import cache, lru_cache, partial, wraps
 from importlib import import_module
@@ -184,6 +185,25 @@ def with_quick_scrapes(module: ModuleType) -> None:
             vars(module)[name] = lru_cache(maxsize=4096)(escape)
 
 
+def with_cached_base_classes(module: ModuleType) -> None:
+    """For each component of each run, LangFlow resolves the return types of all inherited methods again. It checks a result before using it."""
+    if not (resolve := vars(module).get("snapshot_trusted_class_method_returns")):
+        return
+    cached = lru_cache(maxsize=256)(lambda *bases: resolve(list(bases)))
+
+    def snapshot(bases: list[type]) -> Any:
+        # Another metaclass may change how classes are hashed and compared.
+        plain = all(type(base) in (type, ABCMeta) for base in bases)
+        return cached(*bases) if plain else resolve(bases)
+
+    vars(module)["snapshot_trusted_class_method_returns"] = snapshot
+
+
+def with_quick_service_lookup(module: ModuleType) -> None:
+    """Each lookup of a service builds a cache key by printing one large dictionary, which never changes."""
+    vars(module)["hash_dict"] = id
+
+
 class DeferredClass:
     """Stands in for a class whose module runs only when the class is used."""
 
@@ -211,6 +231,8 @@ ADJUSTMENTS = {
     "langflow.services.telemetry_writer.service": without_pool,
     "langflow.utils.version": without_version_check,
     "langflow.server": with_cheaper_requests,
+    "langflow.services.factory": with_quick_service_lookup,
+    "lfx.custom.annotation_validation": with_cached_base_classes,
     "uvicorn.server": with_frozen_heap,
     "prometheus_client.openmetrics.exposition": with_quick_scrapes,
 }

@@ -215,3 +215,30 @@ def test_a_scrape_escapes_each_label_once(tmp_path: Path) -> None:
     )
     program = "from prometheus_client.openmetrics.exposition import *; print(generate(), calls)"
     assert output_of(program, tmp_path) == "ABAB ['a', 'b']\n"
+
+
+def test_the_return_types_of_a_base_class_are_resolved_once(tmp_path: Path) -> None:
+    (tmp_path / "lfx/custom").mkdir(parents=True)
+    (tmp_path / "lfx/custom/annotation_validation.py").write_text(
+        "calls = []\n"
+        "def snapshot_trusted_class_method_returns(bases): calls.append(bases); return bases[0].__name__\n"
+    )
+    program = (
+        "from lfx.custom.annotation_validation import *\n"
+        "Unhashable = type('Meta', (type,), {'__hash__': None})('Unhashable', (), {})\n"
+        "bases = [int, str, int, Unhashable, Unhashable]\n"
+        "print(*(snapshot_trusted_class_method_returns([base]) for base in bases), len(calls))"
+    )
+    assert output_of(program, tmp_path) == "int str int Unhashable Unhashable 4\n"
+
+
+def test_a_service_lookup_does_not_print_the_services(tmp_path: Path) -> None:
+    (tmp_path / "langflow/services").mkdir(parents=True)
+    (tmp_path / "langflow/services/factory.py").write_text(
+        "hash_dict = str\ndef key(services): return f'auth_{hash_dict(services)}'\n"
+    )
+    program = (
+        "from langflow.services.factory import *; a, b = {'cache': 1}, {'cache': 2}\n"
+        "print(key(a) == key(a), key(a) == key(b), 'cache' in key(a))"
+    )
+    assert output_of(program, tmp_path) == "True False False\n"
