@@ -1,4 +1,7 @@
 ---
+# Mitogen compresses by default. The bundles are already compressed, and doing it again takes most of their transfer time.
+mitogen_ssh_compression: false
+
 # --- base ---
 base_apt_mirror: "{{ apt_mirror | default('') }}"
 base_apt_security_mirror: "{{ apt_security_mirror | default('') }}"
