@@ -135,8 +135,9 @@ def install(bundle: Path, release: Path, *, bundle_sha256: str, lock_sha256: str
     )  # fmt: skip
     if bytecode.is_file():
         (packages,) = venv.glob("lib/python3*/site-packages")
-        with tarfile.open(bytecode) as tar:
-            unpack(tar, packages)
+        # Python's tarfile takes several times as long for these 40,000 files.
+        options = ["--extract", "--no-same-owner", "--no-same-permissions", "--touch"]
+        run(["tar", *options, f"--file={bytecode}", f"--directory={packages}"], environment)
     run([str(uv), "pip", "check", "--python", str(venv / "bin/python")], environment)
     shutil.rmtree(staging)
     # After a power loss, the marker must not exist without the files. Only its existence is read.
@@ -167,9 +168,16 @@ def main() -> int:
     parser.add_argument("--bundle-sha256", required=True)
     parser.add_argument("--lock-sha256", required=True)
     parser.add_argument("--release", type=Path, required=True)
+    parser.add_argument(
+        "--flush",
+        action=argparse.BooleanOptionalAction,
+        default=True,
+        help="write to disk steadily, which takes longer but keeps a serving node responsive",
+    )
     options = parser.parse_args()
     os.umask(0o022)
-    threading.Thread(target=flush_steadily, daemon=True).start()
+    if options.flush:
+        threading.Thread(target=flush_steadily, daemon=True).start()
     try:
         install(
             options.bundle,

@@ -87,18 +87,30 @@ def test_bytecode_is_made_on_the_node_only_when_the_bundle_has_none(
     assert [file.read_bytes() for file in release.rglob("*.pyc")] == [b"code"] * compiled
 
 
+def arguments(tmp_path: Path) -> list[str]:
+    """The command line that installs the directory `b` as a bundle."""
+    path = bundle(tmp_path, tmp_path / "b")
+    digests = [f"--bundle-sha256={installer.sha256(path)}", "--lock-sha256=l"]
+    return [f"--bundle={path}", *digests, f"--release={tmp_path}/release"]
+
+
 def test_the_disk_is_flushed_while_the_wheels_are_installed(tmp_path: Path) -> None:
     (tmp_path / "b").mkdir()
     # This uv succeeds only after a flush.
     (tmp_path / "b/uv").write_text(
         f"#!/bin/sh\ntimeout 20 sh -c 'until [ -e {tmp_path}/flushed ]; do sleep 0.1; done'\n"
     )
-    path = bundle(tmp_path, tmp_path / "b")
     program = f"import os, runpy; os.sync = lambda: open('flushed', 'w').close(); runpy.run_path('{SCRIPT}', run_name='__main__')"
-    options = [f"--bundle={path}", f"--bundle-sha256={installer.sha256(path)}", "--lock-sha256=l"]
-    command = [sys.executable, "-c", program, *options, f"--release={tmp_path}/release"]
-    subprocess.run(command, cwd=tmp_path, check=True)
+    subprocess.run([sys.executable, "-c", program, *arguments(tmp_path)], cwd=tmp_path, check=True)
     assert (tmp_path / "release/.complete").exists()
+
+
+def test_without_flush_the_disk_is_synced_only_around_the_marker(tmp_path: Path) -> None:
+    (tmp_path / "b").mkdir()
+    (tmp_path / "b/uv").write_text(f"#!/bin/sh\nsleep {installer.FLUSH_SECONDS}\n")
+    program = f"import os, runpy; os.sync = lambda: print('sync'); runpy.run_path('{SCRIPT}', run_name='__main__')"
+    command = [sys.executable, "-c", program, *arguments(tmp_path), "--no-flush"]
+    assert subprocess.check_output(command, text=True) == "sync\nsync\n"
 
 
 def test_a_wrong_digest_touches_nothing(tmp_path: Path) -> None:
