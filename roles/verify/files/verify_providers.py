@@ -3,6 +3,7 @@
 Runs with LangFlow's interpreter. Exit code 1, and one line per class, when any cannot be imported.
 """
 
+import gc
 import sys
 from importlib import import_module
 
@@ -27,6 +28,8 @@ CLASSES = {
 
 def main() -> int:
     """Try every class and print those that fail."""
+    # The imports create millions of objects and next to no garbage.
+    gc.disable()
     registry = import_module("lfx.base.models.unified_models")
     failed = False
     for getter, names in CLASSES.items():
