@@ -24,6 +24,7 @@ class _Handler(BaseHTTPRequestHandler):
         node, path = self.server, urlsplit(self.path).path
         node.seen[path] += 1
         if path == "/primary":
+            time.sleep(node.role_delay_s)
             role = "primary" if node.primary and not node.in_recovery else "replica"
             status = {"role": role, "tags": {"role": "replica"}}
             return self._answer(200 if node.primary else 503, json.dumps(status).encode())
@@ -125,6 +126,8 @@ class LangFlow(ThreadingHTTPServer):
     primary = True
     in_recovery = False
     """Patroni has the leader key, but has not promoted PostgreSQL yet."""
+    role_delay_s = 0.0
+    """Patroni answers late while it demotes PostgreSQL."""
     delay_s = 0.0
     lag_s = 0.0
     """Further delay of /health, by which the edge measures the event loop's lag."""

@@ -19,9 +19,9 @@ ROLE = ROOT / "roles/backend_proxy"
 
 
 @contextmanager
-def proxy(directory, wait_seconds, pooler_port=0):
+def proxy(directory, wait_seconds, pooler_port=0, port=0, **settings):
     """The fake on 127.0.0.2 is both Patroni and the database behind the proxy."""
-    port, probe_port, stats_port = free_port(), free_port(), free_port()
+    port, probe_port, stats_port = port or free_port(), free_port(), free_port()
     values = yaml.safe_load((ROLE / "defaults/main.yml").read_text()) | {
         "ansible_managed": "managed",
         "backend_proxy_address": "127.0.0.3",
@@ -34,6 +34,7 @@ def proxy(directory, wait_seconds, pooler_port=0):
         "backend_proxy_database_wait_seconds": wait_seconds,
         "backend_proxy_check_interval_ms": 200,
         "backend_proxy_check_fast_interval_ms": 50,
+        **settings,
     }
     template = (ROLE / "templates/haproxy.cfg.j2").read_text()
     text = (
@@ -41,7 +42,7 @@ def proxy(directory, wait_seconds, pooler_port=0):
         .from_string(template)
         .render(values)
     )
-    text = re.sub(r" check-ssl .*| verifyhost n1", "", text)
+    text = re.sub(r" check-ssl .*| verifyhost n.", "", text)
     text = text.replace("/run/backend-proxy", str(directory))
     text = text.replace("/etc/backend-proxy", str(ROLE / "files"))
     with LangFlow("n1", ("127.0.0.2", port)) as database, running(directory, text):
@@ -52,6 +53,13 @@ def proxy(directory, wait_seconds, pooler_port=0):
             lambda: client.get(url).status_code == 503, "the proxy tells that there is no primary"
         )
         yield database, port, probe_port
+
+
+def command(directory, line):
+    with socket.socket(socket.AF_UNIX) as admin:
+        admin.connect(str(directory / "admin.sock"))
+        admin.sendall(f"{line}\n".encode())
+        assert admin.recv(100) == b"\n"
 
 
 def closed_without_answer(port):
@@ -83,6 +91,52 @@ def test_a_new_leader_gets_no_connection_until_it_is_promoted(tmp_path):
         assert not database.seen["/query"]
         database.in_recovery = False
         assert b" 200 " in link.recv(100)
+
+
+@contextmanager
+def two_members(directory):
+    """Yields the primary, a standby and the port. A check that gets no answer does not time out."""
+    port = free_port()
+    members = [{"name": "n1", "address": "127.0.0.2"}, {"name": "n2", "address": "127.0.0.4"}]
+    settings = {
+        "backend_proxy_postgresql_members": members,
+        "backend_proxy_check_timeout_ms": 30_000,
+    }
+    with LangFlow("n2", ("127.0.0.4", port)) as standby:
+        standby.primary = False
+        with proxy(directory, 60, port=port, **settings) as (primary, _, _):
+            promote(primary)
+            yield primary, standby, port
+
+
+def promote(member):
+    member.primary = True
+    checks = member.seen["/primary"]
+    until(lambda: member.seen["/primary"] > checks + 1, "the member has passed a check")
+
+
+def test_a_connection_waits_while_two_members_claim_to_be_the_primary(tmp_path):
+    with two_members(tmp_path) as (old, new, port):
+        promote(new)
+        with socket.create_connection(("127.0.0.1", port), timeout=0.5) as link:
+            link.sendall(b"GET /query HTTP/1.0\r\n\r\n")
+            with pytest.raises(TimeoutError):
+                link.recv(1)
+            old.primary = False
+            link.settimeout(20)
+            assert b" 200 " in link.recv(100)
+    assert (old.seen["/query"], new.seen["/query"]) == (0, 1)
+
+
+def test_a_member_that_is_still_up_after_a_failed_check_gets_no_connection(tmp_path):
+    with two_members(tmp_path) as (primary, demoted, port):
+        demoted.role_delay_s = 60
+        checks = primary.seen["/primary"]
+        until(lambda: primary.seen["/primary"] > checks + 2, "the other member's check hangs")
+        command(tmp_path, "set server postgresql/n2 health up")
+        for _ in range(4):
+            httpx.get(f"http://127.0.0.1:{port}/query", trust_env=False, timeout=20)
+    assert (primary.seen["/query"], demoted.seen["/query"]) == (4, 0)
 
 
 def test_pgbouncer_route_follows_the_primary(tmp_path):
