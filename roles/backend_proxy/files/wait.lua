@@ -10,46 +10,43 @@ local function now()
     return time.sec + time.usec / 1e6
 end
 
--- An old primary stays "up" until three checks have failed, and by then it may run again as a read-only standby. So while several
--- servers are up, wait until only one has passed its last check, and mark the others down.
-local function primary(txn)
-    local up, passed = {}, {}
-    for name, server in pairs(core.backends.postgresql.servers) do
-        if txn.f:srv_is_up("postgresql/" .. name) ~= 0 then
-            table.insert(up, server)
-        end
-    end
-    if #up < 2 then
-        return up[1]
-    end
-    for _, server in ipairs(up) do
-        if (server:get_stats().check_status or ""):find("L7OK") then
-            table.insert(passed, server)
-        end
-    end
-    if #passed ~= 1 then
-        return nil
-    end
-    for _, server in ipairs(up) do
-        if server ~= passed[1] then
-            server:check_force_down()
-        end
-    end
-    return passed[1]
-end
-
--- A primary that lost power stays "up" for some seconds. A client that HAProxy is connecting to it at that moment would be cut
--- off, hence the probe.
-local function primary_accepts(txn)
-    local server = primary(txn)
-    if not server then
-        return false
-    end
+-- A primary that lost power stays "up" for some seconds, until its checks have failed. A client that HAProxy is
+-- connecting to it at that moment would be cut off, hence the probe.
+local function accepts(server)
     local socket = core.tcp()
     socket:settimeout(PROBE_SECONDS)
     local connected = socket:connect(server:get_addr())
     socket:close()
     return connected
+end
+
+local function passed_last_check(server)
+    return (server:get_stats().check_status or ""):find("L7OK")
+end
+
+-- After a switchover the old primary is still "up" too, and soon runs again as a read-only standby. So connections pass only when
+-- exactly one server can be the primary, and the others are marked down.
+local function primary_accepts(txn)
+    local up, candidates = {}, {}
+    for name, server in pairs(core.backends.postgresql.servers) do
+        if txn.f:srv_is_up("postgresql/" .. name) ~= 0 then
+            table.insert(up, server)
+        end
+    end
+    for _, server in ipairs(up) do
+        if (#up == 1 or passed_last_check(server)) and accepts(server) then
+            table.insert(candidates, server)
+        end
+    end
+    if #candidates ~= 1 then
+        return false
+    end
+    for _, server in ipairs(up) do
+        if server ~= candidates[1] then
+            server:check_force_down()
+        end
+    end
+    return true
 end
 
 core.register_action("wait_for_primary", { "tcp-req" }, function(txn)

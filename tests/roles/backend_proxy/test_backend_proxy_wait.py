@@ -94,11 +94,11 @@ def test_a_new_leader_gets_no_connection_until_it_is_promoted(tmp_path):
 
 
 @contextmanager
-def two_members(directory):
+def two_members(directory, **settings):
     """Yields the primary, a standby and the port. A check that gets no answer does not time out."""
     port = free_port()
     members = [{"name": "n1", "address": "127.0.0.2"}, {"name": "n2", "address": "127.0.0.4"}]
-    settings = {
+    settings |= {
         "backend_proxy_postgresql_members": members,
         "backend_proxy_check_timeout_ms": 30_000,
     }
@@ -137,6 +137,17 @@ def test_a_member_that_is_still_up_after_a_failed_check_gets_no_connection(tmp_p
         for _ in range(4):
             httpx.get(f"http://127.0.0.1:{port}/query", trust_env=False, timeout=20)
     assert (primary.seen["/query"], demoted.seen["/query"]) == (4, 0)
+
+
+def test_a_stopped_primary_is_dropped_before_its_check_fails(tmp_path):
+    port = free_port()
+    with (
+        LangFlow("n2", ("127.0.0.4", port)) as database,
+        two_members(tmp_path, backend_proxy_postgresql_port=port) as (_, new, _),
+    ):
+        promote(new)
+        httpx.get(f"http://127.0.0.1:{port}/query", trust_env=False, timeout=20)
+    assert database.seen["/query"] == 1
 
 
 def test_pgbouncer_route_follows_the_primary(tmp_path):
