@@ -62,6 +62,18 @@ def command(directory, line):
         assert admin.recv(100) == b"\n"
 
 
+@contextmanager
+def waiting_query(port):
+    """Send a query that must wait at first, and must be answered after the block."""
+    with socket.create_connection(("127.0.0.1", port), timeout=0.5) as link:
+        link.sendall(b"GET /query HTTP/1.0\r\n\r\n")
+        with pytest.raises(TimeoutError):
+            link.recv(1)
+        yield
+        link.settimeout(20)
+        assert b" 200 " in link.recv(100)
+
+
 def closed_without_answer(port):
     with socket.create_connection(("127.0.0.1", port), timeout=20) as link:
         return link.recv(1) == b""
@@ -70,13 +82,8 @@ def closed_without_answer(port):
 def test_a_connection_waits_for_the_next_primary_but_a_health_check_does_not(tmp_path):
     with proxy(tmp_path, 60) as (database, port, probe_port):
         assert closed_without_answer(probe_port)
-        with socket.create_connection(("127.0.0.1", port), timeout=0.5) as link:
-            link.sendall(b"GET /query HTTP/1.0\r\n\r\n")
-            with pytest.raises(TimeoutError):
-                link.recv(1)
+        with waiting_query(port):
             database.primary = True
-            link.settimeout(20)
-            assert b" 200 " in link.recv(100)
 
 
 def test_a_new_leader_gets_no_connection_until_it_is_promoted(tmp_path):
@@ -118,13 +125,8 @@ def promote(member):
 def test_a_connection_waits_while_two_members_claim_to_be_the_primary(tmp_path):
     with two_members(tmp_path) as (old, new, port):
         promote(new)
-        with socket.create_connection(("127.0.0.1", port), timeout=0.5) as link:
-            link.sendall(b"GET /query HTTP/1.0\r\n\r\n")
-            with pytest.raises(TimeoutError):
-                link.recv(1)
+        with waiting_query(port):
             old.primary = False
-            link.settimeout(20)
-            assert b" 200 " in link.recv(100)
     assert (old.seen["/query"], new.seen["/query"]) == (0, 1)
 
 
