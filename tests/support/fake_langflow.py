@@ -26,7 +26,9 @@ class _Handler(BaseHTTPRequestHandler):
         if path == "/primary":
             time.sleep(node.role_delay_s)
             role = "primary" if node.primary and not node.in_recovery else "replica"
-            status = {"role": role, "tags": {"role": "replica"}}
+            # Patroni reports the start time only if PostgreSQL has answered its query.
+            started = {"postmaster_start_time": "2026-01-01"} if node.takes_queries else {}
+            status = {"state": node.state, **started, "role": role, "tags": {"role": "replica"}}
             return self._answer(200 if node.primary else 503, json.dumps(status).encode())
         if not node.alive:
             return self._answer(503)
@@ -126,6 +128,8 @@ class LangFlow(ThreadingHTTPServer):
     primary = True
     in_recovery = False
     """Patroni has the leader key, but has not promoted PostgreSQL yet."""
+    state = "running"
+    takes_queries = True
     role_delay_s = 0.0
     """Patroni answers late while it demotes PostgreSQL."""
     delay_s = 0.0

@@ -20,8 +20,10 @@ local function accepts(server)
     return connected
 end
 
-local function passed_last_check(server)
-    return (server:get_stats().check_status or ""):find("L7OK")
+-- A late answer to the last check does not count against the only server that is up. An answer that rejects it does.
+local function may_be_primary(server, alone)
+    local status = server:get_stats().check_status or ""
+    return status:find("L7OK") or alone and not (status:find("L7STS") or status:find("L7RSP"))
 end
 
 -- After a switchover the old primary is still "up" too, and soon runs again as a read-only standby. So connections pass only when
@@ -34,7 +36,7 @@ local function primary_accepts(txn)
         end
     end
     for _, server in ipairs(up) do
-        if (#up == 1 or passed_last_check(server)) and accepts(server) then
+        if may_be_primary(server, #up == 1) and accepts(server) then
             table.insert(candidates, server)
         end
     end

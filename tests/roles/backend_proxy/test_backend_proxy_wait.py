@@ -100,6 +100,32 @@ def test_a_new_leader_gets_no_connection_until_it_is_promoted(tmp_path):
         assert b" 200 " in link.recv(100)
 
 
+@pytest.mark.parametrize("state", ["stopping", "starting", "restarting"])
+def test_a_connection_waits_while_the_leaders_database_refuses_logins(tmp_path, state):
+    with proxy(tmp_path, 60) as (database, port, _):
+        database.state, database.takes_queries = state, False
+        promote(database)
+        with waiting_query(port):
+            database.takes_queries = True
+
+
+def test_a_leader_that_is_too_busy_for_patronis_query_keeps_its_clients(tmp_path):
+    with proxy(tmp_path, 60) as (database, port, _):
+        database.state, database.takes_queries = "unknown", False
+        promote(database)
+        assert httpx.get(f"http://127.0.0.1:{port}/query", trust_env=False, timeout=20).is_success
+
+
+def test_a_connection_waits_from_the_first_check_that_patroni_refuses(tmp_path):
+    with proxy(tmp_path, 60, backend_proxy_check_fast_interval_ms=2000) as (database, port, _):
+        promote(database)
+        database.primary = False
+        checks = database.seen["/primary"]
+        until(lambda: database.seen["/primary"] > checks + 1, "the leader has failed a check")
+        with waiting_query(port):
+            database.primary = True
+
+
 @contextmanager
 def two_members(directory, **settings):
     """Yields the primary, a standby and the port. A check that gets no answer does not time out."""
