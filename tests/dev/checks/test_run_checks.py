@@ -85,11 +85,12 @@ def test_lab_checks_run_in_parallel_with_checks_that_need_no_lab(
     assert out.index("=== unit tests") < out.index("=== bundle of LangFlow") < out.index("=== molecule cluster") < out.index("=== yamllint")  # fmt: skip
 
 
-def test_both_bundles_are_built_at_once_and_before_the_lab(checks: Checks, tmp_path: Path) -> None:
-    # Each build waits for the other, so it times out unless both run in parallel.
-    both = "; ".join(wait_until(tmp_path / part) for part in ("minio", "langflow"))
+def test_bundles_are_built_beside_the_unit_tests_and_before_the_lab(checks, tmp_path):
+    # Each waits for the others, so it times out unless all run in parallel.
+    others = "; ".join(wait_until(tmp_path / part) for part in ("minio", "langflow", "unit"))
+    checks.stub("pytest", f"touch {tmp_path}/unit; {others}")
     checks.stub(
-        "langflow-ha", f"touch {tmp_path}/$4; {both}; sleep 0.2; echo built >>{checks.calls}"
+        "langflow-ha", f"touch {tmp_path}/$4; {others}; sleep 0.2; echo built >>{checks.calls}"
     )
     code, out = checks.run()
     assert code == 0, out
@@ -145,11 +146,18 @@ def test_a_killed_lane_fails_the_run(checks: Checks) -> None:
     assert code == 1 and "ended early, with 137" in out, out
 
 
-def test_sigint_stops_both_lanes(checks: Checks) -> None:
-    checks.stub("mypy", "exec sleep 600")
-    checks.stub("langflow-ha", "exec sleep 600")
+@pytest.mark.parametrize(
+    ("tools", "calls"),
+    [
+        (("pytest", "langflow-ha"), ("pytest", "--only minio", "--only langflow")),
+        (("mypy", "molecule"), ("mypy", "molecule")),
+    ],
+)
+def test_sigint_stops_both_lanes(checks, tools, calls):
+    for tool in tools:
+        checks.stub(tool, "exec sleep 600")
     running = checks.start()
-    for call in ("mypy", "--only minio", "--only langflow"):
+    for call in calls:
         checks.wait_for(call)
     os.killpg(running.pid, signal.SIGINT)
     # Every child holds the pipe, so it closes when the last one exits.
