@@ -1,9 +1,8 @@
 ---
-# Day-two operations under load, which clients must not notice: settings, certificates, secrets, maintenance, switchovers, packages,
-# flows and nodes. The client impact is written to .lab/molecule-daytwo-noticed.md, as a table for docs/benchmarks.md.
-# Takes about 90 minutes on two idle cores, so not part of `make test`: `make molecule S=daytwo`.
+# Routine operations under load, which clients must not notice: certificates, maintenance, switchovers, packages and flows.
 # Select operations by a regular expression on their names: `OPERATIONS='flows|switchover' make molecule S=daytwo`.
-# The flow operations build on each other, and the node removal needs the addition before it: `OPERATIONS='one more|that node'`.
+# The flow operations build on each other.
+# The client impact is written to .lab/molecule-daytwo-noticed.md. Not part of `make test`: `make molecule S=daytwo`.
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.27.0/24

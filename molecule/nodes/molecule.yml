@@ -1,0 +1,16 @@
+---
+# A node is added, removed and replaced under load, which clients must not notice.
+# The client impact is written to .lab/molecule-nodes-noticed.md. Not part of `make test`: `make molecule S=nodes`.
+ansible:
+  env:
+    LAB_OPTIONS: --topology standard --subnet 198.18.38.0/24
+scenario:
+  name: nodes
+  test_sequence:
+    - destroy
+    - create
+    - converge
+    - side_effect ../shared/operate.yml
+    - side_effect ../shared/check_running.yml
+    - verify
+    - destroy
