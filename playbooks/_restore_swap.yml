@@ -52,7 +52,7 @@
     - name: Bootstrap the Patroni cluster
       ansible.builtin.include_role:
         name: restore
-        tasks_from: found
+        tasks_from: bootstrap
 
 # Sets the inventory's passwords, which may differ from those in the backup.
 - name: Update the PostgreSQL roles and databases

@@ -23,7 +23,7 @@
     - name: Switch to the previous LangFlow release
       ansible.builtin.include_role:
         name: langflow
-        tasks_from: "{{ __upgrade_back_by | default('go_back') }}"
+        tasks_from: "{{ __upgrade_back_by | default('rollback') }}"
       vars:
         langflow_former_release: "{{ __upgrade_back_to }}"
 

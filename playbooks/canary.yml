@@ -58,7 +58,7 @@
         - name: Write a database restore point
           ansible.builtin.include_role:
             name: upgrade
-            tasks_from: point
+            tasks_from: restore_point
       rescue: &remember
         - name: Record the upgrade failure
           ansible.builtin.include_role:
@@ -149,7 +149,7 @@
     - name: Report why the canary failed
       ansible.builtin.include_role:
         name: upgrade
-        tasks_from: tell
+        tasks_from: report
       vars:
         upgrade_failed_nodes: "{{ groups['upgrade_failed'] }}"
         upgrade_left_out: "{{ groups['upgrade_left_out'] | default([]) }}"
@@ -158,7 +158,7 @@
     - name: Report the next steps for the canary
       ansible.builtin.include_role:
         name: canary
-        tasks_from: tell
+        tasks_from: report
       vars:
         canary_version: "{{ upgrade_version }}"
         canary_former_version: >-

@@ -137,7 +137,7 @@
     - name: Report the result of the removal
       ansible.builtin.include_role:
         name: removal
-        tasks_from: tell
+        tasks_from: report
 
 - name: Name the next step for the other site
   ansible.builtin.import_playbook: _tell_other_site.yml

@@ -50,4 +50,4 @@
     - name: Report the result of the replacement
       ansible.builtin.include_role:
         name: replacement
-        tasks_from: tell
+        tasks_from: report

@@ -433,6 +433,6 @@
     - name: Write the deployment duration metric
       ansible.builtin.include_role:
         name: node_exporter
-        tasks_from: timed
+        tasks_from: duration
       vars:
         node_exporter_run_began: "{{ __run_began }}"

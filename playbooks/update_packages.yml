@@ -131,7 +131,7 @@
     - name: Report the updates that need a reboot
       ansible.builtin.include_role:
         name: update_packages
-        tasks_from: tell
+        tasks_from: report
 
 - name: Name the next step for the other site
   ansible.builtin.import_playbook: _tell_other_site.yml

@@ -110,7 +110,7 @@
         - name: Write a database restore point
           ansible.builtin.include_role:
             name: upgrade
-            tasks_from: point
+            tasks_from: restore_point
       rescue: *remember
 
 - name: "5. Migrate the database on one node"
@@ -238,7 +238,7 @@
     - name: Report the result of the upgrade
       ansible.builtin.include_role:
         name: upgrade
-        tasks_from: tell
+        tasks_from: report
       vars:
         upgrade_failed_nodes: "{{ groups['upgrade_failed'] | default(__upgrade_lost) }}"
         upgrade_left_out: "{{ groups['upgrade_left_out'] | default([]) }}"

@@ -100,7 +100,7 @@
     - name: Report the result of the rollback
       ansible.builtin.include_role:
         name: upgrade
-        tasks_from: tell
+        tasks_from: report
       vars:
         upgrade_failed_nodes: "{{ groups['upgrade_failed'] | default([]) }}"
         upgrade_left_out: "{{ groups['upgrade_left_out'] | default([]) }}"

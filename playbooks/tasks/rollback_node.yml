@@ -8,7 +8,7 @@
 - name: Switch to the previous LangFlow release
   ansible.builtin.include_role:
     name: langflow
-    tasks_from: go_back
+    tasks_from: rollback
   vars:
     langflow_former_release: "{{ __upgrade_back_to }}"
 

@@ -1,5 +1,5 @@
 ---
-# Parameters: silenced (a key of __silences), silence ("silence" or "lift"). One reachable Alertmanager is told, and it informs the others.
+# Parameters: silenced (a key of __silences), silence ("silence" or "lift"). The request goes to one reachable Alertmanager, which informs the others.
 # No run_once: it would treat an unreachable Alertmanager as the loss of every host in the play, even with ignore_unreachable.
 # Do not use in a play with `connection: local`: tasks delegated to a node would run on the controller.
 - name: Create or lift the Alertmanager silence

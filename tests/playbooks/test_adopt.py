@@ -81,7 +81,7 @@ def test_a_copy_that_would_fill_a_disk_is_not_fetched(
         },
         "tasks": [
             {
-                "ansible.builtin.import_tasks": str(role / "tasks/room.yml"),
+                "ansible.builtin.import_tasks": str(role / "tasks/disk_space.yml"),
                 "vars": {"__adopt_work": str(tmp_path)},
             }
         ],

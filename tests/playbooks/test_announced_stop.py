@@ -26,7 +26,7 @@ def test_offline_upgrade_stays_drained_and_rolls_back_if_a_node_fails_verificati
             *("langflow configure", "langflow start", "verify flow"),
             # Undrain before the restore, which may fail after it has started LangFlow.
             *("langflow stop", "haproxy undrain n1", "haproxy undrain n2"),
-            *("langflow go_back", "langflow start"),
+            *("langflow rollback", "langflow start"),
             "verify main",
         ]
     # The silence is short, so an outage pages soon even if the controller dies during the upgrade.
@@ -36,7 +36,7 @@ def test_offline_upgrade_stays_drained_and_rolls_back_if_a_node_fails_verificati
     }
     lines = (world.path / "log").read_text().splitlines()
     lifted = next(i for i, line in enumerate(lines) if line.endswith(" stop for an upgrade"))
-    assert max(lines.index(f"{node} langflow go_back") for node in NODES) < lifted
+    assert max(lines.index(f"{node} langflow rollback") for node in NODES) < lifted
     assert lifted < min(lines.index(f"{node} verify main") for node in NODES)
 
 
@@ -49,7 +49,7 @@ def test_failed_offline_upgrade_keeps_the_new_version_if_an_earlier_run_migrated
     out = world.run("upgrade.yml", "-e", "upgrade_way=stop")
     assert world.code != 0 and "An earlier run migrated the database" in out, out
     assert world.versions() == [NEW, NEW]
-    assert "restore main" not in " ".join(world.log) and "go_back" not in " ".join(world.log)
+    assert "restore main" not in " ".join(world.log) and "rollback" not in " ".join(world.log)
     assert world.calls("n1", "langflow", "haproxy")[-3:] == [
         "langflow start",
         "haproxy undrain n1",
@@ -65,7 +65,7 @@ def test_losing_a_node_after_the_migration_does_not_restore_the_database(world: 
     out = world.run("upgrade.yml")
     assert world.code != 0 and f"{NEW} is not on every node. n2: became unreachable" in out, out
     assert world.versions() == [NEW, NEW]
-    assert "restore main" not in " ".join(world.log) and "go_back" not in " ".join(world.log)
+    assert "restore main" not in " ".join(world.log) and "rollback" not in " ".join(world.log)
     assert world.calls("n1", "haproxy")[-2:] == ["haproxy undrain n1", "haproxy undrain n2"]
 
 
@@ -74,5 +74,5 @@ def test_migration_is_skipped_if_an_unreachable_langflow_may_still_run(world: Wo
     out = world.run("upgrade.yml")
     assert world.code != 0 and "n2 became unreachable before its LangFlow was stopped" in out, out
     assert world.versions() == [OLD, OLD] and (world.path / "schema").read_text() == "old"
-    assert world.calls("n1", "langflow")[-2:] == ["langflow go_back", "langflow start"]
+    assert world.calls("n1", "langflow")[-2:] == ["langflow rollback", "langflow start"]
     assert "restore main" not in " ".join(world.log)

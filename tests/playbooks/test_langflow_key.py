@@ -97,12 +97,12 @@ def test_inspection_reports_the_key_in_use_and_changes_nothing(
     (place / "database").write_text(has)
     code, answer, _ = run(place, "look")
     assert (code, answer["key"]) == (0, key)
-    assert answer["said"] == ("" if key else "Warning: cannot open x with ***")
+    assert answer["messages"] == ("" if key else "Warning: cannot open x with ***")
     assert (place / "database").read_text() == has
 
 
 def test_a_change_leaves_no_trace_of_the_keys(place: Path) -> None:
-    assert run(place, "change")[:2] == (0, {"key": "wanted", "said": ""})
+    assert run(place, "change")[:2] == (0, {"key": "wanted", "messages": ""})
     assert (place / "database").read_text() == NEW_KEY
     directory, command_line, password = (place / "seen").read_text().split(" ")
     assert not Path(directory).exists()
@@ -111,7 +111,7 @@ def test_a_change_leaves_no_trace_of_the_keys(place: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("harm", "key", "said"),
+    ("harm", "key", "messages"),
     [
         ("jobs", "former", "Error: jobs must finish"),
         ("before commit", "former", "ConnectionError: lost"),
@@ -119,9 +119,9 @@ def test_a_change_leaves_no_trace_of_the_keys(place: Path) -> None:
     ],
 )
 def test_failed_key_change_reports_which_key_the_database_has(
-    place: Path, harm: str, key: str, said: str
+    place: Path, harm: str, key: str, messages: str
 ) -> None:
-    assert run(place, "change", harm)[:2] == (0, {"key": key, "said": said})
+    assert run(place, "change", harm)[:2] == (0, {"key": key, "messages": messages})
     assert (place / "database").read_text() == {"former": OLD_KEY, "wanted": NEW_KEY}[key]
 
 
@@ -131,13 +131,13 @@ def test_failed_key_change_reports_which_key_the_database_has(
 def test_wrapper_fails_without_a_result_if_the_database_is_unreachable(
     place: Path, verb: str, harm: str
 ) -> None:
-    code, answer, said = run(place, verb, harm)
+    code, answer, messages = run(place, verb, harm)
     assert (code, answer) == (1, {})
-    assert "ConnectionError: no database" in said
+    assert "ConnectionError: no database" in messages
 
 
 def test_inspection_reports_an_error_while_jobs_are_pending(place: Path) -> None:
-    assert run(place, "look", "jobs")[:2] == (0, {"key": "", "said": "Error: jobs must finish"})
+    assert run(place, "look", "jobs")[:2] == (0, {"key": "", "messages": "Error: jobs must finish"})
 
 
 REAL = ("langflow_key", "rotate_secrets")
@@ -214,16 +214,16 @@ def test_rotation_interrupted_after_the_commit_is_resumed(site: Site) -> None:
 
 @pytest.mark.playbooks
 @pytest.mark.parametrize(
-    ("harm", "stop", "said"),
+    ("harm", "stop", "messages"),
     [("jobs", [], "jobs must finish"), ("before commit", ["langflow stop"], "lost")],
 )
 def test_langflow_starts_with_the_previous_key_if_the_change_fails(
-    site: Site, harm: str, stop: list[str], said: str
+    site: Site, harm: str, stop: list[str], messages: str
 ) -> None:
     (site.path / "harm").write_text(harm)
     out = site.rotate()
     assert site.code != 0
-    assert "keeps using the previous key" in out and said in out
+    assert "keeps using the previous key" in out and messages in out
     for node in NODES:
         assert site.calls(node) == [*PRECHECKS, *stop, "langflow start"]
 

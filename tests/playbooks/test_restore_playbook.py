@@ -136,7 +136,7 @@ def test_retried_restore_applies_the_live_or_else_the_saved_patroni_config(
         (tmp_path / name).chmod(0o755)
     (tmp_path / "kept").write_text(kept)
     (tmp_path / "shown").write_text(shown)
-    steps = [{"include_role": {"name": "restore", "tasks_from": t}} for t in ("stage", "found")]
+    steps = [{"include_role": {"name": "restore", "tasks_from": t}} for t in ("stage", "bootstrap")]
     play = {"hosts": "localhost", "gather_facts": False, "tasks": steps}
     (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
     with HTTPServer(("127.0.0.1", 0), Leader) as server:

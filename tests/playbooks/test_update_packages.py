@@ -56,7 +56,7 @@ def nodes(tmp_path: Path, facts: Path, monkeypatch: pytest.MonkeyPatch) -> World
         "changed_when": False,
         "check_mode": False,
     }
-    (role / "tasks/look.yml").write_text(yaml.safe_dump([report_task]))
+    (role / "tasks/gather.yml").write_text(yaml.safe_dump([report_task]))
     for task in (ROLE / "tasks").glob("*.yml"):
         if not (role / "tasks" / task.name).exists():
             (role / "tasks" / task.name).symlink_to(task)

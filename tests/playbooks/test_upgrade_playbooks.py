@@ -88,7 +88,7 @@ def test_failed_node_stays_stopped_and_drained_after_a_rolling_migration(world: 
     out = world.run("upgrade.yml")
     assert world.code != 0 and "n1 is stopped and drained" in out
     assert world.versions() == [NEW, NEW]
-    assert "langflow go_back" not in " ".join(world.log)
+    assert "langflow rollback" not in " ".join(world.log)
     assert world.calls("n1", "haproxy") == ["haproxy drain n1", "haproxy drain n2"]
     assert world.calls("n1", "langflow")[-1] == "langflow stop"
     migrated = [line for line in world.log if line.endswith("langflow migrate")]
@@ -138,7 +138,7 @@ def test_failed_offline_upgrade_restores_the_restore_point(world: World, fails: 
     assert f"n1 restore main database name {point} B1 blue" in world.log
     for node in NODES:
         calls = world.calls(node, "langflow")
-        back = calls.index("langflow go_back")
+        back = calls.index("langflow rollback")
         # The restore starts LangFlow, and a successful restore is followed by a second start.
         assert calls[back - 1] == "langflow stop" and set(calls[back + 1 :]) == {"langflow start"}
     restored = world.log.index("n1 restore found")
@@ -196,7 +196,7 @@ def test_migration_without_a_restore_point_cannot_be_rolled_back(world: World) -
     )
     out = world.run("upgrade.yml", "-e", without)
     assert world.code != 0 and "no rollback is possible: fix the cause" in out
-    assert "restore main" not in " ".join(world.log) and "go_back" not in " ".join(world.log)
+    assert "restore main" not in " ".join(world.log) and "rollback" not in " ".join(world.log)
     assert "[backup]" not in out
     assert world.calls("n1", "langflow")[-1] == "langflow start"
 

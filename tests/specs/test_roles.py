@@ -231,3 +231,16 @@ def test_apt_tasks_wait_at_least_ten_minutes_for_the_lock(role: str) -> None:
     """A new machine updates itself for minutes after its first boot, and Ansible's default lock timeout is one minute."""
     for path in (ROOT / "roles" / role / "tasks").glob("*.yml"):
         assert all(task.get("lock_timeout", 0) >= 600 for task in apt_tasks(load(path))), path
+
+
+def test_every_named_task_file_exists() -> None:
+    """Ansible looks for an included file only when it gets there, which may be in the middle of a rollback."""
+    named = []
+    for file in [*ROOT.glob("playbooks/**/*.yml"), *ROOT.glob("roles/*/*/*.yml")]:
+        text = file.read_text("utf-8")
+        for role, entry in re.findall(r"name: (\w+)\n +tasks_from: (\w+)", text):
+            named.append(ROOT / "roles" / role / "tasks" / f"{entry}.yml")
+        if file.parent.name == "tasks" and file.parents[2].name == "roles":
+            named += [file.parent / name for name in re.findall(r"_tasks: (\w+\.yml)", text)]
+    assert len(named) > 300
+    assert [str(path) for path in named if not path.exists()] == []

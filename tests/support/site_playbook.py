@@ -19,7 +19,7 @@ FURTHER = {
     "keepalived": ("leave", "prove"),
     "valkey": ("forget", "remove_client"),
     "minio": ("healed", "retire", "running"),
-    "node_exporter": ("timed",),
+    "node_exporter": ("duration",),
     "pgbouncer": ("reload", "retire"),
     "preflight": ("address", "inventory"),
     "tenant": ("check", "retire"),

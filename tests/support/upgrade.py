@@ -24,7 +24,7 @@ ENTRIES = {
         "stop",
         "configure",
         "migrate",
-        "go_back",
+        "rollback",
         "start",
         "restart",
         "turn",
@@ -46,7 +46,7 @@ REAL = ("upgrade", "maintenance", "switchover", "canary", "confirm")
 """The roles under test."""
 DOES = {
     "langflow configure": "ln -sfn {{ upgrade_directory }}/releases/{{ upgrade_version }}-abc {{ upgrade_directory }}/current",
-    "langflow go_back": "ln -sfn {{ langflow_former_release }} {{ upgrade_directory }}/current",
+    "langflow rollback": "ln -sfn {{ langflow_former_release }} {{ upgrade_directory }}/current",
     "langflow migrate": "echo new > {{ world }}/schema",
     "restore found": "echo old > {{ world }}/schema",
 }
@@ -62,7 +62,7 @@ THROUGH = [
     "haproxy undrain n2",
 ]
 """The calls for one node in a rolling upgrade."""
-RETURNED = ["langflow stop", "langflow go_back", "langflow start", "haproxy undrain n1", "haproxy undrain n2"]  # fmt: skip
+RETURNED = ["langflow stop", "langflow rollback", "langflow start", "haproxy undrain n1", "haproxy undrain n2"]  # fmt: skip
 """The calls for a drained node that is rolled back."""
 DETAIL = {
     "postgresql hand_over": " {{ postgresql_successor | default('') }}",

@@ -1,6 +1,6 @@
-"""The controller of the scenario: a container with systemd, because the receiver of alerts is a unit.
+"""The scenario's controller. It is a container with systemd, because the alert receiver runs as a unit.
 
-It sees this checkout with its Python, and so the inventory, at the same paths. Run as a program it adds the spare to
+It mounts this checkout, with its Python and inventory, at the same paths. Run as a script, this file adds the spare to
 the lab and starts the controller.
 """
 

@@ -25,7 +25,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 DOCUMENTATION = r"""
 module: adopt_source
-short_description: Look at a LangFlow with SQLite and pack a copy of its database and files
+short_description: Inspect a LangFlow that uses SQLite, and archive its database and files
 options:
   database:
     description: The SQLite database.
@@ -46,7 +46,7 @@ options:
     type: float
     default: 0
   must_be_closed:
-    description: Whether a process that has the database open is a reason to refuse.
+    description: Whether to fail if a process has the database open.
     type: bool
     default: false
 author:
@@ -221,7 +221,7 @@ def copy_database(database: Path, copy: Path, *, is_open: bool) -> None:
         raise sqlite3.DatabaseError("; ".join(answers))
 
 
-class _connect:  # noqa: N801 - a context manager that reads like the function it wraps
+class _connect:  # noqa: N801 - named like the function that it wraps
     """A connection that closes on exit (sqlite3's context manager only ends the transaction)."""
 
     def __init__(self, uri: str) -> None:

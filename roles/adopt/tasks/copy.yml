@@ -55,7 +55,7 @@
       check_mode: false
 
     - name: Check the free disk space for the archive
-      ansible.builtin.import_tasks: room.yml
+      ansible.builtin.import_tasks: disk_space.yml
 
     - name: Fetch the archive from the old host
       ansible.builtin.fetch:

@@ -12,4 +12,4 @@
       will be down for some minutes.
 
 - name: Inspect the old instance and the cluster
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: gather.yml

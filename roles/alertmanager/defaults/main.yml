@@ -1,5 +1,5 @@
 ---
-# Required, so without a default here: alertmanager_address, alertmanager_node_name, alertmanager_site, alertmanager_members,
+# Required, with no default: alertmanager_address, alertmanager_node_name, alertmanager_site, alertmanager_members,
 # alertmanager_password.
 
 alertmanager_port: 9093

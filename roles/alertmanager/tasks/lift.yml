@@ -10,8 +10,8 @@
 - name: Expire the silences of this maintenance
   ansible.builtin.command:
     argv: "{{ __alertmanager_amtool + ['silence', 'expire'] + __alertmanager_silences.stdout_lines }}"
-  register: __alertmanager_told
-  changed_when: __alertmanager_told.rc == 0
+  register: __alertmanager_response
+  changed_when: __alertmanager_response.rc == 0
   failed_when: false
   when: __alertmanager_silences.stdout | default('') | length > 0
 

@@ -14,8 +14,8 @@
     argv: >-
       {{ __alertmanager_amtool + ['silence', 'add', '--author', alertmanager_silence_name, '--comment', alertmanager_silence_comment,
          '--duration', alertmanager_silence_duration] + item }}
-  register: __alertmanager_told
-  changed_when: __alertmanager_told.rc == 0
+  register: __alertmanager_response
+  changed_when: __alertmanager_response.rc == 0
   failed_when: false
   loop: "{{ alertmanager_silence_matchers }}"
   when: __alertmanager_silences.rc | default(1) == 0 and __alertmanager_silences.stdout | length == 0

@@ -10,6 +10,6 @@ __alertmanager_amtool:
   - --timeout=10s
 # Select by msg, because the result for an unreachable node has no other field.
 __alertmanager_refused: >-
-  {{ ([__alertmanager_silences] + __alertmanager_told.results | default([__alertmanager_told]))
+  {{ ([__alertmanager_silences] + __alertmanager_response.results | default([__alertmanager_response]))
      | rejectattr('skipped', 'defined') | selectattr('msg', 'defined') | selectattr('msg') }}
 __alertmanager_why: "{{ (__alertmanager_refused | map(attribute='stderr', default='') + __alertmanager_refused | map(attribute='msg')) | select | first }}"

@@ -1,5 +1,5 @@
 ---
-# Required, so without a default here: background_runs_node_name, background_runs_members, background_runs_langflows,
+# Required, with no default: background_runs_node_name, background_runs_members, background_runs_langflows,
 # background_runs_database_password, background_runs_secret_key.
 
 background_runs_tenants: []

@@ -121,7 +121,7 @@ argument_specs:
         type: int
         default: 1048576
       background_runs_no_log:
-        description: Whether tasks that handle secrets keep their results out of Ansible's output.
+        description: Whether to hide the output of tasks that handle secrets.
         type: bool
         default: true
 

@@ -1,5 +1,5 @@
 ---
-# Required when enabled, so without a default here: backup_site_name, backup_passphrase, backup_patroni_url, backup_langflow_version.
+# Required when enabled, with no default: backup_site_name, backup_passphrase, backup_patroni_url, backup_langflow_version.
 backup_enabled: false
 backup_paired: false
 

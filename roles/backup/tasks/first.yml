@@ -4,7 +4,7 @@
 - name: List the existing backups
   ansible.builtin.command:
     cmd: "{{ __backup_command }} list"
-  register: __backup_told
+  register: __backup_report
   changed_when: false
   run_once: true
   when: not ansible_check_mode
@@ -39,4 +39,4 @@
   vars:
     # The job for files also saves a new tenant's, whose kind is files.NAME.
     __backup_missing: >-
-      {{ (__backup_told.stdout | from_json).states | selectattr('newest', 'none') | map(attribute='kind') | map('split', '.') | map('first') }}
+      {{ (__backup_report.stdout | from_json).states | selectattr('newest', 'none') | map(attribute='kind') | map('split', '.') | map('first') }}

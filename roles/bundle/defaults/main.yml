@@ -1,5 +1,5 @@
 ---
-# Required, so without a default here: bundle_command.
+# Required, with no default: bundle_command.
 
 # An empty value fails with instructions for creating a key.
 bundle_key: ""

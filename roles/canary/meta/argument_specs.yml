@@ -52,7 +52,7 @@ argument_specs:
   compare:
     short_description: Wait, then compare the canary with the other nodes
     options: *options
-  tell:
+  report:
     short_description: Show the commands to promote or abort; fail if canary_decide is set and nothing was decided
     options:
       <<: *options

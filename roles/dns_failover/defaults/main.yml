@@ -1,5 +1,5 @@
 ---
-# Required, so without a default here: dns_failover_name, dns_failover_sites, dns_failover_servers, dns_failover_address.
+# Required, with no default: dns_failover_name, dns_failover_sites, dns_failover_servers, dns_failover_address.
 
 dns_failover_mode: powerdns
 dns_failover_ttl: 15

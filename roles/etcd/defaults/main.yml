@@ -1,5 +1,5 @@
 ---
-# Required, so without a default here: etcd_members, etcd_node_name, etcd_address.
+# Required, with no default: etcd_members, etcd_node_name, etcd_address.
 
 etcd_packages: [etcd-server, etcd-client]
 

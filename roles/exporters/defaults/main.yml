@@ -1,5 +1,5 @@
 ---
-# Required, so without a default here: exporters_address.
+# Required, with no default: exporters_address.
 
 exporters_postgresql_enabled: false
 exporters_postgresql_port: 9187

@@ -61,6 +61,6 @@ argument_specs:
         type: str
         default: 96M
       exporters_no_log:
-        description: Whether tasks that handle secrets keep their results out of Ansible's output.
+        description: Whether to hide the output of tasks that handle secrets.
         type: bool
         default: true

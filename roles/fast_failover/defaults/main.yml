@@ -1,5 +1,5 @@
 ---
-# Required, so without a default here: fast_failover_node_name, fast_failover_address, fast_failover_members,
+# Required, with no default: fast_failover_node_name, fast_failover_address, fast_failover_members,
 # fast_failover_hosts.
 
 fast_failover_enabled: true

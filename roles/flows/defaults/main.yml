@@ -1,5 +1,5 @@
 ---
-# Required, so without a default here: flows_site, flows_url, flows_password.
+# Required, with no default: flows_site, flows_url, flows_password.
 
 flows_repository: ""
 # plan: preview a push. check: validate the tree only. push: deploy the commit to LangFlow. pull: write LangFlow's flows to the work tree.

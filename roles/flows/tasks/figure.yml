@@ -7,4 +7,4 @@
     mode: "0644"
   changed_when: false
   vars:
-    __flows_different: "{{ 0 if flows_verb == 'push' else __flows_said.different }}"
+    __flows_different: "{{ 0 if flows_verb == 'push' else __flows_result.different }}"

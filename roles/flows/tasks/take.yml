@@ -8,14 +8,14 @@
       check what else runs as {{ flows_run_as }} on the node.
     quiet: true
   vars:
-    __flows_strange: "{{ __flows_said.written | reject('match', '[^./][^/]*/[^./][^/]*\\.json\\Z') | list }}"
+    __flows_strange: "{{ __flows_result.written | reject('match', '[^./][^/]*/[^./][^/]*\\.json\\Z') | list }}"
 
 - name: Create the project directories in the work tree
   ansible.builtin.file:
     path: "{{ flows_repository }}/{{ flows_directory }}/{{ item }}"
     state: directory
     mode: "0755"
-  loop: "{{ __flows_said.written | map('dirname') | unique }}"
+  loop: "{{ __flows_result.written | map('dirname') | unique }}"
   delegate_to: localhost
   become: false
 
@@ -24,7 +24,7 @@
     content: "{{ item.value }}"
     dest: "{{ flows_repository }}/{{ flows_directory }}/{{ item.key }}"
     mode: "0644"
-  loop: "{{ __flows_said.written | dict2items }}"
+  loop: "{{ __flows_result.written | dict2items }}"
   loop_control:
     label: "{{ item.key }}"
   delegate_to: localhost

@@ -18,7 +18,7 @@
       when: flows_verb == 'pull'
 
     - name: Run the flows command
-      ansible.builtin.include_tasks: ask.yml
+      ansible.builtin.include_tasks: command.yml
 
     - name: Write the pulled flows to the work tree
       ansible.builtin.include_tasks: take.yml
@@ -34,9 +34,9 @@
 
     - name: Fail if LangFlow's flows differ from the last push
       ansible.builtin.assert:
-        that: __flows_said.different == 0
+        that: __flows_result.different == 0
         fail_msg: >-
-          {{ __flows_said.different }} flows in LangFlow differ from deployed/{{ flows_site }} ({{ __flows_commit.stdout[:12] }}). The differences
+          {{ __flows_result.different }} flows in LangFlow differ from deployed/{{ flows_site }} ({{ __flows_commit.stdout[:12] }}). The differences
           are listed above. Push that commit again, or pull the changes from LangFlow, commit them and push.
         quiet: true
       when: flows_verb == 'drift'

@@ -8,13 +8,13 @@ __flows_command: >-
       '--url=' ~ flows_url, '--user=' ~ flows_user, '--ca-file=' ~ flows_ca_file, '--canary-project=' ~ flows_canary_project]
      + (['--prune'] if flows_prune else [])
      + (flows_pull_projects | as_list | map('regex_replace', '^', '--project=') | list) }}
-__flows_told: >-
-  {%- set told = [] -%}
-  {%- for step in __flows_said.steps | default([]) -%}
-  {{- told.append('%s: %s / %s' | format(step.state, step.project, step.name)) -}}
-  {%- for line in step.differences -%}{{- told.append('    ' ~ line) -}}{%- endfor -%}
+__flows_lines: >-
+  {%- set lines = [] -%}
+  {%- for step in __flows_result.steps | default([]) -%}
+  {{- lines.append('%s: %s / %s' | format(step.state, step.project, step.name)) -}}
+  {%- for line in step.differences -%}{{- lines.append('    ' ~ line) -}}{%- endfor -%}
   {%- endfor -%}
-  {{- told + __flows_said.lines | default([]) + __flows_said.written | default({}) | list + __flows_said.notes | default([]) -}}
+  {{- lines + __flows_result.lines | default([]) + __flows_result.written | default({}) | list + __flows_result.notes | default([]) -}}
 __flows_branch: "refs/heads/deployed/{{ flows_site }}"
 __flows_wanted: "{{ __flows_branch if flows_verb == 'drift' else flows_commit }}"
 __flows_figure: "{{ flows_textfile_directory }}/langflow_ha_flows.prom"

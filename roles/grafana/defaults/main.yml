@@ -1,5 +1,5 @@
 ---
-# Required, so without a default here: grafana_address, grafana_password.
+# Required, with no default: grafana_address, grafana_password.
 
 # Debian has no Grafana package, so supply a .deb on the controller and its checksum. Empty: the role does nothing.
 grafana_package: ""

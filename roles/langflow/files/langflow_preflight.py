@@ -31,14 +31,16 @@ async def probe_share(settings_service: Any) -> Any:
         sys.executable, "-I", guard, "--try-share", directory, stdout=asyncio.subprocess.PIPE
     )
     try:
-        said, _ = await asyncio.wait_for(process.communicate(), SHARE_TIMEOUT)
+        output, _ = await asyncio.wait_for(process.communicate(), SHARE_TIMEOUT)
     except TimeoutError:
         process.kill()
         return CheckResult(
             "fail", f"{directory} does not answer", "Check that the NFS server is up."
         )
     if process.returncode:
-        return CheckResult("fail", said.decode().strip(), "Run `langflow-ha check share` as root.")
+        return CheckResult(
+            "fail", output.decode().strip(), "Run `langflow-ha check share` as root."
+        )
     return CheckResult("ok", f"shared directory {directory} is writable")
 
 

@@ -331,14 +331,14 @@ def wait(
 ) -> Verdict:
     """Poll every second while the verdict is "not yet", for at most ``seconds``."""
     end = clock() + seconds
-    said: tuple[str, ...] = ()
+    printed: tuple[str, ...] = ()
     while True:
         verdict = decide(look())
         if verdict.code != NOT_YET or clock() >= end:
             return verdict
-        if verdict.lines != said:
-            said = verdict.lines
-            print("waiting: " + "; ".join(said), flush=True)
+        if verdict.lines != printed:
+            printed = verdict.lines
+            print("waiting: " + "; ".join(printed), flush=True)
         sleep(1)
 
 

@@ -512,7 +512,7 @@ argument_specs:
         type: bool
         default: false
         description: Whether LangFlow stays stopped across a reboot after a playbook stops it for database work.
-  go_back:
+  rollback:
     short_description: Roll back to a previous release and its last working settings, effective at the next start
     options:
       langflow_former_release:

@@ -21,4 +21,4 @@
   when: not ansible_check_mode and not __langflow_standby
 
 - name: Save the LangFlow settings for a rollback
-  ansible.builtin.import_tasks: keep.yml
+  ansible.builtin.import_tasks: save_settings.yml

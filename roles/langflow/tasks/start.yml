@@ -40,4 +40,4 @@
   when: not ansible_check_mode and langflow_tenant_units | length > 0
 
 - name: Save the LangFlow settings for a rollback
-  ansible.builtin.import_tasks: keep.yml
+  ansible.builtin.import_tasks: save_settings.yml

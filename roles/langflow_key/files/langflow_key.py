@@ -7,7 +7,7 @@
 Runs in LangFlow's virtual environment with the service's settings (langflow-admin); standard input is a JSON object with
 both keys, `former` and `wanted`. The script takes the keys and the database as arguments. It runs inside this process, so
 they appear on no command line and in no lasting file. The last output line is a JSON object: `key` is "former", "wanted",
-or "" if neither key decrypts everything or the script refuses the dry run; `said` has the script's errors and warnings.
+or "" if neither key decrypts everything or the script refuses the dry run; `messages` has the script's errors and warnings.
 Exit codes: 0 done, 1 aborted. After an abort the database may have either key, so run `look` again.
 """
 
@@ -32,7 +32,7 @@ class Run:
     """Whether the old key decrypted everything."""
     broke: bool
     """Whether the script raised an exception, for example because the database is unavailable."""
-    said: str
+    messages: str
 
 
 def run(script: str, old: str, new: str, *options: str) -> Run:
@@ -68,7 +68,7 @@ def attempt(script: str, old: str, new: str) -> Run:
     """Check with a dry run whether the old key decrypts everything."""
     found = run(script, old, new, "--dry-run")
     if found.broke:
-        raise SystemExit(found.said)
+        raise SystemExit(found.messages)
     return found
 
 
@@ -77,7 +77,7 @@ def look(script: str, former: str, wanted: str) -> tuple[str, str]:
     found = attempt(script, former, wanted)
     if found.clean:
         return "former", ""
-    return ("wanted", "") if attempt(script, wanted, former).clean else ("", found.said)
+    return ("wanted", "") if attempt(script, wanted, former).clean else ("", found.messages)
 
 
 def change(script: str, former: str, wanted: str) -> tuple[str, str]:
@@ -86,15 +86,15 @@ def change(script: str, former: str, wanted: str) -> tuple[str, str]:
     # The script can fail during or after the commit, so check the result.
     if done.clean or attempt(script, wanted, former).clean:
         return "wanted", ""
-    return "former", done.said
+    return "former", done.messages
 
 
 def main() -> None:
     """Run the subcommand named on the command line."""
     verb, script = sys.argv[1:]
     keys = json.load(sys.stdin)
-    key, said = {"look": look, "change": change}[verb](script, keys["former"], keys["wanted"])
-    print(json.dumps({"key": key, "said": said}))
+    key, messages = {"look": look, "change": change}[verb](script, keys["former"], keys["wanted"])
+    print(json.dumps({"key": key, "messages": messages}))
 
 
 if __name__ == "__main__":

@@ -4,9 +4,9 @@
   ansible.builtin.import_tasks: prepare.yml
 
 - name: Detect which key the LangFlow database uses
-  ansible.builtin.include_tasks: ask.yml
+  ansible.builtin.include_tasks: script.yml
   vars:
     __langflow_key_verb: look
 
 - name: Report the LangFlow key status
-  ansible.builtin.import_tasks: tell.yml
+  ansible.builtin.import_tasks: report.yml

@@ -3,7 +3,7 @@
   ansible.builtin.assert:
     that: __langflow_key_state.key == 'wanted'
     fail_msg: >-
-      The key was not changed, and LangFlow keeps using the previous key: {{ __langflow_key_state.said }}. Fix that and run this playbook again.
+      The key was not changed, and LangFlow keeps using the previous key: {{ __langflow_key_state.messages }}. Fix that and run this playbook again.
     quiet: true
 
 - name: Run LangFlow's integrity check

@@ -8,7 +8,7 @@
 - name: Configure MinIO
   ansible.builtin.import_tasks: configure.yml
 - name: Restart all MinIO members for a new binary or environment
-  ansible.builtin.import_tasks: together.yml
+  ansible.builtin.import_tasks: restart_all.yml
   when: __minio_all_change
 - name: Start MinIO and wait for a write quorum
   ansible.builtin.import_tasks: service.yml

@@ -59,15 +59,15 @@ __minio_health: "https://{{ minio_address }}:{{ minio_port }}/minio/health"
 # Debian renames "mc".
 __minio_client: "/usr/bin/minio-client --config-dir {{ __minio_config_dir }}/client --json --no-color"
 # Parsed from the output of `admin info`.
-__minio_servers_told: "{{ (__minio_info.stdout | default('{}', true) | from_json).info.servers | default([]) }}"
+__minio_reported_servers: "{{ (__minio_info.stdout | default('{}', true) | from_json).info.servers | default([]) }}"
 # Uptimes in seconds. MinIO omits the value during the first second.
-__minio_uptimes: "{{ __minio_servers_told | rejectattr('state', 'eq', 'offline') | map(attribute='uptime', default=0) | list }}"
-__minio_drives_told: >-
-  {{ __minio_servers_told | map(attribute='drives', default=[]) | flatten }}
+__minio_uptimes: "{{ __minio_reported_servers | rejectattr('state', 'eq', 'offline') | map(attribute='uptime', default=0) | list }}"
+__minio_reported_drives: >-
+  {{ __minio_reported_servers | map(attribute='drives', default=[]) | flatten }}
 __minio_unfilled: >-
-  {{ (['(no answer)'] if __minio_drives_told | length < minio_members | length * minio_drives | length else [])
-     + (__minio_drives_told | rejectattr('state', 'eq', 'ok') | map(attribute='endpoint') | list)
-     + (__minio_drives_told | selectattr('healing', 'defined') | selectattr('healing') | map(attribute='endpoint') | list) }}
+  {{ (['(no answer)'] if __minio_reported_drives | length < minio_members | length * minio_drives | length else [])
+     + (__minio_reported_drives | rejectattr('state', 'eq', 'ok') | map(attribute='endpoint') | list)
+     + (__minio_reported_drives | selectattr('healing', 'defined') | selectattr('healing') | map(attribute='endpoint') | list) }}
 __minio_policy:
   Version: "2012-10-17"
   Statement:

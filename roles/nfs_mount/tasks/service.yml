@@ -19,12 +19,12 @@
     - name: Read the NFS mount error from the journal
       ansible.builtin.command:
         argv: [journalctl, --unit, "{{ __nfs_mount_unit }}", --identifier, mount, --lines=1, --output=cat, --no-pager]
-      register: __nfs_mount_said
+      register: __nfs_mount_output
       changed_when: false
 
     - name: Report the failed NFS mount
       ansible.builtin.fail:
         msg: >-
           {{ __nfs_mount_what }} (nfs_mount_server, nfs_mount_export) cannot be mounted at {{ nfs_mount_directory }}:
-          {{ __nfs_mount_said.stdout or 'the mount timed out' }}. Check that the server is running, exports that path to this node over NFSv4.2
+          {{ __nfs_mount_output.stdout or 'the mount timed out' }}. Check that the server is running, exports that path to this node over NFSv4.2
           and allows TCP port 2049.

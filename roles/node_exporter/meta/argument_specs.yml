@@ -29,7 +29,7 @@ argument_specs:
         default: langflow-ha-tls
   restart:
     short_description: Restart the exporter
-  timed:
+  duration:
     short_description: Write the playbook's duration as a metric
     options:
       node_exporter_run_began:

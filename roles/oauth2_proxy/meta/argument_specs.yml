@@ -61,6 +61,6 @@ argument_specs:
         elements: str
         default: []
       oauth2_proxy_no_log:
-        description: Whether tasks that handle secrets keep their results out of Ansible's output.
+        description: Whether to hide the output of tasks that handle secrets.
         type: bool
         default: true

@@ -1,5 +1,5 @@
 ---
-# Required, so without a default here: postgresql_members, postgresql_node_name, postgresql_address, postgresql_etcd_hosts,
+# Required, with no default: postgresql_members, postgresql_node_name, postgresql_address, postgresql_etcd_hosts,
 # postgresql_superuser_password, postgresql_replication_password, postgresql_rewind_password, postgresql_rest_password.
 
 postgresql_packages: [postgresql-17, postgresql-17-pgvector, patroni, python3-psycopg2, python3-etcd, python3-pythonjsonlogger, acl]

@@ -17,7 +17,7 @@
   loop: [patroni, patroni-etcd-order, patroni-check-config, patroni-clock-step, patroni-repair-files, patroni-stuck-standby]
 
 - name: Prepare the parent of a custom PostgreSQL data directory
-  ansible.builtin.import_tasks: place.yml
+  ansible.builtin.import_tasks: data_parent.yml
   when: __postgresql_elsewhere | length > 0
 
 - name: Create Patroni's directory

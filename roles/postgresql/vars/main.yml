@@ -40,7 +40,7 @@ __postgresql_lowered: >-
   {%- set _ = lowered.append(name) -%}
   {%- endfor -%}
   {{ lowered }}
-# Both in seconds since the epoch; registered by restart.yml, the only user.
+# Both are Unix times. Only restart.yml registers and uses them.
 __postgresql_unit_is_newer: "{{ __postgresql_dropin.stat.mtime | default(0) > __postgresql_started.stat.mtime | default(0) }}"
 __postgresql_own_etcd: >-
   {{ postgresql_etcd_hosts | select('match', '^' ~ (__postgresql_host | regex_escape) ~ ':') | list }}

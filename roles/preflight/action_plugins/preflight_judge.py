@@ -20,7 +20,7 @@ from langflow_ha.controller.preflight.report import count, lines, note_lines
 
 
 class ActionModule(ActionBase):  # type: ignore[misc]
-    """Fails with every problem of the nodes in the play; reads the registered `observed` and `told` of each."""
+    """Fails with all problems of the play's nodes, from the registered results `observed` and `reported`."""
 
     _supports_check_mode = True
     _requires_connection = False
@@ -47,11 +47,13 @@ class ActionModule(ActionBase):  # type: ignore[misc]
         }
         nodes = {host: node.without(leaving[host]) for host, node in nodes.items()}
         found = problems(nodes, complete=complete, skip=skip)
-        told = {host: plain(hostvars[host].get(self._task.args["told"], {})) for host in hosts}
+        reported = {
+            host: plain(hostvars[host].get(self._task.args["reported"], {})) for host in hosts
+        }
         known = (
             plain(self._task.args[name]) for name in ("members", "removed", "leaving", "site_name")
         )
-        found += members.problems(members.from_results(told, *known), skip)
+        found += members.problems(members.from_results(reported, *known), skip)
         found += [p for p in daemons.problems(foreign, take_over) if p.check not in skip]
         found += bundle_problems(nodes.values())
         for manifest in self._task.args.get("manifests") or []:

@@ -46,7 +46,7 @@ def etcd(environment: Path, data: Path) -> dict[str, Any]:
     settings = assignments(environment)
     if settings:
         with contextlib.suppress(OSError, ValueError, subprocess.SubprocessError):
-            told = subprocess.run(
+            response = subprocess.run(
                 ["etcdctl", "member", "list", "--write-out=json"],
                 env={**os.environ, **settings},
                 check=True,
@@ -54,7 +54,7 @@ def etcd(environment: Path, data: Path) -> dict[str, Any]:
                 text=True,
                 timeout=TIMEOUT_S,
             ).stdout
-            members = [member.get("name", "") for member in json.loads(told)["members"]]
+            members = [member.get("name", "") for member in json.loads(response)["members"]]
     return {"data": (data / "member" / "wal").is_dir(), "members": members}
 
 
@@ -65,8 +65,11 @@ def postgresql(url: str, authority: str, data: Path) -> dict[str, Any]:
         with contextlib.suppress(OSError, ValueError, KeyError):
             context = ssl.create_default_context(cafile=authority)
             with urllib.request.urlopen(url, timeout=TIMEOUT_S, context=context) as answer:  # noqa: S310
-                told = json.load(answer)
-                members, scope = [member["name"] for member in told["members"]], told["scope"]
+                response = json.load(answer)
+                members, scope = (
+                    [member["name"] for member in response["members"]],
+                    response["scope"],
+                )
     return {"data": (data / "PG_VERSION").is_file(), "members": members, "scope": scope}
 
 

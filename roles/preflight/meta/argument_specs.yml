@@ -427,7 +427,7 @@ argument_specs:
         type: str
         default: ""
       alert_deadman_url:
-        description: URL of a service outside the cluster that is told every minute that the alerting works, and calls you when it is not.
+        description: URL of an external dead man's switch. It gets a request every minute, and alerts you when the requests stop.
         type: str
         default: ""
       overload_enabled:
@@ -555,7 +555,7 @@ argument_specs:
         elements: str
         default: []
       time_sync_enabled:
-        description: Whether the kit keeps the nodes' clocks in step.
+        description: Whether the kit synchronises the nodes' clocks.
         type: bool
         default: true
       firewall_enabled:

@@ -41,7 +41,7 @@
     sentinel_files: "{{ preflight_sentinel_files }}"
     minio_environment: "{{ preflight_minio_environment_file }}"
     minio_drives: "{{ preflight_minio_drives }}"
-  register: __preflight_told
+  register: __preflight_reported
   check_mode: false
   failed_when: false
   ignore_unreachable: true
@@ -58,7 +58,7 @@
 - name: Validate all nodes
   preflight_judge:
     observed: __preflight_observed
-    told: __preflight_told
+    reported: __preflight_reported
     daemons: __preflight_daemons
     take_over: "{{ preflight_take_over }}"
     members: "{{ preflight_members }}"

@@ -1,5 +1,5 @@
 ---
-# Required, so without a default here: prometheus_address, prometheus_node_name, prometheus_site, prometheus_password.
+# Required, with no default: prometheus_address, prometheus_node_name, prometheus_site, prometheus_password.
 
 prometheus_port: 9090
 prometheus_user: operator

@@ -68,6 +68,6 @@ argument_specs:
         type: list
         elements: str
         default: []
-  tell:
+  report:
     short_description: Report whether the cluster tolerates a node failure, and the remaining manual steps
     options: *options

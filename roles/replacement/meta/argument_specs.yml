@@ -27,6 +27,6 @@ argument_specs:
         description: Current output of C(langflow-ha status --json).
         type: dict
         required: true
-  tell:
+  report:
     short_description: Report whether the cluster tolerates a node failure again
     options: *options

@@ -123,7 +123,7 @@ argument_specs:
   aside:
     short_description: Move the data directory aside on a member that will clone the restored database
     options: *options
-  found:
+  bootstrap:
     short_description: Bootstrap a one-member Patroni cluster from the restored data directory
     options: *options
   join:

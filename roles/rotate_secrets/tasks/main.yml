@@ -3,4 +3,4 @@
   ansible.builtin.import_tasks: check.yml
 
 - name: Report the pending secret rotation
-  ansible.builtin.import_tasks: tell.yml
+  ansible.builtin.import_tasks: report.yml

@@ -1,5 +1,5 @@
 ---
-# Required, so without a default here: schedule_name, schedule_description, schedule_calendar, schedule_command.
+# Required, with no default: schedule_name, schedule_description, schedule_calendar, schedule_command.
 
 schedule_enabled: false
 schedule_condition: []

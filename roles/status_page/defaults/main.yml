@@ -1,5 +1,5 @@
 ---
-# Required, so without a default here: status_page_node_name, status_page_address, status_page_nodes, status_page_site.
+# Required, with no default: status_page_node_name, status_page_address, status_page_nodes, status_page_site.
 
 # Whether this node also serves the page. Every node serves its own report to the others.
 status_page_served: false

@@ -88,6 +88,6 @@ argument_specs:
         type: path
         default: /opt/langflow-ha/lib/langflow-ha.pyz
       status_page_no_log:
-        description: Whether tasks that handle secrets keep their results out of Ansible's output.
+        description: Whether to hide the output of tasks that handle secrets.
         type: bool
         default: true

@@ -1,5 +1,5 @@
 ---
-# Required where it is enabled, so without a default here: trace_collector_node_name, trace_collector_address,
+# Required when enabled, with no default: trace_collector_node_name, trace_collector_address,
 # trace_collector_binary, trace_collector_binary_sha256.
 
 trace_collector_enabled: false

@@ -88,8 +88,8 @@ def tree(found: list[Span]) -> Iterator[str]:
             above = span.get("parentSpanId", "")
             if (above if above in known else None) != parent:
                 continue
-            told = attributes(span)
-            facts = [f"{name}={told[name]}" for name in SHOWN if name in told]
+            values = attributes(span)
+            facts = [f"{name}={values[name]}" for name in SHOWN if name in values]
             after = (int(span["startTimeUnixNano"]) - begin) / 1e6
             words = [
                 f"{after:9.1f} ms",

@@ -1,2 +1,2 @@
 ---
-# Required, so without a default here: unread_files, unread_since, unread_notify.
+# Required, with no default: unread_files, unread_since, unread_notify.

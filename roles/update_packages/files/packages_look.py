@@ -114,7 +114,7 @@ def main() -> None:
     nothing = broken or (options.only and not only)
     todo, back = ([], []) if nothing else planned(options.scope, only, held)
     can_tell = bool(shutil.which("needrestart"))
-    told = run("needrestart", "-b", "-r", "l").stdout if can_tell else ""
+    output = run("needrestart", "-b", "-r", "l").stdout if can_tell else ""
     print(
         json.dumps(
             {
@@ -125,10 +125,10 @@ def main() -> None:
                 "broken": " ".join(broken),
                 # Without needrestart, stale services and a pending kernel cannot be detected.
                 "can_tell": can_tell,
-                "stale": re.findall(r"^NEEDRESTART-SVC: (\S+)$", told, re.M),
+                "stale": re.findall(r"^NEEDRESTART-SVC: (\S+)$", output, re.M),
                 # 2: the running kernel was rebuilt, 3: there is a newer one.
                 "boot": REBOOT_REQUIRED.exists()
-                or bool(re.search(r"^NEEDRESTART-KSTA: [23]$", told, re.M)),
+                or bool(re.search(r"^NEEDRESTART-KSTA: [23]$", output, re.M)),
                 "container": run("systemd-detect-virt", "--container", "--quiet").returncode == 0,
                 "unattended": unattended(),
             }

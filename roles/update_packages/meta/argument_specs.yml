@@ -79,6 +79,6 @@ argument_specs:
   failed:
     short_description: In a rescue block, report the failure, the node's state and the fix
     options: *options
-  tell:
+  report:
     short_description: Report the services that still need a reboot
     options: *options

@@ -1,6 +1,6 @@
 ---
 - name: Query the package state again
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: gather.yml
 
 - name: Determine the required service restarts and reboot
   ansible.builtin.set_fact:

@@ -3,7 +3,7 @@
   ansible.builtin.import_tasks: check.yml
 
 - name: Query the package state
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: gather.yml
   vars:
     __update_packages_refresh: true
 
@@ -15,5 +15,5 @@
 
 - name: Confirm the package update and group the nodes
   ansible.builtin.include_tasks: "{{ item }}"
-  loop: [ask.yml, group.yml]
+  loop: [confirm.yml, group.yml]
   when: __update_packages_turns | length > 0

@@ -16,10 +16,10 @@
 # In check mode, a node with pending work is reported as changed.
 - name: Show the package update plan
   ansible.builtin.debug:
-    msg: "{{ (__update_packages_said | select | list) or ['nothing to do'] }}"
+    msg: "{{ (__update_packages_plan_lines | select | list) or ['nothing to do'] }}"
   changed_when: ansible_check_mode and __update_packages_turn | length > 0
   vars:
-    __update_packages_said:
+    __update_packages_plan_lines:
       - "{{ 'packages that change: ' ~ (__update_packages_found.changes | length) if __update_packages_found.changes else '' }}"
       - "{{ __update_packages_new | join(', ') }}"
       - "{{ 'removed: ' ~ (__update_packages_removed | join(', ')) if __update_packages_removed else '' }}"

@@ -102,7 +102,7 @@ argument_specs:
   undo:
     short_description: Plan the rollback of the last upgrade, and ask for confirmation
     options: *options
-  point:
+  restore_point:
     short_description: Create a restore point and write the rollback record
     options: *options
   may_return:
@@ -114,7 +114,7 @@ argument_specs:
   failed:
     short_description: Record why a step failed, so that the following plays roll back
     options: *options
-  tell:
+  report:
     short_description: Report the result, and fail if the upgrade did not succeed
     options:
       upgrade_version:

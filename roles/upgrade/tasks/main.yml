@@ -1,6 +1,6 @@
 ---
 - name: Gather the LangFlow state of the nodes
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: gather.yml
 
 - name: Evaluate the database migrations
   ansible.builtin.import_tasks: judge.yml
@@ -14,7 +14,7 @@
 
 - name: Check and confirm the upgrade, then group the nodes
   ansible.builtin.include_tasks: "{{ item }}"
-  loop: [findings.yml, ask.yml, group.yml, out_first.yml]
+  loop: [findings.yml, confirm.yml, group.yml, out_first.yml]
   vars:
     confirm_question: "{{ __upgrade_summary }}"
     __upgrade_rolls: "{{ not __upgrade_stops | bool }}"

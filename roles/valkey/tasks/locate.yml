@@ -1,5 +1,5 @@
 ---
-# Entry for later plays: puts the member into the group valkey_master_true or valkey_master_false.
+# Entry point for later plays. Puts the member into the group valkey_master_true or valkey_master_false.
 - name: Read this member's Valkey role
   ansible.builtin.import_tasks: role.yml
 

@@ -48,8 +48,8 @@
   ansible.builtin.set_fact:
     __valkey_master: "{{ [__valkey_votes, __valkey_remembered, valkey_members[0].address] | flatten | first }}"
   vars:
-    __valkey_said: "{{ __valkey_answers.results | map(attribute='stdout_lines', default=[]) | select | map('first') }}"
-    __valkey_votes: "{{ __valkey_said | community.general.counter | dict2items | sort(attribute='value', reverse=true) | map(attribute='key') }}"
+    __valkey_replies: "{{ __valkey_answers.results | map(attribute='stdout_lines', default=[]) | select | map('first') }}"
+    __valkey_votes: "{{ __valkey_replies | community.general.counter | dict2items | sort(attribute='value', reverse=true) | map(attribute='key') }}"
     __valkey_remembered: "{{ __valkey_memory.results | map(attribute='stdout', default='') | select | map('split') | map(attribute=3) }}"
 
 - name: Create the Valkey server's state file if missing

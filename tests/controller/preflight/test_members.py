@@ -38,7 +38,7 @@ EMPTY: dict[str, Any] = {
 
 
 @pytest.fixture
-def told() -> Reports:
+def reported() -> Reports:
     """Return the reports of three converged nodes, each a member of every component."""
     names = ["n1", "n2", "n3"]
     addresses = [NODES[name] for name in names]
@@ -54,41 +54,41 @@ def told() -> Reports:
 
 
 def judge(
-    told: Reports,
+    reported: Reports,
     lists: dict[str, list[dict[str, str]]],
     removed: tuple[str, ...] = (),
     leaving: tuple[str, ...] = (),
     skip: tuple[str, ...] = (),
     site_name: str = "blue",
 ) -> list[Problem]:
-    return problems(from_results(told, lists, members(*removed), leaving, site_name), skip)
+    return problems(from_results(reported, lists, members(*removed), leaving, site_name), skip)
 
 
 def checks(found: list[Problem]) -> list[tuple[str, str, str]]:
     return [(problem.check, problem.variable, problem.value) for problem in found]
 
 
-def test_a_first_deployment_and_a_complete_cluster_pass(told: Reports) -> None:
+def test_a_first_deployment_and_a_complete_cluster_pass(reported: Reports) -> None:
     three = wanted("n1", "n2", "n3")
-    assert judge({name: {"members": EMPTY} for name in told}, three) == []
-    assert judge(told, three) == []
+    assert judge({name: {"members": EMPTY} for name in reported}, three) == []
+    assert judge(reported, three) == []
 
 
-def test_renaming_a_deployed_site_is_rejected(told: Reports) -> None:
+def test_renaming_a_deployed_site_is_rejected(reported: Reports) -> None:
     """Each member would look for the cluster under another etcd key, and bootstrap a new database there."""
-    (found,) = judge(told, wanted("n1", "n2", "n3"), site_name="green")
+    (found,) = judge(reported, wanted("n1", "n2", "n3"), site_name="green")
     assert (found.variable, found.value) == ("site_name", "green")
     assert found.fix.startswith("set it back to blue")
 
 
-def test_one_empty_replacement_node_passes_even_as_the_first_host(told: Reports) -> None:
-    told["n1"] = {"members": EMPTY}
-    assert judge(told, wanted("n1", "n2", "n3")) == []
+def test_one_empty_replacement_node_passes_even_as_the_first_host(reported: Reports) -> None:
+    reported["n1"] = {"members": EMPTY}
+    assert judge(reported, wanted("n1", "n2", "n3")) == []
 
 
-def test_two_empty_machines_of_three_are_refused(told: Reports) -> None:
-    told["n1"] = told["n3"] = {"members": EMPTY}
-    found = judge(told, wanted("n1", "n2", "n3"))
+def test_two_empty_machines_of_three_are_refused(reported: Reports) -> None:
+    reported["n1"] = reported["n3"] = {"members": EMPTY}
+    found = judge(reported, wanted("n1", "n2", "n3"))
     assert checks(found) == [
         ("quorum", "group etcd", "n1, n2, n3"),
         ("quorum", "group minio", "n1, n2, n3"),
@@ -97,23 +97,25 @@ def test_two_empty_machines_of_three_are_refused(told: Reports) -> None:
     assert "restore.yml" in found[0].fix
 
 
-def test_quorum_check_uses_the_inventory_without_a_member_list(told: Reports) -> None:
+def test_quorum_check_uses_the_inventory_without_a_member_list(reported: Reports) -> None:
     """Without a quorum the member list is unavailable, so the inventory's members are counted."""
-    told["n1"] = told["n2"] = {"members": EMPTY}
-    told["n3"]["members"]["etcd"]["members"] = None
-    assert ("quorum", "group etcd", "n1, n2, n3") in checks(judge(told, wanted("n1", "n2", "n3")))
+    reported["n1"] = reported["n2"] = {"members": EMPTY}
+    reported["n3"]["members"]["etcd"]["members"] = None
+    assert ("quorum", "group etcd", "n1, n2, n3") in checks(
+        judge(reported, wanted("n1", "n2", "n3"))
+    )
 
 
-def test_a_node_left_out_of_the_run_is_assumed_to_have_its_data(told: Reports) -> None:
-    del told["n3"]
-    assert judge(told, wanted("n1", "n2", "n3")) == []
+def test_a_node_left_out_of_the_run_is_assumed_to_have_its_data(reported: Reports) -> None:
+    del reported["n3"]
+    assert judge(reported, wanted("n1", "n2", "n3")) == []
 
 
-def test_a_fourth_node_may_join_the_cluster_but_not_minio(told: Reports) -> None:
-    told["n4"] = {"members": EMPTY}
+def test_a_fourth_node_may_join_the_cluster_but_not_minio(reported: Reports) -> None:
+    reported["n4"] = {"members": EMPTY}
     outside = ("n1", "n2", "n3")
-    assert judge(told, wanted("n1", "n2", "n3", "n4", etcd=outside, minio=outside)) == []
-    (found,) = judge(told, wanted("n1", "n2", "n3", "n4", etcd=outside))
+    assert judge(reported, wanted("n1", "n2", "n3", "n4", etcd=outside, minio=outside)) == []
+    (found,) = judge(reported, wanted("n1", "n2", "n3", "n4", etcd=outside))
     assert (found.check, found.variable) == ("store_layout", "group minio")
     assert "formatted on n1, n2, n3" in found.reason
     assert "pools" in found.reason
@@ -122,25 +124,25 @@ def test_a_fourth_node_may_join_the_cluster_but_not_minio(told: Reports) -> None
 
 @pytest.mark.parametrize("order", [("n1", "n2"), ("n2", "n1", "n3"), ("n1", "n2", "n4")])
 def test_changing_minio_members_or_their_order_is_rejected(
-    told: Reports, order: tuple[str, ...]
+    reported: Reports, order: tuple[str, ...]
 ) -> None:
     lists = wanted("n1", "n2", "n3", minio=order)
-    assert checks(judge(told, lists)) == [("store_layout", "group minio", ", ".join(order))]
+    assert checks(judge(reported, lists)) == [("store_layout", "group minio", ", ".join(order))]
 
 
 @pytest.mark.parametrize("wanted_drives", [DRIVES[:1], [*DRIVES, "/srv/new"], DRIVES[::-1]])
 def test_changing_minio_drives_or_their_order_is_rejected(
-    told: Reports, wanted_drives: list[str]
+    reported: Reports, wanted_drives: list[str]
 ) -> None:
     three = wanted("n1", "n2", "n3")
-    for answer in told.values():
+    for answer in reported.values():
         answer["members"]["minio"]["drives_wanted"] = wanted_drives
-    (found,) = judge(told, three)
+    (found,) = judge(reported, three)
     assert checks([found]) == [("store_layout", "minio_drives", ", ".join(wanted_drives))]
     assert "put it back to /var/lib/minio/drive1, /var/lib/minio/drive2" in found.fix
-    for answer in told.values():
+    for answer in reported.values():
         answer["members"]["minio"]["drives_wanted"] = []
-    assert judge(told, wanted("n1", "n2", "n3", minio=())) == []
+    assert judge(reported, wanted("n1", "n2", "n3", minio=())) == []
 
 
 @pytest.mark.parametrize("volume", ["https://198.18.10.11:9000{}", "{}"])
@@ -158,18 +160,18 @@ def test_a_node_reports_its_existing_minio_drives_once_formatted(
     assert read_facts(environment, ["/srv/new"])["drives"] == drives
 
 
-def test_a_single_node_minio_passes_but_cannot_be_expanded(told: Reports) -> None:
-    for answer in told.values():
+def test_a_single_node_minio_passes_but_cannot_be_expanded(reported: Reports) -> None:
+    for answer in reported.values():
         answer["members"]["minio"] |= {"data": False, "members": None}
-    told["n1"]["members"]["minio"] |= {"data": True, "members": []}
-    assert judge(told, wanted("n1", "n2", "n3", minio=("n1",))) == []
-    (found,) = judge(told, wanted("n1", "n2", "n3"), skip=("quorum",))
+    reported["n1"]["members"]["minio"] |= {"data": True, "members": []}
+    assert judge(reported, wanted("n1", "n2", "n3", minio=("n1",))) == []
+    (found,) = judge(reported, wanted("n1", "n2", "n3"), skip=("quorum",))
     assert "formatted on one member" in found.reason
 
 
-def test_an_inventory_that_lost_a_node_is_refused(told: Reports) -> None:
-    del told["n3"]
-    found = judge(told, wanted("n1", "n2", minio=()))
+def test_an_inventory_that_lost_a_node_is_refused(reported: Reports) -> None:
+    del reported["n3"]
+    found = judge(reported, wanted("n1", "n2", minio=()))
     assert checks(found) == [
         ("lost_member", "group cluster", "n3"),
         ("lost_member", "group etcd", "n3"),
@@ -182,7 +184,7 @@ def test_an_inventory_that_lost_a_node_is_refused(told: Reports) -> None:
 
 
 def test_a_dropped_non_quorum_node_is_detected_from_the_agent_config(
-    told: Reports, tmp_path: Path
+    reported: Reports, tmp_path: Path
 ) -> None:
     """The node is only a balancer or a LangFlow node."""
     read_facts = runpy.run_path(str(ROOT / "roles/preflight/library/preflight_members.py"))[
@@ -191,45 +193,45 @@ def test_a_dropped_non_quorum_node_is_detected_from_the_agent_config(
     agent = tmp_path / "agent.json"
     assert read_facts(agent) == {"members": None}
     agent.write_text(json.dumps({"members": members("n1", "n2", "n3", "n4")}))
-    for answer in told.values():
+    for answer in reported.values():
         answer["members"]["cluster"] = read_facts(agent)
     lists = wanted("n1", "n2", "n3")
-    assert checks(judge(told, lists)) == [("lost_member", "group cluster", "n4")]
-    assert judge(told, lists, removed=("n4",), leaving=("n4",)) == []
+    assert checks(judge(reported, lists)) == [("lost_member", "group cluster", "n4")]
+    assert judge(reported, lists, removed=("n4",), leaving=("n4",)) == []
 
 
-def test_a_removed_node_requires_remove_node_to_run_first(told: Reports) -> None:
-    del told["n3"]
+def test_a_removed_node_requires_remove_node_to_run_first(reported: Reports) -> None:
+    del reported["n3"]
     lists = wanted("n1", "n2", minio=())
-    found = judge(told, lists, removed=("n3",))
+    found = judge(reported, lists, removed=("n3",))
     assert {problem.value for problem in found} == {"n3"}
     assert all("run playbooks/remove_node.yml" in problem.fix for problem in found)
-    assert judge(told, lists, removed=("n3",), leaving=("n3",)) == []
+    assert judge(reported, lists, removed=("n3",), leaving=("n3",)) == []
 
 
-def test_removal_requires_a_remaining_majority_of_all_members(told: Reports) -> None:
-    for answer in told.values():
+def test_removal_requires_a_remaining_majority_of_all_members(reported: Reports) -> None:
+    for answer in reported.values():
         answer["members"]["etcd"]["members"] = ["n1", "n2", "n3", "n4", "n5"]
     lists = wanted("n1", "n2", "n3")
     leaving = ("n4", "n5")
-    assert judge(told, lists, removed=leaving, leaving=leaving) == []
-    told["n1"] = {"members": EMPTY}
-    found = judge(told, lists, removed=leaving, leaving=leaving)
+    assert judge(reported, lists, removed=leaving, leaving=leaving) == []
+    reported["n1"] = {"members": EMPTY}
+    found = judge(reported, lists, removed=leaving, leaving=leaving)
     assert checks(found) == [("quorum", "group etcd", "n1, n2, n3")]
     assert found[0].reason == "only n2, n3 of n1, n2, n3, n4, n5 have data, 3 are needed"
 
 
-def test_adding_a_node_is_rejected_if_limit_excludes_a_member(told: Reports) -> None:
-    del told["n3"]
-    told["n4"] = {"members": EMPTY}
+def test_adding_a_node_is_rejected_if_limit_excludes_a_member(reported: Reports) -> None:
+    del reported["n3"]
+    reported["n4"] = {"members": EMPTY}
     outside = ("n1", "n2", "n3")
     lists = wanted("n1", "n2", "n3", "n4", etcd=outside, minio=outside)
-    (found,) = judge(told, lists)
+    (found,) = judge(reported, lists)
     assert (found.check, found.variable, found.value) == ("limit", "--limit", "n1, n2, n4")
     assert "n3 would not be updated" in found.reason
-    assert judge(told, lists, skip=("limit",)) == []
+    assert judge(reported, lists, skip=("limit",)) == []
 
 
-def test_an_unreachable_node_causes_no_membership_problem(told: Reports) -> None:
-    told["n3"] = {"unreachable": True, "msg": "no route"}
-    assert judge(told, wanted("n1", "n2", "n3")) == []
+def test_an_unreachable_node_causes_no_membership_problem(reported: Reports) -> None:
+    reported["n3"] = {"unreachable": True, "msg": "no route"}
+    assert judge(reported, wanted("n1", "n2", "n3")) == []

@@ -330,7 +330,7 @@ def test_a_vip_in_use_is_accepted_while_a_node_is_being_removed(
     plugin = load("action_plugins/preflight_judge.py")
     monkeypatch.setattr(plugin.ActionBase, "run", lambda *_: {})
     action = object.__new__(plugin.ActionModule)
-    action._task = SimpleNamespace(args={"observed": "observed", "told": "told", **given})
+    action._task = SimpleNamespace(args={"observed": "observed", "reported": "reported", **given})
     result = action.run(
         task_vars={
             "ansible_play_hosts_all": list(records),

@@ -13,7 +13,7 @@ TIMEOUT_S = 120.0
 """Allows for listing two repositories over the network."""
 
 
-class NoAnswer(Exception):  # noqa: N818 - it is an answer, not an error
+class NoAnswer(Exception):  # noqa: N818 - an expected result, not an error
     """No database node returned a listing; the message has each node's reason."""
 
 

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Runs in a container of the controller's system: every wheel of its lock, checked by hash, into /out/wheels.
-# In a container because the lock has markers that look at the exact Python.
+# Downloads the controller's wheels to /out/wheels and verifies their hashes. It runs in a container of the controller's system,
+# because the lock file's markers depend on the Python version.
 set -eu
 printf 'step %s\n' "wheels for $(python3 -V)"
 apt-get install -y -q --no-install-recommends python3-venv >/dev/null

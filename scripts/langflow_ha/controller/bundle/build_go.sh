@@ -1,15 +1,15 @@
 #!/bin/sh
-# Runs in a container of Debian 13: a program from its Go module, checked by the checksum database. Into /out/program.
-# -trimpath and no cgo: the same inputs give the same bytes.
+# Runs in a Debian 13 container. Compiles a Go module, verified by Go's checksum database, to /out/program.
+# -trimpath and CGO_ENABLED=0 make the build reproducible.
 set -eu
 step() { printf 'step %s\n' "$*"; }
 
 step "compiler"
 apt-get install -y -q --no-install-recommends golang-go >/dev/null
-# Another TOOLCHAIN than the distribution's comes as a Go module too, checked the same way.
+# Go downloads and verifies a different TOOLCHAIN like any other module.
 export GOPATH=/go GOCACHE=/tmp/gocache CGO_ENABLED=0 GOTOOLCHAIN="$TOOLCHAIN" GOFLAGS= GOOS=linux GOARCH=amd64
 if [ -d /in/module ]; then
-    # Of the kit itself: its go.sum vouches for what it is made of.
+    # The module is part of the kit, and its go.sum pins the dependencies.
     step "download and compile version $VERSION with $(go env GOVERSION) (minutes)"
     cd /in/module
     go build -mod=readonly -trimpath -buildvcs=false -ldflags "$LDFLAGS" -o /out/program "$PACKAGE"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs in a container of the target system: every wheel of the lock, checked by hash, into /out/wheels.
+# Runs in a container of the target system. Downloads the lock file's wheels to /out/wheels and verifies their hashes.
 # /in/lock.txt and /in/build.txt are hash-locked; nothing else is taken from the index. /in/wheels has a site's local wheels.
 set -eu
 step() { printf 'step %s\n' "$*"; }

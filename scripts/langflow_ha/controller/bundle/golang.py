@@ -76,7 +76,7 @@ def build(recipe: Recipe, target: Path, about: str, say: Say) -> Path:
         expected = recipe.sha256 if compiler == recipe.compiler else ""
         if not expected:
             say(
-                f"no digest is recorded for {compiler}; Go's checksum database has vouched for the source"
+                f"no digest is recorded for {compiler}; Go's checksum database has verified the source"
             )
         accept(directory / "program", target, expected, say)
     finally:

@@ -21,7 +21,7 @@ class Engine:
     """Thin wrapper of the docker command; every failure is a LabError with docker's message."""
 
     def __init__(self) -> None:
-        # Without the right to use the socket, go through sudo, as `make setup` does.
+        # Use sudo if the socket is not accessible, as `make setup` does.
         socket = Path("/var/run/docker.sock")
         plain = os.geteuid() == 0 or (socket.exists() and os.access(socket, os.W_OK))
         self.prefix = ["docker"] if plain else ["sudo", "-n", "docker"]

@@ -224,7 +224,7 @@ class Holders:
 
 @dataclass(frozen=True, slots=True)
 class Check:
-    """One thing that must hold besides the budget."""
+    """A pass criterion other than the budget."""
 
     name: str
     ok: bool
@@ -290,7 +290,7 @@ class Record:
     classes: dict[str, ClassStats] = field(default_factory=dict)
     checks: tuple[Check, ...] = ()
     owners: tuple[tuple[float, tuple[str, ...]], ...] = ()
-    """Changes of the VIP's owner: seconds after the fault, and who."""
+    """Changes of the VIP's owner, as seconds after the fault and node names."""
     writable: tuple[tuple[float, tuple[str, ...]], ...] = ()
     """Changes of the writable database, likewise."""
     masters: tuple[tuple[float, tuple[str, ...]], ...] = ()

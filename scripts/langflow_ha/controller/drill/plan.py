@@ -25,7 +25,7 @@ from langflow_ha.node.cluster_status.words import figure
 
 @dataclass(frozen=True, slots=True)
 class Command:
-    """What would be run as root on one node, or done to it."""
+    """A command or power action that the drill would run on one node."""
 
     node: str
     inject: str

@@ -13,7 +13,7 @@ from langflow_ha.controller.site.inventory import Node
 from langflow_ha.node.cluster_status.model import ClusterView
 
 
-class NoTarget(Exception):  # noqa: N818 - it is an answer, not an error
+class NoTarget(Exception):  # noqa: N818 - an expected result, not an error
     """The cluster has no suitable target, so the drill is skipped; the message says why."""
 
 

@@ -26,7 +26,7 @@ class Members:
     wanted: Mapping[str, Mapping[str, str]]
     """Component (and `cluster`) → name → address, in the inventory's order."""
     site_name: str
-    told: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+    reported: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     """Node → its report. Nodes that did not report are omitted."""
     removed: Mapping[str, str] = field(default_factory=dict)
     """Name → address of the hosts in the group `removed`."""
@@ -47,7 +47,7 @@ class Members:
 
     def running(self, component: str) -> list[str]:
         """Return the member names of the running component; empty if no node reported any."""
-        member_lists = [answer[component]["members"] or [] for answer in self.told.values()]
+        member_lists = [answer[component]["members"] or [] for answer in self.reported.values()]
         # Every node reports every member, so each is looked up only once.
         members = dict.fromkeys(member for each in member_lists for member in each if member)
         return list(dict.fromkeys(self.name(component, member) for member in members))
@@ -55,7 +55,7 @@ class Members:
     def holders(self, component: str) -> list[str]:
         """Return the nodes that have the component's data. Nodes excluded by --limit are assumed to have it."""
         members = set(self.wanted[component])
-        with_data = [host for host, answer in self.told.items() if answer[component]["data"]]
+        with_data = [host for host, answer in self.reported.items() if answer[component]["data"]]
         return [host for host in (*with_data, *self.left_out) if host in members]
 
 
@@ -81,7 +81,7 @@ def unlisted_members(site: Members) -> Iterator[Problem]:
 
 def renamed(site: Members) -> Iterator[Problem]:
     """Reject a changed site name: Patroni would bootstrap a second, empty database cluster."""
-    for answer in site.told.values():
+    for answer in site.reported.values():
         name = answer["postgresql"].get("scope")
         if name and name != site.site_name:
             yield Problem(
@@ -96,7 +96,7 @@ def renamed(site: Members) -> Iterator[Problem]:
 def layout(site: Members) -> Iterator[Problem]:
     """Reject MinIO members that differ from the existing layout."""
     expected = list(site.wanted["minio"].values())
-    for current_layout in (answer["minio"]["members"] for answer in site.told.values()):
+    for current_layout in (answer["minio"]["members"] for answer in site.reported.values()):
         # A single-node MinIO lists only drive paths, and a site that no longer uses MinIO has no members.
         if (
             current_layout is None
@@ -119,7 +119,7 @@ def layout(site: Members) -> Iterator[Problem]:
 
 def drives(site: Members) -> Iterator[Problem]:
     """Reject MinIO drives that differ from the existing layout."""
-    for store in (answer["minio"] for answer in site.told.values()):
+    for store in (answer["minio"] for answer in site.reported.values()):
         before, configured = store["drives"], store["drives_wanted"]
         # A node that has left MinIO has no drives configured.
         if configured and before != configured:
@@ -163,12 +163,12 @@ def quorum(site: Members) -> Iterator[Problem]:
 
 def limited(site: Members) -> Iterator[Problem]:
     """Reject a new node when --limit excludes nodes that have to admit it."""
-    new = [host for host, answer in site.told.items() if not answer["installed"]]
+    new = [host for host, answer in site.reported.items() if not answer["installed"]]
     if new and site.left_out:
         yield Problem(
             "limit",
             "--limit",
-            listing(site.told),
+            listing(site.reported),
             f"{listing(new)} is not deployed yet, and {listing(site.left_out)} would not be updated: their "
             "firewalls and member lists would reject it",
             "run it without --limit; nodes that are up to date do not change",
@@ -199,7 +199,9 @@ def from_results(
     return Members(
         wanted={component: table(wanted[component]) for component in (*BY_NAME, *BY_ADDRESS)},
         site_name=site_name,
-        told={host: result["members"] for host, result in results.items() if "members" in result},
+        reported={
+            host: result["members"] for host, result in results.items() if "members" in result
+        },
         removed=table(removed),
         leaving=[member_name(host) for host in leaving],
         left_out=[host for host in cluster if host not in results],

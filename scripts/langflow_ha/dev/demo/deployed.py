@@ -1,4 +1,4 @@
-"""Remembers what a lab was deployed from, so that a second demo need not deploy it again."""
+"""Record a hash of a lab's deployment inputs, so that a second demo can skip the deployment."""
 
 from __future__ import annotations
 

@@ -24,7 +24,7 @@ SITE_SECTIONS = (
 ROLES = """\
 ## Role variables
 
-What a role does without being told otherwise. Most are derived from the variables above in
+These are the roles' defaults. Most are derived from the variables above in
 `playbooks/group_vars/all`; the others can be set in the inventory like a site variable.
 
 """

@@ -9,7 +9,7 @@ import time
 from collections.abc import Iterable
 
 _ANSWERS = {0, errno.ECONNREFUSED, errno.ECONNRESET}
-"""Only the host itself accepts, refuses or resets."""
+"""Only a live host accepts, refuses or resets a connection."""
 _SILENCES = {errno.ETIMEDOUT, errno.EHOSTUNREACH, errno.EHOSTDOWN, errno.ENETUNREACH}
 """Errors that mean no host at the address, or no route to it, for example without IPv6.
 

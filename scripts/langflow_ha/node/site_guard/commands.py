@@ -79,7 +79,7 @@ def initialize(config: Config) -> bool:
             # The damaged record may have said that the other site has taken over.
             raise Refused(
                 f"{gather.SAVED} is damaged, and {config.peer.name} gives no record. Run the playbook again when it answers."
-                f" If {config.peer.name} is lost for good, move the file away first."
+                f" If {config.peer.name} is permanently lost, move the file away first."
             )
         record = first_record(config, own, peer, has_data=database.inspect(config) is not None)
     if not places[OWN].write(own, record):

@@ -90,7 +90,7 @@
     alert_deadman_url: hc.example.org
   expect:
     - message: "alert_deadman_url = hc.example.org: is not a URL that starts with http:// or https://"
-      fix: URL of a service outside the cluster that is told every minute that the alerting works, and calls you when it is not.
+      fix: URL of an external dead man's switch. It gets a request every minute, and alerts you when the requests stop.
     - message: "alert_webhook_urls = alerts.example.org: is not a URL that starts with http:// or https://"
       fix: write it like https://alerts.example.org/langflow
 

@@ -100,7 +100,7 @@
     time_sync_enabled: perhaps
   expect:
     - message: 'time_sync_enabled = perhaps: has to be of type bool'
-      fix: Whether the kit keeps the nodes' clocks in step.
+      fix: Whether the kit synchronises the nodes' clocks.
 
 - name: environment that does not exist
   set:

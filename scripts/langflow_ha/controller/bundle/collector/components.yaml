@@ -1,5 +1,5 @@
 ---
-# What the collector is made of; `go run go.opentelemetry.io/collector/cmd/builder@v0.161.0 --config components.yaml
+# The collector's components. `go run go.opentelemetry.io/collector/cmd/builder@v0.161.0 --config components.yaml
 # --skip-compilation` writes main.go, components.go, go.mod and go.sum beside it.
 dist:
   module: langflow-ha/collector
@@ -16,7 +16,7 @@ exporters:
   - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/exporter/fileexporter v0.161.0
 extensions:
   - gomod: github.com/open-telemetry/opentelemetry-collector-contrib/extension/storage/filestorage v0.161.0
-# No http: a configuration comes from the disk. It does not start without env.
+# The configuration is a local file, so http is not needed. The collector does not start without env.
 providers:
   - gomod: go.opentelemetry.io/collector/confmap/provider/fileprovider v1.67.0
   - gomod: go.opentelemetry.io/collector/confmap/provider/envprovider v1.67.0

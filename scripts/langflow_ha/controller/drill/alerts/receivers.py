@@ -92,7 +92,7 @@ cat > {FILE}.drill <<'CONFIGURATION'
 {text}CONFIGURATION
 amtool check-config {FILE}.drill >&2
 test -e {BEFORE} || cp -p {FILE} {BEFORE}
-# Into the old file: it keeps its owner and its mode.
+# Overwrite the file in place to keep its owner and mode.
 cat {FILE}.drill > {FILE}
 rm {FILE}.drill
 systemctl reload prometheus-alertmanager.service""",

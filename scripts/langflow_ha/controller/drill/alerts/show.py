@@ -48,7 +48,7 @@ def cells(result: Result) -> tuple[str, str, str, str, str]:
     return result.alert, cause, notified, _time(result.limit_s), ended
 
 
-HEAD = ("alert", "cause", "told after", "at most", "resolved after")
+HEAD = ("alert", "cause", "notified after", "deadline", "resolved after")
 
 
 def table(results: Sequence[Result]) -> Table:

@@ -24,7 +24,7 @@ _MISCONFIGURED = f"""\
 cp -p {_CONFIGURATION} {_CONFIGURATION}.before-drill
 echo 'drill: no such keyword' >> {_CONFIGURATION}
 if systemctl reload haproxy.service 2>/dev/null; then
-  echo "HAProxy was told to take a broken configuration" >&2
+  echo "HAProxy accepted the reload of an invalid configuration" >&2
   exit 1
 fi"""
 _CONFIGURED = f"""\

@@ -22,17 +22,17 @@
 
 - name: Parse the output of the flows command
   ansible.builtin.set_fact:
-    __flows_said: "{{ __flows_answer.stdout | from_json if __flows_answer.stdout is match('{')
+    __flows_result: "{{ __flows_answer.stdout | from_json if __flows_answer.stdout is match('{')
       else {'refused': [__flows_answer.stderr | default('no answer', true)]} }}"
   no_log: "{{ flows_no_log }}"
 
 - name: Show the flow differences, actions and lfx messages
   ansible.builtin.debug:
-    msg: "{{ __flows_told }}"
-  when: __flows_told | length > 0
+    msg: "{{ __flows_lines }}"
+  when: __flows_lines | length > 0
 
 - name: Fail if the flows command refused the operation
   ansible.builtin.assert:
-    that: __flows_said.refused is not defined
-    fail_msg: "{{ __flows_said.refused | default([]) | join('\n') }}"
+    that: __flows_result.refused is not defined
+    fail_msg: "{{ __flows_result.refused | default([]) | join('\n') }}"
     quiet: true
