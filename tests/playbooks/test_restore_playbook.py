@@ -201,7 +201,7 @@ def test_files_are_restored_before_langflow_starts(world: World) -> None:
     out = world.run("restore.yml", *ALL)
     assert world.code == 0, out
     assert world.log.count("n1 restore files") == 1
-    assert world.log.index("n1 restore found") < world.log.index("n1 restore files")
+    assert world.log.index("n1 restore bootstrap") < world.log.index("n1 restore files")
     assert world.log.index("n1 restore files") < world.log.index("n1 langflow start")
 
 

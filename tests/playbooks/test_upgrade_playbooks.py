@@ -141,7 +141,7 @@ def test_failed_offline_upgrade_restores_the_restore_point(world: World, fails: 
         back = calls.index("langflow rollback")
         # The restore starts LangFlow, and a successful restore is followed by a second start.
         assert calls[back - 1] == "langflow stop" and set(calls[back + 1 :]) == {"langflow start"}
-    restored = world.log.index("n1 restore found")
+    restored = world.log.index("n1 restore bootstrap")
     assert restored < world.log.index("n1 langflow start", restored)
 
 
@@ -319,7 +319,7 @@ def test_undo_of_a_migration_warns_of_data_loss_and_restores_the_database(world:
     out = world.run("upgrade_undo.yml", version=OLD)
     assert world.code == 0, out
     assert world.versions() == [OLD, OLD] and (world.path / "schema").read_text() == "old\n"
-    assert "restore found" in world.calls("n1")
+    assert "restore bootstrap" in world.calls("n1")
     assert world.calls("n2", "langflow")[-4:] == ["langflow stop", "langflow configure", *["langflow start"] * 2]  # fmt: skip
 
 

@@ -48,7 +48,7 @@ DOES = {
     "langflow configure": "ln -sfn {{ upgrade_directory }}/releases/{{ upgrade_version }}-abc {{ upgrade_directory }}/current",
     "langflow rollback": "ln -sfn {{ langflow_former_release }} {{ upgrade_directory }}/current",
     "langflow migrate": "echo new > {{ world }}/schema",
-    "restore found": "echo old > {{ world }}/schema",
+    "restore bootstrap": "echo old > {{ world }}/schema",
 }
 """What a stub does besides logging its call."""
 THROUGH = [
