@@ -507,7 +507,7 @@ def test_injection_fails_if_haproxy_reloads_a_broken_config(node: Path) -> None:
     (node / "systemctl").write_text("#!/bin/sh\n")
     done = run(inject("haproxy_misconfigured"))
     assert done.returncode != 0
-    assert "told to take a broken configuration" in done.stderr
+    assert "accepted the reload of an invalid configuration" in done.stderr
 
 
 def test_bit_rot_corrupts_one_byte_and_undo_runs_the_scrub(node: Path) -> None:
