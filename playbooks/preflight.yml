@@ -20,12 +20,13 @@
   hosts: cluster
   gather_facts: false
   become: true
+  # The cache holds for this play only, because a playbook that imports this one may change the groups.
+  vars:
+    __members: "{{ __checked_members }}"
   pre_tasks:
     - name: Cache the group members as a fact
       ansible.builtin.set_fact:
-        __checked:
-          groups: "{{ groups }}"
-          members: "{{ __members_of_inventory }}"
+        __checked_members: "{{ __members_of_inventory }}"
       run_once: true # noqa: run-once[task]
   roles:
     - role: preflight

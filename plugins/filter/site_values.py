@@ -31,6 +31,7 @@ class FilterModule:
             "is_address": members.is_address,
             "member_name": members.member_name,
             "node_address": members.node_address,
+            "nodes_with_groups": members.nodes_with_groups,
             "pgbouncer_pools": pgbouncer.pools,
             "resolve_tenants": tenants.resolve_all,
             "tenant_scrapes": scrapes.tenant_scrapes,

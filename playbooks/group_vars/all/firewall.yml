@@ -62,7 +62,7 @@ __anywhere: [0.0.0.0/0, "::/0"]
 firewall_rules: >-
   {%- set rules = [] -%}
   {%- for rule in __firewall_map if inventory_hostname in groups[rule.at] | default([]) -%}
-  {%- set sources = rule.sources | default(__members[rule.from | default('cluster')] | map(attribute='address') | list) -%}
+  {%- set sources = rule.sources if 'sources' in rule else __members[rule.from] | map(attribute='address') | list -%}
   {%- if sources -%}
   {%- set ports = rule.ports | default([]) | flatten | map('int') | unique -%}
   {{- rules.append({'name': rule.name, 'protocol': rule.protocol | default('tcp'), 'ports': ports, 'sources': sources}) -}}

@@ -10,20 +10,4 @@ status_page_prometheus_urls: "{{ status_page_alertmanagers | map('regex_replace'
 status_page_run_window: "{{ langflow_exporter_limits.window | default(300) }}"
 status_page_alertmanager_password: "{{ secret_monitoring_password }}"
 status_page_tenant_hosts: "{{ __tenants | items2dict(key_name='name', value_name='host') }}"
-status_page_nodes: >-
-  {%- set parts = {} -%}
-  {%- for part, members in __members.items() if part != 'monitoring' -%}
-  {%- for member in members -%}
-  {{- parts.update({member.name: parts.get(member.name, []) + [part]}) -}}
-  {%- endfor -%}
-  {%- endfor -%}
-  {%- for pool, names in __pools.items() -%}
-  {%- for name in names -%}
-  {{- parts.update({name: parts.get(name, []) + ['langflow_' ~ pool]}) -}}
-  {%- endfor -%}
-  {%- endfor -%}
-  {%- set nodes = [] -%}
-  {%- for member in __members.cluster -%}
-  {{- nodes.append(member | combine({'groups': parts[member.name]})) -}}
-  {%- endfor -%}
-  {{- nodes -}}
+status_page_nodes: "{{ __members | nodes_with_groups(__pools) }}"

@@ -31,8 +31,7 @@ __name: "{{ inventory_hostname | member_name }}"
 __given_address: "{{ cluster_address | default('') or ansible_host | default(inventory_hostname) }}"
 __address: "{{ inventory_hostname | node_address(__given_address, inventory_dir | default('')) }}"
 # site.yml and preflight.yml keep the value as a fact: otherwise every task of every host would read the variables of all hosts.
-# Preflight's copy holds only while the groups stay the same, because remove_node.yml changes them afterwards.
-__members: "{{ __checked.members if __checked.groups | default({}) == groups else __members_of_inventory }}"
+__members: "{{ __members_of_inventory }}"
 __members_of_inventory:
   cluster: "{{ groups['cluster'] | default([]) | cluster_members(hostvars) }}"
   balancer: "{{ groups['balancer'] | default([]) | cluster_members(hostvars) }}"

@@ -12,6 +12,7 @@ from langflow_ha.controller.filters.members import (
     dns_name,
     inventory_name,
     member_name,
+    nodes_with_groups,
 )
 
 HOSTS = {
@@ -92,4 +93,13 @@ def test_the_address_of_a_host_with_spaces_in_its_name_is_recorded(tmp_path: Pat
     hosts = {"LangFlow VM 1": {"inventory_dir": str(tmp_path)}}
     assert cluster_members(hosts, hosts) == [
         {"name": member_name("LangFlow VM 1"), "address": "198.18.10.11"}
+    ]
+
+
+def test_a_node_shows_its_groups_and_pools_but_not_monitoring():
+    n1, n2 = cluster_members(["n1", "n2"], HOSTS)
+    members = {"cluster": [n2, n1], "langflow": [n1, n2], "etcd": [n1], "monitoring": [n1]}
+    assert nodes_with_groups(members, {"runner": ["n2"]}) == [
+        n2 | {"groups": ["cluster", "langflow", "langflow_runner"]},
+        n1 | {"groups": ["cluster", "langflow", "etcd"]},
     ]

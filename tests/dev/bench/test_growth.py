@@ -10,8 +10,7 @@ AFTERWARDS = """
 - hosts: n1
   gather_facts: false
   tasks:
-    - assert: {that: __members.langflow | length == 10}
-      vars: {__members_of_inventory: "{{ undef() }}"}
+    - assert: {that: __checked_members.langflow | length == 10}
     - add_host: {name: n4, groups: monitoring}
     - assert: {that: "'n4' in __members.monitoring | map(attribute='name')"}
 """
@@ -22,7 +21,7 @@ def test_the_time_per_host_must_not_rise(largest, met):
     assert growth.judge({3: 16, 10: 29, 30: 80, 100: largest}).met is met
 
 
-def test_preflight_accepts_ten_stubbed_hosts_and_its_cache_follows_the_groups(tmp_path):
+def test_preflight_accepts_ten_stubbed_hosts_and_later_plays_see_changed_groups(tmp_path):
     growth.write_kit(tmp_path)
     growth.write_inventory(tmp_path, 10)
     with (tmp_path / "playbooks/preflight.yml").open("a") as playbook:

@@ -74,6 +74,24 @@ def cluster_members(
     return members
 
 
+def nodes_with_groups(
+    members: Mapping[str, Iterable[Mapping[str, str]]], pools: Mapping[str, Iterable[str]]
+) -> list[dict[str, Any]]:
+    """Return the members of `cluster`, each with the `groups` that the status page shows for it."""
+    nodes: dict[str, dict[str, Any]] = {
+        member["name"]: {**member, "groups": ["cluster"]} for member in members["cluster"]
+    }
+    names = {
+        group: [member["name"] for member in members[group]]
+        for group in members
+        if group not in ("cluster", "monitoring")
+    } | {f"langflow_{pool}": list(pools[pool]) for pool in pools}
+    for group, in_group in names.items():
+        for name in nodes.keys() & in_group:
+            nodes[name]["groups"].append(group)
+    return list(nodes.values())
+
+
 def dns_name(name: str) -> str:
     """Return the name for the hosts file and the certificate. It differs only for a host that is named by its address."""
     return f"ip-{name.replace('.', '-')}" if IPV4.fullmatch(name) else name
