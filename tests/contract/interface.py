@@ -90,6 +90,14 @@ class Checkout:
             if not self.release or not fragment or re.search(rf"\b{file.name}", self.manual):
                 yield f"playbooks/{file.name}"
 
+    def entry_points(self) -> Iterator[str]:
+        """What `tasks_from` can name; of a release, the task files that have an argument spec."""
+        for file in self.root.glob("roles/*/tasks/*.yml"):
+            role = file.parents[1]
+            specs = load(role / "meta/argument_specs.yml")["argument_specs"]
+            if not self.release or (file.stem in specs and role.name not in HELPER_ROLES):
+                yield f"{role.name} {file.stem}"
+
     def variables(self) -> Iterator[str]:
         """Site variables, secrets, and the role defaults that the wiring leaves to operators; with their choices."""
         for file in self.root.glob("roles/*/meta/argument_specs.yml"):
