@@ -148,6 +148,20 @@
   roles:
     - role: backup
 
+- name: "10. Record the key for runs with tags"
+  hosts: cluster
+  become: true
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Record the deployed key
+      ansible.builtin.include_role:
+        name: shared_settings
+        tasks_from: update
+      vars:
+        shared_settings_deployed: secret key of LangFlow
+      when: groups['langflow_key_changes'] | default([]) | length > 0
+
 - name: Name the next step for the other site
   ansible.builtin.import_playbook: _tell_other_site.yml
   vars:

@@ -219,6 +219,19 @@
   ansible.builtin.import_playbook: verify.yml
   vars: {__verify_providers: false}
 
+- name: "10. Record the secrets for runs with tags"
+  hosts: cluster
+  become: true
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Record the deployed secrets
+      ansible.builtin.include_role:
+        name: shared_settings
+        tasks_from: update
+      vars:
+        shared_settings_deployed: secrets
+
 - name: Name the next step for the other site
   ansible.builtin.import_playbook: _tell_other_site.yml
   vars:

@@ -23,5 +23,5 @@
         that: check.stdout is not search('changed=[1-9]')
         fail_msg: >-
           --check --diff on the running cluster would change something:
-          {{ check.stdout_lines | select('search', '^changed:|changed=[1-9]') | join('; ') }}
+          {{ check.stdout.split('TASK [') | select('search', '(?m)^.{0,8}changed:') | map('truncate', 1500) | join }}
         quiet: true

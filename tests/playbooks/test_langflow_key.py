@@ -140,7 +140,7 @@ def test_inspection_reports_an_error_while_jobs_are_pending(place: Path) -> None
     assert run(place, "look", "jobs")[:2] == (0, {"key": "", "messages": "Error: jobs must finish"})
 
 
-REAL = ("langflow_key", "rotate_secrets")
+REAL = ("langflow_key", "rotate_secrets", "shared_settings")
 
 
 class Site(World):
@@ -172,6 +172,7 @@ class Site(World):
             "langflow_key_script": str(self.path / "script.py"),
             "__langflow_key_lib": str(self.path),
             "rotate_secrets_accept": ["pause"],
+            "shared_settings_file": f"{self.path}/nodes/{{{{ inventory_hostname }}}}/shared.json",
             **changes,
         }
         given = json.dumps({name: value for name, value in values.items() if value is not None})
@@ -194,12 +195,17 @@ ENDED = ["verify main", "langflow retire"]
 
 @pytest.mark.playbooks
 def test_the_key_changes_while_langflow_is_stopped_everywhere(site: Site) -> None:
+    record = site.path / "nodes/n1/shared.json"
+    record.write_text('{"secret key of LangFlow": "old", "secrets": "old"}')
     out = site.rotate()
     assert site.code == 0, out
     assert OLD_KEY not in out and NEW_KEY not in out
     for node in NODES:
         assert site.calls(node) == [*PRECHECKS, "langflow stop", *STARTED, *ENDED, "backup main"]
     assert (site.path / "database").read_text() == NEW_KEY
+    recorded = json.loads(record.read_text())
+    assert recorded["secret key of LangFlow"] != "old" and recorded["secrets"] == "old"
+    assert not (site.path / "nodes/n2/shared.json").exists()
 
 
 @pytest.mark.playbooks

@@ -47,10 +47,14 @@ def test_a_tag_deploys_its_component_unless_a_shared_setting_has_changed(site):
     assert site.code == 0 and "minio retire" in site.calls("n1"), out
     assert "first password" not in (site.path / "nodes/n1/shared.json").read_text()
 
+    site.settings["secret_valkey_password"] = "rotated password"
+    out = site.run("rotate_secrets.yml")
+    assert site.code == 0, out
+
     out = run(site, "--tags=haproxy")
     assert site.code == 0 and roles(site) == {"preflight", "tenant", "haproxy", "verify"}, out
 
-    site.settings["secret_valkey_password"] = "second password"
+    site.settings["secret_valkey_password"] = "password that no playbook has deployed"
     site.balancers = ("n1",)
     out = run(site, "--skip-tags=langflow")
     assert site.code != 0 and "several components: members, secrets." in out, out

@@ -19,6 +19,7 @@ from ansible.vars.manager import VariableManager
 from langflow_ha import ROOT
 from langflow_ha.controller.preflight.model import convert
 from langflow_ha.controller.preflight.specs import load_specs, wiring
+from langflow_ha.controller.secrets import rotation
 from langflow_ha.dev.lab import inventory
 from langflow_ha.dev.lab.model import plan
 
@@ -206,6 +207,16 @@ def test_nodes_find_the_public_name_without_dns(
         site = {"vip_ipv4": "192.0.2.9/24", "vip_fqdn": name, "__members": {"cluster": []}}
         templar.available_variables = found | site
         assert templar.template(found["base_hosts"]) == known
+
+
+def test_a_rotation_records_only_the_secrets_that_it_deploys(tmp_path: Path) -> None:
+    tenant = "secret_tenant_acme_key"
+    found, templar = next(hosts_of("standard", tmp_path, **{tenant: "made up"}))
+    assert set(templar.template(found["__unrotated_secret_names"])) == {
+        *rotation.REFUSED,
+        rotation.LANGFLOW_KEY,
+        tenant,
+    }
 
 
 def test_status_page_gets_the_nfs_server_group(tmp_path: Path) -> None:

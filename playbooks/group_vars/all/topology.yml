@@ -59,6 +59,9 @@ __tags: [base, tls, firewall, etcd, postgresql, valkey, minio, nfs, langflow, ha
 # Tools such as Molecule skip tags of their own, which leave nothing out.
 __all_tags: "{{ 'all' in ansible_run_tags and not ansible_skip_tags | intersect(__tags + ['tagged', 'untagged']) }}"
 __secret_names: "{{ query('ansible.builtin.varnames', '^(secret_.+|database_login)$') | reject('search', '_former$') | sort }}"
+# The secrets that rotate_secrets.yml does not deploy.
+__unrotated_secret_names: >-
+  {{ __secret_names | select('match', 'secret_(tenant_.+|backup_passphrase|tls_ca_key|sso_cookie_key|langflow_(token|secret)_key)$') | list }}
 # What several components must agree on.
 shared_settings_values:
   members: "{{ __members }}"
@@ -68,4 +71,8 @@ shared_settings_values:
   fast failover: "{{ __fast_failover }}"
   central logs and traces: "{{ [__central_logs, __traces] }}"
   # The sandbox gives LangFlow a Valkey login of its own.
-  secrets: "{{ (query('ansible.builtin.vars', *__secret_names) + (['sandbox'] if __sandboxed else [])) | join(' ') | hash('sha256') }}"
+  sandbox: "{{ __sandboxed }}"
+  # One digest for each playbook that deploys secrets. No digest covers one secret alone, which could be weak.
+  secrets: "{{ query('ansible.builtin.vars', *__secret_names | reject('in', __unrotated_secret_names)) | join(' ') | hash('sha256') }}"
+  secret key of LangFlow: "{{ (secret_langflow_secret_key | default('') ~ secret_tls_ca_key | default('')) | hash('sha256') }}"
+  other secrets: "{{ query('ansible.builtin.vars', *__unrotated_secret_names | reject('eq', 'secret_langflow_secret_key')) | join(' ') | hash('sha256') }}"

@@ -14,3 +14,11 @@ argument_specs:
   record:
     short_description: Record the settings at the end of a full deployment
     options: *options
+  update:
+    short_description: Record one setting after a playbook has deployed it to every component
+    options:
+      <<: *options
+      shared_settings_deployed:
+        description: Name of the setting in shared_settings_values.
+        type: str
+        required: true
