@@ -21,6 +21,9 @@
 - {line: '{"accessToken": "abc", "clientSecret": "def", "maxTokens": 100}', masked: '{"accessToken": "[masked]", "clientSecret": "[masked]", "maxTokens": 100}'}
 - {line: 'POST /api/v1/run/f?x-api-key=abc123&stream=false', masked: 'POST /api/v1/run/f?x-api-key=[masked]&stream=false'}
 - {line: 'https://s3.example.org/b/k?X-Amz-Signature=9fe0&X-Amz-Date=2026', masked: 'https://s3.example.org/b/k?X-Amz-Signature=[masked]&X-Amz-Date=2026'}
+- {line: 'Get \"https://n1:9000/rxl?fp=config%2Fiam%2Fusers%2FK3Y%2Fidentity.json\"', masked: 'Get \"https://n1:9000/rxl?fp=config%2Fiam%2Fusers%2F[masked]%2Fidentity.json\"'}
+- {line: 'unable to heal config/iam/policydb/users/K3Y.json: offline', masked: 'unable to heal config/iam/policydb/users/[masked]: offline'}
+- {line: 'unable to heal config/iam/policies/langflow/policy.json', same: true}
 - {line: 'COMMAND=/usr/bin/mc alias set s --secret-key wJalrXUtn --api S3v4', masked: 'COMMAND=/usr/bin/mc alias set s --secret-key [masked] --api S3v4'}
 - {line: '{"level":"ERROR","message":"--secret-key wJalrXUtn is refused"}', masked: '{"level":"ERROR","message":"--secret-key [masked] is refused"}'}
 - {line: '{"message":"refused:\n--secret-key wJalrXUtn"}', masked: '{"message":"refused:\n--secret-key [masked]"}'}

@@ -71,6 +71,11 @@ _RULES = (
         r"\b(?:gh[pousr]_|github_pat_|glpat-|xox[abeprs]-|hv[sbr]\.|AIza|ya29\.)[A-Za-z0-9._-]{16,}"
     ),
     _rule(r"\b(?:AKIA|ASIA)[A-Z0-9]{16}\b"),
+    # MinIO stores a user under its access key, and logs the path of a failed read.
+    _rule(
+        r"(config(/|%2F)iam\2(?:policydb\2)?(?:users|service-accounts|sts|sts-users)\2)[\w.-]+",
+        rf"\1{MASK}",
+    ),
     # name: value, name=value, "name": "value", 'name': 'value'
     _rule(
         rf"(?P<name>{_BEGINS}{_NAME_OF_ONE}\\?[\"']?\s*+(?>=>|[:=])\s*+)(?P<value>{_VALUE})",
