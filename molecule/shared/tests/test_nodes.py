@@ -132,10 +132,12 @@ def test_secrets_are_on_no_command_line_and_in_no_journal(
     host: Any, secrets: dict[str, str]
 ) -> None:
     lines = host.check_output("ps -eo args")
-    journal = host.check_output("journalctl --boot --no-pager --output=cat")
+    journal = host.check_output("journalctl --boot --no-pager --all --output=with-unit")
     for name, value in secrets.items():
         assert value not in lines, f"{name} is on a command line"
-        assert value not in journal, f"{name} is in the journal"
+        if value in journal:
+            leaks = [line.replace(value, name) for line in journal.splitlines() if value in line]
+            pytest.fail(f"{name} is in the journal:\n" + "\n".join(leaks[:3]), pytrace=False)
 
 
 def test_facts_hold_no_secret(host: Any, secrets: dict[str, str]) -> None:
