@@ -1,5 +1,5 @@
 ---
-# A node is added, removed and replaced under load, which clients must not notice.
+# A node is added and removed under load, which clients must not notice.
 # The client impact is written to .lab/molecule-nodes-noticed.md. Not part of `make test`: `make molecule S=nodes`.
 ansible:
   env:

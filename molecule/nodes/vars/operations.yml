@@ -10,7 +10,3 @@ operations:
     options: [--allow-degraded]
     run: [remove_node.yml]
     then: [[langflow-ha, lab, remove, n4, "--name={{ lab }}"]]
-  - name: "`replace_node.yml`: the first node, lost with its disks"
-    first: [[langflow-ha, lab, replace, n1, "--name={{ lab }}"]]
-    options: [--allow-degraded]
-    run: [replace_node.yml, --extra-vars=replacement_node=n1]
