@@ -28,6 +28,8 @@ OUTPUT, RESULTS, COMMAND_LINES = "output", "results", "command-lines"
 PAUSE_S = 0.05
 LOOKS = 3
 """How many times each command line is read. A new process has its parent's command line until it calls exec."""
+BEFORE_EXEC = (b"(", b"/usr/lib/systemd/systemd-executor")
+"""How a service's command line starts while systemd sets it up, which can outlast those reads."""
 
 
 def environment(directory: Path) -> dict[str, str]:
@@ -56,6 +58,8 @@ def command_lines(looks: dict[str, int]) -> set[bytes]:
             # The process may have exited meanwhile.
             with suppress(OSError):
                 line = Path("/proc", process, "cmdline").read_bytes()
+                if line.startswith(BEFORE_EXEC):
+                    looks[process] = 0
                 found.add(line.replace(b"\0", b" ").replace(b"\n", b" ") + b"\n")
     return found
 
