@@ -51,6 +51,12 @@ def secrets(lab: Lab) -> dict[str, str]:
     return found
 
 
+@pytest.fixture(scope="session")
+def credentials(secrets: dict[str, str]) -> dict[str, str]:
+    """Return the superuser's login from the vault, because a rotation does not update the lab's file."""
+    return {"username": "admin", "password": secrets["secret_langflow_superuser_password"]}
+
+
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_makereport(item: pytest.Item) -> Iterator[None]:
     """Add the warnings of every node's journal to the report of a test that failed."""

@@ -46,7 +46,7 @@ def test_each_virtual_ip_has_exactly_one_owner(lab: Lab, family: str) -> None:
 
 def _asked(node: NodeSpec, *queries: str) -> str:
     asked = [word for query in queries for word in ("-c", query)]
-    return _on(node, "runuser", "-u", "postgres", "--", "psql", "-U", "langflow", "-At", *asked)
+    return _on(node, "runuser", "-u", "postgres", "--", "psql", "-d", "langflow", "-At", *asked)
 
 
 def _primaries(lab: Lab) -> list[NodeSpec]:
@@ -92,9 +92,8 @@ def test_plain_http_is_redirected(lab: Lab) -> None:
 
 
 @pytest.fixture(scope="module")
-def user(client: httpx.Client, lab: Lab) -> dict[str, str]:
+def user(client: httpx.Client, credentials: dict[str, str]) -> dict[str, str]:
     """Headers of the superuser."""
-    credentials = dict(line.split("=", 1) for line in lab.credentials_file.read_text().splitlines())
     answer = client.post("/api/v1/login", data=credentials)
     assert answer.status_code == 200, answer.text
     return {"authorization": f"Bearer {answer.json()['access_token']}"}

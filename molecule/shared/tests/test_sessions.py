@@ -28,9 +28,8 @@ def stranger(lab: Lab) -> httpx.Client:
 
 
 @pytest.fixture(scope="module")
-def browser(lab: Lab) -> Iterator[httpx.Client]:
+def browser(lab: Lab, credentials: dict[str, str]) -> Iterator[httpx.Client]:
     """A user who logged in once, through the virtual IP; the session is in the cookies alone."""
-    credentials = dict(line.split("=", 1) for line in lab.credentials_file.read_text().splitlines())
     with stranger(lab) as client:
         client.post("/api/v1/login", data=credentials).raise_for_status()
         yield client
