@@ -32,6 +32,8 @@ PLAIN_NAME = re.compile(r"[\w./-]*\w", re.ASCII)
 """The client mangles a name that a URL must escape, and then heals nothing."""
 SETTLE_SECONDS = 45
 """A member heals only this long after its start. The members need that time to reconnect each other's drives."""
+RECONNECT_SECONDS = 25
+"""The others try to hand their heal to a restarted member from this uptime on. Most earlier attempts fail, and each starts five clients."""
 MOST_ATTEMPTS = 3
 """A wait for the heal fails after this many failed attempts."""
 STALLED = 3
@@ -170,11 +172,12 @@ def heal(present: Callable[[], bool]) -> None:
         print("The heal is complete.", flush=True)
 
 
-def settling() -> set[str]:
-    """Return the members whose MinIO has just started, and whose own heal is therefore still to come."""
+def settling() -> dict[str, int]:
+    """Return the uptimes of the members whose MinIO has just started, and whose own heal is therefore still to come."""
     (record,) = client("admin", "info", "ha")
     servers = record.get("info", {}).get("servers") or ()
-    return {s["endpoint"] for s in servers if s.get("uptime", 0) < SETTLE_SECONDS}
+    uptimes = {server["endpoint"]: server.get("uptime", 0) for server in servers}
+    return {member: uptime for member, uptime in uptimes.items() if uptime < SETTLE_SECONDS}
 
 
 def writes_to_all_drives() -> bool:
@@ -215,9 +218,11 @@ def keep_healing(me: str, present: Callable[[], bool]) -> None:
         try:
             if starting := settling():
                 responsible = responsible or me in starting
-                if not responsible:
+                due = SETTLE_SECONDS if responsible else RECONNECT_SECONDS
+                early = due - min(starting.values())
+                if early <= 0:
                     hand_over(me, present)
-                time.sleep(3)
+                time.sleep(max(early, 3))
                 continue
             responsible = True
             heal(present)

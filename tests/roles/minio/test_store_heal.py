@@ -41,11 +41,13 @@ class Store:
         self.result = item("missing", "ok")
         self.walked: list[str] = []
         self.uptimes = {"me": 1000, "other": 1000}
+        self.calls = 0
 
     def sleep(self, seconds: int) -> None:
         self.uptimes = {name: uptime + seconds for name, uptime in self.uptimes.items()}
 
     def __call__(self, *arguments: str) -> Iterator[dict[str, Any]]:
+        self.calls += 1
         if arguments == ("ls", "ha"):
             yield {"key": "files/"}
         elif arguments[:2] == ("admin", "info"):
@@ -118,6 +120,20 @@ def test_only_a_member_that_restarted_heals_its_absence(store, restarted, heals)
     assert ("ha/files/new" in store.walked) == heals
     assert not Path(watch.HEALING).exists()
     assert not heals or min(store.uptimes.values()) >= heal.SETTLE_SECONDS
+
+
+@pytest.mark.parametrize("restarted", ["me", "other"])
+def test_members_do_not_poll_while_the_drives_reconnect(store, restarted):
+    store.uptimes[restarted] = 1
+
+    def present():
+        connected = store.uptimes[restarted] >= 20
+        store.result = item("missing", "ok") if connected else item("offline", "offline")
+        return True
+
+    heal.keep_healing("me", present)
+    assert store.walked == ["ha/files/new" if restarted == "me" else "ha/files/old0"]
+    assert store.calls <= 7
 
 
 def test_a_member_that_reconnects_the_drives_too_late_heals_by_itself(store):
