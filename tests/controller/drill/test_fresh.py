@@ -6,6 +6,7 @@ import subprocess
 
 import pytest
 from langflow_ha.controller.drill.clients import fresh
+from langflow_ha.controller.drill.clients.http import tls_context
 
 
 @pytest.fixture(scope="module")
@@ -49,6 +50,19 @@ def test_a_large_body_goes_both_ways(tls, scheme):
 def test_an_untrusted_certificate_is_an_error(tls):
     with pytest.raises(ssl.SSLCertVerificationError):
         exchange(lambda _, writer: writer.close(), tls[0], None, "https")
+
+
+def test_the_handshake_needs_one_round_trip_with_the_mandatory_group(tls):
+    context = tls_context(None)
+    context.load_verify_locations(cadata=tls[1].get_ca_certs(binary_form=True)[0])
+    tls[0].set_ecdh_curve("prime256v1")
+    up, down = ssl.MemoryBIO(), ssl.MemoryBIO()
+    client = context.wrap_bio(down, up, server_hostname="localhost")
+    for side in (client, tls[0].wrap_bio(up, down, server_side=True)):
+        with pytest.raises(ssl.SSLWantReadError):
+            side.do_handshake()
+    client.do_handshake()
+    assert client.version() == "TLSv1.3"
 
 
 def test_a_connection_that_ends_before_the_answer_is_an_error():

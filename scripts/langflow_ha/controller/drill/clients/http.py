@@ -51,6 +51,8 @@ def tls_context(ca_file: Path | None) -> ssl.SSLContext:
     if ca_file:
         context.load_verify_locations(ca_file)
     context.set_alpn_protocols(["http/1.1"])
+    # Every TLS 1.3 server has this group. If the system prefers one that the balancer does not, each handshake is repeated, at twice the CPU time.
+    context.set_ecdh_curve("prime256v1")
     return context
 
 
