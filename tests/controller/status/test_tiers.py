@@ -123,6 +123,24 @@ def test_a_balancer_that_cannot_take_the_vip_needs_no_sign_on_proxy() -> None:
     assert view(n3=unfit).verdict.can_fail_over
 
 
+@pytest.mark.parametrize(
+    ("silent", "reason"),
+    [
+        ("n1", "without n2: Sentinel: 1 of 3, 2 needed"),
+        ("n1 n2 n3", "now: Sentinel: 0 of 3, 2 needed"),
+    ],
+)
+def test_a_node_whose_systemd_does_not_answer_is_named_and_its_sentinel_is_not_trusted(
+    silent, reason
+):
+    verdict = view(**{name: {"units": {"error": "timed out"}} for name in silent.split()}).verdict
+    assert reason in verdict.because
+    assert verdict.warnings == tuple(
+        f"{name}: could not read the state of its systemd units: timed out"
+        for name in silent.split()
+    )
+
+
 def test_reinit_is_not_advised_while_there_is_no_primary() -> None:
     assert "reinit" not in " ".join(view(("stopped", "running", "running")).verdict.warnings)
 

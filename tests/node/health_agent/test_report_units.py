@@ -38,6 +38,15 @@ def test_units_that_are_not_installed_are_omitted(
     }
 
 
+def test_a_failed_systemctl_is_an_error_and_not_a_node_without_units(tmp_path, monkeypatch):
+    (tmp_path / "systemctl").write_text("#!/bin/sh\necho 'Failed to connect to bus' >&2\nexit 1\n")
+    (tmp_path / "systemctl").chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
+    config = raw()
+    config["report"]["units"] = ["haproxy.service"]
+    assert collect(parse(config))["units"] == {"error": "systemctl show printed nothing"}
+
+
 def test_the_report_covers_the_valkey_units_of_every_debian_release() -> None:
     defaults = yaml.safe_load((ROOT / "roles/health_agent/defaults/main.yml").read_text("utf-8"))
     valkey = yaml.safe_load((ROOT / "roles/valkey/vars/main.yml").read_text("utf-8"))

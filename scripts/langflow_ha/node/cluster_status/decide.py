@@ -165,7 +165,9 @@ def _minio(members: Nodes, alive: Nodes, lost: Nodes) -> Iterator[str]:
 
 
 def _valkey(members: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:
-    if sentinels := sum(n.sentinel is not None or not n.reachable for n in members):
+    if sentinels := sum(
+        n.sentinel is not None or n.units_unknown or not n.reachable for n in members
+    ):
         running = sum(bool(n.sentinel) for n in alive)
         if running < majority(sentinels):
             yield f"Sentinel: {running} of {sentinels}, {majority(sentinels)} needed"

@@ -184,6 +184,8 @@ class NodeStatus:
     valkey_full: bool = False
     """The master is at its memory limit and evicts nothing, so it refuses writes."""
     sentinel: bool | None = None
+    units_unknown: bool = False
+    """systemd did not answer, so a unit's `None` does not mean that the node lacks it."""
     store: bool | None = None
     """The node's object store answers."""
     store_spare: bool | None = None

@@ -245,6 +245,8 @@ def node_status(
     problems = [text for unit, state in watched.items() if (text := _unit_problem(unit, state))]
     if "site" in report and guard is None:
         problems.append(f"its site guard is silent: {report['site'].get('error')}")
+    if units_error := (report.get("units") or {}).get("error"):
+        problems.append(f"could not read the state of its systemd units: {units_error}")
     # Without unit states from systemd, Keepalived's state is unknown and only the agent's standing counts.
     runs = _section(units, KEEPALIVED_UNIT).get("active") == "active" if units else None
     for group, section in SECTION_OF_GROUP.items():
@@ -289,6 +291,7 @@ def node_status(
         valkey_link=(valkey.get("master_link_status") == "up") if role == "slave" else None,
         valkey_full=_valkey_full(valkey),
         sentinel=any(sentinel) if sentinel else None,
+        units_unknown=bool(units_error),
         store=bool(minio.get("live")) if "minio" in groups else None,
         store_spare=_section(report, "minio_spare").get("possible"),
         store_healing=bool(_section(report, "minio_healing").get("pending")),

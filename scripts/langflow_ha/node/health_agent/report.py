@@ -130,7 +130,10 @@ def _units(units: tuple[str, ...]) -> dict[str, dict[str, str]]:
     """State of each unit that systemd knows."""
     wanted = "--property=Id,LoadState,ActiveState,SubState,NRestarts"
     found: dict[str, dict[str, str]] = {}
-    for block in _run("systemctl", "show", wanted, *units).strip().split("\n\n"):
+    shown = _run("systemctl", "show", wanted, *units).strip()
+    if units and not shown:
+        raise OSError("systemctl show printed nothing")
+    for block in shown.split("\n\n"):
         facts = dict(line.split("=", 1) for line in block.splitlines() if "=" in line)
         if facts.get("LoadState") not in (None, "not-found"):
             found[facts["Id"]] = {
