@@ -93,6 +93,14 @@ def test_the_demo_sends_its_drill_to_the_status_page(
     assert [(r["drill"], r["measured"]) for r in last_runs(tmp_path)] == [("vip-power", 0.8)] * 2
 
 
+@pytest.mark.parametrize("outcome", list(Outcome))
+def test_a_drill_that_does_not_pass_ends_with_a_command_for_slow_machines(outcome):
+    made, out = steps()
+    cli._advise(made, Record("vip-power", "", 1, "mine", 5.0, outcome), "mine")
+    command = "langflow-ha drill run --lab mine -d vip-power --repeat 1 --safety-only"
+    assert (command in out.getvalue()) == (outcome is not Outcome.PASSED)
+
+
 def test_the_timeline_lists_each_change_of_vip_owner() -> None:
     changes = ((-3.0, ("n1",)), (0.05, ()), (0.92, ("n2",)))
     assert timeline(changes) == "n1 before; nobody from +0.05 s; n2 from +0.92 s"

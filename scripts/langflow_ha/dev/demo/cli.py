@@ -93,6 +93,7 @@ def _demo(steps: Steps, name: str, drill: str, own: ModelServer | None, *, deplo
     if is_cold:
         cold.add(steps.times, passed=result.outcome is Outcome.PASSED)
     _print_summary(steps, site, lab.directory, name, flow)
+    _advise(steps, result, name)
     return result
 
 
@@ -120,6 +121,19 @@ async def _drill(steps: Steps, site: Site, id_: str) -> Record:
     for node, why in (await send_metrics(journal, site, SshRemote())).items():
         steps.say(f"could not copy the result to {node}: {why}")
     return result
+
+
+def _advise(steps: Steps, result: Record, name: str) -> None:
+    if result.outcome is Outcome.PASSED:
+        return
+    lines = (
+        f"The drill did not pass: {result.reason}",
+        "The nodes and the clients share this machine's CPUs. Many HTTP 503s or timeouts mean that it is too slow for the drill's load.",
+        "This command checks only that nothing is lost and that the cluster recovers, and it waits longer:",
+        f"  langflow-ha drill run --lab {name} -d {result.drill} --repeat 1 --safety-only",
+    )
+    for line in lines:
+        steps.console.print(line, markup=False, soft_wrap=True)
 
 
 def _print_summary(steps: Steps, site: Site, directory: Path, name: str, flow: str) -> None:
