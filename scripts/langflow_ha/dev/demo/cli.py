@@ -128,8 +128,8 @@ def _advise(steps: Steps, result: Record, name: str) -> None:
         return
     lines = (
         f"The drill did not pass: {result.reason}",
-        "The nodes and the clients share this machine's CPUs. Many HTTP 503s or timeouts mean that it is too slow for the drill's load.",
-        "This command checks only that nothing is lost and that the cluster recovers, and it waits longer:",
+        "The nodes and the clients share this machine's CPUs. If many requests got HTTP 503 or timed out, the machine may be too slow for the load.",
+        "This command repeats the drill with longer waits, and checks only safety and recovery:",
         f"  langflow-ha drill run --lab {name} -d {result.drill} --repeat 1 --safety-only",
     )
     for line in lines:
