@@ -20,7 +20,9 @@
             cmd: "{{ __valkey_local_sentinel }} sentinel failover {{ valkey_master_name }}"
           register: __valkey_failover
           changed_when: true
-          until: __valkey_failover.stdout is match('OK') or 'INPROG' in __valkey_failover.stdout
+          until:
+            - __valkey_failover.rc == 0
+            - __valkey_failover.stdout is match('OK') or 'INPROG' in __valkey_failover.stdout
           retries: 30
           delay: 1
 
@@ -29,7 +31,9 @@
             cmd: "{{ __valkey_local_sentinel }} sentinel get-master-addr-by-name {{ valkey_master_name }}"
           register: __valkey_successor
           changed_when: false
-          until: __valkey_successor.stdout_lines | first | default(valkey_address) != valkey_address
+          until:
+            - __valkey_successor.rc == 0
+            - __valkey_successor.stdout_lines | first | default(valkey_address) != valkey_address
           retries: 30
           delay: 1
 
@@ -39,7 +43,7 @@
           register: __valkey_info
           changed_when: false
           until: >-
-            'role:master' in __valkey_info.stdout
+            __valkey_info.rc == 0 and 'role:master' in __valkey_info.stdout
             and (__valkey_info.stdout | regex_findall('good_slaves:([0-9]+)') + ['0']) | first | int >= valkey_min_replicas_to_write | int
           retries: 30
           delay: 1
@@ -54,6 +58,8 @@
         cmd: "{{ __valkey_local }} info replication"
       register: __valkey_info
       changed_when: false
-      until: "'master_link_status:up' in __valkey_info.stdout"
+      until:
+        - __valkey_info.rc == 0
+        - "'master_link_status:up' in __valkey_info.stdout"
       retries: 60
       delay: 1

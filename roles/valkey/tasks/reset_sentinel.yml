@@ -10,7 +10,9 @@
     cmd: "{{ __valkey_local_sentinel }} --json sentinel sentinels {{ valkey_master_name }}"
   register: __valkey_found
   changed_when: false
-  until: __valkey_alive | difference(__valkey_found.stdout | from_json | map(attribute='ip')) | length == 0
+  until:
+    - __valkey_found.rc == 0
+    - __valkey_alive | difference(__valkey_found.stdout | from_json | map(attribute='ip')) | length == 0
   retries: 30
   delay: 1
 
@@ -19,7 +21,9 @@
     cmd: "{{ __valkey_local_sentinel }} --json sentinel replicas {{ valkey_master_name }}"
   register: __valkey_found
   changed_when: false
-  until: __valkey_found.stdout | from_json | length > 0 or valkey_members | length == 1
+  until:
+    - __valkey_found.rc == 0
+    - __valkey_found.stdout | from_json | length > 0 or valkey_members | length == 1
   retries: 30
   delay: 1
 
@@ -28,6 +32,8 @@
     cmd: "{{ __valkey_local_sentinel }} sentinel ckquorum {{ valkey_master_name }}"
   register: __valkey_ckquorum
   changed_when: false
-  until: __valkey_ckquorum.stdout is match('OK')
+  until:
+    - __valkey_ckquorum.rc == 0
+    - __valkey_ckquorum.stdout is match('OK')
   retries: 30
   delay: 1

@@ -5,7 +5,9 @@
   register: __valkey_info
   changed_when: false
   check_mode: false
-  until: "'role:master' in __valkey_info.stdout or 'master_link_status:up' in __valkey_info.stdout"
+  until:
+    - __valkey_info.rc == 0
+    - "'role:master' in __valkey_info.stdout or 'master_link_status:up' in __valkey_info.stdout"
   retries: 60
   delay: 1
 
@@ -15,6 +17,8 @@
   register: __valkey_ckquorum
   changed_when: false
   check_mode: false
-  until: __valkey_ckquorum.stdout is match('OK')
+  until:
+    - __valkey_ckquorum.rc == 0
+    - __valkey_ckquorum.stdout is match('OK')
   retries: 60
   delay: 1

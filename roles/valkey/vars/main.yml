@@ -33,8 +33,10 @@ __valkey_password_file: "{{ __valkey_config_dir }}/langflow-ha.password"
 __valkey_former_file: "{{ __valkey_config_dir }}/langflow-ha.former-password"
 # A powered-off member drops packets, and the CLI has no connect timeout of its own.
 __valkey_ask: "timeout 3 {{ __valkey_starter }} {{ __valkey_password_file }}"
-__valkey_local: "{{ __valkey_ask }} -h {{ valkey_address }} -p {{ valkey_port }}"
-__valkey_local_sentinel: "{{ __valkey_ask }} -h {{ valkey_address }} -p {{ valkey_sentinel_port }}"
+# On a busy node, the CLI alone can take longer than that. Most local commands are not retried.
+__valkey_ask_here: "timeout 15 {{ __valkey_starter }} {{ __valkey_password_file }}"
+__valkey_local: "{{ __valkey_ask_here }} -h {{ valkey_address }} -p {{ valkey_port }}"
+__valkey_local_sentinel: "{{ __valkey_ask_here }} -h {{ valkey_address }} -p {{ valkey_sentinel_port }}"
 
 # Based on the result that role.yml registers.
 __valkey_is_master: "{{ __valkey_role.stdout_lines | default([]) | first | default('') == 'master' }}"

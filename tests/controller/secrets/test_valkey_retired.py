@@ -78,6 +78,6 @@ def _retire(directory: Path) -> tuple[int, str]:
         },
     }
     (directory / "play.yml").write_text(yaml.safe_dump([play]))
-    given = {"__valkey_config_dir": str(directory), "__valkey_ask": f"{tool} {password}"}
+    given = {"__valkey_config_dir": str(directory), "__valkey_starter": str(tool)}
     done = run_playbook(directory / "play.yml", "--extra-vars", json.dumps(given))
     return done.returncode, said(done)
