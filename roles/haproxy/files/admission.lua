@@ -1,4 +1,4 @@
--- Admission control: sets each server's maxconn from the lag of its LangFlow's event loop, and bounds the queues.
+-- Admission control: sets each server's maxconn from the lag of its LangFlow's event loop or database, and bounds the queues.
 -- The lag is the latency of a probe of /health (roles/langflow/files/langflow_health_checks.py).
 -- Unlike the latency of runs, it does not depend on how long a flow waits for a model.
 -- A busy node is probed less often, because each probe costs LangFlow some milliseconds of CPU time.
@@ -12,6 +12,9 @@ local CLUSTER_BUSY_SECONDS = 10
 local STANDING_SECONDS = 1.5
 local AVERAGE_SECONDS = 8
 local SHORTEST_QUEUE, LONGEST_QUEUE = 6, 48
+-- A node is starved once its limit for runs has been at the minimum for this share of the recent time, or for 10 s on end.
+local STARVED_SHARE = 0.7
+local STARVED_WAIT_SECONDS = 2
 
 -- The API tolerates more lag than runs do, so runs are shed first.
 --   burst:  how many more requests an idle node accepts at once
@@ -21,8 +24,8 @@ local API = { backends = { "langflow", "langflow_alive" }, target = 4 * TARGET, 
 local CLASSES = { RUNS, API }
 
 -- Keyed by the suffix of a pool's backends, which is "" on a site without pools. A tenant counts as a pool.
--- Each of a pool's nodes has the last lag, the end of the busy period, and the moving average of the runs in flight
--- while it does not lag.
+-- Each of a pool's nodes has the last lag, the end of the busy period, and three moving averages: the runs in flight
+-- while it does not lag, the runs started per second, and the share of time at the minimum limit.
 local pools = {}
 
 local function pool_of(txn)
@@ -44,8 +47,19 @@ end
 
 -- A queue as long as the runs in flight makes a run wait about as long as a run takes (Little's law). Quick flows are therefore
 -- shed early, and flows that wait for a model anyway may queue longer.
-local function longest_queue(average_runs)
-    return math.max(SHORTEST_QUEUE, math.min(average_runs, LONGEST_QUEUE))
+-- On starved nodes, even the shortest queue takes so long that clients give up, and their runs then waste the CPU that is left.
+local function longest_queue(average_runs, runs_per_second, starved)
+    local length = math.max(SHORTEST_QUEUE, math.min(average_runs, LONGEST_QUEUE))
+    return starved and math.max(1, math.min(length, runs_per_second * STARVED_WAIT_SECONDS // 1)) or length
+end
+
+-- A burst of flows that wait for a model also brings the limit down, but such a node has held more runs without lagging.
+local function is_starved(node)
+    return node.at_minimum > STARVED_SHARE and node.runs <= RUNS.least + 1
+end
+
+local function moving_average(average, value, seconds)
+    return average + (value - average) * math.min(1, seconds / AVERAGE_SECONDS)
 end
 
 local function now()
@@ -112,10 +126,14 @@ local function control(pool, name, address)
             end
         end
         core.msleep(math.max(10, (busy and BUSY_STEP_MS or STEP_MS) - math.floor(1000 * (now() - began))))
+        local seconds = now() - began
         -- Runs that pile up in a lagging node must not lengthen the queue as well.
         if node.lag <= TARGET then
-            node.runs = node.runs + (counts[RUNS].in_flight - node.runs) * math.min(1, (now() - began) / AVERAGE_SECONDS)
+            node.runs = moving_average(node.runs, counts[RUNS].in_flight, seconds)
         end
+        -- "clear counters all" resets the count.
+        node.rate = moving_average(node.rate, math.max(0, counts[RUNS].started - before[RUNS].started) / seconds, seconds)
+        node.at_minimum = moving_average(node.at_minimum, busy and limits[RUNS] == RUNS.least and 1 or 0, seconds)
     end
 end
 
@@ -124,7 +142,7 @@ local function add_pool(suffix)
     pools[suffix] = pool
     for name, server in pairs(core.backends["langflow" .. suffix].servers) do
         local address = server:get_addr()
-        pool.nodes[name] = { lag = 0, busy_until = 0, runs = 0 }
+        pool.nodes[name] = { lag = 0, busy_until = 0, runs = 0, rate = 0, at_minimum = 0 }
         core.register_task(function() control(pool, name, address) end)
     end
 end
@@ -186,9 +204,10 @@ core.register_fetches("api_queue_is_full", function(txn)
 end)
 
 core.register_fetches("run_queue_is_full", function(txn)
-    local average = 0
+    local average, rate = 0, 0
     for _, node in pairs(pool_of(txn).nodes) do
-        average = average + node.runs
+        average, rate = average + node.runs, rate + node.rate
     end
-    return api_queue_stands(txn) or queued(txn, RUNS) >= longest_queue(average)
+    local starved = share_of_nodes(txn, is_starved) > 0.5
+    return api_queue_stands(txn) or queued(txn, RUNS) >= longest_queue(average, rate, starved)
 end)

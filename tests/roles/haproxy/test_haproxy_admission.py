@@ -67,6 +67,53 @@ def test_a_lagging_node_sheds_runs_serves_the_rest_and_recovers(tmp_path):
         assert found.client.post("/api/v1/webhook/some-flow", json={}).status_code == 200
 
 
+def test_a_starved_node_queues_only_the_runs_that_it_can_start_soon(tmp_path):
+    settings = {"haproxy_run_queue_timeout_ms": 60000}
+    with edge(tmp_path, **settings) as found, ThreadPoolExecutor(10) as pool:
+        found.langflow.model_answers.clear()
+        found.langflow.lag_s = 0.5
+        runs = [pool.submit(found.client.post, RUN, json={}, timeout=60) for _ in range(2)]
+        until(lambda: found.langflow.seen[RUN] == 2 and limit(found) <= 2, "the limit has fallen")
+        time.sleep(13)
+        # The second backend's slot, and the queue.
+        runs.append(pool.submit(found.client.post, RUN, json={}))
+        until(lambda: found.langflow.seen[RUN] == 3, "the third run has arrived")
+        runs.append(pool.submit(found.client.post, RUN, json={}))
+        until(lambda: queued(found) == 1, "a run waits")
+        shed = found.client.post(RUN, json={})
+        assert (shed.status_code, shed.headers["retry-after"]) == (503, "5")
+
+        found.langflow.lag_s = 0
+        found.langflow.model_answers.set()
+        assert {run.result().status_code for run in runs} == {200}
+
+
+def test_a_node_that_has_held_many_waiting_runs_keeps_its_queue_while_it_lags(tmp_path):
+    settings = {"haproxy_run_queue_timeout_ms": 60000, "haproxy_admission_target_lag_ms": 1000}
+    with edge(tmp_path, **settings) as found, ThreadPoolExecutor(16) as pool:
+        until(lambda: limit(found) == 16, "an idle node has its first limit")
+
+        def send(count):
+            return [pool.submit(found.client.post, RUN, json={}, timeout=90) for _ in range(count)]
+
+        found.langflow.model_answers.clear()
+        runs = send(16)
+        time.sleep(6)
+        found.langflow.lag_s = 1.2
+        time.sleep(2)
+        found.langflow.model_answers.set()
+        assert {run.result().status_code for run in runs} == {200}
+
+        found.langflow.model_answers.clear()
+        runs = send(2)
+        until(lambda: limit(found) <= 2, "the limit has fallen")
+        time.sleep(13)
+        runs += send(5)
+        until(lambda: queued(found) >= 4, "the runs wait")
+        found.langflow.model_answers.set()
+        assert {run.result().status_code for run in runs} == {200}
+
+
 def test_a_standing_api_queue_sheds_runs_and_api_requests_but_not_logins_or_health(tmp_path):
     slow = "/api/v1/run/by-get"
     with (
