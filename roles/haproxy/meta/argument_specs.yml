@@ -162,11 +162,11 @@ argument_specs:
       haproxy_admission_control:
         type: bool
         default: true
-        description: Limit each LangFlow's requests in flight by the lag of its event loop; queue the rest briefly, then shed it with 503.
+        description: Limit each LangFlow's requests in flight by the lag of its event loop and database; queue the rest briefly, then shed it with 503.
       haproxy_admission_target_lag_ms:
         type: int
         default: 200
-        description: Event loop lag of a LangFlow (about the latency of a light API request) above which its limit for runs falls. The rest of the API tolerates four times as much.
+        description: Lag of a LangFlow (about the latency of a light API request) above which its limit for runs falls. The rest of the API tolerates four times as much.
       haproxy_admission_max_in_flight:
         type: int
         default: 200

@@ -6,7 +6,10 @@ that is frozen or dead is noticed as fast as without it. A lost database is noti
 
 import asyncio
 import time
+from collections import deque
 from collections.abc import Awaitable, Callable
+from pathlib import Path
+from statistics import median_low
 from typing import Any
 
 Message = dict[str, Any]
@@ -19,6 +22,57 @@ SHARED_SECONDS = 1.0
 # Admission control's probe waits for this many turns of the event loop, as a light API request does. A few turns would miss
 # a node that is full of runs, each of which needs hundreds.
 PROBE_TURNS = 64
+# Such a request also waits this often for the database. A busy database slows all requests while the event loop is idle.
+PROBE_ROUND_TRIPS = 8
+# The delay follows the last statements, if enough of them are recent. One heavy query says nothing about the database.
+MOST_STATEMENTS, FEWEST_STATEMENTS, RECENT_SECONDS = 15, 5, 1.5
+
+
+def busy_seconds() -> float:
+    """Return how long this thread has run or waited for a CPU."""
+    try:
+        running, waiting, _ = Path("/proc/thread-self/schedstat").read_bytes().split()
+    except (OSError, ValueError):
+        return time.thread_time()
+    return (int(running) + int(waiting)) / 1e9
+
+
+class DatabaseDelay:
+    """How much later than usual the database answers LangFlow's statements.
+
+    Only statements that succeed are timed. A database that is gone is therefore not busy, and the requests that wait for its
+    failover are not shed.
+    """
+
+    def __init__(
+        self, clock: Callable[[], float] = time.monotonic, busy: Callable[[], float] = busy_seconds
+    ):
+        self._clock, self._busy = clock, busy
+        self._waits: deque[tuple[float, float]] = deque(maxlen=512)
+
+    def watch(self, dialect: Any) -> None:
+        """Time the statements of an engine's SQLAlchemy dialect."""
+        execute = dialect.do_execute
+
+        def timed(*arguments: Any, **options: Any) -> None:
+            began, busy = self._clock(), self._busy()
+            execute(*arguments, **options)
+            ended = self._clock()
+            # The event loop serves other requests meanwhile, and that time is not the database's.
+            self._waits.append((ended, max(0.0, ended - began - (self._busy() - busy))))
+
+        dialect.do_execute = timed
+
+    def seconds(self) -> float:
+        """Return the median of the recent waits, less the shortest known one: a database that is only far away is not busy."""
+        waits, since = list(self._waits), self._clock() - RECENT_SECONDS
+        recent = [wait for ended, wait in waits[-MOST_STATEMENTS:] if ended > since]
+        if len(recent) < FEWEST_STATEMENTS:
+            return 0.0
+        return median_low(recent) - min(wait for _, wait in waits)
+
+
+DATABASE_DELAY = DatabaseDelay()
 
 
 def is_check(scope: Message) -> bool:
@@ -33,9 +87,15 @@ def is_check(scope: Message) -> bool:
 class SharedHealthChecks:
     """ASGI middleware that caches only 200 responses, so a LangFlow that is not ready is checked every time."""
 
-    def __init__(self, application: Application, clock: Callable[[], float] = time.monotonic):
+    def __init__(
+        self,
+        application: Application,
+        clock: Callable[[], float] = time.monotonic,
+        database_delay: Callable[[], float] = DATABASE_DELAY.seconds,
+    ):
         self._application = application
         self._clock = clock
+        self._database_delay = database_delay
         self._results: dict[str, tuple[float, list[Message]]] = {}
 
     async def __call__(self, scope: Message, receive: Receive, send: Send) -> None:
@@ -46,6 +106,7 @@ class SharedHealthChecks:
         if b"cache-control" in dict(scope["headers"]):
             for _ in range(PROBE_TURNS):
                 await asyncio.sleep(0)
+            await asyncio.sleep(PROBE_ROUND_TRIPS * self._database_delay())
             await self._application(scope, receive, send)
             return
         expires, response = self._results.get(scope["path"], (0.0, []))

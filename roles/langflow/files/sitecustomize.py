@@ -84,6 +84,20 @@ def with_tested_connections(module: ModuleType) -> None:
         vars(module)["create_async_engine"] = partial(create, pool_pre_ping=True)
 
 
+def with_timed_statements(module: ModuleType) -> None:
+    """Let admission control see a busy database."""
+    if not (create := vars(module).get("create_async_engine")):
+        return
+    from langflow_health_checks import DATABASE_DELAY
+
+    def watched(*arguments: Any, **options: Any) -> Any:
+        engine = create(*arguments, **options)
+        DATABASE_DELAY.watch(engine.dialect)
+        return engine
+
+    vars(module)["create_async_engine"] = watched
+
+
 def with_private_storage_keys(module: ModuleType) -> None:
     """Give the object store's keys and endpoint to LangFlow's file storage only.
 
@@ -227,6 +241,7 @@ ADJUSTMENTS = {
     "langflow.services.storage.s3": with_private_storage_keys,
     "lfx.utils.ssrf_transport": with_outbound_proxy,
     "langflow.services.knowledge_base_storage.runtime": with_tested_connections,
+    "langflow.services.database.service": with_timed_statements,
     "langflow.api.v1.endpoints": with_run_deadline,
     "langflow.services.telemetry_writer.service": without_pool,
     "langflow.utils.version": without_version_check,

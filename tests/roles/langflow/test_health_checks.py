@@ -4,14 +4,15 @@ from __future__ import annotations
 
 import asyncio
 import runpy
+import time
+from contextlib import nullcontext
 
 import httpx
 import pytest
 from langflow_ha import ROOT
 
-SharedHealthChecks = runpy.run_path(str(ROOT / "roles/langflow/files/langflow_health_checks.py"))[
-    "SharedHealthChecks"
-]
+MODULE = runpy.run_path(str(ROOT / "roles/langflow/files/langflow_health_checks.py"))
+SharedHealthChecks = MODULE["SharedHealthChecks"]
 
 
 class Langflow:
@@ -85,6 +86,63 @@ def test_only_the_probe_for_lag_waits_for_other_work(headers, waits):
         return other.done()
 
     assert asyncio.run(finishes_after_other_work()) == waits
+
+
+def test_the_probe_for_lag_waits_for_a_busy_database(monkeypatch):
+    waits, sleep = [], asyncio.sleep
+    monkeypatch.setattr(asyncio, "sleep", lambda seconds: waits.append(seconds) or sleep(0))
+    langflow = Langflow()
+    langflow.served = SharedHealthChecks(langflow, lambda: langflow.now, lambda: 0.125)
+    langflow.fetch("/health")
+    assert sum(waits) == 0
+    langflow.fetch("/health", headers={"Cache-Control": "no-cache"})
+    assert sum(waits) == 1
+
+
+class Database:
+    """A dialect whose statements take as long as their argument says. Those with a negative one fail."""
+
+    def __init__(self, statements, loop_share=0.0):
+        self.now = 100.0
+        self.delay = MODULE["DatabaseDelay"](lambda: self.now, lambda: loop_share * self.now)
+        self.delay.watch(self)
+        for seconds in statements:
+            with pytest.raises(ConnectionError) if seconds < 0 else nullcontext():
+                self.do_execute(seconds)
+
+    def do_execute(self, seconds):
+        self.now += abs(seconds)
+        if seconds < 0:
+            raise ConnectionError
+
+
+@pytest.mark.parametrize(
+    ("statements", "delay"),
+    [
+        pytest.param([], 0, id="idle"),
+        pytest.param([0.001] * 100 + [0.101] * 8, 0.1, id="busy"),
+        pytest.param([0.001] * 100 + [1], 0, id="one slow query"),
+        pytest.param([0.001] * 100 + [5], 0, id="only a slow query is recent"),
+        pytest.param([0.04] * 100, 0, id="far away"),
+        pytest.param([0.001] + [0.04] * 600, 0, id="moved far away"),
+        pytest.param([0.001] + [0.1] * 8 + [-0.2] * 8, 0, id="gone"),
+        pytest.param([0.001] + [0.1] * 100 + [0.001] * 8, 0, id="recovered"),
+    ],
+)
+def test_the_database_delay_is_the_recent_excess_of_its_statements(statements, delay):
+    assert Database(statements).delay.seconds() == pytest.approx(delay, abs=1e-9)
+
+
+def test_the_time_of_a_busy_event_loop_is_not_the_databases():
+    database = Database([0] + [0.1] * 8, loop_share=0.75)
+    assert database.delay.seconds() == pytest.approx(0.025)
+
+
+def test_work_counts_as_busy_time():
+    before, end = MODULE["busy_seconds"](), time.thread_time() + 0.05
+    while time.thread_time() < end:
+        pass
+    assert MODULE["busy_seconds"]() > before
 
 
 def test_an_unfinished_response_is_not_shared():

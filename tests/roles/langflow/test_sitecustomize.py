@@ -46,6 +46,22 @@ def test_a_worker_serves_with_a_frozen_heap(tmp_path: Path) -> None:
     assert output_of(program, tmp_path) == "False\n"
 
 
+def test_the_statements_of_langflows_own_engine_are_timed(tmp_path: Path) -> None:
+    package = tmp_path / "langflow/services/database"
+    package.mkdir(parents=True)
+    (package / "service.py").write_text(
+        "from time import sleep\nfrom types import SimpleNamespace as Object\n"
+        "def create_async_engine(): return Object(dialect=Object(do_execute=sleep))\n"
+    )
+    program = (
+        "from langflow.services.database.service import *; from langflow_health_checks import *\n"
+        "engine = create_async_engine()\n"
+        "engine.dialect.do_execute(0)\n"
+        "print(len(DATABASE_DELAY._waits))"
+    )
+    assert output_of(program, tmp_path) == "1\n"
+
+
 def test_the_pool_for_knowledge_base_locks_tests_its_connections(tmp_path: Path) -> None:
     package = tmp_path / "langflow/services/knowledge_base_storage"
     package.mkdir(parents=True)
