@@ -81,7 +81,11 @@ def test_requests_are_queued_only_until_the_new_valkey_master_accepts_writes(
     world.entries["haproxy"] = (*world.entries["haproxy"], "hold")
     use_real_tasks(world, "valkey", "hand_over", "role")
     world._tool("valkey", VALKEY.replace("LOG", f"{world.path}/log"))
-    given = {"__valkey_ask": f"{world.path}/valkey", "valkey_min_replicas_to_write": 1}
+    given = {
+        "__valkey_ask": f"{world.path}/valkey",
+        "__valkey_ask_here": f"{world.path}/valkey",
+        "valkey_min_replicas_to_write": 1,
+    }
     out = world.run("switchover.yml", "-e", "switchover_what=master", "-e", json.dumps(given))
     assert world.code == 0, out
     assert [line for line in world.log if "verify" not in line] == [
@@ -117,7 +121,7 @@ def test_primary_master_and_vip_owner_are_restarted_last(
         "__postgresql_rest_url": f"{nodes}/{{{{ inventory_hostname }}}}",
         # The file is read before any request, even without TLS.
         "postgresql_tls_ca_file": certifi.where(),
-        "__valkey_ask": f"{world.path}/valkey",
+        "__valkey_ask_here": f"{world.path}/valkey",
     }
     out = world.run("restart_marked.yml", "-e", json.dumps(given))
     assert world.code == 0, out
