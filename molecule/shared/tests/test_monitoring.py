@@ -96,12 +96,10 @@ def test_both_scrape_everything_and_everything_answers(
         return [row["metric"]["instance"] for row in probes if row["value"][1] != "1"]
 
     for node in watching:
-        # The longest scrape interval is five minutes.
-        _eventually(330, lambda one: not missing(one), node)
-        assert missing(node) == set(), node.name
+        # The longest scrape interval is five minutes. A sample also expires then, so a second query could miss it during the next scrape.
+        assert _eventually(330, lambda one: not missing(one), node), (node.name, missing(node))
         # A single probe can time out on a machine that runs three nodes.
-        _eventually(60, lambda one: not failing(one), node)
-        assert failing(node) == [], node.name
+        assert _eventually(60, lambda one: not failing(one), node), (node.name, failing(node))
 
 
 def test_every_rule_can_be_evaluated(operator: httpx.Client, watching: list[NodeSpec]) -> None:
@@ -117,8 +115,8 @@ def test_nothing_that_users_feel_fires_in_a_cluster_that_is_well(
 ) -> None:
     felt = 'ALERTS{alertstate="firing",severity="critical",level="seconds"}'
     for node in watching:
-        _eventually(60, lambda one: not _ask(operator, one, felt), node)
-        assert _ask(operator, node, felt) == []
+        quiet = _eventually(60, lambda one: not _ask(operator, one, felt), node)
+        assert quiet, _ask(operator, node, felt)
 
 
 def test_what_fires_reaches_every_alertmanager_and_the_status_page(
@@ -226,8 +224,7 @@ def test_every_panel_of_a_dashboard_has_something_to_show(
         ]
 
     # Rates need two samples, and recorded series need a minute.
-    _eventually(90, lambda: not empty())
-    assert empty() == []
+    assert _eventually(90, lambda: not empty()), empty()
 
 
 def test_every_excuse_is_one_that_a_panel_gives(lab: Lab, watching: list[NodeSpec]) -> None:
