@@ -12,7 +12,7 @@ local CLUSTER_BUSY_SECONDS = 10
 local STANDING_SECONDS = 1.5
 local AVERAGE_SECONDS = 8
 local SHORTEST_QUEUE, LONGEST_QUEUE = 6, 48
--- A node is starved once its limit for runs has been at the minimum for this share of the recent time, or for 10 s on end.
+-- A node is starved once its limit for runs has been at the minimum for this share of the recent time, which takes about 10 s.
 local STARVED_SHARE = 0.7
 local STARVED_WAIT_SECONDS = 2
 
