@@ -178,9 +178,15 @@ local function queued(txn, class)
     return total
 end
 
+-- Requests that waited for a database failover (hold.lua) are released together. Their number is already bounded, and the
+-- queues that they find are no sign of overload.
+local function was_held(txn)
+    return txn:get_var("txn.held") ~= nil
+end
+
 -- A burst may queue, but a queue that does not empty only makes every request late (as in CoDel).
 local function api_queue_stands(txn)
-    if queued(txn, API) == 0 then
+    if queued(txn, API) == 0 or was_held(txn) then
         pool_of(txn).api_queue_empty_at = now()
     end
     return now() - pool_of(txn).api_queue_empty_at > STANDING_SECONDS
@@ -209,5 +215,5 @@ core.register_fetches("run_queue_is_full", function(txn)
         average, rate = average + node.runs, rate + node.rate
     end
     local starved = share_of_nodes(txn, is_starved) > 0.5
-    return api_queue_stands(txn) or queued(txn, RUNS) >= longest_queue(average, rate, starved)
+    return api_queue_stands(txn) or not was_held(txn) and queued(txn, RUNS) >= longest_queue(average, rate, starved)
 end)

@@ -188,6 +188,30 @@ def test_saves_that_waited_for_a_switchover_are_all_admitted(tmp_path):
         assert {save.result().status_code for save in saves} == {200}
 
 
+def test_requests_that_waited_for_a_failover_are_not_shed_by_the_queue_that_it_left(tmp_path):
+    api = ("langflow", "langflow_alive")
+    settings = {"haproxy_admission_max_in_flight": 4, "haproxy_database_wait_seconds": 30}
+    with edge(tmp_path, **settings, **TOLERANT) as found, ThreadPoolExecutor(32) as pool:
+        until(lambda: found.stats("langflow")["slim"] == "4", "the limit is set")
+        # These requests are stuck in LangFlow during the outage, and hold every slot.
+        found.langflow.model_answers.clear()
+        earlier = [pool.submit(found.client.get, "/api/v1/run/by-get") for _ in range(5)]
+        until(lambda: queued(found, api) >= 1, "a request queues")
+        found.langflow.primary = False
+        until(lambda: found.stats("database")["status"] == "DOWN", "the balancer sees the outage")
+        paths = ["/api/v1/flows/"] * 12 + [RUN] * 14
+        held = [pool.submit(found.client.post, path, json={}) for path in paths]
+        until(lambda: found.command.ask("show sess").count("fe=edge") >= 31, "the requests wait")
+        time.sleep(1.6)
+
+        found.langflow.primary = True
+        until(lambda: queued(found) >= 8 or any(r.done() for r in held), "they are released")
+        found.langflow.model_answers.set()
+        assert [request.result().status_code for request in held] == [200] * len(paths)
+        assert found.langflow.seen[RUN] == 14
+        assert all(request.result().is_success for request in earlier[:4])
+
+
 def test_admission_limit_is_capped_by_max_in_flight(tmp_path):
     with edge(tmp_path, haproxy_admission_max_in_flight=5) as found:
         until(lambda: limit(found) == 5, "the limit is the bound")
