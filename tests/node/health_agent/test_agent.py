@@ -254,12 +254,20 @@ def test_the_peer_page_says_whether_the_node_takes_traffic(
     assert parse_peer(get(server, "/peer").body).carries is carries
 
 
+def test_the_peer_page_shows_a_failed_probe_before_its_check_is_down(server: Server) -> None:
+    node = Node(make(), start=999.0)
+    node.round()
+    server.publish(replace(shown(), decision=node.round(postgresql=FAILED)))
+    peer = parse_peer(get(server, "/peer").body)
+    assert (peer.checks["postgresql"], peer.failing) == (True, ("postgresql",))
+
+
 def test_the_page_of_an_older_peer_parses_without_the_newer_fields(server: Server) -> None:
     server.publish(shown())
     page = json.loads(get(server, "/peer").body)
-    del page["recycling"], page["carries"]
+    del page["recycling"], page["carries"], page["failing"]
     older = parse_peer(json.dumps(page).encode())
-    assert older.stage is None and older.carries
+    assert older.stage is None and older.carries and not older.failing
 
 
 def test_status_metrics_and_agent_check_report_a_healthy_node(server: Server) -> None:

@@ -148,6 +148,17 @@ def test_a_node_keeps_its_traffic_when_its_peers_are_unhealthy_or_drained() -> N
     assert node.rounds(2, views=views, valkey=FAILED).verdict.agent_word.startswith("down")
 
 
+def test_nodes_that_notice_a_database_failover_together_keep_their_traffic() -> None:
+    """The peers' checks have failed once, and the news of their second failure has not arrived yet."""
+    views = {n: view(n, failing=("postgresql",)) for n in ("n2", "n3")}
+    node = settled()
+    assert node.rounds(2, views=views, postgresql=FAILED).verdict.agent_word == "up 100%"
+    assert node.round(postgresql=FAILED).verdict.agent_word.startswith("down")
+    assert node.round(views=views, postgresql=FAILED).verdict.agent_word.startswith("down"), (
+        "one failed probe on the peers must not send traffic back to a broken node"
+    )
+
+
 def test_maintenance_drains_the_node_until_it_is_turned_off() -> None:
     node = settled()
     node.maintenance = True

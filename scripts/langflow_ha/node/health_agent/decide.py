@@ -393,7 +393,11 @@ def _agent_word(config: Config, state: State, around: LocalFacts) -> str:
         return state.agent_word
     serving_peers = _serving_peers(config, state)
     checks = (*(backend.name for backend in config.backends), SHARE)
-    worse = [check for check in checks if _broken_only_here(state, check, serving_peers)]
+    worse = [
+        check
+        for check in checks
+        if _broken_only_here(state, check, _unaffected(state, check, serving_peers))
+    ]
     if worse:
         return f"down #{' and '.join(worse)} failing only here"
     # Do not defer to a peer that is also in a crash loop: both nodes would go down and then flap.
@@ -406,6 +410,17 @@ def _serving_peers(config: Config, state: State) -> list[PeerView]:
     """Return the peers whose LangFlow is ready and receives traffic."""
     views = fresh_views(config, state).values()
     return [view for view in views if view.carries and view.checks.get(LANGFLOW)]
+
+
+def _unaffected(state: State, check: str, peers: list[PeerView]) -> list[PeerView]:
+    """Return the peers that show no sign of this node's fault.
+
+    Nodes can confirm a shared fault, such as a database failover, before they hear of each other's result. All would then answer `down`
+    at once. By then each peer has reported its first failed probe. A node that is already down ignores single failures, or it would flap.
+    """
+    if state.agent_word.startswith("down"):
+        return peers
+    return [view for view in peers if check not in view.failing]
 
 
 def _hang_is_local(config: Config, state: State) -> bool:

@@ -36,16 +36,14 @@ class Snapshot:
         """Return the time-independent part of `/peer` as JSON. It is cached, because peers poll several times per decision."""
         state, verdict = self.decision.state, self.decision.verdict
         peers = {n.removeprefix(PEER): c for n, c in state.checks.items() if n.startswith(PEER)}
+        own = {n: c for n, c in state.checks.items() if not n.startswith((PEER, TIE_BREAKER))}
         return as_json(
             {
                 "name": self.config.node,
                 "fit": verdict.fit,
                 "isolated": verdict.standing is VipEligibility.ISOLATED,
-                "checks": {
-                    name: check.up
-                    for name, check in state.checks.items()
-                    if check.up is not None and not name.startswith((PEER, TIE_BREAKER))
-                },
+                "checks": {name: check.up for name, check in own.items() if check.up is not None},
+                "failing": [name for name, check in own.items() if check.failures],
                 "sees": [name for name, check in peers.items() if check.up],
                 "boot_id": self.boot_id,
                 "seq": self.seq,

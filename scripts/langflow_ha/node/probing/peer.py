@@ -52,6 +52,7 @@ def parse_peer(body: bytes) -> PeerView:
             carries=raw.get("carries", True) is True,
             keepalived=raw.get("keepalived", True) is True,
             steady=raw.get("steady", True) is True,
+            failing=tuple(map(str, raw.get("failing", ()))),
             owners=tuple(
                 Owner(str(owner["name"]), owner["fit"] is True, float(owner["held_for"]))
                 for owner in raw.get("owners", ())
