@@ -19,6 +19,9 @@ Application = Callable[[Message, Receive, Send], Awaitable[None]]
 
 PATHS = ("/health", "/health_check")
 SHARED_SECONDS = 1.0
+# A check waits for the one in progress, unless that is older than this and may hang. Otherwise the checks that pile up during a
+# database failover would each open a connection to the new primary, at the moment when the users' requests need theirs.
+JOINED_SECONDS = 5.0
 # Admission control's probe waits for this many turns of the event loop, as a light API request does. A few turns would miss
 # a node that is full of runs, each of which needs hundreds.
 PROBE_TURNS = 64
@@ -85,7 +88,7 @@ def is_check(scope: Message) -> bool:
 
 
 class SharedHealthChecks:
-    """ASGI middleware that caches only 200 responses, so a LangFlow that is not ready is checked every time."""
+    """ASGI middleware that caches only 200 responses, so a LangFlow that is not ready is checked again at once."""
 
     def __init__(
         self,
@@ -97,6 +100,7 @@ class SharedHealthChecks:
         self._clock = clock
         self._database_delay = database_delay
         self._results: dict[str, tuple[float, list[Message]]] = {}
+        self._checks: dict[str, tuple[float, asyncio.Task[list[Message]]]] = {}
 
     async def __call__(self, scope: Message, receive: Receive, send: Send) -> None:
         if not is_check(scope):
@@ -109,18 +113,30 @@ class SharedHealthChecks:
             await asyncio.sleep(PROBE_ROUND_TRIPS * self._database_delay())
             await self._application(scope, receive, send)
             return
-        expires, response = self._results.get(scope["path"], (0.0, []))
-        if self._clock() < expires:
-            for message in response:
-                await send(message)
-            return
-        response = []
+        for message in await self._shared_response(scope):
+            await send(message)
+
+    async def _shared_response(self, scope: Message) -> list[Message]:
+        path, now = scope["path"], self._clock()
+        expires, response = self._results.get(path, (0.0, []))
+        if now < expires:
+            return response
+        began, check = self._checks.get(path, (0.0, None))
+        if check is None or check.done() or now >= began + JOINED_SECONDS:
+            check = asyncio.create_task(self._check(scope))
+            self._checks[path] = (now, check)
+        return await asyncio.shield(check)
+
+    async def _check(self, scope: Message) -> list[Message]:
+        """Run a check without a client, so that it finishes for the others if the first one hangs up."""
+        request: asyncio.Queue[Message] = asyncio.Queue()
+        request.put_nowait({"type": "http.request", "body": b"", "more_body": False})
+        response: list[Message] = []
 
         async def record(message: Message) -> None:
             response.append(message)
-            await send(message)
 
-        await self._application(scope, receive, record)
-        # A client that hangs up may leave the response unfinished.
+        await self._application(scope, request.get, record)
         if len(response) > 1 and response[0]["status"] == 200 and not response[-1].get("more_body"):
             self._results[scope["path"]] = (self._clock() + SHARED_SECONDS, response)
+        return response

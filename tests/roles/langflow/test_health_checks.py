@@ -20,13 +20,16 @@ class Langflow:
 
     def __init__(self):
         self.now, self.status, self.reached, self.finishes = 100.0, 200, 0, True
+        self.database = None
         self.served = SharedHealthChecks(self, lambda: self.now)
 
     async def __call__(self, scope, receive, send):
         self.reached += 1
+        body = str(self.reached).encode()
+        if self.database:
+            await self.database.wait()
         if scope["type"] == "http":
             await send({"type": "http.response.start", "status": self.status, "headers": []})
-            body = str(self.reached).encode()
             await send({"type": "http.response.body", "body": body, "more_body": True})
             if self.finishes:
                 await send({"type": "http.response.body"})
@@ -143,6 +146,36 @@ def test_work_counts_as_busy_time():
     while time.thread_time() < end:
         pass
     assert MODULE["busy_seconds"]() > before
+
+
+@pytest.mark.parametrize("status", [200, 500])
+def test_checks_during_a_database_failover_wait_for_the_one_in_progress(status):
+    async def check_every_second():
+        langflow = Langflow()
+        langflow.status, langflow.database = status, asyncio.Event()
+        async with httpx.AsyncClient(transport=httpx.ASGITransport(langflow.served)) as client:
+            checks = []
+            for _ in range(7):
+                checks.append(asyncio.create_task(client.get("http://langflow/health_check")))
+                await asyncio.sleep(0.02)
+                langflow.now += 1
+            # The first balancer gives up.
+            checks.pop(0).cancel()
+            await asyncio.sleep(0.02)
+            langflow.database.set()
+            return [(answer.status_code, answer.text) for answer in await asyncio.gather(*checks)]
+
+    # After five seconds a second check starts, in case the first one hangs.
+    assert asyncio.run(check_every_second()) == [(status, "1")] * 4 + [(status, "2")] * 2
+
+
+def test_a_check_that_raises_is_not_shared_afterwards():
+    langflow = Langflow()
+    langflow.database = "no event"
+    with pytest.raises(AttributeError):
+        langflow.fetch()
+    langflow.database = None
+    assert langflow.fetch() == (200, "2")
 
 
 def test_an_unfinished_response_is_not_shared():
