@@ -15,9 +15,11 @@ import pytest
 import yaml
 from langflow_ha import ROOT
 from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.drill.record import Journal
 from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.site.inventory import load_site
 from langflow_ha.dev.lab.model import Lab, NodeSpec
+from langflow_ha.node.cluster_status.words import UNITS
 from langflow_ha.node.langflow_exporter.database import PENDING
 
 JOBS = {
@@ -193,10 +195,12 @@ def _excuses(lab: Lab) -> dict[str, bool]:
     """Map the texts of empty panels to whether they are true on this site. Texts that cannot be checked are left out."""
     groups = {group for node in lab.nodes for group in node.groups}
     looks = [Engine().execute(node.container, "test", "-e", BACKUPS) for node in lab.nodes]
+    drills = Journal(lab.directory / "drills").read()
     return {
         "no object store": "minio" not in groups,
         "no backups": all(code != 0 for code, _ in looks),
-        "no drill was run yet": not (lab.directory / "drills/drills.jsonl").exists(),
+        "no drill was run yet": not drills,
+        "no timed drill was run yet": all(drill.budget_kind in UNITS for drill in drills),
         "no flow has run yet": False,
     }
 
