@@ -200,7 +200,9 @@ def _excuses(lab: Lab) -> dict[str, bool]:
         "no object store": "minio" not in groups,
         "no backups": all(code != 0 for code, _ in looks),
         "no drill was run yet": not drills,
-        "no timed drill was run yet": all(drill.budget_kind in UNITS for drill in drills),
+        "no drill with a time budget was run yet": all(
+            drill.budget_kind in UNITS for drill in drills
+        ),
         "no flow has run yet": False,
     }
 

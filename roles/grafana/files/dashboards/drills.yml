@@ -17,6 +17,6 @@ rows:
         queries: {when: '1000 * max by (drill) (langflow_ha_drill_last_run_timestamp_seconds)'}
   - title: History
     panels:
-      - {title: Measured time, unit: s, empty: no timed drill was run yet, queries: {"{{drill}}": max by (drill) (langflow_ha_drill_measured_seconds)}}
-      - {title: Share of the time budget used, unit: percentunit, empty: no timed drill was run yet, queries: {"{{drill}}": max by (drill) (langflow_ha_drill_measured_seconds / langflow_ha_drill_budget_seconds)}}
+      - {title: Measured time, unit: s, empty: no drill with a time budget was run yet, queries: {"{{drill}}": max by (drill) (langflow_ha_drill_measured_seconds)}}
+      - {title: Share of the time budget used, unit: percentunit, empty: no drill with a time budget was run yet, queries: {"{{drill}}": max by (drill) (langflow_ha_drill_measured_seconds / langflow_ha_drill_budget_seconds)}}
       - {title: Acknowledged writes lost, empty: no drill was run yet, queries: {"{{drill}}": max by (drill) (langflow_ha_drill_lost_writes)}}
