@@ -51,6 +51,8 @@ def node(tmp_path: Path, patch: pytest.MonkeyPatch, role: str, backups: dict[int
     run = FakeRun({word: Done(0, json.dumps(answer), "") for word, answer in answers.items()})
     run.answers["psql"] = Done(0, f"{3:08X}{9:016X}\n", "")
     patch.setattr("langflow_ha.node.backup.postgres._is", lambda _, asked: asked == role)
+    # The fake answers every query with the segment's name, which would count as a backlog.
+    patch.setattr("langflow_ha.node.backup.checksums.await_backlog", lambda _: None)
     patch.setattr(promotion, "STANDBY_MARKER", tmp_path / "standby")
     return run
 
