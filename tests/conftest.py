@@ -1,5 +1,5 @@
 from hypothesis import settings
 
-# No deadline: the time that an example takes depends on the machine's load.
-settings.register_profile("kit", deadline=None)
+# Every run tries the same examples. They have no deadline, because their time depends on the machine's load.
+settings.register_profile("kit", derandomize=True, deadline=None)
 settings.load_profile("kit")
