@@ -8,6 +8,8 @@ step "compiler"
 apt-get install -y -q --no-install-recommends golang-go >/dev/null
 # Go downloads and verifies a different TOOLCHAIN like any other module.
 export GOPATH=/go GOCACHE=/tmp/gocache CGO_ENABLED=0 GOTOOLCHAIN="$TOOLCHAIN" GOFLAGS= GOOS=linux GOARCH=amd64
+# With the default of 100, the compiler spends much of its time collecting garbage. The limit keeps small machines from swapping.
+export GOGC=400 GOMEMLIMIT=1500MiB
 if [ -d /in/module ]; then
     # The module is part of the kit, and its go.sum pins the dependencies.
     step "download and compile version $VERSION with $(go env GOVERSION) (minutes)"
