@@ -40,7 +40,9 @@ def test_rules_are_valid() -> None:
 
 @pytest.mark.parametrize("case", CASES, ids=lambda path: path.stem)
 def test_rules_pass_their_promtool_tests(case: Path) -> None:
-    done = subprocess.run([PROMTOOL, "test", "rules", case], capture_output=True, check=False)
+    # Less garbage collection saves a quarter of promtool's time.
+    command = [PROMTOOL, "test", "rules", case]
+    done = subprocess.run(command, env={"GOGC": "400"}, capture_output=True, check=False)
     assert done.returncode == 0, (done.stdout + done.stderr).decode()
 
 
