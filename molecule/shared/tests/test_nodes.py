@@ -79,24 +79,19 @@ def test_units_run_and_start_at_boot(host: Any, lab: Lab, node: NodeSpec) -> Non
     if "valkey" in node.groups and lab.mode == "active_active":
         flavour = "valkey" if node.os == "debian13" else "redis"
         wanted += [f"{flavour}-server", f"{flavour}-sentinel"]
-    states = {
-        unit: (
-            host.run(f"systemctl is-active {unit}").stdout.strip(),
-            host.run(f"systemctl is-enabled {unit}").stdout.strip(),
-        )
-        for unit in wanted
-    }
-    assert states == dict.fromkeys(wanted, ("active", "enabled"))
+    # One command for all units, because each command opens an SSH connection.
+    for state in ("active", "enabled"):
+        found = host.run(f"systemctl is-{state} {' '.join(wanted)}").stdout.split()
+        assert dict(zip(wanted, found, strict=True)) == dict.fromkeys(wanted, state)
 
 
 def test_units_are_hardened(host: Any, lab: Lab, node: NodeSpec) -> None:
     mine = _units(lab, node)
-    for unit, limit in EXPOSURE_MAX.items():
-        if unit in mine:
-            report = host.run(f"systemd-analyze security --no-pager {unit}.service").stdout
-            level = re.search(r"Overall exposure level for \S+: ([0-9.]+)", report)
-            assert level is not None, report
-            assert float(level.group(1)) <= limit, f"{unit}: {level.group(0)}"
+    limits = {unit: limit for unit, limit in EXPOSURE_MAX.items() if unit in mine}
+    report = host.run(f"systemd-analyze security --no-pager {' '.join(limits)}").stdout
+    levels = dict(re.findall(r"Overall exposure level for (\S+)\.service: ([0-9.]+)", report))
+    assert levels.keys() == limits.keys(), report
+    assert {unit: level for unit, level in levels.items() if float(level) > limits[unit]} == {}
 
 
 def test_only_the_front_door_listens_everywhere(host: Any, node: NodeSpec) -> None:
