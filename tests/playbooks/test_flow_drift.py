@@ -28,7 +28,7 @@ from tests.support.flows import field as value
 from tests.support.node import packed
 from tests.support.playbooks import run_playbook, said
 
-pytestmark = pytest.mark.playbooks
+pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
 
 @dataclass

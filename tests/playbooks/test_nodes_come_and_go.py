@@ -10,7 +10,7 @@ import pytest
 from tests.support.site_playbook import Leaving
 
 pytest_plugins = ["tests.support.upgrade_fixtures"]
-pytestmark = pytest.mark.playbooks
+pytestmark = [pytest.mark.playbooks, pytest.mark.slow]
 
 
 @pytest.fixture

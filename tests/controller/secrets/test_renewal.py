@@ -72,6 +72,7 @@ def _play(directory: Path, *options: str, prove: bool = False, renew_before_days
     return said(done)
 
 
+@pytest.mark.slow
 def test_an_interrupted_renewal_is_completed_by_a_later_run(tmp_path: Path) -> None:
     (tmp_path / "authority").write_text(json.dumps(_make_ca(tmp_path)))
     assert "msg: left alone" in _play(tmp_path), (
@@ -89,6 +90,7 @@ def test_an_interrupted_renewal_is_completed_by_a_later_run(tmp_path: Path) -> N
     assert "msg: marked" in _play(tmp_path)
 
 
+@pytest.mark.slow
 def test_check_mode_reports_a_due_renewal_without_renewing(tmp_path: Path) -> None:
     (tmp_path / "authority").write_text(json.dumps(_make_ca(tmp_path)))
     _play(tmp_path)
