@@ -213,6 +213,32 @@ def test_requests_that_waited_for_a_failover_are_not_shed_by_the_queue_that_it_l
         assert all(request.result().is_success for request in earlier[:4])
 
 
+def test_a_failover_during_overload_keeps_the_limit_and_sheds_what_cannot_start(tmp_path):
+    settings = {
+        "haproxy_admission_max_in_flight": 4,
+        "haproxy_database_wait_seconds": 30,
+        "haproxy_run_queue_timeout_ms": 1000,
+    }
+    with edge(tmp_path, **TOLERANT | settings) as found, ThreadPoolExecutor(44) as pool:
+        until(lambda: limit(found) == 4, "the limit is set")
+        found.langflow.model_answers.clear()
+        running = [pool.submit(found.client.post, RUN, json={}) for _ in range(4)]
+        until(lambda: found.langflow.seen[RUN] == 4, "runs hold every slot")
+        found.langflow.primary = False
+        until(lambda: found.stats("database")["status"] == "DOWN", "the balancer sees the outage")
+        held = [pool.submit(found.client.post, RUN, json={}) for _ in range(40)]
+        until(lambda: found.command.ask("show sess").count("fe=edge") >= 44, "the requests wait")
+
+        found.langflow.primary = True
+        answers = {(r.result().status_code, r.result().headers.get("retry-after")) for r in held}
+        assert answers == {(503, "5")}
+        assert found.client.get("/api/v1/flows/").status_code == 200
+        found.langflow.model_answers.set()
+        assert [run.result().status_code for run in running] == [200] * 4
+        assert found.client.post(RUN, json={}).status_code == 200
+        assert found.langflow.seen[RUN] == 5
+
+
 def test_admission_limit_is_capped_by_max_in_flight(tmp_path):
     with edge(tmp_path, haproxy_admission_max_in_flight=5) as found:
         until(lambda: limit(found) == 5, "the limit is the bound")
