@@ -97,6 +97,24 @@ def test_an_isolated_leader_requests_its_own_fencing(tmp_path: Path) -> None:
     assert (tmp_path / "fence").exists() and shown.fences == 1
 
 
+def test_a_leader_is_fenced_after_its_probes_find_the_standbys_hosts_silent(tmp_path):
+    world = World(tmp_path)
+    led = cluster(lease=lease(leader="n2"))
+    world.step(Observation(ETCD, world.now + 0.4, Outcome.OK, found=led))
+
+    def fences(answer):
+        at = world.now + 0.4
+        seen = [Observation(AGENT + "n2", at, Outcome.OK, found=view("n2", (), isolated=True))]
+        for name in ("n1", "n3"):
+            reach = Reach(True, answer) if name in world.suspects.names else Reach(False)
+            seen.append(Observation(AGENT + name, at, Outcome.TIMED_OUT))
+            seen.append(Observation(REACH + name, at, Outcome.OK, found=reach))
+        return world.step(*seen).fences
+
+    assert not any(fences("port 22") for _ in range(10))
+    assert fences("") == 1
+
+
 def test_every_agent_is_polled_but_a_host_is_not_probed_unless_suspected() -> None:
     suspects = Suspects()
     settings = make()

@@ -207,3 +207,24 @@ def test_a_leader_resumed_after_a_freeze_is_not_fenced() -> None:
     node.rounds(3, state=LED)
     assert not node.round(step=30.0, etcd=False, views=ALONE).verdict.fence
     assert not any(node.round(etcd=False, views=ALONE).verdict.fence for _ in range(LONG))
+
+
+def probed(node, **results):
+    return tuple(Observation(REACH + n, node.now, Outcome.OK, found=r) for n, r in results.items())
+
+
+@pytest.mark.parametrize("n3", [Reach(True), None], ids=["silent", "probe fails"])
+def test_a_leader_is_not_fenced_until_the_host_of_a_stalled_standby_stops_answering(n3):
+    node, alive = Node(), Reach(True, "port 22")
+    node.rounds(3, state=LED)
+    stalled = {"etcd": False, "views": ALONE, "reach": alive}
+    for _ in range(LONG):
+        assert not node.round(**stalled, more=probed(node, n3=alive)).verdict.fence
+    assert node.round(**stalled, more=probed(node, n3=n3)).verdict.fence
+
+
+def test_a_leader_probes_silent_standbys_in_time_for_fencing_and_only_without_etcd():
+    node = Node()
+    assert not node.rounds(3, state=LED, views=ALONE).verdict.to_probe
+    verdict = node.rounds(10, step=0.1, etcd=False, views=ALONE).verdict
+    assert verdict.to_probe == {"n1", "n3"} and not verdict.suspects

@@ -6,6 +6,8 @@ import errno
 import socket
 import time
 from collections.abc import Iterator
+from itertools import count
+from types import SimpleNamespace
 
 import pytest
 from langflow_ha.node.probing.reach import who_answers
@@ -66,3 +68,9 @@ def test_a_local_socket_error_is_raised(monkeypatch: pytest.MonkeyPatch) -> None
     monkeypatch.setattr(socket.socket, "connect_ex", lambda *_: errno.EPERM)
     with pytest.raises(OSError, match="EPERM"):
         who_answers([("127.0.0.1", 1)], 0.2)
+
+
+def test_an_answer_counts_although_the_prober_was_stalled_past_its_timeout(listening, monkeypatch):
+    clock = SimpleNamespace(monotonic=count(step=10).__next__)
+    monkeypatch.setattr("langflow_ha.node.probing.reach.time", clock)
+    assert who_answers([("127.0.0.1", listening)], 1.0)

@@ -50,7 +50,7 @@ class Daemon:
         before = self._last
         new = decide(self._config, before.state if before else State(), observations, clock())
         self._last = new
-        self._suspects.names = new.verdict.suspects
+        self._suspects.names = new.verdict.to_probe
         for event in events.transitions(before, new):
             self.journal.record(event)
         if new.verdict.fence:

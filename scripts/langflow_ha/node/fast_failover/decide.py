@@ -3,7 +3,7 @@
 - `_blockers`: does all evidence show that the leader's host is dead, so that its lease only delays Patroni?
 - `_cut_off`: is this node the leader and isolated from the majority, which may soon elect another?
 
-Missing, stale or contradictory evidence counts as no. docs/fast-failover.md gives the reasons for each rule.
+Missing, stale or contradictory evidence never revokes a lease. docs/fast-failover.md gives the reasons for each rule.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from langflow_ha.node.fast_failover.model import (
     State,
     Verdict,
 )
-from langflow_ha.node.probing.model import Observation, Seen
+from langflow_ha.node.probing.model import Observation, Reach, Seen
 from langflow_ha.node.probing.witnesses import fresh_views, members_not_seeing, note, signs_of_life
 
 ETCD, END = "etcd", "end"
@@ -45,12 +45,14 @@ def decide(
     fence = _fence_now(config, state, now)
     if fence:
         state = replace(state, fenced_at=now)
+    suspects = _suspects(config, state, lease)
     return Decision(
         state,
         Verdict(
             end=None if blockers or waits else lease,
             fence=fence,
-            suspects=_suspects(config, state, lease),
+            suspects=suspects,
+            to_probe=suspects | _silent_peers(config, state, now),
             why_not=blockers + waits,
             evidence=_evidence(config, state, now),
         ),
@@ -186,12 +188,37 @@ def _cut_off(config: Config, state: State, now: float) -> bool:
 
     An outage of etcd alone does not count, because Patroni's failsafe mode may then keep the leader.
     """
-    last = _cluster(state.cluster)
-    was_leader = last is not None and last.lease is not None and last.lease.leader == config.node
-    if not was_leader or last is None or last.paused or _fresh_cluster(config, state, now):
+    if not _was_leader(config, state) or _fresh_cluster(config, state, now):
         return False
     own = fresh_views(state, config.limits.fresh, now).get(config.node)
     return own is not None and own.isolated
+
+
+def _was_leader(config: Config, state: State) -> bool:
+    """Return whether this node led a cluster that was not paused, at the last etcd read."""
+    last = _cluster(state.cluster)
+    return bool(last and last.lease and last.lease.leader == config.node and not last.paused)
+
+
+def _silent_peers(config: Config, state: State, now: float) -> frozenset[str]:
+    """Return the members whose agents do not answer, once this leader has missed an etcd read."""
+    missed = state.cluster and now - state.cluster.at > config.limits.poll + config.limits.timeout
+    return state.unanswered if missed and _was_leader(config, state) else frozenset()
+
+
+def _standby_unreachable(config: Config, state: State, now: float) -> bool:
+    """Return whether the host of a standby is silent, or its probe fails or hangs.
+
+    A lack of CPU or a stalled disk silences agents and etcd, but not kernels. No member revokes the lease then.
+    """
+    reachable = {
+        name
+        for name, seen in state.reach.items()
+        if isinstance(seen.what, Reach)
+        and now - seen.at <= config.limits.fresh
+        and (seen.what.answered or not seen.what.asked)
+    }
+    return bool({host.name for host in config.hosts} - reachable - {config.node})
 
 
 def _fence_now(config: Config, state: State, now: float) -> bool:
@@ -200,6 +227,7 @@ def _fence_now(config: Config, state: State, now: float) -> bool:
         and state.cut_since is not None
         and now - state.cut_since >= config.limits.fence_after
         and now - state.fenced_at >= config.limits.rest
+        and _standby_unreachable(config, state, now)
     )
 
 

@@ -1,4 +1,4 @@
-"""The daemon's probes: etcd, every member's health agent, and all addresses and ports of a suspected leader."""
+"""The daemon's probes: etcd, every member's health agent, and all addresses and ports of a silent host."""
 
 from __future__ import annotations
 

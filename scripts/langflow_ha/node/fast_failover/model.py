@@ -78,6 +78,8 @@ class Verdict:
     fence: bool
     """Whether to stop the local database, because it is the leader and is isolated from the majority."""
     suspects: frozenset[str]
+    """The leader, if its health agent does not answer."""
+    to_probe: frozenset[str]
     """Hosts to probe at all addresses and ports from now on."""
     why_not: tuple[str, ...]
     """The objections and waiting periods that prevent revoking the leader's lease."""

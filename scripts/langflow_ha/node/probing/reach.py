@@ -22,7 +22,6 @@ def who_answers(ways: Iterable[tuple[str, int]], timeout: float) -> str:
 
     A refused connection counts as a response. Takes at most `timeout` seconds. Raises `OSError` if a local error prevents an attempt.
     """
-    end = time.monotonic() + timeout
     with selectors.DefaultSelector() as waiting:
         try:
             for address, port in ways:
@@ -34,8 +33,10 @@ def who_answers(ways: Iterable[tuple[str, int]], timeout: float) -> str:
                 code = link.connect_ex((address, port))
                 if code != errno.EINPROGRESS and _settled(waiting, link, code):
                     return endpoint
-            while waiting.get_map() and (left := end - time.monotonic()) > 0:
-                for key, _ in waiting.select(left):
+            end = time.monotonic() + timeout
+            # Poll even after the deadline: a stall of this process must not hide an answer.
+            while waiting.get_map() and (ready := waiting.select(end - time.monotonic())):
+                for key, _ in ready:
                     link = key.fileobj  # type: ignore[assignment]
                     code = link.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR)
                     if _settled(waiting, link, code):
