@@ -27,6 +27,9 @@ class Checks:
         self.script.parent.mkdir()
         shutil.copy(ROOT / "scripts" / "run-checks", self.script)
         (root / "molecule").symlink_to(ROOT / "molecule")
+        share = self.script.with_name("cpu-share")
+        share.write_text('#!/bin/sh\nexport SHARE=$1\nshift\nexec "$@"\n')
+        share.chmod(0o755)
         self.bin = root / "bin"
         self.bin.mkdir()
         for tool in TOOLS:
@@ -105,6 +108,13 @@ def test_a_scenario_can_wait_for_the_other_lane_to_finish(checks: Checks) -> Non
     assert code == 0, out
     calls = checks.calls.read_text()
     assert calls.index("over\n") < calls.index("drills\n")
+
+
+def test_what_runs_beside_the_lab_has_a_bounded_cpu_share(checks):
+    for tool in ("molecule", "ansible-lint"):
+        checks.stub(tool, f"echo {tool} has $SHARE")
+    _, out = checks.run()
+    assert "molecule has 1024\n" in out and "ansible-lint has 512\n" in out
 
 
 def test_a_failure_in_either_lane_is_shown_and_counted_once(checks: Checks) -> None:
