@@ -1,5 +1,5 @@
 ---
-# LangFlow's starter flows against the scripted model server, with requests spread over three nodes.
+# LangFlow's starter flows against the scripted model server, with requests spread over three nodes. Also huge bodies and a flow that blocks.
 # Not part of `make test`: `make molecule S=starters`.
 ansible:
   env:
