@@ -42,6 +42,8 @@ POOLS = ("editor", "runner", "worker")
 # Flags of srv_admin_state that an operator sets (management guide, "show servers state"):
 # forced maintenance and forced drain.
 FORCED = {"maint": 0x01, "drain": 0x08}
+# How long ``hold`` waits for requests in flight. The queued requests wait that much longer.
+FINISH_SECONDS = 1.5
 
 
 class RefusedError(Exception):
@@ -199,14 +201,27 @@ def spare(name: str, seconds: float) -> None:
 
 
 def hold(seconds: float) -> None:
-    """Queue API requests in HAProxy for at most ``seconds``; 0 releases them."""
+    """Queue API requests in HAProxy for at most ``seconds``; 0 releases them.
+
+    Short requests in flight finish first, because the switchover would abort their transactions. Open streams never finish.
+    """
     order(f"hold requests {seconds:g}")
+    await_requests(min(seconds, FINISH_SECONDS), ignored=("langflow_sticky",))
 
 
-def in_flight(statistics: str) -> int:
-    """Count the requests in flight in all backends, from ``show stat``. Requests queued by ``hold`` are not in a backend."""
+def in_flight(statistics: str, ignored: tuple[str, ...] = ()) -> int:
+    """Count the requests in the backends without an ``ignored`` prefix, from ``show stat``. Requests queued by ``hold`` are not in a backend."""
     lines = csv.DictReader(statistics.removeprefix("# ").splitlines())
-    return sum(int(row["scur"]) for row in lines if row["svname"] == "BACKEND")
+    backends = (row for row in lines if row["svname"] == "BACKEND")
+    return sum(int(row["scur"]) for row in backends if not row["pxname"].startswith(ignored))
+
+
+def await_requests(seconds: float, ignored: tuple[str, ...] = ()) -> int:
+    """Wait at most ``seconds`` for the requests in flight, and return how many are left."""
+    deadline = time.monotonic() + seconds
+    while (left := in_flight(ask("show stat"), ignored)) and time.monotonic() < deadline:
+        time.sleep(0.01)
+    return left
 
 
 def leave(seconds: float) -> None:
@@ -215,10 +230,7 @@ def leave(seconds: float) -> None:
     Every response closes its connection for twice ``seconds``, which also covers the move itself.
     """
     order(f"leave clients {2 * seconds:g}")
-    deadline = time.monotonic() + seconds
-    while (left := in_flight(ask("show stat"))) and time.monotonic() < deadline:
-        time.sleep(0.01)
-    if left:
+    if left := await_requests(seconds):
         print(f"{left} requests still in flight after {seconds:g} s", file=sys.stderr)
 
 

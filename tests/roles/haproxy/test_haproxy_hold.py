@@ -10,7 +10,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from tests.support.real_haproxy import Edge, edge, free_port, until
+from tests.support.real_haproxy import ENDLESS, Edge, edge, free_port, until
 
 API = "/api/v1/flows/"
 
@@ -34,6 +34,23 @@ def test_api_requests_are_queued_until_the_hold_is_released(held: Edge) -> None:
         assert not any(request.done() for request in waiting)
         held.command.hold(0)
         assert [request.result(5).status_code for request in waiting] == [200] * 3
+
+
+def test_hold_waits_a_limited_time_for_runs_in_flight_but_not_for_open_streams(tmp_path):
+    run = "/api/v1/run/some-flow"
+    with edge(tmp_path) as found, ThreadPoolExecutor() as pool, found.client.stream("GET", ENDLESS):
+        found.langflow.model_answers.clear()
+        running = post_async(pool, found, run)
+        until(lambda: found.langflow.seen[run], "the run has begun")
+        found.command.hold(30)
+        assert not running.done()
+        found.command.FINISH_SECONDS = 30
+        holding = pool.submit(found.command.hold, 30)
+        time.sleep(0.3)
+        waited = not holding.done()
+        found.langflow.model_answers.set()
+        holding.result(20)
+        assert waited and running.result().status_code == 200
 
 
 def test_hold_expires_if_it_is_not_released(held: Edge) -> None:
