@@ -12,17 +12,6 @@
         name: health_agent
         tasks_from: restart
 
-- name: "Restart: etcd"
-  hosts: restart_etcd
-  become: true
-  serial: 1
-  any_errors_fatal: true
-  tasks:
-    - name: Restart etcd
-      ansible.builtin.include_role:
-        name: etcd
-        tasks_from: restart
-
 - name: Find the PostgreSQL primary
   hosts: restart_postgresql
   become: true
@@ -32,7 +21,8 @@
         name: postgresql
         tasks_from: locate
 
-- name: "Restart: PostgreSQL, the primary last"
+# LangFlow may need the new parameters, such as more connections.
+- name: "Restart: PostgreSQL with new parameters, the primary last"
   hosts: postgresql_leader_false:postgresql_leader_true
   become: true
   serial: 1
@@ -42,6 +32,7 @@
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: restart
+      when: groups['restart_postgresql_parameters'] is defined
 
 - name: Find the Valkey master
   hosts: restart_valkey
@@ -157,6 +148,31 @@
       loop: "{{ group_names | select('match', 'restart_tenant_') | map('replace', 'restart_tenant_', '') | list }}"
       loop_control:
         loop_var: tenant_name
+
+# In a kit upgrade, clients restart before their servers: release 0.1.0's LangFlow recovers slowly from a switchover, and its
+# Patroni can demote the primary when etcd restarts.
+- name: "Restart: PostgreSQL, the primary last"
+  hosts: postgresql_leader_false:postgresql_leader_true
+  become: true
+  serial: 1
+  any_errors_fatal: true
+  tasks:
+    - name: Restart PostgreSQL
+      ansible.builtin.include_role:
+        name: postgresql
+        tasks_from: restart
+      when: groups['restart_postgresql_parameters'] is undefined
+
+- name: "Restart: etcd"
+  hosts: restart_etcd
+  become: true
+  serial: 1
+  any_errors_fatal: true
+  tasks:
+    - name: Restart etcd
+      ansible.builtin.include_role:
+        name: etcd
+        tasks_from: restart
 
 - name: Find the VIP owner
   hosts: restart_keepalived:restart_haproxy

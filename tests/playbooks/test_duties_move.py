@@ -108,10 +108,12 @@ def test_maintenance_of_a_standby_does_not_require_it_to_be_healthy(
     assert world.code == 0, out
 
 
-def test_primary_master_and_vip_owner_are_restarted_last(
-    tmp_path: Path, facts: Path, nodes: str
+@pytest.mark.parametrize("new_parameters", [False, True])
+def test_leaders_restart_last_and_postgresql_first_only_for_new_parameters(
+    tmp_path: Path, facts: Path, nodes: str, new_parameters: bool
 ) -> None:
-    parts = ("postgresql", "valkey", "keepalived", "haproxy")
+    parts = ["postgresql", "valkey", "langflow", "etcd", "keepalived", "haproxy"]
+    parts += ["postgresql_parameters"] * new_parameters
     world = World(tmp_path, facts, further=tuple(f"restart_{part}" for part in parts))
     world.make()
     use_real_tasks(world, "postgresql", "locate", "role")
@@ -125,9 +127,13 @@ def test_primary_master_and_vip_owner_are_restarted_last(
     }
     out = world.run("restart_marked.yml", "-e", json.dumps(given))
     assert world.code == 0, out
-    assert [line.strip() for line in world.log if "locate" not in line] == [
-        *("n2 postgresql restart", "n1 postgresql restart"),
+    database = ["n2 postgresql restart", "n1 postgresql restart"]
+    assert [line.strip() for line in world.log if "restart" in line] == [
+        *(database if new_parameters else []),
         *("n2 valkey restart", "n1 valkey restart"),
+        *("n1 langflow restart", "n2 langflow restart"),
+        *([] if new_parameters else database),
+        *("n1 etcd restart", "n2 etcd restart"),
         *("n2 keepalived restart", "n2 haproxy restart"),
         *("n1 keepalived restart", "n1 haproxy restart"),
     ]

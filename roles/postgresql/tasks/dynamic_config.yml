@@ -39,7 +39,8 @@
 
 - name: Mark this PostgreSQL member for a restart
   ansible.builtin.group_by:
-    key: restart_postgresql
+    key: restart_postgresql_parameters
+    parents: [restart_postgresql]
   # A pending restart does not count as a change of this run.
   changed_when: false
   when: __postgresql_waiting | list | difference(__postgresql_lowered) | length > 0
