@@ -14,7 +14,16 @@
     owner: root
     group: root
     mode: "0755"
-  loop: [patroni, patroni-etcd-order, patroni-check-config, patroni-clock-step, patroni-repair-files, patroni-stuck-standby]
+  loop: [patroni-etcd-order, patroni-check-config, patroni-clock-step, patroni-repair-files, patroni-stuck-standby]
+
+- name: Install Patroni's start script
+  ansible.builtin.copy:
+    src: patroni
+    dest: /usr/local/lib/langflow-ha/patroni
+    owner: root
+    group: root
+    mode: "0755"
+  notify: Mark PostgreSQL for a restart of Patroni
 
 - name: Prepare the parent of a custom PostgreSQL data directory
   ansible.builtin.import_tasks: data_parent.yml

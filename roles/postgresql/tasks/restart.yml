@@ -13,10 +13,13 @@
     path: /run/patroni/etcd.env
   register: __postgresql_started
 
-- name: Read when the Patroni unit was changed
+- name: Read when the Patroni unit and its start script were changed
   ansible.builtin.stat:
-    path: /etc/systemd/system/patroni.service.d/langflow-ha.conf
-  register: __postgresql_dropin
+    path: "{{ start_file }}"
+  loop: [/etc/systemd/system/patroni.service.d/langflow-ha.conf, /usr/local/lib/langflow-ha/patroni]
+  loop_control:
+    loop_var: start_file
+  register: __postgresql_written
 
 # If only a PostgreSQL restart is pending, Patroni performs it and keeps running. In every other case Patroni
 # itself is restarted, which also restarts PostgreSQL.

@@ -14,10 +14,13 @@ script = load("patroni")
         ({"grpc_code": 2, "message": "not a primary lessor"}, 14),
         ({"code": 14, "message": "etcdserver: no leader"}, 14),
         ({"code": 5, "message": "etcdserver: requested lease not found"}, 5),
-        ({"grpc_code": 2, "message": "other"}, 2),
+        ({"code": 2, "message": "malformed header: missing HTTP content-type"}, 14),
+        ({"code": 13, "message": "server closed the stream without sending trailers"}, 14),
+        ({"code": 1, "message": "grpc: the client connection is closing"}, 14),
+        ({"grpc_code": 7, "message": "etcdserver: permission denied"}, 7),
     ],
 )
-def test_only_an_election_makes_etcd_count_as_unavailable(error, status):
+def test_an_election_or_a_shutdown_counts_as_unavailable_but_a_refusal_does_not(error, status):
     assert script.corrected({"error": error}) == {"error": error | {"grpc_code": status}}
 
 
