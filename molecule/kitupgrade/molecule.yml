@@ -1,5 +1,5 @@
 ---
-# A cluster deployed by an earlier kit moves to this one under load, restores its old backup, and gets a Python package of its own.
+# A cluster deployed by an earlier kit moves to this one under load, with a Python package of its own, and restores its old backup.
 # Not part of `make test`.
 # Each step also runs by hand against an existing lab: LAB=demo ansible-playbook molecule/kitupgrade/steps/STEP.yml
 ansible:
@@ -13,10 +13,10 @@ scenario:
     - create
     - side_effect steps/deploy_old_kit.yml
     - side_effect steps/store_data.yml
+    - side_effect steps/add_package.yml
     - side_effect steps/upgrade_kit.yml
     - side_effect steps/verify_data.yml
     - side_effect steps/restore_old_backup.yml
-    - side_effect steps/add_package.yml
     - verify
     - destroy
 verifier:

@@ -1,6 +1,6 @@
 ---
-# The steps of docs/packages.md, with a local wheel. tests/test_site_package.py imports it.
-- name: Add a Python package to the lab
+# Lists a local wheel, as in docs/packages.md. upgrade_kit.yml installs it, and tests/test_site_package.py imports it.
+- name: Add a Python package to the lab's inventory
   hosts: localhost
   connection: local
   gather_facts: false
@@ -53,13 +53,3 @@
       register: refused
       changed_when: false
       failed_when: refused.rc == 0 or refused.stdout is not search('bundle\s+lock')
-
-    - name: Lock and build the bundle, then run site.yml under load
-      ansible.builtin.include_tasks: ../../shared/tasks/under_load.yml
-      vars:
-        work:
-          name: "`site.yml` with a package of the site"
-          first:
-            - [langflow-ha, bundle, lock, "--inventory={{ inventory }}", --os=debian13]
-            - [langflow-ha, bundle, build, "--inventory={{ inventory }}"]
-          run: [site.yml]

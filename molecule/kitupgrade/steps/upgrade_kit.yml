@@ -13,6 +13,7 @@
         work:
           name: "`site.yml` of a newer kit"
           first:
+            - [langflow-ha, bundle, lock, "--inventory={{ inventory }}", --os=debian13]
             - [langflow-ha, bundle, build, "--inventory={{ inventory }}"]
             - "{{ playbook + [project ~ '/playbooks/site.yml', '--check', '--diff'] }}"
           run: [site.yml]
