@@ -8,8 +8,6 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible.plugins.loader import init_plugin_loader
-from ansible.utils.collection_loader import AnsibleCollectionConfig
 
 from tests.roles.prometheus.test_written_configuration import check
 from tests.specs.test_wiring import hosts_of
@@ -22,8 +20,6 @@ NODES += [{"name": "n3", "address": "2001:db8::3"}]
 
 
 def wired(directory: Path, *names: str, **settings: Any) -> list[Any]:
-    if AnsibleCollectionConfig.collection_finder is None:
-        init_plugin_loader()
     found, templar = next(hosts_of("standard", directory, **settings))
     groups = ("cluster", "balancer", "langflow", "etcd", "postgresql", "valkey", "minio")
     members = dict.fromkeys((*groups, "monitoring"), NODES)

@@ -40,6 +40,8 @@ def hosts_of(
     topology: str, directory: Path, **settings: str
 ) -> Iterator[tuple[dict[str, Any], Templar]]:
     """Yield each host's variables and its templar."""
+    if AnsibleCollectionConfig.collection_finder is None:
+        init_plugin_loader()
     lab = plan("x", topology)
     secrets = dict.fromkeys(load_specs().secrets, "made up")
     hosts = inventory.hosts(lab)
@@ -173,8 +175,6 @@ def test_preflight_gets_the_certificates_but_not_the_private_key(tmp_path: Path)
         f"-----BEGIN {kind}-----\nAb+/=\n-----END {kind}-----"
         for kind in ("CERTIFICATE", "PRIVATE KEY")
     )
-    if AnsibleCollectionConfig.collection_finder is None:
-        init_plugin_loader()
     file = tmp_path / "edge.pem"
     file.write_text(f"a\n{certificate}\nb\n{certificate}\n{key}\n")
     for found, templar in hosts_of("standard", tmp_path, edge_certificate_file=str(file)):
