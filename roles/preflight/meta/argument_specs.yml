@@ -612,7 +612,7 @@ argument_specs:
         type: str
         default: ""
       tenants:
-        description: Further LangFlows behind the virtual IP, each with its own users and data. See tenants.md.
+        description: Further LangFlows behind the virtual IP, each with its own users and data. See docs/tenants.md.
         type: list
         elements: dict
         default: []

@@ -33,7 +33,7 @@
     that: "'nfs-server.service' not in __removal_active.stdout_lines | map('split') | map('first')"
     fail_msg: >-
       Nothing was changed. {{ inventory_hostname }} is an NFS server and has the only copy of the site's files. Move them to another server first.
-      docs/storage.md ("Move the kit's server") has the steps and shows how to check that this server is no longer used.
+      docs/storage.md ("Move the kit's server") has the steps.
     quiet: true
   any_errors_fatal: true
   when: __removal_reached is not unreachable

@@ -148,7 +148,7 @@ def _etcd(members: Nodes, alive: Nodes, _lost: Nodes) -> Iterator[str]:
     if alarm := next((n.etcd_alarm for n in members if n.etcd_alarm), ""):
         yield (
             f"etcd has the alarm {alarm} and refuses writes, so Patroni cannot promote a standby. "
-            "Fix the cause (docs/operations.md), then run `etcdctl alarm disarm`"
+            "Fix the cause (docs/runbooks/LangflowEtcdAlarm.md), then run `etcdctl alarm disarm`"
         )
     else:
         yield from _quorum("etcd", sum(bool(n.etcd) for n in alive), len(members))
