@@ -13,7 +13,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import datetime
 from itertools import islice
 from pathlib import Path
@@ -34,6 +34,8 @@ SETTLE_SECONDS = 45
 """A member heals only this long after its start. The members need that time to reconnect each other's drives."""
 RECONNECT_SECONDS = 25
 """The others try to hand their heal to a restarted member from this uptime on. Most earlier attempts fail, and each starts five clients."""
+BOOT_SECONDS = 60
+"""The longest wait for the end of the boot. Recent files have no spare copy meanwhile."""
 MOST_ATTEMPTS = 3
 """A wait for the heal fails after this many failed attempts."""
 STALLED = 3
@@ -205,6 +207,13 @@ def hand_over(me: str, present: Callable[[], bool]) -> None:
         print(f"The heal is left to {', '.join(sorted(starting))}.", flush=True)
 
 
+def await_boot() -> None:
+    """Let the node's services start first. A heal takes CPU time on every member, and the others still serve this node's users."""
+    command = ["/usr/bin/systemctl", "is-system-running", "--wait", "--quiet"]
+    with suppress(subprocess.TimeoutExpired):
+        subprocess.run(command, timeout=BOOT_SECONDS, check=False)
+
+
 def keep_healing(me: str, present: Callable[[], bool]) -> None:
     """Wait for all members and heal, until that has succeeded."""
     pause = 2
@@ -225,6 +234,7 @@ def keep_healing(me: str, present: Callable[[], bool]) -> None:
                 time.sleep(max(early, 3))
                 continue
             responsible = True
+            await_boot()
             heal(present)
         except HealError as error:
             print(f"The heal is repeated in {pause} s: {error}", flush=True)

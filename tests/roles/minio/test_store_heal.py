@@ -69,6 +69,7 @@ def store(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Store:
     monkeypatch.setattr(heal, "CLIENT_DIRECTORY", str(tmp_path))
     monkeypatch.setattr(heal, "client", Store())
     monkeypatch.setattr(heal.time, "sleep", heal.client.sleep)
+    monkeypatch.setattr(heal.subprocess, "run", lambda *_, **__: None)
     watch.touch(watch.COMPLETE, 5000)
     watch.touch(watch.HEALING, 5010)
     return heal.client
@@ -146,6 +147,19 @@ def test_a_member_that_reconnects_the_drives_too_late_heals_by_itself(store):
 
     heal.keep_healing("me", present)
     assert store.walked[-1] == "ha/files/new"
+
+
+@pytest.mark.parametrize("boot_ends", [True, False])
+def test_a_member_heals_after_its_boot_or_after_a_bounded_wait(store, monkeypatch, boot_ends):
+    def systemctl(command, timeout, **_):
+        store.walked.append("waited")
+        if not boot_ends:
+            raise heal.subprocess.TimeoutExpired(command, timeout)
+
+    monkeypatch.setattr(heal.subprocess, "run", systemctl)
+    store.uptimes["me"] = 5
+    heal.keep_healing("me", lambda: True)
+    assert store.walked == ["waited", "ha/files/new"]
 
 
 def test_started_heal_is_retried_by_the_same_member(store):
