@@ -21,7 +21,7 @@ from langflow_ha.controller.drill.catalogue import CATALOGUE
 from langflow_ha.controller.drill.clients import heavy, http, verify
 from langflow_ha.controller.drill.clients.http import Api, client
 from langflow_ha.controller.drill.clients.load import Load
-from langflow_ha.controller.drill.engine import INTEGRITY, INVOCATION, STARTING, Engine
+from langflow_ha.controller.drill.engine import HEALING, INTEGRITY, INVOCATION, STARTING, Engine
 from langflow_ha.controller.drill.faults import PREPARATIONS
 from langflow_ha.controller.drill.measure import STALE_S
 from langflow_ha.controller.drill.model import Budget, BudgetKind, Drill, Outcome, Record
@@ -353,6 +353,32 @@ def test_the_cluster_is_not_polled_while_langflow_starts(world: World) -> None:
     record = asyncio.run(world.drill(quick("vip-power")))
     assert record.steady_s is not None
     assert (world.remote.starting_for, world.views_during_start) == (0, 0)
+
+
+def test_only_the_healing_member_is_polled_until_its_heal_ends(world, monkeypatch):
+    whole_view, run = world.view, world.remote.run
+    asked = []
+
+    async def view():
+        found = await whole_view()
+        if not world.remote.returned or len(asked) >= 4:
+            return found
+        asked.append("all")
+        nodes = tuple(replace(node, store_healing=node.name == "n2") for node in found.nodes)
+        verdict = replace(found.verdict, can_fail_over=False, because=("healing",))
+        return replace(found, nodes=nodes, verdict=verdict)
+
+    async def answer(node, script, **options):
+        if script != HEALING:
+            return await run(node, script, **options)
+        asked.append(node.name)
+        return Completed(0, "healing" if len(asked) < 4 else "", "")
+
+    monkeypatch.setattr(world, "view", view)
+    monkeypatch.setattr(world.remote, "run", answer)
+    record = asyncio.run(world.drill(quick("vip-power")))
+    assert record.steady_s is not None
+    assert asked == ["all", "n2", "n2", "n2"]
 
 
 def test_safety_only_passes_on_a_machine_that_the_load_saturates(world: World) -> None:

@@ -53,6 +53,7 @@ SLOW_MACHINE = 4
 INTEGRITY = "/usr/local/lib/langflow-ha/langflow-admin check-integrity"
 INTEGRITY_S = 240.0
 STARTING = "systemctl list-units --state=activating --no-legend langflow.service"
+HEALING = "find /var/lib/langflow-ha-store/healing"
 INVOCATION = "systemctl show --property=InvocationID --value langflow.service"
 
 View = Callable[[], Awaitable[ClusterView]]
@@ -368,10 +369,17 @@ class Engine:
         self, drill: Drill, names: tuple[str, ...], load: Clients, since: float
     ) -> tuple[float | None, str]:
         """Wait until the cluster is as healthy as before; return the time it took, or why not."""
+        healing: tuple[str, ...] = ()
 
         async def healthy() -> bool:
-            serves = await self._serves(drill, names, load, since)
-            return serves and not refusal(drill, await self.view(), [])
+            nonlocal healing
+            if await self._any_output(HEALING, healing):
+                return False
+            if not await self._serves(drill, names, load, since):
+                return False
+            view = await self.view()
+            healing = tuple(node.name for node in view.nodes if node.store_healing)
+            return not refusal(drill, view, [])
 
         if await _poll(healthy, since + drill.steady_s):
             return time.time() - since, ""
@@ -383,13 +391,13 @@ class Engine:
     ) -> bool:
         """Tell whether all clients have recovered and the targets have started LangFlow."""
         recovered = _recovered(drill, load, drill.classes, since)
-        return recovered and not await self._langflow_is_starting(names)
+        return recovered and not await self._any_output(STARTING, names)
 
-    async def _langflow_is_starting(self, names: tuple[str, ...]) -> bool:
-        """Query only the targets, because a full cluster view costs every node 0.5 s of CPU."""
+    async def _any_output(self, command: str, names: tuple[str, ...]) -> bool:
+        """Tell whether a command prints anything on one of the nodes. Polling the cluster view would cost each node 0.5 s of CPU."""
         for name in names:
             with contextlib.suppress(RemoteError, OSError):
-                if (await self.remote.run(self.site.node(name), STARTING)).stdout.strip():
+                if (await self.remote.run(self.site.node(name), command)).stdout.strip():
                     return True
         return False
 
