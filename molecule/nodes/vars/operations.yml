@@ -9,4 +9,6 @@ operations:
     first: ["{{ regroup + ['n4', 'removed'] }}"]
     options: [--allow-degraded]
     run: [remove_node.yml]
-    then: [[langflow-ha, lab, remove, n4, "--name={{ lab }}"]]
+    then:
+      - [langflow-ha, lab, remove, n4, "--name={{ lab }}"]
+      - [ansible-playbook, "--inventory={{ inventory }}", --tags=backup, "{{ project }}/playbooks/site.yml"]

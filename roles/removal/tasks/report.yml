@@ -6,6 +6,7 @@
       {{ removal_nodes | join(', ') }} was removed, but the cluster cannot fail over: {{ removal_status.verdict.because | join('; ') }}. Fix that
       and run this playbook again.
     success_msg: >-
-      {{ removal_nodes | join(', ') }} was removed, and the cluster tolerates the loss of any one node. Take it out of the group removed. Its
-      disks still contain secrets and the database, so wipe them before the machine is reused.
+      {{ removal_nodes | join(', ') }} was removed, and the cluster tolerates the loss of any one node. Take it out of the group removed, and run
+      site.yml --tags backup to back up that inventory. The node's disks still contain secrets and the database, so wipe them before the
+      machine is reused.
   when: not ansible_check_mode
