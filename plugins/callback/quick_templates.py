@@ -68,8 +68,8 @@ def compile_once(shared: SharedCode) -> None:
 
     def compile_(environment: Any, source: Any, *arguments: Any, **options: Any) -> Any:
         context = jinja._TemplateCompileContext.current(optional=True)
-        # Conditions arrive as syntax trees, and included files with a name.
-        if not isinstance(source, str) or arguments or options or not context:
+        # Included files arrive with a name. Conditions arrive as syntax trees, whose repr is complete.
+        if arguments or options or not context:
             return compile_anew(environment, source, *arguments, **options)
         syntax = [getattr(environment, name) for name in jinja._TEMPLATE_OVERRIDE_FIELD_NAMES]
         key = repr((source, syntax, context.escape_backslashes))

@@ -30,6 +30,9 @@ PLAY = r"""
       loop: [1, 2]
     - set_fact:
         later: set
+      when: inventory_hostname != 'in a condition'
+    - fail:
+      when: inventory_hostname == 'in a condition'
     - block:
         - debug:
             msg: "{{ broken }}"
@@ -62,14 +65,15 @@ COUNTING = """
 import ansible.cli.playbook
 from ansible._internal._templating import _jinja_bits as jinja, _lazy_containers as lazy
 
-def logged(function, log):
-    def call(self, value, *arguments):
+def logged(function, log, kind=str):
+    def call(self, value, *arguments, **options):
         with open(log, "a") as file:
-            print(repr(value) if isinstance(value, str) else "", file=file)
-        return function(self, value, *arguments)
+            print(repr(value) if isinstance(value, kind) else "", file=file)
+        return function(self, value, *arguments, **options)
     return call
 
 jinja.AnsibleEnvironment._parse = logged(jinja.AnsibleEnvironment._parse, "compiled")
+jinja.AnsibleEnvironment._generate = logged(jinja.AnsibleEnvironment._generate, "generated", object)
 lazy._LazyValue.__init__ = logged(lazy._LazyValue.__init__, "wrapped")
 """
 
@@ -82,6 +86,7 @@ class Run:
         run_play(directory, PLAY, *options, before=before + COUNTING, **environment)
         self.results = [json.loads((directory / f"{host}.json").read_text()) for host in "ab"]
         self.compilations_of_label = (directory / "compiled").read_text().count("later | default")
+        self.compiled_conditions = (directory / "generated").read_text().count("in a condition")
         self.wraps_of_unused = (directory / "wrapped").read_text().count(repr("never read"))
 
 
@@ -98,6 +103,7 @@ def test_results_equal_those_of_stock_ansible_with_less_work(tmp_path, stock):
     assert quick.results[1]["syntax"] == ["1 << 2 >>", "{{ 1 }} 2"]
     assert quick.results[1]["failure"] is True
     assert quick.compilations_of_label == 1 < stock.compilations_of_label
+    assert quick.compiled_conditions == 2 < stock.compiled_conditions
     assert quick.wraps_of_unused == 0 < stock.wraps_of_unused
 
 
