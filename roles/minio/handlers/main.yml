@@ -4,5 +4,5 @@
   ansible.builtin.group_by:
     key: restart_minio
   changed_when: false
-  when: __minio_started is not changed and __minio_started is not skipped and not __minio_all_change
+  when: __minio_started is not changed and __minio_started is not skipped and not __minio_restart_all
   listen: Mark for a restart

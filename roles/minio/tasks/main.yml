@@ -9,7 +9,7 @@
   ansible.builtin.import_tasks: configure.yml
 - name: Restart all MinIO members for a new binary or environment
   ansible.builtin.import_tasks: restart_all.yml
-  when: __minio_all_change
+  when: __minio_restart_all
 - name: Start MinIO and wait for a write quorum
   ansible.builtin.import_tasks: service.yml
 - name: Set up the MinIO heal and scrub

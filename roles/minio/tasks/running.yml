@@ -23,9 +23,14 @@
   check_mode: false
   when: __minio_process.stdout != '0'
 
+# A fact, because the comparison renders a template and many tasks use its result.
+- name: Decide whether all MinIO members must restart together
+  ansible.builtin.set_fact:
+    __minio_restart_all: "{{ __minio_all_change }}"
+
 - name: Check that a cluster-wide MinIO change includes all members
   ansible.builtin.assert:
-    that: not __minio_all_change or minio_members | map(attribute='name') | difference(ansible_play_hosts | map('member_name')) | length == 0
+    that: not __minio_restart_all or minio_members | map(attribute='name') | difference(ansible_play_hosts | map('member_name')) | length == 0
     fail_msg: >-
       minio: the binary, the root user or another variable of /etc/minio/minio.env has changed, and MinIO members accept only peers with the same
       settings. Run this playbook on all members ({{ minio_members | map(attribute='name') | join(', ') }}), without --limit.
@@ -33,7 +38,7 @@
 
 - name: Check that the operator has accepted the MinIO downtime
   ansible.builtin.assert:
-    that: not __minio_all_change or 'pause' in minio_accept or ansible_check_mode
+    that: not __minio_restart_all or 'pause' in minio_accept or ansible_check_mode
     fail_msg: >-
       minio: the binary, the root user or another variable of /etc/minio/minio.env has changed, so all members must restart at once. Files will be
       unavailable for about 30 s. Choose a time with little traffic, and accept the downtime with -e '{"minio_accept": ["pause"]}'
