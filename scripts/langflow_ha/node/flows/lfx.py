@@ -35,7 +35,7 @@ def _run(command: Sequence[str], directory: Path) -> subprocess.CompletedProcess
 
 
 def validate(lfx: str, directory: Path, flows: Sequence[Flow]) -> list[str]:
-    """Return the errors from `lfx validate`: structure, unknown components, ports and required inputs.
+    """Return the errors from `lfx validate`: structure, ports and required inputs, but not unknown components.
 
     Credentials are skipped: `lfx` would look for them in its own environment, but they are in LangFlow's variables.
     """
