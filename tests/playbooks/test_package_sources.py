@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import time
 from pathlib import Path
 from typing import Any
 
@@ -62,28 +63,37 @@ def test_ca_trust_store_is_updated_after_an_interrupted_run(tmp_path: Path) -> N
     )
 
 
-def test_package_lists_are_refreshed_if_the_sources_are_newer(tmp_path: Path) -> None:
+def test_package_lists_are_refreshed_only_if_needed(tmp_path: Path) -> None:
     tasks = {
         task["name"]: task
         for task in yaml.safe_load((ROOT / "roles/base/tasks/sources.yml").read_text("utf-8"))
     }
-    valid = tasks["Refresh the package lists"]["ansible.builtin.apt"]["cache_valid_time"]
-    for case in ("read", "unread"):
-        (tmp_path / case / "apt/sources.list.d").mkdir(parents=True)
-        (tmp_path / case / "lists").mkdir()
-    os.utime(tmp_path / "unread/lists", (1000, 1000))
+    # The age in hours of the sources and of the lists.
+    ages = {"current": (2, 1), "unread": (1, 2), "expired": (26, 25), "no-python-apt": (2, 1)}
+    for case, (sources, lists) in ages.items():
+        for name, hours in {"apt": sources, "lists": lists, "python": 100}.items():
+            (tmp_path / case / name).mkdir(parents=True)
+            os.utime(tmp_path / case / name, (time.time() - hours * 3600,) * 2)
+    (tmp_path / "no-python-apt/python").rmdir()
     out = plays(
         tmp_path,
         [
-            tasks["Look for package sources that apt has not read"],
-            {"ansible.builtin.debug": {"msg": f"{{{{ here | basename }}}} for {valid} s"}},
+            tasks["Check whether the package lists are outdated"],
+            {
+                "ansible.builtin.debug": {"msg": "refreshed {{ here | basename }}"},
+                "when": tasks["Refresh the package lists"]["when"],
+                "register": "__base_refreshed",
+            },
+            tasks["Record when the package lists were refreshed"],
         ],
-        *("read", "unread"),
+        *ages,
+        *("unread", "expired"),
         __base_apt_settings="{{ here }}/apt",
         __base_apt_lists="{{ here }}/lists",
+        __base_python_apt="{{ here }}/python",
         __base_package_lists={"matched": 1},
     )
-    assert "unread for 0 s" in out and "read for 86400 s" in out
+    assert [out.count(f"refreshed {case}") for case in ages] == [0, 1, 1, 1]
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files to root")

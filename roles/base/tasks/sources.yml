@@ -44,20 +44,34 @@
     patterns: "*_Packages*"
   register: __base_package_lists
 
-# Comparing mtimes also detects changes made by an interrupted run.
-- name: Look for package sources that apt has not read
+# Comparing mtimes also detects changes made by an interrupted run. The lists expire after a day.
+# find exits with 1 if python3-apt is missing, which the next task then installs.
+- name: Check whether the package lists are outdated
   ansible.builtin.command:
-    argv: [find, "{{ __base_apt_settings }}", -newer, "{{ __base_apt_lists }}"]
-  register: __base_sources_unread
+    cmd: >-
+      find {{ __base_apt_lists }} {{ __base_apt_settings }} {{ __base_python_apt }}
+      -path {{ __base_apt_lists }} -prune -mmin +1440 -o -newer {{ __base_apt_lists }}
+  register: __base_lists_outdated
   changed_when: false
-  failed_when: __base_sources_unread.rc not in [0, 1]
+  failed_when: __base_lists_outdated.rc not in [0, 1]
   check_mode: false
 
 # Also runs in check mode: new cloud images have no package lists, and apt needs them to report what it would install.
 - name: Refresh the package lists
   ansible.builtin.apt:
     update_cache: true
-    cache_valid_time: "{{ 0 if __base_package_lists.matched == 0 or __base_sources_unread.stdout | length > 0 else 86400 }}"
     lock_timeout: 600
+  register: __base_refreshed
+  when: __base_package_lists.matched == 0 or __base_lists_outdated.rc != 0 or __base_lists_outdated.stdout | length > 0
   check_mode: false
+  changed_when: false
+
+# apt leaves the directory untouched if the mirror has nothing new, so every run would refresh the lists again.
+- name: Record when the package lists were refreshed
+  ansible.builtin.file:
+    path: "{{ __base_apt_lists }}"
+    state: directory
+    modification_time: now
+    mode: "0755"
+  when: __base_refreshed is not skipped
   changed_when: false
