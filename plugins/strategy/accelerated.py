@@ -11,6 +11,7 @@ from importlib import import_module
 from typing import Any
 
 from ansible.errors import AnsibleError
+from ansible.plugins.loader import action_loader, module_loader
 from ansible.plugins.strategy.linear import StrategyModule as Linear
 from ansible.release import __version__ as ansible_version
 from ansible.utils.display import Display
@@ -35,6 +36,20 @@ def warn(reason: str) -> None:
         f"Running without Mitogen, which is slower: {reason}. "
         "ANSIBLE_STRATEGY=linear hides this warning."
     )
+
+
+def remember_builtin_paths(loader: Any) -> None:
+    """Search for each `ansible.builtin` plugin once. ansible-core caches only short names, and a task needs several searches."""
+    search, found = loader.find_plugin_with_context, {}
+
+    def find(name: str, *arguments: Any, **options: Any) -> Any:
+        if not name.startswith("ansible.builtin."):
+            return search(name, *arguments, **options)
+        if (key := repr((name, arguments, options))) not in found:
+            found[key] = search(name, *arguments, **options)
+        return copy(found[key])
+
+    loader.find_plugin_with_context = find
 
 
 class SkipEarly(Linear):  # type: ignore[misc]
@@ -86,6 +101,8 @@ def mixins() -> tuple[type, ...]:
     if not ansible_version.startswith(f"{TESTED}."):
         warn(f"it is tested with ansible-core {TESTED}, and this is {ansible_version}")
         return ()
+    remember_builtin_paths(action_loader)
+    remember_builtin_paths(module_loader)
     try:
         return (import_module("ansible_mitogen.strategy").StrategyMixin, SkipEarly)
     except ImportError as error:

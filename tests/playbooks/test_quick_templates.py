@@ -33,6 +33,9 @@ PLAY = r"""
       when: inventory_hostname != 'in a condition'
     - fail:
       when: inventory_hostname == 'in a condition'
+    - set_fact: {ansible_nested: {numbers: [1]}, cacheable: true}
+    - debug:
+      when: ansible_facts.nested.numbers.append(2) is not none
     - block:
         - debug:
             msg: "{{ broken }}"
@@ -51,6 +54,7 @@ PLAY = r"""
           included: "{{ lookup('template', 'outer.j2') }}"
           unsafe: "{{ not_a_template }}"
           changed_in_place: ["{% set _ = numbers.append(2) %}{{ numbers }}", "{{ numbers }}"]
+          fact: "{{ ansible_facts.nested }}"
           failure: "{{ names_the_variable }}"
 """
 FILES = {
@@ -102,6 +106,7 @@ def test_results_equal_those_of_stock_ansible_with_less_work(tmp_path, stock):
     assert quick.results[1]["backslash"] == [4, 3]
     assert quick.results[1]["syntax"] == ["1 << 2 >>", "{{ 1 }} 2"]
     assert quick.results[1]["failure"] is True
+    assert quick.results[1]["fact"] == {"numbers": [1]}
     assert quick.compilations_of_label == 1 < stock.compilations_of_label
     assert quick.compiled_conditions == 2 < stock.compiled_conditions
     assert quick.wraps_of_unused == 0 < stock.wraps_of_unused
