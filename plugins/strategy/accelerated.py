@@ -97,17 +97,21 @@ class SkipEarly(Linear):  # type: ignore[misc]
 
 
 def mixins() -> tuple[type, ...]:
-    """Return the classes that depend on ansible-core's internals, or warn and return none."""
+    """Set up the speed-ups that depend on ansible-core's internals and return their classes, or warn and return none."""
     if not ansible_version.startswith(f"{TESTED}."):
         warn(f"it is tested with ansible-core {TESTED}, and this is {ansible_version}")
         return ()
-    remember_builtin_paths(action_loader)
-    remember_builtin_paths(module_loader)
     try:
-        return (import_module("ansible_mitogen.strategy").StrategyMixin, SkipEarly)
+        mitogen = import_module("ansible_mitogen.strategy")
     except ImportError as error:
         warn(f"{error} (`make setup` installs it)")
         return ()
+    # Mitogen's own policy reserves CPUs. With two, it pins the controller and all workers to the same one.
+    affinity: Any = import_module("ansible_mitogen.affinity")
+    affinity.policy = affinity.Policy()
+    remember_builtin_paths(action_loader)
+    remember_builtin_paths(module_loader)
+    return (mitogen.StrategyMixin, SkipEarly)
 
 
 class StrategyModule(*mixins(), Linear):  # type: ignore[misc]

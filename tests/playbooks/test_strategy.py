@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from pathlib import Path
 
 import pytest
@@ -31,6 +32,11 @@ def run(tmp_path: Path, *options: str, before: str = "", **environment: str) -> 
 def test_mitogen_is_the_default(tmp_path):
     out = run(tmp_path)
     assert "processes=1" in out and FALLBACK not in out
+
+
+def test_workers_may_use_every_cpu(tmp_path):
+    play = "- {hosts: localhost, gather_facts: false, tasks: [debug: {msg: \"cpus={{ lookup('pipe', 'env -i nproc') }};\"}]}"
+    assert f"cpus={len(os.sched_getaffinity(0))};" in run_play(tmp_path, play, before="")
 
 
 def test_linear_strategy_turns_mitogen_off_without_a_warning(tmp_path):
