@@ -78,7 +78,11 @@ CONDITIONS = """
     - block:
         - {name: undefined, debug: {}, when: missing}
       rescue:
-        - {name: not a boolean, debug: {}, when: "[]", ignore_errors: true}
+        - debug: {var: ansible_failed_result.msg}
+    - block:
+        - {name: not a boolean, debug: {}, when: "[]"}
+      rescue:
+        - debug: {var: ansible_failed_result.msg}
     - {debug: {}, changed_when: true, notify: handler}
   handlers:
     - {name: handler, debug: {}, when: disabled}
