@@ -52,12 +52,14 @@ class Site(http.server.ThreadingHTTPServer):
 
     daemon_threads = True
     shown: Page | None = PAGES["healthy"]
+    answering = threading.Event()
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
     server: Site
 
     def do_GET(self) -> None:
+        self.server.answering.wait(TIMEOUT_MS / 1000)
         shown = self.server.shown
         if shown is None:
             self.connection.close()
@@ -77,6 +79,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 @pytest.fixture(scope="module")
 def site() -> Iterator[Site]:
     with Site(("127.0.0.1", 0), Handler) as server:
+        server.answering.set()
         threading.Thread(target=server.serve_forever, daemon=True).start()
         yield server
         server.shutdown()
@@ -154,8 +157,8 @@ def test_the_page_refreshes_warns_when_stale_and_can_be_paused(
 
     site.shown = None
     page.clock.run_for(20_000)
-    stale.wait_for(state="visible")
-    assert "cannot be reached" in stale.inner_text()
+    # Until the request has failed, the warning says that the page is waiting.
+    stale.filter(has_text="cannot be reached").wait_for()
     site.shown = PAGES["healthy"]
     page.clock.run_for(6000)
     page.locator("h1", has_text="Yes").wait_for()
@@ -163,9 +166,14 @@ def test_the_page_refreshes_warns_when_stale_and_can_be_paused(
 
     button = page.get_by_role("button", name="Pause updates")
     button.focus()
+    # A request that is pending at the pause must not change the page either.
+    site.answering.clear()
+    with page.expect_request("**/ha/"):
+        page.clock.run_for(6000)
     page.keyboard.press("Enter")
     assert page.locator("#pause").get_attribute("aria-pressed") == "true"
     site.shown = PAGES["one down"]
+    site.answering.set()
     page.clock.run_for(12_000)
     page.wait_for_timeout(300)
     assert "Yes" in heading.inner_text()

@@ -109,7 +109,7 @@ function take(text){var next=new DOMParser().parseFromString(text,'text/html'),m
 function refresh(){if(paused||document.hidden)return Promise.resolve();
  var stop=new AbortController(),timer=setTimeout(function(){stop.abort()},LIMIT);
  return fetch(location.pathname,{cache:'no-store',credentials:'same-origin',signal:stop.signal})
- .then(function(r){if(!r.ok)throw new Error(r.status);return r.text()}).then(take)
+ .then(function(r){if(!r.ok)throw new Error(r.status);return r.text()}).then(function(text){if(!paused)take(text)})
  .then(function(){failing=false},function(){failing=true}).then(function(){clearTimeout(timer);ages()})}
 (function again(){setTimeout(function(){refresh().then(again)},EVERY)})();
 document.addEventListener('visibilitychange',function(){if(!document.hidden)refresh()});
