@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import re
 import socket
-from contextlib import contextmanager
+import socketserver
+import threading
+from contextlib import contextmanager, suppress
 
 import httpx
 import pytest
@@ -114,6 +116,50 @@ def test_a_leader_that_is_too_busy_for_patronis_query_keeps_its_clients(tmp_path
         database.state, database.takes_queries = "unknown", False
         promote(database)
         assert httpx.get(f"http://127.0.0.1:{port}/query", trust_env=False, timeout=20).is_success
+
+
+class Echo(socketserver.BaseRequestHandler):
+    def handle(self):
+        with suppress(OSError):
+            while data := self.request.recv(100):
+                if not self.server.frozen:
+                    self.request.sendall(data)
+
+
+@contextmanager
+def session_beside_late_patroni(directory):
+    """Yields Patroni, whose checks have begun to time out, PostgreSQL, and a session that was opened before."""
+    port = free_port()
+    settings = {"backend_proxy_postgresql_port": port, "backend_proxy_check_timeout_ms": 500}
+    with (
+        socketserver.ThreadingTCPServer(("127.0.0.2", port), Echo) as database,
+        proxy(directory, 60, **settings) as (patroni, _, _),
+    ):
+        database.frozen, database.daemon_threads = False, True
+        threading.Thread(target=database.serve_forever, daemon=True).start()
+        promote(patroni)
+        with socket.create_connection(("127.0.0.1", port), timeout=60) as link:
+            link.sendall(b"a")
+            assert link.recv(1) == b"a"
+            patroni.role_delay_s = 60
+            patroni.seen.clear()
+            yield patroni, database, link
+        database.shutdown()
+
+
+def test_sessions_outlast_late_checks_for_a_limited_time_if_the_database_answers(tmp_path):
+    with session_beside_late_patroni(tmp_path) as (patroni, _, link):
+        until(lambda: patroni.seen["/primary"] > 5, "five checks have timed out")
+        link.sendall(b"b")
+        assert link.recv(1) == b"b"
+        assert link.recv(1) == b""
+
+
+def test_a_frozen_database_loses_its_sessions_without_that_delay(tmp_path):
+    with session_beside_late_patroni(tmp_path) as (patroni, database, link):
+        database.frozen = True
+        assert link.recv(1) == b""
+        assert patroni.seen["/primary"] < 8
 
 
 def test_a_connection_waits_from_the_first_check_that_patroni_refuses(tmp_path):
