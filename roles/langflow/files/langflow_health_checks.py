@@ -9,13 +9,15 @@ import time
 from collections import deque
 from collections.abc import Awaitable, Callable
 from pathlib import Path
-from statistics import median_low
+from statistics import fmean, median_low
 from typing import Any
 
 Message = dict[str, Any]
 Receive = Callable[[], Awaitable[Message]]
 Send = Callable[[Message], Awaitable[None]]
 Application = Callable[[Message, Receive, Send], Awaitable[None]]
+# When each wait ended, and how long it took.
+Waits = deque[tuple[float, float]]
 
 PATHS = ("/health", "/health_check")
 SHARED_SECONDS = 1.0
@@ -29,6 +31,9 @@ PROBE_TURNS = 64
 PROBE_ROUND_TRIPS = 8
 # The delay follows the last statements, if enough of them are recent. One heavy query says nothing about the database.
 MOST_STATEMENTS, FEWEST_STATEMENTS, RECENT_SECONDS = 15, 5, 1.5
+# A slow disk or synchronous standby delays only the commits of writes, and in bursts. A median or a short window would miss them.
+# The cap keeps the commits that waited for a standby's failover from shedding the requests that follow.
+COMMITS_SECONDS, LONGEST_COMMIT_SECONDS = 5.0, 1.0
 
 
 def busy_seconds() -> float:
@@ -51,28 +56,37 @@ class DatabaseDelay:
         self, clock: Callable[[], float] = time.monotonic, busy: Callable[[], float] = busy_seconds
     ):
         self._clock, self._busy = clock, busy
-        self._waits: deque[tuple[float, float]] = deque(maxlen=512)
+        self._statements: Waits = deque(maxlen=512)
+        self._commits: Waits = deque(maxlen=512)
 
     def watch(self, dialect: Any) -> None:
-        """Time the statements of an engine's SQLAlchemy dialect."""
-        execute = dialect.do_execute
-
-        def timed(*arguments: Any, **options: Any) -> None:
-            began, busy = self._clock(), self._busy()
-            execute(*arguments, **options)
-            ended = self._clock()
-            # The event loop serves other requests meanwhile, and that time is not the database's.
-            self._waits.append((ended, max(0.0, ended - began - (self._busy() - busy))))
-
-        dialect.do_execute = timed
+        """Time the statements and commits of an engine's SQLAlchemy dialect."""
+        dialect.do_execute = self._timed(dialect.do_execute, self._statements)
+        dialect.do_commit = self._timed(dialect.do_commit, self._commits)
 
     def seconds(self) -> float:
-        """Return the median of the recent waits, less the shortest known one: a database that is only far away is not busy."""
-        waits, since = list(self._waits), self._clock() - RECENT_SECONDS
-        recent = [wait for ended, wait in waits[-MOST_STATEMENTS:] if ended > since]
-        if len(recent) < FEWEST_STATEMENTS:
-            return 0.0
-        return median_low(recent) - min(wait for _, wait in waits)
+        """Return the delay of a light API request."""
+        statements = self._excess(self._statements, RECENT_SECONDS)[-MOST_STATEMENTS:]
+        commits = self._excess(self._commits, COMMITS_SECONDS)
+        commit = fmean(min(wait, LONGEST_COMMIT_SECONDS) for wait in commits)
+        return PROBE_ROUND_TRIPS * median_low(statements) + commit
+
+    def _timed(self, call: Callable[..., None], waits: Waits) -> Callable[..., None]:
+        def timed(*arguments: Any, **options: Any) -> None:
+            began, busy = self._clock(), self._busy()
+            call(*arguments, **options)
+            ended = self._clock()
+            # The event loop serves other requests meanwhile, and that time is not the database's.
+            waits.append((ended, max(0.0, ended - began - (self._busy() - busy))))
+
+        return timed
+
+    def _excess(self, waits: Waits, seconds: float) -> list[float]:
+        """Return the recent waits, less the shortest known one: a database that is only far away is not busy."""
+        known, since = list(waits), self._clock() - seconds
+        shortest = min((wait for _, wait in known), default=0.0)
+        recent = [wait - shortest for ended, wait in known if ended > since]
+        return recent if len(recent) >= FEWEST_STATEMENTS else [0.0]
 
 
 DATABASE_DELAY = DatabaseDelay()
@@ -110,7 +124,7 @@ class SharedHealthChecks:
         if b"cache-control" in dict(scope["headers"]):
             for _ in range(PROBE_TURNS):
                 await asyncio.sleep(0)
-            await asyncio.sleep(PROBE_ROUND_TRIPS * self._database_delay())
+            await asyncio.sleep(self._database_delay())
             await self._application(scope, receive, send)
             return
         for message in await self._shared_response(scope):

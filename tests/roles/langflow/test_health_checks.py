@@ -95,7 +95,7 @@ def test_the_probe_for_lag_waits_for_a_busy_database(monkeypatch):
     waits, sleep = [], asyncio.sleep
     monkeypatch.setattr(asyncio, "sleep", lambda seconds: waits.append(seconds) or sleep(0))
     langflow = Langflow()
-    langflow.served = SharedHealthChecks(langflow, lambda: langflow.now, lambda: 0.125)
+    langflow.served = SharedHealthChecks(langflow, lambda: langflow.now, lambda: 1)
     langflow.fetch("/health")
     assert sum(waits) == 0
     langflow.fetch("/health", headers={"Cache-Control": "no-cache"})
@@ -118,6 +118,8 @@ class Database:
         if seconds < 0:
             raise ConnectionError
 
+    do_commit = do_execute
+
 
 @pytest.mark.parametrize(
     ("statements", "delay"),
@@ -133,12 +135,31 @@ class Database:
     ],
 )
 def test_the_database_delay_is_the_recent_excess_of_its_statements(statements, delay):
-    assert Database(statements).delay.seconds() == pytest.approx(delay, abs=1e-9)
+    assert Database(statements).delay.seconds() == pytest.approx(8 * delay, abs=1e-9)
+
+
+@pytest.mark.parametrize(
+    ("commits", "idle", "delay"),
+    [
+        pytest.param([0, 0, 0.6] * 3, 0, 0.2, id="only writes wait"),
+        pytest.param([0, 0, 0.6] * 3, 2, 0.2, id="all requests are stuck"),
+        pytest.param([0, 0, 0.6] * 3, 6, 0, id="long ago"),
+        pytest.param([0, 0.6], 0, 0, id="too few"),
+        pytest.param([15] + [0] * 19, 0, 0.05, id="after a standby's failover"),
+        pytest.param([0.04] * 20, 0, 0, id="far away"),
+    ],
+)
+def test_slow_commits_add_to_the_database_delay(commits, idle, delay):
+    database = Database([])
+    for seconds in commits:
+        database.do_commit(seconds)
+    database.now += idle
+    assert database.delay.seconds() == pytest.approx(delay, abs=1e-9)
 
 
 def test_the_time_of_a_busy_event_loop_is_not_the_databases():
     database = Database([0] + [0.1] * 8, loop_share=0.75)
-    assert database.delay.seconds() == pytest.approx(0.025)
+    assert database.delay.seconds() == pytest.approx(8 * 0.025)
 
 
 def test_work_counts_as_busy_time():

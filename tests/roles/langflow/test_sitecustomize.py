@@ -51,13 +51,13 @@ def test_the_statements_of_langflows_own_engine_are_timed(tmp_path: Path) -> Non
     package.mkdir(parents=True)
     (package / "service.py").write_text(
         "from time import sleep\nfrom types import SimpleNamespace as Object\n"
-        "def create_async_engine(): return Object(dialect=Object(do_execute=sleep))\n"
+        "def create_async_engine(): return Object(dialect=Object(do_execute=sleep, do_commit=sleep))\n"
     )
     program = (
         "from langflow.services.database.service import *; from langflow_health_checks import *\n"
         "engine = create_async_engine()\n"
         "engine.dialect.do_execute(0)\n"
-        "print(len(DATABASE_DELAY._waits))"
+        "print(len(DATABASE_DELAY._statements))"
     )
     assert output_of(program, tmp_path) == "1\n"
 
