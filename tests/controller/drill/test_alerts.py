@@ -470,6 +470,27 @@ def test_alerts_command_writes_report_and_records_and_sets_exit_code(
     assert (json.loads(line)["alert"], json.loads(line)["outcome"]) == ("A", outcome)
 
 
+def test_the_groups_divide_all_alerts_between_them(world, monkeypatch):
+    def drilled(*options):
+        names = []
+
+        async def run(site, causes, note):
+            names.extend(alert.name for cause in causes for alert in cause.alerts)
+            return ""
+
+        monkeypatch.setattr(cli, "_run", run)
+        done = CliRunner().invoke(drill_cli.app, ["alerts", *options])
+        assert done.exit_code == 0, done.output
+        return sorted(names)
+
+    monkeypatch.setattr(cli, "site_or_exit", lambda *_: world.site)
+    warnings, outages, slow = (drilled("--group", g) for g in ("warnings", "outages", "slow"))
+    assert sorted(warnings + outages + slow) == drilled("--all")
+    assert drilled("--group=warnings", "--group=outages") == drilled()
+    assert "LangflowNoPrimary" in outages
+    assert set(drilled("--group=slow", "--alert=LangflowCpuBusy")) == {*slow, "LangflowCpuBusy"}
+
+
 def test_every_cause_has_a_known_target_selector() -> None:
     nodes = (NodeStatus("n1", GROUPS, holds_vip=True),)
     view = ClusterView("test", (), 0.0, nodes, decide(nodes, 0.0))

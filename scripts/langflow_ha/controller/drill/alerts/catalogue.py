@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
-from langflow_ha.controller.drill.alerts.model import Cause, Expected
+from langflow_ha.controller.drill.alerts.model import Cause, Expected, Group
 
 SWITCH = Cause(
     "always",
@@ -20,9 +20,7 @@ SWITCH = Cause(
 
 _LONG = "lasts {} before the notification"
 
-CAUSES: tuple[Cause, ...] = (
-    SWITCH,
-    # --- user-facing faults ---
+OUTAGES: tuple[Cause, ...] = (
     Cause(
         "haproxy",
         "HAProxy frozen on a balancer without the virtual IP",
@@ -98,6 +96,11 @@ CAUSES: tuple[Cause, ...] = (
         "valkey_replicas",
         after=("hangs",),
     ),
+)
+
+CAUSES: tuple[Cause, ...] = (
+    SWITCH,
+    *OUTAGES,
     # --- state ---
     Cause(
         "store",
@@ -415,6 +418,17 @@ CAUSES: tuple[Cause, ...] = (
         "one of monitoring",
     ),
 )
+
+
+def _group(cause: Cause) -> Group:
+    if cause in OUTAGES:
+        return Group.OUTAGES
+    return Group.SLOW if cause.left_out else Group.WARNINGS
+
+
+def alerts_of(groups: Collection[Group]) -> list[str]:
+    """Return the names of the alerts in `groups`."""
+    return [alert.name for cause in CAUSES if _group(cause) in groups for alert in cause.alerts]
 
 
 def _predecessors(cause: Cause) -> tuple[str, ...]:

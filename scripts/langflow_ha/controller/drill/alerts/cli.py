@@ -15,8 +15,8 @@ import typer
 
 from langflow_ha.controller.drill.alerts import judge, show
 from langflow_ha.controller.drill.alerts.alarms import Alarms
-from langflow_ha.controller.drill.alerts.catalogue import chosen
-from langflow_ha.controller.drill.alerts.model import Cause, Result
+from langflow_ha.controller.drill.alerts.catalogue import alerts_of, chosen
+from langflow_ha.controller.drill.alerts.model import Cause, Group, Result
 from langflow_ha.controller.drill.alerts.plan import planned
 from langflow_ha.controller.drill.guard import ProductionOption, confirm_production
 from langflow_ha.controller.drill.model import Outcome
@@ -47,6 +47,9 @@ def alerts(
             "--alert", help="Name of an alert (repeatable); default: all but the slowest."
         ),
     ] = None,
+    group: Annotated[
+        list[Group] | None, typer.Option("--group", help="A group of alerts (repeatable).")
+    ] = None,
     everything: Annotated[
         bool, typer.Option("--all", help="Include the slowest alerts; takes over an hour.")
     ] = False,
@@ -59,8 +62,9 @@ def alerts(
 ) -> None:
     """Trigger alerts and verify that their notifications arrive. The site's own receivers are notified too."""
     rules = judge.rules()
+    names = [*(alert or []), *alerts_of(group or [])]
     try:
-        causes, left_out = chosen(rules if everything else alert or [])
+        causes, left_out = chosen(rules if everything else names)
     except KeyError as error:
         raise typer.BadParameter(f"no alert is called {error}", param_hint="--alert") from error
     site = site_or_exit(name, inventory, vault_password_file)

@@ -4,8 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
+from enum import StrEnum
 
 from langflow_ha.controller.drill.model import Outcome
+
+
+class Group(StrEnum):
+    """A part of the drill that can run alone. Every alert is in exactly one."""
+
+    WARNINGS = "warnings"
+    OUTAGES = "outages"
+    SLOW = "slow"
 
 
 @dataclass(frozen=True, slots=True)
