@@ -1,11 +1,13 @@
 ---
-# Full monitoring with logs and traces: measures the idle overhead and checks that every alert fires in time and resolves.
-# Takes nearly two hours, mostly waiting for alert rules, so not part of `make test`: `make molecule S=alerts`.
+# The alerts that warn before an outage fire in time and resolve. `outagealerts` and `slowalerts` test the others.
+# The results are written to .lab/molecule-alerts-noticed.md. Not part of `make test`: `make molecule S=alerts`.
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.28.0/24
+    TELEMETRY: logs
+    ALERT_GROUP: warnings
   playbooks:
-    prepare: prepare.yml
+    prepare: ../shared/monitoring.yml
 scenario:
   name: alerts
   test_sequence:
@@ -14,5 +16,5 @@ scenario:
     - prepare
     - converge
     - verify
-    - side_effect watching.yml
+    - side_effect ../shared/alerts.yml
     - destroy
