@@ -1,7 +1,6 @@
 ---
-# Two sites: a running site gains a standby site, then switchovers, site losses, rejoins, the witness and DNS.
-# Takes 65 to 95 minutes on two idle cores, so not part of `make test`: `make molecule S=sites`.
-# One file against a running lab: `LAB_NAME=molecule-sites pytest -s molecule/sites/manual/test_loss.py`. Either site may be the writer.
+# A running site gains a standby site. Then switchovers, and failovers inside either site.
+# Not part of `make test`: `make molecule S=sites`.
 ansible:
   env:
     LAB_OPTIONS: --topology sites --subnet 198.18.41.0/24
@@ -15,10 +14,7 @@ scenario:
     - prepare
     - converge
     - side_effect pair.yml
-    # Until witness.yml arms automatic failover, only an operator promotes a site.
-    - verify manual
-    - side_effect ../../playbooks/witness.yml
-    - side_effect dns.yml
+    - side_effect ../shared/standby.yml
     - verify
     - destroy
 verifier:

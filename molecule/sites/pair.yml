@@ -1,5 +1,5 @@
 ---
-- name: Add a standby site to the running site
+- name: Prepare the running site for a standby site
   hosts: localhost
   gather_facts: false
   environment: "{{ plain }}"
@@ -17,8 +17,3 @@
           name: Pair a running site
           first: [[rm, --force, "{{ inventory }}/group_vars/all/unpaired.yml"]]
           run: [site.yml]
-
-    - name: Deploy the standby site
-      ansible.builtin.command:
-        argv: [ansible-playbook, "--inventory={{ inventory }}-south", "{{ project }}/playbooks/site.yml"]
-      changed_when: true

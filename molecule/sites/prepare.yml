@@ -12,9 +12,5 @@
         dest: "{{ inventory }}/group_vars/all/unpaired.yml"
         mode: "0644"
 
-    - name: Set longer probe intervals for both sites
-      ansible.builtin.copy:
-        src: ../shared/vars/two_sites.yml
-        dest: "{{ item }}/group_vars/all/pace.yml"
-        mode: "0644"
-      loop: ["{{ inventory }}", "{{ inventory }}-south"]
+- name: Configure the lab of two sites
+  ansible.builtin.import_playbook: ../shared/two_sites.yml

@@ -13,7 +13,7 @@ scenario:
     - create
     - prepare
     - converge
-    - side_effect standby.yml
+    - side_effect ../shared/standby.yml
     - verify
     - destroy
 verifier:

@@ -38,6 +38,15 @@ def sites(lab: Lab) -> list[Site]:
     return list(Pair.of(lab).sites)
 
 
+@pytest.fixture
+async def pair(lab: Lab, sites: list[Site]) -> AsyncIterator[Pair]:
+    """Two healthy sites, which are repaired after the test so that the next one can run."""
+    made = Pair(lab, sites)
+    await made.healthy()
+    yield made
+    await made.repair()
+
+
 async def until(look: Callable[[], Awaitable[T]], what: str, seconds: float = 900) -> T:
     """Poll until `look` returns something true, and return it. The limit only ends a test that hangs."""
     end = time.monotonic() + seconds

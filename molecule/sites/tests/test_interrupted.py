@@ -1,4 +1,4 @@
-"""A switchover can be killed after any step and run again. test_return.py does the same to a failover and a rejoin."""
+"""A switchover can be killed after any step and run again. The scenario `siteloss` does the same to a failover and a rejoin."""
 
 from __future__ import annotations
 

@@ -2,7 +2,7 @@
 - name: Add the standby site
   hosts: localhost
   gather_facts: false
-  vars_files: [../shared/vars/operator.yml]
+  vars_files: [vars/operator.yml]
   tasks:
     - name: Deploy the standby site
       ansible.builtin.command:
