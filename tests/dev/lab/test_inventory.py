@@ -154,3 +154,14 @@ def test_flows_may_reach_the_model_servers_without_a_proxy() -> None:
     values = inventory.variables(plan("demo"), [], ("http://proxy.example:3128", []))
     assert values["langflow_ssrf_allowed_hosts"] == ["198.18.10.1"]
     assert "198.18.10.1" in values["no_proxy_hosts"]
+
+
+def test_a_site_loads_again_after_its_variable_files_changed(tmp_path):
+    (tmp_path / "hosts.yml").write_text("cluster: {hosts: {n1: {ansible_host: 198.18.0.11}}}")
+    variables = tmp_path / "group_vars/all"
+    variables.mkdir(parents=True)
+    for name in ("first", "second"):
+        file = variables / f"{name}.yml"
+        file.write_text(f"site_name: {name}\nvip_ipv4: 198.18.0.100\n")
+        assert load_site(inventory=tmp_path).name == name
+        file.unlink()

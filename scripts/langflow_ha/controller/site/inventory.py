@@ -160,6 +160,7 @@ def _inventory_variables(
     )
     more = {"site_environment", "langflow_ha_mode", "langflow_superuser", "tls_ca_certificate"}
     more |= {"inventory_dir", "peer_inventory", SUPERUSER_PASSWORD, SUPERUSER_PASSWORD + FORMER}
+    forget_variable_files()
     loader = DataLoader()
     try:
         if vault_password_file:
@@ -295,6 +296,14 @@ def _ca_file(shared: Mapping[str, Any], lab: Mapping[str, Any] | None) -> Path |
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(str(pem), "utf-8")
     return path
+
+
+def forget_variable_files() -> None:
+    """Make Ansible list group_vars and host_vars again; it caches the file names for the life of the process."""
+    from ansible.plugins.vars import host_group_vars
+
+    host_group_vars.FOUND.clear()
+    host_group_vars.NAK.clear()
 
 
 def load_site(
