@@ -9,11 +9,11 @@ from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import get_file_vault_secret
 from ansible.plugins.loader import init_plugin_loader
-from ansible.plugins.vars import host_group_vars
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 
 from langflow_ha.controller.filters.tenants import NAME_RULE, is_name
 from langflow_ha.controller.site import peer
+from langflow_ha.controller.site.inventory import forget_variable_files
 
 
 def tenant_names(inventory_dir: Path, vault_password_file: Path) -> list[str]:
@@ -37,9 +37,8 @@ def tenant_names(inventory_dir: Path, vault_password_file: Path) -> list[str]:
     except (AnsibleError, TypeError) as error:
         raise ValueError(f"tenants cannot be read: {error}") from error
     finally:
-        # Ansible remembers which files it found, and would not see a vault that is made afterwards.
-        host_group_vars.FOUND.clear()
-        host_group_vars.NAK.clear()
+        # The caller may create the vault next.
+        forget_variable_files()
     for name in names:
         if not is_name(name):
             raise ValueError(f"tenants: the name {name!r} is not {NAME_RULE}")
