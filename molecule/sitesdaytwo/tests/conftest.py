@@ -1,4 +1,7 @@
-"""`LAB_NAME=molecule-sitesdaytwo pytest -s molecule/sitesdaytwo/tests` tests an existing lab. Either site may be the writer."""
+"""`LAB_NAME=molecule-sitesdaytwo pytest -s molecule/sitesdaytwo/tests` tests an existing lab. Either site may be the writer.
+
+The upgrade test needs the older LangFlow, so it passes only once per lab.
+"""
 
 from __future__ import annotations
 
