@@ -13,7 +13,7 @@
       loop: "{{ telemetry }}"
       changed_when: true
 
-    # Overwrites the lab's longer check intervals, which would understate the overhead and delay the alerts.
+    # Overwrites the lab's longer check intervals, which would delay the alerts.
     - name: Set the monitoring features and the default check intervals
       ansible.builtin.copy:
         content: "{{ {'central_logs': 'logs' in telemetry, 'traces_enabled': 'traces' in telemetry} | to_nice_yaml }}"

@@ -8,6 +8,7 @@ from types import SimpleNamespace
 
 import pytest
 from langflow_ha import ROOT
+from langflow_ha.controller.cost.decide import Cost
 from langflow_ha.controller.drill.model import Check, ClassStats, Outcome, Record
 from langflow_ha.controller.drill.record import Journal
 from langflow_ha.dev.bench import cli, deployment, failover, page, rows
@@ -149,3 +150,23 @@ def test_only_runs_of_site_yml_without_a_change_are_timed(tmp_path, monkeypatch)
     assert changes == [0, 1]
     with pytest.raises(StepError, match="changed=0"):
         deployment.time_site(None, lab, 2)
+
+
+@pytest.mark.parametrize(
+    ("core", "mib", "code", "line"),
+    [
+        (0.01, 100, 0, "3.0% to 4.0% (without traces, dashboards) | - | met"),
+        (0.03, 100, 1, "3.0% to 6.0% (without traces, dashboards) | - | **missed**"),
+        (0.01, 151, 1, "150 to 301 MiB (without traces, dashboards) | - | **missed**"),
+    ],
+)
+def test_the_overhead_row_judges_the_node_that_uses_most(site, monkeypatch, core, mib, code, line):
+    common = [Cost("", "metrics", "", 0.03, 150), Cost("", "Prometheus", "", 0.5, 900)]
+
+    async def measured(*_):
+        return {"n1": common, "n2": [*common, Cost("", "logs", "", core, mib)]}
+
+    monkeypatch.setattr(rows.cost, "measured", measured)
+    result, text = bench(site, "--row", "overhead")
+    assert result.exit_code == code
+    assert line in text

@@ -13,7 +13,16 @@ import typer
 from rich.table import Table
 
 from langflow_ha.controller import terminal
-from langflow_ha.controller.cost.decide import Cost, Sample, costs, parsed, watching
+from langflow_ha.controller.cost.decide import (
+    MAX_CORE_PERCENT,
+    MAX_MIB,
+    Cost,
+    Sample,
+    costs,
+    parsed,
+    total,
+    watching,
+)
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.options import (
     InventoryOption,
@@ -25,6 +34,7 @@ from langflow_ha.controller.site.remote import Remote, RemoteError, SshRemote
 
 app = typer.Typer(help="Measure the CPU and memory use of the kit's daemons.")
 LOOK = Path(__file__).with_name("look.py")
+SECONDS = 600.0
 
 
 @app.callback(invoke_without_command=True)
@@ -38,13 +48,13 @@ def cost(
             min=1,
             help="Duration; 600 covers every timer that fires more often than hourly.",
         ),
-    ] = 600.0,
+    ] = SECONDS,
     most_core: Annotated[
         float, typer.Option(min=0, help="CPU limit for monitoring, in percent of one core.")
-    ] = 5.0,
+    ] = MAX_CORE_PERCENT,
     most_megabytes: Annotated[
         float, typer.Option(min=0, help="Memory limit for monitoring, in MiB.")
-    ] = 300.0,
+    ] = MAX_MIB,
 ) -> None:
     """Sample every node twice and show the resources used in between. Changes nothing."""
     site = site_or_exit(name, inventory, vault_password_file)
@@ -58,7 +68,7 @@ def cost(
     over_limit = []
     for node, of_node in found.items():
         groups = watching(of_node)
-        core, megabytes = (sum(taken) for taken in zip(*groups.values(), strict=True))
+        core, megabytes = total(of_node)
         console.print(f"{node}: monitoring uses {core:.1%} of a core and {megabytes:.0f} MiB:")
         each = (f"{name} {of_core:.1%}, {mib:.0f} MiB" for name, (of_core, mib) in groups.items())
         console.print(f"    {'; '.join(each)}")

@@ -41,6 +41,8 @@ GROUPS = {
 """Units by purpose; the first match wins. Other units, such as LangFlow and its backends, are not shown."""
 BESIDES = ("Prometheus", "failover")
 """Groups that the limits do not apply to."""
+MAX_CORE_PERCENT = 5.0
+MAX_MIB = 300.0
 JOBS = "(jobs that ended)"
 
 
@@ -118,3 +120,9 @@ def watching(found: list[Cost]) -> dict[str, tuple[float, float]]:
             core, megabytes = groups.get(cost.group, (0.0, 0.0))
             groups[cost.group] = core + cost.core, megabytes + cost.megabytes
     return groups
+
+
+def total(found: list[Cost]) -> tuple[float, float]:
+    """Return (fraction of a core, MiB) of everything on a node that the limits apply to."""
+    groups = watching(found).values()
+    return sum(core for core, _ in groups), sum(megabytes for _, megabytes in groups)

@@ -51,7 +51,7 @@ def bench(
         int,
         typer.Option(
             min=0,
-            help="Repetitions; 0 uses each row's 10 or 3. overload, pools, gateway and growth run once.",
+            help="Repetitions; 0 uses each row's 10 or 3. overhead, overload, pools, gateway and growth run once.",
         ),
     ] = 0,
     recorded: Annotated[
@@ -66,7 +66,7 @@ def bench(
         typer.Option(exists=True, dir_okay=False, writable=True, help="Update this page's tables."),
     ] = None,
 ) -> None:
-    """Measure overload, pools, the gateway, deployment and failovers. All rows take hours and power nodes off."""
+    """Measure monitoring overhead, overload, pools, the gateway, deployment and failovers. All rows take hours and power nodes off."""
     if unknown := [each for each in row or () if each not in ROWS]:
         raise typer.BadParameter(f"{unknown[0]!r}: {', '.join(ROWS)}", param_hint="--row")
     names = [each for each in ROWS if not row or each in row]

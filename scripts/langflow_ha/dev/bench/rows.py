@@ -8,6 +8,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial
 
+from langflow_ha.controller.cost import cli as cost
 from langflow_ha.controller.drill.catalogue import chosen
 from langflow_ha.controller.drill.model import Record
 from langflow_ha.controller.drill.record import Journal
@@ -16,7 +17,16 @@ from langflow_ha.controller.drill.terminal import console, progress_printer
 from langflow_ha.controller.models import lab_servers
 from langflow_ha.controller.site.inventory import Site, load_site
 from langflow_ha.controller.site.remote import SshRemote
-from langflow_ha.dev.bench import deployment, failover, gateway, growth, overload, pools, targets
+from langflow_ha.dev.bench import (
+    deployment,
+    failover,
+    gateway,
+    growth,
+    overhead,
+    overload,
+    pools,
+    targets,
+)
 from langflow_ha.dev.bench.page import Cells
 from langflow_ha.dev.bench.targets import Target
 from langflow_ha.dev.compare import runs
@@ -56,6 +66,15 @@ class Report:
     """A table for the page's block that has the row's name."""
     source: str = ""
     """The earlier records that the measurements come from."""
+
+
+def _overhead(options: Options) -> Report:
+    with only_one(options.site):
+        try:
+            nodes = asyncio.run(cost.measured(options.site, SshRemote(), cost.SECONDS))
+        except ValueError as error:
+            raise NotMeasuredError(str(error)) from error
+    return Report(overhead.judge(nodes))
 
 
 def _overload(options: Options) -> Report:
@@ -140,6 +159,7 @@ def _period(moments: Sequence[float]) -> str:
 
 
 ROWS: dict[str, Callable[[Options], Report]] = {
+    "overhead": _overhead,
     "overload": _overload,
     "pools": _pools,
     "gateway": _gateway,
