@@ -1,6 +1,6 @@
 ---
 # Self-healing: a spare node joins when an alert fires, a timer detects flow drift, and two leaking LangFlows restart one after the other.
-# Takes half an hour, mostly waiting for alert rules, so not part of `make test`: `make molecule S=healing`.
+# Takes 20 minutes, mostly waiting for alert rules, so not part of `make test`: `make molecule S=healing`.
 ansible:
   env:
     LAB_OPTIONS: --nodes 1 --subnet 198.18.26.0/24
