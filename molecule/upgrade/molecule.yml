@@ -1,6 +1,6 @@
 ---
-# Uses three real LangFlow releases: a rolling upgrade and rollback under load, a release that cannot start, an offline upgrade and its rollback.
-# Takes an hour, so not part of `make test`.
+# Rolling upgrades between two real LangFlow releases under load, with a rollback and canaries. `offlineupgrade` tests a release with migrations.
+# Not part of `make test`: `make molecule S=upgrade`.
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.22.0/24
@@ -15,13 +15,6 @@ scenario:
     - converge
     - verify
     - side_effect steps/roll.yml
-    - verify
-    - side_effect steps/failing.yml
-    - verify
-    - side_effect steps/forward.yml
-    - verify
-    - side_effect steps/again.yml
-    - side_effect steps/back.yml
     - verify
     - destroy
 verifier:

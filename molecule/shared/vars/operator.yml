@@ -4,6 +4,7 @@ project: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
 scenario_directory: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
 lab: "molecule-{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
 inventory: "{{ project }}/.lab/{{ lab }}/inventory"
+version_file: "{{ inventory }}/group_vars/all/version.yml"
 # The client impact table is outside the lab's directory, so that it survives the lab's removal.
 noticed: "{{ project }}/.lab/{{ lab }}-noticed.md"
 # Ansible shares the CPUs with the nodes, so it runs at low priority. Otherwise it would make requests time out.

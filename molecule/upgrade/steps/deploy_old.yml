@@ -3,7 +3,7 @@
 - name: Prepare the lab for an older LangFlow release
   hosts: localhost
   gather_facts: false
-  vars_files: [../../shared/vars/operator.yml, ../vars/steps.yml]
+  vars_files: [../../shared/vars/operator.yml]
   tasks:
     - name: Remove the previous client impact table
       ansible.builtin.file:
@@ -25,5 +25,5 @@
     - name: Build the bundles
       ansible.builtin.command:
         argv: [langflow-ha, bundle, build, --only, langflow, --version, "{{ item }}"]
-      loop: ["1.12.7", "1.12.8", "1.13.0"]
+      loop: ["1.12.7", "1.12.8"]
       changed_when: true

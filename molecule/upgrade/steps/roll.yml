@@ -4,7 +4,7 @@
   hosts: localhost
   gather_facts: false
   environment: "{{ plain }}"
-  vars_files: [../../shared/vars/operator.yml, ../vars/steps.yml]
+  vars_files: [../../shared/vars/operator.yml]
   vars:
     canary: [canary.yml, --extra-vars=canary_node=n3 canary_share=25 canary_minutes=2 canary_decide=true]
   tasks:

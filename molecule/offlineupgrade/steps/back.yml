@@ -4,7 +4,7 @@
   hosts: localhost
   gather_facts: false
   environment: "{{ plain }}"
-  vars_files: [../../shared/vars/operator.yml, ../vars/steps.yml]
+  vars_files: [../../shared/vars/operator.yml]
   tasks:
     - name: Set the LangFlow version in the inventory
       ansible.builtin.copy:
