@@ -1,6 +1,6 @@
 ---
 # Deploys three air-gapped nodes from an air-gapped controller and one signed archive, as docs/airgap.md describes.
-# Takes an hour and adds firewall rules on the host, so not part of `make test`: `make molecule S=airgap`.
+# Adds firewall rules on the host, so not part of `make test`: `make molecule S=airgap`.
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.62.0/24
