@@ -14,10 +14,11 @@ BASE = yaml.safe_load((ROOT / ".config/molecule/config.yml").read_text("utf-8"))
 
 def test_every_scenario_has_tests_and_a_verify_step() -> None:
     assert SCENARIOS
-    shared = Template(BASE["verifier"]["directory"]).substitute(MOLECULE_PROJECT_DIRECTORY=ROOT)
+    shared = BASE["verifier"]["directory"]
     for scenario in SCENARIOS:
         own = yaml.safe_load((scenario / "molecule.yml").read_text("utf-8"))
-        directory = scenario / own.get("verifier", {}).get("directory", shared)
+        configured = own.get("verifier", {}).get("directory", shared)
+        directory = scenario / Template(configured).substitute(MOLECULE_PROJECT_DIRECTORY=ROOT)
         assert list(Path(directory).rglob("test_*.py")), (
             f"{scenario.name} has no tests in {directory}"
         )
