@@ -28,7 +28,7 @@ tls_subject_alt_names: >-
      + ['DNS:localhost', 'IP:' ~ __address, 'IP:127.0.0.1', 'IP:::1']
      + (__vip_addresses | map('regex_replace', '^', 'IP:') | list)
      + (['DNS:' ~ vip_fqdn] if vip_fqdn | default('') and vip_fqdn not in __vip_addresses else []) }}
-tls_edge_enabled: "{{ inventory_hostname in groups['balancer'] }}"
+tls_edge_enabled: "{{ 'balancer' in group_names }}"
 tls_edge_certificate_file: "{{ edge_certificate_file | default('') }}"
 tls_edge_private_key_file: "{{ edge_private_key_file | default('') }}"
 tls_renewal_marks: [certificate_renewed]

@@ -61,7 +61,7 @@ __if_tenants: "{{ 'langflow' if __tenants_here else '' }}"
 __anywhere: [0.0.0.0/0, "::/0"]
 firewall_rules: >-
   {%- set rules = [] -%}
-  {%- for rule in __firewall_map if inventory_hostname in groups[rule.at] | default([]) -%}
+  {%- for rule in __firewall_map if rule.at in group_names -%}
   {%- set sources = rule.sources if 'sources' in rule else __members[rule.from] | map(attribute='address') | list -%}
   {%- if sources -%}
   {%- set ports = rule.ports | default([]) | flatten | map('int') | unique -%}

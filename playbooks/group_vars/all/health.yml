@@ -1,14 +1,14 @@
 ---
 # --- health agent ---
 __is:
-  balancer: "{{ inventory_hostname in groups['balancer'] | default([]) }}"
-  langflow: "{{ inventory_hostname in groups['langflow'] | default([]) }}"
-  etcd: "{{ inventory_hostname in groups['etcd'] | default([]) }}"
-  postgresql: "{{ inventory_hostname in groups['postgresql'] | default([]) }}"
-  valkey: "{{ inventory_hostname in groups['valkey'] | default([]) }}"
+  balancer: "{{ 'balancer' in group_names }}"
+  langflow: "{{ 'langflow' in group_names }}"
+  etcd: "{{ 'etcd' in group_names }}"
+  postgresql: "{{ 'postgresql' in group_names }}"
+  valkey: "{{ 'valkey' in group_names }}"
   minio: "{{ __name in __members.minio | map(attribute='name') }}"
   nfs_server: "{{ __name in __members.nfs_server | map(attribute='name') }}"
-  monitoring: "{{ inventory_hostname in groups['monitoring'] | default([]) }}"
+  monitoring: "{{ 'monitoring' in group_names }}"
 health_agent_sources: ["{{ __project }}/scripts/langflow_ha/node"]
 health_agent_node_name: "{{ __name }}"
 health_agent_address: "{{ __address }}"

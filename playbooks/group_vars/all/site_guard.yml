@@ -26,4 +26,4 @@ __witness_firewall: >-
   {{ [{'name': 'ssh', 'protocol': 'tcp', 'ports': [22, ansible_port | default(22) | int] | unique, 'sources': __operators},
       {'name': 'site guards', 'protocol': 'tcp', 'ports': [2379], 'sources': (site_guard_site.databases + site_guard_peer.databases) | sort}]
      + ([{'protocol': 'tcp'}, {'protocol': 'udp'}] | map('combine', {'name': 'dns', 'ports': [53], 'sources': ['0.0.0.0/0', '::/0']})
-        if __powerdns and inventory_hostname in groups['dns'] | default([]) else []) }}
+        if __powerdns and 'dns' in group_names else []) }}
