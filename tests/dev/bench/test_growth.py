@@ -32,3 +32,9 @@ def test_preflight_accepts_ten_stubbed_hosts_and_later_plays_see_changed_groups(
 def test_a_failed_playbook_raises_instead_of_returning_a_measurement(tmp_path):
     with pytest.raises(StepError, match=r"site\.yml failed"):
         growth.cpu_seconds(tmp_path, "site.yml")
+
+
+def test_each_round_measures_every_size_and_the_median_counts(monkeypatch):
+    times = iter([90, 20, 10, 19, 9, 200])
+    monkeypatch.setattr(growth, "measure_once", lambda _hosts: next(times))
+    assert growth.measure([3, 10], 3, print) == {3: 10, 10: 20}

@@ -51,7 +51,7 @@ def bench(
         int,
         typer.Option(
             min=0,
-            help="Repetitions; 0 uses each row's 10 or 3. overhead, overload, pools, gateway and growth run once.",
+            help="Repetitions; 0 uses each row's 10 or 3. overhead, overload, pools and gateway run once.",
         ),
     ] = 0,
     recorded: Annotated[

@@ -16,6 +16,7 @@ import tempfile
 from collections.abc import Callable, Mapping, Sequence
 from itertools import pairwise
 from pathlib import Path
+from statistics import median
 
 import yaml
 
@@ -29,16 +30,22 @@ SIZES = (3, 10, 30, 100)
 EXAMPLE = re.compile(r"CHANGE_ME +# e\.g\. (\S+)")
 
 
-def measure(sizes: Sequence[int], say: Callable[[str], None]) -> dict[int, float]:
-    """Return the CPU seconds for each number of hosts. Raises StepError."""
-    seconds = {}
-    for hosts in sizes:
-        with tempfile.TemporaryDirectory() as directory:
-            write_kit(Path(directory))
-            write_inventory(Path(directory), hosts)
-            seconds[hosts] = cpu_seconds(Path(directory), "site.yml")
-        say(f"{hosts} hosts: {seconds[hosts]:.0f} CPU seconds")
-    return seconds
+def measure(sizes: Sequence[int], repeat: int, say: Callable[[str], None]) -> dict[int, float]:
+    """Return the median CPU seconds for each number of hosts. Raises StepError."""
+    seconds: dict[int, list[float]] = {hosts: [] for hosts in sizes}
+    # The sizes alternate, because the speed of a shared host drifts.
+    for hosts in list(sizes) * repeat:
+        seconds[hosts].append(measure_once(hosts))
+        say(f"{hosts} hosts: {seconds[hosts][-1]:.0f} CPU seconds")
+    return {hosts: median(runs) for hosts, runs in seconds.items()}
+
+
+def measure_once(hosts: int) -> float:
+    """Return the CPU seconds of one site.yml."""
+    with tempfile.TemporaryDirectory() as directory:
+        write_kit(Path(directory))
+        write_inventory(Path(directory), hosts)
+        return cpu_seconds(Path(directory), "site.yml")
 
 
 def write_kit(kit: Path) -> None:

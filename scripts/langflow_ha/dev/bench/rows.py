@@ -112,8 +112,9 @@ def _demo(options: Options) -> Report:
     return Report([deployment.judge_demo(demos)], source=source)
 
 
-def _growth(_options: Options) -> Report:
-    return Report([growth.judge(growth.measure(growth.SIZES, console.print))])
+def _growth(options: Options) -> Report:
+    seconds = growth.measure(growth.SIZES, options.repeat or SLOW_REPEAT, console.print)
+    return Report([growth.judge(seconds)])
 
 
 def _failover(row: failover.Failover, options: Options) -> Report:
