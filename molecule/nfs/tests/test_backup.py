@@ -14,7 +14,7 @@ from types import SimpleNamespace
 from langflow_ha.node.backup.shell import run
 from langflow_ha.node.backup.sources import Files
 config = SimpleNamespace(
-    files_store=None, files_directory="/srv/langflow/files", files_owner_id=860, work=Path("{COPY}").parent
+    files_store=None, files_directory="/srv/langflow/files", files_owner_id=860, work=Path("{COPY}").parent, tenant=""
 )
 Files(config, run)."""
 """The part of `langflow-ha-backup` that uses the share. The whole tool needs a database, which these machines lack."""
