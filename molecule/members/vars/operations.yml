@@ -7,7 +7,7 @@ operations:
       - [langflow-ha, lab, add, "--name={{ lab }}"]
       - [langflow-ha, lab, add, "--name={{ lab }}"]
       # Unlike real machines, the nodes share CPUs. Two that install packages would take 40 % of the CPU time from the serving nodes.
-      # Half a share still gives each the fifth of a core that its daemons need on slow cores.
+      # 512 is half the default CPU weight. A much lower weight starves their Sentinels and SSH on a busy host.
       - [docker, update, --cpu-shares=512, "lfha-{{ lab }}-n4", "lfha-{{ lab }}-n5"]
       - "{{ regroup + 'n4 cluster etcd valkey'.split() }}"
       - "{{ regroup + 'n5 cluster etcd valkey'.split() }}"
