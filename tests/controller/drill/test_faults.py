@@ -40,7 +40,7 @@ SYSTEMCTL = """\
 here=$(dirname "$0")
 echo "systemctl $*" >> "$NOTES"
 case $1 in
-  list-units) printf "{lines}" ;;
+  list-units) case "$*" in *--state=activating*) ;; *) printf "{lines}" ;; esac ;;
   reload) test $2 != haproxy.service || ! grep -q no.such.keyword $here/haproxy.cfg ;;
   show) echo "$here/drive1 $here/drive2" ;;
 esac
@@ -97,7 +97,9 @@ def node(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
         (tmp_path / drive / FORMAT).write_text("x")
     for name in ("databases", "collected"):
         (tmp_path / name).mkdir()
-    (tmp_path / "backup.json").write_text('  "target_directory": "/srv/backups",\n')
+    (tmp_path / "backup.json").write_text(
+        f'  "target_directory": "/srv/backups",\n  "work_directory": "{tmp_path}",\n'
+    )
     (tmp_path / "prometheus.yml").write_text("global: {}\n")
     (tmp_path / "collected/langflow_ha_backup.prom").write_text(
         "langflow_backup_target_readable 1\nlangflow_backup_verify_timestamp_seconds 1\n"
@@ -121,12 +123,7 @@ def node(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def run(script: str) -> subprocess.CompletedProcess[str]:
     here = os.environ["NOTES"].removesuffix("/notes")
-    for place in (
-        "/etc/haproxy",
-        "/etc/prometheus",
-        "/etc/langflow-ha",
-        "/var/lib/langflow-ha-backup",
-    ):
+    for place in ("/etc/haproxy", "/etc/prometheus", "/etc/langflow-ha"):
         script = script.replace(place, here)
     script = script.replace(COLLECTED, f"{here}/collected")
     script = script.replace(DATABASE_DISK, f"{here}/databases")

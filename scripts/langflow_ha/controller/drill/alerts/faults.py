@@ -124,6 +124,11 @@ def _poll_backups(*pauses: int) -> str:
     )
 
 
+def _backup_setting(key: str) -> str:
+    """Return a shell expression for a text value of the node's backup configuration."""
+    return f"""$(sed -n 's/^ *"{key}": "\\(.*\\)",$/\\1/p' {_BACKUPS})"""
+
+
 _BACKUP_METRICS = f"{COLLECTED}/langflow_ha_backup.prom"
 _BACKUPS = "/etc/langflow-ha/backup.json"
 _MAKES_BACKUPS = f"""test -e {_BACKUPS} || {{ echo "this site makes no backups" >&2; exit 1; }}"""
@@ -134,7 +139,7 @@ inside() { nsenter --target "$1" --mount bash -c "$2"; }
 views="1 $(systemctl show --property=MainPID --value patroni.service | grep -vx 0 || true)\""""
 _BACKUPS_GONE = f"""\
 {_MAKES_BACKUPS}
-place=$(sed -n 's/^ *"target_directory": "\\(.*\\)",$/\\1/p' {_BACKUPS})
+place={_backup_setting("target_directory")}
 test -n "$place" || {{ echo "the backups are in a bucket, which this drill cannot make unavailable" >&2; exit 1; }}
 {_PLACES}
 for view in $views; do
@@ -149,7 +154,7 @@ for view in $views; do
 done
 {_poll_backups(5, 40, 45, 60)}"""
 
-_DAMAGE = "/var/lib/langflow-ha-backup/damage.json"
+_DAMAGE = f'"{_backup_setting("work_directory")}/damage.json"'
 _DAMAGED = f"""\
 {_MAKES_BACKUPS}
 cp -p {_DAMAGE} $DIRECTORY/damage.json 2>/dev/null || echo '[]' > $DIRECTORY/damage.json
@@ -160,10 +165,16 @@ test ! -e $DIRECTORY/damage.json || mv -f $DIRECTORY/damage.json {_DAMAGE}
 {_poll_backups(1)}"""
 
 _TIMERS = "$DIRECTORY/backups_unknown.timers"
+# Waits for running jobs, because each writes the metrics file when it ends.
 _BACKUP_METRICS_GONE = f"""\
 {_MAKES_BACKUPS}
 systemctl list-units --plain --no-legend 'langflow-ha-backup-*.timer' | cut -d' ' -f1 > {_TIMERS}
 systemctl stop $(cat {_TIMERS})
+waited=0
+while test -n "$(systemctl list-units --no-legend --state=activating 'langflow-ha-backup*.service')"; do
+  test $((waited += 1)) -le 15 || {{ echo "a backup job is running: repeat the drill when it has ended" >&2; exit 1; }}
+  sleep 1
+done
 rm -f {_BACKUP_METRICS}"""
 _BACKUP_METRICS_BACK = f"""\
 test ! -s {_TIMERS} || systemctl start $(cat {_TIMERS})
