@@ -16,6 +16,7 @@
       until: pending.json.data.result | default(none) == []
       retries: 60
       delay: 10
+      when: lookup('ansible.builtin.env', 'ALERT_GROUP') != 'slow'  # That group has no alert that depends on load.
 
 - name: Test the scenario's group of alerts
   hosts: localhost
