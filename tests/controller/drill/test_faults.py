@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import shutil
@@ -98,7 +99,7 @@ def node(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     for name in ("databases", "collected"):
         (tmp_path / name).mkdir()
     (tmp_path / "backup.json").write_text(
-        f'  "target_directory": "/srv/backups",\n  "work_directory": "{tmp_path}",\n'
+        json.dumps({"target_directory": "/srv/backups", "work_directory": str(tmp_path)})
     )
     (tmp_path / "prometheus.yml").write_text("global: {}\n")
     (tmp_path / "collected/langflow_ha_backup.prom").write_text(

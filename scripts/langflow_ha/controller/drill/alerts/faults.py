@@ -126,7 +126,8 @@ def _poll_backups(*pauses: int) -> str:
 
 def _backup_setting(key: str) -> str:
     """Return a shell expression for a text value of the node's backup configuration."""
-    return f"""$(sed -n 's/^ *"{key}": "\\(.*\\)",$/\\1/p' {_BACKUPS})"""
+    program = f'import json, sys; print(json.load(sys.stdin.buffer).get("{key}") or "")'
+    return f"$(python3 -X utf8 -c '{program}' < {_BACKUPS})"
 
 
 _BACKUP_METRICS = f"{COLLECTED}/langflow_ha_backup.prom"
@@ -140,10 +141,11 @@ views="1 $(systemctl show --property=MainPID --value patroni.service | grep -vx 
 _BACKUPS_GONE = f"""\
 {_MAKES_BACKUPS}
 place={_backup_setting("target_directory")}
+export place
 test -n "$place" || {{ echo "the backups are in a bucket, which this drill cannot make unavailable" >&2; exit 1; }}
 {_PLACES}
 for view in $views; do
-  inside $view "findmnt --source langflow-ha-drill || mount -t tmpfs -o ro,size=4k langflow-ha-drill '$place'" >/dev/null
+  inside $view 'findmnt --source langflow-ha-drill || mount -t tmpfs -o ro,size=4k langflow-ha-drill "$place"' >/dev/null
 done
 if {_PRIMARY}; then {_more_wal(40)}; fi
 {_poll_backups(1, 20, 45, 45)}"""
@@ -154,14 +156,17 @@ for view in $views; do
 done
 {_poll_backups(5, 40, 45, 60)}"""
 
-_DAMAGE = f'"{_backup_setting("work_directory")}/damage.json"'
 _DAMAGED = f"""\
 {_MAKES_BACKUPS}
-cp -p {_DAMAGE} $DIRECTORY/damage.json 2>/dev/null || echo '[]' > $DIRECTORY/damage.json
-echo '["a drill: nothing is damaged"]' > {_DAMAGE}
+work={_backup_setting("work_directory")}
+test -n "$work" || {{ echo "{_BACKUPS} has no work_directory: run site.yml" >&2; exit 1; }}
+printf %s "$work/damage.json" > $DIRECTORY/damage.path
+cp -p "$work/damage.json" $DIRECTORY/damage.json 2>/dev/null || echo '[]' > $DIRECTORY/damage.json
+echo '["a drill: nothing is damaged"]' > "$work/damage.json"
 {_poll_backups(1)}"""
 _UNDAMAGED = f"""\
-test ! -e $DIRECTORY/damage.json || mv -f $DIRECTORY/damage.json {_DAMAGE}
+test ! -e $DIRECTORY/damage.json || mv -f $DIRECTORY/damage.json "$(cat $DIRECTORY/damage.path)"
+rm -f $DIRECTORY/damage.path
 {_poll_backups(1)}"""
 
 _TIMERS = "$DIRECTORY/backups_unknown.timers"
