@@ -1,0 +1,91 @@
+"""A real PostgreSQL on a Unix socket, with the columns of LangFlow's job tables that the kit uses."""
+
+import os
+import shutil
+import signal
+import subprocess
+import tempfile
+import time
+from contextlib import closing
+from pathlib import Path
+
+import psycopg2
+import pytest
+
+UNPACKED = Path(__file__).parents[2] / ".cache/postgresql/usr"
+SCHEMA = """
+DROP SCHEMA public CASCADE;
+CREATE SCHEMA public;
+CREATE TYPE job_status_enum AS ENUM
+  ('queued', 'in_progress', 'completed', 'failed', 'cancelled', 'timed_out', 'suspended');
+CREATE TYPE job_type_enum AS ENUM ('workflow', 'ingestion', 'evaluation');
+CREATE TYPE execution_signal_type_enum AS ENUM ('stop', 'pause', 'resume');
+CREATE TABLE "user" (id uuid PRIMARY KEY, username varchar NOT NULL);
+CREATE TABLE flow (id uuid PRIMARY KEY, name varchar NOT NULL, endpoint_name varchar, user_id uuid);
+CREATE TABLE job (
+  job_id uuid PRIMARY KEY, flow_id uuid NOT NULL, status job_status_enum NOT NULL,
+  created_timestamp timestamptz NOT NULL, finished_timestamp timestamptz, type job_type_enum, user_id uuid,
+  dedupe_key varchar, job_metadata jsonb, result jsonb, error jsonb);
+CREATE INDEX ON job (status, created_timestamp);
+CREATE TABLE job_events (
+  id uuid PRIMARY KEY, job_id uuid NOT NULL, seq integer NOT NULL, event_type varchar NOT NULL, payload jsonb,
+  created_at timestamptz NOT NULL, UNIQUE (job_id, seq));
+CREATE TABLE execution_signals (
+  id uuid PRIMARY KEY, job_id uuid NOT NULL, signal_type execution_signal_type_enum NOT NULL, data jsonb,
+  created_at timestamptz NOT NULL, consumed_at timestamptz);
+CREATE TABLE job_checkpoints (
+  id uuid PRIMARY KEY, job_id uuid NOT NULL, kind varchar NOT NULL, blob text NOT NULL,
+  created_at timestamptz NOT NULL, updated_at timestamptz NOT NULL, UNIQUE (job_id, kind));
+"""
+
+
+def query(url, statement, parameters=None):
+    with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
+        cursor.execute(statement, parameters)
+        return cursor.fetchall() if cursor.description else []
+
+
+def wait_for_start(url):
+    deadline = time.monotonic() + 120
+    while True:
+        try:
+            return query(url, "SELECT 1")
+        except psycopg2.OperationalError as error:
+            if time.monotonic() > deadline:
+                pytest.fail(f"PostgreSQL did not start: {error}")
+            time.sleep(0.05)
+
+
+@pytest.fixture(scope="session")
+def postgresql_server():
+    # PostgreSQL refuses to run as root, and another user may be unable to read the checkout.
+    user = "nobody" if os.geteuid() == 0 else None
+    with tempfile.TemporaryDirectory() as home:
+        usr = Path("/usr")
+        if UNPACKED.exists():
+            usr = shutil.copytree(UNPACKED, Path(home, "usr"), symlinks=True)
+        initdb = max(usr.glob("lib/postgresql/*/bin/initdb"), default=None)
+        assert initdb, "PostgreSQL is missing: run `make setup-postgresql`"
+        if user:
+            shutil.chown(home, user)
+        libraries = ":".join(map(str, usr.glob("lib/*-linux-gnu")))
+        options = {"user": user, "cwd": home, "env": {"LD_LIBRARY_PATH": libraries}}
+        subprocess.run([initdb, "-N", "-Atrust", "-Utest", "-EUTF8", "data"], check=True, **options)
+        argv = [initdb.with_name("postgres"), "-F", "-D", "data", "-h", "", "-k", home]
+        with subprocess.Popen(argv, **options) as server:
+            try:
+                url = f"postgresql://test@/postgres?host={home}"
+                wait_for_start(url)
+                yield url
+            finally:
+                server.send_signal(signal.SIGINT)
+
+
+@pytest.fixture
+def job_database(postgresql_server):
+    others = "backend_type = 'client backend' AND pid <> pg_backend_pid()"
+    query(
+        postgresql_server, f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE {others}"
+    )
+    query(postgresql_server, SCHEMA)
+    return postgresql_server
