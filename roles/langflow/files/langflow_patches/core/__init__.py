@@ -1,0 +1,1 @@
+"""Declares, checks and applies patches."""

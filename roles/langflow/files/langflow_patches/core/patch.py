@@ -1,0 +1,45 @@
+"""What a patch declares, and the list of all patches."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from importlib import import_module
+from pathlib import Path
+from pkgutil import iter_modules
+from types import ModuleType
+from typing import Literal
+
+
+@dataclass(frozen=True, kw_only=True)
+class Patch:
+    """A change to the module `target`. `apply` gets that module after it has run, before its importer does.
+
+    `needs` lists what the change relies on, as `name`, `Class.attribute`, `Class.method(parameter, parameter)` or
+    `other.module:name`. `versions` limits it to LangFlow versions such as "1.13" or "1.12.8". With `runs_target`, the
+    module has not run yet, and `apply` decides when it does.
+    """
+
+    target: str
+    needs: tuple[str, ...]
+    kind: Literal["security", "correctness", "speed"]
+    reason: str
+    apply: Callable[[ModuleType], None]
+    versions: tuple[str, ...] = ()
+    runs_target: bool = False
+
+    @property
+    def name(self) -> str:
+        return self.apply.__module__.rpartition(".")[2]
+
+    @property
+    def required(self) -> bool:
+        return self.kind != "speed"
+
+    def is_for(self, version: str) -> bool:
+        return not self.versions or any(f"{version}.".startswith(f"{v}.") for v in self.versions)
+
+
+def discover() -> list[Patch]:
+    """Return all patches in the order in which they are applied: by the names of their modules."""
+    found = iter_modules([str(Path(__file__).parents[1])], "langflow_patches.")
+    names = sorted(module.name for module in found if not module.ispkg)
+    return [patch for name in names for patch in import_module(name).PATCHES]

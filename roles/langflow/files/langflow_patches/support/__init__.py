@@ -1,0 +1,1 @@
+"""Code that patches import when they are applied."""
