@@ -39,6 +39,8 @@ At 50 ms, three nodes sharing two cores have no CPU left to restart a killed Lan
 """
 UI_SPARSE_S = 0.1
 """Longest interval of `ui` under reduced load. The interval adds to the measured gap, so it must be small relative to the budget."""
+WRITE_SPARSE_S = 1.0
+"""Longest interval of `write` under reduced load, which is the resolution of a database outage."""
 MODEL_DELAYS = "wait 0.2 s, stream for 0.2 s"
 """Read by the scripted model server. Short, so that a healthy run stays below `measure.SLOW_S`."""
 HEAVY = frozenset({"update", "large", "stream", "background", "webhook"})
@@ -139,8 +141,14 @@ class Load:
                 interval = (
                     UI_SLOWEST_S if HEAVY.intersection(classes) else min(interval, UI_SPARSE_S)
                 )
+            elif cls == "write":
+                interval = min(interval, WRITE_SPARSE_S)
             self._outstanding[cls] = set()
             self._tasks.append(asyncio.create_task(self._schedule(cls, interval, action)))
+
+    async def send(self, cls: str) -> None:
+        """Send and record one request outside the schedule."""
+        await self._one(cls, self.classes[cls][1])
 
     async def stop(self) -> float:
         """See `Clients.stop`."""
