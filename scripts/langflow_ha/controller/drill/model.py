@@ -199,6 +199,78 @@ class Hook:
     """Number of executions, counted from stored messages; -1 if unknown."""
 
 
+@dataclass(slots=True)
+class Run:
+    """One run as its sender and the witness saw it."""
+
+    kind: str
+    """`webhook`, `background`, `schedule`, `sync` or `stream`."""
+    token: str
+    sent: float
+    seconds: float
+    """How long the witness makes it last."""
+    status: int = 0
+    """HTTP status, 0 when there was no answer."""
+    note: str = ""
+    """Why the request failed."""
+    retry_after: str = ""
+    job: str = ""
+    node: str = ""
+    """The node that it was sent to; "" if the balancer chose."""
+    replied: float | None = None
+    """When the request ended."""
+    answered: bool = False
+    """Whether the sender got the complete and correct answer."""
+    starts: list[float] = field(default_factory=list)
+    ran_on: list[str] = field(default_factory=list)
+    """The node of each start."""
+    ends: list[float] = field(default_factory=list)
+
+    @property
+    def attached(self) -> bool:
+        """Whether the sender waits for the result."""
+        return self.kind in ("sync", "stream")
+
+    @property
+    def accepted(self) -> bool:
+        """Whether the site took the run. A synchronous run gets its status only at the end, so its start counts."""
+        return 200 <= self.status < 300 or (self.attached and bool(self.starts))
+
+
+@dataclass(frozen=True, slots=True)
+class Tally:
+    """Counts of witnessed runs; `accepted` is `finished` plus `lost`."""
+
+    sent: int = 0
+    accepted: int = 0
+    finished: int = 0
+    lost: int = 0
+    twice: int = 0
+    unanswered: int = 0
+    """Accepted runs whose attached client did not get the result."""
+    refused_but_ran: int = 0
+    """Runs that started although their sender got 503."""
+
+    def __str__(self) -> str:
+        return f"{self.accepted} accepted, {self.finished} finished, {self.lost} lost, {self.twice} run twice"
+
+
+@dataclass(frozen=True, slots=True)
+class Queued:
+    """The runs that the target had accepted and that had not started at the fault."""
+
+    accepted: int
+    finished: int
+    first_start_s: float | None
+    """From the fault to the first start; None if none started."""
+
+    def __str__(self) -> str:
+        text = f"{self.finished} of {self.accepted} queued runs finished"
+        if self.first_start_s is None:
+            return text
+        return f"{text}, the first started after {self.first_start_s:.1f} s"
+
+
 @dataclass(frozen=True, slots=True)
 class Sample:
     """What a watcher on a node saw at one moment."""
@@ -306,3 +378,6 @@ class Record:
     """The budget, timings and failure rates were not evaluated."""
     rpo: dict[str, Rpo] = field(default_factory=dict)
     """The RPO of `rows` and `files`; only the drills of a pair of sites have one."""
+    tally: dict[str, Tally] = field(default_factory=dict)
+    """The witnessed runs by kind; empty if runs were not counted."""
+    queued: Queued | None = None

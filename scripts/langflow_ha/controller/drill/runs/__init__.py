@@ -1,0 +1,1 @@
+"""Long runs of an ordinary user, whose starts and ends are witnessed outside the cluster."""
