@@ -96,7 +96,7 @@
   tasks:
     - name: Restart the services of the drained LangFlow node
       block:
-        - name: Write the drain marker for an interrupted run
+        - name: Write the restart marker for an interrupted run
           ansible.builtin.include_role:
             name: langflow
             tasks_from: turn
@@ -130,7 +130,7 @@
         - name: Return the LangFlow node to traffic
           ansible.builtin.include_tasks: tasks/undrain.yml
 
-        - name: Remove the drain marker
+        - name: Remove the restart marker
           ansible.builtin.include_role:
             name: langflow
             tasks_from: turn

@@ -188,6 +188,7 @@
     - role: sandbox
     - role: langflow
     - role: tenant
+    - role: drain
 
 - name: "Health: deploy the health agents"
   hosts: cluster

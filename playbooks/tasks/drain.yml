@@ -19,6 +19,11 @@
   loop_control:
     loop_var: balancer
 
+- name: Leave queued runs to the other nodes
+  ansible.builtin.include_role:
+    name: drain
+    tasks_from: mark
+
 - name: Drain the node on every balancer
   ansible.builtin.include_role:
     name: haproxy
@@ -30,3 +35,9 @@
   loop: "{{ groups['balancer'] }}"
   loop_control:
     loop_var: balancer
+
+- name: Wait for the node's executing runs
+  ansible.builtin.include_role:
+    name: drain
+    tasks_from: wait
+  when: not stopped | default(false)

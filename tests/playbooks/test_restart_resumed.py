@@ -51,4 +51,26 @@ def test_node_left_drained_is_handled_first_by_the_next_rolling_restart(world: W
             *("haproxy undrain n1", "haproxy undrain n2"),
         )
     ]
+    assert world.calls_with_drain("n1") == [
+        *("drain mark", "haproxy drain n1", "haproxy drain n2", "drain wait", "langflow restart"),
+        *("drain unmark", "haproxy undrain n1", "haproxy undrain n2"),
+    ]
     assert not marker.exists() and not (world.path / "nodes/n1/turn").exists()
+
+
+@pytest.mark.playbooks
+def test_tenant_waits_for_its_runs_and_claims_again_after_a_failed_restart(world: World) -> None:
+    world.entries |= {"tenant": ("restart",), "haproxy": ("spare", "drain", "undrain")}
+    world.fails = "n1 tenant restart"
+    mark = {"group_by": {"key": "{{ item }}"}, "loop": ["restart_tenants", "restart_tenant_acme"]}
+    plays = [
+        {"hosts": "n1", "gather_facts": False, "tasks": [mark]},
+        {"ansible.builtin.import_playbook": str(ROOT / "playbooks/restart_marked.yml")},
+    ]
+    (world.path / "play.yml").write_text(yaml.safe_dump(plays))
+    out = world.run(str(world.path / "play.yml"))
+    assert world.code != 0 and "as wanted" in out, out
+    assert world.calls_with_drain("n1")[2:] == [
+        *("drain mark", "haproxy drain n1", "haproxy drain n2", "drain wait", "tenant restart"),
+        *("haproxy undrain n1", "haproxy undrain n2", "drain unmark"),
+    ]

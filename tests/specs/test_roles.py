@@ -28,6 +28,7 @@ WITHOUT_SERVICE = {
         "canary",
         "certificate_schedule",
         "confirm",
+        "drain",
         "drill",
         "drill_schedule",
         "flows",

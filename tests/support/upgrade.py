@@ -29,6 +29,7 @@ ENTRIES = {
         "restart",
         "turn",
     ),
+    "drain": ("mark", "wait", "unmark"),
     "haproxy": ("drain", "undrain", "restart"),
     "health_agent": ("await_others", "restart", "await"),
     "verify": ("main", "flow", "providers"),
@@ -338,8 +339,13 @@ class World:
 
     @property
     def log(self) -> list[str]:
-        """The calls in order, except silences."""
-        return [line for line in self._lines if " alertmanager " not in line]
+        """The calls in order, except silences and the drain of runs."""
+        return [line for line in self._lines if line.split()[1] not in ("alertmanager", "drain")]
+
+    def calls_with_drain(self, node: str) -> list[str]:
+        """Return a node's calls to the roles drain, haproxy, langflow and tenant."""
+        roles = tuple(f"{node} {role} " for role in ("drain", "haproxy", "langflow", "tenant"))
+        return [line.removeprefix(f"{node} ") for line in self._lines if line.startswith(roles)]
 
     @property
     def silences(self) -> list[str]:

@@ -53,6 +53,16 @@ __parts:
   - {role: haproxy, here: "{{ __is.balancer }}", units: [haproxy.service]}
   - {role: keepalived, here: "{{ __is.balancer }}", units: [keepalived.service], await: await}
   - {role: health_agent, here: true, units: [langflow-ha-agent.service], await: await}
+drain_seconds: "{{ health_agent_langflow_graceful_timeout }}"
+drain_maintenance_marker: "{{ maintenance_note | default('/var/lib/langflow-ha-out') }}"
+# Keepalived is absent, so that the VIP moves at once. LangFlow's own unit orders its proxies and its NFS mount.
+__needed_by_runs:
+  - [etcd.service, patroni.service, langflow-ha-pooler.service, langflow-ha-failover.service, langflow-ha-site.service]
+  - [valkey-server.service, valkey-sentinel.service, redis-server.service, redis-sentinel.service]
+  - [minio.service, nfs-server.service, haproxy.service, langflow-ha-sso.service]
+  - [langflow-ha-agent.service, langflow-ha-runs.service, langflow-ha-ship.service, langflow-ha-traces.service]
+  - "{{ __tenants_here | map(attribute='name') | map('regex_replace', '.+', 'langflow-ha-runs@\\g<0>.service') }}"
+drain_backend_units: "{{ __needed_by_runs | flatten }}"
 update_packages_status: "{{ __cluster_status.stdout | from_json }}"
 update_packages_kit_units: "{{ __parts | map(attribute='units') | flatten }}"
 replacement_nodes: "{{ groups['cluster'] | default([]) }}"

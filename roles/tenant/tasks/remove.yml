@@ -39,5 +39,6 @@
   loop:
     - /etc/systemd/system/langflow@{{ __tenant_leaving }}.service
     - /etc/systemd/system/langflow@{{ __tenant_leaving }}.service.d
+    - /etc/langflow/drained@{{ __tenant_leaving }}
     - /etc/langflow/tenants/{{ __tenant_leaving }}.env
   diff: false

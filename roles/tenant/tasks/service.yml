@@ -16,8 +16,9 @@
       - /etc/systemd/system/langflow-ha-egress@{{ __tenant.name }}.service
       - /opt/langflow/current
       - /usr/local/lib/langflow-ha/startup
-      - -maxdepth
-      - "1"
+      - -not
+      - -name
+      - "*.pyc"
       - -not
       - -type
       - d
@@ -28,9 +29,15 @@
   failed_when: __tenant_unread.rc not in [0, 1]
   check_mode: false
 
+- name: Check for an interrupted restart of the tenant {{ __tenant.name }}
+  ansible.builtin.stat:
+    path: /etc/langflow/drained@{{ __tenant.name }}
+    get_checksum: false
+  register: __tenant_drained
+
 - name: Mark the node for a restart of the tenant {{ __tenant.name }}
   ansible.builtin.group_by:
     key: "{{ item }}"
   loop: [restart_tenants, "restart_tenant_{{ __tenant.name }}"]
   changed_when: false
-  when: __tenant_unread.stdout | length > 0
+  when: __tenant_unread.stdout | length > 0 or __tenant_drained.stat.exists
