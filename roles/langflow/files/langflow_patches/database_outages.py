@@ -1,0 +1,105 @@
+"""Repeat the database calls of a background run or webhook when a failover interrupts them."""
+
+from types import ModuleType
+from typing import Any
+
+from langflow_patches.core.patch import Patch
+
+REASON = "A database switchover would fail runs that nobody sends again."
+# Each of these opens its own session and has no effect outside the database.
+CALLS = {
+    "langflow.services.jobs.service": (
+        "JobService.get_job_by_job_id",
+        "JobService.append_event",
+        "JobService.unconsumed_signals",
+        "JobService.consume_signals",
+        "JobService.load_checkpoint",
+        "JobService.save_checkpoint",
+        "JobService.set_result",
+        "JobService.set_error",
+    ),
+    "langflow.memory": ("aget_messages", "astore_message", "aupdate_messages"),
+    "langflow.api.v2.workflow": ("resolve_flow_for_execution",),
+}
+
+
+def repeat_calls(module: ModuleType) -> None:
+    """Wrap the module's functions that CALLS lists."""
+    from langflow_patches.runs.outages import repeated
+
+    for path in CALLS[module.__name__]:
+        holder, _, name = path.rpartition(".")
+        owner = getattr(module, holder) if holder else module
+        setattr(owner, name, repeated(getattr(owner, name)))
+
+
+def repeat_variables(module: ModuleType) -> None:
+    """The function replaces variables' names by their values, so each attempt gets a copy."""
+    from langflow_patches.runs.outages import repeated
+
+    load = module.update_params_with_load_from_db_fields
+
+    async def on_copy(custom_component: Any, params: Any, *arguments: Any, **options: Any) -> Any:
+        params.update(await load(custom_component, dict(params), *arguments, **options))
+        return params
+
+    vars(module)["update_params_with_load_from_db_fields"] = repeated(on_copy)
+
+
+def repeat_graph(module: ModuleType) -> None:
+    """The caller's session could not be used again after an error, so each attempt opens one."""
+    from langflow_patches.runs.model import CURRENT
+    from langflow_patches.runs.outages import repeated
+
+    build = module.build_graph_from_db
+
+    async def in_own_session(**options: Any) -> Any:
+        if not CURRENT.get():
+            return await build(**options)
+        async with module.session_scope() as session:
+            return await build(**options | {"session": session})
+
+    vars(module)["build_graph_from_db"] = repeated(in_own_session)
+
+
+def repeat_connects(module: ModuleType) -> None:
+    """This covers every other use of the database that begins during the outage."""
+    from langflow_patches.runs.outages import wait_for_connections
+
+    create = module.create_async_engine
+
+    def create_engine(*arguments: Any, **options: Any) -> Any:
+        engine = create(*arguments, **options)
+        wait_for_connections(engine.sync_engine)
+        return engine
+
+    vars(module)["create_async_engine"] = create_engine
+
+
+PATCHES = [
+    *(
+        Patch(target=target, needs=calls, kind="correctness", reason=REASON, apply=repeat_calls)
+        for target, calls in CALLS.items()
+    ),
+    Patch(
+        target="lfx.interface.initialize.loading",
+        needs=("update_params_with_load_from_db_fields(custom_component, params)",),
+        kind="correctness",
+        reason=REASON,
+        apply=repeat_variables,
+    ),
+    Patch(
+        target="langflow.api.build",
+        needs=("build_graph_from_db", "session_scope"),
+        kind="correctness",
+        reason=REASON,
+        apply=repeat_graph,
+    ),
+    Patch(
+        target="langflow.services.database.service",
+        needs=("create_async_engine", "sqlalchemy.engine.base:Engine.raw_connection"),
+        kind="correctness",
+        reason=REASON,
+        apply=repeat_connects,
+    ),
+]

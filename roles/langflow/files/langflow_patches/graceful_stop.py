@@ -1,0 +1,54 @@
+"""Consume the run queue while the server runs, and finish the executing runs before it stops."""
+
+import sys
+from types import ModuleType
+from typing import Any
+
+from langflow_patches.core.patch import Patch
+
+
+def apply(module: ModuleType) -> None:
+    """The main loop begins after LangFlow's start, and ends at SIGTERM."""
+    import asyncio
+
+    from langflow_patches.runs.model import BACKGROUND, WEBHOOK
+    from langflow_patches.runs.worker import worker
+
+    serve = module.Server.main_loop
+
+    async def main_loop(self: Any) -> None:
+        # A flow or a child process can run a server of its own.
+        if "langflow.server" not in sys.modules or worker().started:
+            await serve(self)
+            return
+        from langflow_patches.runs import background, webhooks
+
+        worker().start({BACKGROUND: background.execute, WEBHOOK: webhooks.execute})
+        await serve(self)
+        stopping, tear_down = asyncio.create_task(worker().stop()), self.lifespan.shutdown
+
+        async def shutdown() -> None:
+            # The connections are closed now, and their last requests may have started further jobs.
+            stopping.cancel()
+            await worker().stop()
+            await tear_down()
+
+        self.lifespan.shutdown = shutdown
+
+    module.Server.main_loop = main_loop
+
+
+PATCHES = [
+    Patch(
+        target="uvicorn.server",
+        needs=(
+            "Server.main_loop",
+            "Server.lifespan",
+            "uvicorn.lifespan.on:LifespanOn.shutdown",
+            "langflow.server:LangflowUvicornWorker",
+        ),
+        kind="correctness",
+        reason="A stop would cancel the runs that have no client attached.",
+        apply=apply,
+    )
+]
