@@ -38,7 +38,27 @@ def apply(module: ModuleType) -> None:
     module.Server.main_loop = main_loop
 
 
+def wait_for_gunicorn(module: ModuleType) -> None:
+    """Leave the time limit to gunicorn and systemd."""
+    shut_down = module.ProcessManager.shutdown
+
+    def shutdown(self: Any) -> None:
+        if (gunicorn := self.webapp_process) and gunicorn.is_alive():
+            gunicorn.terminate()
+            gunicorn.join()
+        shut_down(self)
+
+    module.ProcessManager.shutdown = shutdown
+
+
 PATCHES = [
+    Patch(
+        target="langflow.__main__",
+        needs=("ProcessManager.shutdown", "ProcessManager.webapp_process"),
+        kind="correctness",
+        reason="The launcher would kill the server 30 s after SIGTERM.",
+        apply=wait_for_gunicorn,
+    ),
     Patch(
         target="uvicorn.server",
         needs=(
@@ -50,5 +70,5 @@ PATCHES = [
         kind="correctness",
         reason="A stop would cancel the runs that have no client attached.",
         apply=apply,
-    )
+    ),
 ]
