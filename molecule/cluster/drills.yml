@@ -1,10 +1,11 @@
 ---
 # Only the short drills that tolerate a busy host. `make drills` runs all of them.
-- name: Run fault drills on the cluster
+- name: Run a rolling restart and fault drills on the cluster
   hosts: localhost
   gather_facts: false
   # Command output is parsed here, so it must have no colour codes.
   environment: {ANSIBLE_FORCE_COLOR: "0", ANSIBLE_NOCOLOR: "1"}
+  vars_files: [../shared/vars/operator.yml]
   vars:
     scenario: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
   tasks:
@@ -12,6 +13,26 @@
     - name: Wait until no other check runs
       ansible.builtin.command:
         argv: [flock, --timeout, "3600", "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/scripts/run-checks", "true"]
+      changed_when: false
+
+    - name: Restart every LangFlow under runs of 30 s
+      ansible.builtin.include_tasks: ../shared/tasks/under_load.yml
+      vars:
+        work:
+          name: "`site.yml`: a changed LangFlow setting"
+          first: [[cp, "{{ scenario_directory }}/setting.yml", "{{ inventory }}/group_vars/all/"]]
+          options: [--runs, --run-seconds=30]
+          run: [site.yml, --tags=langflow]
+
+    - name: Check that every LangFlow process has the new setting
+      ansible.builtin.command:
+        argv:
+          - ansible
+          - --inventory={{ inventory }}
+          - --become
+          - --module-name=ansible.builtin.shell
+          - --args=grep -qz ^ROLLING_RESTART= /proc/$(systemctl show -P MainPID langflow)/environ
+          - langflow
       changed_when: false
 
     - name: Run the drills of power loss and killed daemons

@@ -1,5 +1,5 @@
 ---
-# Three nodes that run every tier: a fresh deployment, an idempotence check and drills.
+# Three nodes that run every tier: a fresh deployment, an idempotence check, a rolling restart and drills.
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.20.0/24

@@ -6,6 +6,7 @@ import asyncio
 from collections.abc import Callable
 from typing import Any
 
+from langflow_ha.controller.drill import capacity
 from langflow_ha.controller.drill.clients import flows
 from langflow_ha.controller.drill.clients.http import FLOW_PREFIX, tls_context
 from langflow_ha.controller.drill.clients.load import Load
@@ -14,8 +15,6 @@ from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.site.inventory import Site
 
 CLASSES = ("ui", "api", "write", "run")
-SHARE = 0.2
-"""Fraction of the drills' usual load, as in the other scenarios. Installing the spare shares the CPUs with the serving node."""
 
 
 def during(
@@ -25,7 +24,9 @@ def during(
 
     async def send() -> list[Request]:
         api = await logged_in(site)
-        load = Load(site.url, tls_context(site.ca_file), api, SHARE)
+        context = tls_context(site.ca_file)
+        size = await capacity.size(capacity.AUTO, Load(site.url, context, api), CLASSES, print)
+        load = Load(site.url, context, api, size.load)
         flow = await api.import_flow(f"{FLOW_PREFIX}scenario", document=document or flows.echo())
         load.start(CLASSES)
         try:

@@ -16,4 +16,6 @@
             - [langflow-ha, bundle, lock, "--inventory={{ inventory }}", --os=debian13]
             - [langflow-ha, bundle, build, "--inventory={{ inventory }}"]
             - "{{ playbook + [project ~ '/playbooks/site.yml', '--check', '--diff'] }}"
+          # The processes of the old kit cancel their runs when they stop.
+          options: [--no-runs]
           run: [site.yml]

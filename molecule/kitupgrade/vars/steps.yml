@@ -6,7 +6,6 @@ lab_directory: "{{ [project, '.lab', lab] | path_join }}"
 inventory: "{{ lab_directory }}/inventory"
 noticed: "{{ lab_directory }}-noticed.md"
 playbook: ["{{ project }}/scripts/behind", ansible-playbook, "--inventory={{ inventory }}"]
-load: "1"
 pytest: ["{{ ansible_playbook_python }}", -m, pytest]
 kit_environment: >-
   {{ plain | combine({'ANSIBLE_CONFIG': project ~ '/ansible.cfg', 'ANSIBLE_VAULT_PASSWORD_FILE': lab_directory ~ '/vault-password'}) }}

@@ -10,7 +10,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from typing import TypeVar
 
 import pytest
-from langflow_ha.controller.drill import measure
+from langflow_ha.controller.drill import capacity, measure
 from langflow_ha.controller.drill.clients import leftovers
 from langflow_ha.controller.drill.clients.load import Load
 from langflow_ha.controller.drill.engine import read_back
@@ -26,8 +26,6 @@ from langflow_ha.dev.lab.model import Lab
 
 T = TypeVar("T")
 CLASSES = ("write", "upload")
-LIGHT = 0.2
-"""The share of the drills' load for rows that name no rate. All nodes share two cores."""
 TABLE = "inet lab_cut"
 CLONED, REWOUND = "created using basebackup", "running pg_rewind"
 """Messages in Patroni's log."""
@@ -126,7 +124,7 @@ class Pair:
     async def run(self, action: str, target: State, confirm: str = "", *options: str) -> None:
         """Run `langflow-ha sites`; raises CommandError."""
         words = command.arguments(action, target.site, confirm or target.name)
-        await command.run([*words, *options], print)
+        await command.run([*words, "--load=auto", *options], print)
 
     async def drill(self, name: str, *options: str) -> None:
         """Run a drill; raises CommandError unless it passes."""
@@ -198,10 +196,13 @@ class Pair:
         assert measure.several(line)[:5] == [], "split brain"
 
     @contextlib.asynccontextmanager
-    async def writes(self, share: float = LIGHT, *, lossless: bool = True) -> AsyncIterator[Load]:
+    async def writes(
+        self, share: float = capacity.AUTO, *, lossless: bool = True
+    ) -> AsyncIterator[Load]:
         """Write rows and files by the public name during the block, and read them back afterwards."""
         async with self.one_writer(), public_api([s.site for s in await self.states()]) as api:
-            load = steady_load(api, share)
+            size = await capacity.size(share, steady_load(api), CLASSES, print)
+            load = steady_load(api, size.load)
             load.start(CLASSES)
             try:
                 await serving(load)

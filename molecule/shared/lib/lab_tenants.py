@@ -20,6 +20,7 @@ from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.demo.steps import tool
 
 Answers = Counter[int | str]
+WITNESS_PORT = 11490
 
 
 @contextmanager

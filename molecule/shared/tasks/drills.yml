@@ -1,5 +1,5 @@
 ---
-# Runs each of `drills` once, at the default load. Acknowledged writes are read back after each.
+# Runs each of `drills` once, at a third of the lab's capacity. Acknowledged writes are read back after each.
 # LangFlow's check-integrity takes a minute of CPU, and the restore test of the scenario `recovery` runs it.
 - name: Wait until the cluster has settled after the playbooks
   ansible.builtin.command:
@@ -14,7 +14,7 @@
   ansible.builtin.command:
     argv: >-
       {{ ['langflow-ha', 'drill', 'run', '--lab', 'molecule-' ~ scenario, '--repeat', '1', '--integrity', 'never', '--safety-only']
-         + (drills | map('regex_replace', '^', '--drill=') | list) }}
+         + ['--load=auto'] + (drills | map('regex_replace', '^', '--drill=') | list) }}
   register: run
   changed_when: true
   # Exit code 1: a drill failed; 3: a drill was skipped because the cluster was unhealthy. The next task reports both.

@@ -14,8 +14,8 @@ playbook:
   - ansible-playbook
   - "--inventory={{ inventory }}"
   - "--extra-vars=upgrade_yes={{ lab }} update_packages_yes={{ lab }} removal_yes={{ lab }} replacement_yes={{ lab }}"
-# The load is a fifth of the drills' default, because all nodes share two cores.
-load: "0.2"
+# A third of the capacity, which is measured before each operation.
+load: auto
 flows: "{{ project }}/.lab/{{ lab }}/flows"
 commit_flow: ["{{ ansible_playbook_python }}", "{{ project }}/molecule/shared/lib/commit_flow.py", "{{ flows }}"]
 regroup: ["{{ ansible_playbook_python }}", "{{ project }}/molecule/shared/lib/regroup.py", "{{ inventory }}/hosts.yml"]

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 
 import pytest
-from lab_pair import CLONED, LIGHT, REWOUND, Pair
+from lab_pair import CLONED, REWOUND, Pair
 
 pytestmark = pytest.mark.anyio
 
@@ -13,7 +13,7 @@ pytestmark = pytest.mark.anyio
 async def test_three_switchovers_and_back_lose_nothing_and_rewind_nothing(pair: Pair) -> None:
     began, (writer, _) = time.time(), await pair.states()
     for _ in range(3):
-        await pair.drill("site-switchover", "--repeat=2", f"--load={LIGHT}")
+        await pair.drill("site-switchover", "--repeat=2")
     log = await pair.patroni_log(began)
     assert "promot" in log
     assert REWOUND not in log

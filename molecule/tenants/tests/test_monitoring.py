@@ -1,4 +1,4 @@
-"""Each tenant has its row in `status`, its label in Prometheus, and a daemon that closes its orphaned runs."""
+"""Each tenant has its row in `status`, its label in Prometheus, and a daemon that settles its orphaned runs."""
 
 from __future__ import annotations
 
@@ -91,11 +91,11 @@ def test_only_the_backends_of_a_tenant_have_its_label(query: Query) -> None:
     assert set(found.values()) == {"", *NODES}
 
 
-async def test_a_run_that_was_queued_in_an_ended_langflow_is_closed(
+async def test_a_run_that_was_queued_in_an_ended_langflow_is_moved(
     acme: Client, status: Status, on: On, code: str
 ) -> None:
     (primary,) = status()["summary"]["postgresql_primaries"]
-    serving = until(lambda: rows(status)["acme"]["serving"], "acme is served")
+    until(lambda: rows(status)["acme"]["serving"], "acme is served")
 
     def sql(text: str) -> str:
         return on(
@@ -106,23 +106,22 @@ async def test_a_run_that_was_queued_in_an_ended_langflow_is_closed(
     flow = await acme.add({"name": code, "data": json.loads(text)["data"]})
     body = {"flow_id": flow.id, "input_value": code, "mode": "background"}
     real = (await acme.call("POST", "/api/v2/workflows", json=body))["job_id"]
-    start = on(serving, "systemctl show -P InvocationID langflow@acme").strip()
-    accepted = sql(
-        f"SELECT job_metadata::jsonb ->> 'langflow_ha_accepted_by' FROM job WHERE job_id = '{real}'"
-    )
-    assert accepted.startswith(f"langflow/{start}/")
+    owner = f"SELECT job_metadata::jsonb ->> 'langflow_ha_run_by' FROM job WHERE job_id = '{real}'"
+    process = until(lambda: sql(owner), "the run is claimed")
+    _, start, node = process.split("/")
+    assert start == on(node, "systemctl show -P InvocationID langflow@acme").strip()
 
-    # The same run once more, as an earlier invocation on that node would have queued it.
+    # The same run once more, as a process of an older kit on that node would have queued it.
     orphan = uuid.uuid4()
     sql(
-        f"""SET application_name = '{accepted.replace(start, "0" * 32)}';
+        f"""SET application_name = '{process.replace(start, "0" * 32)}';
         INSERT INTO job SELECT (jsonb_populate_record(job, jsonb_build_object('job_id', '{orphan}', 'status', 'queued',
           'job_metadata', jsonb_build_object('request', job_metadata::jsonb -> 'request')))).* FROM job WHERE job_id = '{real}'"""
     )
     until(
-        lambda: sql(f"SELECT status FROM job WHERE job_id = '{orphan}'") == "cancelled",
-        "the run is closed",
+        lambda: sql(f"SELECT status FROM job WHERE job_id = '{orphan}'") == "completed",
+        "the run has completed",
     )
     journal = "cat /var/lib/langflow-ha-runs@acme/events.jsonl"
-    until(lambda: str(orphan) in on(serving, journal), "the daemon has recorded it")
+    until(lambda: str(orphan) in on(node, journal), "the daemon has recorded it")
     await acme.call("DELETE", f"/api/v1/flows/{flow.id}")

@@ -5,7 +5,9 @@ import asyncio
 import pytest
 from lab_code import run_code
 from lab_fixtures import until
-from lab_tenants import answers_during, declared, invocations, status_of
+from lab_runs import all_finish_once
+from lab_tenants import WITNESS_PORT, answers_during, api_of, declared, invocations, status_of
+from langflow_ha.controller.drill.runs.client import witnessed
 from langflow_ha.controller.models import lab_servers, starters
 from langflow_ha.dev.lab import service
 
@@ -33,12 +35,19 @@ async def test_a_tenant_calls_the_model_on_its_own_allow_list(lab, acme, beta, c
     assert [await run_code(each, source) == "0" for each in (acme, beta)] == [False, True]
 
 
-async def test_a_changed_setting_restarts_only_that_tenant(site, on, playbook, acme, beta, code):
+async def test_a_changed_setting_restarts_only_that_tenant_and_loses_no_run(
+    site, on, playbook, acme, beta, code
+):
     with declared(site) as tenants:
         tenants["beta"]["environment"] = {"GREETING": code}
     before = invocations(site, on)
 
-    answers = await answers_during(lambda: playbook("site.yml", "--tags=langflow"), acme, beta)
+    async with api_of(site, "beta") as admin, witnessed(site, admin, port=WITNESS_PORT) as runs:
+        # One process has five slots for these runs of 30 s.
+        runs.every(8, runs.background)
+        runs.every(8, runs.webhook)
+        answers = await answers_during(lambda: playbook("site.yml", "--tags=langflow"), acme, beta)
+        await all_finish_once(runs)
 
     restarted = {line.split()[1] for line in before - invocations(site, on)}
     assert set(answers) == {200}, answers

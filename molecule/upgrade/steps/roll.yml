@@ -20,7 +20,8 @@
         - version: 1.12.8
           name: "`canary.yml` to a release that crashes, with automatic rollback"
           first: ["{{ run_script + ['--args=' ~ playbook_dir ~ '/../files/crash_once.sh 1.12.8', 'n3'] }}"]
-          options: [--outage, "30"]
+          # A crash loses the runs that are executing.
+          options: [--outage, "30", --no-runs]
           fails_with: LangFlow crashed or hung
           run: "{{ canary }}"
         - {version: 1.12.8, run: "{{ canary }}"}

@@ -138,7 +138,11 @@ async def test_the_editor_keeps_its_runs(
 
 
 async def test_a_background_run_completes_in_its_pool(
-    pools: dict[str, set[str]], traffic: Callable[[], Traffic], flow: Flow
+    pools: dict[str, set[str]],
+    traffic: Callable[[], Traffic],
+    flow: Flow,
+    status: Status,
+    on: Callable[..., str],
 ) -> None:
     submit, poll = traffic(), traffic()
     body = {"flow_id": flow.id, "input_value": "hello", "mode": "background"}
@@ -149,7 +153,13 @@ async def test_a_background_run_completes_in_its_pool(
             break
         await asyncio.sleep(1)
     assert state.json().get("status") == "completed", state.text
-    assert submit.servers() <= (pools["worker"] or pools["runner"])
+    (primary,) = status()["summary"]["postgresql_primaries"]
+    query = (
+        f"SELECT job_metadata ->> 'langflow_ha_run_by' FROM job WHERE job_id = '{job['job_id']}'"
+    )
+    process = on(primary, f'runuser -u postgres -- psql -XAt langflow -c "{query}"')
+    executed_on = process.strip().rpartition("/")[2]
+    assert {executed_on, *submit.servers()} <= (pools["worker"] or pools["runner"])
 
 
 async def test_flooded_runners_cost_the_editor_no_request(

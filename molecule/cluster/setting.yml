@@ -1,0 +1,2 @@
+---
+langflow_extra_environment: {ROLLING_RESTART: "1"}

@@ -1,0 +1,51 @@
+"""Waits and checks for witnessed runs. The witness shares the test's event loop, so nothing here blocks."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections.abc import Callable, Sequence
+
+from langflow_ha.controller.drill.model import DEFINITE, Run
+from langflow_ha.controller.drill.runs import count
+from langflow_ha.controller.drill.runs.client import Runs
+
+WAIT_S = 180
+"""Only ends a test that hangs."""
+HELD_S = 1800
+"""The duration of a run that lasts until the test releases it."""
+
+
+async def eventually(condition: Callable[[], object], what: str) -> None:
+    end = time.monotonic() + WAIT_S
+    while not condition():
+        assert time.monotonic() < end, f"still waiting after {WAIT_S} s for: {what}"
+        await asyncio.sleep(0.2)
+
+
+async def started(sent: Sequence[Run]) -> None:
+    assert [run.note for run in sent if not run.accepted] == []
+    await eventually(lambda: all(run.starts for run in sent), "the runs have started")
+
+
+def release(runs: Runs) -> None:
+    for run in runs.all:
+        runs.witness.release(run.token)
+
+
+async def final_state(runs: Runs, run: Run) -> str:
+    end = time.monotonic() + WAIT_S
+    while (state := await runs.state(run)) not in DEFINITE and time.monotonic() < end:
+        await asyncio.sleep(1)
+    return state
+
+
+async def all_finish_once(runs: Runs) -> None:
+    """Check that every request was answered and ran once, and that LangFlow reports each job as completed."""
+    await runs.settle(WAIT_S)
+    checks = count.planned_work_checks(runs.all, runs.all[0].sent, outage=False)
+    failed = [f"{check.name}: {check.detail}" for check in checks if not check.ok]
+    assert not failed, "\n".join(failed)
+    for run in runs.all:
+        if run.job:
+            assert await final_state(runs, run) == "completed", run
