@@ -70,14 +70,19 @@ langflow_valkey_password: ""
 langflow_rate_limit_timeout: 1
 langflow_logins_per_minute: 5
 langflow_queue_ttl: "{{ langflow_run_timeout_seconds | int + 600 }}"
-# Background run leases, in seconds. A run on a dead node is marked failed within lease + watchdog (15 s). A live run survives a database
-# outage of lease - heartbeat (12 s): its last heartbeat can be one interval old when the outage begins, and the next one waits in the
-# backend proxy for the new primary. LangFlow compares the clocks of two nodes here, so clock skew reduces that margin. A flow that
-# blocks LangFlow for longer also fails. LangFlow's defaults are 45, 15 and 15.
+# LangFlow's own lease settings, in seconds. They fail no run: only langflow-ha-runs declares a run lost.
 langflow_background_lease_ttl: 14
 langflow_background_heartbeat_interval: 2
 langflow_background_watchdog_interval: 1
 langflow_background_retention_days: 30
+# Runs that one process executes at a time.
+langflow_background_concurrency: 5
+langflow_webhook_concurrency: 200
+# Queued webhooks of all nodes, above which senders get 503.
+langflow_webhook_backlog: 10000
+# This node's pool, and the other pools whose unclaimed queued runs it takes.
+langflow_pool: ""
+langflow_takes_over_pools: []
 
 # --- Files -------------------------------------------------------------------
 langflow_storage: s3
@@ -143,7 +148,7 @@ langflow_restart_sec: 3
 langflow_start_timeout: 420
 # A start fails immediately while the database or the queue is unavailable.
 langflow_start_tries: 4
-# Seconds that running work may take to finish after a stop request.
+# Seconds that a stopping process waits for its requests and executing runs.
 langflow_graceful_timeout: "{{ langflow_run_timeout_seconds }}"
 # Seconds that the pre-start check waits for the database, queue and file storage before systemd retries.
 langflow_dependency_timeout: 60

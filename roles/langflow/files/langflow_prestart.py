@@ -84,13 +84,18 @@ class Verdict:
     lines: tuple[str, ...]
 
 
+def setting(environment: Mapping[str, str], name: str) -> str | None:
+    """Read a variable. The object store's have a prefix, unless flows share them or an earlier kit wrote the file."""
+    return environment.get(f"LANGFLOW_HA_STORAGE_{name}", environment.get(name))
+
+
 def missing_keys(environment: Mapping[str, str]) -> list[str]:
     """Names of the settings that are absent or empty, sorted."""
     needed = list(REQUIRED)
     for (name, value), more in REQUIRED_FOR.items():
         if environment.get(name) == value:
             needed.extend(more)
-    return sorted(name for name in needed if not environment.get(name))
+    return sorted(name for name in needed if not setting(environment, name))
 
 
 def decide(seen: Seen) -> Verdict:
@@ -304,7 +309,7 @@ def gather(environment: Mapping[str, str], *, timeout: float = 5) -> Seen:
     if queue := environment.get("LANGFLOW_REDIS_QUEUE_URL"):
         probe("the queue", lambda: ping_queue(queue, timeout))
     # With a shared directory, that endpoint is for flows only.
-    store = environment.get("AWS_ENDPOINT_URL_S3")
+    store = setting(environment, "AWS_ENDPOINT_URL_S3")
     if store and environment.get("LANGFLOW_STORAGE_TYPE") == "s3":
         ca_file = environment.get("AWS_CA_BUNDLE")
         proxy = environment.get("LANGFLOW_HA_PROXY_URL", "")

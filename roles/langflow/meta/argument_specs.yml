@@ -205,19 +205,40 @@ argument_specs:
       langflow_background_lease_ttl:
         type: int
         default: 14
-        description: Seconds without a heartbeat after which a background run counts as lost.
+        description: Seconds of LangFlow's own lease on a run. It fails no run, because langflow-ha-runs decides that.
       langflow_background_heartbeat_interval:
         type: int
         default: 2
-        description: Seconds between heartbeats of a run. Each is a database write, for every run in flight.
+        description: Seconds between LangFlow's own heartbeats of a run. The kit writes its heartbeats every 2 s.
       langflow_background_watchdog_interval:
         type: int
         default: 1
-        description: Seconds between searches for lost background runs.
+        description: Seconds between LangFlow's checks for runs whose wait for a person's input has expired.
       langflow_background_retention_days:
         type: int
         default: 30
         description: Days that rows of finished background runs are kept; 0 keeps them for ever.
+      langflow_background_concurrency:
+        type: int
+        default: 5
+        description: Background, trigger and schedule runs that one process executes at a time.
+      langflow_webhook_concurrency:
+        type: int
+        default: 200
+        description: Webhook runs that one process executes at a time.
+      langflow_webhook_backlog:
+        type: int
+        default: 10000
+        description: Queued webhooks of all nodes, above which senders get 503. Each tenant has its own backlog.
+      langflow_pool:
+        type: str
+        default: ""
+        description: The pool whose queued runs this node executes. Empty on a site without pools; tenants ignore it.
+      langflow_takes_over_pools:
+        type: list
+        elements: str
+        default: []
+        description: Other pools whose unclaimed queued runs this node takes.
       langflow_storage:
         type: str
         default: s3
@@ -440,7 +461,9 @@ argument_specs:
       langflow_graceful_timeout:
         type: int
         default: "{{ langflow_run_timeout_seconds }}"
-        description: Seconds that running work may take to finish after a stop request.
+        description: >-
+          Seconds that a stopping process waits for its requests and executing runs, including webhooks and background
+          runs. A run that takes longer is lost. Queued runs go to other nodes.
       langflow_dependency_timeout:
         type: int
         default: 60

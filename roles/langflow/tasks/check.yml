@@ -5,6 +5,13 @@
     key: langflow
     fail_key: false
 
+- name: Validate the LangFlow run limits
+  ansible.builtin.assert:
+    that: lookup('ansible.builtin.vars', item) | string is match('[1-9][0-9]*$')
+    fail_msg: "{{ item }} is {{ lookup('ansible.builtin.vars', item) }}: set it to an integer of 1 or more."
+    quiet: true
+  loop: [langflow_background_concurrency, langflow_webhook_concurrency, langflow_webhook_backlog]
+
 # Rules between variables, which argument_specs cannot express.
 - name: Validate the LangFlow settings
   ansible.builtin.assert:
@@ -52,7 +59,11 @@
     - that: "{{ langflow_background_heartbeat_interval | float * 2 < langflow_background_lease_ttl | float }}"
       message: >-
         langflow_background_heartbeat_interval is {{ langflow_background_heartbeat_interval }} s: it must be less than half of
-        langflow_background_lease_ttl ({{ langflow_background_lease_ttl }} s), or active runs are marked as lost and fail.
+        langflow_background_lease_ttl ({{ langflow_background_lease_ttl }} s).
+    - that: "{{ ([langflow_pool] + langflow_takes_over_pools | as_list) | join is match('[a-z0-9_-]*$') }}"
+      message: >-
+        langflow_pool is "{{ langflow_pool }}" and langflow_takes_over_pools is {{ langflow_takes_over_pools }}: use
+        only lower-case letters, digits, - and _ in pool names.
     - that: "{{ langflow_extra_environment.keys() | reject('match', '^[A-Z_][A-Z0-9_]*$') | list | length == 0 }}"
       message: "langflow_extra_environment has an invalid variable name: check {{ langflow_extra_environment.keys() | join(', ') }}."
     # systemd would ignore an invalid entry and start the service anyway.

@@ -26,15 +26,23 @@
   ansible.builtin.include_tasks: components.yml
   when: langflow_components_directory | length > 0
 
-- name: Install LangFlow's startup hook
+# A process may start at any moment, so the patches come before the hook that loads them.
+- name: Install LangFlow's patches and startup hook
   ansible.builtin.copy:
-    src: "{{ item }}"
+    src: "{{ (role_path ~ '/files/langflow_patches') | langflow_package_archive if item.endswith('.zip') else item }}"
     dest: "{{ __langflow_lib }}/startup/{{ item }}"
     owner: root
     group: root
     mode: "0644"
-  loop: [langflow_health_checks.py, langflow_requests.py, sitecustomize.py]
+  loop: [langflow_patches.zip, sitecustomize.py]
   notify: Mark langflow for a restart
+
+# A running LangFlow imported these at its start.
+- name: Remove the LangFlow patches of earlier kits
+  ansible.builtin.file:
+    path: "{{ __langflow_lib }}/startup/{{ item }}"
+    state: absent
+  loop: [langflow_health_checks.py, langflow_requests.py]
 
 - name: Write the LangFlow environment file
   ansible.builtin.template:

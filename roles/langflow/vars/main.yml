@@ -58,7 +58,9 @@ __langflow_environment_common:
   LANGFLOW_WORKFLOW_EXECUTION_TIMEOUT: "{{ langflow_run_timeout_seconds }}"
   # LangFlow's default of 180 s leaves the rest of the flow two minutes.
   LANGFLOW_MCP_TOOL_EXECUTION_TIMEOUT: "{{ [180, langflow_run_timeout_seconds | int - 120] | max }}"
-  GUNICORN_CMD_ARGS: "--graceful-timeout={{ langflow_graceful_timeout }}"
+  LANGFLOW_HA_STOP_TIMEOUT: "{{ langflow_graceful_timeout }}"
+  # After waiting for its runs, a worker needs time to shut down its services.
+  GUNICORN_CMD_ARGS: "--graceful-timeout={{ langflow_graceful_timeout | int + 15 }}"
   # Otherwise progress and preflight reach the journal only when the buffer is full.
   PYTHONUNBUFFERED: "1"
   LANGFLOW_MAX_FILE_SIZE_UPLOAD: "{{ langflow_max_upload_megabytes }}"
@@ -81,7 +83,7 @@ __langflow_environment_common:
   # Telemetry of libraries that ignore DO_NOT_TRACK: Opik's error reports, and Chroma (LangFlow 1.12).
   OPIK_SENTRY_ENABLE: "false"
   ANONYMIZED_TELEMETRY: "false"
-  # Holds sitecustomize.py.
+  # Holds sitecustomize.py, which loads the patches.
   PYTHONPATH: "{{ __langflow_lib }}/startup"
   # database
   LANGFLOW_DATABASE_URL: "postgresql://{{ __langflow_database_authority }}/{{ langflow_database_name }}?{{ __langflow_database_options }}"
@@ -116,6 +118,13 @@ __langflow_environment_common:
   LANGFLOW_BACKGROUND_HEARTBEAT_INTERVAL_S: "{{ langflow_background_heartbeat_interval }}"
   LANGFLOW_BACKGROUND_WATCHDOG_INTERVAL_S: "{{ langflow_background_watchdog_interval }}"
   LANGFLOW_BACKGROUND_RETENTION_DAYS: "{{ langflow_background_retention_days }}"
+  LANGFLOW_BACKGROUND_MAX_CONCURRENCY: "{{ langflow_background_concurrency | int }}"
+  LANGFLOW_HA_WEBHOOK_CONCURRENCY: "{{ langflow_webhook_concurrency | int }}"
+  LANGFLOW_HA_WEBHOOK_BACKLOG: "{{ langflow_webhook_backlog | int }}"
+  LANGFLOW_HA_TENANT: "{{ langflow_instance }}"
+  # Tenants have no pools.
+  LANGFLOW_HA_POOL: "{{ '' if langflow_instance else langflow_pool }}"
+  LANGFLOW_HA_TAKES_OVER_POOLS: "{{ '' if langflow_instance else langflow_takes_over_pools | as_list | join(',') }}"
   # security
   LANGFLOW_ALLOW_CUSTOM_COMPONENTS: "{{ 'false' if langflow_custom_components == 'forbidden' else 'true' }}"
   LANGFLOW_CUSTOM_COMPONENT_ADMIN_ONLY: "{{ 'false' if langflow_custom_components == 'all' else 'true' }}"
@@ -151,8 +160,10 @@ __langflow_environment_common:
 # In session mode, an idle connection of LangFlow's would occupy one of PgBouncer's.
 __langflow_environment_pooler:
   LANGFLOW_DB_CONNECTION_SETTINGS: "{{ {'poolclass': 'NullPool', 'echo': false} | to_json }}"
-  # For sitecustomize.py: PgBouncer's pool for knowledge base locks.
+  # For the patch side_pools: PgBouncer's pool for knowledge base locks.
   LANGFLOW_HA_LOCK_POOL: "{{ langflow_database_name }}_locks"
+  # The run queue keeps one connection, which bypasses PgBouncer.
+  LANGFLOW_HA_DIRECT_PORT: "{{ langflow_database_port }}"
 
 __langflow_environment_redis:
   # No socket_timeout here: the queue's blocking reads would log an error every few seconds.
@@ -166,7 +177,7 @@ __langflow_environment_s3:
   LANGFLOW_STORAGE_TYPE: s3
   LANGFLOW_OBJECT_STORAGE_BUCKET_NAME: "{{ langflow_s3_bucket }}"
   LANGFLOW_OBJECT_STORAGE_PREFIX: "{{ langflow_s3_prefix }}"
-  # In LangFlow's process, sitecustomize.py hides the endpoint and the keys below from flows.
+  # Unless they are shared, the endpoint and the keys below are renamed: see __langflow_hidden_names.
   LANGFLOW_HA_SHARE_STORAGE_KEYS: "{{ langflow_share_storage_keys | bool | lower }}"
   LANGFLOW_HA_FLOWS_S3_ENDPOINT: "{{ langflow_flows_s3_endpoint }}"
   AWS_ENDPOINT_URL_S3: "{{ langflow_s3_endpoint }}"
@@ -198,7 +209,7 @@ __langflow_environment_proxy:
   http_proxy: "{{ __langflow_proxy }}"
   https_proxy: "{{ __langflow_proxy }}"
   no_proxy: "{{ __langflow_no_proxy }}"
-  # For sitecustomize.py.
+  # For the patch outbound_proxy.
   LANGFLOW_HA_PROXY_URL: "{{ __langflow_proxy }}"
 
 # Traces only: other signals stay off without their own endpoint, and exported logs would contain user input. Sources:
@@ -234,3 +245,7 @@ __langflow_environment: >-
      | combine({'LANGFLOW_HA_V1_TIMEOUT': langflow_v1_timeout_seconds | int} if langflow_v1_timeout_seconds | int else {})
      | combine(langflow_sso_environment)
      | combine(langflow_extra_environment) }}
+
+# Written with the prefix LANGFLOW_HA_STORAGE_, so that no flow's AWS client finds them, with or without the patch
+# private_storage_keys. This includes values from langflow_extra_environment.
+__langflow_hidden_names: [AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN, AWS_ENDPOINT_URL_S3]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import random
+import runpy
 import string
 import subprocess
 
@@ -13,6 +14,7 @@ from ansible.plugins.loader import init_plugin_loader
 from ansible.template import Templar, trust_as_template
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 from langflow_ha import ROOT
+from langflow_patches.private_storage_keys import HIDDEN, STORAGE_VARIABLES
 
 ROLE = ROOT / "roles/langflow"
 PROXY = "http://user:pa$s@proxy.example.org:3128"
@@ -56,7 +58,7 @@ def test_behind_pgbouncer_langflow_keeps_no_pool():
         assert ":5432/" in direct[name] and pooled[name] == direct[name].replace(":5432/", ":6432/")
     settings = json.loads(pooled["LANGFLOW_DB_CONNECTION_SETTINGS"])
     assert settings == {"poolclass": "NullPool", "echo": False}
-    assert pooled.keys() - direct.keys() == {"LANGFLOW_HA_LOCK_POOL"}
+    assert pooled.keys() - direct.keys() == {"LANGFLOW_HA_LOCK_POOL", "LANGFLOW_HA_DIRECT_PORT"}
     assert pooled["LANGFLOW_HA_LOCK_POOL"] == "langflow_locks"
 
 
@@ -82,9 +84,45 @@ def test_the_timeouts_follow_the_longest_run():
     assert found["LANGFLOW_MCP_TOOL_EXECUTION_TIMEOUT"] == "1680"
     assert found["LANGFLOW_WORKER_TIMEOUT"] == "3600"
     assert found["LANGFLOW_REDIS_QUEUE_TTL"] == "2400"
-    assert found["GUNICORN_CMD_ARGS"] == "--graceful-timeout=1800"
+    assert found["GUNICORN_CMD_ARGS"] == "--graceful-timeout=1815"
+    assert found["LANGFLOW_HA_STOP_TIMEOUT"] == "1800"
 
 
 def test_sql_statements_are_instrumented_only_on_request():
     assert environment()["LANGFLOW_OTEL_DB_SPANS"] == "false"
     assert environment(langflow_trace_database="yes")["LANGFLOW_OTEL_DB_SPANS"] == "true"
+
+
+def test_a_tenant_has_the_run_limits_and_no_pool():
+    settings = {
+        "langflow_pool": "runner",
+        "langflow_takes_over_pools": ["worker", "editor"],
+        "langflow_webhook_backlog": 7,
+    }
+    names = [f"LANGFLOW_HA_{n}" for n in ("TENANT", "POOL", "TAKES_OVER_POOLS", "WEBHOOK_BACKLOG")]
+    first, tenant = environment(**settings), environment(langflow_instance="acme", **settings)
+    assert [first[name] for name in names] == ["", "runner", "worker,editor", "7"]
+    assert [tenant[name] for name in names] == ["acme", "", "", "7"]
+
+
+KEYS = {
+    "langflow_s3_access_key": "key",
+    "langflow_s3_secret_key": "se$c'r et",
+    "langflow_extra_environment": {"AWS_SESSION_TOKEN": "token"},
+}
+
+
+def test_the_storage_keys_have_their_aws_names_only_if_flows_share_them():
+    private, shared = environment(**KEYS), environment(**KEYS, langflow_share_storage_keys=True)
+    assert shared.keys() - private.keys() == set(STORAGE_VARIABLES)
+    assert all(private[HIDDEN + name] == shared[name] for name in STORAGE_VARIABLES)
+    assert environment(**KEYS, langflow_storage="nfs")["AWS_SESSION_TOKEN"] == "token"
+
+
+def test_the_prestart_check_and_admin_commands_find_the_hidden_keys():
+    found = environment(**KEYS)
+    assert runpy.run_path(str(ROLE / "files/langflow_prestart.py"))["missing_keys"](found) == []
+    command = ["sh", ROLE / "files/langflow-admin", "--in-unit", "env"]
+    seen = subprocess.check_output(command, env=found | {"AWS_ACCESS_KEY_ID": "own"}, text=True)
+    assert {"AWS_ACCESS_KEY_ID=own", "AWS_SECRET_ACCESS_KEY=se$c'r et"} < set(seen.splitlines())
+    assert HIDDEN not in seen

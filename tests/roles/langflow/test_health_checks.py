@@ -11,7 +11,9 @@ import httpx
 import pytest
 from langflow_ha import ROOT
 
-MODULE = runpy.run_path(str(ROOT / "roles/langflow/files/langflow_health_checks.py"))
+MODULE = runpy.run_path(
+    str(ROOT / "roles/langflow/files/langflow_patches/support/health_checks.py")
+)
 SharedHealthChecks = MODULE["SharedHealthChecks"]
 
 

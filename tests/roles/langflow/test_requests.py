@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import asyncio
 import contextvars
-import runpy
 
 import httpx
 import pytest
-from fastapi import APIRouter, FastAPI, Request, routing
+from fastapi import APIRouter, FastAPI, Request, applications, routing
 from fastapi.responses import JSONResponse, PlainTextResponse, StreamingResponse
 from langflow_ha import ROOT
+from langflow_patches import inline_middleware, skipped_routers
+from langflow_patches.support.middleware import InlineMiddleware
 
-cheaper = runpy.run_path(str(ROOT / "roles/langflow/files/langflow_requests.py"))
 CLIENT = contextvars.ContextVar("client", default="")
 
 
@@ -21,6 +21,7 @@ def _restore_fastapi(monkeypatch):
     for owner, name in (
         (routing._IncludedRouter, "matches"),
         (routing.APIRouter, "_mark_routes_changed"),
+        (FastAPI, "build_middleware_stack"),
     ):
         monkeypatch.setattr(owner, name, getattr(owner, name))
 
@@ -118,22 +119,23 @@ def fetch(app, method, path, body=None, root_path=""):
 def test_responses_do_not_change(status, sent):
     stock = fetch(application()[0], *sent)
     app, _ = application()
-    cheaper["skip_unrelated_routers"]()
-    cheaper["inline_middleware"](app)
+    skipped_routers.apply(routing)
+    inline_middleware.apply(applications)
     assert stock[0] == status
     assert fetch(app, *sent) == stock
 
 
 def test_only_middleware_that_leaves_the_response_alone_is_inlined():
     app, _ = application()
-    cheaper["inline_middleware"](app)
-    inlined = [m for m in app.user_middleware if m.cls is cheaper["InlineMiddleware"]]
+    inline_middleware.apply(applications)
+    fetch(app, "GET", "/health")
+    inlined = [m for m in app.user_middleware if m.cls is InlineMiddleware]
     assert [m.kwargs["dispatch"] for m in inlined] == [check_body, bind_client]
 
 
 def test_the_routes_of_an_unrelated_router_are_not_tried(monkeypatch):
     app, _ = application()
-    cheaper["skip_unrelated_routers"]()
+    skipped_routers.apply(routing)
     tried, matches = [], routing.APIRoute.matches
     monkeypatch.setattr(
         routing.APIRoute, "matches", lambda r, scope: tried.append(r.path) or matches(r, scope)
@@ -146,7 +148,7 @@ def test_a_route_that_is_added_later_is_found():
     app, _ = application()
     late = APIRouter()
     app.include_router(late)
-    cheaper["skip_unrelated_routers"]()
+    skipped_routers.apply(routing)
     assert fetch(app, "GET", "/plugin")[0] == 404
     late.get("/plugin")(lambda: "found")
     assert fetch(app, "GET", "/plugin")[:2] == (200, '"found"')

@@ -50,7 +50,7 @@ def test_langflow_gets_the_local_proxy_but_no_proxy_or_valkey_admin_password(
     )
     assert found["https_proxy"] == found["LANGFLOW_HA_PROXY_URL"] == "http://127.0.0.1:3129"
     assert found["NO_PROXY"] == "localhost,127.0.0.1,::1,x"
-    assert values["sandbox_web_services"] == [found["AWS_ENDPOINT_URL_S3"]]
+    assert values["sandbox_web_services"] == [found["LANGFLOW_HA_STORAGE_AWS_ENDPOINT_URL_S3"]]
     assert found["LANGFLOW_SSRF_ALLOWED_HOSTS"] == "*.example.org,10.1.0.0/24"
     assert found["LANGFLOW_BACKGROUND_JOB_TIMEOUT"] == "60"
     assert found["LANGFLOW_HA_V1_TIMEOUT"] == "30"

@@ -14,7 +14,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from langflow_ha import ROOT
-from langflow_ha.controller.bundle import artefacts, container, lock
+from langflow_ha.controller.bundle import artefacts, container, lock, patches
 from langflow_ha.controller.bundle.container import BuildError, Say
 from langflow_ha.controller.bundle.site_packages import SitePackages
 
@@ -165,10 +165,11 @@ def pack(directory: Path, target: Path) -> str:
 
 
 def build(system: str, say: Say, version: str = VERSION, site: SitePackages | None = None) -> Path:
-    """Build the bundle for an operating system unless it exists; return its path."""
+    """Build the bundle for an operating system unless it exists, check the patches, and return its path."""
     target = bundle_file(system, version, site)
     if artefacts.is_sealed(target):
         say(f"{target.name} is there ({artefacts.megabytes(target)})")
+        patches.check(target, version, say)
         return target
     artefacts.DIRECTORY.mkdir(exist_ok=True)
     source = needed_lock(system, version, site)
@@ -192,5 +193,11 @@ def build(system: str, say: Say, version: str = VERSION, site: SitePackages | No
         raise BuildError(site.redact(str(error)) if site else str(error)) from None
     finally:
         shutil.rmtree(directory)
+    try:
+        patches.check(target, version, say)
+    except BuildError:
+        artefacts.checksum_file(target).unlink()
+        target.unlink()
+        raise
     say(f"{target.name}: {artefacts.megabytes(target)}, sha256 {digest}")
     return target

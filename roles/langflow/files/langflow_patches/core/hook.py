@@ -84,10 +84,9 @@ def fitting_patches() -> list[Patch]:
     return verdict.usable
 
 
-def install(patches: Sequence[Patch]) -> Finder:
+def install(patches: Sequence[Patch]) -> None:
     """Apply the patches whose targets are loaded already, and the others when theirs are."""
-    finder = Finder(patches)
-    sys.meta_path.insert(0, finder)
+    # Not first: the import that is under way has passed that place already.
+    sys.meta_path.insert(sys.meta_path.index(PathFinder), Finder(patches))
     for patch in [p for p in patches if p.target in sys.modules and not p.runs_target]:
         apply(patch, sys.modules[patch.target])
-    return finder

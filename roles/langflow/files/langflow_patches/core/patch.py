@@ -1,5 +1,6 @@
 """What a patch declares, and the list of all patches."""
 
+import re
 from collections.abc import Callable
 from dataclasses import dataclass
 from importlib import import_module
@@ -9,13 +10,18 @@ from types import ModuleType
 from typing import Literal
 
 
+def numbers(version: str) -> list[int]:
+    """Make a version comparable."""
+    return [int(number) for number in re.findall(r"\d+", version)]
+
+
 @dataclass(frozen=True, kw_only=True)
 class Patch:
     """A change to the module `target`. `apply` gets that module after it has run, before its importer does.
 
     `needs` lists what the change relies on, as `name`, `Class.attribute`, `Class.method(parameter, parameter)` or
-    `other.module:name`. `versions` limits it to LangFlow versions such as "1.13" or "1.12.8". With `runs_target`, the
-    module has not run yet, and `apply` decides when it does.
+    `other.module:name`. `versions` limits it to LangFlow versions such as "1.13" or "1.12.8", and `since` to a version
+    and all later ones. With `runs_target`, the module has not run yet, and `apply` decides when it does.
     """
 
     target: str
@@ -24,6 +30,7 @@ class Patch:
     reason: str
     apply: Callable[[ModuleType], None]
     versions: tuple[str, ...] = ()
+    since: str = ""
     runs_target: bool = False
 
     @property
@@ -35,6 +42,8 @@ class Patch:
         return self.kind != "speed"
 
     def is_for(self, version: str) -> bool:
+        if numbers(version) < numbers(self.since):
+            return False
         return not self.versions or any(f"{version}.".startswith(f"{v}.") for v in self.versions)
 
 

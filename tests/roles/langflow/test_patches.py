@@ -1,4 +1,4 @@
-"""The startup hook finds the modules of LangFlow that it adjusts."""
+"""What each patch does to a stand-in for its target."""
 
 from __future__ import annotations
 
@@ -10,9 +10,16 @@ from pathlib import Path
 import pytest
 from langflow_ha import ROOT
 
+# Several patches share a target, and each stand-in has only what its own patch needs.
+HOOK = """
+from langflow_patches.core import hook, patch
+hook.install([p for p in patch.discover() if p.name == {!r}])
+"""
 
-def output_of(program: str, packages: Path) -> str:
-    """Run a program with the startup hook and the fake packages."""
+
+def output_of(patch: str, program: str, packages: Path) -> str:
+    """Run a program with one patch and the fake packages."""
+    program = HOOK.format(patch) + program
     environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{packages}"}
     return subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
 
@@ -23,7 +30,7 @@ def test_only_the_version_check_is_replaced(tmp_path: Path) -> None:
         "VERSION = '1.13.0'\ndef fetch_latest_version(name, *, include_prerelease): return 'asked'\n"
     )
     program = "from langflow.utils.version import *; print(VERSION, fetch_latest_version('a', include_prerelease=False))"
-    assert output_of(program, tmp_path) == "1.13.0 None\n"
+    assert output_of("no_version_check", program, tmp_path) == "1.13.0 None\n"
 
 
 def test_the_served_application_shares_health_checks(tmp_path: Path) -> None:
@@ -32,7 +39,7 @@ def test_the_served_application_shares_health_checks(tmp_path: Path) -> None:
         "class LangflowApplication:\n    def load(self): return 'application'\n"
     )
     program = "from langflow.server import *; print(type(LangflowApplication().load()).__name__)"
-    assert output_of(program, tmp_path) == "SharedHealthChecks\n"
+    assert output_of("shared_health_checks", program, tmp_path) == "SharedHealthChecks\n"
 
 
 def test_a_worker_serves_with_a_frozen_heap(tmp_path: Path) -> None:
@@ -43,7 +50,7 @@ def test_a_worker_serves_with_a_frozen_heap(tmp_path: Path) -> None:
         "    async def main_loop(self): print(any(o is self.loaded for o in gc.get_objects()))\n"
     )
     program = "import asyncio; from uvicorn.server import *; s = Server(); s.loaded = []; asyncio.run(s.main_loop())"
-    assert output_of(program, tmp_path) == "False\n"
+    assert output_of("frozen_heap", program, tmp_path) == "False\n"
 
 
 def test_the_statements_of_langflows_own_engine_are_timed(tmp_path: Path) -> None:
@@ -54,12 +61,12 @@ def test_the_statements_of_langflows_own_engine_are_timed(tmp_path: Path) -> Non
         "def create_async_engine(): return Object(dialect=Object(do_execute=sleep, do_commit=sleep))\n"
     )
     program = (
-        "from langflow.services.database.service import *; from langflow_health_checks import *\n"
+        "from langflow.services.database.service import *; from langflow_patches.support.health_checks import *\n"
         "engine = create_async_engine()\n"
         "engine.dialect.do_execute(0)\n"
         "print(len(DATABASE_DELAY._statements))"
     )
-    assert output_of(program, tmp_path) == "1\n"
+    assert output_of("timed_statements", program, tmp_path) == "1\n"
 
 
 def test_the_pool_for_knowledge_base_locks_tests_its_connections(tmp_path: Path) -> None:
@@ -69,7 +76,9 @@ def test_the_pool_for_knowledge_base_locks_tests_its_connections(tmp_path: Path)
         "create_async_engine = dict\ndef lock(): return create_async_engine(pool_size=20)\n"
     )
     program = "from langflow.services.knowledge_base_storage.runtime import *; print(lock())"
-    assert output_of(program, tmp_path) == "{'pool_pre_ping': True, 'pool_size': 20}\n"
+    assert (
+        output_of("side_pools", program, tmp_path) == "{'pool_pre_ping': True, 'pool_size': 20}\n"
+    )
 
 
 @pytest.mark.parametrize(
@@ -104,6 +113,7 @@ def test_behind_pgbouncer_the_side_engines_keep_no_pool(
     program = f"from langflow.services.{module} import *; import json; print(json.dumps(engine()))"
     environment = {"PYTHONPATH": f"{ROOT}/roles/langflow/files:{tmp_path}"}
     environment |= {"LANGFLOW_HA_LOCK_POOL": "x_locks"} if pooled else {}
+    program = HOOK.format("side_pools") + program
     printed = subprocess.check_output([sys.executable, "-Bc", program], env=environment, text=True)
     assert json.loads(printed) == options
 
@@ -131,25 +141,38 @@ class SSRFProtectedTransport(httpx.AsyncHTTPTransport): pass
 """
 
 
-def printed_by(directory: Path, module: str, source: str, program: str, **environment: str) -> str:
+def printed_by(
+    patch: str, directory: Path, module: str, source: str, program: str, **environment: str
+) -> str:
     file = directory / f"{module.replace('.', '/')}.py"
     file.parent.mkdir(parents=True)
     file.write_text(source)
     return subprocess.check_output(
-        [sys.executable, "-Bc", f"from {module} import *\n{program}"],
+        [sys.executable, "-Bc", f"{HOOK.format(patch)}from {module} import *\n{program}"],
         env={"PYTHONPATH": f"{ROOT}/roles/langflow/files:{directory}", **environment},
         text=True,
     )
 
 
-def test_only_the_file_storage_gets_the_clusters_keys_also_in_a_child(tmp_path: Path) -> None:
+@pytest.mark.parametrize("prefix", ["LANGFLOW_HA_STORAGE_", ""])
+def test_only_the_file_storage_gets_the_clusters_keys_also_in_a_child(
+    tmp_path: Path, prefix: str
+) -> None:
     program = """
 import os, sys
 print(S3StorageService().session.create_client("s3"), [v for k, v in os.environ.items() if k.startswith("AWS")], flush=True)
 if len(sys.argv) == 1: os.execv(sys.executable, [*sys.orig_argv, "child"])
 """
-    settings = S3 | {"LANGFLOW_HA_FLOWS_S3_ENDPOINT": "own"}
-    printed = printed_by(tmp_path, "langflow.services.storage.s3", STORAGE, program, **settings)
+    settings = {name.replace("AWS_", f"{prefix}AWS_"): value for name, value in S3.items()}
+    settings |= {"LANGFLOW_HA_FLOWS_S3_ENDPOINT": "own"}
+    printed = printed_by(
+        "private_storage_keys",
+        tmp_path,
+        "langflow.services.storage.s3",
+        STORAGE,
+        program,
+        **settings,
+    )
     assert printed == "(('key', 'secret', None), 'cluster') ['own']\n" * 2
 
 
@@ -160,7 +183,14 @@ def test_aws_keys_meant_for_flows_stay_in_the_environment(
     tmp_path: Path, change: dict[str, str]
 ) -> None:
     program = "import os; print(os.environ['AWS_ACCESS_KEY_ID'])"
-    printed = printed_by(tmp_path, "langflow.services.storage.s3", STORAGE, program, **S3 | change)
+    printed = printed_by(
+        "private_storage_keys",
+        tmp_path,
+        "langflow.services.storage.s3",
+        STORAGE,
+        program,
+        **S3 | change,
+    )
     assert printed == "key\n"
 
 
@@ -172,7 +202,9 @@ for pinned, asked in [("a.example.org",) * 2, ("a.corp.example.org",) * 2, ("a.e
     except RuntimeError as error: print(error)
 """
     settings = {"LANGFLOW_HA_PROXY_URL": "http://127.0.0.1:3128", "no_proxy": ".corp.example.org"}
-    printed = printed_by(tmp_path, "lfx.utils.ssrf_transport", TRANSPORTS, program, **settings)
+    printed = printed_by(
+        "outbound_proxy", tmp_path, "lfx.utils.ssrf_transport", TRANSPORTS, program, **settings
+    )
     assert printed == "HTTPProxy\nNoneType\nSSRF protection has not checked the host b\n"
 
 
@@ -183,7 +215,9 @@ print("started")
 class Mine(LitellmModel): pass
 print(LitellmModel(a=1), isinstance(Mine(), LitellmModel), isinstance({}, LitellmModel))
 """
-    printed = printed_by(tmp_path, "toolguard.buildtime.llm.tg_litellm", source, program)
+    printed = printed_by(
+        "deferred_litellm", tmp_path, "toolguard.buildtime.llm.tg_litellm", source, program
+    )
     assert printed.splitlines() == ["started", "imported", "{'a': 1} True False"]
 
 
@@ -198,7 +232,9 @@ from types import SimpleNamespace
 for record in ("a/extension.json,,", "a/pyproject.toml,,", None, "a/b.py,,"):
     print(search(SimpleNamespace(read_text=lambda name: record)))
 """
-    printed = printed_by(tmp_path, "lfx.extension.loader._plugins", source, program)
+    printed = printed_by(
+        "manifest_search", tmp_path, "lfx.extension.loader._plugins", source, program
+    )
     assert printed.split() == ["files", "files", "files", "editable"]
 
 
@@ -215,7 +251,9 @@ def test_a_v1_run_ends_at_its_deadline(tmp_path: Path, limit: str, run: str, pri
     program = "try: print(asyncio.run(asyncio.wait_for(run_graph_internal(), 20)))\nexcept TimeoutError as e: print(e)"
     module = "langflow.api.v1.endpoints"
     assert (
-        printed_by(tmp_path, module, source, program, LANGFLOW_HA_V1_TIMEOUT=limit).strip()
+        printed_by(
+            "run_deadline", tmp_path, module, source, program, LANGFLOW_HA_V1_TIMEOUT=limit
+        ).strip()
         == printed
     )
 
@@ -225,12 +263,12 @@ def test_a_scrape_escapes_each_label_once(tmp_path: Path) -> None:
     package.mkdir(parents=True)
     (package.parent / "__init__.py").touch()
     (package / "exposition.py").write_text(
-        "calls = []\n"
+        "calls, escape_label_name = [], str\n"
         "def _escape(text): calls.append(text); return text.upper()\n"
         "def generate(): return ''.join(map(_escape, 'abab'))\n"
     )
     program = "from prometheus_client.openmetrics.exposition import *; print(generate(), calls)"
-    assert output_of(program, tmp_path) == "ABAB ['a', 'b']\n"
+    assert output_of("cached_labels", program, tmp_path) == "ABAB ['a', 'b']\n"
 
 
 def test_the_return_types_of_a_base_class_are_resolved_once(tmp_path: Path) -> None:
@@ -245,7 +283,10 @@ def test_the_return_types_of_a_base_class_are_resolved_once(tmp_path: Path) -> N
         "bases = [int, str, int, Unhashable, Unhashable]\n"
         "print(*(snapshot_trusted_class_method_returns([base]) for base in bases), len(calls))"
     )
-    assert output_of(program, tmp_path) == "int str int Unhashable Unhashable 4\n"
+    assert (
+        output_of("cached_base_classes", program, tmp_path)
+        == "int str int Unhashable Unhashable 4\n"
+    )
 
 
 def test_a_service_lookup_does_not_print_the_services(tmp_path: Path) -> None:
@@ -257,4 +298,4 @@ def test_a_service_lookup_does_not_print_the_services(tmp_path: Path) -> None:
         "from langflow.services.factory import *; a, b = {'cache': 1}, {'cache': 2}\n"
         "print(key(a) == key(a), key(a) == key(b), 'cache' in key(a))"
     )
-    assert output_of(program, tmp_path) == "True False False\n"
+    assert output_of("service_lookup", program, tmp_path) == "True False False\n"

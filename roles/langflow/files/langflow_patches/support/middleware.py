@@ -1,53 +1,12 @@
-"""Cut the CPU time that LangFlow spends on a request before and after its endpoint. Responses do not change.
-
-Routing and middleware cost more than most endpoints do. Both changes rely on internals of FastAPI and Starlette, and do
-nothing where those are missing.
-"""
+"""Run middleware functions in the task of their request. Responses do not change."""
 
 import inspect
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from fastapi import routing
 from starlette.middleware import Middleware, base
-from starlette.routing import Match
 
 Dispatch = Callable[[Any, Callable[[Any], Awaitable[None]]], Awaitable[Any]]
-
-
-def skip_unrelated_routers() -> None:
-    """Make FastAPI skip an included router if none of its routes starts like the path.
-
-    FastAPI otherwise tries LangFlow's hundreds of routes one by one, several times per request.
-    """
-    try:
-        included, route_path = routing._IncludedRouter, routing.get_route_path
-        matches, routes = included.matches, included.effective_route_contexts
-        mark_changed = routing.APIRouter._mark_routes_changed
-    except AttributeError:
-        return
-    generation = 0
-
-    def changed(router: Any) -> None:
-        nonlocal generation
-        generation += 1
-        mark_changed(router)
-
-    def quick_matches(router: Any, scope: dict[str, Any]) -> Any:
-        known_at, prefixes = vars(router).get("path_prefixes", (None, ()))
-        if known_at != generation:
-            # A route without a path, such as a Host, has the empty prefix and is never skipped.
-            paths = (
-                getattr(route.starlette_route or route, "path", "") for route in routes(router)
-            )
-            prefixes = tuple({path.partition("{")[0] for path in paths})
-            router.path_prefixes = (generation, prefixes)
-        return (
-            matches(router, scope) if route_path(scope).startswith(prefixes) else (Match.NONE, {})
-        )
-
-    routing.APIRouter._mark_routes_changed = changed
-    included.matches = quick_matches
 
 
 class InlineMiddleware:
@@ -86,10 +45,6 @@ def passes_response_through(dispatch: Dispatch) -> bool:
 
 def inline_middleware(application: Any) -> None:
     """Replace the middleware that qualifies. The application must not have served a request yet."""
-    try:
-        inspect.signature(base._CachedRequest).bind("scope", "receive", "send")
-    except (AttributeError, TypeError):
-        return
     for index, middleware in enumerate(getattr(application, "user_middleware", ())):
         dispatch = middleware.kwargs.get("dispatch")
         if middleware.cls is base.BaseHTTPMiddleware and passes_response_through(dispatch):
