@@ -41,6 +41,12 @@ def test_leftovers_are_deleted_in_batches_except_the_key_in_use(
             answers = {
                 "/api/v1/flows/": flows,
                 "/api/v2/files/": [{"id": "x", "name": f"drill-{HEX}"}],
+                "/api/v1/users/": {
+                    "users": [
+                        {"id": "u", "username": f"drill-user-{HEX}"},
+                        {"id": "ann", "username": "drill-user-ann"},
+                    ]
+                },
                 "/api/v1/api_key/": {"api_keys": keys},
                 "/api/v1/monitor/messages": messages[request.url.params.get("flow_id", "")],
             }
@@ -59,11 +65,12 @@ def test_leftovers_are_deleted_in_batches_except_the_key_in_use(
         await leftovers.remove(api, found)
         return found
 
-    assert str(asyncio.run(clean())) == "3 flows, 1 files, 1 API keys"
+    assert str(asyncio.run(clean())) == "3 flows, 1 files, 1 API keys, 1 users"
     assert deletions == [
         ("DELETE", "/api/v1/flows/", ["f0", "f1"]),
         ("DELETE", "/api/v1/flows/", ["f2"]),
         ("DELETE", "/api/v2/files/batch/", ["x"]),
         ("DELETE", "/api/v1/api_key/old", None),
+        ("DELETE", "/api/v1/users/u", None),
         ("DELETE", "/api/v1/monitor/messages", ["m"]),
     ]

@@ -34,7 +34,7 @@ def test_final_summary_repeats_the_reason_of_each_failed_run() -> None:
 
 def test_drill_during_prints_its_duration_and_longest_gaps() -> None:
     classes = {"ui": ClassStats(10, 0, 0.14, 1, 2), "run": ClassStats(20, 0, 4.0, 1, 2)}
-    result: Any = SimpleNamespace(classes=classes, fault_at=100.0, undo_at=441.4)
+    result: Any = SimpleNamespace(classes=classes, fault_at=100.0, undo_at=441.4, load=None)
     assert span_line(result) == "  took 341 s; longest without a success: ui 0.1 s, run 4.0 s"
 
 
@@ -49,5 +49,5 @@ def test_drill_during_results_are_appended_to_one_table(tmp_path: Path) -> None:
         made = Record("during", title, 1, "blue", 0.0, outcome, fault_at=100.0, undo_at=141.4)
         add_row(tmp_path / "t.md", replace(made, classes=classes, acknowledged=7, lost=1))
     _, _, *rows = (tmp_path / "t.md").read_text("utf-8").splitlines()
-    figures = "41 s | 3 of 30 | 1 of 7 | ui 0.1 s, run 4.0 s |"
+    figures = "41 s | 3 of 30 | 1 of 7 | ui 0.1 s, run 4.0 s | not counted |"
     assert rows == [f"| a \\| b | {figures}", f"| FAILED: c | {figures}"]

@@ -15,7 +15,7 @@ import httpx
 import typer
 from rich.table import Table
 
-from langflow_ha.controller.drill import during, plan, record, soak_cli, window
+from langflow_ha.controller.drill import capacity, during, plan, record, soak_cli, window
 from langflow_ha.controller.drill.alerts.cli import alerts
 from langflow_ha.controller.drill.benchmarks import file_rates, throughput
 from langflow_ha.controller.drill.catalogue import KNOWN, PROFILES, chosen, two_sites
@@ -25,6 +25,8 @@ from langflow_ha.controller.drill.engine import for_safety_only
 from langflow_ha.controller.drill.guard import ProductionOption, confirm_production, proof
 from langflow_ha.controller.drill.model import Drill, Record
 from langflow_ha.controller.drill.report.publish import write_metrics, write_page
+from langflow_ha.controller.drill.runs.client import SECONDS
+from langflow_ha.controller.drill.runs.flow import MAX_SECONDS
 from langflow_ha.controller.drill.session import SessionError, logged_in, only_one, session
 from langflow_ha.controller.drill.sites import cli as sites_cli
 from langflow_ha.controller.drill.sites import state
@@ -33,6 +35,7 @@ from langflow_ha.controller.drill.terminal import (
     LoadOption,
     SeedOption,
     TextfileOption,
+    WitnessPortOption,
     add_row,
     carry_out,
     class_lines,
@@ -42,6 +45,7 @@ from langflow_ha.controller.drill.terminal import (
     outcome_line,
     progress_printer,
     publish,
+    run_lines,
     span_line,
 )
 from langflow_ha.controller.site.inventory import Site, SiteError, load_site
@@ -194,7 +198,7 @@ async def _run(
     say = progress_printer()
     if any(drill.hold_drawn for drill in drills):
         say(f"seed {seed}: --seed {seed} repeats the same durations")
-    if load != 1:
+    if load not in (1, capacity.AUTO):
         say(f"{load:g} of the usual client load")
     async with session(site, say, seed=seed, load=load) as engine:
         for drill in drills:
@@ -295,6 +299,20 @@ def during_command(
         ),
     ] = False,
     load: LoadOption = 1.0,
+    runs: Annotated[
+        bool | None,
+        typer.Option(
+            "--runs/--no-runs",
+            help="Require or omit the long runs; default: count them if flows can reach this machine.",
+        ),
+    ] = None,
+    run_seconds: Annotated[
+        int, typer.Option(min=0, max=MAX_SECONDS, help="Duration of a long run.")
+    ] = int(SECONDS),
+    cookies: Annotated[
+        bool, typer.Option("--cookies", help="The senders of long runs keep cookies.")
+    ] = False,
+    witness_port: WitnessPortOption = 0,
     title: Annotated[str, typer.Option(help="Name of the run; default: the command.")] = "",
     table: Annotated[
         Path | None, typer.Option(help="Append the result to the table in this Markdown file.")
@@ -305,12 +323,15 @@ def during_command(
     site = site_or_exit(name, inventory, vault_password_file)
     confirm_production(site, yes_production)
     drill = during.drill(command, outage, title)
-    result = carry_out(_during(site, command, drill, load, allow_degraded=allow_degraded))
+    long_runs = None if runs is False else during.LongRuns(run_seconds, cookies, bool(runs))
+    result = carry_out(
+        _during(site, command, drill, load, long_runs, witness_port, allow_degraded=allow_degraded)
+    )
     if table:
         add_row(table, result)
     summaries = record.summarise([result])
     console.print(record.table(summaries))
-    lines = [outcome_line(result), *class_lines(result)]
+    lines = [outcome_line(result), *class_lines(result), *run_lines(result)]
     if result.classes:
         lines.append(span_line(result))
     for line in lines:
@@ -319,13 +340,20 @@ def during_command(
 
 
 async def _during(
-    site: Site, command: list[str], drill: Drill, load: float, *, allow_degraded: bool
+    site: Site,
+    command: list[str],
+    drill: Drill,
+    load: float,
+    long_runs: during.LongRuns | None,
+    witness_port: int,
+    *,
+    allow_degraded: bool,
 ) -> Record:
-    async with session(site, progress_printer(), load=load) as engine:
+    async with session(site, progress_printer(), load=load, witness_port=witness_port) as engine:
         # Skip `check-integrity`, which LangFlow versions before 1.13 lack.
-        return await during.During(engine, command, allow_degraded=allow_degraded).run(
-            drill, integrity=False
-        )
+        return await during.During(
+            engine, command, allow_degraded=allow_degraded, long_runs=long_runs
+        ).run(drill, integrity=False)
 
 
 @app.command("clean")
@@ -335,7 +363,7 @@ def remove_leftovers(
     vault_password_file: VaultOption = None,
     check: Annotated[bool, typer.Option("--check", help="Only count the leftovers.")] = False,
 ) -> None:
-    """Remove the flows, files, API keys and messages left by killed drills. Use only while no drill is running."""
+    """Remove the users, flows, files, API keys and messages left by killed drills. Use only while no drill is running."""
     site = site_or_exit(name, inventory, vault_password_file)
     try:
         found = asyncio.run(_clean(site, check=check))

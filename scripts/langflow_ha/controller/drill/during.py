@@ -10,7 +10,8 @@ import contextlib
 import math
 import shlex
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
+from functools import partial
 
 from langflow_ha.controller.drill.catalogue.classes import ALL, FREQUENT
 from langflow_ha.controller.drill.clients.backlog import Backlog
@@ -18,12 +19,28 @@ from langflow_ha.controller.drill.clients.load import Clients
 from langflow_ha.controller.drill.clients.optional import PartialLoadEngine
 from langflow_ha.controller.drill.engine import Engine
 from langflow_ha.controller.drill.judge import Evidence
-from langflow_ha.controller.drill.model import Budget, BudgetKind, Check, Drill
+from langflow_ha.controller.drill.model import Budget, BudgetKind, Check, Drill, Record
+from langflow_ha.controller.drill.runs import count
+from langflow_ha.controller.drill.runs.client import SECONDS, Runs, RunsError
 from langflow_ha.controller.drill.select import disturbed
 from langflow_ha.node.cluster_status.model import ClusterView
 
 STOP_S = 30.0
 """Timeout for an interrupted command to exit."""
+DETACHED_EVERY_S = 4.0
+STREAM_EVERY_S = 10.0
+QUIET_S = 60.0
+"""Unfinished runs are lost once no run has started or ended for this long, in addition to a run's duration."""
+
+
+@dataclass(frozen=True, slots=True)
+class LongRuns:
+    """The witnessed runs that accompany the command."""
+
+    seconds: float = SECONDS
+    cookies: bool = False
+    required: bool = False
+    """Whether the command must not run without them."""
 
 
 def drill(command: Sequence[str], outage_s: float | None, title: str = "") -> Drill:
@@ -50,7 +67,12 @@ class During(PartialLoadEngine):
     """An engine whose fault is a command on the controller. With `allow_degraded`, it may start on a degraded cluster."""
 
     def __init__(
-        self, engine: Engine, command: Sequence[str], *, allow_degraded: bool = False
+        self,
+        engine: Engine,
+        command: Sequence[str],
+        *,
+        allow_degraded: bool = False,
+        long_runs: LongRuns | None = None,
     ) -> None:
         super().__init__(
             engine.site, engine.remote, engine.view, engine.make_load, engine.say, engine.seed
@@ -60,6 +82,59 @@ class During(PartialLoadEngine):
         self.command = tuple(command)
         self.allow_degraded = allow_degraded
         self.code: int | None = None
+        self.size, self.witnessed = engine.size, engine.witnessed
+        self.long_runs = long_runs
+        self._runs: Runs | None = None
+        self._uncounted = ""
+        self._stack = contextlib.AsyncExitStack()
+
+    async def run(self, drill: Drill, repetition: int = 1, *, integrity: bool = True) -> Record:
+        """See `Engine.run`. Raises RunsError, before the command starts, if required runs cannot be counted."""
+        async with self._stack:
+            return await super().run(drill, repetition, integrity=integrity)
+
+    async def _prepare(self, drill: Drill, names: tuple[str, ...]) -> str:
+        if self.long_runs:
+            try:
+                self._runs = await self._start_runs(self.long_runs)
+            except RunsError as error:
+                if self.long_runs.required:
+                    raise
+                self._uncounted = str(error)
+                self.say(f"runs are NOT counted: {error}")
+        return ""
+
+    async def _start_runs(self, wanted: LongRuns) -> Runs:
+        if not self.witnessed:
+            raise RunsError("this cluster has no LangFlow")
+        runs = await self._stack.enter_async_context(self.witnessed())
+        runs.witness.seconds = wanted.seconds
+        try:
+            if not await runs.schedule():
+                self.say("the load has no schedule: this LangFlow has no Schedule component")
+        except RunsError as error:
+            if wanted.required:
+                raise
+            self.say(str(error))
+        intervals = {
+            "webhook": DETACHED_EVERY_S,
+            "background": DETACHED_EVERY_S,
+            "stream": STREAM_EVERY_S,
+        }
+        for kind, seconds in intervals.items():
+            runs.every(seconds / self.size.load, partial(runs.send, kind, cookies=wanted.cookies))
+        return runs
+
+    async def _count_runs(self, runs: Runs, evidence: Evidence) -> Evidence:
+        self.say("waiting for the accepted runs")
+        checks = []
+        try:
+            await runs.settle(runs.witness.seconds + QUIET_S)
+        except RunsError as error:
+            checks.append(Check("runs were counted", False, str(error)))
+        outage = evidence.drill.budget.kind is BudgetKind.GAP
+        checks += count.planned_work_checks(runs.all, evidence.fault_at, outage=outage)
+        return replace(evidence, witnessed=runs.all, extra_checks=(*evidence.extra_checks, *checks))
 
     async def _refusal(self, drill: Drill, view: ClusterView) -> str:
         if self.allow_degraded:
@@ -78,5 +153,7 @@ class During(PartialLoadEngine):
 
     async def _verify(self, evidence: Evidence, load: Clients, *, integrity: bool) -> Evidence:
         found = await super()._verify(evidence, load, integrity=integrity)
+        if self._runs:
+            found = await self._count_runs(self._runs, found)
         ended = Check("the command succeeded", self.code == 0, f"exit code {self.code}")
-        return replace(found, extra_checks=(*found.extra_checks, ended))
+        return replace(found, extra_checks=(*found.extra_checks, ended), uncounted=self._uncounted)

@@ -17,7 +17,7 @@ from dataclasses import replace
 
 import httpx
 
-from langflow_ha.controller.drill import measure
+from langflow_ha.controller.drill import capacity, measure
 from langflow_ha.controller.drill.clients.backlog import Backlog, BacklogError
 from langflow_ha.controller.drill.clients.http import ApiError
 from langflow_ha.controller.drill.clients.load import Clients
@@ -33,6 +33,7 @@ from langflow_ha.controller.drill.orders import (
     randomness,
     undo_after_s,
 )
+from langflow_ha.controller.drill.runs.client import Witnessed
 from langflow_ha.controller.drill.select import NoTarget, not_now, refusal, suited, targets, unfit
 from langflow_ha.controller.drill.series import timed
 from langflow_ha.controller.drill.traces import active_faults
@@ -114,6 +115,10 @@ async def restore_power(undo: Undo, remote: Remote) -> list[str]:
 class Engine:
     """Runs drills one at a time against one site."""
 
+    size = capacity.Size()
+    witnessed: Witnessed | None = None
+    """None on a site without LangFlow."""
+
     def __init__(
         self,
         site: Site,
@@ -164,7 +169,8 @@ class Engine:
             await backlog.stop()
             await watchers.stop()
         evidence = await self._verify(evidence, load, integrity=integrity)
-        return timed(judge(evidence), evidence.requests)
+        record = replace(judge(evidence), load=self.size.load, capacity=self.size.capacity)
+        return timed(record, evidence.requests)
 
     async def _refusal(self, drill: Drill, view: ClusterView) -> str:
         """Return why the drill must not start now, or "" if it may."""

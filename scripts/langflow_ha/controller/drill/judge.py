@@ -19,8 +19,10 @@ from langflow_ha.controller.drill.model import (
     Reader,
     Record,
     Request,
+    Run,
     Sample,
 )
+from langflow_ha.controller.drill.runs import count
 
 SECOND_GAP_S = 1.5
 """Longest `ui` gap allowed when a node returns, if the drill's budget does not cover `ui`."""
@@ -73,6 +75,9 @@ class Evidence:
     """What went wrong with the drill itself (injection, undo)."""
     seed: int = 0
     extra_checks: Sequence[Check] = field(default_factory=tuple)
+    witnessed: Sequence[Run] = ()
+    uncounted: str = ""
+    """Why there was no witness."""
 
 
 def measured(evidence: Evidence) -> float | None:
@@ -374,6 +379,8 @@ def recorded(e: Evidence, figure: float | None, results: tuple[Check, ...]) -> R
         runs=len(e.runs),
         runs_wrong=sum(bool(measure.run_problem(run)) for run in e.runs),
         runs_settled_s=_rounded(measure.settling(e.runs, e.fault_at)),
+        tally=count.by_kind(e.witnessed),
+        uncounted=e.uncounted,
         samples=len(e.samples),
         safety_only=e.drill.safety_only,
     )

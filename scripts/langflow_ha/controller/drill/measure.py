@@ -209,6 +209,17 @@ def settled_last(runs: Iterable[BackgroundRun], nodes: Sequence[str], fault_at: 
     )
 
 
+def longest_pause(requests: Iterable[Request], until: float) -> float:
+    """Return the longest time (s) from sending a request to its success or, if it failed, to that of a later one."""
+    longest, next_success = 0.0, math.inf
+    for r in sorted(requests, key=lambda r: r.start, reverse=True):
+        if r.ok:
+            next_success = min(next_success, r.end)
+        end = r.end if r.ok else min(next_success, max(until, r.end))
+        longest = max(longest, end - r.start)
+    return longest
+
+
 def stats(requests: Sequence[Request], cls: str, since: float, until: float) -> ClassStats:
     """Summarise one class between `since` and `until`."""
     chosen = [r for r in requests if r.cls == cls and r.end >= since]
@@ -223,6 +234,7 @@ def stats(requests: Sequence[Request], cls: str, since: float, until: float) -> 
         notes=dict(Counter(r.note for r in failed)),
         first_failed_at=min((r.start for r in failed), default=0.0),
         last_failed_at=max((r.start for r in failed), default=0.0),
+        pause_s=round(longest_pause(chosen, until), 3),
     )
 
 

@@ -263,6 +263,8 @@ class Queued:
     finished: int
     first_start_s: float | None
     """From the fault to the first start; None if none started."""
+    last_start_s: float | None = None
+    """From the fault to the last start; None unless all started."""
 
     def __str__(self) -> str:
         text = f"{self.finished} of {self.accepted} queued runs finished"
@@ -317,6 +319,8 @@ class ClassStats:
     first_failed_at: float = 0.0
     last_failed_at: float = 0.0
     """When the first and the last request that failed were sent, in Unix seconds; 0 when none did."""
+    pause_s: float | None = None
+    """The longest time from sending a request to its success, or to that of a later one."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -381,3 +385,8 @@ class Record:
     tally: dict[str, Tally] = field(default_factory=dict)
     """The witnessed runs by kind; empty if runs were not counted."""
     queued: Queued | None = None
+    uncounted: str = ""
+    """Why runs could not be counted."""
+    load: float | None = None
+    capacity: float | None = None
+    """The client load and the measured capacity, as multiples of the default load."""

@@ -13,7 +13,16 @@ from typing import Any
 from rich.table import Table
 
 from langflow_ha.controller.drill.measure import quantile
-from langflow_ha.controller.drill.model import Check, ClassStats, Outcome, Record, Rpo
+from langflow_ha.controller.drill.model import (
+    Check,
+    ClassStats,
+    Outcome,
+    Queued,
+    Record,
+    Rpo,
+    Tally,
+)
+from langflow_ha.controller.drill.runs.count import total
 from langflow_ha.controller.drill.series import Series, TimedRecord, Timeline
 from langflow_ha.node.cluster_status.words import figure
 
@@ -44,6 +53,7 @@ class Summary:
     reasons: tuple[str, ...]
     safety_only: bool = False
     rpo: str = ""
+    flow_runs: str = ""
 
     @property
     def budget(self) -> str:
@@ -96,6 +106,7 @@ def _summary(group: Sequence[Record]) -> Summary:
         reasons=tuple(dict.fromkeys(r.reason for r in group if r.reason)),
         safety_only=safety_only,
         rpo=rpo_text(*executed),
+        flow_runs=runs_text(*executed),
     )
 
 
@@ -107,6 +118,30 @@ def rpo_text(*records: Record) -> str:
             found.setdefault(what, []).append(rpo)
     worst = {what: max(all_, key=lambda r: (r.seconds, r.lost)) for what, all_ in found.items()}
     return ", ".join(f"RPO of {what} {rpo}" for what, rpo in worst.items())
+
+
+def tally_of(*records: Record) -> Tally:
+    """Add up the witnessed runs of the records."""
+    return total(tally for record in records for tally in record.tally.values())
+
+
+def queued_of(*records: Record) -> Queued | None:
+    """Add up the targets' queued runs, with the slowest first start; None if the records have none."""
+    found = [record.queued for record in records if record.queued]
+    if not found:
+        return None
+    slowest = max((q.first_start_s for q in found if q.first_start_s is not None), default=None)
+    return Queued(sum(q.accepted for q in found), sum(q.finished for q in found), slowest)
+
+
+def runs_text(*records: Record) -> str:
+    """Return what became of the records' witnessed runs; "" if the drill has none."""
+    parts = [f"runs: {tally_of(*records)}"] if any(r.tally for r in records) else []
+    if queued := queued_of(*records):
+        parts.append(str(queued))
+    if any(r.uncounted for r in records):
+        parts.append("runs NOT counted: no witness")
+    return "; ".join(parts)
 
 
 def exit_code(summaries: Sequence[Summary]) -> int:
@@ -130,7 +165,8 @@ def table(summaries: Sequence[Summary]) -> Table:
         drill, *measurements, budget, failed, lost, passed = _cells(s)
         cells = [f"{drill}\n  {budget}", *measurements, failed, lost, passed]
         result.add_row(*cells, f"[{colour}]{verdict}[/]")
-    result.caption = "\n".join(f"{s.drill}: {s.rpo}" for s in summaries if s.rpo) or None
+    notes = [f"{s.drill}: {text}" for s in summaries for text in (s.rpo, s.flow_runs) if text]
+    result.caption = "\n".join(notes) or None
     result.caption_justify, result.caption_style = "left", "none"
     return result
 
@@ -164,6 +200,8 @@ def markdown(summaries: Sequence[Summary], site: str) -> str:
         lines.append(f"| {' | '.join(cells)} | {s.outcome.upper()} |")
     if rpos := [f"- {s.drill}: {s.rpo}" for s in summaries if s.rpo]:
         lines += ["", "## Worst RPO", "", *rpos]
+    if counts := [f"- {s.drill}: {s.flow_runs}" for s in summaries if s.flow_runs]:
+        lines += ["", "## Flow runs", "", *counts]
     notes = [f"- {s.drill}: {reason}" for s in summaries for reason in s.reasons]
     return "\n".join([*lines, *(["", "## Problems", "", *notes] if notes else []), ""])
 
@@ -211,6 +249,11 @@ def _record(line: str) -> TimedRecord | None:
                 "writable": _holders(data.get("writable", ())),
                 "masters": _holders(data.get("masters", ())),
                 "rpo": {what: Rpo(**_known(Rpo, rpo)) for what, rpo in data.get("rpo", {}).items()},
+                "tally": {
+                    kind: Tally(**_known(Tally, tally))
+                    for kind, tally in data.get("tally", {}).items()
+                },
+                "queued": Queued(**_known(Queued, data["queued"])) if data.get("queued") else None,
                 "timeline": _timeline(data.get("timeline", {})),
             }
         )

@@ -10,12 +10,14 @@ from collections.abc import AsyncIterator, Iterator
 
 import httpx
 
-from langflow_ha.controller.drill import tasks
+from langflow_ha.controller.drill import capacity, tasks
+from langflow_ha.controller.drill.catalogue.classes import ALL
 from langflow_ha.controller.drill.clients import leftovers, optional
 from langflow_ha.controller.drill.clients.database_load import DatabaseLoad
 from langflow_ha.controller.drill.clients.http import Api, ApiError, client, tls_context
 from langflow_ha.controller.drill.clients.load import Load
 from langflow_ha.controller.drill.engine import Engine, Say
+from langflow_ha.controller.drill.runs.client import witnessed
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote, SshRemote
 from langflow_ha.controller.status.gather import gather
@@ -90,11 +92,16 @@ def interrupt_on_signals() -> None:
 
 @contextlib.asynccontextmanager
 async def session(
-    site: Site, say: Say, remote: Remote | None = None, seed: int = 0, load: float = 1.0
+    site: Site,
+    say: Say,
+    remote: Remote | None = None,
+    seed: int = 0,
+    load: float = 1.0,
+    witness_port: int = 0,
 ) -> AsyncIterator[Engine]:
     """Yield an engine that is ready to run drills; removes what it left in LangFlow afterwards.
 
-    `load`: share of the usual client load.
+    `load`: share of the usual client load, or `capacity.AUTO`.
     """
     connection = remote or SshRemote()
     interrupt_on_signals()
@@ -112,10 +119,13 @@ async def session(
         try:
 
             def clients() -> Load:
-                return Load(site.url, context, api, load)
+                return Load(site.url, context, api, engine.size.load)
 
             engine = optional.PartialLoadEngine(site, connection, view, clients, say, seed)
             engine.left_out = await optional.prepare(site, api, say)
+            served = [cls for cls in ALL if cls not in engine.left_out]
+            engine.size = await capacity.size(load, Load(site.url, context, api), served, say)
+            engine.witnessed = lambda: witnessed(site, api, port=witness_port)
             yield engine
         finally:
             await tasks.end(background)

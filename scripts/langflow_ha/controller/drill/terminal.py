@@ -12,9 +12,11 @@ from typing import Annotated, Any, TypeVar
 import typer
 
 from langflow_ha.controller import terminal
-from langflow_ha.controller.drill import record
+from langflow_ha.controller.drill import capacity, record
 from langflow_ha.controller.drill.model import Outcome, Record
 from langflow_ha.controller.drill.report.publish import send_metrics, write_metrics, write_page
+from langflow_ha.controller.drill.runs.client import RunsError
+from langflow_ha.controller.drill.runs.count import total
 from langflow_ha.controller.drill.session import SessionError
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import SshRemote
@@ -34,12 +36,22 @@ SeedOption = Annotated[
 LoadOption = Annotated[
     float,
     typer.Option(
-        min=0.1, max=10, help="Multiplier for the client load; lower it on small machines."
+        parser=capacity.parse,
+        metavar="FACTOR|auto",
+        help="Multiplier for the client load, 0.1 to 10; auto measures the capacity and uses a third.",
+    ),
+]
+WitnessPortOption = Annotated[
+    int,
+    typer.Option(
+        min=0,
+        max=65535,
+        help="Port on this machine that the drill's flows report to; 0 picks a free one.",
     ),
 ]
 
-TABLE_HEAD = """| | took | failed requests | acknowledged writes lost | longest without a success |
-|---|---|---|---|---|
+TABLE_HEAD = """| | took | failed requests | acknowledged writes lost | longest without a success | runs |
+|---|---|---|---|---|---|
 """
 
 Result = TypeVar("Result")
@@ -48,11 +60,11 @@ Result = TypeVar("Result")
 def carry_out(work: Coroutine[Any, Any, Result]) -> Result:
     """Run the coroutine and return its result.
 
-    Exit with 2 on SessionError, and with 130 on Ctrl-C or SIGTERM. Every undo has been attempted by then.
+    Exit with 2 if it cannot start, and with 130 on Ctrl-C or SIGTERM. Every undo has been attempted by then.
     """
     try:
         return asyncio.run(work)
-    except SessionError as error:
+    except (SessionError, RunsError) as error:
         typer.secho(f"error: {error}", fg="red", err=True)
         raise typer.Exit(2) from error
     except (KeyboardInterrupt, asyncio.CancelledError):
@@ -89,7 +101,9 @@ def outcome_line(result: Record, count: int = 0) -> str:
     text = (
         f"{head}, {kind} {shown} (budget {limit}), {result.lost}/{result.acknowledged} writes lost"
     )
-    return "; ".join(filter(None, (text, record.rpo_text(result), result.reason)))
+    return "; ".join(
+        filter(None, (text, record.rpo_text(result), record.runs_text(result), result.reason))
+    )
 
 
 def class_lines(result: Record) -> list[str]:
@@ -101,6 +115,11 @@ def class_lines(result: Record) -> list[str]:
         for cls, stats in result.classes.items()
         if stats.failed
     ]
+
+
+def run_lines(result: Record) -> list[str]:
+    """Return one line per kind of witnessed run."""
+    return [f"  {kind} runs: {tally}" for kind, tally in result.tally.items()]
 
 
 def failure_lines(results: Iterable[Record]) -> list[str]:
@@ -120,7 +139,8 @@ def _gaps(result: Record) -> str:
 
 def span_line(result: Record) -> str:
     """Return the duration of planned work and each class's longest gap, which includes its request interval."""
-    return f"  took {result.undo_at - result.fault_at:.0f} s; longest without a success: {_gaps(result)}"
+    text = f"  took {result.undo_at - result.fault_at:.0f} s; longest without a success: {_gaps(result)}"
+    return f"{text}; {capacity.Size(result.load, result.capacity)}" if result.load else text
 
 
 def add_row(table: Path, result: Record) -> None:
@@ -135,6 +155,7 @@ def add_row(table: Path, result: Record) -> None:
         f"{sum(s.failed for s in stats)} of {sum(s.total for s in stats)}",
         f"{result.lost} of {result.acknowledged}",
         _gaps(result),
+        str(total(result.tally.values())) if result.tally else "not counted",
     ]
     with table.open("a", encoding="utf-8") as stream:
         if not stream.tell():

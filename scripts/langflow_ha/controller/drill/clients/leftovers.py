@@ -1,14 +1,15 @@
-"""Find and remove what drills left in LangFlow: the superuser's flows, files, API keys and messages."""
+"""Find and remove what drills left in LangFlow: their users, and the superuser's flows, files, API keys and messages."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from langflow_ha.controller.drill.clients.http import FLOW_PREFIX, KEY_NAME, Api
 from langflow_ha.controller.drill.model import Acknowledged
+from langflow_ha.controller.drill.runs import user
 
 # A prefix, an optional kind and a UUID, which no user's flow name will match. The echo flow has no UUID and is kept.
 _MADE = re.compile(
@@ -23,9 +24,10 @@ class Leftovers:
     flows: tuple[str, ...] = ()
     files: tuple[str, ...] = ()
     keys: tuple[str, ...] = ()
+    users: tuple[str, ...] = ()
 
     def __str__(self) -> str:
-        return f"{len(self.flows)} flows, {len(self.files)} files, {len(self.keys)} API keys"
+        return f"{len(self.flows)} flows, {len(self.files)} files, {len(self.keys)} API keys, {len(self.users)} users"
 
 
 def left(flows: Mapping[str, str], files: Mapping[str, str], keys: Mapping[str, str]) -> Leftovers:
@@ -46,7 +48,7 @@ async def find(api: Api) -> Leftovers:
     """Query LangFlow for leftovers other than the key of `api`. Raises `ApiError` and `httpx.HTTPError`."""
     flows = {id_: name for name, id_ in (await api.flow_names()).items()}
     keys = {id_: name for id_, name in (await api.key_names()).items() if id_ != api.key_id}
-    return left(flows, await api.file_names(), keys)
+    return replace(left(flows, await api.file_names(), keys), users=await user.left(api))
 
 
 async def remove(api: Api, found: Leftovers) -> None:
@@ -77,3 +79,5 @@ async def _delete(api: Api, found: Leftovers) -> None:
     )
     for key in found.keys:
         await api.forget_key(key)
+    for id_ in found.users:
+        await user.delete(api, id_)

@@ -7,8 +7,9 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from langflow_ha.controller.drill.capacity import Size
 from langflow_ha.controller.drill.model import Outcome
-from langflow_ha.controller.drill.record import Summary, rpo_text, runs, summarise
+from langflow_ha.controller.drill.record import Summary, rpo_text, runs, runs_text, summarise
 from langflow_ha.controller.drill.series import Series, TimedRecord, Timeline
 from langflow_ha.node.cluster_status.words import figure
 
@@ -159,7 +160,7 @@ class Section:
     writable_wrong: int
     """Repetitions that failed the database split-brain check."""
     reasons: tuple[str, ...]
-    """The worst RPO, if the drill has one, and the problems."""
+    """The worst RPO and the counts of runs, if the drill has them, and the problems."""
     repetitions: tuple[Repetition, ...]
     history: History | None
     """None: never measured."""
@@ -309,6 +310,7 @@ def _past_run(run: Sequence[TimedRecord]) -> PastRun:
 
 def _repetition(record: TimedRecord, nodes: tuple[str, ...]) -> Repetition:
     measured = math.nan if record.outcome is Outcome.SKIPPED else math.inf
+    load = str(Size(record.load, record.capacity)) if record.load else ""
     return Repetition(
         number=record.repetition,
         when=moment(record.started),
@@ -317,7 +319,11 @@ def _repetition(record: TimedRecord, nodes: tuple[str, ...]) -> Repetition:
             measured if record.measured is None else record.measured, record.budget_kind
         ),
         targets=", ".join(record.targets),
-        reason="; ".join(filter(None, (rpo_text(record), record.reason))),
+        reason="; ".join(
+            filter(
+                None, (rpo_text(record), runs_text(record), record.uncounted, record.reason, load)
+            )
+        ),
         timeline=timeline_figure(record, nodes),
     )
 
@@ -348,7 +354,7 @@ def _section(past: Sequence[Sequence[TimedRecord]], nodes: tuple[str, ...], now:
         lost=summary.lost,
         owners_wrong=_broken(run, OWNER_CHECK),
         writable_wrong=_broken(run, *WRITABLE_CHECKS),
-        reasons=tuple(filter(None, (summary.rpo, *summary.reasons))),
+        reasons=tuple(filter(None, (summary.rpo, summary.flow_runs, *summary.reasons))),
         repetitions=tuple(_repetition(record, nodes) for record in run),
         history=history(past, now),
     )

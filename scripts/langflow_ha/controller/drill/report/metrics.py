@@ -6,7 +6,15 @@ import math
 from collections.abc import Callable, Iterator, Sequence
 
 from langflow_ha.controller.drill.model import Outcome
-from langflow_ha.controller.drill.record import MANY, Summary, latest, runs, summarise
+from langflow_ha.controller.drill.record import (
+    MANY,
+    Summary,
+    latest,
+    queued_of,
+    runs,
+    summarise,
+    tally_of,
+)
 from langflow_ha.controller.drill.series import TimedRecord
 from langflow_ha.node.cluster_status.words import UNITS
 from langflow_ha.node.runtime.drills import PREFIX
@@ -65,6 +73,16 @@ def exposition(records: Sequence[TimedRecord], site: str) -> str:
     def rpo(what: str) -> Callable[[Summary], float]:
         return lambda s: max(r.rpo[what].seconds for r in runs(records)[s.drill][-1] if r.rpo)
 
+    last = {drill: past[-1] for drill, past in runs(records).items()}
+
+    def flow_runs(what: str) -> Callable[[Summary], float]:
+        return lambda s: float(getattr(tally_of(*last[s.drill]), what))
+
+    def first_start(s: Summary) -> float:
+        queued = queued_of(*last[s.drill])
+        return queued.first_start_s if queued and queued.first_start_s is not None else math.inf
+
+    witnessed = [s for s in summaries if tally_of(*last[s.drill]).sent]
     paired = [s for s in summaries if s.rpo]
     executed = [s for s in timed if s.runs], [s for s in counted if s.runs]
     lines = [
@@ -95,6 +113,30 @@ def exposition(records: Sequence[TimedRecord], site: str) -> str:
             "Acknowledged writes that the last run lost.",
             summaries,
             lambda s: float(s.lost),
+        ),
+        *family(
+            "accepted_runs",
+            "Witnessed flow runs that were accepted.",
+            witnessed,
+            flow_runs("accepted"),
+        ),
+        *family(
+            "finished_runs", "Accepted flow runs that finished.", witnessed, flow_runs("finished")
+        ),
+        *family(
+            "lost_runs", "Accepted flow runs that never finished.", witnessed, flow_runs("lost")
+        ),
+        *family(
+            "repeated_runs",
+            "Flow runs that executed more than once.",
+            witnessed,
+            flow_runs("twice"),
+        ),
+        *family(
+            "queued_start_seconds",
+            "Time from the fault until the first of the target's queued runs started.",
+            [s for s in summaries if queued_of(*last[s.drill])],
+            first_start,
         ),
         *family("rpo_rows_seconds", "Worst RPO of rows in the last run.", paired, rpo("rows")),
         *family("rpo_files_seconds", "Worst RPO of files in the last run.", paired, rpo("files")),

@@ -214,6 +214,10 @@ class Runs:
                 await user.call(self.api, "DELETE", f"/api/v1/flows/{id_}")
 
 
+Witnessed = Callable[[], contextlib.AbstractAsyncContextManager[Runs]]
+"""`witnessed` with its arguments bound."""
+
+
 def _problem(run: Run, answer: httpx.Response) -> str:
     """Return what is wrong with an answer, or ""."""
     if not answer.is_success:
@@ -245,6 +249,7 @@ async def witnessed(
     http = httpx.AsyncClient(
         base_url=admin.http.base_url,
         headers=admin.http.headers,
+        event_hooks=admin.http.event_hooks,
         verify=tls_context(site.ca_file),
         timeout=admin.http.timeout,
         # A request on a kept connection can cross the server's close, and must not be repeated.

@@ -14,7 +14,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from langflow_ha.controller.drill import measure
+from langflow_ha.controller.drill import capacity, measure
 from langflow_ha.controller.drill.catalogue.two_sites import FAILBACK, LOSS
 from langflow_ha.controller.drill.clients import leftovers
 from langflow_ha.controller.drill.clients.http import Api
@@ -76,6 +76,7 @@ class Runner:
     vault: Path | None = None
     seed: int = 0
     share: float = 1.0
+    measured_capacity: float | None = None
 
     async def run(self, drill: Drill, repetition: int = 1) -> Record:
         """Run one repetition and return its record; failures of the sites are recorded, not raised."""
@@ -121,7 +122,9 @@ class Runner:
             seed=self.seed,
         )
         new_nodes = [node.name for node in state.database_nodes(other.site)]
-        return timed(judge(evidence, course, new_nodes), load.requests)
+        record = judge(evidence, course, new_nodes)
+        record = replace(record, load=self.share, capacity=self.measured_capacity)
+        return timed(record, load.requests)
 
     async def _prepare(
         self, drill: Drill, repetition: int, watchers: Watchers, load: Load, old: OldData
@@ -241,4 +244,5 @@ async def session(
         remote = SshRemote()
         writer_first = [each.site for each in await state.read(sites, remote)]
         async with public_api(writer_first) as api:
-            yield Runner(sites, remote, api, say, vault, seed, load)
+            size = await capacity.size(load, steady_load(api), ("write", "upload"), say)
+            yield Runner(sites, remote, api, say, vault, seed, size.load, size.capacity)
