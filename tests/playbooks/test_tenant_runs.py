@@ -16,6 +16,7 @@ from tests.support.playbooks import run_playbook, said
 
 pytestmark = pytest.mark.playbooks
 
+FLOW = "0a0a0a0a-0000-4000-8000-000000000001"
 MEMBERS = [{"name": f"n{n}", "address": f"192.0.2.{n}"} for n in (1, 2, 3)]
 TENANTS = resolve_all(
     [
@@ -58,7 +59,8 @@ def test_each_daemon_gets_its_own_settings(tmp_path: Path) -> None:
         "background_runs_langflows": MEMBERS,
         "background_runs_database_password": "first-password",
         "background_runs_secret_key": "first-key",
-        "background_runs_tenants": TENANTS,
+        "background_runs_repeatable_flows": [FLOW.upper()],
+        "background_runs_tenants": [TENANTS[0] | {"repeatable_flows": [FLOW]}, TENANTS[1]],
         "background_runs_tenant_signing_secret": "token_key",
         **{name: f"value-of-{name}" for tenant in TENANTS for name in tenant["secrets"].values()},
     }
@@ -72,19 +74,21 @@ def test_each_daemon_gets_its_own_settings(tmp_path: Path) -> None:
     assert "restarted langflow-ha-runs@beta.service" not in out
 
     beta = config.load(tmp_path / "runs@beta.json")
-    assert (beta.http_port, beta.langflow_port) == (17027, 17020)
+    assert (beta.http_port, beta.tenant, beta.repeatable_flows) == (17027, "beta", ())
     assert [host.name for host in beta.langflows] == ["n2", "n3"]
     assert beta.invocation.endswith("invocation:langflow@beta.service")
     assert beta.secrets == "/etc/langflow-ha/runs@beta.secrets"
     secrets = json.loads((tmp_path / "runs@beta.secrets").read_text())
-    assert secrets["secret_key"] == "value-of-secret_tenant_beta_token_key"
+    assert list(secrets) == ["database"]
     assert secrets["database"].startswith(
         "postgresql://tenant_beta:value-of-secret_tenant_beta_database_password@127.0.0.1:5432/tenant_beta?"
     )
     unit = (tmp_path / "langflow-ha-runs@beta.service").read_text()
     assert "User=tenant-runs-beta\n" in unit
+    assert "RuntimeDirectory=langflow-ha-runs@beta\n" in unit
     assert "--config /etc/langflow-ha/runs@beta.json\n" in unit
 
     assert config.load(tmp_path / "runs.json").http_port == 7953
-    assert json.loads((tmp_path / "runs.secrets").read_text())["secret_key"] == "first-key"
+    for name in ("runs.json", "runs@acme.json"):
+        assert config.load(tmp_path / name).repeatable_flows == (FLOW,)
     assert "User=langflow-ha-runs\n" in (tmp_path / "langflow-ha-runs.service").read_text()

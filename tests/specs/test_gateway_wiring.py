@@ -8,21 +8,21 @@ from langflow_ha.controller.secrets.token_key import new_token_key, token_public
 
 from tests.specs.test_wiring import hosts_of
 
-KEYS = ("haproxy_token_public_key", "langflow_token_private_key", "background_runs_secret_key")
+KEYS = ("haproxy_token_public_key", "langflow_token_private_key")
 
 
 def test_a_vault_without_the_key_keeps_working(tmp_path: Path) -> None:
     found, templar = next(hosts_of("standard", tmp_path))
     del found["secret_langflow_token_key"]
     templar.available_variables = found
-    assert [templar.template(found[name]) for name in KEYS] == ["", "", "made up"]
+    assert [templar.template(found[name]) for name in KEYS] == ["", ""]
 
 
 def test_the_balancers_get_only_the_public_key(tmp_path: Path) -> None:
     key = new_token_key()
     settings = {"gateway_verify_tokens": "true", "secret_langflow_token_key": key}
     found, templar = next(hosts_of("standard", tmp_path, **settings))
-    assert [templar.template(found[name]) for name in KEYS] == [token_public_key(key), key, key]
+    assert [templar.template(found[name]) for name in KEYS] == [token_public_key(key), key]
 
 
 def test_nodes_and_the_vip_are_exempt_from_rate_limits(tmp_path: Path) -> None:

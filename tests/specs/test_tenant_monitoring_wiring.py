@@ -6,7 +6,6 @@ import re
 from pathlib import Path
 from typing import Any
 
-import pytest
 import yaml
 
 from tests.roles.prometheus.test_written_configuration import check
@@ -48,13 +47,9 @@ def test_a_site_without_tenants_scrapes_none(tmp_path: Path) -> None:
     assert "tenant" not in str([scrapes, rules])
 
 
-@pytest.mark.parametrize(("verify", "secret"), [("false", "key"), ("true", "token_key")])
-def test_a_tenants_daemon_signs_as_its_langflow_and_follows_upgrades(
-    tmp_path: Path, verify: str, secret: str
-) -> None:
-    names = ("background_runs_tenant_signing_secret", "upgrade_dependent_units")
-    found, units = wired(tmp_path, *names, tenants=[ACME], gateway_verify_tokens=verify)
-    assert (found, units[-1]) == (secret, "langflow-ha-runs@acme.service")
+def test_a_tenants_daemon_follows_upgrades(tmp_path: Path) -> None:
+    (units,) = wired(tmp_path, "upgrade_dependent_units", tenants=[ACME])
+    assert units[-1] == "langflow-ha-runs@acme.service"
 
 
 def test_a_drained_pool_is_silenced_unless_it_is_the_runners(tmp_path: Path) -> None:

@@ -9,13 +9,15 @@ from typing import Any
 from langflow_ha.node.background_runs import config
 from langflow_ha.node.background_runs.config import Config
 from langflow_ha.node.background_runs.decide import QUEUE, decide, noted
-from langflow_ha.node.background_runs.model import Decision, Queued, State
+from langflow_ha.node.background_runs.model import Decision, Jobs, Local, Run, State
 from langflow_ha.node.probing.model import Observation, Outcome, PeerView, Reach
 from langflow_ha.node.probing.witnesses import AGENT, REACH
 
 from tests.support.node import view
 
 NAMES = ("n1", "n2", "n3")
+REPEATABLE = "0a0a0a0a-0000-4000-8000-000000000001"
+# As the previous release wrote it.
 RAW: dict[str, Any] = {
     "node": "n2",
     "listen_addresses": ["127.0.0.1"],
@@ -56,14 +58,24 @@ def start(number: int) -> str:
     return f"{number:032x}"
 
 
-def queued(job: str, node: str, number: int = 1, **changes: Any) -> Queued:
+def queued(job: str, node: str, number: int = 1, **changes: Any) -> Run:
     fields: dict[str, Any] = {
         "job": job,
-        "user": "u",
-        "accepted_by": noted(start(number), node),
-        "claimed": False,
+        "flow": "f",
+        "status": "queued",
+        "owner": noted(start(number), node),
+        "heartbeat": "",
+        "claim": "",
+        "pid": 0,
+        "stored": True,
+        "repeats": 0,
     }
-    return Queued(**{**fields, **changes})
+    return Run(**{**fields, **changes})
+
+
+def executing(job: str, node: str, number: int = 1, **changes: Any) -> Run:
+    fields = {"status": "in_progress", "claim": "c", "pid": 7, **changes}
+    return queued(job, node, number, **fields)
 
 
 class Node:
@@ -76,11 +88,12 @@ class Node:
 
     def round(
         self,
-        runs: Iterable[Queued] | None = (),
+        runs: Iterable[Run] | None = (),
         own: str | None = start(1),
         views: Mapping[str, PeerView | None] | None = None,
         reach: Mapping[str, Reach] | None = None,
         step: float = 0.7,
+        **local: Any,
     ) -> Decision:
         """Feed one answer of every kind. All nodes are healthy unless the arguments say otherwise.
 
@@ -90,7 +103,9 @@ class Node:
         self.now += step
         seen = []
         if runs is not None:
-            seen.append(Observation(QUEUE, self.now, Outcome.OK, found=tuple(runs)))
+            seen.append(
+                Observation(QUEUE, self.now, Outcome.OK, found=Jobs(tuple(runs), writable=True))
+            )
         names = [member.name for member in self.config.members]
         for name in names:
             others = [other for other in names if other != name]
@@ -99,11 +114,11 @@ class Node:
             seen.append(Observation(AGENT + name, self.now, outcome, peer=shown, found=shown))
         for name, found in (reach or {}).items():
             seen.append(Observation(REACH + name, self.now, Outcome.OK, found=found))
-        decision = decide(self.config, self.state, seen, own, self.now)
+        decision = decide(self.config, self.state, seen, Local(own, **local), self.now)
         self.state = decision.state
         return decision
 
-    def without(self, gone: str, runs: Iterable[Queued] | None, **more: Any) -> Decision:
+    def without(self, gone: str, runs: Iterable[Run] | None, **more: Any) -> Decision:
         """Feed a round in which `gone` does not answer, and the other nodes confirm that."""
         left = {member.name for member in self.config.members} - {gone}
         views = {name: view(name, left - {name}) for name in left}
@@ -113,4 +128,4 @@ class Node:
 
 
 def closed(decision: Decision) -> list[str]:
-    return [closing.job for closing in decision.verdict.close]
+    return [orphan.run.job for orphan in decision.verdict.orphans]

@@ -1,14 +1,15 @@
 ---
 # Required, with no default: background_runs_node_name, background_runs_members, background_runs_langflows,
-# background_runs_database_password, background_runs_secret_key.
+# background_runs_database_password.
 
 background_runs_tenants: []
-background_runs_tenant_signing_secret: key
+background_runs_repeatable_flows: []
+background_runs_lease_seconds: 14
+background_runs_fallback_seconds: "{{ [360, 4 * background_runs_lease_seconds | int] | max }}"
 
 background_runs_listen_addresses: [127.0.0.1]
 background_runs_http_port: 7953
 background_runs_agent_port: 7950
-background_runs_langflow_port: 7860
 # Ports probed on an unresponsive node: LangFlow, the health agent, SSH.
 background_runs_ports: [7860, 7950, 22]
 
@@ -19,16 +20,14 @@ background_runs_database_user: langflow
 background_runs_database_sslmode: verify-full
 background_runs_ca_file: /etc/langflow-ha/tls/ca.crt
 
-# Seconds. A dead host's runs are closed after about fresh + silent_for, or when the database is writable again.
+# Seconds. A dead host's runs are lost after about fresh + silent_for, or silent_for after the database is writable again.
 background_runs_limits:
   tick: 0.2
   poll: 0.7
   timeout: 1.0
-  call: 3.0
   fresh: 2.5
   silent_for: 8.0
   stagger: 2.0
-  retry: 3.0
   stall: 2.0
 
 # This link exists while the unit is active and holds its invocation ID.
@@ -37,3 +36,8 @@ background_runs_code: /opt/langflow-ha/lib/langflow-ha.pyz
 background_runs_python: /opt/langflow/current/venv/bin/python
 background_runs_journal_bytes: 1048576
 background_runs_no_log: true
+
+# Without effect; inventories may still set them.
+background_runs_secret_key: ""
+background_runs_tenant_signing_secret: key
+background_runs_langflow_port: 7860

@@ -1,9 +1,9 @@
 ---
 argument_specs:
   main:
-    short_description: Close background runs that were queued in a LangFlow process that has ended
+    short_description: Fail or repeat the runs whose LangFlow process is gone
     description:
-      - A run is closed through LangFlow's API, and only when the process that accepted it can never start it.
+      - The daemon also tells the local LangFlow when to take no queued runs, and when it is cut off.
     options:
       background_runs_node_name:
         description: This node's name, one of the LangFlow nodes.
@@ -31,17 +31,32 @@ argument_specs:
         required: true
         no_log: true
       background_runs_secret_key:
-        description: The key with which LangFlow signs tokens, either its secret key or an RSA private key (PEM). It signs the tokens that stop a run.
+        description: No longer used.
         type: str
-        required: true
+        default: ""
         no_log: true
+      background_runs_repeatable_flows:
+        description: >-
+          IDs of the flows that are safe to run twice. Their lost runs start again, at most three times.
+          A tenant has its own list, the key repeatable_flows of its entry.
+        type: list
+        elements: str
+        default: []
+      background_runs_lease_seconds:
+        description: Seconds with a writable database but no heartbeat after which a run of this node is lost.
+        type: int
+        default: 14
+      background_runs_fallback_seconds:
+        description: The same for any run, such as one of a frozen host or from a restored backup. At least four leases.
+        type: int
+        default: "{{ [360, 4 * background_runs_lease_seconds | int] | max }}"
       background_runs_tenants:
         description: The tenants on this node, as the filter resolve_tenants returns them. Each gets a daemon of its own.
         type: list
         elements: dict
         default: []
       background_runs_tenant_signing_secret:
-        description: Which of its secrets a tenant's LangFlow signs tokens with.
+        description: No longer used.
         type: str
         choices: [key, token_key]
         default: key
@@ -59,7 +74,7 @@ argument_specs:
         type: int
         default: 7950
       background_runs_langflow_port:
-        description: Port of every LangFlow.
+        description: No longer used.
         type: int
         default: 7860
       background_runs_ports:
@@ -98,11 +113,9 @@ argument_specs:
           tick: 0.2
           poll: 0.7
           timeout: 1.0
-          call: 3.0
           fresh: 2.5
           silent_for: 8.0
           stagger: 2.0
-          retry: 3.0
           stall: 2.0
       background_runs_invocation:
         description: The systemd link that holds the invocation ID of the running LangFlow.
@@ -113,7 +126,7 @@ argument_specs:
         type: path
         default: /opt/langflow-ha/lib/langflow-ha.pyz
       background_runs_python:
-        description: Interpreter with LangFlow's database driver and token library.
+        description: Interpreter with LangFlow's database driver.
         type: path
         default: /opt/langflow/current/venv/bin/python
       background_runs_journal_bytes:
@@ -126,14 +139,14 @@ argument_specs:
         default: true
 
   await:
-    short_description: Wait until the runs queued on a permanently stopped LangFlow are closed
+    short_description: Wait until the runs of a permanently stopped LangFlow are failed or requeued
     options:
       background_runs_http_port: *port
 
   remove:
     short_description: Stop a tenant's daemon, and delete its user, files and secrets
     description:
-      - Stop the tenant's LangFlow on this node first. The daemon then gets up to a minute to close the runs that were queued there.
+      - Stop the tenant's LangFlow on this node first. The daemon then gets up to a minute to settle its runs.
     options:
       background_runs_instance:
         description: Name of the tenant.

@@ -2,7 +2,7 @@
 galaxy_info:
   role_name: background_runs
   author: LangFlow HA contributors
-  description: Closes background runs that were queued in a LangFlow process that has ended.
+  description: Fails or repeats the runs whose LangFlow process is gone.
   license: MIT
   min_ansible_version: "2.17"
   platforms:

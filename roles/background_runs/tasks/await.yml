@@ -3,7 +3,7 @@
 - name: Ensure that no background run stays queued on this node
   block:
     # If the daemon is not running, there is nothing to wait for.
-    - name: Wait until langflow-ha-runs has closed this node's queued runs
+    - name: Wait until langflow-ha-runs has settled this node's runs
       ansible.builtin.uri:
         url: http://127.0.0.1:{{ background_runs_http_port }}/status
         status_code: [200, -1]
@@ -18,5 +18,5 @@
     - name: Report the background runs that remain queued
       ansible.builtin.debug:
         msg: >-
-          Background runs that were queued here could not be closed, and stay "queued":
+          Runs of this node stay unfinished until the other nodes' background_runs_fallback_seconds have passed:
           {{ __background_runs_status.json | default(__background_runs_status.msg, true) }}

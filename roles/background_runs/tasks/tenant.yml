@@ -3,13 +3,12 @@
   vars:
     background_runs_instance: "{{ __background_runs_tenant.name }}"
     background_runs_http_port: "{{ __background_runs_tenant.runs_port }}"
-    background_runs_langflow_port: "{{ __background_runs_tenant.port }}"
+    background_runs_repeatable_flows: "{{ __background_runs_tenant.repeatable_flows | default([], true) }}"
     background_runs_langflows: "{{ background_runs_members | selectattr('name', 'in', __background_runs_tenant.nodes) }}"
     background_runs_invocation: /run/systemd/units/invocation:{{ __background_runs_tenant.unit }}
     background_runs_database_name: "{{ __background_runs_tenant.database }}"
     background_runs_database_user: "{{ __background_runs_tenant.role }}"
     background_runs_database_password: "{{ lookup('ansible.builtin.vars', __background_runs_tenant.secrets.database_password) }}"
-    background_runs_secret_key: "{{ lookup('ansible.builtin.vars', __background_runs_tenant.secrets[background_runs_tenant_signing_secret]) }}"
   block:
     - name: Deploy a tenant's langflow-ha-runs
       ansible.builtin.import_role:

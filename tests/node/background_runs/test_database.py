@@ -1,109 +1,160 @@
-"""The daemon's queries of LangFlow's job table, with a scripted driver."""
+"""The daemon's statements and its trigger, on a real PostgreSQL."""
 
-from __future__ import annotations
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 
-import sys
-import types
-from typing import Any
-
+import psycopg2
 import pytest
-from langflow_ha.node.background_runs.database import NAME, VERSION, Database
-from langflow_ha.node.background_runs.model import Queued
+from langflow_ha.node.background_runs.database import Database
+from langflow_ha.node.background_runs.model import Action, Jobs, Orphan
 
-ROWS = [("job-1", "user-1", "langflow/0/n1", False)]
-
-
-class Server:
-    """A fake PostgreSQL that records its queries."""
-
-    def __init__(self) -> None:
-        self.state: tuple[bool, bool, str | None] = (False, True, VERSION)
-        self.statements: list[str] = []
-        self.connections = self.closed = 0
-        self.broken = False
-
-    def connect(self, _url: str, *, options: str) -> Server:
-        assert "statement_timeout=1000" in options and "lock_timeout=1000" in options
-        self.connections += 1
-        return self
-
-    def cursor(self) -> Server:
-        return self
-
-    def __enter__(self) -> Server:
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        return None
-
-    def execute(self, statement: str) -> None:
-        if self.broken:
-            raise sys.modules["psycopg2"].Error("the server\n closed the connection")
-        self.statements.append(statement.split()[0])
-
-    def fetchone(self) -> tuple[bool, bool, str | None]:
-        return self.state
-
-    def fetchall(self) -> list[tuple[str, str, str, bool]]:
-        return ROWS
-
-    def close(self) -> None:
-        self.closed += 1
+from tests.support.background_runs import make
+from tests.support.job_table import PROCESS, Table
 
 
 @pytest.fixture
-def server(monkeypatch: pytest.MonkeyPatch) -> Server:
-    found = Server()
-    driver: Any = types.ModuleType("psycopg2")
-    driver.connect, driver.Error = found.connect, type("Error", (Exception,), {})
-    monkeypatch.setitem(sys.modules, "psycopg2", driver)
-    return found
+def table(job_database):
+    return Table(job_database)
 
 
-def test_queue_queries_reuse_one_connection(server: Server) -> None:
-    database = Database("postgresql://x", 1.0)
-    assert database.queued() == database.queued() == (Queued(*ROWS[0]),)
-    assert server.connections == 1 and "CREATE" not in server.statements
+def test_a_lost_run_fails_once_with_an_event_and_a_history(table):
+    job = table.claimed()
+    table.sql("INSERT INTO job_events VALUES (%s, %s, 4, 'token', NULL, now())", job, job)
+    seen = table.poll().runs
+    assert [table.settle(runs=seen), table.settle(runs=seen)] == [["lost"], []]
+    row = table.row(job)
+    assert (row["status"], row["error"]) == ("failed", {"type": "worker_lost"})
+    entry = {"event": "lost", "at": row["finished_timestamp"], "node": "n2", "why": "it's gone"}
+    assert row["job_metadata"] == {
+        "langflow_ha": {"kind": "webhook", "pool": "worker", "history": [entry]}
+    }
+    assert table.sql("SELECT seq FROM job_events WHERE event_type = 'run_failed'") == [(5,)]
 
 
-@pytest.mark.parametrize("mark", [None, "0"])
-def test_a_missing_or_outdated_trigger_is_recreated(server: Server, mark: str | None) -> None:
-    server.state = (False, True, mark)
-    Database("postgresql://x", 1.0).queued()
-    assert server.statements == ["SELECT", "BEGIN", "SELECT", "CREATE", "COMMIT", "SELECT"]
+@pytest.mark.parametrize(
+    "change",
+    [
+        "status = 'completed'",
+        """job_metadata = job_metadata || '{"heartbeat_at": "later"}'""",
+        """job_metadata = job_metadata || '{"langflow_ha": {"claim": "other"}}'""",
+    ],
+)
+def test_a_row_that_changed_after_the_poll_is_left_alone(table, change):
+    job = table.claimed()
+    seen = table.poll().runs
+    table.sql(f"UPDATE job SET {change}")
+    before = table.row(job)
+    assert table.settle(runs=seen) == [] and table.row(job) == before
 
 
-def test_the_queue_is_empty_before_langflow_has_created_its_table(server: Server) -> None:
-    server.state = (False, False, None)
-    assert Database("postgresql://x", 1.0).queued() == ()
-    assert server.statements == ["SELECT"]
+def test_a_stale_verdict_is_dropped(table):
+    table.claimed()
+    (run,) = table.poll().runs
+    table.database.order([Orphan(run, "n2", "", Action.FAIL)], table.now)
+    assert table.poll().runs == (run,)
 
 
-def test_a_connection_to_a_standby_is_rejected_and_closed(server: Server) -> None:
-    server.state = (True, True, VERSION)
-    with pytest.raises(OSError, match="standby"):
-        Database("postgresql://x", 1.0).queued()
-    assert server.closed == 1
+def test_a_locked_row_does_not_hold_up_the_others(table):
+    locked, _ = table.claimed(), table.claimed()
+    with closing(psycopg2.connect(table.url)) as other:
+        other.cursor().execute("SELECT 1 FROM job WHERE job_id = %s FOR UPDATE", (locked,))
+        assert table.settle() == ["lost"]
 
 
-def test_the_client_reconnects_after_an_error(server: Server) -> None:
-    database = Database("postgresql://x", 1.0)
-    database.queued()
-    server.broken = True
-    with pytest.raises(OSError, match="the server closed the connection"):
-        database.queued()
-    server.broken = False
-    assert database.queued() and server.connections == 2
+def test_repeats_are_delayed_and_counted_until_a_stop_request(table):
+    job = table.claimed()
+    for repeats in (1, 2):
+        began = time.time()
+        assert table.settle(Action.REPEAT) == ["repeated"]
+        row = table.row(job)
+        assert (row["status"], row["error"], row["finished_timestamp"]) == ("queued", None, None)
+        assert began <= row["job_metadata"]["langflow_ha"]["not_before"] - 500 <= time.time()
+        table.claim()
+        assert table.poll().runs[0].repeats == repeats
+    assert table.sql("SELECT 1 FROM job_events") == []
+    table.stop(job)
+    assert table.settle(Action.REPEAT) == ["lost"]
 
 
-def test_the_trigger_names_no_column_in_its_definition() -> None:
-    """PostgreSQL refuses to change a column that a trigger's own definition names."""
-    from langflow_ha.node.background_runs import database
+@pytest.mark.parametrize("claimer", [PROCESS, "langflow/other"])
+def test_an_old_process_cannot_start_or_fail_a_run_that_was_moved(table, claimer):
+    job = table.add("queued", {"request": {"input": None}})
+    table.sql("""UPDATE job SET job_metadata = job_metadata || '{"owner": "o"}'""", process=claimer)
+    assert table.settle(Action.MOVE) == ["moved"]
+    metadata = table.row(job)["job_metadata"]
+    assert (metadata.pop("langflow_ha")["pool"], metadata) == ("", {"request": {"input": None}})
+    for status in ("in_progress", "failed"):
+        with pytest.raises(psycopg2.Error, match="no longer belongs"):
+            table.sql("UPDATE job SET status = %s", status, process=claimer)
+        table.claim("langflow/new")
 
-    (definition,) = [
-        line for line in database._MARK.splitlines() if line.startswith("CREATE OR REPLACE TRIGGER")
-    ]
-    assert definition.endswith(
-        f"BEFORE INSERT OR UPDATE ON job FOR EACH ROW EXECUTE FUNCTION {NAME}();"
-    )
-    assert "EXCEPTION WHEN OTHERS" in database._MARK
+
+def test_a_process_that_claims_runs_is_not_locked_out(table):
+    job = table.add("in_progress", {"request": {}})
+    table.settle(Action.REPEAT)
+    table.claim()
+    table.sql("UPDATE job SET status = 'completed'")
+    assert table.row(job)["status"] == "completed"
+
+
+@pytest.mark.parametrize("status", ["queued", "in_progress"])
+def test_an_attached_run_has_an_owner_from_its_insert_and_is_not_listed(table, status):
+    job = table.add(status, None)
+    (run,) = table.poll().runs
+    assert (run.owner, run.stored) == (PROCESS, False)
+    table.settle()
+    assert table.row(job)["status"] == "failed" and table.poll().lost == 0
+
+
+def test_the_shared_queue_is_only_counted(table):
+    metadata = {"request": {}, "langflow_ha": {"kind": "background"}}
+    assert table.row(table.add("queued", metadata))["job_metadata"] == metadata
+    assert table.poll() == Jobs(queued=1, lost=0)
+
+
+def test_the_old_trigger_is_replaced_unnoticed_by_old_daemons_and_blocks_no_migration(table):
+    body = "RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END'"
+    table.sql(f"CREATE OR REPLACE FUNCTION langflow_ha_job() {body}")
+    table.poll()
+    assert table.row(table.claimed())["job_metadata"]["langflow_ha_run_by"] == PROCESS
+    assert table.sql("SELECT obj_description(oid, 'pg_trigger') FROM pg_trigger") == [("1",)]
+    table.sql("ALTER TABLE job DROP job_metadata; UPDATE job SET status = 'failed'; DROP TABLE job")
+    assert table.poll() == Jobs()
+
+
+def test_a_poll_fails_while_the_table_is_locked_against_writes(table):
+    table.claimed()
+    with closing(psycopg2.connect(table.url)) as other:
+        other.cursor().execute("LOCK job IN SHARE MODE")
+        with pytest.raises(OSError, match="timeout"):
+            Database(table.url, make().limits, table.clock).poll()
+
+
+def test_the_poll_reconnects_after_an_error(table):
+    table.claimed()
+    clients = "pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()"
+    table.sql(f"SELECT pg_terminate_backend(pid, 60000) FROM {clients}")
+    with pytest.raises(ConnectionError):
+        table.poll()
+    assert table.poll().writable
+
+
+def test_a_poll_waits_for_the_synchronous_standby(table):
+    table.claimed()
+    with closing(psycopg2.connect(table.url)) as admin, ThreadPoolExecutor() as pool:
+        admin.autocommit = True
+
+        def require(standby):
+            admin.cursor().execute("ALTER SYSTEM SET synchronous_standby_names = %s", (standby,))
+            admin.cursor().execute("SELECT pg_reload_conf()")
+
+        require("absent")
+        try:
+            poll, deadline = pool.submit(table.poll), time.monotonic() + 30
+            while not table.sql("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'SyncRep'"):
+                assert time.monotonic() < deadline, "no poll waited for the standby"
+                poll = pool.submit(table.poll) if poll.done() else poll
+        finally:
+            require("")
+        assert poll.result().writable

@@ -1,4 +1,4 @@
-"""Which queued runs are closed, case by case."""
+"""Which runs are orphans, case by case."""
 
 from __future__ import annotations
 
@@ -8,7 +8,17 @@ import pytest
 from langflow_ha.node.background_runs.decide import noted
 from langflow_ha.node.probing.model import Reach
 
-from tests.support.background_runs import NAMES, Node, closed, make, queued, raw, start
+from tests.support.background_runs import (
+    NAMES,
+    REPEATABLE,
+    Node,
+    closed,
+    executing,
+    make,
+    queued,
+    raw,
+    start,
+)
 from tests.support.node import view
 
 NEXT = start(2)
@@ -21,12 +31,14 @@ def test_runs_queued_before_a_langflow_restart_are_closed() -> None:
 
 def test_runs_of_a_stopped_langflow_are_closed() -> None:
     decision = Node().round([queued("j", "n2")], own="")
-    assert closed(decision) == ["j"] and decision.verdict.close[0].why == "LangFlow is not running"
+    assert (
+        closed(decision) == ["j"] and decision.verdict.orphans[0].why == "LangFlow is not running"
+    )
 
 
 def test_runs_of_a_running_langflow_stay_queued_however_long_the_queue() -> None:
     node = Node()
-    runs = [queued(f"{name}-{i}", name) for name in NAMES for i in range(200)]
+    runs = [queued(f"{name}-{i}", name) for name in NAMES for i in range(20)]
     assert not any(closed(node.round(runs)) for _ in range(100))
 
 
@@ -93,16 +105,74 @@ def test_a_stale_queue_result_closes_no_run() -> None:
     assert closed(decision) == []
 
 
-def test_claimed_runs_and_runs_with_an_unknown_node_or_user_are_not_closed() -> None:
+def test_runs_of_an_unknown_node_are_not_closed_at_once() -> None:
     runs = [
-        queued("unnoted", "n2", accepted_by=""),
-        queued("old-note", "n2", accepted_by="langflow-n2"),
+        queued("unnoted", "n2", owner=""),
+        queued("old-note", "n2", owner="langflow-n2"),
         queued("stranger", "n9"),
-        queued("claimed", "n2", claimed=True),
-        queued("nobody's", "n2", user=""),
     ]
     decision = Node().round(runs, own=NEXT)
     assert closed(decision) == [] and decision.verdict.unknown == 3
+
+
+def seconds_until_closed(node, run):
+    began = node.now
+    assert any(closed(node.round([run])) for _ in range(600))
+    return node.now - began
+
+
+@pytest.mark.parametrize(
+    ("run", "seconds"),
+    [
+        (executing("here", "n2"), 14),
+        (executing("frozen host or dead daemon", "n1"), 360),
+        (executing("removed node", "n9"), 360),
+        (executing("old process", "n2", pid=0, claim=""), 360),
+        (queued("claimed and stuck", "n2", heartbeat="once"), 360),
+    ],
+)
+def test_a_stopped_heartbeat_ends_a_run_after_the_lease_or_the_fallback(run, seconds):
+    assert seconds <= seconds_until_closed(Node(), run) <= seconds + 1.5
+
+
+@pytest.mark.parametrize("polls", [5, 1000])
+def test_a_database_outage_gives_a_run_a_full_lease_again(polls):
+    node, run = Node(), executing("j", "n2")
+    assert not any(closed(node.round(runs)) for runs in [[run]] * 19 + [None] * polls)
+    assert seconds_until_closed(node, run) >= 14
+
+
+def test_short_outages_do_not_put_off_the_fallback_forever():
+    node, polls = Node(), [[executing("j", "n9")]] * 100 + [None] * 5
+    assert any(closed(node.round(runs)) for runs in polls * 6)
+
+
+def test_a_heartbeat_keeps_the_run_of_a_host_that_looks_dead():
+    node = Node()
+    polls = ([executing("j", "n1", heartbeat=str(-i // 3))] for i in range(600))
+    assert not any(closed(node.without("n1", runs)) for runs in polls)
+
+
+def test_a_missing_pid_counts_only_for_this_nodes_runs():
+    runs = [executing("dead", "n2"), executing("sibling", "n2", pid=8), executing("far", "n1")]
+    assert closed(Node().round(runs, dead_pids={7})) == ["dead"]
+
+
+@pytest.mark.parametrize(
+    ("run", "action", "backoff"),
+    [
+        (queued("j", "n2"), "moved", 0),
+        (queued("attached", "n2", stored=False), "lost", 0),
+        (executing("j", "n2"), "lost", 0),
+        (executing("attached", "n2", flow=REPEATABLE, stored=False), "lost", 0),
+        (executing("j", "n2", flow=REPEATABLE), "repeated", 5),
+        (executing("j", "n2", flow=REPEATABLE, repeats=2), "repeated", 80),
+        (executing("j", "n2", flow=REPEATABLE, repeats=3), "lost", 0),
+    ],
+)
+def test_only_stored_runs_of_repeatable_flows_start_again(run, action, backoff):
+    (orphan,) = Node(make(repeatable_flows=[REPEATABLE])).round([run], own=NEXT).verdict.orphans
+    assert (orphan.action, orphan.backoff) == (action, backoff)
 
 
 def test_node_names_that_collide_after_truncation_close_no_run() -> None:

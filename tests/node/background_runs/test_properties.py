@@ -1,198 +1,179 @@
-"""Invariants of a site under any sequence of faults.
+"""Invariants of a simulated site under seeded sequences of faults.
 
-A run that is still queued in a running LangFlow is never closed. Every run whose LangFlow was killed
-on a running node is closed.
+No run starts twice unless it is repeatable, none is taken from a process that still executes it, and none stays
+without a live owner. Failed probes take their timeout, and verdicts are applied one poll later, as in the daemon.
 """
 
-from __future__ import annotations
+import random
+from collections import Counter
+from dataclasses import dataclass, field, replace
 
-from dataclasses import dataclass, field
-
-from hypothesis import given, settings
-from hypothesis import strategies as st
-from langflow_ha.node.background_runs.decide import QUEUE, decide, noted
-from langflow_ha.node.background_runs.model import Closing, Queued, State
+from langflow_ha.node.background_runs.decide import QUEUE, decide
+from langflow_ha.node.background_runs.model import Action, Jobs, Local, Orders, State
 from langflow_ha.node.probing.model import Observation, Outcome, Reach
 from langflow_ha.node.probing.witnesses import AGENT, REACH
 
-from tests.support.background_runs import NAMES, make, start
+from tests.support.background_runs import NAMES, REPEATABLE, executing, make, start
 from tests.support.node import view
 
-POLL = 0.7
-# Parsed once, because one example needs them thousands of times.
-CONFIGS = {name: make(node=name) for name in NAMES}
+CONFIGS = {name: make(node=name, fallback=60, repeatable_flows=[REPEATABLE]) for name in NAMES}
+HEARTBEAT, GIVE_UP = 2, 6
+THAW = 6
+"""A frozen host looks dead, so its runs can be declared lost until it has had time to fence itself."""
 
 
 @dataclass
 class Machine:
-    """A node: its power state, its LangFlow's start count and that process's in-memory queue."""
-
-    powered: bool = True
+    up: bool = True
+    hung: bool = False
     agent: bool = True
-    paused: bool = False
+    frozen_at: float = 0
     starts: int = 1
-    runs: bool = True
-    memory: set[str] = field(default_factory=set)
+    pid: int = 1
+    claims: dict = field(default_factory=dict)
+    beat_at: float = 0
     state: State = field(default_factory=State)
-
-    @property
-    def awake(self) -> bool:
-        return self.powered and not self.paused
-
-    @property
-    def link(self) -> str:
-        return start(self.starts) if self.runs else ""
+    orders: Orders = field(default_factory=Orders)
+    orphans: tuple = ()
+    late: list = field(default_factory=list)
 
 
 class Site:
-    """Three nodes, links that can be cut in one direction, and the database's table."""
-
-    def __init__(self) -> None:
+    def __init__(self, seed):
+        self.seed, self.random, self.now = seed, random.Random(seed), 1000
         self.machines = {name: Machine() for name in NAMES}
-        self.cut: set[tuple[str, str]] = set()
-        self.rows: dict[str, Queued] = {}
-        self.readable = True
-        self.now = 1000.0
-        self.jobs = 0
-        self.closed: list[tuple[str, str, Closing]] = []
+        self.cut, self.primary = set(), "n1"
+        self.queue, self.rows, self.starts, self.outcomes = [], {}, Counter(), Counter()
 
-    def connected(self, one: str, other: str) -> bool:
-        both = self.machines[one].awake and self.machines[other].awake
-        return one == other or (both and not {(one, other), (other, one)} & self.cut)
+    def linked(self, one, other):
+        return bool(other) and self.machines[other].up and frozenset((one, other)) not in self.cut
 
-    def submit(self, name: str) -> None:
+    def heal(self):
+        self.cut, self.primary = set(), self.primary or "n1"
+        for machine in self.machines.values():
+            machine.up, machine.hung, machine.agent = True, False, True
+
+    def fault(self):
+        name, *others = self.random.sample(NAMES, 3)
         machine = self.machines[name]
-        if machine.awake and machine.runs and self.readable:
-            self.jobs += 1
-            job = f"job-{self.jobs}"
-            note = noted(start(machine.starts), name)
-            self.rows[job] = Queued(job, "u", note)
-            machine.memory.add(job)
+        faults = [
+            "isolate",
+            "link",
+            "freeze",
+            "hang",
+            "power",
+            "restart",
+            "worker",
+            "agent",
+            "outage",
+            "failover",
+        ]
+        match fault := self.random.choice(faults):
+            case "isolate":
+                self.cut |= {frozenset((name, other)) for other in others}
+            case "link":
+                self.cut.add(frozenset((name, others[0])))
+            case "freeze":
+                machine.up = False
+            case "hang":
+                machine.hung = True
+            case "power" | "restart":
+                machine.claims, machine.starts = {}, machine.starts + 1
+                machine.up &= fault == "restart"
+            case "worker":
+                machine.claims, machine.pid = {}, machine.pid + 1
+            case "agent":
+                machine.agent = False
+            case _:
+                self.primary = name if fault == "failover" else None
 
-    def begin(self, name: str) -> None:
-        """Start the oldest run of a node's queue, so that its row is no longer queued."""
-        machine = self.machines[name]
-        if machine.awake and machine.runs and machine.memory and self.readable:
-            job = min(machine.memory)
-            machine.memory.discard(job)
-            self.rows.pop(job, None)
+    def run(self, seconds):
+        for _ in range(seconds):
+            self.now += 1
+            for name, machine in self.machines.items():
+                if machine.hung or not machine.up:
+                    machine.frozen_at = self.now
+                else:
+                    self.langflow(name, machine)
+            for name, machine in self.machines.items():
+                if machine.up:
+                    self.daemon(name, machine)
 
-    def kill(self, name: str) -> None:
-        self.machines[name].memory.clear()
-        self.machines[name].runs = False
+    def langflow(self, name, machine):
+        if self.now - machine.beat_at < HEARTBEAT:
+            return
+        if not self.linked(name, self.primary):
+            if machine.orders.fence and self.now - machine.beat_at >= GIVE_UP:
+                machine.claims = {}
+            return
+        machine.beat_at = self.now
+        for job, claim in list(machine.claims.items()):
+            if job in self.rows and self.rows[job].claim == claim:
+                self.rows[job] = replace(self.rows[job], heartbeat=str(self.random.random()))
+            else:
+                del machine.claims[job]
+        if machine.orders.claim and len(machine.claims) < 2:
+            claim, flow = f"{name}-{self.now}", self.random.choice([REPEATABLE, "other"])
+            job, flow = self.queue.pop() if self.queue else (claim, flow)
+            fields = {"flow": flow, "claim": claim, "pid": machine.pid, "repeats": self.starts[job]}
+            self.rows[job] = executing(job, name, machine.starts, **fields)
+            machine.claims[job] = claim
+            self.starts[job] += 1
+            assert self.starts[job] <= (4 if flow == REPEATABLE else 1), self.seed
 
-    def boot(self, name: str) -> None:
-        machine = self.machines[name]
-        if machine.awake and not machine.runs:
-            machine.runs, machine.starts = True, machine.starts + 1
-
-    def sees(self, name: str) -> list[str]:
-        return [other for other in NAMES if other != name and self.connected(name, other)]
-
-    def step(self) -> None:
-        """Run one iteration of every daemon that is awake."""
-        self.now += POLL
-        for name, machine in self.machines.items():
-            if machine.awake:
-                self._decide(name, machine)
-
-    def _decide(self, name: str, machine: Machine) -> None:
-        seen = []
-        if self.readable:
-            found = tuple(self.rows.values())
-            seen.append(Observation(QUEUE, self.now, Outcome.OK, found=found))
+    def daemon(self, name, machine):
+        seen, machine.late = machine.late, []
+        if self.linked(name, self.primary):
+            for orphan in machine.orphans:
+                if (
+                    self.now - machine.state.decided_at <= 2
+                    and self.rows.get(orphan.run.job) == orphan.run
+                ):
+                    self.settle(orphan)
+            jobs = Jobs(tuple(self.rows.values()), writable=bool(self.rows))
+            seen.append(Observation(QUEUE, self.now, Outcome.OK, found=jobs))
         for other in NAMES:
-            answers = self.connected(name, other) and self.machines[other].agent
-            known = self.sees(other)
-            shown = view(other, known, isolated=not known) if answers else None
-            outcome = Outcome.OK if shown else Outcome.TIMED_OUT
-            seen.append(Observation(AGENT + other, self.now, outcome, found=shown))
-            reach = Reach(asked=True, answered="22" if self.connected(name, other) else "")
-            seen.append(Observation(REACH + other, self.now, Outcome.OK, found=reach))
-        decision = decide(CONFIGS[name], machine.state, seen, machine.link, self.now)
+            linked, asked = self.linked(name, other), other in machine.state.unanswered
+            near = [n for n in NAMES if n != other and self.linked(other, n)]
+            shown = None
+            if linked and self.machines[other].agent:
+                shown = view(other, [n for n in near if self.machines[n].agent], isolated=not near)
+            reach = Reach(asked, "22" if linked and asked else "")
+            (seen if linked else machine.late).extend(
+                Observation(
+                    probe + other, self.now, Outcome.OK if found else Outcome.FAILED, found=found
+                )
+                for probe, found in ((AGENT, shown), (REACH, reach))
+            )
+        local = Local(start(machine.starts), frozenset(range(1, machine.pid)))
+        decision = decide(CONFIGS[name], machine.state, seen, local, self.now)
         machine.state = decision.state
-        for closing in decision.verdict.close:
-            holders = [n for n, m in self.machines.items() if closing.job in m.memory]
-            self.closed.append((name, ",".join(holders), closing))
-            self.rows.pop(closing.job, None)
+        machine.orders, machine.orphans = decision.verdict.orders, decision.verdict.orphans
+
+    def settle(self, orphan):
+        run, owner = self.rows.pop(orphan.run.job), self.machines[orphan.node]
+        goes_on = owner.claims.get(run.job) == run.claim and self.now - owner.frozen_at > THAW
+        assert not goes_on, (self.seed, orphan)
+        self.outcomes[orphan.action] += 1
+        if orphan.action is Action.REPEAT:
+            self.queue.append((run.job, run.flow))
 
 
-actions = st.sampled_from(
-    ["submit", "begin", "kill", "boot", "off", "on", "agent", "database", "pause", "resume"]
-)
-events = st.lists(
-    st.tuples(actions, st.sampled_from(NAMES), st.integers(0, 20)), min_size=1, max_size=40
-)
-cuts = st.sets(
-    st.tuples(st.sampled_from(NAMES), st.sampled_from(NAMES)).filter(lambda x: x[0] != x[1]),
-    max_size=1,
-)
+def simulate(seed):
+    site = Site(seed)
+    site.run(4)
+    for _ in range(3):
+        for _ in range(site.random.randint(1, 3)):
+            site.fault()
+            site.run(site.random.choice([1, 3, 6, 9, 12, 18, 30]))
+        site.heal()
+        site.run(site.random.randint(0, 5))
+    site.run(18)
+    held = {claim for machine in site.machines.values() for claim in machine.claims.values()}
+    assert {run.claim for run in site.rows.values()} == held, seed
+    return site.outcomes
 
 
-def apply_action(site: Site, action: str, name: str) -> None:
-    machine = site.machines[name]
-    if action == "submit":
-        site.submit(name)
-    elif action == "begin":
-        site.begin(name)
-    elif action == "kill":
-        site.kill(name)
-    elif action == "boot":
-        site.boot(name)
-    elif action == "off":
-        site.kill(name)
-        machine.powered, machine.state = False, State()
-    elif action == "on":
-        machine.powered, machine.paused = True, False
-    elif action == "agent":
-        machine.agent = not machine.agent
-    elif action == "database":
-        site.readable = not site.readable
-    elif action == "pause":
-        machine.paused = machine.powered
-    else:
-        machine.paused = False
-
-
-def paused_nodes(site: Site) -> set[str]:
-    return {name for name, machine in site.machines.items() if machine.paused}
-
-
-@given(events, cuts)
-@settings(max_examples=400, deadline=None)
-def test_a_run_queued_in_a_running_langflow_is_never_closed(
-    story: list[tuple[str, str, int]], cut: set[tuple[str, str]]
-) -> None:
-    """A paused machine may resume, but meanwhile it is indistinguishable from a dead one.
-
-    So a run that is still in an in-memory queue may be closed only if its machine was silent throughout.
-    """
-    site = Site()
-    site.cut = cut
-    for action, name, steps in story:
-        apply_action(site, action, name)
-        silent = paused_nodes(site)
-        before = len(site.closed)
-        for _ in range(steps):
-            site.step()
-        for _, holder, closing in site.closed[before:]:
-            assert not holder or (holder in silent and holder == closing.node)
-
-
-@given(events)
-@settings(max_examples=150, deadline=None)
-def test_every_orphaned_run_is_eventually_closed(
-    story: list[tuple[str, str, int]],
-) -> None:
-    site = Site()
-    for action, name, steps in story:
-        apply_action(site, action, name)
-        for _ in range(steps):
-            site.step()
-    for name, machine in site.machines.items():
-        machine.powered, machine.paused, machine.agent, site.readable = True, False, True, True
-        site.boot(name)
-    for _ in range(8):
-        site.step()
-    held = set().union(*(machine.memory for machine in site.machines.values()))
-    assert set(site.rows) <= held
+def test_the_invariants_hold_under_any_faults():
+    outcomes = sum(map(simulate, range(40)), Counter())
+    assert outcomes[Action.FAIL] > 20 and outcomes[Action.REPEAT] > 20

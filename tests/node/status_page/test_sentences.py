@@ -52,7 +52,7 @@ def test_every_kind_of_event_has_a_sentence() -> None:
         ("agent_word", "up 10%", "n3's LangFlow is limited to 10% of its usual traffic."),
         ("node_back", "LF1.corp.example.org: agent", "n3 is in contact with LF1.corp.example.org again."),
         ("lease_not_ended", 'renewed {"leader": "n1", "views": {}}', "n3 did not revoke the lease of the database primary n1: renewed."),
-        ("run_not_closed", '{"job": "0123456789"} HTTP 500', "n3 could not close the background run 01234567: HTTP 500."),
+        ("run_not_closed", '{"job": "0123456789"} HTTP 500', "n3 could not update an orphaned run 01234567: HTTP 500."),
         ("new_kind", '{node} {"torn', 'n3 reports new kind: {node} {"torn.'),
     ],
 )  # fmt: skip

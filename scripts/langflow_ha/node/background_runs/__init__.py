@@ -1,7 +1,4 @@
-"""Closes background runs that were queued in a LangFlow process that has ended.
+"""The authority for lost runs: fails or repeats the jobs whose LangFlow process is gone.
 
-LangFlow 1.13 keeps its queue of background runs in memory. Executing runs have a heartbeat, and any live LangFlow fails a run whose
-heartbeat stops. Queued runs have none, so they stay `queued` forever when their process ends
-(langflow/services/background_execution/service.py, `sweep_orphans_on_startup`). This package closes only those runs, through LangFlow's
-API.
+It also tells the local LangFlow when to take no work and when to give up its runs (`orders.py`).
 """

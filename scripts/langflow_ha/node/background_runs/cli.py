@@ -8,7 +8,6 @@ from pathlib import Path
 
 from langflow_ha.node.background_runs import config, daemon
 from langflow_ha.node.runtime import command
-from langflow_ha.node.runtime.strict import load
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -18,5 +17,5 @@ def main(argv: Sequence[str] | None = None) -> int:
 
 def _prepare(settings: config.Config) -> Callable[[], None]:
     # Not part of the configuration check, which runs before the secrets are on the node.
-    secrets = load(config.Secrets, Path(settings.secrets))
+    secrets = config.load_secrets(Path(settings.secrets))
     return partial(daemon.run, settings, secrets)

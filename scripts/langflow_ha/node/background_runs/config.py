@@ -5,6 +5,7 @@ Addresses must be IP literals, because a hung DNS lookup would delay the evidenc
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -13,18 +14,17 @@ from langflow_ha.node.runtime.members import Member, addresses, majority, unique
 from langflow_ha.node.runtime.strict import ConfigError, build, literal_addresses, read_json
 
 DEFAULT_PATH = Path("/etc/langflow-ha/runs.json")
+_FLOW_ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+_ADDED = {"lease": 14, "fallback": 360, "repeatable_flows": [], "tenant": ""}
+"""Values for the file of an earlier release: an upgrade replaces the code before the configuration."""
 
 
 @dataclass(frozen=True, slots=True)
 class Limits(Times):
-    """Time limits in seconds. A node's queued runs are closed after it has been unreachable for `silent_for`."""
+    """Time limits in seconds. A node's runs are lost after it has been unreachable for `silent_for`."""
 
-    call: float
-    """Timeout of one call to LangFlow's API."""
     stagger: float
     """Extra delay for each live node that comes earlier in name order."""
-    retry: float
-    """Interval between attempts to close a run."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,11 +39,17 @@ class Config:
     agent_port: int
     langflows: tuple[Host, ...]
     """The LangFlow nodes, with the addresses and ports to probe for a sign of life."""
-    langflow_port: int
+    tenant: str
+    """Empty for the default instance."""
+    lease: float
+    """Seconds without a heartbeat after which a run of this node is lost."""
+    fallback: float
+    """Seconds without a heartbeat after which any run is lost."""
+    repeatable_flows: tuple[str, ...]
     invocation: str
     """The systemd symlink that holds the invocation ID of the local LangFlow."""
     secrets: str
-    """File with the database's URL and LangFlow's secret key."""
+    """File with the database's URL."""
     limits: Limits
     journal: str
     journal_bytes: int
@@ -56,12 +62,10 @@ class Config:
 
 @dataclass(frozen=True, slots=True)
 class Secrets:
-    """The credentials for reading the queue and for acting as the user who submitted a run."""
+    """The credentials for LangFlow's job tables."""
 
     database: str
     """libpq URL of LangFlow's database."""
-    secret_key: str
-    """What LangFlow signs its access tokens with: `LANGFLOW_SECRET_KEY`, or `LANGFLOW_PRIVATE_KEY` if it is set."""
 
 
 def load(path: Path) -> Config:
@@ -69,9 +73,21 @@ def load(path: Path) -> Config:
     return parse(read_json(path))
 
 
+def load_secrets(path: Path) -> Secrets:
+    """Read the secrets. Raises `ConfigError`, or `OSError` when the file cannot be read."""
+    secrets: Secrets = build(Secrets, _without(read_json(path), "secret_key"))
+    return secrets
+
+
+def _without(raw: object, *obsolete: str) -> object:
+    return {k: v for k, v in raw.items() if k not in obsolete} if isinstance(raw, dict) else raw
+
+
 def parse(raw: object) -> Config:
     """Build a `Config` from decoded JSON, or raise `ConfigError`."""
-    config: Config = build(Config, raw)
+    if isinstance(raw, dict):
+        raw = {**_ADDED, **raw, "limits": _without(raw.get("limits"), "call", "retry")}
+    config: Config = build(Config, _without(raw, "langflow_port"))
     unique(config.members)
     if config.node not in [host.name for host in config.langflows]:
         raise ConfigError("node", config.node, "must be one of the LangFlow nodes")
@@ -79,6 +95,14 @@ def parse(raw: object) -> Config:
     listening = [("listen_addresses", address) for address in config.listen_addresses]
     literal_addresses([*listening, *addresses(config.members)])
     check_times(config.limits)
-    if config.limits.retry < config.limits.call:
-        raise ConfigError("limits.retry", config.limits.retry, "must not be below limits.call")
+    if config.lease <= config.limits.fresh:
+        fix = "raise langflow_background_lease_ttl above limits.fresh"
+        raise ConfigError("lease", config.lease, fix)
+    if config.fallback < (minimum := 4 * max(config.lease, config.limits.silent_for)):
+        fix = f"raise background_runs_fallback_seconds to at least {minimum:g}"
+        raise ConfigError("fallback", config.fallback, fix)
+    for flow in config.repeatable_flows:
+        if not _FLOW_ID.fullmatch(flow):
+            fix = "must be a flow's ID, as in the editor's URL; endpoint names are unique only per user"
+            raise ConfigError("repeatable_flows", flow, fix)
     return config

@@ -1,85 +1,97 @@
-"""Main loop: gather, decide, act. A daemon that is dead, frozen or lacks evidence closes nothing."""
+"""Main loop: gather, decide, act. A daemon that is dead, frozen or lacks evidence fails no run."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import json
+import os
+from dataclasses import asdict
 from pathlib import Path
-from typing import Protocol
 
 from langflow_ha.node.background_runs import events
 from langflow_ha.node.background_runs.config import Config, Secrets
 from langflow_ha.node.background_runs.database import Database
 from langflow_ha.node.background_runs.decide import decide
-from langflow_ha.node.background_runs.gather import probes_for, running_start
-from langflow_ha.node.background_runs.langflow import Closer, signer
-from langflow_ha.node.background_runs.model import Closing, Decision, State
+from langflow_ha.node.background_runs.gather import local_facts, probes_for
+from langflow_ha.node.background_runs.model import Decision, Jobs, Orders, Orphan, State
 from langflow_ha.node.background_runs.snapshot import Snapshot, metrics_text, status_json
 from langflow_ha.node.probing.board import Board, start
 from langflow_ha.node.probing.hosts import Suspects
-from langflow_ha.node.probing.model import Observation
 from langflow_ha.node.runtime.clock import Clock, boottime
+from langflow_ha.node.runtime.files import write_atomically
 from langflow_ha.node.runtime.journal import Journal
 from langflow_ha.node.runtime.loop import Loop
 from langflow_ha.node.runtime.pages import JSON, TEXT, PageServer
 
 _PULSE = 0.5
 """Seconds between watchdog notifications to systemd, a fraction of WatchdogSec."""
-
-
-class Closes(Protocol):
-    """The part of `Closer` that the loop uses. Tests replace it with a fake."""
-
-    def order(self, closings: Iterable[Closing]) -> None: ...
-    def results(self) -> list[Observation]: ...
+_IDLE_TICK = 0.7
+"""Seconds between decisions while there is nothing to watch. A failed probe still wakes the loop at once."""
+_ORDERS_INTERVAL = 1.0
+"""LangFlow ignores orders that are older than 5 s."""
 
 
 class Daemon:
     """The daemon of one node. `step` is one iteration, and `run` repeats it until shutdown."""
 
-    def __init__(self, config: Config, board: Board, suspects: Suspects, closer: Closes) -> None:
+    def __init__(
+        self,
+        config: Config,
+        board: Board,
+        suspects: Suspects,
+        database: Database,
+        orders: Path | None,
+    ) -> None:
         self._config = config
         self._board = board
         self._suspects = suspects
-        self._closer = closer
+        self._database = database
+        self._orders = orders
+        self._written: Orders | None = None
+        self._written_at = 0.0
         self._last: Decision | None = None
         self.journal = Journal(Path(config.journal), config.journal_bytes, config.node)
         self._closed = self._failed = 0
 
     def step(self, clock: Clock) -> Snapshot:
         """Wait up to one tick for observations, decide, act, and return the snapshot to publish."""
-        observations = self._board.collect(self._config.limits.tick)
-        # Read this after the observations, so that it is at least as new as any invocation that accepted one of their runs.
-        own_start = running_start(Path(self._config.invocation))
-        before = self._last
-        new = decide(
-            self._config, before.state if before else State(), observations, own_start, clock()
-        )
+        before, limits = self._last, self._config.limits
+        state = before.state if before else State()
+        idle = before and not state.jobs.runs and not state.unanswered
+        observations = self._board.collect(min(_IDLE_TICK, limits.poll) if idle else limits.tick)
+        polls = [state.jobs, *(o.found for o in observations if isinstance(o.found, Jobs))]
+        # Read these after the poll, so that they are at least as new as any process that it names.
+        local, now = local_facts(self._config, polls[-1].runs), clock()
+        new = decide(self._config, state, observations, local, now)
+        self._write(new.verdict.orders, now)
         self._last = new
         self._suspects.names = new.verdict.suspects
         for event in events.transitions(before, new):
             self.journal.record(event)
-        for result in self._closer.results():
-            self._closed += result.ok
-            self._failed += not result.ok
+        for result in self._database.results():
+            self._closed += isinstance(result, Orphan)
+            self._failed += isinstance(result, OSError)
             self.journal.record(events.attempt(result))
-        self._closer.order(new.verdict.close)
+        self._database.order(new.verdict.orphans, now)
         return Snapshot(
-            self._config, new, own_start, self._closed, self._failed, self.journal.dropped
+            self._config, new, local.start, self._closed, self._failed, self.journal.dropped
         )
+
+    def _write(self, orders: Orders, now: float) -> None:
+        if self._orders and (orders != self._written or now - self._written_at >= _ORDERS_INTERVAL):
+            write_atomically(self._orders, json.dumps(asdict(orders)))
+            self._written, self._written_at = orders, now
 
 
 def run(config: Config, secrets: Secrets) -> None:
     """Run until SIGTERM or SIGINT."""
-    loop, timeout, suspects = Loop(), config.limits.timeout, Suspects()
-    database = Database(secrets.database, timeout)
-    # Try the local LangFlow first, because it needs no network.
-    hosts = sorted(config.langflows, key=lambda host: (host.name != config.node, host.name))
-    addresses = [host.addresses[0] for host in hosts]
-    sign = signer(secrets.secret_key)
-    closer = Closer(addresses, config.langflow_port, sign, config.limits, boottime)
-    all_probes = probes_for(config, database.queued, suspects)
+    loop, suspects = Loop(), Suspects()
+    database = Database(secrets.database, config.limits, boottime)
+    all_probes = probes_for(config, database.poll, suspects)
     board = Board(all_probes, boottime)
-    daemon = Daemon(config, board, suspects, closer)
+    # The unit of an earlier release has no runtime directory.
+    directory = os.environ.get("RUNTIME_DIRECTORY")
+    orders = Path(directory, "orders.json") if directory else None
+    daemon = Daemon(config, board, suspects, database, orders)
     pages = {b"/status": (JSON, status_json), b"/metrics": (TEXT, metrics_text)}
     server: PageServer[Snapshot] = PageServer(pages, boottime)
     server.serve(config.listen_addresses, config.http_port)
@@ -88,7 +100,7 @@ def run(config: Config, secrets: Secrets) -> None:
     def step() -> str:
         snapshot = daemon.step(boottime)
         server.publish(snapshot)
-        return f"{len(snapshot.decision.verdict.close)} to close"
+        return f"{len(snapshot.decision.verdict.orphans)} orphaned runs"
 
     loop.run(step, _PULSE)
     daemon.journal.flush()

@@ -1,91 +1,102 @@
-"""Read the queued runs from LangFlow's `job` table, with the process that accepted each.
-
-The kit's trigger adds two fields that LangFlow 1.13 omits to a background run's free-form `job_metadata`:
-
-- On INSERT, the accepting process. LangFlow records an owner only when the run starts. The trigger copies the connection's
-  `application_name`, which `langflow.service` sets to `langflow/<invocation ID>/<node>`.
-- On the change from `queued` to `in_progress`, a first heartbeat. LangFlow writes its own in a separate transaction
-  (langflow/services/background_execution/runner.py, `run`), and an executing run without one counts as lost. Any node's watchdog that
-  checked between the two transactions would fail a run that had just started.
-
-The trigger never makes a statement fail. Its definition names no column, so it blocks no migration.
-"""
+"""Poll LangFlow's `job` table and apply the verdicts, over one connection."""
 
 from __future__ import annotations
 
+import json
+import queue
+from collections.abc import Sequence
+from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
-from langflow_ha.node.background_runs.model import Queued
+from langflow_ha.node.background_runs import sql, trigger
+from langflow_ha.node.background_runs.config import Limits
+from langflow_ha.node.background_runs.model import Action, Jobs, Orphan, Run
+from langflow_ha.node.runtime.clock import Clock
 from langflow_ha.node.runtime.database import Connection
 
-NAME = "langflow_ha_job"
-"""Name of the trigger and of its function."""
-KEY = "langflow_ha_accepted_by"
-VERSION = "1"
-"""Increase this with every change to `_MARK`, so that an outdated trigger is replaced."""
-MOST_RUNS = 5000
+BATCH = 100
+"""Orphans per poll, so that the update stays within the statement timeout."""
+_SCAN_SHARE, _MAX_PAUSE = 0.01, 15.0
+_QUERY_CANCELED = "57014"
 
-_MARK = f"""
-CREATE OR REPLACE FUNCTION {NAME}() RETURNS trigger LANGUAGE plpgsql AS $body$
-BEGIN
-  IF NOT coalesce(NEW.job_metadata::jsonb ? 'request', false) THEN
-    RETURN NEW;
-  END IF;
-  IF TG_OP = 'INSERT' AND NEW.status = 'queued' THEN
-    NEW.job_metadata := NEW.job_metadata::jsonb
-      || jsonb_build_object('{KEY}', current_setting('application_name'));
-  ELSIF TG_OP = 'UPDATE' AND OLD.status = 'queued' AND NEW.status = 'in_progress' THEN
-    NEW.job_metadata := NEW.job_metadata::jsonb || jsonb_build_object('heartbeat_at',
-      to_char(clock_timestamp() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"+00:00"'));
-  END IF;
-  RETURN NEW;
-EXCEPTION WHEN OTHERS THEN
-  RETURN NEW;
-END $body$;
-CREATE OR REPLACE TRIGGER {NAME} BEFORE INSERT OR UPDATE ON job FOR EACH ROW EXECUTE FUNCTION {NAME}();
-COMMENT ON TRIGGER {NAME} ON job IS '{VERSION}';
-"""
-# Serialize the installation: concurrent CREATE OR REPLACE statements fail on one of the nodes.
-_ONE_AT_A_TIME = f"SELECT pg_advisory_xact_lock(hashtext('{NAME}'))"
-_MARKED = f"""
-SELECT pg_is_in_recovery(), to_regclass('job') IS NOT NULL,
-  (SELECT obj_description(oid, 'pg_trigger') FROM pg_trigger
-   WHERE tgname = '{NAME}' AND tgrelid = to_regclass('job'))
-"""  # noqa: S608 - constants
-_QUEUED = f"""
-SELECT job_id::text, coalesce(user_id::text, ''), coalesce(job_metadata::jsonb ->> '{KEY}', ''),
-  job_metadata::jsonb ? 'owner'
-FROM job
-WHERE status = 'queued' AND type = 'workflow' AND job_metadata::jsonb ? 'request'
-ORDER BY created_timestamp LIMIT {MOST_RUNS}
-"""  # noqa: S608 - constants
+
+@dataclass(slots=True)
+class _Scan:
+    """A query whose cost grows with the backlog. Its result is reused, so that it runs 1 % of the time."""
+
+    statement: str
+    min_pause: float
+    due: float = 0.0
+    rows: list[Any] = field(default_factory=list)
+
+    def read(self, cursor: Any, clock: Clock) -> list[Any]:
+        started = clock()
+        if started >= self.due:
+            try:
+                cursor.execute(self.statement)
+                self.rows = cursor.fetchall()
+            except cursor.connection.OperationalError as error:
+                # A slow scan must not keep the daemon from watching the executing runs.
+                if error.pgcode != _QUERY_CANCELED:
+                    raise
+            pause = max(self.min_pause, (clock() - started) / _SCAN_SHARE)
+            self.due = started + min(pause, _MAX_PAUSE)
+        return self.rows
 
 
 class Database:
-    """Reads the queue and keeps the trigger installed. Not thread-safe."""
+    """One thread calls `poll`. The main loop calls `order` and `results`, which never block."""
 
-    def __init__(self, url: str, timeout: float) -> None:
-        self._connection = Connection(url, timeout)
+    def __init__(self, url: str, limits: Limits, clock: Clock) -> None:
+        self._connection = Connection(url, limits.timeout)
+        self._limits = limits
+        self._clock = clock
+        self._unshared = _Scan(sql.UNSHARED, limits.fresh - limits.poll)
+        self._counts = _Scan(sql.COUNTS, 5.0)
+        self._ordered: tuple[float, Sequence[Orphan]] = (0.0, ())
+        self._results: queue.SimpleQueue[Orphan | OSError] = queue.SimpleQueue()
 
-    def queued(self) -> tuple[Queued, ...]:
-        """Return the queued background runs, oldest first, and install the trigger if it is missing or outdated.
+    def order(self, orphans: Sequence[Orphan], decided_at: float) -> None:
+        """Replace the orphans that the next poll settles."""
+        self._ordered = (decided_at, orphans[:BATCH])
 
-        Raises OSError with the server's message.
-        """
+    def results(self) -> list[Orphan | OSError]:
+        """Return the settled orphans and the failed attempts since the last call."""
+        return [self._results.get() for _ in range(self._results.qsize())]
+
+    def poll(self) -> Jobs:
+        """Settle the ordered orphans, keep the trigger installed, and read the runs. Raises OSError."""
         with self._connection.cursor() as cursor:
-            cursor.execute(_MARKED)
-            standby, table_exists, mark = cursor.fetchone()
+            cursor.execute(sql.READY)
+            standby, table_exists, version = cursor.fetchone()
             if standby:
                 raise OSError("it is a standby")
             if not table_exists:
-                return ()
-            if mark != VERSION:
-                self._mark(cursor)
-            cursor.execute(_QUEUED)
-            return tuple(Queued(*row) for row in cursor.fetchall())
+                return Jobs()
+            if (version or 0) < trigger.VERSION:
+                cursor.execute(trigger.INSTALL)
+        try:
+            self._settle()
+        except OSError as error:
+            self._results.put(error)
+        with self._connection.cursor() as cursor:
+            unshared = self._unshared.read(cursor, self._clock)
+            counts = self._counts.read(cursor, self._clock)
+            cursor.execute(sql.EXECUTING)
+            runs = {row[0]: Run(*row) for row in (*unshared, *cursor.fetchall())}
+            # An idle site writes no WAL.
+            if runs:
+                cursor.execute(sql.WRITE)
+        return Jobs(tuple(runs.values()), bool(runs), *(counts[0] if counts else ()))
 
-    def _mark(self, cursor: Any) -> None:
-        cursor.execute("BEGIN")
-        cursor.execute(_ONE_AT_A_TIME)
-        cursor.execute(_MARK)
-        cursor.execute("COMMIT")
+    def _settle(self) -> None:
+        decided_at, orphans = self._ordered
+        if not orphans or self._clock() - decided_at > self._limits.stall:
+            return
+        by_job = {orphan.run.job: orphan for orphan in orphans}
+        rows = [{**row.pop("run"), **row} for row in map(asdict, orphans)]
+        with self._connection.cursor() as cursor:
+            cursor.execute(sql.SETTLE, (json.dumps(rows),))
+            for job, event in cursor.fetchall():
+                self._results.put(replace(by_job[job], action=Action(event)))
+                self._unshared.due = self._counts.due = 0.0

@@ -1,19 +1,17 @@
-"""Decide which queued runs to close. Pure: no clock, socket or file access.
+"""Decide which runs have lost their process. Pure: no clock, socket or file access.
 
-A queued run exists only in the memory of the process that accepted it. Its row records that process as `langflow/<invocation ID>/<node>`
-(`database.py`). The run can never start once that invocation of the unit has ended, which is certain in two cases:
+A row names its process as `langflow/<invocation ID>/<node>`. The run is an orphan in these cases:
 
-- **The run belongs to this node**, and systemd runs a different invocation of LangFlow, or none. systemd ends all processes of an
-  invocation before it starts the next, and never reuses an ID. This needs no clock and no other node.
-- **The run belongs to another node** whose host is dead, by the same evidence as in fast failover (`probing/witnesses.py`). For
-  `silent_for` seconds, the host neither accepts nor refuses a connection at any address and port, and a majority of all members cannot
-  see it. A partitioned host loses its executing runs to LangFlow's leases in the same time, so its queued runs are treated alike.
+- **On this node**, the invocation has ended, the worker's PID is gone, or the heartbeat has stopped for `lease`.
+- **On another node**, the host has been dead for `silent_for`, by the evidence of `probing/witnesses.py`, and the
+  heartbeat has stopped for as long. A host that is only cut off has cancelled its runs by then (`orders.py`).
+- **Anywhere**, the heartbeat has stopped for `fallback`. This covers unknown owners, frozen hosts and dead daemons.
 
-Every other run is left alone: a run of a live invocation, however long its queue; a run whose record is missing or does not match exactly
-one node; and a run that a LangFlow has claimed. Nothing is closed while the queue data is unavailable or stale.
+A heartbeat counts as stopped only while this daemon can commit writes itself, and each interruption gives the
+process a full period again. So a database outage of any length fails no run, and no two clocks are compared.
 
-Closing a run twice is harmless, because LangFlow answers "already cancelled". To keep that rare, the nodes act for a dead node in name
-order, `stagger` seconds apart.
+The update is conditional on the row that was seen, so two daemons may act on the same run. To keep that rare, they
+act for a dead node in name order, `stagger` seconds apart.
 """
 
 from __future__ import annotations
@@ -23,12 +21,24 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from langflow_ha.node.background_runs import orders
 from langflow_ha.node.background_runs.config import Config
-from langflow_ha.node.background_runs.model import Closing, Decision, Queue, Queued, State, Verdict
+from langflow_ha.node.background_runs.model import (
+    Action,
+    Decision,
+    Jobs,
+    Local,
+    Orphan,
+    Run,
+    State,
+    Verdict,
+)
 from langflow_ha.node.probing.model import Observation
-from langflow_ha.node.probing.witnesses import AGENT, REACH, fresh_views, note, signs_of_life
+from langflow_ha.node.probing.witnesses import fresh_views, note, signs_of_life
 
-QUEUE, CLOSE = "queue", "close"
+QUEUE = "queue"
+BACKOFF = (5.0, 20.0, 80.0)
+"""Seconds before each automatic repeat. A run that is lost once more fails."""
 
 NAME_BYTES = 63
 """PostgreSQL truncates application_name to this length (NAMEDATALEN - 1)."""
@@ -39,38 +49,49 @@ def decide(
     config: Config,
     before: State,
     observations: Sequence[Observation],
-    start: str | None,
+    local: Local,
     now: float,
 ) -> Decision:
-    """Merge `observations` (oldest first) into the state and return the decision at time `now`.
-
-    `start` is the invocation ID of the local LangFlow, "" if it is not running, or None if unknown. It must be read after the observations
-    were made.
-    """
+    """Merge `observations` (oldest first) into the state and return the decision at time `now`."""
     state, stall = before, config.limits.stall
     if before.decided_at is not None and now - before.decided_at > stall:
         state = State()
         observations = [o for o in observations if now - o.at <= stall]
-    for observation in observations:
-        state = _note(state, observation)
-    others = [host.name for host in config.langflows if host.name != config.node]
-    silent = [name for name in others if name in state.unanswered]
+    for seen in observations:
+        state = _note_poll(config, state, seen) if seen.check == QUEUE else note(state, seen)
+    suspects = state.unanswered - {config.node}
+    silent = [host.name for host in config.langflows if host.name in suspects]
     signs = {name: tuple(_signs(config, state, name, now)) for name in silent}
     state = replace(
         state,
         decided_at=now,
         gone_since={n: state.gone_since.get(n, now) for n, found in signs.items() if not found},
+        cut_off_since=orders.cut_off_since(config, state, now),
     )
-    close, unknown = _orphans(config, state, start, now)
-    return Decision(state, Verdict(close, frozenset(silent), unknown, signs))
+    orphans, unknown = _orphans(config, state, local, now)
+    ordered = orders.decide(config, state, local, now)
+    return Decision(state, Verdict(orphans, ordered, suspects, unknown, signs))
 
 
-def _note(state: State, observation: Observation) -> State:
-    if observation.check.startswith((AGENT, REACH)):
-        return note(state, observation)
-    if isinstance(observation.found, tuple):
-        return replace(state, queue=Queue(observation.at, observation.found))
-    return state  # keep the last result until it is stale
+def _note_poll(config: Config, state: State, poll: Observation) -> State:
+    jobs = poll.found
+    if not isinstance(jobs, Jobs):
+        return replace(state, writable_for=None)  # keep the last result until it is stale
+    # A blocked commit succeeds in the end, so it shows only as a gap between two polls.
+    gap = poll.at - (state.polled_at or 0.0)
+    writable_for: float | None
+    if jobs.writable and state.writable_for is not None and gap <= config.limits.fresh:
+        writable_for = state.writable_for + gap
+    else:
+        gap, writable_for = 0.0, 0.0 if jobs.writable else None
+    known = state.unchanged_for
+    return replace(
+        state,
+        jobs=jobs,
+        polled_at=poll.at,
+        writable_for=writable_for,
+        unchanged_for={run: known[run] + gap if run in known else 0.0 for run in jobs.runs},
+    )
 
 
 def _signs(config: Config, state: State, name: str, now: float) -> Iterator[str]:
@@ -84,32 +105,72 @@ def _signs(config: Config, state: State, name: str, now: float) -> Iterator[str]
     )
 
 
+def fresh_jobs(config: Config, state: State, now: float) -> Jobs | None:
+    """Return the last poll, or None if it is stale."""
+    stale = state.polled_at is None or now - state.polled_at > config.limits.fresh
+    return None if stale else state.jobs
+
+
 def _orphans(
-    config: Config, state: State, start: str | None, now: float
-) -> tuple[tuple[Closing, ...], int]:
-    """Return the runs that can never start, and the number of runs with an unknown owner."""
-    queue = state.queue
-    if queue is None or now - queue.at > config.limits.fresh:
+    config: Config, state: State, local: Local, now: float
+) -> tuple[tuple[Orphan, ...], int]:
+    """Return the runs without a process, and the number of runs with an unknown owner."""
+    jobs = fresh_jobs(config, state, now)
+    if jobs is None:
         return (), 0
+    owners = {name: parse_owner(config, name) for name in {run.owner for run in jobs.runs}}
     found, unknown = [], 0
-    for run in queue.runs:
-        node, of = accepted(config, run)
-        if not node:
-            unknown += 1
-        elif run.claimed or not run.user:
-            continue
-        elif why := _why_never(config, state, node, of, start, now):
-            found.append(Closing(run.job, run.user, node, why))
+    for run in jobs.runs:
+        node, start = owners[run.owner]
+        unknown += not node
+        # The total is not reset, or a slow commit every few minutes would put off the fallback forever.
+        total = state.unchanged_for[run]
+        stopped = min(total, state.writable_for or 0.0)
+        if node == config.node:
+            why = _why_here(config, run, start, local, stopped)
+        else:
+            why = _why_elsewhere(config, state, node, stopped, now)
+        if not why and total >= config.fallback and stopped >= config.lease:
+            why = f"no heartbeat for {total:.0f} s"
+        if why:
+            found.append(Orphan(run, node, why, *_action(config, run)))
     return tuple(found), unknown
 
 
-def accepted(config: Config, run: Queued) -> tuple[str, str]:
-    """Return the node and the invocation ID that accepted a run, or empty strings if they are uncertain."""
-    match = _NOTE.fullmatch(run.accepted_by)
+def _why_here(config: Config, run: Run, start: str, local: Local, stopped: float) -> str:
+    # systemd ends all processes of an invocation before it starts the next, and never reuses an ID.
+    if local.start not in (None, start):
+        return "LangFlow was restarted" if local.start else "LangFlow is not running"
+    if run.pid in local.dead_pids:
+        return f"worker process {run.pid} has ended"
+    # Without a PID or a claim, nothing shows that the process writes heartbeats for this run.
+    if (run.pid or run.claim) and stopped >= config.lease:
+        return f"no heartbeat for {stopped:.0f} s"
+    return ""
+
+
+def _why_elsewhere(config: Config, state: State, node: str, stopped: float, now: float) -> str:
+    since, silent_for = state.gone_since.get(node), config.limits.silent_for
+    if since is None or min(stopped, now - since - _stagger_delay(config, state, now)) < silent_for:
+        return ""
+    return f"{node} has been dead for {now - since:.1f} s"
+
+
+def _action(config: Config, run: Run) -> tuple[Action, float]:
+    if run.waiting:
+        return Action.MOVE, 0.0
+    if run.stored and run.flow in config.repeatable_flows and run.repeats < len(BACKOFF):
+        return Action.REPEAT, BACKOFF[run.repeats]
+    return Action.FAIL, 0.0
+
+
+def parse_owner(config: Config, owner: str) -> tuple[str, str]:
+    """Return the node and the invocation ID in an application_name, or empty strings if they are uncertain."""
+    match = _NOTE.fullmatch(owner)
     if match is None:
         return "", ""
     start = match[1]
-    matches = [h.name for h in config.langflows if belongs_to(run, start, h.name)]
+    matches = [h.name for h in config.langflows if owner in names_of(start, h.name)]
     return (matches[0], start) if len(matches) == 1 else ("", "")
 
 
@@ -118,27 +179,12 @@ def noted(start: str, node: str) -> str:
     return f"langflow/{start}/{node}".encode()[:NAME_BYTES].decode(errors="ignore")
 
 
-def belongs_to(run: Queued, start: str, node: str) -> bool:
-    """Return whether this LangFlow invocation may have accepted the run.
+def names_of(start: str, node: str) -> tuple[str, str]:
+    """Return the application_names that a LangFlow invocation may have.
 
-    Truncated names can collide, so LangFlow's unit has a hash in place of a long name. Units from older releases have the name.
+    Truncated names can collide, so LangFlow's unit has a hash in place of a long name. Older units have the name.
     """
-    digest = hashlib.sha256(node.encode()).hexdigest()[:20]
-    return run.accepted_by in (noted(start, node), noted(start, digest))
-
-
-def _why_never(
-    config: Config, state: State, node: str, of: str, start: str | None, now: float
-) -> str:
-    """Return why the LangFlow that accepted a run will never start it, or "" if it still can."""
-    if node == config.node:
-        if start is None or start == of:
-            return ""
-        return "LangFlow was restarted" if start else "LangFlow is not running"
-    since = state.gone_since.get(node)
-    if since is None or now - since < config.limits.silent_for + _stagger_delay(config, state, now):
-        return ""
-    return f"{node} has been dead for {now - since:.1f} s"
+    return noted(start, node), noted(start, hashlib.sha256(node.encode()).hexdigest()[:20])
 
 
 def _stagger_delay(config: Config, state: State, now: float) -> float:

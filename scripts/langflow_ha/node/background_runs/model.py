@@ -6,61 +6,109 @@ Times are seconds of `CLOCK_BOOTTIME`.
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from enum import StrEnum
 
 from langflow_ha.node.probing.model import Hosts
 
 
 @dataclass(frozen=True, slots=True)
-class Queued:
-    """A queued background run from LangFlow's `job` table."""
+class Run:
+    """A job that depends on one process: it is executing, or queued outside the shared queue."""
 
     job: str
-    user: str
-    """ID of the submitting user. LangFlow lets nobody else stop the run, not even a superuser."""
-    accepted_by: str
-    """`application_name` of the submitting connection; "" if it was not recorded."""
-    claimed: bool = False
-    """A LangFlow has claimed the run in order to start it, so LangFlow's heartbeat check covers it."""
+    flow: str
+    status: str
+    owner: str
+    """The process's `application_name`; "" if it was not recorded."""
+    heartbeat: str
+    """Only compared for equality, because another node's clock may have written it."""
+    claim: str
+    pid: int
+    """0 if it was not recorded."""
+    stored: bool
+    """The request is in the database, so any process can execute the run."""
+    repeats: int
+
+    @property
+    def waiting(self) -> bool:
+        """Whether the run waits in the memory of a process that predates the shared queue."""
+        return self.stored and self.status == "queued"
 
 
 @dataclass(frozen=True, slots=True)
-class Queue:
-    """All queued runs at one moment."""
+class Jobs:
+    """The result of one poll of the job table."""
 
-    at: float
-    runs: tuple[Queued, ...]
+    runs: tuple[Run, ...] = ()
+    writable: bool = False
+    """A write was committed. This is tried only while there are runs."""
+    queued: int = 0
+    lost: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class Closing:
-    """A run to be closed, and why it can never start."""
+class Local:
+    """Facts about this node. They must be read after the poll that they are compared with."""
 
-    job: str
-    user: str
+    start: str | None
+    """The invocation ID of LangFlow, "" if it is not running, or None if unknown."""
+    dead_pids: frozenset[int] = frozenset()
+    standby: bool = False
+
+
+class Action(StrEnum):
+    """What becomes of a run without a process. The value is the event in its history."""
+
+    FAIL = "lost"
+    REPEAT = "repeated"
+    MOVE = "moved"
+
+
+@dataclass(frozen=True, slots=True)
+class Orphan:
+    """A run without a process, as it was seen, and what to do with it."""
+
+    run: Run
     node: str
     why: str
+    action: Action
+    backoff: float = 0.0
+
+
+@dataclass(frozen=True, slots=True)
+class Orders:
+    """The content of orders.json."""
+
+    claim: bool = True
+    fence: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class State(Hosts):
     """The state carried from one decision to the next."""
 
-    queue: Queue | None = None
+    jobs: Jobs = field(default_factory=Jobs)
+    polled_at: float | None = None
+    writable_for: float | None = None
+    """For how long every poll has committed a write; None if the last one did not."""
+    unchanged_for: dict[Run, float] = field(default_factory=dict)
+    """For each run, the seconds with a writable database since its heartbeat changed."""
     gone_since: dict[str, float] = field(default_factory=dict)
     """For each node without a sign of life, the start of that period."""
+    cut_off_since: float | None = None
     decided_at: float | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """The runs to close now, and the reasons for leaving others alone."""
+    """What to do now, and the reasons for leaving other runs alone."""
 
-    close: tuple[Closing, ...]
-    """All queued runs that can never start, including those with a recent stop request."""
+    orphans: tuple[Orphan, ...]
+    orders: Orders
     suspects: frozenset[str]
     """Hosts to probe at all addresses and ports from now on."""
     unknown: int
-    """Number of queued runs with an unknown owner. They are left alone."""
+    """Number of runs with an unknown owner."""
     signs: dict[str, tuple[str, ...]]
     """For each node whose agent does not answer, the evidence that its host may be alive."""
 

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 
 from langflow_ha.node.background_runs.config import Config
-from langflow_ha.node.background_runs.decide import belongs_to
+from langflow_ha.node.background_runs.decide import fresh_jobs, names_of
 from langflow_ha.node.background_runs.model import Decision
 from langflow_ha.node.runtime.pages import as_json
 from langflow_ha.node.runtime.prometheus import counter, gauge, page
@@ -27,13 +27,16 @@ class Snapshot:
 def status_json(snap: Snapshot, now: float) -> bytes:
     """Render the full status for operators."""
     state, verdict = snap.decision.state, snap.decision.verdict
+    jobs = fresh_jobs(snap.config, state, now)
     status = {
         "node": snap.config.node,
         "start": snap.start,
-        "queued": len(state.queue.runs) if state.queue else None,
+        "queued": state.jobs.queued if state.polled_at else None,
+        "lost": jobs.lost if jobs else None,
+        "orders": asdict(verdict.orders),
         "queued_here": _queued_here(snap, now),
-        "queue_age": round(now - state.queue.at, 3) if state.queue else None,
-        "orphans": len(verdict.close),
+        "queue_age": round(now - state.polled_at, 3) if state.polled_at else None,
+        "orphans": len(verdict.orphans),
         "of_nobody": verdict.unknown,
         "dead_for": {name: round(now - at, 3) for name, at in state.gone_since.items()},
         "signs_of_life": verdict.signs,
@@ -51,22 +54,36 @@ def metrics_text(snap: Snapshot, now: float) -> bytes:
 
 def _metrics(snap: Snapshot, now: float) -> Iterator[str]:
     state, verdict = snap.decision.state, snap.decision.verdict
-    age = now - state.queue.at if state.queue else float("inf")
+    age = now - state.polled_at if state.polled_at else float("inf")
     yield from gauge("runs_queue_age_seconds", "Age of the last read of the queue.", age)
-    yield from gauge("runs_orphans", "Queued runs that can never start.", len(verdict.close))
-    yield from gauge("runs_of_nobody", "Queued runs whose node is unknown.", verdict.unknown)
-    yield from counter("runs_closed_total", "Orphaned runs that were cancelled.", snap.closed)
-    yield from counter("runs_attempts_failed_total", "Failed cancellations.", snap.failed)
+    yield from gauge("runs_orphans", "Unfinished runs whose process is gone.", len(verdict.orphans))
+    yield from gauge("runs_of_nobody", "Unfinished runs whose node is unknown.", verdict.unknown)
+    # A stale count would hide the other nodes' current one in a maximum.
+    if (jobs := fresh_jobs(snap.config, state, now)) and jobs.lost is not None:
+        yield from gauge(
+            "runs_lost", "Lost runs that were neither retried nor dismissed.", jobs.lost
+        )
+    yield from gauge(
+        "runs_claiming", "1 while this node is fit for queued runs.", verdict.orders.claim
+    )
+    yield from gauge("runs_fenced", "1 while this node is cut off.", verdict.orders.fence)
+    yield from counter(
+        "runs_closed_total", "Orphaned runs that were failed or requeued.", snap.closed
+    )
+    yield from counter(
+        "runs_attempts_failed_total", "Failed updates of orphaned runs.", snap.failed
+    )
     yield from counter("runs_journal_dropped_total", "Events dropped.", snap.journal_dropped)
     yield from gauge("runs_loop_age_seconds", "Age of the last decision.", _age(snap, now))
 
 
 def _queued_here(snap: Snapshot, now: float) -> int | None:
-    """Return the number of runs queued in the local LangFlow, which a restart would lose, or None if unknown."""
-    queue, start = snap.decision.state.queue, snap.start
-    if start is None or queue is None or now - queue.at > snap.config.limits.fresh:
+    """Return the number of runs queued in a local LangFlow that predates the shared queue, or None if unknown."""
+    jobs = fresh_jobs(snap.config, snap.decision.state, now)
+    if snap.start is None or jobs is None:
         return None
-    return sum(belongs_to(run, start, snap.config.node) for run in queue.runs)
+    names = names_of(snap.start, snap.config.node)
+    return sum(run.waiting and run.owner in names for run in jobs.runs)
 
 
 def _age(snap: Snapshot, now: float) -> float:

@@ -54,11 +54,16 @@ KINDS = {
     "etcd_leader_moved": "{node} moved the etcd leader off the database primary, to keep failovers short{why}",
     "etcd_leader_not_moved": "{node} could not move the etcd leader off the database primary and will retry{why}",
     "fence_requested": "{node} is the database primary but is cut off, and stops its database to prevent split brain",
-    "node_silent": "{node} lost contact with {other}, which may have queued background runs",
+    "node_silent": "{node} lost contact with {other}, which may have been executing runs",
     "node_back": "{node} is in contact with {other} again",
-    "runs_of_nobody": "{node} found queued background runs whose node is unknown",
-    "run_closed": "{node} closed the background run {job}, which could no longer start",
-    "run_not_closed": "{node} could not close the background run {job}{why}",
+    "runs_of_nobody": "{node} found unfinished runs whose node is unknown",
+    "run_lost": "{node} marked the run {job} as lost, because its process is gone",
+    "run_repeated": "{node} queued the lost run {job} again, because its flow is repeatable",
+    "run_moved": "{node} moved the run {job} to the shared queue",
+    "run_not_closed": "{node} could not update an orphaned run {job}{why}",
+    "runs_fenced": "{node} is cut off, and gives up its runs unless it reaches the database",
+    "claims_paused": "{node} takes no queued runs",
+    "claims_resumed": "{node} takes queued runs again",
 }
 
 # The sentences for a check that passes and for one that fails.

@@ -1,0 +1,54 @@
+"""The node's side of `langflow-ha runs`: list, retry or dismiss lost runs, and print the result as JSON."""
+
+from __future__ import annotations
+
+import argparse
+import json
+import sys
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+from langflow_ha.node.background_runs import config, sql
+from langflow_ha.node.runtime.database import Connection
+from langflow_ha.node.runtime.strict import ConfigError
+
+_TIMEOUT = 30.0
+_CHANGES = {"retry": (sql.RETRY, "retried"), "dismiss": (sql.DISMISS, "dismissed")}
+
+
+def execute(url: str, verb: str, jobs: Sequence[str] | None) -> dict[str, Any]:
+    """List the lost runs, or change `jobs`, or for None all of them. Raises OSError."""
+    with Connection(url, _TIMEOUT).cursor() as cursor:
+        cursor.execute(sql.LIST)
+        lost = [run for (run,) in cursor.fetchall()]
+        if verb == "list":
+            return {"lost": lost}
+        blocked = {run["job"]: run["blocked"] for run in lost}
+        wanted = list(blocked if jobs is None else jobs)
+        statement, event = _CHANGES[verb]
+        cursor.execute(statement, {"jobs": wanted, "event": event})
+        done = {job for (job,) in cursor.fetchall()}
+    refused = {job: blocked.get(job) or "it is not a lost run" for job in wanted if job not in done}
+    return {"done": sorted(done), "refused": refused}
+
+
+def main(argv: Sequence[str] | None = None) -> int:
+    """Run the command and return the exit code."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("secrets", type=Path)
+    parser.add_argument("verb", choices=["list", *_CHANGES])
+    parser.add_argument("jobs", nargs="*")
+    parser.add_argument("--all", action="store_true")
+    arguments = parser.parse_args(argv)
+    try:
+        url = config.load_secrets(arguments.secrets).database
+        print(json.dumps(execute(url, arguments.verb, None if arguments.all else arguments.jobs)))
+    except (ConfigError, OSError) as error:
+        print(error, file=sys.stderr)
+        return 1
+    return 0
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())
