@@ -11,7 +11,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from langflow_ha.controller.drill.model import Check, ClassStats, Outcome, Record, Rpo
+from langflow_ha.controller.drill.model import Check, ClassStats, Outcome, Queued, Record, Rpo
 from langflow_ha.dev.demo import cli
 from langflow_ha.dev.demo.deployed import digest, is_deployed
 from langflow_ha.dev.demo.result import failover_table, timeline
@@ -85,7 +85,7 @@ def test_the_demo_sends_its_drill_to_the_status_page(
         return SimpleNamespace(code=0)
 
     engine = contextlib.nullcontext(SimpleNamespace(run=drill))
-    monkeypatch.setattr(cli, "session", lambda *_: engine)
+    monkeypatch.setattr(cli, "session", lambda *_, **__: engine)
     monkeypatch.setattr(cli, "SshRemote", lambda: SimpleNamespace(run=ssh))
     nodes = [SimpleNamespace(name=name) for name in ("n1", "LF2.example.org")]
     site: Any = SimpleNamespace(name="demo", state_directory=tmp_path, nodes=nodes)
@@ -136,3 +136,17 @@ def test_the_failover_table_shows_outage_errors_lost_writes_and_failed_checks() 
         "FAIL",
     ):
         assert words in out.getvalue()
+
+
+def test_the_headline_has_a_pause_for_pages_writes_and_runs_and_counts_the_queued_runs() -> None:
+    pauses = {"ui": 1.1, "write": 6.5, "upload": 2.0, "run": 3.0, "model": 7.25}
+    record = Record(
+        "vip-power", "", 1, "demo", 0.0, Outcome.PASSED, measured=0.74, limit=1.5, budget_kind="gap",
+        classes={cls: ClassStats(9, 0, 0.74, 1, 1, pause_s=pause) for cls, pause in pauses.items()},
+        load=0.3, capacity=0.9, queued=Queued(5, 4, 7.0),
+    )  # fmt: skip
+    out = io.StringIO()
+    Console(file=out, width=120, color_system=None).print(failover_table(record))
+    assert re.search(r"pages\W+1.10 s.*\n.*writes\W+6.50 s.*\n.*runs\W+7.25 s", out.getvalue())
+    assert "4 of 5 queued runs finished" in out.getvalue()
+    assert "33% of the measured capacity" in out.getvalue()

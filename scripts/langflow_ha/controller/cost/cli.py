@@ -81,12 +81,14 @@ def cost(
     raise typer.Exit(1 if over_limit else 0)
 
 
-async def measured(site: Site, remote: Remote, seconds: float) -> dict[str, list[Cost]]:
+async def measured(
+    site: Site, remote: Remote, seconds: float, *, every_unit: bool = False
+) -> dict[str, list[Cost]]:
     """Sample, wait and sample again. Raises RemoteError if a node does not answer, and ValueError for invalid output."""
     before = await _samples(site, remote)
     await asyncio.sleep(seconds)
     after = await _samples(site, remote)
-    return {node: costs(node, before[node], after[node]) for node in before}
+    return {node: costs(node, before[node], after[node], every_unit=every_unit) for node in before}
 
 
 async def _samples(site: Site, remote: Remote) -> dict[str, Sample]:

@@ -93,10 +93,11 @@ def group_of(unit: str) -> str:
     )
 
 
-def costs(node: str, before: Sample, after: Sample) -> list[Cost]:
+def costs(node: str, before: Sample, after: Sample, *, every_unit: bool = False) -> list[Cost]:
     """Return the resource use of each of the kit's units between two samples, ordered by group.
 
     For a unit that was started or restarted in between, only the use since that start counts.
+    With `every_unit`, LangFlow, its backends and the system's units are in the group `rest`.
     """
     seconds = after.at - before.at
     # systemd is charged a child's whole CPU time when it exits, so subtract what was used before the first sample.
@@ -104,7 +105,7 @@ def costs(node: str, before: Sample, after: Sample) -> list[Cost]:
     ended = max(0.0, after.ended - before.ended - earlier)
     found = [Cost(node, "rest", JOBS, ended / seconds, 0.0)]
     for unit, (cpu, kib) in after.units.items():
-        if group := group_of(unit):
+        if group := group_of(unit) or ("rest" if every_unit else ""):
             cpu_before = before.units.get(unit, (0.0, 0.0))[0]
             used = cpu - cpu_before if cpu >= cpu_before else cpu
             found.append(Cost(node, group, unit, used / seconds, kib / 1024))

@@ -22,6 +22,7 @@ from rich.text import Text
 from langflow_ha.controller import terminal
 from langflow_ha.controller.containers.model import LabError
 from langflow_ha.controller.drill.clients.http import ApiError
+from langflow_ha.controller.drill.runs.client import RunsError
 from langflow_ha.controller.drill.session import SessionError
 from langflow_ha.controller.models.server import ModelError
 from langflow_ha.controller.site.inventory import SiteError
@@ -36,7 +37,7 @@ from langflow_ha.dev.local_haproxy import HaproxyError
 app = typer.Typer(help="Measure a lab's cluster and compare the results with the targets.")
 CANNOT_MEASURE = (
     *(NotMeasuredError, SiteError, LabError, StepError, ModelError),
-    *(SessionError, RemoteError, ApiError, HaproxyError, httpx.HTTPError),
+    *(SessionError, RemoteError, ApiError, HaproxyError, RunsError, httpx.HTTPError),
 )
 
 
@@ -51,7 +52,7 @@ def bench(
         int,
         typer.Option(
             min=0,
-            help="Repetitions; 0 uses each row's 10 or 3. overhead, overload, pools and gateway run once.",
+            help="Repetitions; 0 uses each row's 10 or 3. Only site, demo, growth and the drills repeat.",
         ),
     ] = 0,
     recorded: Annotated[
@@ -66,7 +67,7 @@ def bench(
         typer.Option(exists=True, dir_okay=False, writable=True, help="Update this page's tables."),
     ] = None,
 ) -> None:
-    """Measure monitoring overhead, overload, pools, the gateway, deployment and failovers. All rows take hours and power nodes off."""
+    """Measure idle cost, overload, the run queue, deployment and failovers. All rows take hours and power nodes off."""
     if unknown := [each for each in row or () if each not in ROWS]:
         raise typer.BadParameter(f"{unknown[0]!r}: {', '.join(ROWS)}", param_hint="--row")
     names = [each for each in ROWS if not row or each in row]

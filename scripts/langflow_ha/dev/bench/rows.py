@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from functools import cached_property, partial
 
 from langflow_ha.controller.cost import cli as cost
+from langflow_ha.controller.drill.capacity import Size
 from langflow_ha.controller.drill.catalogue import chosen
 from langflow_ha.controller.drill.model import Record
 from langflow_ha.controller.drill.record import Journal
@@ -22,9 +23,11 @@ from langflow_ha.dev.bench import (
     failover,
     gateway,
     growth,
+    idle,
     overhead,
     overload,
     pools,
+    run_queue,
     targets,
 )
 from langflow_ha.dev.bench.page import Cells
@@ -77,6 +80,32 @@ def _overhead(options: Options) -> Report:
     return Report(overhead.judge(nodes))
 
 
+def _idle(options: Options) -> Report:
+    site = options.site
+    if len(site.nodes) != idle.NODES:
+        raise NotMeasuredError(
+            f"{options.lab} has {len(site.nodes)} nodes; use a lab of {idle.NODES}"
+        )
+    with only_one(site):
+        try:
+            nodes = asyncio.run(cost.measured(site, SshRemote(), idle.SECONDS, every_unit=True))
+        except ValueError as error:
+            raise NotMeasuredError(str(error)) from error
+    return Report([idle.judge(nodes)], idle.table(nodes))
+
+
+async def _webhooks(site: Site) -> Report:
+    async with run_queue.runs_of(site) as senders:
+        return Report(await run_queue.burst(site, SshRemote(), senders))
+
+
+async def _spread(site: Site) -> Report:
+    async with run_queue.runs_of(site) as senders:
+        # Cookies come first, so that cold processes cannot favour them.
+        batches = [await run_queue.batch(senders, cookies=cookies) for cookies in (True, False)]
+    return Report([run_queue.judge_spread(*batches)])
+
+
 def _overload(options: Options) -> Report:
     site, lab = options.site, service.load(options.lab)
     server = lab_servers.start_scripted(lab.directory, lab.gateway)
@@ -118,28 +147,41 @@ def _growth(options: Options) -> Report:
 
 
 def _failover(row: failover.Failover, options: Options) -> Report:
+    kit, plain, source = _records(row.drill, options, with_plain=row.has_plain and options.plain)
+    return Report(failover.judge(row, kit, plain), source=source)
+
+
+def _queued(options: Options) -> Report:
+    records, _, source = _records("runs-power", options, with_plain=False)
+    return Report([run_queue.judge_move(records)], source=source)
+
+
+def _records(
+    drill: str, options: Options, *, with_plain: bool
+) -> tuple[list[Record], list[Record], str]:
+    """Return a drill's records with the kit and with the tutorial setup, and a note on their source."""
     site = options.site
-    count = options.repeat or chosen([row.drill], "full")[0].repetitions
-    with_plain = row.has_plain and options.plain
+    count = options.repeat or chosen([drill], "full")[0].repetitions
     kit: Sequence[Record]
     plain: Sequence[Record]
     if options.recorded:
         kit = [*Journal(site.state_directory).read(), *runs.journal(site, runs.KIT).read()]
         plain = runs.journal(site, runs.PLAIN).read() if with_plain else []
     else:
-        kit, plain = asyncio.run(_drills(site, row.drill, count, with_plain=with_plain))
+        kit, plain = asyncio.run(_drills(site, drill, count, with_plain=with_plain))
     kit_runs, plain_runs = (
-        failover.newest(kit, row.drill, count),
-        failover.newest(plain, row.drill, count),
+        failover.newest(kit, drill, count),
+        failover.newest(plain, drill, count),
     )
     if not kit_runs:
-        skips = [r.reason for r in kit if r.drill == row.drill]
+        skips = [r.reason for r in kit if r.drill == drill]
         raise NotMeasuredError(
             f"skipped: {skips[-1]}" if skips else f"no record in {site.state_directory}"
         )
     period = _period([r.started for r in (*kit_runs, *plain_runs)])
-    source = f"From drills recorded {period}; a record does not state its client load."
-    return Report(failover.judge(row, kit_runs, plain_runs), source=source * options.recorded)
+    loads = {str(Size(r.load)) if r.load else "an unknown load" for r in (*kit_runs, *plain_runs)}
+    source = f"From drills recorded {period}, at {' and '.join(sorted(loads))}."
+    return kit_runs, plain_runs, source * options.recorded
 
 
 async def _drills(
@@ -161,13 +203,17 @@ def _period(moments: Sequence[float]) -> str:
 
 ROWS: dict[str, Callable[[Options], Report]] = {
     "overhead": _overhead,
+    "idle": _idle,
     "overload": _overload,
+    "spread": lambda options: asyncio.run(_spread(options.site)),
+    "webhooks": lambda options: asyncio.run(_webhooks(options.site)),
     "pools": _pools,
     "gateway": _gateway,
     "site": _site,
     "demo": _demo,
     "growth": _growth,
     **{row.drill: partial(_failover, row) for row in failover.FAILOVERS},
+    "runs-power": _queued,
 }
 """In execution order: a node that has just booted would disturb the rows without a fault."""
-WITH_DETAILS = ("overload",)
+WITH_DETAILS = ("idle", "overload")

@@ -6,6 +6,7 @@ Exit codes: 0 the model answered before and after a failover that was within its
 from __future__ import annotations
 
 import asyncio
+from dataclasses import replace
 from pathlib import Path
 from typing import Annotated
 from urllib.parse import urlsplit
@@ -14,7 +15,7 @@ import typer
 from rich.markup import escape
 
 from langflow_ha.controller import terminal
-from langflow_ha.controller.drill import record
+from langflow_ha.controller.drill import capacity, record
 from langflow_ha.controller.drill.catalogue import chosen
 from langflow_ha.controller.drill.model import Outcome, Record
 from langflow_ha.controller.drill.report.publish import send_metrics
@@ -30,6 +31,7 @@ from langflow_ha.dev.demo.steps import StepError, Steps, duration
 from langflow_ha.dev.lab import inventory
 from langflow_ha.dev.lab.model import Lab
 
+DRILL = "vip-power"
 app = typer.Typer(
     help="Start a cluster in containers, query a model through the VIP, and measure a failover."
 )
@@ -41,7 +43,7 @@ def demo(
     deploy: Annotated[
         bool, typer.Option("--deploy", help="Run site.yml even if nothing has changed.")
     ] = False,
-    drill: Annotated[str, typer.Option(help="The drill to show.")] = "vip-power",
+    drill: Annotated[str, typer.Option(help="The drill to show.")] = DRILL,
     sites: Annotated[
         bool, typer.Option("--sites", help="Deploy two sites and power off the writing one.")
     ] = False,
@@ -85,7 +87,7 @@ def _demo(steps: Steps, name: str, drill: str, own: ModelServer | None, *, deplo
     server = stages.start_model(steps, lab, own, download)
     with steps.step(f"Run the starter flow Basic Prompting at {site.url}/"):
         asyncio.run(stages.ask(steps, site, server, stages.QUESTIONS[0]))
-    with steps.step("Power off the node that owns the VIP"):
+    with steps.step("Power off the node that owns the VIP, while runs are queued"):
         result = asyncio.run(_drill(steps, site, drill))
     stages.show_result(steps, result)
     with steps.step("Run the flow again"):
@@ -113,7 +115,9 @@ def _deploy(steps: Steps, site: Site, lab: Lab, *, deploy: bool) -> None:
 
 async def _drill(steps: Steps, site: Site, id_: str) -> Record:
     (drill,) = chosen([id_], "full")
-    async with session(site, steps.say) as engine:
+    if drill.id == DRILL:
+        drill = replace(drill, backlog=True)
+    async with session(site, steps.say, load=capacity.AUTO) as engine:
         result = await engine.run(drill)
     journal = record.Journal(site.state_directory)
     journal.add(result)
@@ -128,9 +132,9 @@ def _advise(steps: Steps, result: Record, name: str) -> None:
         return
     lines = (
         f"The drill did not pass: {result.reason}",
-        "The nodes and the clients share this machine's CPUs. If many requests got HTTP 503 or timed out, the machine may be too slow for the load.",
+        "The nodes and the clients share this machine's CPUs. If many requests got HTTP 503 or timed out, other work may have taken them.",
         "This command repeats the drill with longer waits, and checks only safety and recovery:",
-        f"  langflow-ha drill run --lab {name} -d {result.drill} --repeat 1 --safety-only",
+        f"  langflow-ha drill run --lab {name} -d {result.drill} --repeat 1 --safety-only --load auto",
     )
     for line in lines:
         steps.console.print(line, markup=False, soft_wrap=True)

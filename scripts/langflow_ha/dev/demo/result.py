@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from rich.table import Table
 
+from langflow_ha.controller.drill.capacity import Size
+from langflow_ha.controller.drill.catalogue import KNOWN
 from langflow_ha.controller.drill.model import BudgetKind, Outcome, Record
 
 SHOWN_CHANGES = 8
+HEADLINE = {"pages": ("ui",), "writes": ("write", "upload"), "runs": ("run", "editor", "model")}
 
 
 def timeline(changes: tuple[tuple[float, tuple[str, ...]], ...]) -> str:
@@ -21,6 +26,29 @@ def timeline(changes: tuple[tuple[float, tuple[str, ...]], ...]) -> str:
     return "; ".join(shown) or "not seen"
 
 
+def _headline(record: Record) -> Iterator[tuple[str, str]]:
+    """Yield what users noticed. A pause lasts from a request to its success, or to that of a later one."""
+    for name, classes in HEADLINE.items():
+        pauses = [stats.pause_s for cls, stats in record.classes.items() if cls in classes]
+        if known := [pause for pause in pauses if pause is not None]:
+            yield f"longest pause of {name}", f"{max(known):.2f} s"
+    if record.queued:
+        yield "runs queued at the fault", str(record.queued)
+    for kind, tally in record.tally.items():
+        yield f"all {kind} runs", str(tally)
+    if record.queued and any(tally.lost for tally in record.tally.values()):
+        yield "", "a run that was executing on the lost node is not repeated: see docs/runs.md"
+    if record.load:
+        yield "client load", str(Size(record.load, record.capacity))
+
+
+def _budget_title(record: Record) -> str:
+    if record.budget_kind == BudgetKind.RTO:
+        return "RTO"
+    classes = [cls for drill in KNOWN if drill.id == record.drill for cls in drill.budget.classes]
+    return " of ".join(filter(None, (record.budget_kind, ", ".join(classes))))
+
+
 def failover_table(record: Record) -> Table:
     """Return the table of the failover's results."""
     table = Table(
@@ -31,9 +59,11 @@ def failover_table(record: Record) -> Table:
     )
     table.add_column(no_wrap=True)
     table.add_column(overflow="fold")
+    for row in _headline(record):
+        table.add_row(*row)
+    table.add_section()
     gap = "not measured" if record.measured is None else f"{record.measured:.2f} s"
-    title = "RTO" if record.budget_kind == BudgetKind.RTO else "longest outage for a client"
-    table.add_row(title, f"{gap} (budget {record.limit:g} s)")
+    table.add_row(_budget_title(record), f"{gap} (budget {record.limit:g} s)")
     for what, rpo in record.rpo.items():
         table.add_row(f"RPO of {what}", str(rpo))
     for cls, stats in record.classes.items():

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from urllib.parse import urlsplit
 
 from langflow_ha import DATA
+from langflow_ha.controller.drill import capacity
 from langflow_ha.controller.drill.catalogue.two_sites import LOSS
 from langflow_ha.controller.drill.model import Record
 from langflow_ha.controller.drill.record import Journal
@@ -104,7 +105,7 @@ async def _ready(sites: Sequence[Site]) -> Site:
 
 
 async def _lose(steps: Steps, sites: Sequence[Site]) -> Record:
-    async with runner.session(sites, steps.say) as drills:
+    async with runner.session(sites, steps.say, load=capacity.AUTO) as drills:
         result = await drills.run(LOSS)
     journal = Journal(sites[0].state_directory)
     journal.add(result)
