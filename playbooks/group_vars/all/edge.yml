@@ -19,6 +19,8 @@ keepalived_vip_ipv6: "{{ vip_ipv6 | default('') }}"
 keepalived_timing: "{{ vip_timing | default('balanced') }}"
 keepalived_base_priority: "{{ vip_base_priority | default(0) }}"
 keepalived_served_by: haproxy.service
+keepalived_hosts: "{{ groups['balancer'] | default([]) }}"
+keepalived_drain_seconds: "{{ haproxy_run_timeout_seconds | int + 30 }}"
 # Keepalived must track the file that the agent writes.
 keepalived_tracked_file: /run/langflow-ha/vip-weight
 health_agent_weight_file: "{{ keepalived_tracked_file }}"

@@ -17,6 +17,14 @@ keepalived_tracked_file: /run/langflow-ha/vip-weight
 keepalived_agent_unit: langflow-ha-agent.service
 # Unit that serves traffic on the VIP; it is stopped after Keepalived. Empty = none.
 keepalived_served_by: ""
+# Keep open connections when a playbook moves the VIP; false resets them.
+keepalived_keep_connections: true
+# Inventory hosts of the balancers, which forward the kept connections.
+keepalived_hosts: []
+# TCP ports whose connections are kept. The balancers must reach each other on the first.
+keepalived_served_ports: [80, 443, 8443]
+# Seconds for which the old VIP owner serves the kept connections.
+keepalived_drain_seconds: 330
 # Command (argument list) that drains in-flight requests before a planned VIP move. It may take two seconds at most. Empty = none.
 keepalived_leave_command: []
 # Seconds that a starting Keepalived stays out of the election. Must exceed the health agent's

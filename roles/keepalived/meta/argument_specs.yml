@@ -63,6 +63,24 @@ argument_specs:
         type: str
         default: ""
         description: Unit that serves traffic on the VIP; it is stopped after Keepalived. Empty means none.
+      keepalived_keep_connections:
+        type: bool
+        default: true
+        description: Keep open connections when a playbook moves the VIP; false resets them.
+      keepalived_hosts:
+        type: list
+        elements: str
+        default: []
+        description: Inventory hosts of the balancers, which forward the kept connections.
+      keepalived_served_ports:
+        type: list
+        elements: int
+        default: [80, 443, 8443]
+        description: TCP ports whose connections are kept. The balancers must reach each other on the first.
+      keepalived_drain_seconds:
+        type: int
+        default: 330
+        description: Seconds for which the old VIP owner serves the kept connections.
       keepalived_leave_command:
         type: list
         elements: str
@@ -81,6 +99,14 @@ argument_specs:
 
   restart:
     short_description: Restart Keepalived; if this node owns the VIP, the VIP moves.
+    options:
+      keepalived_keep_connections:
+        type: bool
+        default: true
+        description: Keep open connections when a playbook moves the VIP; false resets them.
+
+  drain:
+    short_description: Wait until the connections that this node kept in a VIP move have ended.
     options: {}
 
   await:

@@ -63,6 +63,22 @@
         mode: "0755"
         validate: sh -n %s
 
+    - name: Write the settings of the VIP handover command
+      ansible.builtin.template:
+        src: handover.json.j2
+        dest: /etc/keepalived/handover.json
+        owner: root
+        group: root
+        mode: "0644"
+
+    - name: Install the VIP handover command
+      ansible.builtin.copy:
+        src: vip_handover.py
+        dest: "{{ __keepalived_handover }}"
+        owner: root
+        group: root
+        mode: "0755"
+
     - name: Install the script that releases the VIP after Keepalived is killed
       ansible.builtin.template:
         src: vip-release.sh.j2
