@@ -26,6 +26,7 @@ SUBCOMMANDS = {
     "bundle": "langflow_ha.controller.bundle.cli",
     "secrets": "langflow_ha.controller.secrets.cli",
     "status": "langflow_ha.controller.status.cli",
+    "runs": "langflow_ha.controller.runs.cli",
     "sites": "langflow_ha.controller.sites.cli",
     "backup": "langflow_ha.controller.backup.cli",
     "drill": "langflow_ha.controller.drill.cli",

@@ -52,6 +52,7 @@ def test_valid_tenants_pass(good: Inventory) -> None:
         ({"memory": "2G"}, "memory of tenant beta: is an unknown key"),
         ({"memory_max": 2048}, "is not a size"),
         ({"cpu_quota": 1}, "is not a percentage"),
+        ({"repeatable_flows": ["invoices"]}, "is not a list of flow IDs"),
         ({"sandbox_allow": ["https://example.org"]}, "sandbox_allow of tenant beta = https://"),
         ({"nodes": ["n1", "n9"]}, "does not have n9"),
         ({"nodes": ["n1", "n1"]}, "names a host twice"),

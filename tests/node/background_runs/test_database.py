@@ -110,7 +110,8 @@ def test_an_attached_run_has_an_owner_from_its_insert_and_is_not_listed(table, s
 def test_the_shared_queue_is_only_counted(table):
     metadata = {"request": {}, "langflow_ha": {"kind": "background"}}
     assert table.row(table.add("queued", metadata))["job_metadata"] == metadata
-    assert table.poll() == Jobs(queued=1, lost=0)
+    jobs = table.poll()
+    assert (jobs.runs, jobs.queued, jobs.writable) == ((), 1, False)
 
 
 def test_the_old_trigger_is_replaced_unnoticed_by_old_daemons_and_blocks_no_migration(table):

@@ -140,6 +140,33 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowQueueStuck",severity="warning",alertstate="firing"})
         eval_time: 15m
         exp_samples: []
+  - name: LangflowQueueStuck (warning) fires
+    interval: 15s
+    input_series:
+      - {series: 'langflow_ha_runs_oldest_queued_seconds{job="tenant_runs",node="n1",tenant="acme"}', values: "700x40"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowQueueStuck",severity="warning",alertstate="firing"})
+        eval_time: 8m
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
+  - name: LangflowRunsLost (warning) fires
+    interval: 15s
+    input_series:
+      - {series: 'langflow_ha_runs_lost{job="runs",node="n1"}', values: "2x15 stale _ 2x9"}
+      - {series: 'langflow_ha_runs_lost{job="runs",node="n2"}', values: "2x15 stale _ 2x9"}
+      - {series: 'langflow_ha_runs_lost{job="tenant_runs",node="n1",tenant="acme"}', values: "1x30"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowRunsLost",severity="warning",alertstate="firing"})
+        eval_time: 5m
+        exp_samples: [{labels: '{severity="warning"}', value: 2}]
+  - name: LangflowRunsLost (warning) does not
+    interval: 15s
+    input_series:
+      - {series: 'langflow_ha_runs_lost{job="runs",node="n1"}', values: "2x17 0x9"}
+      - {series: 'langflow_ha_runs_lost{job="runs",node="n2"}', values: "2x17 stale"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowRunsLost",severity="warning",alertstate="firing"})
+        eval_time: 5m
+        exp_samples: []
   - name: LangflowStoreDegraded (warning) fires
     interval: 15s
     input_series:

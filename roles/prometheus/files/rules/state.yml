@@ -81,13 +81,24 @@ groups:
           description: "The queue has grown by over 20 % in ten minutes. Runs arrive faster than LangFlow finishes them, so clients wait longer for results."
           runbook_url: docs/runbooks/LangflowQueueGrowing.md
       - alert: LangflowQueueStuck
-        expr: last_over_time(max(langflow_oldest_queued_run_seconds)[5m:15s]) > 600
+        expr: >-
+          last_over_time(max(langflow_oldest_queued_run_seconds)[5m:15s]) > 600
+          or max by (tenant) (langflow_ha_runs_oldest_queued_seconds{tenant!=""}) > 600
         for: 5m
         labels: {severity: warning, level: minutes}
         annotations:
-          summary: "A background run has been queued for {{ $value | humanizeDuration }}"
-          description: "The run has not started, and its client still sees the status `queued`. Either the queue is long, or the LangFlow process that accepted the run is gone."
+          summary: "A run{{ with $labels.tenant }} of {{ . }}{{ end }} has been queued for {{ $value | humanizeDuration }}"
+          description: "The run has not started, and its client still sees the status `queued`. Either the queue is long, or no LangFlow takes work."
           runbook_url: docs/runbooks/LangflowQueueStuck.md
+      # Keeps the last value, so that a database failover does not resolve the alert.
+      - alert: LangflowRunsLost
+        expr: last_over_time((max by (tenant) (langflow_ha_runs_lost))[1m:15s]) > 0
+        for: 2m
+        labels: {severity: warning, level: minutes}
+        annotations:
+          summary: "Lost runs{{ with $labels.tenant }} of {{ . }}{{ end }}: {{ $value }}"
+          description: "Their process or node was lost while they executed. They stay failed until you retry them."
+          runbook_url: docs/runbooks/LangflowRunsLost.md
       - alert: LangflowStoreDegraded
         expr: max(minio_cluster_drive_offline_total) > 0 or max(minio_cluster_nodes_offline_total) > 0
         for: 2m

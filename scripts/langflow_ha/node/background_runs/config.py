@@ -14,7 +14,7 @@ from langflow_ha.node.runtime.members import Member, addresses, majority, unique
 from langflow_ha.node.runtime.strict import ConfigError, build, literal_addresses, read_json
 
 DEFAULT_PATH = Path("/etc/langflow-ha/runs.json")
-_FLOW_ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+FLOW_ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _ADDED = {"lease": 14, "fallback": 360, "repeatable_flows": [], "tenant": ""}
 """Values for the file of an earlier release: an upgrade replaces the code before the configuration."""
 
@@ -102,7 +102,7 @@ def parse(raw: object) -> Config:
         fix = f"raise background_runs_fallback_seconds to at least {minimum:g}"
         raise ConfigError("fallback", config.fallback, fix)
     for flow in config.repeatable_flows:
-        if not _FLOW_ID.fullmatch(flow):
+        if not FLOW_ID.fullmatch(flow):
             fix = "must be a flow's ID, as in the editor's URL; endpoint names are unique only per user"
-            raise ConfigError("repeatable_flows", flow, fix)
+            raise ConfigError("background_runs_repeatable_flows", flow, fix)
     return config

@@ -44,6 +44,8 @@ class Jobs:
     """A write was committed. This is tried only while there are runs."""
     queued: int = 0
     lost: int | None = None
+    oldest: float = 0.0
+    """The longest wait in the queue."""
 
 
 @dataclass(frozen=True, slots=True)

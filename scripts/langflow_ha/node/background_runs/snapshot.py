@@ -60,6 +60,7 @@ def _metrics(snap: Snapshot, now: float) -> Iterator[str]:
     yield from gauge("runs_of_nobody", "Unfinished runs whose node is unknown.", verdict.unknown)
     # A stale count would hide the other nodes' current one in a maximum.
     if (jobs := fresh_jobs(snap.config, state, now)) and jobs.lost is not None:
+        yield from gauge("runs_oldest_queued_seconds", "Longest wait in the queue.", jobs.oldest)
         yield from gauge(
             "runs_lost", "Lost runs that were neither retried nor dismissed.", jobs.lost
         )

@@ -89,7 +89,11 @@ _BLOCKED = f"""CASE
 _NOTED = f"""jsonb_set({_META} - {_OWNER_KEYS} #- '{{langflow_ha,claim}}', '{{langflow_ha,history}}',
   {_HISTORY} || jsonb_build_object('event', %(event)s, 'at', now(), 'node', '', 'why', 'by an operator'))"""
 
-COUNTS = f"SELECT (SELECT count(*) FROM job WHERE status = 'queued'), (SELECT count(*) FROM job j WHERE {_LOST})"
+COUNTS = f"""
+SELECT count(*), (SELECT count(*) FROM job j WHERE {_LOST}), greatest(0, extract(epoch FROM now()) - min(
+  coalesce(({_META} #>> '{{langflow_ha,not_before}}')::float8, extract(epoch FROM j.created_timestamp))))
+FROM job j WHERE j.status = 'queued' AND {_STORED}
+"""
 LIST = f"""
 SELECT json_build_object(
   'job', j.job_id, 'flow', j.flow_id, 'flow_name', (SELECT name FROM flow WHERE id = j.flow_id),
@@ -100,7 +104,8 @@ FROM job j WHERE {_LOST} ORDER BY j.finished_timestamp, j.created_timestamp
 # A client that replays the events would take `run_failed` for the end of the run.
 RETRY = f"""
 WITH retried AS (
-  UPDATE job j SET status = 'queued', error = NULL, finished_timestamp = NULL, job_metadata = {_NOTED}
+  UPDATE job j SET status = 'queued', error = NULL, finished_timestamp = NULL,
+    job_metadata = jsonb_set({_NOTED}, '{{langflow_ha,not_before}}', to_jsonb(extract(epoch FROM now())))
   WHERE j.job_id = ANY(%(jobs)s::uuid[]) AND {_LOST} AND {_BLOCKED} = ''
   RETURNING j.job_id
 ), reopened AS (

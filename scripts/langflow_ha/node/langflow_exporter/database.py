@@ -29,15 +29,16 @@ FROM trace t LEFT JOIN flow f ON f.id = t.flow_id
 WHERE t.end_time >= %s
 ORDER BY t.end_time LIMIT %s
 """  # noqa: S608 - constants
-# Only background runs wait in the queue, and only they have a `request`. Other runs are `queued` briefly, or forever if the database failed at that
-# moment.
+# Only runs with a stored request wait in the queue. Other runs are `queued` briefly, or until langflow-ha-runs fails
+# them. A retried run has waited since its `not_before`.
 PENDING = f"""
 SELECT j.flow_id::text, coalesce(left(f.name, {NAME}), ''),
   CASE j.status::text WHEN 'queued' THEN 'queued' ELSE 'running' END, count(*),
-  extract(epoch FROM clock_timestamp() - min(j.created_timestamp))::float8
+  greatest(0, extract(epoch FROM clock_timestamp() - min(coalesce(
+    to_timestamp((j.job_metadata::jsonb #>> '{{langflow_ha,not_before}}')::float8), j.created_timestamp))))::float8
 FROM job j LEFT JOIN flow f ON f.id = j.flow_id
 WHERE j.status IN ('queued', 'in_progress') AND j.type = 'workflow'
-  AND (j.status <> 'queued' OR j.job_metadata::jsonb ? 'request')
+  AND (j.status <> 'queued' OR j.job_metadata::jsonb ?| ARRAY['request', 'langflow_ha'])
 GROUP BY 1, 2, 3 ORDER BY 4 DESC LIMIT {MOST_PENDING}
 """  # noqa: S608 - constants
 _THERE = """

@@ -26,6 +26,7 @@ from langflow_ha.node.cluster_status.report import cluster_view, drills, node_st
 from langflow_ha.node.cluster_status.sites import is_standby
 from langflow_ha.node.cluster_status.words import age, slots, tenant_facts
 from langflow_ha.node.probing.checks import PEER
+from langflow_ha.node.runtime import lost_runs
 from langflow_ha.node.status_page.config import Config
 from langflow_ha.node.status_page.model import (
     Alert,
@@ -70,7 +71,7 @@ def page(config: Config, answers: Mapping[str, Answer], alerting: Alerting, at: 
             *suspended(nodes),
         ),
         losses=grouped(losses(nodes)),
-        layers=tuple(layers(cluster)),
+        layers=(*layers(cluster), *_lost_runs(answers)),
         events=events(answers),
         alerting=replace(alerting, error=without_paths(alerting.error)),
     )
@@ -243,6 +244,15 @@ def layers(cluster: ClusterView) -> list[Layer]:
         for layer in found
         if layer.chips
     ] + _tenants(cluster)
+
+
+def _lost_runs(answers: Mapping[str, Answer]) -> list[Layer]:
+    chips = tuple(
+        Chip(tenant or "LangFlow", f"{count} to retry or dismiss", Level.WARN)
+        for tenant, count in sorted(lost_runs.merge(answers.values()).items())
+        if count
+    )
+    return [Layer("Lost runs", "langflow-ha runs list", chips)] if chips else []
 
 
 def _tenants(cluster: ClusterView) -> list[Layer]:

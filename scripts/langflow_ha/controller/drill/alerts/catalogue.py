@@ -131,6 +131,15 @@ CAUSES: tuple[Cause, ...] = (
         ),
         traffic="queued_runs",
     ),
+    # The rule keeps the last value for a minute.
+    Cause(
+        "lost-runs",
+        "A run that was lost while it executed",
+        (Expected("LangflowRunsLost", ends_s=150),),
+        "runs_lost",
+        "one of monitoring",
+        made_up=True,
+    ),
     Cause(
         "scrub",
         "The scrub of the object store killed",

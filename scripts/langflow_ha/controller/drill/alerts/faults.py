@@ -306,6 +306,7 @@ FAULTS: dict[str, Fault] = faults.FAULTS | {
         _synthetic("clock_ahead", "node:clock_offset:seconds 9"),
         _synthetic("disk_full_soon", 'node:filesystem_full:days{mountpoint="drill"} 3'),
         _synthetic("gpu_lost", f"langflow_ha_gpu_up{_CARD} 0"),
+        _synthetic("runs_lost", "langflow_ha_runs_lost 1"),
         _synthetic("recycled_often", "langflow_ha_recycling_exhausted 1"),
         _synthetic("recycle_waits", "langflow_ha_recycle_wanted 1"),
         _synthetic(

@@ -13,6 +13,7 @@ from langflow_ha.controller.filters.values import as_list
 from langflow_ha.controller.preflight.checks import sandbox, storage, vip
 from langflow_ha.controller.preflight.checks.names import shown
 from langflow_ha.controller.preflight.model import Problem, Site, listing, whole
+from langflow_ha.node.background_runs.config import FLOW_ID
 
 Rule = tuple[Callable[[Any], bool], str, str]
 """A test of a value, what the value must be, and an example."""
@@ -49,6 +50,13 @@ RULES: dict[str, Rule] = {
     "sandbox_allow": (lambda value: isinstance(value, str | list), "a list", "[api.example.org]"),
     "requests": _number(0, 1_000_000, "500"),
     "requests_per_credential": _number(0, 1_000_000, "100"),
+    "repeatable_flows": (
+        lambda value: (
+            _is_texts(value) and all(FLOW_ID.fullmatch(f.lower()) for f in as_list(value))
+        ),
+        "a list of flow IDs",
+        "[3f2b8c1e-7a54-4d09-9c6e-1b0a5d7e2f48]",
+    ),
     "custom_components": (
         _text("all|admin_only|forbidden"),
         "one of all, admin_only, forbidden",

@@ -1,0 +1,1 @@
+"""`langflow-ha runs`: the runs that were lost while they executed."""
