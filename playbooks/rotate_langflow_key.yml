@@ -47,7 +47,7 @@
         name: langflow
         tasks_from: "{{ part }}"
       loop: [check, version]
-      loop_control: &part
+      loop_control:
         loop_var: part
 
     - name: Find out which key encrypts the database
@@ -85,6 +85,12 @@
         tasks_from: change
       when: __langflow_key_state.key == 'former'
 
+    - name: Re-encrypt LangFlow's stored runs
+      ansible.builtin.include_role:
+        name: langflow_key
+        tasks_from: runs
+      when: __langflow_key_state.key == 'wanted'
+
 - name: "5. Start LangFlow with the key that matches the database"
   hosts: langflow_key_changes
   become: true
@@ -94,12 +100,10 @@
   tasks:
     - name: Start LangFlow with the new key
       ansible.builtin.include_role:
-        name: "{{ part }}"
-      loop: [langflow, background_runs]
-      loop_control: *part
+        name: langflow
       when: __langflow_key_state.key == 'wanted'
 
-    # Also after an interrupted run: jobs that wait for LangFlow block the key rotation.
+    # Also after an interrupted run, which leaves LangFlow stopped.
     - name: Start LangFlow with the previous key
       ansible.builtin.include_role:
         name: langflow

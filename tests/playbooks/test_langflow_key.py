@@ -152,7 +152,7 @@ class Site(World):
             (self.path / "roles" / role).symlink_to(ROOT / "roles" / role)
         self.entries = {
             "langflow": ("main", "check", "version", "stop", "start", "retire"),
-            **dict.fromkeys(("background_runs", "backup", "verify"), ("main",)),
+            **dict.fromkeys(("backup", "verify"), ("main",)),
         }
 
     def tools(self) -> None:
@@ -162,6 +162,7 @@ class Site(World):
         self._tool(
             "langflow-admin",
             "export LANGFLOW_DATABASE_URL=postgresql://u:p@localhost/langflow\n"
+            f"case $2 in *_runs.py) echo stored runs >> {self.path}/log; echo 1; exit ;; esac\n"
             f"case $1 in script) shift; exec {sys.executable} -I \"$@\" ;; *) echo '{json.dumps({'checks': checks})}'; exit 1 ;; esac",
         )
 
@@ -181,15 +182,14 @@ class Site(World):
 
 @pytest.fixture
 def site(place: Path, facts: Path, monkeypatch: pytest.MonkeyPatch) -> Site:
-    for role in ("langflow", "background_runs"):
-        monkeypatch.setitem(DETAIL, f"{role} main", f" {{{{ {role}_secret_key }}}}")
+    monkeypatch.setitem(DETAIL, "langflow main", " {{ langflow_secret_key }}")
     made = Site(place, facts)
     made.make()
     return made
 
 
 PRECHECKS = ["langflow check", "langflow version"]
-STARTED = [f"langflow main {NEW_KEY}", f"background_runs main {NEW_KEY}"]
+STARTED = [f"langflow main {NEW_KEY}"]
 ENDED = ["verify main", "langflow retire"]
 
 
@@ -215,6 +215,7 @@ def test_rotation_interrupted_after_the_commit_is_resumed(site: Site) -> None:
     out = site.rotate()
     assert site.code == 0, out
     assert "An interrupted run already re-encrypted" in out
+    assert site.log.index("stored runs") < site.log.index(f"n1 {STARTED[0]}")
     assert site.calls("n2") == [*PRECHECKS, "langflow stop", *STARTED, *ENDED, "backup main"]
 
 
@@ -263,7 +264,7 @@ def test_key_rotation_is_rejected_while_another_secret_is_being_rotated(site: Si
 @pytest.mark.playbooks
 def test_other_playbooks_refuse_to_deploy_the_new_key(tmp_path: Path) -> None:
     play = {"hosts": "localhost", "connection": "local", "gather_facts": False}
-    task = {"name": "Use it", "ansible.builtin.debug": {"msg": "{{ background_runs_secret_key }}"}}
+    task = {"name": "Use it", "ansible.builtin.debug": {"msg": "{{ langflow_secret_key }}"}}
     (tmp_path / "play.yml").write_text(yaml.safe_dump([{**play, "tasks": [task]}]))
     wiring = [f"-e@{ROOT}/playbooks/group_vars/all/{name}.yml" for name in ("langflow", "gateway")]
     keys = {"secret_langflow_secret_key": NEW_KEY, "secret_langflow_secret_key_former": OLD_KEY}

@@ -23,6 +23,9 @@ argument_specs:
   change:
     short_description: Re-encrypt with the new key while LangFlow is stopped on all nodes
     options: *options
+  runs:
+    short_description: Re-encrypt the queued, suspended and lost runs once the database has the new key
+    options: *options
   prove:
     short_description: Fail if the key did not change or does not decrypt LangFlow's stored data
     options: *options
