@@ -65,6 +65,11 @@
         name: postgresql
         tasks_from: databases
 
+    - name: Keep the backup's unfinished runs from starting again
+      ansible.builtin.include_role:
+        name: restore
+        tasks_from: runs
+
 # Runs before LangFlow starts, so that the standbys return even if that fails. A standby lost here does not block LangFlow's start.
 - name: Clone the standbys from the restored primary
   hosts: restorer_false

@@ -37,6 +37,12 @@
         tasks_from: stage
       when: restore_what in ['database', 'all'] and not ansible_check_mode
 
+    - name: Keep the backup's unfinished runs from starting again
+      ansible.builtin.include_role:
+        name: restore
+        tasks_from: runs
+      when: restore_what in ['database', 'all'] and not ansible_check_mode
+
 - name: "5. Stop the tenant"
   hosts: langflow
   become: true

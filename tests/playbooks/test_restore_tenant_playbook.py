@@ -21,6 +21,7 @@ TOOL = """#!/bin/sh
 echo "$*" >> {path}/log
 case "$*" in
 {failing}*) echo "as wanted" >&2; exit 1 ;;
+psql*) grep -c worker_lost ;;
 swap*) echo '{{"kept_aside": ["old"]}}' ;;
 *) echo '{{"backup": {{"label": "B1", "size": 1, "at": 0}}, "timeline": 1, "refusals": [], "doubts": [], "seconds": 1, "bytes": 1, "kept_aside": "S0"}}' ;;
 esac
@@ -28,6 +29,7 @@ esac
 PLAN = ["plan --tenant acme --type default", "files --plan --tenant acme"]
 STEPS = [
     "stage --tenant acme --type default",
+    "psql --username=tenant_acme --dbname=tenant_acme_staged_restore",
     "stop acme",
     "swap --tenant acme",
     "files --tenant acme",
@@ -66,6 +68,7 @@ def run(tmp_path: Path) -> Iterator[Run]:
             "site_name": "blue",
             "restore_confirm": "blue",
             "restore_command": str(tmp_path / "tool"),
+            "__restore_psql": [str(tmp_path / "tool"), "psql"],
             "restore_patroni_url": f"http://127.0.0.1:{server.server_port}",
             "restore_tls_ca_file": "/etc/ssl/certs/ca-certificates.crt",
         }

@@ -43,5 +43,10 @@ restore_patroni_url: "{{ backup_patroni_url }}"
 restore_scope: "{{ backup_site_name }}"
 restore_data_dir: "{{ backup_database_directory }}"
 restore_application_nodes: "{{ groups['langflow'] | default([]) }}"
+restore_database_port: "{{ backup_database_port | default(5432) }}"
+restore_instances: >-
+  {{ [{'name': '', 'database': backup_database_name | default('langflow'), 'role': __database_login}]
+     + __tenants | map('dict2items') | map('selectattr', 'key', 'in', ['name', 'database', 'role'])
+       | map('list') | map('items2dict') | list }}
 restore_tenant_names: "{{ __tenants | map(attribute='name') | list }}"
 restore_tenant_units: "{{ __tenants_here | map(attribute='unit') | list }}"

@@ -25,3 +25,5 @@ restore_tenant_names: []
 restore_tenant_units: []
 restore_application_nodes: []
 restore_wait_seconds: 600
+restore_database_port: 5432
+restore_instances: []

@@ -74,6 +74,15 @@ argument_specs:
         type: str
         default: langflow.service
         description: Unit that uses the database.
+      restore_database_port:
+        type: int
+        default: 5432
+        description: Port of the local PostgreSQL.
+      restore_instances:
+        type: list
+        elements: dict
+        default: []
+        description: Each LangFlow's tenant name (empty for the default instance), database and database role.
       restore_tenant_names:
         type: list
         elements: str

@@ -23,3 +23,6 @@ __restore_primaries: >-
 __restore_here: "{{ inventory_hostname == (__restore_primaries + ansible_play_hosts) | first }}"
 __restore_strangers: >-
   {{ (__restore_cluster.json | default({})).members | default([]) | map(attribute='name') | difference(ansible_play_hosts | map('member_name')) }}
+__restore_psql: [runuser, --user=postgres, --, psql, -XqtA, --set=ON_ERROR_STOP=1, "--port={{ restore_database_port }}"]
+# A tenant's copy has this suffix until the swap (tenant_restore.py).
+__restore_database_suffix: "{{ '_staged_restore' if __restore_tenant else '' }}"
