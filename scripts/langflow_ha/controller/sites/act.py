@@ -30,7 +30,7 @@ GUARD_SECONDS = 60.0
 """Timeout for the guards to act on a record."""
 DATABASE_SECONDS = 180.0
 LANGFLOW_SECONDS = 900.0
-"""Longer than LangFlow's own limits for a stop and a start."""
+"""Longer than LangFlow's own limit for a start."""
 STUCK_SECONDS = 60.0
 """A standby site that neither streams nor changes for this long needs a clone."""
 
@@ -68,11 +68,22 @@ class Steps:
         there = self._there
         await there.change(replace(there.record, mode=DRAINING))
 
-        def stopped() -> bool:
-            states = [report.langflow for report in there.view.reports.values()]
-            return bool(states) and all(state in ("", "inactive", "failed") for state in states)
+        def states() -> set[str]:
+            return {report.langflow for report in there.view.reports.values()}
 
-        await wait("LangFlow has stopped", LANGFLOW_SECONDS, stopped, there)
+        def stopped() -> bool:
+            return bool(states()) and states() <= {"", "inactive", "failed"}
+
+        def stopping() -> bool:
+            return "deactivating" in states()
+
+        await wait("LangFlow is stopping", LANGFLOW_SECONDS, lambda: stopping() or stopped(), there)
+        if stopping():
+            self._say("Waiting for executing runs, which `journalctl -t langflow` names.")
+            # systemd bounds a stop by langflow_graceful_timeout, which may be hours.
+            await wait("the runs have finished", UNBOUNDED, lambda: not stopping(), there)
+        if not stopped():
+            await wait("LangFlow has stopped", LANGFLOW_SECONDS, stopped, there)
 
     async def _copy_files(self) -> None:
         leader = self._here.view.holder("standby_leader")

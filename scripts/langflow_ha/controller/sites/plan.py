@@ -29,7 +29,7 @@ class RefusedError(Exception):
 class Step(Enum):
     """A step and its description. `here` is the site that the inventory names."""
 
-    DRAIN = "Stop LangFlow at {there}, after its running requests"
+    DRAIN = "Stop LangFlow at {there}, after its requests and executing runs"
     COPY_FILES = "Copy the last files to {here}"
     STOP_DATABASE = "Stop PostgreSQL at {there}, and wait until {here} has replayed everything"
     HAND_OVER = "Make {there} a standby site"

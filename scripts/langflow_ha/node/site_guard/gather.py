@@ -73,6 +73,14 @@ def unit_state(unit: str) -> str:
     ).stdout.strip()
 
 
+def langflow_state() -> str:
+    """Return the ActiveState of LangFlow, which counts as stopped only when its tenants have stopped too."""
+    state, stopped = unit_state("langflow.service"), {"inactive", "failed"}
+    if state in stopped and (tenants := set(unit_state("langflow@*.service").split()) - stopped):
+        return "deactivating" if "deactivating" in tenants else "only tenants"
+    return state
+
+
 def postgres_runs(config: Config) -> bool:
     """Tell whether a server runs on the data directory, with or without Patroni."""
     try:

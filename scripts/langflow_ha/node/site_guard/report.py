@@ -86,7 +86,7 @@ def report(config: Config, *, beyond: bool) -> Report:
         guard_epoch=guard.get("epoch", 0),
         because=tuple((guard.get("pair") or {}).get("because", ())),
         release=gather.release() if config.has_langflow else None,
-        langflow=gather.unit_state("langflow.service") if config.has_langflow else "",
+        langflow=gather.langflow_state() if config.has_langflow else "",
         member=member,
         postgres_runs=runs,
         copying=_copying(),
