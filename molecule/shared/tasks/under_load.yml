@@ -12,7 +12,8 @@
 - name: "Run under load: {{ work.name }}"
   ansible.builtin.command:
     argv: >-
-      {{ ['langflow-ha', 'drill', 'during', '--lab', lab, '--load', load, '--title', work.name, '--table', noticed, '--runs']
+      {{ ['langflow-ha', 'drill', 'during', '--lab', lab, '--load', load, '--title', work.name, '--table', noticed]
+         + ['--runs']
          + work.options | default([]) + ['--'] + (must_fail if work.fails_with is defined else [])
          + playbook + [project ~ '/playbooks/' ~ work.run[0]] + work.run[1:] }}
   vars:

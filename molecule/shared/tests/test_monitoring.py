@@ -178,8 +178,10 @@ def test_runs_are_counted_by_flow(
     assert _ask(operator, watching[0], "langflow_exporter_look_seconds")
 
 
-@pytest.mark.parametrize(("metadata", "waits"), [("{}", False), ('{"request": {}}', True)])
-def test_only_a_background_run_waits(lab: Lab, metadata: str, waits: bool) -> None:
+@pytest.mark.parametrize(
+    ("metadata", "waits"), [("{}", False), ('{"request": {}}', True), ('{"langflow_ha": {}}', True)]
+)
+def test_only_a_stored_run_waits(lab: Lab, metadata: str, waits: bool) -> None:
     """Any other run that a failover leaves `queued` must not keep LangflowQueueStuck firing."""
     job = f"""WITH job (flow_id, status, type, created_timestamp, job_metadata) AS
     (VALUES (gen_random_uuid(), 'queued', 'workflow', now(), '{metadata}'))"""

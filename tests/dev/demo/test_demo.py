@@ -73,11 +73,22 @@ def test_a_changed_role_or_inventory_requires_a_new_deployment(tmp_path: Path) -
     assert not is_deployed(marker, digest(inventory, tmp_path, ("roles",)))
 
 
-def test_the_demo_sends_its_drill_to_the_status_page(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize("uncounted", ["", "no witness"])
+def test_the_demo_needs_its_runs_counted_and_sends_its_drill_to_the_status_page(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, uncounted: str
 ) -> None:
     async def drill(_: object) -> Record:
-        return Record("vip-power", "", 1, "demo", 5.0, Outcome.PASSED, measured=0.8, limit=1.5)
+        return Record(
+            "vip-power",
+            "",
+            1,
+            "demo",
+            5.0,
+            Outcome.PASSED,
+            measured=0.8,
+            limit=1.5,
+            uncounted=uncounted,
+        )
 
     async def ssh(node: Any, script: str) -> SimpleNamespace:
         (encoded,) = re.findall(r"echo (\S+) \| base64", script)
@@ -89,7 +100,8 @@ def test_the_demo_sends_its_drill_to_the_status_page(
     monkeypatch.setattr(cli, "SshRemote", lambda: SimpleNamespace(run=ssh))
     nodes = [SimpleNamespace(name=name) for name in ("n1", "LF2.example.org")]
     site: Any = SimpleNamespace(name="demo", state_directory=tmp_path, nodes=nodes)
-    asyncio.run(cli._drill(steps()[0], site, "vip-power"))
+    result = asyncio.run(cli._drill(steps()[0], site, "vip-power"))
+    assert result.outcome is (Outcome.FAILED if uncounted else Outcome.PASSED)
     assert [(r["drill"], r["measured"]) for r in last_runs(tmp_path)] == [("vip-power", 0.8)] * 2
 
 

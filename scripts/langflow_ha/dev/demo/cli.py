@@ -1,6 +1,7 @@
 """`langflow-ha demo`: build a local cluster from scratch and measure a failover.
 
-Exit codes: 0 the model answered before and after a failover that was within its budget and lost nothing; 1 otherwise.
+Exit codes: 0 the model answered before and after a failover that was within its budget and lost no write
+and no queued run; 1 otherwise.
 """
 
 from __future__ import annotations
@@ -119,6 +120,9 @@ async def _drill(steps: Steps, site: Site, id_: str) -> Record:
         drill = replace(drill, backlog=True)
     async with session(site, steps.say, load=capacity.AUTO) as engine:
         result = await engine.run(drill)
+    if result.uncounted and result.outcome is Outcome.PASSED:
+        reason = f"the queued runs could not be counted: {result.uncounted}"
+        result = replace(result, outcome=Outcome.FAILED, safe=False, reason=reason)
     journal = record.Journal(site.state_directory)
     journal.add(result)
     # The status page reads its "Last drills" from these metrics.
@@ -132,7 +136,8 @@ def _advise(steps: Steps, result: Record, name: str) -> None:
         return
     lines = (
         f"The drill did not pass: {result.reason}",
-        "The nodes and the clients share this machine's CPUs. If many requests got HTTP 503 or timed out, other work may have taken them.",
+        "The nodes and the clients share this machine's CPUs. "
+        "If many requests got HTTP 503 or timed out, other work may have taken them.",
         "This command repeats the drill with longer waits, and checks only safety and recovery:",
         f"  langflow-ha drill run --lab {name} -d {result.drill} --repeat 1 --safety-only --load auto",
     )
