@@ -6,7 +6,7 @@ from typing import Any
 from langflow_patches.core.patch import Patch
 
 REASON = "A database switchover would fail runs that nobody sends again."
-# Each of these opens its own session and has no effect outside the database.
+# None of these has an effect outside the database.
 CALLS = {
     "langflow.services.jobs.service": (
         "JobService.get_job_by_job_id",
@@ -19,6 +19,8 @@ CALLS = {
         "JobService.set_error",
     ),
     "langflow.memory": ("aget_messages", "astore_message", "aupdate_messages"),
+    "langflow.api.build": ("build_graph_from_db",),
+    "langflow.services.variable.service": ("DatabaseVariableService.get_default_field_bindings",),
     "langflow.api.v2.workflow": ("resolve_flow_for_execution",),
 }
 
@@ -46,22 +48,6 @@ def repeat_variables(module: ModuleType) -> None:
     vars(module)["update_params_with_load_from_db_fields"] = repeated(on_copy)
 
 
-def repeat_graph(module: ModuleType) -> None:
-    """The caller's session could not be used again after an error, so each attempt opens one."""
-    from langflow_patches.runs.model import CURRENT
-    from langflow_patches.runs.outages import repeated
-
-    build = module.build_graph_from_db
-
-    async def in_own_session(**options: Any) -> Any:
-        if not CURRENT.get():
-            return await build(**options)
-        async with module.session_scope() as session:
-            return await build(**options | {"session": session})
-
-    vars(module)["build_graph_from_db"] = repeated(in_own_session)
-
-
 def repeat_connects(module: ModuleType) -> None:
     """This covers every other use of the database that begins during the outage."""
     from langflow_patches.runs.outages import wait_for_connections
@@ -87,13 +73,6 @@ PATCHES = [
         kind="correctness",
         reason=REASON,
         apply=repeat_variables,
-    ),
-    Patch(
-        target="langflow.api.build",
-        needs=("build_graph_from_db", "session_scope"),
-        kind="correctness",
-        reason=REASON,
-        apply=repeat_graph,
     ),
     Patch(
         target="langflow.services.database.service",

@@ -4,6 +4,7 @@ import asyncio
 import time
 from collections.abc import Awaitable, Callable
 from functools import wraps
+from importlib import import_module
 from typing import Any
 
 from langflow_patches.runs.model import CURRENT
@@ -37,7 +38,11 @@ def repeated(call: Call) -> Call:
         began = time.monotonic()
         while True:
             try:
-                return await call(*arguments, **options)
+                if "session" not in options or not CURRENT.get():
+                    return await call(*arguments, **options)
+                # The caller's session could not be used again after an error.
+                async with import_module("lfx.services.deps").session_scope() as session:
+                    return await call(*arguments, **options | {"session": session})
             except Exception as error:
                 if not (is_disconnect(error) and may_wait(began)):
                     raise

@@ -60,6 +60,7 @@ class Worker:
         self._tasks: list[asyncio.Task[None]] = []
         self._claiming = False
         self._stop_at: float | None = None
+        self._log_at = 0.0
         self._renewed_at = time.monotonic()
 
     @property
@@ -101,19 +102,19 @@ class Worker:
 
     async def stop(self) -> None:
         """Claim nothing more and wait for the runs. The time limit counts from the first call."""
-        log_at = busy_at = time.monotonic()
+        busy_at = time.monotonic()
         self._stop_at = self._stop_at or busy_at + self._settings.stop_seconds
         while (now := time.monotonic()) < min(self._stop_at, busy_at + QUIET_SECONDS) or (
             self._runs and now < self._stop_at
         ):
             if self._claiming:
                 busy_at = now
-            if (runs := self.runs) and now >= log_at:
+            if (runs := self.runs) and now >= self._log_at:
                 names = ", ".join(f"{run.job} ({run.kind})" for run in runs[:10])
                 log(
                     f"the stop waits up to {self._stop_at - now:.0f} s for {len(runs)} runs: {names}"
                 )
-                log_at = now + LOG_SECONDS
+                self._log_at = now + LOG_SECONDS
             await asyncio.sleep(0.05)
         for run in self.runs:
             self._abandon(run, "it did not finish within langflow_graceful_timeout")
