@@ -34,6 +34,11 @@
   become: true
   any_errors_fatal: true
   tasks:
+    - name: Release the VIP and wait for its connections
+      ansible.builtin.include_role:
+        name: keepalived
+        tasks_from: leave
+
     - name: Stop Keepalived on the departing node
       ansible.builtin.include_role:
         name: removal
@@ -78,12 +83,12 @@
       vars:
         removal_units: [langflow.service, "langflow@*.service"]
 
-    - name: Wait until the node's queued background runs are closed
+    - name: Wait until the node's unfinished runs are recorded as lost
       ansible.builtin.include_role:
         name: background_runs
         tasks_from: await
 
-    - name: Wait until the queued background runs of the node's tenants are closed
+    - name: Wait until the unfinished runs of the node's tenants are recorded as lost
       ansible.builtin.include_role:
         name: background_runs
         tasks_from: await

@@ -195,6 +195,12 @@
         name: keepalived
         tasks_from: restart
 
+    - name: Wait for the connections that HAProxy still serves
+      ansible.builtin.include_role:
+        name: keepalived
+        tasks_from: drain
+      when: inventory_hostname in groups['restart_haproxy'] | default([])
+
     - name: Restart HAProxy
       ansible.builtin.include_role:
         name: haproxy

@@ -207,7 +207,7 @@
   roles:
     - role: fast_failover
 
-- name: "Health: deploy the daemon that closes orphaned background runs"
+- name: "Health: deploy the daemon that detects lost runs"
   hosts: langflow
   tags: [health]
   become: true

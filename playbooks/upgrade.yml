@@ -77,6 +77,7 @@
             langflow_keep_stopped: true
 
         # A rollback would lose what users wrote through a node that became ready before the others.
+        # It would also lose the results of queued runs.
         - name: Drain the node until the new version is verified on all nodes
           ansible.builtin.include_tasks: tasks/drain.yml
           vars: {stopped: true}

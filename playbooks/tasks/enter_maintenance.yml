@@ -34,3 +34,10 @@
     name: keepalived
     tasks_from: restart
   when: inventory_hostname in groups['vip_owner_true'] | default([])
+
+# Also on a balancer that owned the VIP until a moment ago.
+- name: Wait for the connections that HAProxy still serves
+  ansible.builtin.include_role:
+    name: keepalived
+    tasks_from: drain
+  when: __is.balancer

@@ -32,6 +32,7 @@ def test_removed_node_switches_over_then_stops_then_leaves_etcd_and_the_firewall
     order = [
         "n1 preflight main",
         # Its own balancer is neither drained nor told to queue requests.
+        "n3 keepalived leave",
         "keepalived stops",
         "n3 health_agent await_others",
         "n3 haproxy drain n1",

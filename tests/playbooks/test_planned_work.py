@@ -36,6 +36,7 @@ def test_maintenance_on_drains_and_switches_over_and_off_undrains(
         "postgresql hand_over",
         "keepalived locate",
         "keepalived restart",
+        "keepalived drain",
         "verify main",
     ]
     assert (world.path / "out").exists()
@@ -71,7 +72,7 @@ def test_check_mode_reports_what_would_move_and_does_not_allow_a_shutdown(world:
 
 def test_maintenance_does_not_restart_keepalived_on_a_node_without_the_vip(world: World) -> None:
     maintenance(world, "n2", "on")
-    assert world.calls("n2", "keepalived") == ["keepalived locate"]
+    assert world.calls("n2", "keepalived") == ["keepalived locate", "keepalived drain"]
 
 
 @pytest.mark.parametrize(

@@ -95,6 +95,7 @@ def test_nodes_are_updated_one_at_a_time_with_the_leader_last(nodes: World) -> N
         *(
             "update_packages install",
             *ENTER_MAINTENANCE,
+            "keepalived drain",
             "update_packages change",
             *own,
             *AWAIT_HEALTHY,
@@ -108,6 +109,7 @@ def test_nodes_are_updated_one_at_a_time_with_the_leader_last(nodes: World) -> N
             "update_packages install",
             *ENTER_MAINTENANCE,
             "keepalived restart",
+            "keepalived drain",
             "update_packages change",
         ),
         # LangFlow finishes its work while its backends are still running.

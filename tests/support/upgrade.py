@@ -35,7 +35,7 @@ ENTRIES = {
     "verify": ("main", "flow", "providers"),
     "postgresql": ("databases", "hand_over", "restart", "await"),
     "valkey": ("hand_over", "restart", "wait"),
-    "keepalived": ("locate", "restart", "await"),
+    "keepalived": ("locate", "restart", "drain", "await"),
     "etcd": ("restart", "await"),
     "minio": ("restart", "wait", "fill", "await_heal"),
     "backend_proxy": ("restart", "wait"),

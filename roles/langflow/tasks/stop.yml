@@ -1,5 +1,6 @@
 ---
-# For work on the database that all LangFlow nodes share. In-flight work finishes first. Parameter: langflow_keep_stopped.
+# For work on the database that all LangFlow nodes share. Executing runs finish first, and queued runs stay queued.
+# Parameter: langflow_keep_stopped.
 - name: Stop LangFlow
   ansible.builtin.systemd_service:
     name: langflow.service

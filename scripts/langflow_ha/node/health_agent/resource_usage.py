@@ -43,7 +43,8 @@ def work_in_flight(
     """Return the number of requests in flight plus the background runs queued in LangFlow's memory.
 
     A balancer opens one connection per request, so connections are counted as requests. Executing runs are not counted, because LangFlow
-    finishes them at shutdown, unlike queued runs. Raises `OSError` or `ValueError` if the count is unavailable.
+    finishes them at shutdown. Only a process that predates the shared queue has runs queued in memory.
+    Raises `OSError` or `ValueError` if the count is unavailable.
     """
     requests = sum(_connections(net / table, port) for table in ("tcp", "tcp6"))
     return requests + (_queued_here(runs_url, timeout) if runs_url else 0)
