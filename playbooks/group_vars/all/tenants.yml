@@ -24,13 +24,13 @@ haproxy_tenants: >-
                     'token_public_key': lookup('ansible.builtin.vars', each.secrets.token_key) | token_public_key if __verify_tokens else ''}) -}}
   {%- endfor -%}
   {{- found -}}
-# The connection limit is what preflight counts: the pool and its overflow, langflow-ha-runs, and knowledge bases.
+# The connection limit is what preflight counts: the pool and its overflow, the run queue, langflow-ha-runs, and knowledge bases.
 __tenant_roles: >-
   {%- set found = [] -%}
   {%- for each in __tenants -%}
   {{- found.append({'name': each.role, 'password': lookup('ansible.builtin.vars', each.secrets.database_password),
                     'databases': [each.database, each.vector_database], 'configuration': postgresql_application_configuration,
-                    'connection_limit': each.nodes | length * (2 * each.database_connections | int + 23)}) -}}
+                    'connection_limit': each.nodes | length * (2 * each.database_connections | int + 24)}) -}}
   {%- endfor -%}
   {{- found -}}
 __tenant_databases: >-

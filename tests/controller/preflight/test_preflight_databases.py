@@ -31,7 +31,7 @@ def site(names: tuple[str, ...] = ("n1", "n2", "n3"), **variables: Any) -> Site:
         ({"langflow_workers": 3}, False, True),
         ({"langflow_workers": "4"}, True, False),
         ({"langflow_workers": 4, "langflow_database_max_overflow": 5}, False, True),
-        ({"langflow_workers": 4, "postgresql_max_connections": 640}, False, False),
+        ({"langflow_workers": 4, "postgresql_max_connections": 652}, False, False),
         ({"postgresql_extra_parameters": {"max_connections": 100}}, True, False),
         ({"langflow_workers": "many"}, False, False),
     ],
@@ -45,12 +45,12 @@ def test_total_connections_are_checked_against_max_connections(
 
 def test_too_many_connections_suggests_a_higher_limit_or_pgbouncer() -> None:
     (problem,) = databases.connections(site(langflow_workers=4))
-    assert "postgresql_max_connections to 640" in problem.fix
+    assert "postgresql_max_connections to 652" in problem.fix
     assert "pgbouncer_enabled: true" in problem.fix
 
 
 @pytest.mark.parametrize("workers", [1, 40])
-def test_with_pgbouncer_connections_depend_on_pool_size_not_workers(workers: int) -> None:
+def test_with_pgbouncer_a_worker_adds_only_its_run_queue_connection(workers: int) -> None:
     def with_limit(limit: int) -> Site:
         return site(
             pgbouncer_enabled=True,
@@ -61,9 +61,11 @@ def test_with_pgbouncer_connections_depend_on_pool_size_not_workers(workers: int
 
     # Requests: 80 + 22. The kit: 10 + 3 * 2 + 3 + 4. Knowledge bases: 80 + 20.
     (problem,) = databases.connections(with_limit(124))
-    assert "to 225 or more, or lower pgbouncer_pool_size" in problem.fix
+    peak = 225 + 3 * workers + 3
+    assert f"to {peak} or more, or lower pgbouncer_pool_size" in problem.fix
     assert not list(databases.connections(with_limit(125)))
-    assert list(databases.notes(with_limit(224))) and not list(databases.notes(with_limit(225)))
+    assert list(databases.notes(with_limit(peak - 1)))
+    assert not list(databases.notes(with_limit(peak)))
 
 
 @pytest.mark.parametrize(("size", "refused"), [(9, True), ("10", False), ("many", False)])

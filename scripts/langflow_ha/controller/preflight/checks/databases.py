@@ -125,6 +125,8 @@ def _connections(site: Site) -> Connections | None:
         main_pools = sum(pool["size"] for pool in pools if pgbouncer.for_requests(pool))
         side_pools = sum(pool["size"] for pool in pools) - main_pools
         kit += PGBOUNCER_LOGINS
+    # The run queue's connection, which does not go through PgBouncer.
+    side_pools += workers
     if limit is None:
         return None
     return Connections(workers, main_pools, side_pools, kit, limit, bool(tenants), pooled)
