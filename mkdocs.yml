@@ -36,6 +36,9 @@ nav:
   - Start: index.md
   - Concepts:
       - Architecture: architecture.md
+      - Runs: runs.md
+      - Planned VIP moves: vip-moves.md
+      - Changes inside LangFlow: patches.md
       - Fast database failover: fast-failover.md
       - Admission control and request limits: traffic.md
       - Models and starter flows: models.md
