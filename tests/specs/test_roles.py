@@ -137,6 +137,8 @@ def test_every_option_is_used(role: str) -> None:
     used = words("\n".join(code(role).values()))
     for value in [*defaults(role).values(), *re.findall(r"{{.*?}}", WIRING, re.S)]:
         used |= words(str(value))
+    # Released variables stay accepted.
+    used |= {n for n, option in options(role).items() if option.description == "No longer used."}
     assert sorted(set(options(role)) - used) == []
 
 

@@ -20,7 +20,7 @@ from typing import Any
 from langflow_ha.node.health_agent import gather, site
 from langflow_ha.node.health_agent.config import Config, Report
 from langflow_ha.node.probing import probes
-from langflow_ha.node.runtime import drills
+from langflow_ha.node.runtime import drills, lost_runs
 from langflow_ha.node.runtime.files import read_state
 from langflow_ha.node.runtime.http_client import mutual_tls, request
 from langflow_ha.node.runtime.members import url_host
@@ -88,6 +88,7 @@ def _sections(config: Config) -> Iterator[tuple[str, Section]]:
     if config.langflow:
         ready_url = config.langflow.ready_url
         yield "langflow", lambda: _langflow(ready_url, report.langflow_version_url)
+        yield "lost_runs", lost_runs.gather
         yield "langflow_release", lambda: {"version": _RELEASE.readlink().name.rpartition("-")[0]}
     if report.patroni_url:
         yield "patroni", lambda: _https_json(report, f"{report.patroni_url}/cluster")
