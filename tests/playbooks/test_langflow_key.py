@@ -162,7 +162,7 @@ class Site(World):
         self._tool(
             "langflow-admin",
             "export LANGFLOW_DATABASE_URL=postgresql://u:p@localhost/langflow\n"
-            f"case $2 in *_runs.py) echo stored runs >> {self.path}/log; echo 1; exit ;; esac\n"
+            f"case $2 in *_runs.py) echo stored runs >> {self.path}/log; grep -c wanted; exit ;; esac\n"
             f"case $1 in script) shift; exec {sys.executable} -I \"$@\" ;; *) echo '{json.dumps({'checks': checks})}'; exit 1 ;; esac",
         )
 

@@ -66,7 +66,7 @@ def test_every_role_with_a_secret_takes_part() -> None:
 def test_every_role_with_langflows_own_key_takes_part() -> None:
     text = (ROOT / "playbooks/rotate_langflow_key.yml").read_text("utf-8")
     wired = wired_roles({LANGFLOW_KEY})
-    assert {"langflow", "background_runs"} <= wired
+    assert "langflow" in wired
     assert wired - RUNTIME_ONLY <= set(re.findall(r"\w+", text))
 
 

@@ -11,7 +11,7 @@ import os
 import sys
 from contextlib import closing
 
-import psycopg2  # type: ignore[import-untyped]
+import psycopg2
 from cryptography.fernet import Fernet, InvalidToken
 
 SELECT = """
@@ -48,9 +48,7 @@ def reencrypt(url: str, previous: Fernet, new: Fernet) -> int:
 
 def main() -> None:
     """Run the command."""
-    from langflow.services.auth.utils import (  # type: ignore[import-not-found]
-        ensure_fernet_key,
-    )
+    from langflow.services.auth.utils import ensure_fernet_key
 
     keys = json.load(sys.stdin)
     previous, new = (Fernet(ensure_fernet_key(keys[name])) for name in ("former", "wanted"))

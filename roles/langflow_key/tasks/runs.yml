@@ -13,5 +13,7 @@
 - name: Check that the stored runs have the new key
   ansible.builtin.assert:
     that: __langflow_key_runs.rc == 0
-    fail_msg: "Fix this error and run the playbook again: {{ __langflow_key_runs.stderr_lines[-3:] | join(' ') }}"
+    fail_msg: >-
+      Fix this error and run the playbook again:
+      {{ __langflow_key_runs.stderr_lines[-3:] | join(' ') or __langflow_key_runs.msg }}
     quiet: true
