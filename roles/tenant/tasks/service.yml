@@ -16,9 +16,8 @@
       - /etc/systemd/system/langflow-ha-egress@{{ __tenant.name }}.service
       - /opt/langflow/current
       - /usr/local/lib/langflow-ha/startup
-      - -not
-      - -name
-      - "*.pyc"
+      - -maxdepth
+      - "1"
       - -not
       - -type
       - d
