@@ -100,6 +100,9 @@ def test_failover_after_a_move_resets_only_the_dead_nodes_connections(network: N
     at_a = network.client.connect(a)
     move(network, a, b)
     at_b = network.client.connect(b)
+    # The resets must not depend on the first owner.
+    mute = "type filter hook output priority 0; tcp flags rst drop;"
+    a.sh("nft -f -", f"table inet mute {{ chain output {{ {mute} }}; }}\n")
     network.switch.sh("ip link set p13 down")
     network.elect(c)
     assert_reset(at_b)
