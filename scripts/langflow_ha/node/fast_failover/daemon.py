@@ -10,7 +10,7 @@ from pathlib import Path
 
 from langflow_ha.node.fast_failover import act, events
 from langflow_ha.node.fast_failover.config import Config
-from langflow_ha.node.fast_failover.decide import decide
+from langflow_ha.node.fast_failover.decide import decide, next_decision_in
 from langflow_ha.node.fast_failover.etcd_leader import Mover
 from langflow_ha.node.fast_failover.gather import probes_for
 from langflow_ha.node.fast_failover.model import Decision, Lease, State
@@ -44,11 +44,12 @@ class Daemon:
         self._ended = self._failed = self._fences = 0
 
     def step(self, clock: Clock) -> Snapshot:
-        """Wait up to one tick for observations, decide, act, and return the snapshot to publish."""
-        observations = [*self._results, *self._board.collect(self._config.limits.tick)]
-        self._results = []
+        """Wait for observations, decide, act, and return the snapshot to publish."""
         before = self._last
-        new = decide(self._config, before.state if before else State(), observations, clock())
+        state = before.state if before else State()
+        observations = [*self._results, *self._board.collect(next_decision_in(self._config, state))]
+        self._results = []
+        new = decide(self._config, state, observations, clock())
         self._last = new
         self._suspects.names = new.verdict.to_probe
         for event in events.transitions(before, new):

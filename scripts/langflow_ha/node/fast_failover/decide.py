@@ -59,6 +59,18 @@ def decide(
     )
 
 
+def next_decision_in(config: Config, state: State) -> float:
+    """Return the longest wait for observations.
+
+    No timer runs while every agent answers, and a failed probe ends the wait at once. The leader keeps its full margin
+    to `stall`, because it cannot fence itself after discarding its observations.
+    """
+    limits = config.limits
+    if state.unanswered or _was_leader(config, state):
+        return limits.tick
+    return max(limits.tick, min(limits.poll, limits.stall / 3))
+
+
 # --- state updates ---------------------------------------------------------------------------
 
 

@@ -27,7 +27,7 @@ class Times:
     """Time limits for dead host detection, in seconds."""
 
     tick: float
-    """Longest interval between decisions. A failed probe triggers a decision at once."""
+    """Longest interval between decisions while a timer may run. A failed probe triggers a decision at once."""
     poll: float
     """Interval between probes."""
     timeout: float

@@ -43,16 +43,25 @@ class _Deadline:
         connection.settimeout(left)
 
 
+@cache
+def _prepared(url: str) -> tuple[socket.AddressFamily, tuple[str, int], bytes]:
+    """Return the address family, endpoint and request for a URL, so that a probe neither parses nor resolves."""
+    parts = urlsplit(url)
+    address = parts.hostname or ""
+    request = f"GET {parts.path} HTTP/1.1\r\nHost: {parts.netloc}\r\nConnection: close\r\n\r\n"
+    family = socket.AF_INET6 if ":" in address else socket.AF_INET
+    return family, (address, parts.port or 80), request.encode("ascii")
+
+
 def http_get(url: str, timeout: float, *, want_body: bool = False) -> Reply:
     """GET a plain HTTP URL with a literal address."""
-    parts = urlsplit(url)
-    address, port = parts.hostname or "", parts.port or 80
+    family, endpoint, request = _prepared(url)
     deadline = _Deadline(timeout)
-    with socket.create_connection((address, port), timeout) as connection:
-        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    with socket.socket(family) as connection:
+        connection.settimeout(timeout)
+        connection.connect(endpoint)
         deadline.arm(connection)
-        request = f"GET {parts.path} HTTP/1.1\r\nHost: {parts.netloc}\r\nConnection: close\r\n\r\n"
-        connection.sendall(request.encode("ascii"))
+        connection.sendall(request)
         answer = b""
         while want_body or b"\r\n" not in answer:
             deadline.arm(connection)
