@@ -33,6 +33,8 @@ from langflow_ha.controller.site.remote import Completed, RemoteError
 from langflow_ha.node.cluster_status.decide import decide
 from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus
 
+from tests.support import run_cluster
+
 GROUPS = frozenset({"cluster", "balancer", "langflow", "postgresql"})
 NAMES = ("n1", "n2", "n3")
 
@@ -678,6 +680,22 @@ def test_a_command_without_an_outage_passes(world: World) -> None:
     assert record.undo_at - record.fault_at >= 1
     assert record.acknowledged > 2 and record.classes["run"].total > 2
     assert record.title == "sh -c 'sleep 1'"
+
+
+@pytest.mark.parametrize("witness", [True, False])
+def test_a_lost_run_fails_planned_work_and_a_missing_witness_is_reported(
+    world: World, monkeypatch: pytest.MonkeyPatch, witness: bool
+) -> None:
+    monkeypatch.setattr(during, "QUIET_S", 0)
+
+    def engine(made: Engine) -> during.During:
+        made.witnessed = run_cluster.Cluster("drops webhooks").witnessed if witness else None
+        return during.During(made, ["true"], long_runs=during.LongRuns(0))
+
+    record = asyncio.run(world.drill(during.drill(["true"], None), engine, integrity=False))
+    assert ("every accepted run finished" in record.reason) == witness
+    assert set(record.tally) == ({"webhook", "background", "stream"} if witness else set())
+    assert bool(record.uncounted) != witness
 
 
 def test_a_nonzero_command_exit_code_fails_the_drill(world: World) -> None:

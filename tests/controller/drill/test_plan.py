@@ -224,6 +224,7 @@ def test_a_run_leaves_records_page_and_metrics(
         records: list[TimedRecord],
         seed: int,
         load: float,
+        _port: int,
     ) -> None:
         assert seed > 0 and load == 0.5
         found = replace(PAST, outcome=outcome, safe=outcome is Outcome.PASSED)

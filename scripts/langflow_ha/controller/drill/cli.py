@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import time
+from dataclasses import replace
 from pathlib import Path
 from typing import Annotated
 
@@ -25,6 +26,7 @@ from langflow_ha.controller.drill.engine import for_safety_only
 from langflow_ha.controller.drill.guard import ProductionOption, confirm_production, proof
 from langflow_ha.controller.drill.model import Drill, Record
 from langflow_ha.controller.drill.report.publish import write_metrics, write_page
+from langflow_ha.controller.drill.runs import lost
 from langflow_ha.controller.drill.runs.client import SECONDS
 from langflow_ha.controller.drill.runs.flow import MAX_SECONDS
 from langflow_ha.controller.drill.session import SessionError, logged_in, only_one, session
@@ -73,6 +75,15 @@ def _drills(ids: list[str] | None, profile: str) -> tuple[Drill, ...]:
         raise typer.BadParameter(
             f"{error.args[0]!r} is not a drill: see `langflow-ha drill list`", param_hint="--drill"
         ) from error
+
+
+def _with_queued_runs(drill: Drill) -> Drill:
+    if "background" in drill.classes or drill.profile == two_sites.PROFILE:
+        raise typer.BadParameter(
+            f"{drill.id!r} needs free background slots or switches sites: choose other drills with --drill",
+            param_hint="--queued-runs",
+        )
+    return replace(drill, backlog=True)
 
 
 @app.command("list")
@@ -127,12 +138,21 @@ def run(
             help="Check only safety and recovery, with longer timeouts; ignore timings and failure rates.",
         ),
     ] = False,
+    queued_runs: Annotated[
+        bool,
+        typer.Option(
+            "--queued-runs", help="Have background runs executing and queued at the fault."
+        ),
+    ] = False,
+    witness_port: WitnessPortOption = 0,
     yes_production: ProductionOption = "",
 ) -> None:
     """Run drills one after another."""
     if every:
         profile, repeat = "full", 0
     drills = _drills(drill, profile)
+    if queued_runs:
+        drills = tuple(map(_with_queued_runs, drills))
     if safety_only:
         drills = tuple(map(for_safety_only, drills))
     if integrity not in ("each", "last", "never"):
@@ -157,7 +177,7 @@ def run(
         carry_out(
             sites_cli.run(sites, drills, repeat, journal, records, vault_password_file, seed, load)
             if paired
-            else _run(site, drills, repeat, integrity, journal, records, seed, load)
+            else _run(site, drills, repeat, integrity, journal, records, seed, load, witness_port)
         )
     finally:
         if records:
@@ -194,13 +214,14 @@ async def _run(
     records: list[Record],
     seed: int,
     load: float,
+    witness_port: int,
 ) -> None:
     say = progress_printer()
     if any(drill.hold_drawn for drill in drills):
         say(f"seed {seed}: --seed {seed} repeats the same durations")
     if load not in (1, capacity.AUTO):
         say(f"{load:g} of the usual client load")
-    async with session(site, say, seed=seed, load=load) as engine:
+    async with session(site, say, seed=seed, load=load, witness_port=witness_port) as engine:
         for drill in drills:
             count = repeat or drill.repetitions
             for repetition in range(1, count + 1):
@@ -363,7 +384,7 @@ def remove_leftovers(
     vault_password_file: VaultOption = None,
     check: Annotated[bool, typer.Option("--check", help="Only count the leftovers.")] = False,
 ) -> None:
-    """Remove the users, flows, files, API keys and messages left by killed drills. Use only while no drill is running."""
+    """Remove the users, flows, files, API keys and messages left by killed drills. Use only while no drill runs."""
     site = site_or_exit(name, inventory, vault_password_file)
     try:
         found = asyncio.run(_clean(site, check=check))
@@ -380,6 +401,7 @@ async def _clean(site: Site, *, check: bool) -> leftovers.Leftovers:
             found = await leftovers.find(api)
             if not check:
                 await leftovers.remove(api, found)
+                await lost.dismiss(site, SshRemote(), (api.echo_id, api.webhook_id))
         finally:
             await api.close()
     return found

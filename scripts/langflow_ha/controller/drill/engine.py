@@ -149,9 +149,27 @@ class Engine:
         if reason := reason or await self._prepare(drill, names):
             return skipped(drill, self.site.name, repetition, started, reason)
         self.say(f"{drill.title}{': ' + ', '.join(names) if names else ''}")
-        watchers = Watchers(self.site, self.remote)
         load = self.make_load()
         backlog = load.backlog(self.site, self.remote)
+        try:
+            return await self._under_load(
+                drill, repetition, started, names, load, backlog, integrity=integrity
+            )
+        finally:
+            await backlog.stop()
+
+    async def _under_load(
+        self,
+        drill: Drill,
+        repetition: int,
+        started: float,
+        names: tuple[str, ...],
+        load: Clients,
+        backlog: Backlog,
+        *,
+        integrity: bool,
+    ) -> Record:
+        watchers = Watchers(self.site, self.remote)
         try:
             if silent := await watchers.start():
                 reason = f"no samples from {', '.join(silent)}: is python3 installed?"
@@ -166,9 +184,9 @@ class Engine:
             )
         finally:
             await load.stop()
-            await backlog.stop()
             await watchers.stop()
         evidence = await self._verify(evidence, load, integrity=integrity)
+        evidence = await backlog.finish(evidence)
         record = replace(judge(evidence), load=self.size.load, capacity=self.size.capacity)
         return timed(record, evidence.requests)
 
@@ -226,14 +244,14 @@ class Engine:
         async with self._reverting(undo):
             try:
                 fault_at = await self._inject(drill, names, undo)
-                await backlog.retry()
+                backlog.after_fault()
                 await self._hold(drill, load, fault_at, backlog)
-                await backlog.start_over()
             except (RemoteError, OSError, ValueError) as error:
                 failure = f"injection: {error}"
             self.say(f"undo after {time.time() - fault_at:.1f} s")
             undo_at = time.time()
             failure = await self._undo(undo) or failure
+        backlog.after_undo()
         await asyncio.sleep(drill.watch_s)
         load_end = None
         if drill.safety_only:
@@ -259,9 +277,8 @@ class Engine:
             requests=load.requests,
             samples=watchers.samples,
             acknowledged=load.acknowledged,
-            runs=[*load.runs, *backlog.runs],
+            runs=load.runs,
             hooks=load.hooks,
-            readers=backlog.readers,
             restarted=sorted(name for name, id_ in before.items() if after.get(name) != id_),
             execution_error=failure,
             seed=self.seed,
@@ -321,9 +338,11 @@ class Engine:
         """Submit the target's background runs if the drill uses them; return the error, or "" on success."""
         if drill.backlog:
             try:
-                await backlog.fill(names[0])
+                await backlog.fill(drill, names, self.witnessed)
             except BacklogError as error:
-                return f"no background runs in {names[0]}: {error}"
+                return f"no background runs in {', '.join(names)}: {error}"
+            if backlog.uncounted:
+                self.say(f"runs are NOT counted: {backlog.uncounted}")
         return ""
 
     async def _hold(self, drill: Drill, load: Clients, fault_at: float, backlog: Backlog) -> None:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import dataclass, field, replace
 from math import inf
 
 from langflow_ha.controller.drill import measure
@@ -16,6 +16,7 @@ from langflow_ha.controller.drill.model import (
     Holders,
     Hook,
     Outcome,
+    Queued,
     Reader,
     Record,
     Request,
@@ -34,6 +35,13 @@ OUTAGE_S = 30.0
 """Longest tolerated outage of a class, unless the drill allows more. It covers a failover by Patroni's TTL."""
 SLOW_HANDOVER = 5
 """Multiplier for the failover windows with `--safety-only`."""
+QUEUED_START_S = 30.0
+"""How soon a lost node's queued runs must start, in the drills whose budget is about runs."""
+FATAL_TO_RUNS = frozenset(
+    {"langflow_killed", "langflow_frozen", "langflow_lost", "database_cut"}
+    | {"power", "power_while_paused", "host_frozen", "cut_off", "deaf", "mute"}
+)
+"""The faults that may end the runs that their targets execute. Any other fault must lose none."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,6 +86,8 @@ class Evidence:
     witnessed: Sequence[Run] = ()
     uncounted: str = ""
     """Why there was no witness."""
+    listed: Collection[str] | None = None
+    """The jobs in the site's list of lost runs; None if it was not read."""
 
 
 def measured(evidence: Evidence) -> float | None:
@@ -234,7 +244,7 @@ def _allowed_downtime_s(drill: Drill, cls: str) -> float:
 def _hooks_check(e: Evidence) -> Check:
     """Check that no accepted webhook ran twice and, if the budget covers webhooks, that each ran.
 
-    LangFlow runs a webhook after responding and does not persist it, so a crash can lose it.
+    A crash loses the webhooks that are executing.
     """
     every = "webhook" in e.drill.budget.classes
     allowed = (1,) if every else (0, 1)
@@ -247,50 +257,81 @@ def _hooks_check(e: Evidence) -> Check:
     )
 
 
+def _none_of(
+    name: str, runs: Sequence[BackgroundRun], wrong: Callable[[BackgroundRun], bool]
+) -> Check:
+    found = [run for run in runs if wrong(run)]
+    first = f", first: job {found[0].job} ({found[0].state or 'no state'})" if found else ""
+    return Check(name, not found, f"{len(found)} of {len(runs)} wrong{first}")
+
+
 def _backlog_checks(e: Evidence) -> list[Check]:
-    """Check the background runs submitted to the target and to the second LangFlow."""
-    if not e.drill.backlog:
+    """Check the background runs that were executing or queued at the fault."""
+    waiting = [run for run in e.runs if run.waiting]
+    if not waiting:
         return []
-    target_runs = [run for run in e.runs if run.node in e.targets]
-    others = [run for run in e.runs if run.node and run.node not in e.targets]
-    waiting = sum(run.waiting for run in target_runs)
-    affected = [f"{run.state or 'open'}" for run in others if run.state != "completed"]
-    never = [run for run in target_runs if run.waiting and run.state == "cancelled"]
-    # A retry after the cancellation correctly creates a new run.
-    other = [
-        run
-        for run in target_runs
-        if run.retried != run.job and (run not in never or not run.retried)
-    ]
-    resubmitted = {run.token for run in e.runs if not run.node}
-    not_once = [r for r in never if r.token not in resubmitted or r.executions != 1]
-    limit = inf if e.drill.safety_only else e.fault_at + e.drill.budget.limit
-    hanging = [r.job for r in e.readers if not r.attached or r.ended is None or r.ended > limit]
+    hit = e.targets if e.drill.fault in FATAL_TO_RUNS else ()
+    died = [run for run in e.runs if run.node in hit and run.state != "completed"]
+    listed = _none_of(
+        "runs that died are listed as lost", died, lambda r: r.job not in (e.listed or ())
+    )
     return [
-        Check(
-            "the target had running and queued runs",
-            0 < waiting < len(target_runs),
-            f"{len(target_runs) - waiting} and {waiting}",
+        _none_of(
+            "queued runs finished with the same job ID", waiting, lambda r: r.state != "completed"
         ),
-        Check(
-            "runs queued on healthy nodes were not affected",
-            bool(others) and not affected,
-            f"{len(affected)} of {len(others)}: {', '.join(affected[:3])}" if affected else "",
+        _none_of("a retry found the same run", waiting, lambda r: r.retried != r.job),
+        replace(listed, detail="the list could not be read") if e.listed is None else listed,
+        *(_witness_checks(e, hit) if e.witnessed else ()),
+    ]
+
+
+def _witness_checks(e: Evidence, hit: Collection[str]) -> list[Check]:
+    """Compare the states that LangFlow reported with what the witness saw. `hit` are the nodes that may lose runs."""
+    seen = {run.job: run for run in e.witnessed}
+    runs = [run for run in e.runs if run.job in seen]
+    waiting = [run for run in runs if run.waiting]
+    healthy = [run for run in runs if run.node and run.node not in hit]
+    ended = [run for run in runs if seen[run.job].ends]
+    completed = [run for run in runs if run.state == "completed"]
+    found = [
+        _none_of("runs on healthy nodes finished", healthy, lambda r: r.state != "completed"),
+        _none_of("no run was failed while it went on", ended, lambda r: r.state != "completed"),
+        _none_of(
+            "completed runs reached their end once", completed, lambda r: len(seen[r.job].ends) != 1
         ),
-        Check(
-            "a retry found the same run", not other, f"{len(other)} of {len(target_runs)} did not"
-        ),
-        Check(
-            "closed runs ran once when resubmitted",
-            not not_once,
-            f"{len(not_once)} of {len(never)} did not",
-        ),
+    ]
+    if e.drill.budget.kind is not BudgetKind.SETTLED:
+        return found
+    origin = inf if e.drill.safety_only else e.fault_at
+
+    def not_moved(run: BackgroundRun) -> bool:
+        starts, nodes = seen[run.job].starts, seen[run.job].ran_on
+        return not starts or nodes[0] in hit or starts[0] > origin + QUEUED_START_S
+
+    limits = {run.job: inf if run.waiting else origin + e.drill.budget.limit for run in runs}
+    hanging = [r for r in e.readers if not r.attached or r.ended is None or r.ended > limits[r.job]]
+    return [
+        *found,
+        _none_of("queued runs started elsewhere in time", waiting, not_moved),
         Check(
             "event streams on other nodes ended",
             bool(e.readers) and not hanging,
             f"{len(hanging)} of {len(e.readers)} hung",
         ),
     ]
+
+
+def _queued(e: Evidence) -> Queued | None:
+    """Return what the witness saw of the runs that were queued at the fault."""
+    jobs = {run.job for run in e.runs if run.waiting}
+    runs = [
+        run for run in e.witnessed if run.job in jobs and min(run.starts, default=inf) >= e.fault_at
+    ]
+    if not runs:
+        return None
+    starts = [round(run.starts[0] - e.fault_at, 2) for run in runs if run.starts]
+    last = max(starts) if len(starts) == len(runs) else None
+    return Queued(len(runs), count.tally(runs).finished, min(starts, default=None), last)
 
 
 def _evaluates_return(e: Evidence) -> bool:
@@ -380,6 +421,7 @@ def recorded(e: Evidence, figure: float | None, results: tuple[Check, ...]) -> R
         runs_wrong=sum(bool(measure.run_problem(run)) for run in e.runs),
         runs_settled_s=_rounded(measure.settling(e.runs, e.fault_at)),
         tally=count.by_kind(e.witnessed),
+        queued=_queued(e),
         uncounted=e.uncounted,
         samples=len(e.samples),
         safety_only=e.drill.safety_only,

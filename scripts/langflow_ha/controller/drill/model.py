@@ -28,7 +28,7 @@ class BudgetKind(StrEnum):
     RECOVERY = "recovery"
     """Time from the undo (such as restoring power) to the steady state, seconds."""
     SETTLED = "settled"
-    """Time from the fault until all of the target's background runs have a final state, seconds."""
+    """Time from the fault until the background runs that the target executed have a final state, seconds."""
     MOVES = "moves"
     """How often the VIP, the primary or the Valkey master moved, whichever moved most."""
     RTO = "rto"
@@ -89,7 +89,7 @@ class Drill:
     no_restart: bool = False
     """Whether the drill fails if a LangFlow restarts."""
     backlog: bool = False
-    """Whether the target is filled with slow background runs before the fault (`backlog.py`)."""
+    """Whether background runs are executing and queued at the fault (`backlog.py`)."""
     may_linger: bool = False
     """Whether the previous primary may briefly stay writable, provided that it acknowledges no commit."""
     safety_only: bool = False
@@ -168,11 +168,11 @@ class BackgroundRun:
     executions: int = -1
     """Number of executions, counted from stored messages; -1 if unknown."""
     node: str = ""
-    """The node whose LangFlow accepted the run; "" if the balancer chose it."""
+    """The node that executed the run at the fault; known only for the backlog."""
     waiting: bool = False
-    """Whether the run was still queued at the fault; known only if `node` is set."""
+    """Whether the run was still queued at the fault; known only for the backlog."""
     retried: str | None = None
-    """The job id returned by the retry right after the fault; "" if there was no response."""
+    """The job id returned by the retry of a queued run after the fault."""
 
 
 @dataclass(slots=True)

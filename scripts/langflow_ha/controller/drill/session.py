@@ -17,6 +17,7 @@ from langflow_ha.controller.drill.clients.database_load import DatabaseLoad
 from langflow_ha.controller.drill.clients.http import Api, ApiError, client, tls_context
 from langflow_ha.controller.drill.clients.load import Load
 from langflow_ha.controller.drill.engine import Engine, Say
+from langflow_ha.controller.drill.runs import lost
 from langflow_ha.controller.drill.runs.client import witnessed
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote, SshRemote
@@ -132,4 +133,5 @@ async def session(
             with contextlib.suppress(httpx.HTTPError, ApiError, TimeoutError, ValueError):
                 async with asyncio.timeout(TIDY_S):
                     await leftovers.remove_own(api)
+            await lost.dismiss(site, connection, (api.echo_id, api.webhook_id))
             await api.close()

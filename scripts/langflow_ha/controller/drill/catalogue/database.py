@@ -85,6 +85,7 @@ DRILLS: tuple[Drill, ...] = (
         hold_s=60,
         hold_max_s=90,
         no_restart=True,
+        backlog=True,
         may_linger=True,
     ),
     Drill(
@@ -102,6 +103,7 @@ DRILLS: tuple[Drill, ...] = (
         wait_s=8,
         queued_s=15,
         no_restart=True,
+        backlog=True,
         may_linger=True,
     ),
     Drill(
@@ -131,6 +133,7 @@ DRILLS: tuple[Drill, ...] = (
         handover_s=0,
         no_successor="pg",
         no_restart=True,
+        backlog=True,
     ),
     Drill(
         "disk-full",

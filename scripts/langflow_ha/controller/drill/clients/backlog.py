@@ -1,8 +1,10 @@
-"""Fill one LangFlow's executor and queue with slow background runs before the fault.
+"""Occupy every background slot before the fault, and queue more runs on the target.
 
-The target gets more runs than it can execute at once. So does a second LangFlow, whose queue must be unaffected and which serves the event
-readers. Right after the fault, the client resubmits the target's runs with their idempotency keys, which must return the same runs. It
-later resubmits each run that was cancelled before it started, which must then execute once.
+The queue is shared, so runs wait only while all LangFlows are busy. After the fault, the client resubmits the queued
+runs with their idempotency keys. The first answer shows that the database serves, and the witness then lets half of the
+healthy nodes' runs end, which makes room. The other runs go on until after the undo.
+
+Without a witness, the runs sleep for a fixed time and stored messages count their executions.
 """
 
 from __future__ import annotations
@@ -12,31 +14,39 @@ import contextlib
 import json
 import time
 import uuid
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
+from dataclasses import replace
 from typing import Any
 
-import httpx
-
 from langflow_ha.controller.drill import remote_scripts, tasks
-from langflow_ha.controller.drill.clients import flows
+from langflow_ha.controller.drill.clients import flows, verify
 from langflow_ha.controller.drill.clients.heavy import follow
-from langflow_ha.controller.drill.clients.http import FLOW_PREFIX, Api, ApiError
-from langflow_ha.controller.drill.model import DEFINITE, BackgroundRun, Reader
+from langflow_ha.controller.drill.clients.http import FLOW_PREFIX, Api
+from langflow_ha.controller.drill.judge import Evidence
+from langflow_ha.controller.drill.model import DEFINITE, BackgroundRun, BudgetKind, Drill, Reader
+from langflow_ha.controller.drill.runs import lost
+from langflow_ha.controller.drill.runs.client import FAILURES, Runs, RunsError, Witnessed
+from langflow_ha.controller.drill.runs.flow import MAX_SECONDS
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Remote, RemoteError
 
 PORT = 7860
 AT_ONCE = 5
-"""Runs that one LangFlow executes concurrently (LANGFLOW_BACKGROUND_MAX_CONCURRENCY)."""
-BEHIND = 2
-"""Additional runs that wait in the queue."""
+"""Runs that one LangFlow executes concurrently by default (`langflow_background_concurrency`)."""
+MAX_RUNS = 300
 SLOW_S = 40
-"""Duration of one run. It exceeds the budget, so a healthy LangFlow's queue does not shrink during the measurement."""
-BEGIN_S = 60.0
-"""Timeout for the first runs to start."""
+"""Duration of a run without a witness."""
+BEGIN_S = 120.0
+"""Timeout for filling the slots."""
+FULL_S = 4.0
+"""All slots are taken if no queued run is claimed for this long."""
 POLL_S = 1.0
-TIMEOUT_S = 30.0
-"""How long the client retries a submission; a database failover takes several seconds."""
+RETRY_S = 2.0
+"""Timeout of the first resubmission, which may go to the lost node."""
+OUTLAST_S = 20.0
+"""How long runs go on after the recovery: longer than a lease, so that a wrong verdict has time to show."""
+END_S = 120.0
+"""Timeout for runs to end once they may."""
 READ_S = 100.0
 """Read timeout of an event stream. LangFlow sends a keep-alive every 15 s."""
 
@@ -50,76 +60,150 @@ def slow_flow(seconds: int = SLOW_S) -> dict[str, Any]:
     return flows.echo_that("import asyncio", f"await asyncio.sleep({seconds})")
 
 
+async def _until(condition: Callable[[], bool], seconds: float) -> None:
+    limit = time.monotonic() + seconds
+    while time.monotonic() < limit:
+        if condition():
+            return
+        await asyncio.sleep(POLL_S / 4)
+
+
 class Backlog:
-    """The empty backlog of a cluster without LangFlow. `judge.py` evaluates `runs` and `readers`."""
+    """The empty backlog of a cluster without LangFlow."""
 
-    def __init__(self) -> None:
-        self.runs: list[BackgroundRun] = []
-        self.mine: list[BackgroundRun] = []
-        """The target's runs."""
-        self.readers: list[Reader] = []
+    uncounted = ""
+    """Why there is no witness."""
 
-    async def fill(self, target: str) -> None:
-        """Submit the runs, wait until the first ones have started, and attach the readers.
-
-        Raises BacklogError.
-        """
-        raise BacklogError("this cluster has no LangFlow")
+    async def fill(
+        self, drill: Drill, targets: tuple[str, ...], witnessed: Witnessed | None
+    ) -> None:
+        """Submit runs until some stay queued. Raises BacklogError."""
+        if drill.budget.kind is BudgetKind.SETTLED:
+            raise BacklogError("this cluster has no LangFlow")
 
     @property
     def settled(self) -> bool:
-        """Whether all of the target's runs have a final state; true if there are none."""
-        return all(run.state in DEFINITE for run in self.mine)
+        """Whether the fault has lasted long enough for the runs."""
+        return True
 
-    async def retry(self) -> None:
-        """Resubmit the target's runs with the same idempotency keys, right after the fault."""
+    def after_fault(self) -> None:
+        """Start to resubmit the queued runs and to poll all states."""
 
-    async def start_over(self) -> None:
-        """Resubmit the runs that were cancelled before they started."""
+    def after_undo(self) -> None:
+        """Start the wait after which the remaining runs may end."""
+
+    async def finish(self, evidence: Evidence) -> Evidence:
+        """Wait for the runs and add them to the evidence."""
+        return evidence
 
     async def stop(self) -> None:
-        """Stop polling and reading; `verify.settle` takes over."""
+        """Stop polling, and remove the witness and its user."""
 
 
 class LangflowBacklog(Backlog):
     """The runs of one repetition."""
 
     def __init__(self, site: Site, remote: Remote, api: Api) -> None:
-        super().__init__()
         self.site = site
         self.remote = remote
         self.api = api
+        self.runs: list[BackgroundRun] = []
+        self.readers: list[Reader] = []
+        self._nodes = [node for node in site.nodes if "langflow" in node.groups]
+        self._targets: tuple[str, ...] = ()
+        self._timed = self._frozen = False
+        self._witnessed: Runs | None = None
         self._flow = ""
+        self._bodies: dict[str, dict[str, Any]] = {}
         self._tasks: list[asyncio.Task[None]] = []
+        self._ending: list[asyncio.Task[None]] = []
+        self._stack = contextlib.AsyncExitStack()
 
-    async def fill(self, target: str) -> None:
-        """See `Backlog.fill`."""
-        nodes = [node for node in self.site.nodes if "langflow" in node.groups]
-        other = next((node for node in nodes if node.name != target), None)
-        if other is None:
-            raise BacklogError("the target has the only LangFlow")
+    async def fill(
+        self, drill: Drill, targets: tuple[str, ...], witnessed: Witnessed | None
+    ) -> None:
+        """See `Backlog.fill`. Only a drill whose budget is about runs has any without a witness."""
+        self._targets = targets
+        self._timed = drill.budget.kind is BudgetKind.SETTLED
+        self._frozen = drill.fault.endswith("_frozen")
+        self._nodes.sort(key=lambda node: node.name not in targets)
+        if self._timed and (len(self._nodes) < 2 or self._nodes[0].name not in targets):
+            raise BacklogError("the target has the only LangFlow, or none")
         try:
-            self._flow = await self.api.import_flow(
-                f"{FLOW_PREFIX}slow-{SLOW_S}", replace=True, document=slow_flow()
-            )
-            places = (self.site.node(target), other)
-            await asyncio.gather(*(self._submit(node) for node in places))
-            await self._await_started()
-        except (ApiError, httpx.HTTPError, RemoteError, ValueError) as error:
+            self._witnessed = await self._witness(witnessed)
+            self.api = self._witnessed.api
+        except RunsError as error:
+            self.uncounted = str(error)
+            if not self._timed:
+                return
+        try:
+            async with asyncio.timeout(BEGIN_S):
+                await self._saturate()
+        except TimeoutError:
+            raise BacklogError(f"the slow runs did not begin within {BEGIN_S:g} s") from None
+        except (*FAILURES, RemoteError) as error:
             raise BacklogError(f"{error}" or type(error).__name__) from error
-        self.mine = [run for run in self.runs if run.node == target]
-        self._tasks = [asyncio.create_task(follow(self.api, run, POLL_S)) for run in self.mine]
-        self._tasks.append(asyncio.create_task(self._read(other)))
-        await asyncio.sleep(1)
+        if self._witnessed and self._timed:
+            if not self._exposed:
+                raise BacklogError("the target executes none of the runs")
+            self._tasks.append(asyncio.create_task(self._read(self._nodes[-1])))
+            await asyncio.sleep(POLL_S)
+
+    async def _witness(self, witnessed: Witnessed | None) -> Runs:
+        if not witnessed:
+            raise RunsError("there is no witness")
+        runs = await self._stack.enter_async_context(witnessed())
+        if runs.probed_from not in (node.name for node in self._nodes):
+            raise RunsError(
+                f"flows reach this machine from {runs.probed_from}, which hides their node; "
+                "exempt this machine from the proxy or NAT"
+            )
+        return runs
+
+    @property
+    def _queued(self) -> list[BackgroundRun]:
+        return [run for run in self.runs if run.waiting]
+
+    @property
+    def _exposed(self) -> list[BackgroundRun]:
+        """The runs that the targets execute."""
+        return [run for run in self.runs if run.node in self._targets]
+
+    async def _saturate(self) -> None:
+        if not self._witnessed:
+            name = f"{FLOW_PREFIX}slow-{uuid.uuid4().hex}"
+            self.api.made.add(name)
+            self._flow = await self.api.import_flow(name, document=slow_flow())
+        await asyncio.gather(*(self._submit(node) for node in self._nodes))
+        while True:
+            await self._submit(self._nodes[0])
+            await self._await_full()
+            if self._queued:
+                break
+            if len(self.runs) >= MAX_RUNS:
+                raise BacklogError(f"none of {len(self.runs)} runs had to wait")
+        self._release(self._queued)
+
+    def _new_body(self) -> dict[str, Any]:
+        if runs := self._witnessed:
+            return runs.request(runs.new("background", seconds=MAX_SECONDS))[1]
+        token = f"{FLOW_PREFIX}slow-{uuid.uuid4().hex}"
+        named = dict.fromkeys(("input_value", "session_id", "idempotency_key"), token)
+        return {"flow_id": self._flow, "mode": "background", **named}
 
     async def _submit(self, node: Node) -> None:
-        tokens = [f"{FLOW_PREFIX}slow-{uuid.uuid4().hex}" for _ in range(AT_ONCE + BEHIND)]
-        async for answer in self._on(node, do="submit", flow=self._flow, tokens=tokens):
-            run = BackgroundRun(answer["job"], answer["token"], time.time(), node=node.name)
-            self.runs.append(run)
-        accepted = sum(run.node == node.name for run in self.runs)
-        if accepted < len(tokens):
-            raise BacklogError(f"LangFlow on {node.name} took {accepted} of {len(tokens)} runs")
+        bodies = [self._new_body() for _ in range(AT_ONCE)]
+        self._bodies |= {body["idempotency_key"]: body for body in bodies}
+        answers = [answer async for answer in self._on(node, do="submit", bodies=bodies)]
+        for answer in answers:
+            self.runs.append(
+                BackgroundRun(answer["job"], answer["token"], time.time(), waiting=True)
+            )
+            if self._witnessed:
+                seen = self._witnessed.witness.runs[answer["token"]]
+                seen.status, seen.job, seen.node = 200, answer["job"], node.name
+        if len(answers) < AT_ONCE:
+            raise BacklogError(f"LangFlow on {node.name} took {len(answers)} of {AT_ONCE} runs")
 
     async def _on(self, node: Node, **options: Any) -> AsyncIterator[dict[str, Any]]:
         """Run `node_runs.py` on a node and yield its output; the API key is passed on standard input."""
@@ -131,29 +215,37 @@ class LangflowBacklog(Backlog):
             with contextlib.suppress(ValueError):
                 yield json.loads(line)
 
-    async def _await_started(self) -> None:
-        """Wait until both LangFlows execute `AT_ONCE` runs, and mark the queued runs."""
-        places = {run.node for run in self.runs}
-        limit = time.monotonic() + BEGIN_S
-        while time.monotonic() < limit:
-            states = await asyncio.gather(*(self.api.background_state(r.job) for r in self.runs))
-            for run, state in zip(self.runs, states, strict=True):
-                run.waiting = state == "queued"
-            working = [
-                run.node
-                for run, state in zip(self.runs, states, strict=True)
-                if state == "in_progress"
-            ]
-            if all(working.count(place) == AT_ONCE for place in places):
+    async def _await_full(self) -> None:
+        """Wait until all runs have started, or some have and the others stay queued."""
+        changed_at = time.monotonic()
+        while self._queued:
+            polled_at = time.monotonic()
+            for run in self._queued:
+                if not await self._stays_queued(run):
+                    changed_at = time.monotonic()
+            if polled_at - changed_at >= FULL_S and len(self._queued) < len(self.runs):
                 return
             await asyncio.sleep(POLL_S)
-        raise BacklogError(f"the slow runs did not begin within {BEGIN_S:g} s")
+
+    async def _stays_queued(self, run: BackgroundRun) -> bool:
+        """Tell whether LangFlow reports the run as queued, and note its start."""
+        if self._witnessed and (nodes := self._witnessed.witness.runs[run.token].ran_on):
+            run.waiting, run.node = False, nodes[0]
+            return False
+        state = await self._state(run)
+        if not self._witnessed and state == "in_progress":
+            run.waiting = False
+        return state == "queued"
+
+    async def _state(self, run: BackgroundRun) -> str:
+        with contextlib.suppress(*FAILURES):
+            return await self.api.background_state(run.job)
+        return ""
 
     async def _read(self, node: Node) -> None:
         """Read the events of one running and one queued run of the target through another LangFlow."""
-        chosen = [next(run for run in self.mine if run.waiting is waits) for waits in (False, True)]
-        self.readers = [Reader(run.job, node.name) for run in chosen]
-        jobs = [reader.job for reader in self.readers]
+        jobs = [self._exposed[0].job, self._queued[-1].job]
+        self.readers = [Reader(job, node.name) for job in jobs]
         with contextlib.suppress(RemoteError, OSError):
             async for answer in self._on(node, do="read", jobs=jobs, seconds=READ_S):
                 (reader,) = [reader for reader in self.readers if reader.job == answer["job"]]
@@ -161,34 +253,92 @@ class LangflowBacklog(Backlog):
                 reader.ended = answer.get("ended")
                 reader.error, reader.last = answer.get("error", ""), answer.get("last", "")
 
-    async def retry(self) -> None:
-        """See `Backlog.retry`."""
-        jobs = await asyncio.gather(*(self._resubmit(run) for run in self.mine))
-        for run, job in zip(self.mine, jobs, strict=True):
-            run.retried = job
+    def _release(self, runs: list[BackgroundRun]) -> None:
+        if self._witnessed:
+            for run in runs:
+                self._witnessed.witness.release(run.token)
 
-    async def _resubmit(self, run: BackgroundRun) -> str:
-        """Resubmit a run until it is accepted; return the job id, or "" on timeout."""
-        limit = time.monotonic() + TIMEOUT_S
-        while time.monotonic() < limit:
-            with contextlib.suppress(httpx.HTTPError, OSError, ValueError, KeyError):
-                answer = await self.api.submit_background(run.token, self._flow)
-                return str(answer.json()["job_id"])
-            await asyncio.sleep(POLL_S)
-        return ""
+    @property
+    def settled(self) -> bool:
+        """See `Backlog.settled`."""
+        awaited = self._queued + (self._exposed if self._timed else [])
+        return all(run.state in DEFINITE for run in awaited)
 
-    async def start_over(self) -> None:
-        """Resubmit the runs that were cancelled before they started.
+    def after_fault(self) -> None:
+        """See `Backlog.after_fault`."""
+        self._tasks += [asyncio.create_task(self._follow(run)) for run in self.runs]
+        self._tasks.append(asyncio.create_task(self._retry()))
 
-        If a run was cancelled before `retry`, that retry already created the new run.
-        """
-        for run in self.mine:
-            if run.waiting and run.state == "cancelled":
-                same = run.retried in (run.job, "", None)
-                job = await self._resubmit(run) if same else str(run.retried)
-                if job:
-                    self.runs.append(BackgroundRun(job, run.token, time.time()))
+    async def _follow(self, run: BackgroundRun) -> None:
+        measured = self._timed and (run.node in self._targets or not self._witnessed)
+        every_s = POLL_S if measured else 5 * POLL_S
+        # Spread the polls, so that they do not come as a burst during the failover.
+        await asyncio.sleep(every_s * (1 + self.runs.index(run) / len(self.runs)))
+        await follow(self.api, run, every_s)
+        # A run that was failed but goes on now reports its end. A frozen process learns the verdict too late.
+        if not self._frozen:
+            self._release([run])
+
+    async def _retry(self) -> None:
+        # Not the executing runs: a failed run frees its key, so the retry would rightly start it again.
+        for run in self._queued:
+            limit = RETRY_S
+            while not run.retried:
+                try:
+                    answer = await self.api.http.post(
+                        "/api/v2/workflows",
+                        headers={"x-api-key": self.api.key},
+                        json=self._bodies[run.token],
+                        timeout=limit,
+                    )
+                    run.retried = str(answer.json()["job_id"])
+                except FAILURES:
+                    limit += POLL_S / 2
+                    await asyncio.sleep(POLL_S / 2)
+            healthy = [n for n in self._nodes if n.name not in self._targets] or self._nodes
+            for node in healthy:
+                executing = [other for other in self.runs if other.node == node.name]
+                self._release(executing[: max(1, len(executing) // 2)])
+
+    def after_undo(self) -> None:
+        """See `Backlog.after_undo`."""
+        if self._witnessed:
+            self._ending.append(asyncio.create_task(self._outlast()))
+
+    async def _outlast(self) -> None:
+        await _until(lambda: all(run.state in DEFINITE for run in self._queued), END_S)
+        await asyncio.sleep(OUTLAST_S)
+        self._release(self.runs)
+        # Time for a run to show that it went on.
+        await asyncio.sleep(3 * POLL_S)
+
+    async def finish(self, evidence: Evidence) -> Evidence:
+        """See `Backlog.finish`."""
+        if not self.runs:
+            return replace(evidence, uncounted=self.uncounted or evidence.uncounted)
+        await asyncio.gather(*self._ending)
+        await _until(lambda: all(run.state in DEFINITE for run in self.runs), END_S)
+        if self._witnessed:
+            for run in self.runs:
+                run.later = await self._state(run)
+                run.executions = len(self._witnessed.witness.runs[run.token].starts)
+        else:
+            await verify.settle(self.api, self.runs, 0)
+            for run in self.runs:
+                if not run.waiting and run.state != "completed":
+                    # Only a witness can tell where a run executed.
+                    run.node = self._targets[0]
+        return replace(
+            evidence,
+            runs=[*evidence.runs, *self.runs],
+            readers=self.readers,
+            witnessed=self._witnessed.all if self._witnessed else (),
+            uncounted=self.uncounted,
+            listed=await lost.listed(self.site, self.remote),
+        )
 
     async def stop(self) -> None:
         """See `Backlog.stop`."""
         await tasks.end(self._tasks)
+        await tasks.end(self._ending)
+        await self._stack.aclose()

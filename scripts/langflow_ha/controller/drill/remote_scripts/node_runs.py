@@ -25,15 +25,9 @@ def _open(options: dict[str, Any], path: str, body: Any, timeout: float) -> Any:
 
 
 def submit(options: dict[str, Any]) -> None:
-    """Submit one run for each token, in their order, and print a JSON line for each."""
-    for token in options["tokens"]:
-        body = {
-            "flow_id": options["flow"],
-            "input_value": token,
-            "session_id": token,
-            "idempotency_key": token,
-            "mode": "background",
-        }
+    """Submit one run for each body, in their order, and print a JSON line for each."""
+    for body in options["bodies"]:
+        token = body["idempotency_key"]
         with _open(options, "/api/v2/workflows", body, SUBMIT_S) as answer:
             print(json.dumps({"token": token, "job": json.load(answer)["job_id"]}), flush=True)
 

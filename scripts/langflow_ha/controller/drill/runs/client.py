@@ -48,6 +48,8 @@ class Runs:
         self.api = api
         self.witness = witness
         self.flow_ids: dict[str, str] = {}
+        self.probed_from = ""
+        """The node, or else the address, from which the first run reached the witness."""
         self._components: dict[str, flow.Json] = {}
         self._cookies = httpx.Cookies()
         self._trigger = ""
@@ -80,6 +82,7 @@ class Runs:
                 f"Add {url.host} to langflow_ssrf_allowed_hosts, choose a port with --witness-port, "
                 "and allow it in firewalls and in sandbox_allow"
             )
+        self.probed_from = probe.ran_on[0]
 
     async def _add_flow(self, name: str) -> None:
         data = flow.graph(name, self._components, self.witness.url)
