@@ -37,6 +37,10 @@ class _Handler(BaseHTTPRequestHandler):
         if self.headers.get("upgrade"):
             return self._echo_socket()
         received = self._read_body()
+        if path in node.errors:
+            return self._answer(*node.errors[path])
+        if node.loop:
+            node.loop.serve(path, lag_probe="cache-control" in self.headers)
         time.sleep(node.delay_s + (node.lag_s if path == "/health" else 0))
         if path.startswith("/api/v1/run/"):
             node.model_answers.wait()
@@ -135,6 +139,8 @@ class LangFlow(ThreadingHTTPServer):
     delay_s = 0.0
     lag_s = 0.0
     """Further delay of /health, by which the edge measures the event loop's lag."""
+    loop = None
+    """A busy_langflow.EventLoop, which gives requests a cost."""
     received = 0
     """Bytes of request bodies."""
     whole_bodies = 0
@@ -144,6 +150,8 @@ class LangFlow(ThreadingHTTPServer):
         super().__init__(address, _Handler)
         self.name = name
         self.seen = Counter()
+        self.errors = {}
+        """Status, body and headers of the answer, by path."""
         self.model_answers = threading.Event()
         """Runs wait while this is cleared."""
         self.model_answers.set()

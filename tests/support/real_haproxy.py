@@ -30,6 +30,8 @@ from tests.support.fake_langflow import LangFlow
 __all__ = ["ENVIRONMENT", "HAPROXY", "checked", "rendered"]
 
 ENDLESS = "/api/v1/webhook-events/some-flow"
+BURST_SECONDS = 3.1
+"""A queue of runs that is older than this takes no more of a burst (admission.lua)."""
 
 
 def servers_command(**settings: Any) -> ModuleType:

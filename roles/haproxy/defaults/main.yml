@@ -72,7 +72,7 @@ haproxy_no_log: true
 haproxy_admission_control: true
 haproxy_admission_target_lag_ms: 200
 haproxy_admission_max_in_flight: 200
-haproxy_run_queue_timeout_ms: 15000
+haproxy_run_queue_timeout_ms: 60000
 
 # Database failover; meta/argument_specs.yml describes each variable.
 haproxy_database_wait_seconds: 15

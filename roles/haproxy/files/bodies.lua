@@ -45,8 +45,10 @@ local function some_langflow(txn)
     local suffix = tenant and "." .. tenant or pool and "_" .. pool or ""
     for _, backend in ipairs({ "langflow_runs" .. suffix, "langflow_runs_alive" .. suffix }) do
         local up = {}
-        for name, server in pairs(core.backends[backend].servers) do
-            if txn.f:srv_is_up(backend .. "/" .. name) ~= 0 then
+        for _, server in pairs(core.backends[backend].servers) do
+            -- Not srv_is_up, which ignores the checks that a server only tracks.
+            local status = server:get_stats().status
+            if not status:find("^DOWN") and not status:find("^MAINT") then
                 up[#up + 1] = server:get_addr()
             end
         end

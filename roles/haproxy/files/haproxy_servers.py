@@ -36,6 +36,8 @@ DRAINED = {
     "langflow_weighted": "maint",
     "langflow_runs": "maint",
     "langflow_runs_alive": "maint",
+    "langflow_runs_submit": "maint",
+    "langflow_runs_submit_alive": "maint",
 }
 # A pool has a copy of each backend with the suffix _NAME, and a tenant with the suffix .NAME.
 POOLS = ("editor", "runner", "worker")
@@ -96,11 +98,9 @@ def concerns(name: str, backend: str) -> bool:
 def servers(name: str) -> dict[str, dict[str, str]]:
     """Return the server's state in every LangFlow backend."""
     found = rows(ask("show stat"), node_of(name))
-    missing = [backend for backend in DRAINED if backend not in found]
-    if missing:
-        raise RefusedError(
-            f"no server {name!r} in backend {', '.join(missing)}: see haproxy_servers"
-        )
+    # During an upgrade, the running configuration may lack some of the other backends.
+    if "langflow" not in found:
+        raise RefusedError(f"no server {name!r} in backend langflow: see haproxy_servers")
     return {backend: found[backend] for backend in drained_states(found) if concerns(name, backend)}
 
 

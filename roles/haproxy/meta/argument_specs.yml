@@ -173,8 +173,10 @@ argument_specs:
         description: Upper bound of a node's limit for runs, and of its limit for other requests.
       haproxy_run_queue_timeout_ms:
         type: int
-        default: 15000
-        description: Longest wait of a queued run for a free slot. Runs that find the queue full are shed at once.
+        default: 60000
+        description: >-
+          Longest wait of a queued run or webhook for a free slot, which must cover the start of a whole burst.
+          Requests that find the queue full are shed at once.
       haproxy_database_wait_seconds:
         type: int
         default: 15

@@ -62,7 +62,7 @@
         owner: root
         group: root
         mode: "0644"
-      loop: [admission.lua, bodies.lua, hold.lua]
+      loop: [admission.lua, bodies.lua, hold.lua, weights.lua]
       notify: Reload haproxy
 
     - name: Install HAProxy's Lua script for single sign-on

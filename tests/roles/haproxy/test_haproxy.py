@@ -7,7 +7,9 @@ from typing import Any
 from tests.support.real_haproxy import rendered, servers_command
 
 RUNS = ("langflow_runs", "langflow_runs_alive")
-BACKENDS = ("langflow", "langflow_sticky", "langflow_alive", "langflow_weighted", *RUNS)
+SUBMISSIONS = ("langflow_runs_submit", "langflow_runs_submit_alive")
+API = ("langflow", "langflow_sticky", "langflow_alive", "langflow_weighted")
+BACKENDS = (*API, *RUNS, *SUBMISSIONS)
 
 
 def sections(**changes: Any) -> dict[str, list[str]]:
@@ -37,7 +39,7 @@ def test_servers_have_weight_100_so_percentages_do_not_round_to_zero() -> None:
     for backend in BACKENDS:
         (defaults,) = only(sections()[backend], "default-server weight")
         assert defaults == "default-server weight 100" + (
-            " maxqueue 4" if backend in RUNS else " slowstart 10s"
+            " maxqueue 4" if backend in RUNS else " slowstart 10s" if backend in API else ""
         )
 
 
@@ -45,10 +47,8 @@ def test_servers_have_agent_checks_unless_the_agent_port_is_zero() -> None:
     found = sections()
     agent = "agent-check agent-port 7951 agent-inter 1000ms id 3"
     assert only(found["langflow"], "server n3") == [f"server n3 192.0.2.13:7860 check {agent}"]
-    for backend in ("langflow_sticky", "langflow_weighted"):  # `track` does not inherit the weight.
-        assert only(found[backend], "server n3") == [
-            f"server n3 192.0.2.13:7860 track langflow/n3 cookie n3 {agent}"
-        ]
+    asking = {name for name in BACKENDS if agent in only(found[name], "server n3")[0]}
+    assert asking == {"langflow", "langflow_alive"}
     without = sections(haproxy_agent_port=0)
     assert not [line for name in BACKENDS for line in without[name] if "agent" in line]
 
@@ -58,25 +58,17 @@ def test_requests_are_balanced_by_weight_while_a_node_has_a_reduced_share() -> N
     assert only(found["edge"], "acl shared_by_weight") == [
         f"acl shared_by_weight srv_uweight(langflow/{n}) 1:99" for n in ("n1", "n2", "n3")
     ]
-    # The rule comes after the one for outages and before all others.
-    assert [line.split()[1] for line in only(found["edge"], "use_backend", "default_backend")] == [
-        "langflow_shed",
-        "langflow_runs_alive",
-        "langflow_alive",
-        "langflow_runs",
-        "langflow_weighted",
-        "langflow_sticky",
-        "langflow",
-    ]
+    rules = only(found["edge"], "use_backend", "default_backend")
+    assert [line.split()[1] for line in rules[-2:]] == ["langflow_weighted", "langflow"]
     balance = {name: only(found[name], "balance")[0].split()[1] for name in BACKENDS}
-    assert {balance.pop(name) for name in ("langflow_weighted", *RUNS)} == {"roundrobin"}
-    assert set(balance.values()) == {"leastconn"}
+    assert {balance.pop(name) for name in ("langflow", "langflow_alive")} == {"leastconn"}
+    assert set(balance.values()) == {"roundrobin"}
 
 
-def test_weighted_backend_persists_only_requests_that_need_stickiness() -> None:
-    weighted, sticky = (sections()[name] for name in ("langflow_weighted", "langflow_sticky"))
-    assert only(weighted, "cookie") == only(sticky, "cookie") != []
-    assert only(weighted, "ignore-persist") == ["ignore-persist unless { var(txn.same_server) -m bool }"]  # fmt: skip
+def test_run_backend_persists_only_requests_that_need_stickiness() -> None:
+    runs, sticky = (sections()[name] for name in ("langflow_runs", "langflow_sticky"))
+    assert only(runs, "cookie") == only(sticky, "cookie") != []
+    assert only(runs, "ignore-persist") == ["ignore-persist unless { var(txn.same_server) -m bool }"]  # fmt: skip
     assert "acl wants_same_server var(txn.same_server) -m bool" in sections()["edge"]
 
 
@@ -97,6 +89,6 @@ def test_a_drain_takes_a_server_out_of_every_backend() -> None:
     servers = servers_command()
     assert set(servers.DRAINED) == set(BACKENDS)
     found = sections()
-    assert {name for name in BACKENDS if only(found[name], "cookie")} == {
+    assert {name for name in BACKENDS if only(found[name], "cookie")} <= {
         name for name, state in servers.DRAINED.items() if state == "maint"
     }

@@ -9,7 +9,7 @@ import httpx
 import pytest
 
 from tests.support.fake_langflow import LOCKED_FLOW
-from tests.support.real_haproxy import edge, until
+from tests.support.real_haproxy import BURST_SECONDS, edge, until
 
 RUN = "/api/v1/run/some-flow"
 # So high that a busy test machine does not look like a lagging LangFlow.
@@ -47,15 +47,15 @@ def test_a_lagging_node_sheds_runs_serves_the_rest_and_recovers(tmp_path):
         found.langflow.lag_s = 0.5
         admitted = [pool.submit(found.client.post, RUN, json={}) for _ in range(2)]
         until(lambda: found.langflow.seen[RUN] == 2 and limit(found) <= 2, "the limit has fallen")
-        # Each of the two backends for runs always has one slot.
-        admitted += [pool.submit(found.client.post, RUN, json={}) for _ in range(7)]
+        admitted += [pool.submit(found.client.post, RUN, json={}) for _ in range(6)]
         until(lambda: queued(found) == 6, "the queue is full")
+        time.sleep(BURST_SECONDS)
 
-        for path in (RUN, "/api/v2/workflows", "/api/v1/webhook/some-flow"):
+        for path in (RUN, "/api/v2/workflows", "/api/v1/build/some-flow/flow"):
             shed = found.client.post(path, json={})
             assert (shed.status_code, shed.headers["retry-after"]) == (503, "5"), path
             assert shed.headers["content-type"] == "application/json"
-        assert found.langflow.seen[RUN] == 3
+        assert found.langflow.seen[RUN] == 2
         assert found.stats("langflow_shed", "BACKEND")["econ"] == "3"
         for path in ("/api/v1/login", "/api/v1/flows/", "/api/v2/workflows/stop"):
             assert found.client.post(path, json={}).status_code == 200, path
@@ -64,7 +64,7 @@ def test_a_lagging_node_sheds_runs_serves_the_rest_and_recovers(tmp_path):
         found.langflow.model_answers.set()
         assert {run.result().status_code for run in admitted} == {200}
         until(lambda: limit(found) == 16, "the limit is back")
-        assert found.client.post("/api/v1/webhook/some-flow", json={}).status_code == 200
+        assert found.client.post("/api/v1/build/some-flow/flow", json={}).status_code == 200
 
 
 def test_a_starved_node_queues_only_the_runs_that_it_can_start_soon(tmp_path):
@@ -75,9 +75,6 @@ def test_a_starved_node_queues_only_the_runs_that_it_can_start_soon(tmp_path):
         runs = [pool.submit(found.client.post, RUN, json={}, timeout=60) for _ in range(2)]
         until(lambda: found.langflow.seen[RUN] == 2 and limit(found) <= 2, "the limit has fallen")
         time.sleep(13)
-        # The second backend's slot, and the queue.
-        runs.append(pool.submit(found.client.post, RUN, json={}))
-        until(lambda: found.langflow.seen[RUN] == 3, "the third run has arrived")
         runs.append(pool.submit(found.client.post, RUN, json={}))
         until(lambda: queued(found) == 1, "a run waits")
         shed = found.client.post(RUN, json={})
@@ -107,8 +104,10 @@ def test_a_node_that_has_held_many_waiting_runs_keeps_its_queue_while_it_lags(tm
         found.langflow.model_answers.clear()
         runs = send(2)
         until(lambda: limit(found) <= 2, "the limit has fallen")
-        time.sleep(13)
-        runs += send(5)
+        time.sleep(13 - BURST_SECONDS)
+        runs += send(1)
+        time.sleep(BURST_SECONDS)
+        runs += send(4)
         until(lambda: queued(found) + sum(run.done() for run in runs) >= 4, "the runs are decided")
         found.langflow.model_answers.set()
         assert {run.result().status_code for run in runs} == {200}
@@ -128,6 +127,7 @@ def test_a_standing_api_queue_sheds_runs_and_api_requests_but_not_logins_or_heal
         assert found.client.post("/api/v1/flows/", json={}).status_code == 503
         assert found.client.post(RUN, json={}).status_code == 503
         assert found.client.get("/health").status_code == 200
+        assert found.client.post("/api/v1/webhook/some-flow", json={}).status_code == 200
         waiting.append(pool.submit(found.client.post, "/api/v1/login"))
         until(lambda: queued(found, ("langflow", "langflow_alive")) >= 7, "the login queues")
         found.langflow.model_answers.set()

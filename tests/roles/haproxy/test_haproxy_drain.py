@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.real_haproxy import ENDLESS, edge, servers_command
+from tests.support.real_haproxy import ENDLESS, edge, servers_command, until
 
 
 def test_drain_closes_an_endless_stream_after_the_timeout(
@@ -42,6 +42,34 @@ def test_drain_lets_a_request_finish_within_the_timeout(
         found.langflow.delay_s = 0
         assert found.command.main(["undrain", "n1"]) == 0
         assert found.client.get("/x").status_code == 200
+
+
+def test_drain_waits_for_a_webhook_and_sends_the_next_ones_elsewhere(tmp_path: Path) -> None:
+    webhook = "/api/v1/webhook/x"
+    with edge(tmp_path, 2) as found, ThreadPoolExecutor() as pool:
+        found.langflow.delay_s = 0.5
+        request = pool.submit(found.client.post, webhook, headers={"x-langflow-node": "n1"})
+        until(lambda: found.langflow.seen[webhook], "the webhook has arrived")
+        assert found.command.main(["drain", "n1", "30"]) == 0
+        assert found.stats("langflow_runs_submit_alive")["hrsp_2xx"] == "1"
+        assert request.result().status_code == 200
+        assert {found.client.post(webhook).headers["x-node"] for _ in range(4)} == {"n2"}
+
+
+def test_a_drain_under_a_configuration_without_submission_backends_outlasts_the_upgrade(
+    tmp_path: Path,
+) -> None:
+    with edge(tmp_path, 2, replacements={"langflow_runs_submit": "other"}) as old:
+        assert old.command.main(["drain", "n1", "0"]) == 0
+        port = old.langflow.server_port
+    with edge(tmp_path, 2, haproxy_server_port=port) as new:
+
+        def serving() -> set[str]:
+            return {new.client.post("/api/v1/webhook/x").headers["x-node"] for _ in range(4)}
+
+        assert serving() == {"n2"}
+        assert new.command.main(["undrain", "n1"]) == 0
+        until(lambda: "n1" in serving(), "n1 gets webhooks again")
 
 
 @pytest.mark.parametrize("killed", [False, True])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from http.cookiejar import CookieJar, DefaultCookiePolicy
@@ -12,7 +13,7 @@ import yaml
 from langflow_ha import ROOT
 
 from tests.support.fake_langflow import TOKEN
-from tests.support.real_haproxy import ENDLESS, edge, rendered, until
+from tests.support.real_haproxy import BURST_SECONDS, ENDLESS, edge, rendered, until
 
 POOLS = {"editor": ["e1", "e2"], "runner": ["r1", "r2"], "worker": ["w1"]}
 SMALL = {"editor": ["e1"], "runner": ["r1"]}
@@ -141,20 +142,17 @@ def test_full_runners_shed_their_runs_and_nothing_else(tmp_path):
         runner = fake(found, "r1")
         runner.model_answers.clear()
         runner.lag_s = 0.5
-        runs = []
-
-        def is_shed():
-            if len(runs) < 12:
-                runs.append(threads.submit(node_of, found, "POST", RUN))
-            return any(run.done() for run in runs)
-
         until(lambda: found.stats("langflow_runs_runner", "r1")["slim"] == "2", "r1 has its limit")
-        until(is_shed, "the runners' queue is full")
+        runs = [threads.submit(node_of, found, "POST", RUN) for _ in range(8)]
+        queue = "langflow_runs_alive_runner"
+        until(lambda: found.stats(queue, "BACKEND")["qcur"] == "6", "the runners' queue is full")
+        time.sleep(BURST_SECONDS)
+        assert node_of(found, "POST", RUN) == "503"
         assert node_of(found, "POST", WORKFLOWS, headers=BROWSER) == "e1"
         assert node_of(found, "POST", "/api/v1/build/f/flow") == "e1"
         assert node_of(found, "GET", FLOWS) == "e1"
         runner.model_answers.set()
-        assert {run.result() for run in runs} == {"r1", "503"}
+        assert {run.result() for run in runs} == {"r1"}
         assert found.stats("langflow_shed_runner", "BACKEND")["econ"] != "0"
 
 

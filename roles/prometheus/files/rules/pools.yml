@@ -18,10 +18,10 @@ groups:
       - record: langflow:pool_runs_shed:ratio_rate2m
         expr: >-
           sum by (pool) (label_replace(
-            rate(haproxy_backend_connection_errors_total{job="haproxy",proxy=~"langflow_(runs|runs_alive|shed)_(editor|runner|worker)"}[2m]),
+            rate(haproxy_backend_connection_errors_total{job="haproxy",proxy=~"langflow_(runs.*|shed)_(editor|runner|worker)"}[2m]),
             "pool", "$1", "proxy", ".*_(.*)"))
           / sum by (pool) (label_replace(
-            rate(haproxy_backend_sessions_total{job="haproxy",proxy=~"langflow_(runs|runs_alive|shed)_(editor|runner|worker)"}[2m]),
+            rate(haproxy_backend_sessions_total{job="haproxy",proxy=~"langflow_(runs.*|shed)_(editor|runner|worker)"}[2m]),
             "pool", "$1", "proxy", ".*_(.*)")) >= 0
       # LangflowOverloaded for one pool. The overload receiver reads the label `pool`.
       - alert: LangflowPoolOverloaded
