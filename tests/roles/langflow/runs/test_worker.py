@@ -85,6 +85,22 @@ async def test_a_run_that_was_declared_lost_is_stopped(job_database, tmp_path):
 
 
 @in_loop
+async def test_an_attached_run_is_stopped_only_when_declared_lost(job_database, tmp_path):
+    job, process = add(job_database, status="in_progress"), Process(job_database, tmp_path)
+
+    async def request():
+        with process.worker.attached(job, ""):
+            await process.go.wait()
+
+    task = asyncio.create_task(request())
+    await eventually(lambda: "heartbeat_at" in read(job_database, job, "job_metadata"))
+    await asyncio.sleep(0.2)
+    assert not task.done()
+    query(job_database, """UPDATE job SET status = 'failed', error = '{"type": "worker_lost"}'""")
+    await eventually(task.cancelled)
+
+
+@in_loop
 async def test_a_user_stops_a_run_through_another_node(job_database, tmp_path):
     job, process = await executing(job_database, tmp_path)
     query(job_database, "UPDATE job SET status = 'cancelled'")

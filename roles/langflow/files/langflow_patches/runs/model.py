@@ -48,7 +48,7 @@ class Settings:
 
 @dataclass(eq=False)
 class Run:
-    """A job that this process executes. One with a client attached has no claim and no task here."""
+    """A job that this process executes. One with a client attached has no claim."""
 
     job: str
     flow: str

@@ -59,7 +59,9 @@ renewed AS (
   WHERE job_id = ANY (ARRAY(
     SELECT job_id FROM job JOIN mine USING (job_id)
     WHERE status = 'in_progress' AND {_TOKEN} IS NOT DISTINCT FROM claim FOR NO KEY UPDATE OF job SKIP LOCKED)))
-SELECT job_id::text, status::text FROM job JOIN mine USING (job_id) WHERE {_TOKEN} = claim
+SELECT job_id::text, status::text FROM mine LEFT JOIN job USING (job_id)
+WHERE {_TOKEN} = claim
+  OR claim IS NULL AND (error ->> 'type' = 'worker_lost' AND job_metadata ? 'langflow_ha_pid') IS NOT TRUE
 """  # noqa: S608 - constants
 # A user's stop stands. `failed` does not: with the claim in place, only a process of an older kit can have set it.
 _FINISH = f"""
@@ -143,7 +145,7 @@ class Store:
             self._uncertain = {claim: end for claim, end in self._uncertain.items() if end > now}
 
     def renew(self, runs: Collection[Run]) -> dict[str, str]:
-        """Write the heartbeats, and return the status of each job whose claim still stands. Blocks."""
+        """Write the heartbeats, and return the status of each job that was not declared lost. Blocks."""
         values = {"jobs": [run.job for run in runs], "claims": [run.claim for run in runs]}
         return dict(self._connection.submit(_RENEW, {**values, **self._process}).result())
 

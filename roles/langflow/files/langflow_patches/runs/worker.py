@@ -86,16 +86,20 @@ class Worker:
     @contextmanager
     def attached(self, job: str, flow: str) -> Iterator[None]:
         """Give heartbeats to a job that does not come from the queue, and make a stop wait for it."""
-        self._runs[job] = Run(job, flow)
+        run = self._runs[job] = Run(job, flow)
+        # A task of another thread's event loop cannot be cancelled from here.
+        if threading.current_thread() is threading.main_thread():
+            run.task = asyncio.current_task()
         try:
             yield
         finally:
+            run.ending = True
             self._runs.pop(job, None)
 
     def cancel(self, job: str) -> bool:
         """Stop a run for its user, if it executes here."""
         run = self._runs.get(job)
-        if not run or not run.task or run.ending:
+        if not run or not run.claim or not run.task or run.ending:
             return False
         run.ending = True
         return run.task.cancel(USER_CANCELLED)
@@ -191,7 +195,7 @@ class Worker:
         """Stop the runs that were declared lost, or that a user stopped through another node."""
         for run in runs:
             if run.job not in statuses:
-                self._abandon(run, "its claim was taken away")
+                self._abandon(run, "it was declared lost")
             elif statuses[run.job] == "cancelled":
                 self.cancel(run.job)
 
