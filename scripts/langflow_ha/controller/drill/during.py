@@ -119,10 +119,10 @@ class During(PartialLoadEngine):
         intervals = {
             "webhook": DETACHED_EVERY_S,
             "background": DETACHED_EVERY_S,
-            "stream": STREAM_EVERY_S,
+            "stream": STREAM_EVERY_S / self.size.load,
         }
         for kind, seconds in intervals.items():
-            runs.every(seconds / self.size.load, partial(runs.send, kind, cookies=wanted.cookies))
+            runs.every(seconds, partial(runs.send, kind, cookies=wanted.cookies))
         return runs
 
     async def _count_runs(self, runs: Runs, evidence: Evidence) -> Evidence:
