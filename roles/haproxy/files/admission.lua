@@ -12,9 +12,11 @@ local CLUSTER_BUSY_SECONDS = 10
 local STANDING_SECONDS = 1.5
 local AVERAGE_SECONDS = 8
 local SHORTEST_QUEUE, LONGEST_QUEUE = 6, 48
--- A burst is what arrives within BURST_SECONDS of an empty queue, if no run was shed for CALM_SECONDS. Lag cannot tell a burst from
--- overload, because a burst causes lag too. Three times the capacity adds a wait of twice BURST_SECONDS, once, on any hardware.
+-- A burst is what arrives within BURST_SECONDS of an empty queue, if no run was shed for CALM_SECONDS. Lag cannot tell
+-- a burst from overload, because a burst causes lag too. Three times the capacity adds a wait of twice BURST_SECONDS,
+-- once, on any hardware.
 local BURST_QUEUE, BURST_SECONDS, CALM_SECONDS = 200, 3, 10
+local HANDSHAKE_SECONDS = 10
 -- LangFlow does not bound its backlog of background runs. This many are accepted while most nodes lag.
 local BACKGROUND_BURST = 1000
 -- A node that has answered nothing for this long may be frozen. Its readiness checks take as long to fail.
@@ -33,7 +35,8 @@ local API = {
     backends = { "langflow", "langflow_alive", "langflow_weighted" },
     target = 4 * TARGET, least = 4, burst = 32, probed = 6,
 }
--- Webhooks and background runs, which their request only stores. The minimum keeps them flowing while their runs cause lag.
+-- Webhooks and background runs, which their request only stores. The minimum keeps them flowing while their runs cause
+-- lag.
 local SUBMISSIONS = {
     backends = { "langflow_runs_submit", "langflow_runs_submit_alive" },
     target = TARGET, least = 8, burst = 8, probed = 2,
@@ -180,7 +183,8 @@ local function control(pool, name)
     end
 end
 
--- If only one of a pool's nodes serves, their names in the order of preference. The setting has entries SUFFIX=NAME,NAME.
+-- If only one of a pool's nodes serves, their names in the order of preference. The setting has entries
+-- SUFFIX=NAME,NAME.
 local function standby_order(suffix)
     local order = {}
     for owner, names in (os.getenv("LANGFLOW_HA_STANDBY_ORDER") or ""):gmatch("(%S*)=(%S+)") do
@@ -243,7 +247,8 @@ local function first_node(txn, checks)
     end
 end
 
--- An active node that is only busy keeps its traffic, because no standby knows its builds. A silent one fails over as usual.
+-- An active node that is only busy keeps its traffic, because no standby knows its builds. A silent one fails over as
+-- usual.
 local function busy_active_node(txn)
     local node = first_node(txn, ALIVE)
     return node and is_busy(node) and now() < node.answered_at + SILENT_SECONDS and node
@@ -337,6 +342,14 @@ core.register_fetches("too_many_background_runs", function(txn)
     return pool.background_runs > BACKGROUND_BURST
 end)
 
+-- On a busy client or balancer, the TLS handshakes of a burst take seconds. A connection's first request therefore
+-- counts from when the connection was opened.
+local function arrived_at(txn)
+    local first = txn.f:fc_http_major() == 1 and txn.f:http_first_req() ~= 0
+    local opened_ms = first and txn:get_var("sess.opened_ms")
+    return opened_ms and math.max(opened_ms / 1000, now() - HANDSHAKE_SECONDS) or now()
+end
+
 core.register_fetches("run_queue_is_full", function(txn)
     local pool, waiting, average, rate = pool_of(txn), queued(txn, RUNS), 0, 0
     for _, node in pairs(pool.nodes) do
@@ -346,10 +359,11 @@ core.register_fetches("run_queue_is_full", function(txn)
     if waiting == 0 and not starved and now() > pool.shed_at + CALM_SECONDS then
         pool.burst_until = now() + BURST_SECONDS
     end
-    local longest = now() < pool.burst_until and BURST_QUEUE or longest_queue(average, rate, starved)
+    local in_burst = arrived_at(txn) < pool.burst_until
+    local longest = in_burst and BURST_QUEUE or longest_queue(average, rate, starved)
     local full = api_queue_stands(txn) or not was_held(txn) and waiting >= longest
     if full then
-        pool.shed_at, pool.burst_until = now(), 0
+        pool.shed_at, pool.burst_until = now(), in_burst and 0 or pool.burst_until
     end
     return full
 end)

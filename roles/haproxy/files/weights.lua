@@ -1,5 +1,6 @@
--- Copies the weight that a node's health agent reports to the servers that track that node. HAProxy's "track" passes on up and
--- down but not the weight, and an agent check in every backend would cost each agent dozens of connections a second.
+-- Copies the weight that a node's health agent reports to the servers that track that node. HAProxy's "track" passes on
+-- up and down but not the weight, and an agent check in every backend would cost each agent dozens of connections a
+-- second.
 local STEP_MS = 200
 
 -- Tenants, whose backends have a dot, have no agent check.

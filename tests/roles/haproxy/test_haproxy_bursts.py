@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import http.client
 import shutil
+import ssl
 import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
@@ -155,3 +157,25 @@ def test_a_burst_is_bounded_and_shedding_rules_out_the_next_one(tmp_path):
 
         assert served() == {200: 2 + 10, 503: 2}
         assert served() == {200: 2 + 6, 503: 6}
+
+
+def test_a_run_that_connected_during_a_burst_belongs_to_it(tmp_path):
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    with (
+        ThreadPoolExecutor(8) as pool,
+        site(tmp_path, "prefer_local", BURST_SECONDS=0.2, MOST=2) as (found, (node, *_), _),
+    ):
+        port = found.client.base_url.port
+        slow = http.client.HTTPSConnection("127.0.0.1", port, timeout=30, context=context)
+        slow.connect()
+        node.model_answers.clear()
+        runs = [pool.submit(found.client.post, RUN) for _ in range(8)]
+        until(lambda: arrived(found) == 8, "the short queue is full")
+        time.sleep(0.3)
+        assert found.client.post(RUN).status_code == 503
+        slow.request("POST", RUN)
+        until(lambda: arrived(found) == 10, "the slow client's run has arrived")
+        node.model_answers.set()
+        assert (slow.getresponse().status, statuses(runs)) == (200, {200: 8})
+        slow.close()
