@@ -252,7 +252,8 @@ def test_langflow_admin_runs_the_command_in_the_requested_release(
         stdin=subprocess.DEVNULL,
     )
     options, _, command = done.stdout.strip().partition(" -- ")
-    assert command == ran.format(lib="/usr/local/lib/langflow-ha")
+    lib = "/usr/local/lib/langflow-ha"
+    assert command == f"{lib}/langflow-admin --in-unit {ran.format(lib=lib)}"
     assert ("EnvironmentFile=/other" in options) == ("--environment" in words)
     for limit in ("MemoryMax=4096", "CPUWeight=20"):
         assert (limit in options) == ("--low-priority" in words)
