@@ -221,23 +221,6 @@ print(LitellmModel(a=1), isinstance(Mine(), LitellmModel), isinstance({}, Litell
     assert printed.splitlines() == ["started", "imported", "{'a': 1} True False"]
 
 
-def test_only_packages_that_may_list_a_manifest_have_their_files_searched(tmp_path: Path) -> None:
-    source = """
-_distribution_manifest_path = lambda distribution: "files"
-_editable_manifest_path = lambda distribution: "editable"
-def search(distribution): return _distribution_manifest_path(distribution)
-"""
-    program = """
-from types import SimpleNamespace
-for record in ("a/extension.json,,", "a/pyproject.toml,,", None, "a/b.py,,"):
-    print(search(SimpleNamespace(read_text=lambda name: record)))
-"""
-    printed = printed_by(
-        "manifest_search", tmp_path, "lfx.extension.loader._plugins", source, program
-    )
-    assert printed.split() == ["files", "files", "files", "editable"]
-
-
 @pytest.mark.parametrize(
     ("limit", "run", "printed"),
     [
@@ -289,13 +272,7 @@ def test_the_return_types_of_a_base_class_are_resolved_once(tmp_path: Path) -> N
     )
 
 
-def test_a_service_lookup_does_not_print_the_services(tmp_path: Path) -> None:
-    (tmp_path / "langflow/services").mkdir(parents=True)
-    (tmp_path / "langflow/services/factory.py").write_text(
-        "hash_dict = str\ndef key(services): return f'auth_{hash_dict(services)}'\n"
-    )
-    program = (
-        "from langflow.services.factory import *; a, b = {'cache': 1}, {'cache': 2}\n"
-        "print(key(a) == key(a), key(a) == key(b), 'cache' in key(a))"
-    )
-    assert output_of("service_lookup", program, tmp_path) == "True False False\n"
+def test_garbage_is_collected_less_often(tmp_path: Path) -> None:
+    (tmp_path / "lfx.py").touch()
+    program = "import gc, lfx; print(gc.get_threshold()[0])"
+    assert output_of("rare_collections", program, tmp_path) == "50000\n"

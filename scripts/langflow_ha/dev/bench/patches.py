@@ -34,12 +34,11 @@ from langflow_patches.core import hook
 from langflow_patches.core.patch import Patch
 
 Work = Callable[[], Awaitable[httpx.Response]]
-AT_START = ("deferred_litellm", "frozen_imports", "manifest_search", "rare_collections")
+AT_START = ("deferred_litellm", "rare_collections")
 WHILE_SERVING = {
     "cached_base_classes": ("run",),
     "cached_labels": ("scrape",),
     "inline_middleware": ("request",),
-    "service_lookup": ("request", "run"),
     "skipped_routers": ("request",),
 }
 PAIRS = {"request": 400, "run": 80, "scrape": 100}
