@@ -135,8 +135,7 @@ S3 = {
 TRANSPORTS = """
 import httpx
 class SSRFProtectedSyncTransport(httpx.HTTPTransport):
-    def __init__(self, pinned_ips, fail_closed=True): self.pinned_ips, self._pool = pinned_ips, None
-    def handle_request(self, request): return httpx.Response(200, text=type(self._pool).__name__)
+    def __init__(self, pinned_ips, fail_closed=True): super().__init__()
 class SSRFProtectedTransport(httpx.AsyncHTTPTransport): pass
 """
 
@@ -194,18 +193,21 @@ def test_aws_keys_meant_for_flows_stay_in_the_environment(
     assert printed == "key\n"
 
 
-def test_pinned_requests_use_the_proxy_and_stay_with_their_host(tmp_path: Path) -> None:
+def test_each_connection_uses_the_proxy_unless_its_host_is_exempt_or_unchecked(
+    tmp_path: Path,
+) -> None:
     program = """
-for pinned, asked in [("a.example.org",) * 2, ("a.corp.example.org",) * 2, ("a.example.org", "b")]:
-    client = httpx.Client(transport=SSRFProtectedSyncTransport(pinned_ips={pinned: ["192.0.2.1"]}))
-    try: print(client.get(f"https://{asked}/").text)
-    except RuntimeError as error: print(error)
+from httpcore import Origin
+for pins, closed in [({"a": ["192.0.2.1"]}, True), ({"a": ["192.0.2.1"]}, False), ({}, True)]:
+    connect = SSRFProtectedSyncTransport(pinned_ips=pins, fail_closed=closed)._pool.create_connection
+    hosts = ["a", "b", "c.corp.example.org"]
+    print(*[h for h in hosts if "Tunnel" in type(connect(Origin(b"https", h.encode(), 443))).__name__])
 """
     settings = {"LANGFLOW_HA_PROXY_URL": "http://127.0.0.1:3128", "no_proxy": ".corp.example.org"}
     printed = printed_by(
         "outbound_proxy", tmp_path, "lfx.utils.ssrf_transport", TRANSPORTS, program, **settings
     )
-    assert printed == "HTTPProxy\nNoneType\nSSRF protection has not checked the host b\n"
+    assert printed == "a\na b\na b\n"
 
 
 def test_litellm_is_imported_only_when_its_model_class_is_used(tmp_path: Path) -> None:
