@@ -9,6 +9,8 @@ from langflow_patches.core.patch import Patch
 
 def apply(module: ModuleType) -> None:
     """Check the pinned or saved flow just before its build, where a refusal fails the run with its reason."""
+    from langflow_patches.runs.outages import repeated
+
     build = module.generate_flow_events
 
     async def checked(**run: Any) -> Any:
@@ -19,7 +21,7 @@ def apply(module: ModuleType) -> None:
         if run["execution_family"] in TRIGGER_FAMILIES:
             graph = run["data"].model_dump() if run["data"] else run["provider_policy_flow"].data
             # A trigger's user object has only an ID.
-            superuser = await get_user_is_superuser(run["current_user"].id)
+            superuser = await repeated(get_user_is_superuser)(run["current_user"].id)
             trusted = await prepare_flow_build_for_user(graph or {}, is_superuser=superuser)
             if trusted is not None:
                 run["data"] = module.FlowDataRequest(**trusted)
