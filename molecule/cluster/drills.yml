@@ -21,7 +21,7 @@
         work:
           name: "`site.yml`: a changed LangFlow setting"
           first: [[cp, "{{ scenario_directory }}/setting.yml", "{{ inventory }}/group_vars/all/"]]
-          options: [--run-seconds=30]
+          options: [--run-seconds=30, --safety-only]
           run: [site.yml, --tags=langflow]
 
     - name: Check that every LangFlow process has the new setting

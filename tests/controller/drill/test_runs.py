@@ -43,6 +43,11 @@ def test_one_wrong_run_fails_planned_work(defect: str, tally: Tally, failed: lis
             assert await runs.settle(0) == tally
         checks = count.planned_work_checks(runs.all, 0, outage=False)
         assert [check.name for check in checks if not check.ok] == failed
+        lenient = count.planned_work_checks(runs.all, 0, outage=False, may_shed=True)
+        shed = any(run.status == 503 for run in runs.all)
+        assert [check.name for check in lenient if not check.ok] == (
+            failed[:-1] if shed else failed
+        )
 
     asyncio.run(scenario())
 

@@ -86,6 +86,15 @@ def _with_queued_runs(drill: Drill) -> Drill:
     return replace(drill, backlog=True)
 
 
+SafetyOnlyOption = Annotated[
+    bool,
+    typer.Option(
+        "--safety-only",
+        help="Check only safety and recovery, with longer timeouts; ignore timings and failure rates.",
+    ),
+]
+
+
 @app.command("list")
 def list_drills() -> None:
     """Print the drills, their budgets and repetitions."""
@@ -131,13 +140,7 @@ def run(
     ] = "last",
     seed: SeedOption = 0,
     load: LoadOption = 1.0,
-    safety_only: Annotated[
-        bool,
-        typer.Option(
-            "--safety-only",
-            help="Check only safety and recovery, with longer timeouts; ignore timings and failure rates.",
-        ),
-    ] = False,
+    safety_only: SafetyOnlyOption = False,
     queued_runs: Annotated[
         bool,
         typer.Option(
@@ -334,6 +337,7 @@ def during_command(
         bool, typer.Option("--cookies", help="The senders of long runs keep cookies.")
     ] = False,
     witness_port: WitnessPortOption = 0,
+    safety_only: SafetyOnlyOption = False,
     title: Annotated[str, typer.Option(help="Name of the run; default: the command.")] = "",
     table: Annotated[
         Path | None, typer.Option(help="Append the result to the table in this Markdown file.")
@@ -344,6 +348,8 @@ def during_command(
     site = site_or_exit(name, inventory, vault_password_file)
     confirm_production(site, yes_production)
     drill = during.drill(command, outage, title)
+    if safety_only:
+        drill = for_safety_only(drill)
     long_runs = None if runs is False else during.LongRuns(run_seconds, cookies, bool(runs))
     result = carry_out(
         _during(site, command, drill, load, long_runs, witness_port, allow_degraded=allow_degraded)

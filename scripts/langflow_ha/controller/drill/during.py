@@ -133,7 +133,9 @@ class During(PartialLoadEngine):
         except RunsError as error:
             checks.append(Check("runs were counted", False, str(error)))
         outage = evidence.drill.budget.kind is BudgetKind.GAP
-        checks += count.planned_work_checks(runs.all, evidence.fault_at, outage=outage)
+        checks += count.planned_work_checks(
+            runs.all, evidence.fault_at, outage=outage, may_shed=evidence.drill.safety_only
+        )
         return replace(evidence, witnessed=runs.all, extra_checks=(*evidence.extra_checks, *checks))
 
     async def _refusal(self, drill: Drill, view: ClusterView) -> str:

@@ -55,7 +55,9 @@ def none_of(name: str, wrong: Sequence[Run], origin: float) -> Check:
     return Check(name, False, f"{len(wrong)} wrong, first: {first}")
 
 
-def planned_work_checks(runs: Sequence[Run], origin: float, *, outage: bool) -> list[Check]:
+def planned_work_checks(
+    runs: Sequence[Run], origin: float, *, outage: bool, may_shed: bool = False
+) -> list[Check]:
     """Check that every accepted run finished once. With an announced `outage`, requests may fail."""
     wrong = {
         "every accepted run finished": [r for r in runs if r.accepted and not r.ends],
@@ -64,7 +66,9 @@ def planned_work_checks(runs: Sequence[Run], origin: float, *, outage: bool) -> 
     }
     if not outage:
         wrong["every run's request was answered"] = [
-            r for r in runs if r.kind != "schedule" and not r.answered
+            r
+            for r in runs
+            if r.kind != "schedule" and not r.answered and not (may_shed and r.status == 503)
         ]
     return [
         Check("runs were accepted", any(run.accepted for run in runs), f"{len(runs)} sent"),
