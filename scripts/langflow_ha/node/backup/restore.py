@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import fcntl
-import json
 import shutil
 import tempfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -29,12 +28,14 @@ from langflow_ha.node.backup.sources import (
     Files,
     columns_here,
     find_flow,
+    flow_file,
     home,
     local_copy,
     refuse_newer,
     write_flow,
 )
 from langflow_ha.node.runtime.files import write_atomically
+from langflow_ha.node.runtime.json_rows import json_lines
 
 STAGED = ".restored"
 
@@ -320,7 +321,7 @@ def flow(
     columns = columns_here(server, config.database.application)
     refuse_newer(saved_flow, columns, config.langflow_version)
     existing = server.lines(
-        f"SELECT to_jsonb(f) FROM flow f WHERE id = '{flow_id}'",  # noqa: S608 - a UUID, read strictly
+        json_lines(f"SELECT * FROM flow WHERE id = '{flow_id}'"),  # noqa: S608 - a UUID, read strictly
         config.database.application,
     )
     project = home(server, config.database.application, saved_flow)
@@ -341,8 +342,7 @@ def flow(
             replaced_directory
             / f"{prefix}{flow_id}-{datetime.now().astimezone():%Y%m%dT%H%M%S}.json"
         )
-        text = json.dumps(json.loads(existing[0]), indent=2, sort_keys=True, ensure_ascii=False)
-        write_atomically(kept, text + "\n", mode=0o600)
+        write_atomically(kept, flow_file(existing[0], {})[1], mode=0o600)
         report["kept_aside"] = str(kept)
     saved_flow["folder_id"] = project["id"]
     write_flow(server, config.database.application, saved_flow, columns)

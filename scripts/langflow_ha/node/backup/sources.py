@@ -16,11 +16,13 @@ from langflow_ha.node.backup.model import BackupError, Kind, series
 from langflow_ha.node.backup.postgres import Server
 from langflow_ha.node.backup.shell import Run
 from langflow_ha.node.runtime.files import write_atomically
+from langflow_ha.node.runtime.json_rows import json_lines
 
-FLOWS = """
-SELECT to_jsonb(f) || jsonb_build_object('project', p.name, 'user', u.username)
+FLOWS = json_lines("""
+SELECT f.id, f.*, p.name AS project, u.username AS "user"
 FROM flow f JOIN "user" u ON u.id = f.user_id LEFT JOIN folder p ON p.id = f.folder_id
-"""
+""")
+"""The id comes first, so that it can be found in a row that cannot be parsed."""
 VOLATILE = ("updated_at", "version_token", "last_modified_by")
 """Columns that change even when the flow does not, and would distort comparisons."""
 VERSION = "langflow_version"
@@ -155,6 +157,21 @@ def flow_path(flow: Mapping[str, Any]) -> str:
     return f"{project.rstrip('-')}/{slug(str(flow['id']))}.json"
 
 
+def flow_file(row: str, added: Mapping[str, str]) -> tuple[str, str]:
+    """Return the path and the text of a row's file. A row beyond the limits of Python's parser is kept as it is."""
+    try:
+        flow = json.loads(row) | added
+        text = json.dumps(flow, indent=2, ensure_ascii=False, allow_nan=False)
+    except json.JSONDecodeError:
+        # PostgreSQL has checked each row's syntax, so this is damaged output.
+        raise
+    except (ValueError, RecursionError):
+        flow_id = row.partition(",")[0].partition(":")[2]
+        return f"unparsed/{slug(flow_id)}.json", row + "\n"
+    # UTF-8 has no lone surrogates. Python's escape for them is also JSON's.
+    return flow_path(flow), text.encode(errors="backslashreplace").decode() + "\n"
+
+
 def export_flows(server: Server, database: str, directory: Path, version: str) -> int:
     """Export every user's flows to one file each, delete obsolete files, and return the number of flows.
 
@@ -165,9 +182,8 @@ def export_flows(server: Server, database: str, directory: Path, version: str) -
     expected: set[str] = set()
 
     def export(row: str) -> None:
-        flow: dict[str, Any] = json.loads(row) | {VERSION: version}
-        text = json.dumps(flow, indent=2, sort_keys=True, ensure_ascii=False) + "\n"
-        path, content = directory / flow_path(flow), text.encode()
+        name, text = flow_file(row, {VERSION: version})
+        path, content = directory / name, text.encode()
         expected.add(str(path))
         # Compare bytes, because a damaged file may not be valid UTF-8.
         before = path.read_bytes() if path.exists() else b""
@@ -192,7 +208,12 @@ def _files(directory: Path) -> Iterator[str]:
 def find_flow(directory: Path, flow_id: str) -> dict[str, Any]:
     """Return the flow of that id in an export; raises BackupError when it is not there."""
     for path in directory.rglob(f"{flow_id}.json"):
-        flow: dict[str, Any] = json.loads(path.read_text("utf-8"))
+        try:
+            flow: dict[str, Any] = json.loads(path.read_text("utf-8"))
+        except (ValueError, RecursionError) as error:
+            raise BackupError(
+                f"flow {flow_id} in this backup cannot be parsed ({error}): choose an earlier backup"
+            ) from error
         return flow
     raise BackupError(f"flow {flow_id} is not in this backup")
 
@@ -212,8 +233,18 @@ def home(server: Server, database: str, flow: Mapping[str, Any]) -> dict[str, An
 
 def _quoted(flow: Mapping[str, Any], *columns: str) -> str:
     """Return the given columns of a flow as a dollar-quoted JSON literal for SQL."""
+    return _literal(flow, {column: flow[column] for column in columns})
+
+
+def _undecodable(value: object) -> bool:
+    """Whether a value has a NUL or a lone surrogate. Only a json column holds these, and no JSON function reads them."""
+    text = json.dumps(value, ensure_ascii=False).replace("\\\\", "")
+    return bool(re.search(r"\\u0000|[\ud800-\udfff]", text))
+
+
+def _literal(flow: Mapping[str, Any], value: object) -> str:
     fence = "$lfha$"
-    text = json.dumps({column: flow[column] for column in columns})
+    text = json.dumps(value)
     if fence in text:
         raise BackupError(
             f"flow {flow['id']} contains the text {fence}, which cannot be written back"
@@ -252,14 +283,16 @@ def write_flow(
     `known` lists the table's columns.
     """
     columns = [column for column in known if column in flow and column not in VOLATILE]
-    text = _quoted(flow, *columns)
+    direct = {name: _literal(flow, flow[name]) for name in columns if _undecodable(flow[name])}
+    text = _quoted(flow, *(column for column in columns if column not in direct))
     # Column names are untrusted: without quotes, psql would execute backslash commands in them.
     quoted = {column: '"' + column.replace('"', '""') + '"' for column in columns}
     names = ", ".join(quoted.values())
+    values = ", ".join((quoted | direct).values())
     sets = ", ".join(f"{q} = EXCLUDED.{q}" for column, q in quoted.items() if column != "id")
     server.lines(
         f"INSERT INTO flow ({names}, updated_at, version_token) "  # noqa: S608 - names from the catalogue
-        f"SELECT {names}, now(), gen_random_uuid() FROM jsonb_populate_record(NULL::flow, {text}) "
+        f"SELECT {values}, now(), gen_random_uuid() FROM json_populate_record(NULL::flow, {text}) "
         f"ON CONFLICT (id) DO UPDATE SET {sets}, updated_at = now(), version_token = gen_random_uuid();",
         database,
     )

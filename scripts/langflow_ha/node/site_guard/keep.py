@@ -12,6 +12,7 @@ from typing import Any
 from urllib.parse import quote
 
 from langflow_ha.node.runtime.files import write_atomically
+from langflow_ha.node.runtime.json_rows import json_lines
 from langflow_ha.node.site_guard.config import Config
 from langflow_ha.node.site_guard.database import RESERVE_BYTES, program, size
 
@@ -70,7 +71,7 @@ def _own_rows(
         file = target / quote(f"{database}.{table}.jsonl".replace('"', ""), "")
         # PostgreSQL has quoted the table's name. A row stores only the low 32 bits of its transaction ID.
         newer = f"age(t.xmin) <= age('{fork_xid % 2**32}'::xid)"
-        query = f"SELECT to_jsonb(t.*) FROM {table} t WHERE {newer}"  # noqa: S608
+        query = json_lines(f"SELECT * FROM {table} t WHERE {newer}")  # noqa: S608
         with file.open("w+b") as lines:
             program(config, "psql", "-XAt", "-vFETCH_COUNT=100", *login, "-c", query, into=lines)
             lines.seek(0)
