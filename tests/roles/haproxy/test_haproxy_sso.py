@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from http.cookiejar import CookieJar, DefaultCookiePolicy
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 
 import pytest
 
@@ -135,3 +136,24 @@ def test_the_editor_can_refresh_and_log_out(site: Edge) -> None:
 
 def test_oauth2_proxy_failure_returns_503_instead_of_a_logout(site: Edge) -> None:
     assert site.client.get("/api/x", headers={"cookie": f"{COOKIE}=broken"}).status_code == 503
+
+
+def test_the_runs_of_a_session_go_to_the_editor_pool(site: Edge, tmp_path: Path) -> None:
+    """The second balancer gets what the first has sent on, as a writing site does from a standby site."""
+    path = "/api/v2/workflows"
+    forwarded = site.client.post(path, headers=SESSION).json()
+    with ThreadingHTTPServer(("127.0.0.1", 0), Proxy) as proxy:
+        threading.Thread(target=proxy.serve_forever, args=(0.05,), daemon=True).start()
+        with edge(
+            tmp_path,
+            names=["e1", "r1"],
+            haproxy_pools={"editor": ["e1"], "runner": ["r1"]},
+            haproxy_sso_issuer="https://login.example.org",
+            haproxy_sso_public_url="https://flows.example.org",
+            haproxy_sso_port=proxy.server_port,
+        ) as pooled:
+            pooled.client.cookies = CookieJar(DefaultCookiePolicy(allowed_domains=[]))
+            clients = SESSION, forwarded, SESSION | {"x-api-key": "k"}, {"authorization": TOKEN}
+            nodes = [pooled.client.post(path, headers=one).headers["x-node"] for one in clients]
+        proxy.shutdown()
+    assert nodes == ["e1", "e1", "r1", "r1"]
