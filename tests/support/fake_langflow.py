@@ -11,6 +11,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import urlsplit
 
 TOKEN = "Bearer valid"
+API_KEY = "sk-valid"
 FLOW_ID = "0b9d6c1e-5a43-4f0e-9d7a-3c2b1a098f7e"
 LOCKED_FLOW = f"/api/v1/flows/{FLOW_ID}"
 SCRIPT_PATH = "/assets/index-CpAth-6K.js"
@@ -49,7 +50,7 @@ class _Handler(BaseHTTPRequestHandler):
         if path == "/health" and self.headers["x-forwarded-for"]:
             node.health_answers.wait()
         if path == "/api/v1/users/whoami":
-            return self._answer({TOKEN: 200, None: 403}.get(self.headers["authorization"], 401))
+            return self._whoami()
         if path == SCRIPT_PATH:
             return self._script()
         if path == "/" or path.startswith("/assets/"):
@@ -67,6 +68,13 @@ class _Handler(BaseHTTPRequestHandler):
         )
 
     do_POST = do_PUT = do_PATCH = do_DELETE = do_GET  # noqa: N815
+
+    def _whoami(self):
+        """As in LangFlow, a bad token hides a good key."""
+        self.server.login_answers.wait()
+        has_key = self.headers["x-api-key"] == API_KEY or f"x-api-key={API_KEY}" in self.path
+        statuses = {TOKEN: 200, None: 200 if has_key else 403}
+        self._answer(statuses.get(self.headers["authorization"], 401))
 
     def _read_body(self):
         if self.headers["transfer-encoding"] != "chunked":
@@ -161,6 +169,9 @@ class LangFlow(ThreadingHTTPServer):
         self.row_is_free = threading.Event()
         """Requests for LOCKED_FLOW wait while this is cleared."""
         self.row_is_free.set()
+        self.login_answers = threading.Event()
+        """Requests for whoami wait while this is cleared."""
+        self.login_answers.set()
 
     def __enter__(self):
         threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
@@ -170,6 +181,7 @@ class LangFlow(ThreadingHTTPServer):
         self.model_answers.set()
         self.health_answers.set()
         self.row_is_free.set()
+        self.login_answers.set()
         self.shutdown()
         self.server_close()
 

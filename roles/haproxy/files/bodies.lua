@@ -10,9 +10,15 @@ local LARGE_TOTAL_BYTES = setting("LARGE_BODIES_BYTES")
 local MIN_RATE = setting("MIN_BODY_RATE")
 local MAX_SILENCE = setting("BODY_SILENCE_SECONDS")
 local MAX_SENDING = setting("BODIES_PER_ADDRESS")
+local MAX_WAIT = setting("BODY_WAIT_SECONDS")
 local MAX_LOGIN_CHECKS = 32
+local MAX_REFUSAL_BYTES = 4096
 local LOGIN_CHECK_SECONDS = 10
-local NOT_FORWARDED = { connection = true, expect = true, upgrade = true, ["content-length"] = true, ["transfer-encoding"] = true }
+local TOKEN_HEADERS = { authorization = true, cookie = true }
+local NOT_FORWARDED = {
+    connection = true, expect = true, upgrade = true,
+    ["accept-encoding"] = true, ["content-length"] = true, ["transfer-encoding"] = true,
+}
 
 -- Weak keys: an entry cannot outlive its request, even if HAProxy never calls end_analyze.
 local bodies = setmetatable({}, { __mode = "k" })
@@ -58,30 +64,61 @@ local function some_langflow(txn)
     end
 end
 
--- LangFlow's HTTP status for the request's credentials, or nil if it does not answer.
-local function whoami(txn)
+-- LangFlow's HTTP status for the request's credentials, or nil if it does not answer or cannot check them.
+local function whoami(txn, left_out)
     local lines = { "GET /api/v1/users/whoami?" .. (txn.f:query() or "") .. " HTTP/1.1", "connection: close" }
     for name, values in pairs(txn.http:req_get_headers()) do
-        for _, value in pairs(NOT_FORWARDED[name] and {} or values) do
+        for _, value in pairs((NOT_FORWARDED[name] or left_out[name]) and {} or values) do
             lines[#lines + 1] = name .. ": " .. value
         end
     end
     local address, socket = txn:get_var("txn.login_check_address") or some_langflow(txn), core.tcp()
     socket:settimeout(LOGIN_CHECK_SECONDS)
     local line = address and socket:connect(address) and socket:send(table.concat(lines, "\r\n") .. "\r\n\r\n") and socket:receive("*l")
+    local status = line and tonumber(line:match("^HTTP/1%.%d (%d+)"))
+    local refusal = (status == 401 or status == 403) and socket:receive(MAX_REFUSAL_BYTES) or ""
     socket:close()
-    return line and tonumber(line:match("^HTTP/1%.%d (%d+)"))
+    -- These mean that the database has failed.
+    if refusal:find('"Token authentication failed"') or refusal:find('"API key authentication failed"') then
+        return nil
+    end
+    return status
+end
+
+local function login_status(txn)
+    local status = whoami(txn, {}) or whoami(txn, {})
+    local has_key = txn.sf:req_fhdr("x-api-key") ~= "" or txn.sf:url_param("x-api-key") ~= ""
+    if status == 401 and has_key then
+        -- OpenAI's clients add a dummy token. Their route ignores it, but whoami then does not try the key.
+        status = whoami(txn, TOKEN_HEADERS) or whoami(txn, TOKEN_HEADERS)
+        return status == 403 and 401 or status
+    elseif status == 403 and not has_key and txn.sf:req_cook("refresh_token_lf") ~= "" then
+        -- A browser drops the login cookie when its token expires.
+        return 401
+    end
+    return status
+end
+
+-- Waits until fewer than `limit` of the entries have this value in `field`. Returns false if that takes too long.
+local function wait_for_room(entries, field, value, limit)
+    local deadline = now() + MAX_WAIT
+    while sum(entries, function(entry) return entry[field] == value and 1 or 0 end) >= limit do
+        if now() >= deadline then
+            return false
+        end
+        core.msleep(math.random(50, 150))
+    end
+    return true
 end
 
 -- Runs for bodies that are, or may become, larger than SMALL_BYTES.
 core.register_action("check_login", { "http-req" }, function(txn)
-    if sum(login_checks, function() return 1 end) >= MAX_LOGIN_CHECKS then
-        return refuse(txn, 429, "Too many large requests at once. Try again in a few seconds.")
+    local check, status = { tenant = txn:get_var("txn.tenant") }, nil
+    if wait_for_room(login_checks, "tenant", check.tenant, MAX_LOGIN_CHECKS) then
+        login_checks[check] = true
+        status = login_status(txn)
+        login_checks[check] = nil
     end
-    local check = {}
-    login_checks[check] = true
-    local status = whoami(txn) or whoami(txn)
-    login_checks[check] = nil
     if status == 200 then
         txn:set_var("txn.logged_in", true)
     elseif status ~= 401 and status ~= 403 then
@@ -90,6 +127,11 @@ core.register_action("check_login", { "http-req" }, function(txn)
         -- A browser renews an expired token only after a 401.
         return refuse(txn, 401, "Could not validate credentials")
     end
+end)
+
+-- A body stays unfinished while its request is queued, so a burst would exceed MAX_SENDING. The filter cannot wait.
+core.register_action("wait_to_send", { "http-req" }, function(txn)
+    wait_for_room(bodies, "sender", txn.f:src(), MAX_SENDING)
 end)
 
 local Body = { id = "LangFlow body limits", flags = filter.FLT_CFG_FL_HTX }

@@ -216,7 +216,7 @@ argument_specs:
       haproxy_uploads_per_address:
         type: int
         default: 50
-        description: Bodies of more than 16 KB that one client address may be sending at once; further ones get 429.
+        description: Bodies of more than 16 KB that one client address may be sending at once; further ones wait, then get 429.
       haproxy_unlimited_networks:
         type: list
         elements: str

@@ -124,12 +124,23 @@ def test_body_timeout_does_not_apply_to_the_response(tmp_path):
 
 
 def test_one_address_cannot_take_every_slot_with_unfinished_bodies(tmp_path):
-    with edge(tmp_path, haproxy_uploads_per_address=2) as found, ExitStack() as links:
+    settings = {"haproxy_uploads_per_address": 2, "haproxy_body_timeout_seconds": 2}
+    with edge(tmp_path, **settings) as found, ExitStack() as links:
         for _ in range(2):
             links.enter_context(begin(found, 90_000, 20_000))
         until(lambda: found.langflow.seen[UPLOAD] == 2, "both have begun")
         assert status(begin(found, 90_000, 20_000)) == 429
         assert found.client.post(UPLOAD, json={}).status_code == 200
+
+
+def test_a_further_body_waits_for_an_earlier_one_from_its_address(tmp_path):
+    with edge(tmp_path, haproxy_uploads_per_address=1) as found:
+        first = begin(found, 30_000, 20_000)
+        until(lambda: found.langflow.seen[UPLOAD] == 1, "the first has begun")
+        further = [begin(found, None, 30_000) for _ in range(5)]
+        assert not select.select(further, [], [], 0.3)[0]
+        first.sendall(b"a" * 10_000)
+        assert {status(link) for link in (first, *further)} == {200}
 
 
 @pytest.mark.parametrize(("unlimited", "expected"), [([], 429), (["127.0.0.0/8"], 200)])
