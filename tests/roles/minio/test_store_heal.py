@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from contextlib import nullcontext, suppress
 from datetime import UTC, datetime
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -68,7 +69,10 @@ def store(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Store:
         monkeypatch.setattr(watch, name, str(tmp_path / name))
     monkeypatch.setattr(heal, "CLIENT_DIRECTORY", str(tmp_path))
     monkeypatch.setattr(heal, "client", Store())
-    monkeypatch.setattr(heal.time, "sleep", heal.client.sleep)
+    # Not time.sleep itself: the probe threads of other tests would advance this clock.
+    clock = SimpleNamespace(**vars(heal.time) | {"sleep": heal.client.sleep})
+    monkeypatch.setattr(heal, "time", clock)
+    monkeypatch.setattr(watch, "time", clock)
     monkeypatch.setattr(heal.subprocess, "run", lambda *_, **__: None)
     watch.touch(watch.COMPLETE, 5000)
     watch.touch(watch.HEALING, 5010)
