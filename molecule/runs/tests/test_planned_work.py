@@ -6,6 +6,8 @@ from functools import partial
 
 import pytest
 from lab_runs import HELD_S, all_finish_once, release, started
+from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.dev.lab import service
 
 pytestmark = pytest.mark.anyio
 
@@ -57,3 +59,19 @@ async def test_systemctl_restart_waits_for_runs_of_more_than_30_seconds(runs, on
     await all_finish_once(runs)
     assert state.strip() == "deactivating"
     await asyncio.to_thread(on, node, "systemctl start langflow")
+
+
+async def test_a_shutdown_of_the_host_waits_for_its_runs(lab, runs, summary, on, names):
+    node = max(names - {*summary["vip_owners"], *summary["postgresql_primaries"]})
+    kinds = ("webhook", "background") * 2
+    await started([await runs.send(kind, node=node, seconds=HELD_S) for kind in kinds])
+    assert [node] in [run.ran_on for run in runs.all]
+    (host,) = service.select(lab, [node], every=False)
+    await asyncio.to_thread(on, node, "systemctl poweroff", check=False)
+    try:
+        await asyncio.sleep(30)
+        release(runs)
+        await all_finish_once(runs)
+    finally:
+        await asyncio.to_thread(Engine().run, "wait", host.container)
+        service.power_on([host])
