@@ -20,7 +20,7 @@
       vars:
         work:
           name: "`site.yml`: a changed LangFlow setting"
-          first: [[cp, "{{ scenario_directory }}/setting.yml", "{{ inventory }}/group_vars/all/"]]
+          first: [[cp, "{{ scenario_directory }}/vars/setting.yml", "{{ inventory }}/group_vars/all/"]]
           options: [--run-seconds=30, --safety-only]
           run: [site.yml, --tags=langflow]
 
