@@ -29,6 +29,9 @@ def run(path: Path, verb: str, tool: str) -> tuple[int, str]:
     tasks.write_text(text.replace(f"[{TOOL}", f'["{path}/{{{{ balancer }}}}/tool"'), "utf-8")
     (path / "roles/health_agent/tasks").mkdir(parents=True)
     (path / "roles/health_agent/tasks/await_others.yml").write_text("[]")
+    (path / "roles/drain/tasks").mkdir(parents=True)
+    for entry in ("mark", "wait", "unmark"):
+        (path / f"roles/drain/tasks/{entry}.yml").write_text("[]")
     (path / "living").mkdir()
     (path / "living/tool").write_text(f"#!/bin/sh\necho $* >> {path}/log\n{tool}\n")
     (path / "living/tool").chmod(0o755)

@@ -340,7 +340,9 @@ class World:
     @property
     def log(self) -> list[str]:
         """The calls in order, except silences and the drain of runs."""
-        return [line for line in self._lines if line.split()[1] not in ("alertmanager", "drain")]
+        return [
+            line for line in self._lines if line.split()[1:2] not in (["alertmanager"], ["drain"])
+        ]
 
     def calls_with_drain(self, node: str) -> list[str]:
         """Return a node's calls to the roles drain, haproxy, langflow and tenant."""
