@@ -89,7 +89,7 @@ class Host:
         (self.directory / name).chmod(0o755)
 
     def install(self, seconds: int = 330, **constants: float) -> None:
-        """Install the role's scripts, with stand-ins for systemd."""
+        """Install the role's scripts, with stubs for systemd."""
         text = (ROOT / "roles/keepalived/files/vip_handover.py").read_text()
         for name, value in ({"SETTLE_SECONDS": 0} | constants).items():
             text = re.sub(f"(?m)^{name} = .*", f"{name} = {value}", text)

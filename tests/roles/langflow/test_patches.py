@@ -1,4 +1,4 @@
-"""What each patch does to a stand-in for its target."""
+"""What each patch does to a stub for its target."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from langflow_ha import ROOT
 
-# Several patches share a target, and each stand-in has only what its own patch needs.
+# Several patches share a target, and each stub has only what its own patch needs.
 HOOK = """
 from langflow_patches.core import hook, patch
 hook.install([p for p in patch.discover() if p.name == {!r}])
