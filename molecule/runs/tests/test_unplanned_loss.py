@@ -6,28 +6,11 @@ import time
 from collections import Counter
 
 import pytest
-from lab_commands import run as command
 from lab_fixtures import until
-from lab_runs import HELD_S, eventually, final_state, release, started
-from langflow_ha.dev.demo.steps import tool
+from lab_runs import HELD_S, eventually, final_state, listed, release, runs_command, started
 from langflow_ha.dev.lab import service
 
 pytestmark = pytest.mark.anyio
-
-
-def runs_command(site, *words):
-    return json.loads(command(site, tool("langflow-ha"), "runs", *words, "--json"))
-
-
-async def listed(site, runs, at_least):
-    """Wait for `langflow-ha runs list` to show that many of the test's runs, and return them."""
-
-    def own():
-        lost = runs_command(site, "list")["lost"]
-        return [row for row in lost if row["flow"] in runs.flow_ids.values()]
-
-    await asyncio.to_thread(until, lambda: len(own()) >= at_least, f"{at_least} runs are listed")
-    return await asyncio.to_thread(own)
 
 
 async def test_only_a_repeatable_flow_starts_again_by_itself(site, runs, playbook, on, names):

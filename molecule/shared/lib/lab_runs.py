@@ -3,12 +3,18 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import time
 from collections.abc import Callable, Sequence
+from typing import Any
 
+from lab_commands import run as command
+from lab_fixtures import until
 from langflow_ha.controller.drill.model import DEFINITE, Run
 from langflow_ha.controller.drill.runs import count
 from langflow_ha.controller.drill.runs.client import Runs
+from langflow_ha.controller.site.inventory import Site
+from langflow_ha.dev.demo.steps import tool
 
 WAIT_S = 180
 """Only ends a test that hangs."""
@@ -49,3 +55,19 @@ async def all_finish_once(runs: Runs) -> None:
     for run in runs.all:
         if run.job:
             assert await final_state(runs, run) == "completed", run
+
+
+def runs_command(site: Site, *words: str) -> Any:
+    """Run `langflow-ha runs`. Call it in a thread."""
+    return json.loads(command(site, tool("langflow-ha"), "runs", *words, "--json"))
+
+
+async def listed(site: Site, runs: Runs, at_least: int, *options: str) -> list[dict[str, Any]]:
+    """Wait for `langflow-ha runs list` to show that many of the test's runs, and return them."""
+
+    def own() -> list[dict[str, Any]]:
+        lost = runs_command(site, "list", *options)["lost"]
+        return [row for row in lost if row["flow"] in runs.flow_ids.values()]
+
+    await asyncio.to_thread(until, lambda: len(own()) >= at_least, f"{at_least} runs are listed")
+    return await asyncio.to_thread(own)
