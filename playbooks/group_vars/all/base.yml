@@ -14,9 +14,12 @@ base_extra_ca_certificates: "{{ extra_ca_certificates | default([]) | as_list }}
 base_time_sync_enabled: "{{ time_sync_enabled | default(true) }}"
 base_ntp_servers: "{{ ntp_servers | default([]) | as_list }}"
 # Includes the public name: the nodes verify the cluster through it, even before it is in DNS.
+# A tenant's flows have no DNS, and may call their own host.
 base_hosts: >-
   {{ __members.cluster
-     + ([{'name': __public_name, 'address': __vip_addresses[0]}] if __public_name not in __vip_addresses else []) }}
+     + ([{'name': __public_name, 'address': __vip_addresses[0]}] if __public_name not in __vip_addresses else [])
+     + __tenants | map(attribute='host') | map('community.general.dict_kv', 'name')
+                 | map('combine', {'address': __vip_addresses[0]}) | list }}
 base_claimed: "{{ preflight_daemons | map(attribute='name') }}"
 base_taken_over: "{{ __preflight_daemons.foreign | default([]) | selectattr('name', 'in', preflight_take_over) }}"
 

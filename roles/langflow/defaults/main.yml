@@ -101,8 +101,10 @@ langflow_flows_s3_endpoint: ""
 langflow_shared_directory: ""
 
 # --- Security ----------------------------------------------------------------
-# Who may run custom Python code: all, admin_only or forbidden.
+# Who may run components with their own code: all, admin_only or forbidden.
 langflow_custom_components: admin_only
+# Whether those users may also run Python Interpreter and the other components that execute their input.
+langflow_code_interpreters: "{{ langflow_custom_components == 'all' }}"
 # Controller directory with custom components, as <category>/<file>.py. Copied to every node. Empty: none.
 langflow_components_directory: ""
 # Private hosts that flows may reach (an in-house model server, for example).
@@ -128,6 +130,8 @@ langflow_mcp_servers_locked: true
 langflow_mcp_sse_enabled: false
 langflow_mcp_allowed_packages: []
 langflow_mcp_allowed_variables: []
+# Node.js, and so every npx server, compiles to machine code at run time.
+langflow_executable_memory: "{{ langflow_mcp_allowed_packages | as_list | length > 0 }}"
 langflow_listeners_enabled: false
 langflow_dispatches_triggers: true
 

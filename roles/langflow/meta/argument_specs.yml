@@ -302,7 +302,14 @@ argument_specs:
         type: str
         default: admin_only
         choices: [all, admin_only, forbidden]
-        description: Who may run custom Python code.
+        description: >-
+          Who may run components with their own code. Python Interpreter also needs langflow_code_interpreters.
+      langflow_code_interpreters:
+        type: bool
+        default: "{{ langflow_custom_components == 'all' }}"
+        description: >-
+          Whether the users whom langflow_custom_components allows may also run Python Interpreter, Smart Transform and
+          the other components that execute code from an input or a model.
       langflow_components_directory:
         type: path
         default: ""
@@ -378,6 +385,10 @@ argument_specs:
         elements: str
         default: []
         description: Environment variables that the configuration of a local MCP server may set.
+      langflow_executable_memory:
+        type: bool
+        default: "{{ langflow_mcp_allowed_packages | as_list | length > 0 }}"
+        description: Whether flows and their child processes may map executable memory, as Node.js and Numba do.
       langflow_dispatches_triggers:
         type: bool
         default: true

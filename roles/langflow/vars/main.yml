@@ -128,7 +128,7 @@ __langflow_environment_common:
   # security
   LANGFLOW_ALLOW_CUSTOM_COMPONENTS: "{{ 'false' if langflow_custom_components == 'forbidden' else 'true' }}"
   LANGFLOW_CUSTOM_COMPONENT_ADMIN_ONLY: "{{ 'false' if langflow_custom_components == 'all' else 'true' }}"
-  LANGFLOW_BLOCK_CODE_INTERPRETER_COMPONENTS: "{{ 'false' if langflow_custom_components == 'all' else 'true' }}"
+  LANGFLOW_BLOCK_CODE_INTERPRETER_COMPONENTS: "{{ 'false' if langflow_code_interpreters | bool else 'true' }}"
   LANGFLOW_AGENTIC_EXPERIENCE: "false"
   LANGFLOW_SSRF_PROTECTION_ENABLED: "true"
   LANGFLOW_SSRF_ALLOWED_HOSTS: "{{ (langflow_ssrf_allowed_hosts | as_list + langflow_sandbox_hosts) | join(',') }}"
@@ -197,7 +197,9 @@ __langflow_environment_nfs:
   AWS_ENDPOINT_URL_S3: "{{ langflow_flows_s3_endpoint }}"
 
 __langflow_no_proxy: >-
-  {{ ['localhost', '127.0.0.1', '::1', langflow_address, langflow_cluster_addresses, [] if langflow_sandbox_proxy else __langflow_direct_hosts]
+  {{ ['localhost', '127.0.0.1', '::1', langflow_address, langflow_cluster_addresses,
+      langflow_public_url | urlsplit('hostname') if langflow_instance else '',
+      [] if langflow_sandbox_proxy else __langflow_direct_hosts]
      | flatten | select | unique | join(',') }}
 __langflow_direct_hosts: "{{ [langflow_no_proxy_hosts, langflow_s3_endpoint | urlsplit('hostname') if langflow_storage == 's3' else ''] }}"
 __langflow_proxy: "{{ langflow_sandbox_proxy or langflow_proxy_url }}"

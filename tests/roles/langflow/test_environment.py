@@ -20,7 +20,7 @@ ROLE = ROOT / "roles/langflow"
 PROXY = "http://user:pa$s@proxy.example.org:3128"
 
 
-def environment(**settings):
+def rendered(file, **settings):
     if AnsibleCollectionConfig.collection_finder is None:
         init_plugin_loader()
     loader = DataLoader()
@@ -29,8 +29,12 @@ def environment(**settings):
     for part in ("defaults", "vars"):
         values |= loader.load_from_file(str(ROLE / part / "main.yml"), trusted_as_template=True)
     values |= {"ansible_managed": "managed", "inventory_hostname": "n1", **settings}
-    template = trust_as_template((ROLE / "templates/langflow.env.j2").read_text())
-    text = Templar(loader, values).template(template, escape_backslashes=False)
+    template = trust_as_template((ROLE / "templates" / file).read_text())
+    return Templar(loader, values).template(template, escape_backslashes=False)
+
+
+def environment(**settings):
+    text = rendered("langflow.env.j2", **settings)
     printed = subprocess.check_output(["sh", "-a"], input=f"{text}env -0".encode(), env={})
     return dict(entry.split("=", 1) for entry in printed.decode().split("\0") if entry)
 
@@ -126,3 +130,32 @@ def test_the_prestart_check_and_admin_commands_find_the_hidden_keys():
     seen = subprocess.check_output(command, env=found | {"AWS_ACCESS_KEY_ID": "own"}, text=True)
     assert {"AWS_ACCESS_KEY_ID=own", "AWS_SECRET_ACCESS_KEY=se$c'r et"} < set(seen.splitlines())
     assert HIDDEN not in seen
+
+
+def test_code_interpreters_need_their_own_setting_under_admin_only():
+    blocked = "LANGFLOW_BLOCK_CODE_INTERPRETER_COMPONENTS"
+    assert environment()[blocked] == "true"
+    assert environment(langflow_custom_components="all")[blocked] == "false"
+    found = environment(langflow_code_interpreters=True)
+    assert (found[blocked], found["LANGFLOW_CUSTOM_COMPONENT_ADMIN_ONLY"]) == ("false", "true")
+
+
+def test_a_tenant_reaches_its_own_host_without_the_sandbox_proxy():
+    found = environment(
+        langflow_instance="acme",
+        langflow_public_url="https://acme.example.org",
+        langflow_sandbox_proxy="http://127.0.0.1:17016",
+    )
+    assert "acme.example.org" in found["NO_PROXY"].split(",")
+
+
+def test_executable_memory_follows_the_allowed_mcp_packages():
+    def denied(**settings):
+        facts = {"distribution_major_version": "13"}
+        unit = rendered("langflow.service.j2", ansible_facts=facts, **settings)
+        return "MemoryDenyWriteExecute=true" in unit.splitlines()
+
+    assert denied()
+    assert not denied(langflow_mcp_allowed_packages=["a-server"])
+    assert not denied(langflow_executable_memory=True)
+    assert denied(langflow_mcp_allowed_packages=["a-server"], langflow_executable_memory="false")

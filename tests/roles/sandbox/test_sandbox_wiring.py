@@ -75,3 +75,13 @@ def test_valkey_accepts_langflows_previous_password_during_a_rotation(tmp_path: 
     )
     assert during["valkey_client_former_password"] == before["langflow_valkey_password"]
     assert during["langflow_valkey_password"] != before["langflow_valkey_password"]
+
+
+def test_a_tenants_host_resolves_without_dns_and_changes_no_other_langflow(tmp_path: Path) -> None:
+    tenants = [{"name": "acme", "number": 1, "host": "acme.example.org"}]
+    hosts = hosts_of("standard", tmp_path, tenants=tenants, vip_ipv4="192.0.2.9/24")
+    found, templar = next(iter(hosts))
+    templar.available_variables = found | {"__members": {"cluster": []}}
+    entry = {"name": "acme.example.org", "address": "192.0.2.9"}
+    assert entry in templar.template(found["base_hosts"])
+    assert entry["name"] not in templar.template(found["langflow_cluster_addresses"])
