@@ -194,6 +194,9 @@ __langflow_environment_nfs:
   LANGFLOW_STORAGE_TYPE: local
   # The dev profile allows knowledge bases in node-local files. Without a directory, LangFlow refuses to create them.
   LANGFLOW_KNOWLEDGE_BASES_DIR: ""
+  LANGFLOW_FS_TOOL_BASE_DIR: "{{ langflow_shared_directory }}/fs_sandbox"
+  # Directory still reads only the user's and the flow's own folders.
+  LANGFLOW_DIRECTORY_COMPONENT_ALLOWED_ROOTS: "{{ langflow_shared_directory }}"
   AWS_ENDPOINT_URL_S3: "{{ langflow_flows_s3_endpoint }}"
 
 __langflow_no_proxy: >-
