@@ -37,7 +37,7 @@ class SharedDirectory(LocalStorageService):  # type: ignore[misc]
         await path.parent.mkdir(exist_ok=True)
         # Rename only when complete: a partial file from an interrupted copy would be rejected as a conflict.
         # The next attempt overwrites the temporary file.
-        partial = self.data_dir / f".adopting-{uuid5(UUID(flow_id), file_name)}"
+        partial = self.data_dir / f".adopting-{uuid5(UUID(flow_id[-36:]), file_name)}"
         size = 0
         async with await partial.open("wb") as stream:
             async for chunk in chunks:

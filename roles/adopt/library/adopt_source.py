@@ -155,6 +155,8 @@ def namespaces(directory: Path) -> list[Path]:
 
 
 def _is_id(name: str) -> bool:
+    # Since LangFlow 1.13.1, the name starts with the kind of owner.
+    name = name.removeprefix("user-").removeprefix("flow-")
     try:
         return str(uuid.UUID(name)) == name
     except ValueError:

@@ -221,3 +221,11 @@ def test_refusals_name_the_variable_and_the_fix(changes: dict[str, object], word
 def test_missing_database_suggests_another_one_in_the_directory(instance: Instance) -> None:
     seen = source.look(instance.directory / "nowhere.db", instance.directory, None)
     assert seen.elsewhere == (str(instance.database),)
+
+
+def test_upload_folders_may_name_the_kind_of_their_owner(tmp_path: Path) -> None:
+    wanted = [USER, f"flow-{USER}", f"user-{USER}"]
+    for name in (*wanted, "user-logs"):
+        (tmp_path / name).mkdir()
+    found = load(ROLE / "library/adopt_source.py").namespaces(tmp_path)
+    assert [path.name for path in found] == wanted
