@@ -47,6 +47,12 @@
             name: upgrade
             tasks_from: settle
 
+        - name: Wait for the node's tenants
+          ansible.builtin.include_role:
+            name: upgrade
+            tasks_from: wait_tenants
+          when: __upgrade_running_tenants | length > 0
+
         - name: Run a test flow on the node
           ansible.builtin.include_role:
             name: verify

@@ -22,11 +22,6 @@
     - role: canary
     - role: upgrade
       upgrade_only_node: "{{ canary_node }}"
-  post_tasks:
-    - name: Silence alerts for the upgrade
-      ansible.builtin.include_tasks: tasks/silence.yml
-      vars: {silence: silence, silenced: upgrade}
-      when: __upgrade_moves
 
 - name: "2. Install the new release beside the running one"
   hosts: upgrade_roll_first:upgrade_roll_last
@@ -43,6 +38,20 @@
         name: langflow
         tasks_from: configure
       when: ansible_check_mode
+
+- name: "2a. Validate the stored flows"
+  ansible.builtin.import_playbook: _upgrade_check_flows.yml
+
+- name: "2b. Silence alerts"
+  hosts: langflow
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Silence alerts for the upgrade
+      ansible.builtin.include_tasks: tasks/silence.yml
+      vars: {silence: silence, silenced: upgrade}
+      when: __upgrade_moves
 
 # Every node records the rollback data, because the upgrade of the other nodes continues from this point.
 - name: "3. Write a restore point and the rollback record"

@@ -30,17 +30,6 @@
     upgrade_backup_enabled
     and groups['upgrade_stop'] | default([]) | map('extract', hostvars, '__upgrade_migrates') | select | length > 0
 
-- name: "1b. Silence alerts"
-  hosts: langflow
-  become: true
-  gather_facts: false
-  any_errors_fatal: true
-  tasks:
-    - name: Silence alerts for the upgrade
-      ansible.builtin.include_tasks: tasks/silence.yml
-      vars: {silence: silence, silenced: upgrade}
-      when: __upgrade_moves
-
 - name: "2. Install the new release beside the running one"
   hosts: upgrade_stop:upgrade_roll_first:upgrade_roll_last
   become: true
@@ -56,6 +45,20 @@
         name: langflow
         tasks_from: configure
       when: ansible_check_mode
+
+- name: "2a. Validate the stored flows"
+  ansible.builtin.import_playbook: _upgrade_check_flows.yml
+
+- name: "2b. Silence alerts"
+  hosts: langflow
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Silence alerts for the upgrade
+      ansible.builtin.include_tasks: tasks/silence.yml
+      vars: {silence: silence, silenced: upgrade}
+      when: __upgrade_moves
 
 # From here on, failures are recorded and later plays roll back. An error that ended the run would leave LangFlow stopped.
 - name: "3. Offline: stop LangFlow on all nodes, also across reboots"
@@ -150,6 +153,25 @@
   become: true
   tasks: *migrate
 
+# Otherwise all nodes of a tenant would migrate as they start. In a rolling upgrade, the first one does so alone.
+- name: "5b. Offline: migrate each tenant's database on one node"
+  hosts: upgrade_stop
+  become: true
+  tasks:
+    - name: Run the tenants' schema migrations and record a failure
+      when: not __upgrade_failed and groups['upgrade_migrated'] is defined
+      block:
+        - name: Migrate the tenant's database
+          ansible.builtin.include_role:
+            name: langflow
+            tasks_from: migrate
+          vars:
+            langflow_instance: "{{ migrated_tenant }}"
+          loop: "{{ __tenants_assigned | select('in', __upgrade_running_tenants) | list }}"
+          loop_control:
+            loop_var: migrated_tenant
+      rescue: *remember
+
 - name: "6a. Rolling: upgrade one node at a time"
   ansible.builtin.import_playbook: _upgrade_rolling.yml
 
@@ -182,6 +204,12 @@
           ansible.builtin.include_role:
             name: upgrade
             tasks_from: settle
+
+        - name: Wait for the node's tenants
+          ansible.builtin.include_role:
+            name: upgrade
+            tasks_from: wait_tenants
+          when: __upgrade_running_tenants | length > 0
 
         - name: Run a test flow on the node
           ansible.builtin.include_role:

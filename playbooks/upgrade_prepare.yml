@@ -1,6 +1,6 @@
 ---
-# Run in a quiet hour before upgrade.yml. Installs a release beside the running one and validates the flows in Git with it.
-# Nothing is restarted: docs/flows.md#before-an-upgrade-of-langflow
+# Run in a quiet hour before upgrade.yml. Installs a release beside the running one and validates the flows with it.
+# Nothing is restarted: docs/flow-report.md
 #   ansible-playbook -i inventories/mysite playbooks/upgrade_prepare.yml -e langflow_version=1.13.1 -e flows_repository=/srv/flows
 - name: "1. Install the new release beside the running one"
   hosts: langflow
@@ -19,7 +19,22 @@
         name: langflow
         tasks_from: install
 
-- name: "2. Validate the flows in Git with the new release"
+- name: Check whether this is a standby site
+  ansible.builtin.import_playbook: _check_standby.yml
+
+- name: "2. Validate the stored flows with the new release"
+  hosts: langflow
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    # A standby site has no primary to connect to, and the same flows as the writing site.
+    - name: Report on the stored flows
+      ansible.builtin.include_role:
+        name: flow_report
+      when: not __at_standby
+
+- name: "3. Validate the flows in Git with the new release"
   hosts: langflow
   become: true
   gather_facts: false

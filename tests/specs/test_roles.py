@@ -31,6 +31,7 @@ WITHOUT_SERVICE = {
         "drain",
         "drill",
         "drill_schedule",
+        "flow_report",
         "flows",
         "flows_schedule",
         "langflow_key",

@@ -41,6 +41,7 @@ ENTRIES = {
     "backend_proxy": ("restart", "wait"),
     "alertmanager": ("silence", "lift"),
     "flows": ("main",),
+    "flow_report": ("main",),
     "restore": tuple(p.stem for p in (ROOT / "roles/restore/tasks").glob("*.yml")),
 }
 REAL = ("upgrade", "maintenance", "switchover", "canary", "confirm")
@@ -67,6 +68,7 @@ RETURNED = ["langflow stop", "langflow rollback", "langflow start", "haproxy und
 """The calls for a drained node that is rolled back."""
 DETAIL = {
     "postgresql hand_over": " {{ postgresql_successor | default('') }}",
+    "langflow migrate": "{{ ' ' ~ langflow_instance if langflow_instance is defined else '' }}",
     "haproxy": " {{ balancer | default('') }}",
     "flows": " {{ flows_verb }} {{ flows_lfx }}",
     "alertmanager silence": " {{ alertmanager_address }} {{ alertmanager_silence_name }} {{ alertmanager_silence_duration }} {{ alertmanager_silence_matchers | flatten | join('; ') }}",
@@ -339,9 +341,11 @@ class World:
 
     @property
     def log(self) -> list[str]:
-        """The calls in order, except silences and the drain of runs."""
+        """The calls in order, except silences, the flow report and the drain of runs."""
         return [
-            line for line in self._lines if line.split()[1:2] not in (["alertmanager"], ["drain"])
+            line
+            for line in self._lines
+            if line.split()[1:2] not in (["alertmanager"], ["drain"], ["flow_report"])
         ]
 
     def calls_with_drain(self, node: str) -> list[str]:

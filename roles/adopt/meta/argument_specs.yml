@@ -52,6 +52,7 @@ argument_specs:
         description: >-
           Failed LangFlow checks to accept, by the name before the colon, such as files (rows whose file content is missing). Add knowledge_bases to
           leave behind the disk-only knowledge bases of an instance older than LangFlow 1.10.
+          Add flows to accept that some flows will stop.
         type: list
         elements: str
         default: []

@@ -15,6 +15,16 @@
     - name: Validate the copy of the old instance
       ansible.builtin.include_tasks: judge.yml
 
+    - name: Validate the old instance's flows with the cluster's release and settings
+      ansible.builtin.include_role:
+        name: flow_report
+      vars:
+        flow_report_instances: [""]
+        flow_report_running_release: ""
+        flow_report_admin_options: "{{ __adopt_at_source }}"
+        flow_report_accept_variable: adopt_accept
+      when: "'flows' not in adopt_accept"
+
     - name: Show the adoption plan
       ansible.builtin.debug:
         msg:

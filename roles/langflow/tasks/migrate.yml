@@ -3,5 +3,7 @@
 # command is meant as a test, but first migrates exactly as a start does (langflow/__main__.py, `_migration`).
 - name: Migrate the database with the target LangFlow release
   ansible.builtin.command:
-    argv: ["{{ __langflow_lib }}/langflow-admin", --release, "{{ __langflow_release_dir }}", migration]
+    argv: >-
+      {{ [__langflow_lib ~ '/langflow-admin'] + (['--tenant', langflow_instance] if langflow_instance else [])
+         + ['--release', __langflow_release_dir, 'migration'] }}
   changed_when: true

@@ -16,6 +16,9 @@ upgrade_dependent_units: []
 upgrade_directory: /opt/langflow
 upgrade_admin: /usr/local/lib/langflow-ha/langflow-admin
 upgrade_nodes: []
+upgrade_tenants: []
+upgrade_tenant_timeout: 300
+upgrade_address: 127.0.0.1
 upgrade_failed_nodes: []
 upgrade_left_out: []
 upgrade_restored: false

@@ -31,7 +31,7 @@ argument_specs:
       upgrade_accept:
         description: >-
           Failed pre-checks to override, by the name in brackets: health (the cluster cannot fail over now), backup (no recent backup), langflow
-          (LangFlow's migration-preflight).
+          (LangFlow's migration-preflight), flows (stored flows will stop).
         type: list
         elements: str
         default: []
@@ -82,6 +82,19 @@ argument_specs:
         type: list
         elements: str
         default: []
+      upgrade_tenants:
+        description: The node's tenants, each with its name and port.
+        type: list
+        elements: dict
+        default: []
+      upgrade_tenant_timeout:
+        description: Seconds to wait for a tenant whose first start on the new release did not make it ready.
+        type: int
+        default: 300
+      upgrade_address:
+        description: Address on which the node's tenants listen.
+        type: str
+        default: 127.0.0.1
       upgrade_admin:
         description: The command that runs LangFlow's own commands.
         type: path
@@ -110,6 +123,9 @@ argument_specs:
     options: *options
   settle:
     short_description: Restart the units that use LangFlow's Python environment
+    options: *options
+  wait_tenants:
+    short_description: Wait for the tenants that ran before the upgrade
     options: *options
   failed:
     short_description: Record why a step failed, so that the following plays roll back

@@ -31,12 +31,22 @@
   changed_when: false
   check_mode: false
 
+- name: Check which of the node's tenants are running
+  ansible.builtin.command:
+    argv: [systemctl, is-active, "langflow@{{ item }}.service"]
+  loop: "{{ upgrade_tenants | map(attribute='name') | list }}"
+  register: __upgrade_tenant_units
+  failed_when: false
+  changed_when: false
+  check_mode: false
+
 # The link changes during the upgrade.
 - name: Store the current release for a rollback
   ansible.builtin.set_fact:
     __upgrade_from_version: "{{ __upgrade_current.stat.lnk_source | basename | regex_replace('-[0-9a-f]+$', '') }}"
     __upgrade_done: >-
       {{ __upgrade_current.stat.lnk_source is search('/' ~ upgrade_version ~ '-[0-9a-f]+$') and not __upgrade_out }}
+    __upgrade_running_tenants: "{{ __upgrade_tenant_units.results | rejectattr('rc') | map(attribute='item') | list }}"
     __upgrade_back_to: "{{ __upgrade_current.stat.lnk_source }}"
 
 - name: Read the revision of the schema
