@@ -21,6 +21,7 @@ from langflow_ha.controller.site.remote import SshRemote
 from langflow_ha.dev.bench import (
     deployment,
     failover,
+    flow_report,
     gateway,
     growth,
     idle,
@@ -146,6 +147,13 @@ def _growth(options: Options) -> Report:
     return Report([growth.judge(seconds)])
 
 
+def _flow_report(options: Options) -> Report:
+    node = next(node for node in options.site.nodes if "langflow" in node.groups)
+    with only_one(options.site):
+        costs = [asyncio.run(flow_report.measure(node, SshRemote(), n)) for n in flow_report.SIZES]
+    return Report([flow_report.judge(*costs)])
+
+
 def _failover(row: failover.Failover, options: Options) -> Report:
     kit, plain, source = _records(row.drill, options, with_plain=row.has_plain and options.plain)
     return Report(failover.judge(row, kit, plain), source=source)
@@ -212,6 +220,7 @@ ROWS: dict[str, Callable[[Options], Report]] = {
     "site": _site,
     "demo": _demo,
     "growth": _growth,
+    "flow-report": _flow_report,
     **{row.drill: partial(_failover, row) for row in failover.FAILOVERS},
     "runs-power": _queued,
 }
