@@ -37,10 +37,14 @@ langflow_s3_secret_key: "{{ secret_object_store_secret_key }}"
 
 langflow_bundle_directory: "{{ __artefacts }}"
 langflow_lock_directory: "{{ inventory_dir }}"
-# The inventory for `langflow-ha bundle`, if the site has packages of its own.
+# The inventory for `langflow-ha bundle`, if the site has packages or locks of its own.
 __packages_inventory: >-
   {{ __inventory_source
-     if groups['langflow'] | default([]) and hostvars[groups['langflow'] | first].langflow_extra_requirements | default([]) | as_list else '' }}
+     if groups['langflow'] | default([])
+        and (hostvars[groups['langflow'] | first].langflow_extra_requirements | default([]) | as_list
+             or query('ansible.builtin.fileglob',
+                      hostvars[groups['langflow'] | first].inventory_dir ~ '/requirements-*-stock.txt'))
+     else '' }}
 
 # --- background runs ---
 background_runs_node_name: "{{ __name }}"

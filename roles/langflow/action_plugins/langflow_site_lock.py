@@ -1,4 +1,4 @@
-"""Check on the controller that a site's lock file matches its settings."""
+"""Check on the controller that a site's lock file matches its settings, and warn of a flawed release."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from ansible.plugins.action import ActionBase
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "scripts"))
 
-from langflow_ha.controller.bundle import langflow, site_packages
+from langflow_ha.controller.bundle import langflow, site_packages, versions
 from langflow_ha.controller.preflight.gather import plain
 
 
@@ -30,4 +30,6 @@ class ActionModule(ActionBase):  # type: ignore[misc]
             langflow.needed_lock(arguments["system"], arguments["version"], site)
         except ValueError as error:
             return {**result, "failed": True, "msg": str(error)}
+        for flaw in versions.flaws(arguments["version"]):
+            self._display.warning(f"{flaw}. See docs/upgrade.md.")
         return {**result, "changed": False}

@@ -6,7 +6,7 @@ argument_specs:
       langflow_version:
         type: str
         default: 1.13.0
-        description: Version of LangFlow; a lock file of this version must be in the role's files.
+        description: LangFlow version. The kit or the inventory must have a lock of it; see docs/upgrade.md.
       langflow_extra_requirements:
         type: list
         elements: str
@@ -15,7 +15,7 @@ argument_specs:
       langflow_lock_directory:
         type: str
         default: ""
-        description: Controller directory with the lock files that `langflow-ha bundle lock` generated for langflow_extra_requirements.
+        description: Directory on the controller with the site's lock files, which replace the role's.
       langflow_bundle_directory:
         type: path
         default: .artefacts

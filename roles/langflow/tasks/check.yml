@@ -24,10 +24,11 @@
         LangFlow nodes run Debian 12 or 13; this one is {{ ansible_facts['distribution'] }} {{ ansible_facts['distribution_version'] }}.
     - that: "{{ ansible_facts['architecture'] == 'x86_64' }}"
       message: "The lock files are for x86_64; this node is {{ ansible_facts['architecture'] }}."
-    - that: "{{ (role_path ~ '/files/requirements-' ~ langflow_version ~ '-' ~ __langflow_python_tag ~ '.txt') is file }}"
+    - that: "{{ __langflow_stock_lock is file }}"
       message: >-
-        langflow_version is {{ langflow_version }}, but the kit has no lock file of that version for {{ __langflow_python_tag }}: choose a version
-        that has one, or create it with `langflow-ha bundle lock --version {{ langflow_version }} --before DATE`.
+        langflow_version is {{ langflow_version }}, but there is no lock file of that version for
+        {{ __langflow_python_tag }}: choose a version that has one, or create it with
+        `langflow-ha bundle lock --version {{ langflow_version }} -i {{ langflow_lock_directory or 'INVENTORY' }}`.
     - that: "{{ langflow_job_queue == 'asyncio' or langflow_valkey_password | length > 0 }}"
       message: "langflow_valkey_password is empty, but langflow_job_queue is redis: set it, or use langflow_job_queue: asyncio."
     - that: "{{ langflow_job_queue == 'redis' or langflow_workers | int == 1 }}"

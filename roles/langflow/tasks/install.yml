@@ -1,12 +1,11 @@
 ---
 # Preflight checks this too, but upgrades and rollbacks install without preflight.
-- name: Check that the site's lock file matches langflow_extra_requirements
+- name: Check the LangFlow release's lock file and known flaws
   langflow_site_lock:
     directory: "{{ langflow_lock_directory }}"
     requirements: "{{ langflow_extra_requirements }}"
     system: "debian{{ ansible_facts['distribution_major_version'] }}"
     version: "{{ langflow_version }}"
-  when: langflow_extra_requirements | length > 0
 
 - name: Check whether LangFlow is running
   ansible.builtin.command: systemctl status --lines=0 --no-pager langflow.service
@@ -81,7 +80,7 @@
         that: __langflow_bundle is file
         fail_msg: >-
           {{ __langflow_bundle }} is not a file on the controller: create it with `langflow-ha bundle build --version {{ langflow_version }} --os
-          debian{{ ansible_facts['distribution_major_version'] }}{{ ' -i ' ~ langflow_lock_directory if langflow_extra_requirements else '' }}`,
+          debian{{ ansible_facts['distribution_major_version'] }}{{ ' -i ' ~ langflow_lock_directory if langflow_lock_directory else '' }}`,
           or set langflow_bundle.
         quiet: true
 
@@ -130,3 +129,7 @@
       ansible.builtin.file:
         path: /opt/langflow/bundle.tar
         state: absent
+
+- name: Record the directory of the LangFlow release for later plays
+  ansible.builtin.set_fact:
+    __langflow_target_release: "{{ __langflow_release_dir }}"

@@ -4,11 +4,14 @@ __langflow_python_tags:
   "12": cp311
   "13": cp313
 __langflow_python_tag: "{{ __langflow_python_tags[ansible_facts['distribution_major_version']] }}"
-__langflow_lock_directory: "{{ langflow_lock_directory if langflow_extra_requirements else role_path ~ '/files' }}"
-__langflow_lock_sha256: >-
-  {{ lookup('ansible.builtin.file',
-            __langflow_lock_directory ~ '/requirements-' ~ langflow_version ~ '-' ~ __langflow_python_tag ~ '.txt',
-            rstrip=false) | hash('sha256') }}
+__langflow_lock_name: "requirements-{{ langflow_version }}-{{ __langflow_python_tag }}"
+__langflow_site_lock: "{{ langflow_lock_directory }}/{{ __langflow_lock_name }}"
+# The site's lock wins, so that a later kit does not change what the site runs.
+__langflow_stock_lock: >-
+  {{ __langflow_site_lock ~ '-stock.txt' if (__langflow_site_lock ~ '-stock.txt') is file
+     else role_path ~ '/files/' ~ __langflow_lock_name ~ '.txt' }}
+__langflow_lock: "{{ __langflow_site_lock ~ '.txt' if langflow_extra_requirements else __langflow_stock_lock }}"
+__langflow_lock_sha256: "{{ lookup('ansible.builtin.file', __langflow_lock, rstrip=false) | hash('sha256') }}"
 __langflow_release: "{{ langflow_version }}-{{ __langflow_lock_sha256[:12] }}"
 __langflow_bundle: >-
   {{ langflow_bundle or langflow_bundle_directory ~ '/langflow-' ~ __langflow_release ~ '-' ~ __langflow_python_tag ~ '-x86_64.tar' }}

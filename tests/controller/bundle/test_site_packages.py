@@ -19,9 +19,11 @@ from langflow_ha import ROOT
 from langflow_ha.controller.bundle import (
     archive,
     artefacts,
+    cli,
     container,
     langflow,
     lock,
+    playbook,
     site_packages,
 )
 from langflow_ha.controller.bundle import inventory as inventories
@@ -241,6 +243,121 @@ def test_ansible_inventory_is_used_only_if_the_site_has_extra_packages(
     assert made == [("debian13", "1.13.1", "2026-12-01")]
 
 
+def publish(site: Site, version: str, *requires: str) -> Path:
+    """Put a release on the index, and return where the site's lock of it belongs."""
+    wheel(site.served / "public/langflow", "langflow", version, f"langflow-base>={version}")
+    wheel(site.served / "public/langflow-base", "langflow-base", version, "shared", *requires)
+    return site.directory / f"requirements-{version}-cp313-stock.txt"
+
+
+def pinned(file: Path) -> dict[str, str]:
+    return {pin.name: pin.version for pin in lock.parse(file.read_text())}
+
+
+def test_a_new_release_starts_from_the_nearest_pins(site: Site) -> None:
+    candidate = publish(site, "1.13.1rc0")
+    publish(site, "1.13.2", "shared==2.0")
+    later = publish(site, "1.13.10")
+    for version in ("1.13.2", "1.13.10", "1.13.1rc0"):
+        assert site.run("lock", f"--version={version}", "--pre").exit_code == 0
+    assert list(pinned(candidate).values()) == ["1.13.1rc0", "1.13.1rc0", "1.0"]
+    assert pinned(later)["shared"] == "2.0"
+    assert langflow.locked_versions() == ["1.13.0"]
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ("--version=1.13.1rc0", "add --pre"),
+        ("--version=../1.13.1", "give an exact version"),
+        ("--version=1.13.01", "give an exact version"),
+        ("--version=1.13.1 --before=20261201", "give a date"),
+        ("--version=1.13.7", "No lock was changed"),
+        ("--version=1.12.8", "warning: LangFlow 1.12.8 has known critical flaws"),
+    ],
+)
+def test_a_refused_release_leaves_no_lock(site: Site, options: str, message: str) -> None:
+    result = site.run("lock", *options.split())
+    assert result.exit_code == 1 and message in result.output
+    assert [file.name for file in site.directory.iterdir()] == ["hosts.yml"]
+
+
+def test_an_installed_kit_locks_as_of_a_date_beside_the_inventory(
+    site: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    resolve = langflow.run_resolver
+
+    def undated(command: list[str], *more: Any) -> str:
+        # This index has no upload times.
+        command.remove("--exclude-newer")
+        command.remove("2026-12-01T00:00:00Z")
+        return resolve(command, *more)
+
+    monkeypatch.setattr(langflow, "run_resolver", undated)
+    monkeypatch.setattr(cli, "INSTALLED", True)
+    monkeypatch.setenv("ANSIBLE_INVENTORY", str(site.directory))
+    own = publish(site, "1.13.1")
+    CliRunner().invoke(app, ["lock", "--version=1.13.1", "--before=2026-12-01", "--os=debian13"])
+    assert pinned(own)["langflow"] == "1.13.1"
+
+
+@pytest.mark.parametrize("packages", [(), ("longtail",)])
+def test_a_later_kit_does_not_change_the_sites_release(
+    site: Site, packages: tuple[str, ...]
+) -> None:
+    site.want(*packages)
+    own = publish(site, "1.13.1")
+    site.run("lock", "--version=1.13.1")
+    settings = inventories.read(site.directory)[1]
+    release = langflow.release("debian13", "1.13.1", settings)
+    node: Any = SimpleNamespace(
+        node={
+            "langflow_version": "1.13.1",
+            "langflow_requirements": packages,
+            "langflow_lock_directory": str(site.directory),
+        },
+        seen={"os": {"codename": "trixie"}, "langflow_releases": [release]},
+    )
+    assert bundle_problems([node]) == []
+    langflow.lock_file("debian13", "1.13.1").write_text("# other pins\n")
+    assert f"keeping {own}" in site.run("lock", "--version=1.13.1").output
+    assert bundle_problems([node]) == []
+    assert release in site.run("migrations", "abc", "--version=1.13.1").output
+    plan = archive.Plan("kit", ("debian13",), (), ("langflow",), ("1.13.1",), site=settings)
+    archive.check_locks(plan)
+    assert set(plan.site_locks()) == set(site.directory.glob("requirements-*.txt"))
+
+
+def test_prepare_locks_builds_and_runs_the_playbook(
+    site: Site, builds: list[dict[str, Any]], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    stub, called = tmp_path / "ansible-playbook", tmp_path / "called"
+    stub.write_text(f'#!/bin/sh\necho "$@" >{called}\nexit 4\n')
+    stub.chmod(0o755)
+    monkeypatch.setattr(playbook, "sys", SimpleNamespace(executable=tmp_path / "python"))
+    monkeypatch.setattr(artefacts, "DIRECTORY", tmp_path / "new/artefacts")
+    site.want("longtail")
+    site.lock()
+    wheel(site.served / "public/longtail", "longtail", "2.0")
+    publish(site, "1.13.1rc0")
+    command = ["prepare", f"-i{site.directory}", "--version=1.13.1rc0", "--pre", "--", "-v"]
+
+    assert CliRunner().invoke(app, command).exit_code == 1 and not called.exists()
+    pins = pinned(builds[0]["inputs"]["lock.txt"])
+    assert (pins["langflow"], pins["longtail"]) == ("1.13.1rc0", "1.0")
+
+    monkeypatch.setattr(langflow, "build", lambda *_: None)
+    result = CliRunner().invoke(app, command)
+    assert result.exit_code == 4 and "resolving" not in result.output
+    assert "warning" not in result.output
+    assert called.read_text().split() == [
+        f"{ROOT}/playbooks/upgrade_prepare.yml",
+        f"--inventory={site.directory}",
+        "-v",
+        "--extra-vars=langflow_version=1.13.1rc0",
+    ]
+
+
 @pytest.mark.parametrize(
     ("requirements", "indexes", "message"),
     [
@@ -291,3 +408,29 @@ def test_the_role_installs_the_sites_release_or_refuses_a_stale_lock(tmp_path: P
     assert langflow.bundle_file("debian13", site=own).name in run("docling")
     refused = run("other")
     assert "is stale (it lacks other; it was made with docling)" in refused and "ok=0" in refused
+
+
+@pytest.mark.playbooks
+def test_role_and_wiring_prefer_the_sites_stock_lock(tmp_path: Path) -> None:
+    own = tmp_path / "requirements-1.12.8-cp313-stock.txt"
+    own.write_text("# the site's pins\n")
+    (tmp_path / "hosts.yml").write_text("langflow: {hosts: {n1: {ansible_connection: local}}}")
+    (tmp_path / "play.yml").write_text(f"""
+- hosts: langflow
+  gather_facts: false
+  vars_files:
+    - {ROOT}/playbooks/group_vars/all/langflow.yml
+  vars:
+    ansible_facts: {{distribution_major_version: "13"}}
+    langflow_version: 1.12.8
+    __inventory_source: the-inventory
+  tasks:
+    - import_role: {{name: langflow, tasks_from: install}}
+      when: false
+    - langflow_site_lock: {{directory: {tmp_path}, requirements: [], system: debian13, version: 1.12.8}}
+    - debug:
+        msg: "{{{{ __langflow_release }}}}/{{{{ __packages_inventory }}}}"
+""")
+    output = said(run_playbook(tmp_path / "play.yml", "--check", "-i", str(tmp_path / "hosts.yml")))
+    assert f"1.12.8-{artefacts.sha256(own)[:12]}/the-inventory" in output
+    assert "CVE-2026-110186" in output

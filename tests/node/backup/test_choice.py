@@ -147,3 +147,8 @@ def test_a_restore_needs_its_size_plus_a_tenth_in_free_disk_space() -> None:
     assert decide.lacking(1000, 1100, "/d") == []
     (line,) = decide.lacking(100 * 2**20, 109 * 2**20, "/d")
     assert "109 MiB free, the restore needs 110 MiB" in line
+
+
+def test_a_release_candidate_sorts_before_its_release() -> None:
+    ordered = ["", "1.13.0", "1.13.1.dev7", "1.13.1rc0", "1.13.1rc1", "1.13.1", "1.13.2", "1.13.10"]
+    assert sorted(ordered[::-1], key=decide.release) == ordered

@@ -35,6 +35,14 @@ def repeat_calls(module: ModuleType) -> None:
         setattr(owner, name, repeated(getattr(owner, name)))
 
 
+def repeat_folder_check(module: ModuleType) -> None:
+    """This query precedes each build. A release without it has nothing to repeat, and must not be refused."""
+    from langflow_patches.runs.outages import repeated
+
+    if check := vars(module).get("get_authorized_legacy_flow_ids"):
+        vars(module)["get_authorized_legacy_flow_ids"] = repeated(check)
+
+
 def repeat_variables(module: ModuleType) -> None:
     """The function replaces variables' names by their values, so each attempt gets a copy."""
     from langflow_patches.runs.outages import repeated
@@ -66,6 +74,14 @@ PATCHES = [
     *(
         Patch(target=target, needs=calls, kind="correctness", reason=REASON, apply=repeat_calls)
         for target, calls in CALLS.items()
+    ),
+    Patch(
+        target="langflow.api.utils.flow_utils",
+        needs=("build_graph_from_data",),
+        kind="correctness",
+        reason=REASON,
+        apply=repeat_folder_check,
+        since="1.13.1",
     ),
     Patch(
         target="lfx.interface.initialize.loading",

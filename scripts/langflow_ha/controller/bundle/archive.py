@@ -65,10 +65,16 @@ class Plan:
         return f"{self.kit}-{hashlib.sha256(json.dumps(parts).encode()).hexdigest()[:8]}"
 
     def site_locks(self) -> list[Path]:
-        """Return the locks of the site's own packages; ValueError when one is missing or stale."""
+        """Return the locks from the site's inventory; ValueError when one is missing or stale."""
         if not self.site or "langflow" not in self.components:
             return []
-        return [langflow.needed_lock(s, v, self.site) for v in self.langflow for s in self.systems]
+        locks = dict.fromkeys(
+            find(system, version, self.site)
+            for version in self.langflow
+            for system in self.systems
+            for find in (langflow.stock_lock, langflow.needed_lock)
+        )
+        return [file for file in locks if file.parent != langflow.LOCKS]
 
     def wanted(self, system: str) -> list[str]:
         """Return the packages for an operating system."""
@@ -159,8 +165,9 @@ def check_locks(plan: Plan) -> None:
     """Raise ValueError unless the plan's locks are committed: the site's kit needs them to find its LangFlow bundle."""
     if "langflow" not in plan.components:
         return
-    locks = [langflow.needed_lock(s, v) for v in plan.langflow for s in plan.systems]
-    if found := uncommitted(*locks):
+    locks = [langflow.stock_lock(s, v, plan.site) for v in plan.langflow for s in plan.systems]
+    shipped = [file for file in locks if file.parent == langflow.LOCKS]
+    if shipped and (found := uncommitted(*shipped)):
         raise ValueError(
             f"{', '.join(found)}: not committed, so the archive's kit could not install that LangFlow; "
             "`git add` and `git commit` it, then build the archive"

@@ -23,11 +23,14 @@ from langflow_ha.controller.bundle import (
     minio,
     oauth2_proxy,
     opener,
+    playbook,
     release,
     site_lock,
+    stock_lock,
     victorialogs,
 )
 from langflow_ha.controller.bundle import inventory as inventories
+from langflow_ha.controller.bundle import versions as version_rules
 from langflow_ha.controller.bundle.container import BuildError
 from langflow_ha.controller.bundle.migrations import (
     UnknownRevisionError,
@@ -48,12 +51,16 @@ InventoryOption = Annotated[
     typer.Option(
         "--inventory",
         "-i",
-        help=f"Inventory of a site with {REQUIREMENTS}; default: ANSIBLE_INVENTORY.",
+        help="Inventory of a site with its own locks or packages; default: ANSIBLE_INVENTORY.",
     ),
 ]
 VersionOption = Annotated[
     str, typer.Option(help=f"LangFlow version; default: the inventory's, or {langflow.VERSION}.")
 ]
+BeforeOption = Annotated[
+    str, typer.Option(help="Lock LangFlow from files uploaded before this date, as 2026-11-01.")
+]
+PreOption = Annotated[bool, typer.Option("--pre", help="Allow a pre-release, such as 1.13.1rc0.")]
 
 
 @contextmanager
@@ -69,6 +76,11 @@ def _say(text: str) -> None:
     typer.echo(f"bundle: {text}")
 
 
+def _warn_of_flaws(version: str) -> None:
+    for flaw in version_rules.flaws(version):
+        typer.secho(f"warning: {flaw}", fg="yellow", err=True)
+
+
 def _known(systems: list[str]) -> list[str]:
     for system in systems:
         if system not in langflow.PYTHON:
@@ -79,7 +91,8 @@ def _known(systems: list[str]) -> list[str]:
 def _site(inventory: Path | None) -> tuple[str, SitePackages | None]:
     """Return the LangFlow version and the site's packages.
 
-    ANSIBLE_INVENTORY is used only if that site has packages, because stock LangFlow may be built before the inventory is filled in.
+    ANSIBLE_INVENTORY is used only if that site has locks, because stock LangFlow may be built before the inventory
+    is filled in.
     """
     if inventory:
         return inventories.read(inventory)
@@ -89,7 +102,7 @@ def _site(inventory: Path | None) -> tuple[str, SitePackages | None]:
         except inventories.InventoryError as error:
             typer.secho(f"warning: ignoring ANSIBLE_INVENTORY: {error}", fg="yellow", err=True)
         else:
-            if site:
+            if site.has_locks:
                 return version, site
     return langflow.VERSION, None
 
@@ -122,6 +135,7 @@ def build(
             raise ValueError(f"--only {min(unknown)!r}: use langflow, minio, logs, traces or sso")
         if "langflow" in parts:
             default, site = _site(inventory)
+            _warn_of_flaws(version or default)
             for system in selected:
                 langflow.build(system, _say, version or default, site)
         if "minio" in parts:
@@ -135,48 +149,116 @@ def build(
     _say(f"done after {time.monotonic() - started:.0f} s")
 
 
+def _named(inventory: Path | None) -> Path | None:
+    named = inventory or os.environ.get("ANSIBLE_INVENTORY")
+    return Path(named) if named else None
+
+
+def _check_request(version: str, before: str, pre: bool) -> None:
+    version_rules.check(version, pre=pre)
+    try:
+        valid = not before or date.fromisoformat(before).isoformat() == before
+    except ValueError:
+        valid = False
+    if not valid:
+        raise ValueError(f"--before {before!r}: give a date, as 2026-11-01")
+    _warn_of_flaws(version)
+
+
+def _lock_stock(
+    site: SitePackages, systems: list[str], version: str, before: str, pre: bool
+) -> None:
+    """Make the missing locks of stock LangFlow. An existing one is never replaced, because nodes may run it."""
+    _check_request(version, before, pre or version in langflow.locked_versions(site))
+    files = {system: langflow.lock_file(system, version, site) for system in systems}
+    for file in filter(Path.is_file, files.values()):
+        _say(f"LangFlow {version} is already locked: keeping {file}")
+    missing = [system for system, file in files.items() if not file.is_file()]
+    stock_lock.make(site, missing, version, before, _say)
+
+
 @app.command()
 def lock(
     inventory: InventoryOption = None,
     version: VersionOption = "",
-    before: Annotated[
-        str,
-        typer.Option(
-            help="Lock a release for the kit instead, from files uploaded before this date, as 2026-11-01."
-        ),
-    ] = "",
+    before: BeforeOption = "",
+    pre: PreOption = False,
     systems: Annotated[
         list[str] | None,
         typer.Option("--os", help="debian13 or debian12 (repeatable); default: both."),
     ] = None,
 ) -> None:
-    """Pin LangFlow and a site's own packages by hash, beside its inventory. See docs/packages.md.
+    """Pin any LangFlow release and a site's own packages by hash, beside its inventory. See docs/packages.md.
 
-    With --version and --before: pin a release of stock LangFlow in the kit. The same version and date give the same lock.
+    In a checkout, --version and --before without --inventory add a lock to the kit itself.
     """
     with _errors():
         selected = _known(systems or list(langflow.PYTHON))
-        if before:
-            if inventory or not version:
-                raise ValueError(
-                    "--before locks a release for the kit: give --version with it, and no --inventory"
-                )
-            if INSTALLED:
-                raise ValueError(
-                    "--before adds a lock to the kit, and this kit is an installed package: "
-                    "run it in a checkout, and install that"
-                )
-            date.fromisoformat(before)
+        if before and not version:
+            raise ValueError("--before locks a release of LangFlow: give --version with it")
+        if before and not inventory and not INSTALLED:
+            _check_request(version, before, pre)
             for system in selected:
                 langflow.make_lock(system, version, before, _say)
             return
-        default, site = _site(inventory)
-        if site is None:
+        named = _named(inventory)
+        default, site = inventories.read(named) if named else ("", SitePackages(Path.cwd()))
+        if not (version := version or default):
             raise ValueError(
                 f"nothing to lock: give --inventory of a site that sets {REQUIREMENTS}, "
-                "or --version and --before for a release of stock LangFlow"
+                "or --version for a release of stock LangFlow"
             )
-        site_lock.make(site, selected, version or default, _say)
+        _lock_stock(site, selected, version, before, pre)
+        if site.has_packages:
+            site_lock.make(site, selected, version, _say)
+        if not named and site.has_locks:
+            _say("no inventory was given: move the locks into the site's inventory directory")
+
+
+def _is_locked(site: SitePackages, system: str, version: str) -> bool:
+    try:
+        langflow.needed_lock(system, version, site)
+    except ValueError:
+        return False
+    return True
+
+
+@app.command()
+def prepare(
+    version: Annotated[str, typer.Option(help="The LangFlow version to upgrade to.")],
+    arguments: Annotated[
+        list[str] | None, typer.Argument(help="Options for ansible-playbook, after `--`.")
+    ] = None,
+    inventory: InventoryOption = None,
+    before: BeforeOption = "",
+    pre: PreOption = False,
+    systems: Annotated[
+        list[str] | None,
+        typer.Option("--os", help="debian13 or debian12 (repeatable); default: debian13."),
+    ] = None,
+) -> None:
+    """Lock and build a LangFlow release, install it beside the running one, and print the flow report.
+
+    Nothing is restarted, and existing locks and bundles are reused. See docs/upgrade.md.
+
+    Exit codes: 1 if the lock or the build fails; otherwise that of upgrade_prepare.yml.
+    """
+    started = time.monotonic()
+    with _errors():
+        selected = _known(systems or ["debian13"])
+        if not (named := _named(inventory)):
+            raise ValueError("no inventory: give --inventory, or run this in a site directory")
+        _, site = inventories.read(named)
+        _lock_stock(site, selected, version, before, pre)
+        stale = [system for system in selected if not _is_locked(site, system, version)]
+        site_lock.make(site, stale, version, _say)
+        for system in selected:
+            langflow.build(system, _say, version, site)
+        code = playbook.prepare(named, version, arguments or [])
+    if code:
+        raise typer.Exit(code)
+    _say(f"done after {time.monotonic() - started:.0f} s")
+    _say(f"to upgrade, set `langflow_version: {version}` in {named} and run playbooks/upgrade.yml")
 
 
 @app.command()
@@ -303,6 +385,8 @@ def archive(
             site=site,
         )
         archives.check_locks(plan)
+        for version in plan.langflow:
+            _warn_of_flaws(version)
         target = output or archives.DIRECTORY / f"{plan.stem}.tar"
         if changed := archives.uncommitted():
             _say(f"left out of the archive because they are not committed: {', '.join(changed)}")

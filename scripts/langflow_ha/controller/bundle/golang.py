@@ -52,7 +52,7 @@ def build(recipe: Recipe, target: Path, about: str, say: Say) -> Path:
     if artefacts.is_sealed(target):
         say(f"{target.name} is there ({artefacts.megabytes(target)})")
         return target
-    artefacts.DIRECTORY.mkdir(exist_ok=True)
+    artefacts.DIRECTORY.mkdir(parents=True, exist_ok=True)
     say(f"building {target.name} (about {about} on two cores)")
     directory = Path(tempfile.mkdtemp(prefix="go-", dir=artefacts.DIRECTORY))
     try:

@@ -17,7 +17,8 @@ class InventoryError(ValueError):
     """Ansible cannot read the inventory, so it is unknown whether the site has packages of its own."""
 
 
-def _vault_password_file(inventory: Path) -> str:
+def vault_password_file(inventory: Path) -> str:
+    """Return the path of the inventory's vault password, or "" if none is set."""
     lab = inventory.parent / "lab.json"
     own = lab_description(lab).get("vault_password_file") if lab.is_file() else ""
     return str(own or os.environ.get("ANSIBLE_VAULT_PASSWORD_FILE", ""))
@@ -42,7 +43,7 @@ def _host_settings(inventory: Path, defaults: dict[str, Any]) -> list[dict[str, 
     loader = DataLoader()
     found = []
     try:
-        if password_file := _vault_password_file(inventory):
+        if password_file := vault_password_file(inventory):
             secret = get_file_vault_secret(filename=password_file, loader=loader)
             secret.load()
             loader.set_vault_secrets([("default", secret)])
@@ -58,7 +59,7 @@ def _host_settings(inventory: Path, defaults: dict[str, Any]) -> list[dict[str, 
     return found
 
 
-def read(inventory: Path) -> tuple[str, SitePackages | None]:
+def read(inventory: Path) -> tuple[str, SitePackages]:
     """Return a site's LangFlow version and its own packages; ValueError names what is wrong."""
     if not inventory.exists():
         raise InventoryError(f"inventory {inventory} does not exist")

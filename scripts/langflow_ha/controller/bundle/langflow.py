@@ -9,12 +9,12 @@ import subprocess
 import sys
 import tarfile
 import tempfile
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime
 from pathlib import Path
 
 from langflow_ha import ROOT
-from langflow_ha.controller.bundle import artefacts, container, lock, patches
+from langflow_ha.controller.bundle import artefacts, container, lock, patches, versions
 from langflow_ha.controller.bundle.container import BuildError, Say
 from langflow_ha.controller.bundle.site_packages import SitePackages
 
@@ -27,25 +27,45 @@ PLATFORM = f"{ARCHITECTURE}-manylinux_2_36"
 UV_S = 900
 
 
-def lock_file(system: str, version: str = VERSION) -> Path:
-    """Return the hash-locked requirements file of LangFlow for an operating system."""
-    return LOCKS / f"requirements-{version}-{PYTHON[system]}.txt"
+def lock_file(system: str, version: str = VERSION, site: SitePackages | None = None) -> Path:
+    """Return the lock of stock LangFlow. The site's wins, so that a later kit does not change what it runs."""
+    shipped = LOCKS / f"requirements-{version}-{PYTHON[system]}.txt"
+    return own if site and (own := site.stock_lock(shipped)).is_file() else shipped
 
 
-def locked_versions() -> list[str]:
-    """Return the LangFlow versions that the kit has a lock of, for any operating system."""
-    return sorted({file.name.split("-")[1] for file in LOCKS.glob("requirements-*-cp*.txt")})
+def versions_of(locks: Iterable[Path]) -> list[str]:
+    """Return the LangFlow versions in the names of lock files."""
+    return sorted(filter(versions.EXACT.fullmatch, {file.name.split("-")[1] for file in locks}))
+
+
+def locked_versions(site: SitePackages | None = None, system: str = "") -> list[str]:
+    """Return the LangFlow versions that the kit or the site has a lock of, by default for any system."""
+    files = [*LOCKS.glob("requirements-*-cp*.txt"), *(site.stock_locks() if site else [])]
+    return versions_of(file for file in files if not system or PYTHON[system] in file.name)
+
+
+def lock_advice(version: str, site: SitePackages | None) -> str:
+    """Return the command that locks a version, for error messages."""
+    inventory = site.directory if site else "INVENTORY"
+    return f"langflow-ha bundle lock --version {version} -i {inventory}"
+
+
+def stock_lock(system: str, version: str, site: SitePackages | None = None) -> Path:
+    """Return `lock_file`, or raise ValueError if it is missing."""
+    found = lock_file(system, version, site)
+    if not found.is_file():
+        known = ", ".join(locked_versions(site, system))
+        raise ValueError(
+            f"--version {version!r}: there is no lock file of this version for {system}, only of {known}; "
+            f"make one with `{lock_advice(version, site)}`"
+        )
+    return found
 
 
 def needed_lock(system: str, version: str, site: SitePackages | None = None) -> Path:
-    """Return the lock to install from: the site's if it has packages. Raise ValueError if it is missing or stale."""
-    found = lock_file(system, version)
-    if not found.is_file():
-        raise ValueError(
-            f"--version {version!r}: there is no lock file of this version for {system}, only of {', '.join(locked_versions())}; "
-            f"make one with `langflow-ha bundle lock --version {version} --before DATE`"
-        )
-    return site.check_lock(found, version) if site else found
+    """Return the lock to install from, with the site's packages. Raise ValueError if it is missing or stale."""
+    found = stock_lock(system, version, site)
+    return site.check_lock(found, version) if site and site.has_packages else found
 
 
 def requirement(version: str) -> str:
@@ -115,7 +135,7 @@ def bundle_file(system: str, version: str = VERSION, site: SitePackages | None =
 
 def build_command(system: str, version: str, site: SitePackages | None = None) -> str:
     """Return the command that builds a bundle, for error messages."""
-    inventory = f" -i {site.directory}" if site else ""
+    inventory = f" -i {site.directory}" if site and site.has_locks else ""
     return f"langflow-ha bundle build{inventory} --version {version} --os {system}"
 
 
@@ -171,7 +191,7 @@ def build(system: str, say: Say, version: str = VERSION, site: SitePackages | No
         say(f"{target.name} is there ({artefacts.megabytes(target)})")
         patches.check(target, version, say)
         return target
-    artefacts.DIRECTORY.mkdir(exist_ok=True)
+    artefacts.DIRECTORY.mkdir(parents=True, exist_ok=True)
     source = needed_lock(system, version, site)
     wheels = {f"wheels/{wheel.name}": wheel for wheel in site.wheels} if site else {}
     say(f"building {target.name} (about three minutes)")

@@ -19,6 +19,9 @@ class Pin:
     marker: str
     hashes: tuple[str, ...]
 
+    def __str__(self) -> str:
+        return " --hash=".join([f"{self.name}=={self.version}", *self.hashes])
+
 
 def normalise(name: str) -> str:
     """Return a project name in the form that wheels and locks can be compared by (PEP 503)."""
@@ -46,6 +49,16 @@ def parse(text: str) -> list[Pin]:
             )
         )
     return pins
+
+
+def changes(before: Iterable[Pin], after: Iterable[Pin]) -> list[str]:
+    """Return the packages that were added, removed or given another version."""
+    old, new = ({pin.name: pin.version for pin in pins} for pins in (before, after))
+    return [
+        f"{name} {old.get(name, 'none')} -> {new.get(name, 'none')}"
+        for name in sorted(old | new)
+        if old.get(name) != new.get(name)
+    ]
 
 
 def checked(text: str, version: str) -> str:

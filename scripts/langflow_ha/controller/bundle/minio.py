@@ -58,7 +58,7 @@ def binary_file(wanted: Pin | None = None) -> Path:
 def supply(binary: Path, sha256: str, say: Say) -> Path:
     """Take an operator's binary instead of compiling one; BuildError unless its digest is as stated."""
     target = binary_file()
-    artefacts.DIRECTORY.mkdir(exist_ok=True)
+    artefacts.DIRECTORY.mkdir(parents=True, exist_ok=True)
     copy = target.with_name(f"{target.name}.partial")
     shutil.copyfile(binary, copy)
     try:

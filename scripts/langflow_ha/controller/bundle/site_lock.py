@@ -7,7 +7,7 @@ import tempfile
 from collections.abc import Collection, Sequence
 from pathlib import Path
 
-from langflow_ha.controller.bundle import langflow, lock
+from langflow_ha.controller.bundle import langflow, lock, versions
 from langflow_ha.controller.bundle.container import BuildError, Say
 from langflow_ha.controller.bundle.site_packages import INPUT, REQUIREMENTS, SitePackages
 
@@ -20,14 +20,16 @@ def _preferences(kit_lock: Path, previous: Path, local: Collection[str]) -> str:
     """Return the pins to keep where possible: the kit's with their hashes, then the site's previous ones."""
     lines = {n: f"{n}=={v}" for n, v in (_versions(previous) if previous.is_file() else {}).items()}
     for pin in lock.parse(kit_lock.read_text("utf-8")):
-        lines[pin.name] = " --hash=".join([f"{pin.name}=={pin.version}", *pin.hashes])
+        lines[pin.name] = str(pin)
     return "".join(f"{line}\n" for name, line in lines.items() if name not in local)
 
 
 def _resolve(site: SitePackages, system: str, version: str) -> str:
     """Return the text of the site's lock for one operating system."""
-    kit_lock = langflow.needed_lock(system, version)
-    previous = site.directory / kit_lock.name
+    kit_lock = langflow.stock_lock(system, version, site)
+    existing = site.directory.glob(f"requirements-*-{langflow.PYTHON[system]}.txt")
+    start = versions.nearest(version, langflow.versions_of(existing)) or version
+    previous = site.packages_lock(langflow.lock_file(system, start))
     local = {lock.wheel_project(wheel.name): wheel for wheel in site.wheels}
     requirements = [langflow.requirement(version), *site.requirements]
     requirements += [f"{name} @ {wheel.as_uri()}" for (name, _), wheel in local.items()]
@@ -59,10 +61,10 @@ def make(site: SitePackages, systems: Sequence[str], version: str, say: Say) -> 
         say(f"resolving LangFlow {version} with the site's packages for {system}")
         texts[system] = _resolve(site, system, version)
     for system, text in texts.items():
-        kit_lock = langflow.lock_file(system, version)
-        target = site.directory / kit_lock.name
+        kit_lock = langflow.lock_file(system, version, site)
+        target = site.packages_lock(kit_lock)
         target.write_text(text, "utf-8")
         stock, own = _versions(kit_lock), _versions(target)
         moved = [f"{n} {v} -> {own[n]}" for n, v in stock.items() if own.get(n, v) != v]
         say(f"{target}: {len(own.keys() - stock.keys())} packages added")
-        say(f"versions that differ from the kit's lock: {', '.join(moved) or 'none'}")
+        say(f"versions that differ from stock LangFlow: {', '.join(moved) or 'none'}")

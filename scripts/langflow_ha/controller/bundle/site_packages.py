@@ -20,6 +20,8 @@ REQUIREMENTS = "langflow_extra_requirements"
 INDEXES = "langflow_extra_indexes"
 INPUT = "# input: "
 """Starts the lines of a site's lock that record what it was made from."""
+STOCK = "-stock"
+"""Ends the stem of a site's lock of stock LangFlow. roles/langflow/vars/main.yml builds the same name."""
 LOOPBACK = ("localhost", "127.0.0.1", "::1")
 
 
@@ -41,24 +43,46 @@ class Index:
 
 @dataclass(frozen=True)
 class SitePackages:
-    """What a site installs in addition to stock LangFlow. Its locks are in `directory`."""
+    """What a site installs in addition to stock LangFlow, if anything. Its locks are in `directory`."""
 
     directory: Path
     requirements: tuple[str, ...] = ()
     wheels: tuple[Path, ...] = ()
     indexes: tuple[Index, ...] = ()
 
+    @property
+    def has_packages(self) -> bool:
+        return bool(self.requirements or self.wheels)
+
+    @property
+    def has_locks(self) -> bool:
+        """Tell whether the site needs other locks than the kit's."""
+        return self.has_packages or bool(self.stock_locks())
+
+    def stock_locks(self) -> list[Path]:
+        """Return the locks of the releases that the site has locked itself."""
+        return list(self.directory.glob(f"requirements-*-cp*{STOCK}.txt"))
+
+    def stock_lock(self, kit_lock: Path) -> Path:
+        """Return the path of the lock that replaces one of the kit's."""
+        return self.directory / f"{kit_lock.stem}{STOCK}.txt"
+
+    def packages_lock(self, stock_lock: Path) -> Path:
+        """Return the path of the lock that adds the site's packages to a lock of stock LangFlow."""
+        return self.directory / f"{stock_lock.stem.removesuffix(STOCK)}.txt"
+
     def inputs(self, kit_lock: Path) -> list[str]:
         """Return the inputs of a lock. Indexes are omitted, because the hashes decide what is installed."""
+        name = kit_lock.name if kit_lock.stem.endswith(STOCK) else "the kit's lock"
         return [
-            f"the kit's lock (sha256 {artefacts.sha256(kit_lock)})",
+            f"{name} (sha256 {artefacts.sha256(kit_lock)})",
             *sorted(self.requirements),
             *sorted(f"{wheel.name} (sha256 {artefacts.sha256(wheel)})" for wheel in self.wheels),
         ]
 
     def check_lock(self, kit_lock: Path, version: str) -> Path:
         """Return the site's counterpart of a kit's lock; ValueError when it is missing or stale."""
-        file = self.directory / kit_lock.name
+        file = self.packages_lock(kit_lock)
         fix = f"run `langflow-ha bundle lock -i {self.directory} --version {version}`"
         if not file.is_file():
             raise ValueError(f"{REQUIREMENTS} is set, but the lock {file} is missing: {fix}")
@@ -150,8 +174,8 @@ def _index(position: int, entry: Any) -> Index:
     return index
 
 
-def parse(directory: Path, requirements: Any, indexes: Any = ()) -> SitePackages | None:
-    """Return a site's packages from its two settings, None when it has none; ValueError for a bad value."""
+def parse(directory: Path, requirements: Any, indexes: Any = ()) -> SitePackages:
+    """Return a site's packages from its two settings; ValueError for a bad value."""
     if isinstance(requirements, str):
         requirements = as_list(requirements)
     for name, value in ((REQUIREMENTS, requirements), (INDEXES, indexes)):
@@ -163,7 +187,7 @@ def parse(directory: Path, requirements: Any, indexes: Any = ()) -> SitePackages
             f"{REQUIREMENTS} has a URL: download the wheel and give its path, or add its index to {INDEXES}"
         )
     if not entries:
-        return None
+        return SitePackages(directory)
     return SitePackages(
         directory,
         tuple(_requirement(entry) for entry in entries if not entry.endswith(".whl")),

@@ -34,14 +34,15 @@ def bundle_problems(nodes: Iterable[Node]) -> list[Problem]:
 
 
 def _release_problems(system: str, version: str, nodes: list[Node]) -> list[Problem]:
-    if not langflow.lock_file(system, version).is_file():
-        reason = f"the kit has no lock file of this version for {system}, only of {listing(langflow.locked_versions())}"
-        fix = f"use one of these versions, or create the lock file: langflow-ha bundle lock --version {version} --before DATE"
-        return [Problem("artefact", "langflow_version", version, reason, fix)]
     settings = nodes[0].node
-    requirements = settings.get("langflow_requirements", [])
+    site = site_packages.SitePackages(Path(settings.get("langflow_lock_directory", "")))
+    if not langflow.lock_file(system, version, site).is_file():
+        known = listing(langflow.locked_versions(site, system))
+        reason = f"there is no lock file of this version for {system}, only of {known}"
+        fix = f"use one of these versions, or create the lock file: {langflow.lock_advice(version, site)}"
+        return [Problem("artefact", "langflow_version", version, reason, fix)]
     try:
-        site = site_packages.parse(Path(settings.get("langflow_lock_directory", "")), requirements)
+        site = site_packages.parse(site.directory, settings.get("langflow_requirements", []))
         release = langflow.release(system, version, site)
     except ValueError as error:
         # Hide the entries: a rejected URL may contain a password.

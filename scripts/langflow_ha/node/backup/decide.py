@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
@@ -202,14 +203,12 @@ def chosen(
 
 
 def release(version: str) -> tuple[int, ...]:
-    """Return a version's numbers: 1.13.0 → (1, 13, 0)."""
-    numbers = []
-    for part in version.split("."):
-        digits = "".join(c for c in part if c.isdigit())
-        if not digits:
-            break
-        numbers.append(int(digits))
-    return tuple(numbers)
+    """Return a sort key that starts with the version's numbers: 1.13.1rc0 < 1.13.1 < 1.13.2."""
+    if not (found := re.match(r"(\d+(?:\.\d+)*)(?:\.?(dev|a|b|rc|post)(\d+))?", version)):
+        return ()
+    stage = ("dev", "a", "b", "rc", None, "post").index(found[2])
+    numbers = (*map(int, found[1].split(".")), 0, 0)[:3]
+    return (*numbers, stage, int(found[3] or 0))
 
 
 def version_mismatches(

@@ -44,7 +44,8 @@ class Patch:
     def is_for(self, version: str) -> bool:
         if numbers(version) < numbers(self.since):
             return False
-        return not self.versions or any(f"{version}.".startswith(f"{v}.") for v in self.versions)
+        prefixes = [numbers(prefix) for prefix in self.versions]
+        return not prefixes or any(numbers(version)[: len(p)] == p for p in prefixes)
 
 
 def discover() -> list[Patch]:
