@@ -46,6 +46,12 @@ argument_specs:
         description: Age at which a session is renewed at the provider. It must be less than the lifetime of an ID token.
         type: int
         default: 60
+      oauth2_proxy_check_nonce:
+        description: >-
+          Whether to send and check a nonce, for a provider that requires one or ignores PKCE. One failed renewal can
+          then end a session.
+        type: bool
+        default: false
       oauth2_proxy_port:
         description: Port on 127.0.0.1.
         type: int
