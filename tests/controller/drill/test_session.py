@@ -108,11 +108,11 @@ def test_a_session_outlives_its_first_token(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """It also survives a failed token renewal, which can happen during a fault."""
-    tokens = iter(["first", "", "second"])
+    tokens = iter(["admin", "first", "", ""])
 
     def answer(request: httpx.Request) -> httpx.Response:
         if request.url.path == "/api/v1/login":
-            token = next(tokens, "")
+            token = next(tokens, "second")
             return httpx.Response(200 if token else 503, json={"access_token": token})
         if request.method == "GET":
             return httpx.Response(200, json=[])
@@ -173,7 +173,46 @@ def test_an_interrupted_drill_deletes_only_its_own_data(
         ("/api/v1/flows/", ["mine"]),
         ("/api/v2/files/batch/", ["file"]),
         ("/api/v1/monitor/messages", ["m1", "m2"]),
+        ("/api/v1/flows/", ["echo", "web"]),
     ]
+
+
+@pytest.mark.parametrize("may_add_flows", [True, False])
+def test_the_load_belongs_to_a_temporary_ordinary_user(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, may_add_flows: bool
+) -> None:
+    seen: list[tuple[str, str, str]] = []
+
+    def answer(request: httpx.Request) -> httpx.Response:
+        path, headers = request.url.path, request.headers
+        who = headers.get("x-api-key") or headers.get("authorization", "").removeprefix("Bearer ")
+        if path == "/api/v1/login":
+            who = "user" if b"username=drill-user-" in request.content else "admin"
+        assert b"is_superuser" not in request.content
+        seen.append((who, request.method, path))
+        if seen[-1] == ("user", "POST", "/api/v1/flows/") and not may_add_flows:
+            return httpx.Response(403)
+        body = {"access_token": who, "api_key": who, "id": "1"}
+        return httpx.Response(200, json=[] if request.method == "GET" else body)
+
+    async def drill() -> None:
+        async with session.session(site(tmp_path, nodes=(NODE,)), print) as engine:
+            load = engine.make_load()
+            assert isinstance(load, Load)
+            seen.clear()
+            await load.api.run_echo("hello")
+            await load.api.post_flow("drill-mine")
+            await load.api.log_in_again()
+            await load.api.admin.run_echo("hello")
+            assert [who for who, _, _ in seen] == ["user", "user", "user", "admin"]
+
+    serve(monkeypatch, answer)
+    if may_add_flows:
+        asyncio.run(drill())
+    else:
+        with pytest.raises(SessionError, match=r"user could not be set up.*403"):
+            asyncio.run(drill())
+    assert ("admin", "DELETE", "/api/v1/users/1") in seen
 
 
 def test_one_drill_at_a_time(tmp_path: Path) -> None:

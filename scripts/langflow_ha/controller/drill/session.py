@@ -17,7 +17,8 @@ from langflow_ha.controller.drill.clients.database_load import DatabaseLoad
 from langflow_ha.controller.drill.clients.http import Api, ApiError, client, tls_context
 from langflow_ha.controller.drill.clients.load import Load
 from langflow_ha.controller.drill.engine import Engine, Say
-from langflow_ha.controller.drill.runs import lost
+from langflow_ha.controller.drill.model import Acknowledged
+from langflow_ha.controller.drill.runs import lost, user
 from langflow_ha.controller.drill.runs.client import witnessed
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote, SshRemote
@@ -48,7 +49,7 @@ def only_one(site: Site) -> Iterator[None]:
 
 
 async def logged_in(site: Site, http: httpx.AsyncClient | None = None) -> Api:
-    """Return the API of a site with a login, a key and the echo flow; raises SessionError."""
+    """Return the superuser's API with a login, a key and the echo flow; raises SessionError."""
     password = site.credentials.get("password")
     if not password:
         raise SessionError(
@@ -74,6 +75,34 @@ async def logged_in(site: Site, http: httpx.AsyncClient | None = None) -> Api:
             f"login at {site.url} failed: {str(error) or type(error).__name__}"
         ) from error
     return api
+
+
+@contextlib.asynccontextmanager
+async def ordinary_user(admin: Api, http: httpx.AsyncClient) -> AsyncIterator[Api]:
+    """Yield a temporary user who stays logged in and has the load's flows; raises SessionError.
+
+    The superuser is exempt from checks that everyone else's runs must pass.
+    """
+    async with contextlib.AsyncExitStack() as stack:
+        try:
+            api = await stack.enter_async_context(user.temporary(admin, http))
+            await api.add_flows()
+        except (httpx.HTTPError, ApiError, KeyError, ValueError, OSError) as error:
+            reason = str(error) or type(error).__name__
+            raise SessionError(f"the drill's user could not be set up: {reason}") from error
+        renewal = asyncio.create_task(api.stay_logged_in())
+        try:
+            yield api
+        finally:
+            await tasks.end([renewal])
+            # LangFlow removes a deleted user's data later (1.13) or only in part (1.12).
+            with contextlib.suppress(httpx.HTTPError, ApiError, TimeoutError, ValueError):
+                async with asyncio.timeout(TIDY_S):
+                    if admin.made:
+                        await leftovers.remove_own(admin)
+                    await leftovers.remove_own(api)
+                    flows = (api.echo_id, api.webhook_id)
+                    await api.clean([Acknowledged("flow", id_, 0, "") for id_ in flows])
 
 
 def interrupt_on_signals() -> None:
@@ -114,10 +143,14 @@ async def session(
         if not any("langflow" in node.groups for node in site.nodes):
             yield Engine(site, connection, view, lambda: DatabaseLoad(site, connection), say, seed)
             return
-        api = await logged_in(site)
         context = tls_context(site.ca_file)
-        background = [asyncio.create_task(api.stay_logged_in())]
-        try:
+        async with contextlib.AsyncExitStack() as stack:
+            admin = await logged_in(site)
+            stack.push_async_callback(admin.close)
+            stack.push_async_callback(tasks.end, [asyncio.create_task(admin.stay_logged_in())])
+            http = await stack.enter_async_context(client(site.url, site.ca_file))
+            api = await stack.enter_async_context(ordinary_user(admin, http))
+            stack.push_async_callback(lost.dismiss, site, connection, (api.echo_id, api.webhook_id))
 
             def clients() -> Load:
                 return Load(site.url, context, api, engine.size.load)
@@ -126,12 +159,5 @@ async def session(
             engine.left_out = await optional.prepare(site, api, say)
             served = [cls for cls in ALL if cls not in engine.left_out]
             engine.size = await capacity.size(load, Load(site.url, context, api), served, say)
-            engine.witnessed = lambda: witnessed(site, api, port=witness_port)
+            engine.witnessed = lambda: witnessed(site, admin, port=witness_port)
             yield engine
-        finally:
-            await tasks.end(background)
-            with contextlib.suppress(httpx.HTTPError, ApiError, TimeoutError, ValueError):
-                async with asyncio.timeout(TIDY_S):
-                    await leftovers.remove_own(api)
-            await lost.dismiss(site, connection, (api.echo_id, api.webhook_id))
-            await api.close()

@@ -265,5 +265,5 @@ class Alarms(Engine):
         load = self.make_load()
         if not isinstance(load, Load):
             raise NoTarget("this cluster has no LangFlow")
-        async with TRAFFIC[cause.traffic](load.api, self.site):
+        async with TRAFFIC[cause.traffic](load.api.admin, self.site):
             yield

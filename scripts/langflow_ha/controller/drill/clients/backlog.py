@@ -171,6 +171,8 @@ class LangflowBacklog(Backlog):
 
     async def _saturate(self) -> None:
         if not self._witnessed:
+            # No stock component sleeps.
+            self.api = self.api.admin
             name = f"{FLOW_PREFIX}slow-{uuid.uuid4().hex}"
             self.api.made.add(name)
             self._flow = await self.api.import_flow(name, document=slow_flow())

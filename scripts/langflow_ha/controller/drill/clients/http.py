@@ -95,10 +95,12 @@ def background_state(status: int, body: Any) -> str:
 
 
 class Api:
-    """The few calls of LangFlow's API that the drills make, as the superuser."""
+    """The few calls of LangFlow's API that the drills make."""
 
-    def __init__(self, http: httpx.AsyncClient) -> None:
+    def __init__(self, http: httpx.AsyncClient, admin: Api | None = None) -> None:
         self.http = http
+        self.admin: Api = admin or self
+        """The superuser, for flows with their own code."""
         self.token = ""
         self.key = ""
         self.key_id = ""
@@ -109,7 +111,7 @@ class Api:
         self._echo_data = flows.echo()["data"]
         self.made: set[str] = set()
         """Names of all flows and files (without extension) that this client tried to create."""
-        self._credentials: dict[str, str] = {}
+        self.credentials: dict[str, str] = {}
         self._others: dict[str, str] = {}
 
     @property
@@ -134,8 +136,8 @@ class Api:
 
         `former` is the password before a rotation. It stays valid until the rotation playbook has run, which may happen under this load.
         """
-        self._credentials = {"username": user, "password": password}
-        self._others = self._credentials | {"password": former} if former else {}
+        self.credentials = {"username": user, "password": password}
+        self._others = self.credentials | {"password": former} if former else {}
         await self._get_token()
 
     async def stay_logged_in(self) -> None:
@@ -147,17 +149,17 @@ class Api:
 
     async def _get_token(self) -> None:
         try:
-            answer = await self._call("POST", "/api/v1/login", data=self._credentials)
+            answer = await self._call("POST", "/api/v1/login", data=self.credentials)
         except ApiError as error:
             if error.status != 401 or not self._others:
                 raise
-            self._credentials, self._others = self._others, self._credentials
-            answer = await self._call("POST", "/api/v1/login", data=self._credentials)
+            self.credentials, self._others = self._others, self.credentials
+            answer = await self._call("POST", "/api/v1/login", data=self.credentials)
         self.token = str(answer.json()["access_token"])
 
     async def log_in_again(self) -> httpx.Response:
         """Log in like a second browser and return the response, without replacing this client's token."""
-        return await self.http.post("/api/v1/login", data=self._credentials)
+        return await self.http.post("/api/v1/login", data=self.credentials)
 
     async def prepare(self) -> None:
         """Create an API key and the flows for the load. Requires a login."""
@@ -166,6 +168,10 @@ class Api:
         )
         self.key = str(answer.json()["api_key"])
         self.key_id = str(answer.json()["id"])
+        await self.add_flows()
+
+    async def add_flows(self) -> None:
+        """Create the flows for the load."""
         self.echo_id = await self.import_flow(f"{FLOW_PREFIX}echo", replace=True)
         self.webhook_id = await self.import_flow(
             f"{FLOW_PREFIX}webhook", replace=True, document=flows.webhook()

@@ -113,7 +113,7 @@ class Load:
             "stream": (3.0, self.heavy.stream),
             "background": (3.0, self.heavy.background),
             "webhook": (3.0, self.heavy.webhook),
-            # LangFlow allows five logins per minute per address, and the drill's own login uses one.
+            # LangFlow allows five logins per minute per address, and the drill's own logins use two.
             "login": (20.0, self.heavy.login),
         }
 

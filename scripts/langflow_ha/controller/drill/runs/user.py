@@ -45,18 +45,22 @@ async def temporary(admin: Api, http: httpx.AsyncClient) -> AsyncIterator[Api]:
     login = {"username": PREFIX + uuid.uuid4().hex, "password": secrets.token_urlsafe(24)}
     id_ = (await call(admin, "POST", "/api/v1/users/", json=login))["id"]
     try:
-        await call(admin, "PATCH", f"/api/v1/users/{id_}", json={"is_active": True})
-        api = Api(http)
-        tokens = await call(api, "POST", "/api/v1/login", data=login, headers={})
-        api.token = tokens["access_token"]
-        key = await call(
-            api, "POST", "/api/v1/api_key/", json={"name": KEY_NAME}, headers=api.bearer
-        )
-        api.key = key["api_key"]
-        yield api
+        yield await activated(admin, http, id_, login)
     finally:
         with contextlib.suppress(httpx.HTTPError, ApiError):
             await delete(admin, id_)
+
+
+async def activated(admin: Api, http: httpx.AsyncClient, id_: str, login: dict[str, str]) -> Api:
+    """Activate a new user, and return its API with a token and a key."""
+    await call(admin, "PATCH", f"/api/v1/users/{id_}", json={"is_active": True})
+    api = Api(http, admin)
+    api.credentials = login
+    tokens = await call(api, "POST", "/api/v1/login", data=login, headers={})
+    api.token = tokens["access_token"]
+    key = await call(api, "POST", "/api/v1/api_key/", json={"name": KEY_NAME}, headers=api.bearer)
+    api.key = key["api_key"]
+    return api
 
 
 async def delete(admin: Api, id_: str) -> None:

@@ -40,16 +40,23 @@ class OldData:
     def _user(self) -> Client:
         return Client(self._api.http, self._api.token, self._api.key)
 
+    @property
+    def _admin(self) -> Client:
+        """The owner of the variable, because only a flow with its own code can prove the value."""
+        admin = self._api.admin
+        return Client(admin.http, admin.token, admin.key)
+
     def _name(self) -> str:
         name = f"{FLOW_PREFIX}old-{uuid.uuid4()}"
         self._api.made.add(name)
+        self._api.admin.made.add(name)
         return name
 
     async def store(self, site: Site, say: Say) -> None:
         """Create the data; raises one of `ERRORS`."""
         await self.remove_variable()
         variable = {"name": VARIABLE, "type": "Credential", "value": self._secret}
-        await self._user.call("POST", "/api/v1/variables/", json=variable | {"default_fields": []})
+        await self._admin.call("POST", "/api/v1/variables/", json=variable | {"default_fields": []})
         uploaded = await self._api.upload(f"{self._name()}.txt", self._digest.encode())
         self._file = uploaded.raise_for_status().json()["id"]
         # The API never returns a credential, so the flow answers with a digest of it.
@@ -59,7 +66,7 @@ class OldData:
             "value = value.get_secret_value() if hasattr(value, 'get_secret_value') else value",
             "message = Message(text=hashlib.sha256(value.encode()).hexdigest())",
         )
-        self._flow = await self._user.add(document | {"name": self._name()})
+        self._flow = await self._admin.add(document | {"name": self._name()})
         try:
             server = optional.scripted_server(site)
         except ModelError as error:
@@ -71,9 +78,9 @@ class OldData:
 
     async def remove_variable(self) -> None:
         """Delete the variable; raises one of `ERRORS`. `leftovers.remove_own` deletes the rest."""
-        for variable in await self._user.call("GET", "/api/v1/variables/"):
+        for variable in await self._admin.call("GET", "/api/v1/variables/"):
             if variable["name"] == VARIABLE:
-                await self._user.call("DELETE", f"/api/v1/variables/{variable['id']}")
+                await self._admin.call("DELETE", f"/api/v1/variables/{variable['id']}")
 
     async def checks(self, wait_s: float) -> list[Check]:
         """Use the data, retrying failed requests for `wait_s` in total."""
@@ -95,7 +102,7 @@ class OldData:
         return "You said: Hello" in answer
 
     async def _decrypts(self) -> bool:
-        return self._digest in await self._user.run(self._flow, "Hello")
+        return self._digest in await self._admin.run(self._flow, "Hello")
 
     async def _downloads(self) -> bool:
         answer = await self._api.http.get(f"/api/v2/files/{self._file}", headers=self._api.bearer)

@@ -32,7 +32,7 @@ from langflow_ha.controller.drill.model import Drill, Record
 from langflow_ha.controller.drill.orders import Undo, power_guard, randomness
 from langflow_ha.controller.drill.select import disturbed, unfit
 from langflow_ha.controller.drill.series import timed
-from langflow_ha.controller.drill.session import interrupt_on_signals, only_one
+from langflow_ha.controller.drill.session import interrupt_on_signals, only_one, ordinary_user
 from langflow_ha.controller.drill.sites import command, state
 from langflow_ha.controller.drill.sites.clients import public_api, steady_load
 from langflow_ha.controller.drill.sites.judge import Course, judge
@@ -243,6 +243,7 @@ async def session(
             locks.enter_context(only_one(site))
         remote = SshRemote()
         writer_first = [each.site for each in await state.read(sites, remote)]
-        async with public_api(writer_first) as api:
+        # Both can share a client, because these requests' headers take precedence over the login cookie.
+        async with public_api(writer_first) as admin, ordinary_user(admin, admin.http) as api:
             size = await capacity.size(load, steady_load(api), ("write", "upload"), say)
             yield Runner(sites, remote, api, say, vault, seed, size.load, size.capacity)
