@@ -4,11 +4,14 @@
 ansible:
   env:
     LAB_OPTIONS: --topology unwatched --subnet 198.18.31.0/24
+  playbooks:
+    prepare: prepare.yml
 scenario:
   name: starters
   test_sequence:
     - destroy
     - create
+    - prepare
     - converge
     - verify
     - destroy

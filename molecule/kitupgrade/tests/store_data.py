@@ -7,13 +7,16 @@ The file's name keeps pytest from collecting it with the tests of this directory
 
 from __future__ import annotations
 
+import asyncio
 import json
 import secrets
 from pathlib import Path
 from typing import Any
 
 import httpx
+import lab_saved_flow
 from langflow_ha.controller.drill.clients.flows import echo_that
+from langflow_ha.controller.site.inventory import Site
 
 
 def test_data_is_stored(admin: httpx.Client, lab: Path) -> None:
@@ -53,3 +56,8 @@ def test_data_is_stored(admin: httpx.Client, lab: Path) -> None:
     record = lab / "stored-data.json"
     record.touch(0o600)
     record.write_text(json.dumps(stored), "utf-8")
+
+
+def test_an_ordinary_users_flow_and_file_are_stored(site: Site, lab: Path) -> None:
+    asyncio.run(lab_saved_flow.save(site, lab))
+    asyncio.run(lab_saved_flow.check(site, lab))

@@ -6,13 +6,16 @@ LAB is a lab's name or its directory. It also passes before the upgrade.
 
 from __future__ import annotations
 
+import asyncio
 import hashlib
 import json
 from pathlib import Path
 from typing import Any
 
 import httpx
+import lab_saved_flow
 import pytest
+from langflow_ha.controller.site.inventory import Site
 
 
 @pytest.fixture(scope="module")
@@ -54,3 +57,7 @@ def test_the_api_key_runs_the_flow_and_the_credential_decrypts(
         answer = admin.send(request)
         assert answer.status_code == 200, f"{node}: {answer.text}"
         assert hashlib.sha256(stored["credential"].encode()).hexdigest() in answer.text, node
+
+
+def test_an_ordinary_users_flow_and_file_work(site: Site, lab: Path) -> None:
+    asyncio.run(lab_saved_flow.check(site, lab))

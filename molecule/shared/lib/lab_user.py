@@ -7,6 +7,8 @@ import os
 from collections.abc import AsyncIterator
 from http.cookiejar import CookieJar, DefaultCookiePolicy
 
+from langflow_ha.controller.drill.clients.http import Api
+from langflow_ha.controller.drill.runs.user import temporary
 from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.site.inventory import Site
@@ -22,10 +24,19 @@ def lab_name() -> str:
 
 @contextlib.asynccontextmanager
 async def user_of(site: Site) -> AsyncIterator[Client]:
-    """Yield a client without cookies, so that only `Client.on` chooses a node."""
+    """Yield the superuser's client without cookies, so that only `Client.on` chooses a node."""
     api = await logged_in(site)
     api.http.cookies = CookieJar(DefaultCookiePolicy(allowed_domains=[]))
     try:
         yield Client(api.http, api.token, api.key)
     finally:
         await api.close()
+
+
+@contextlib.asynccontextmanager
+async def ordinary_user_of(admin: Client) -> AsyncIterator[Client]:
+    """Yield a user without superuser rights, who is deleted afterwards with all data."""
+    creator = Api(admin.http)
+    creator.key = admin.api_key
+    async with temporary(creator, admin.http) as api:
+        yield Client(api.http, api.token, api.key)

@@ -7,11 +7,39 @@ from typing import Any
 
 import pytest
 from lab_fixtures import *  # noqa: F403
-from lab_user import lab_name
+from lab_user import lab_name, ordinary_user_of, user_of
 from langflow_ha.controller.models import lab_servers, starters
 from langflow_ha.controller.models.client import Client, Flow
 from langflow_ha.controller.models.server import ModelServer
+from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.lab import service
+
+
+@pytest.fixture(scope="session")
+async def admin(site: Site) -> AsyncIterator[Client]:
+    """The superuser, only for flows with their own code."""
+    async with user_of(site) as client:
+        yield client
+
+
+@pytest.fixture(scope="session")
+async def user(admin: Client) -> AsyncIterator[Client]:
+    async with ordinary_user_of(admin) as client:
+        assert not (await client.call("GET", "/api/v1/users/whoami"))["is_superuser"]
+        yield client
+
+
+@pytest.fixture(scope="session")
+def python_on_node(nodes: list[Client], on: Callable[..., str]) -> Callable[..., str]:
+    """Runs a script with the given variables in LangFlow's venv, which has the official OpenAI and MCP clients."""
+
+    def run(script: str, **variables: str) -> str:
+        trust = "SSL_CERT_FILE=/etc/langflow-ha/tls/ca.crt"
+        python = f"env -i {trust} timeout 300 /opt/langflow/current/venv/bin/python -I -"
+        source = f"globals().update({variables!r})\n{script}"
+        return on(nodes[0].node, f"{python} <<'END'\n{source}\nEND")
+
+    return run
 
 
 @pytest.fixture(scope="session")

@@ -44,28 +44,28 @@ async def test_a_user_uploads_200_mb_and_gets_them_back(user, code):
         await user.call("DELETE", path)
 
 
-async def test_a_blocked_node_leaves_traffic_and_finishes_its_runs(site, user, nodes, on, code):
+async def test_a_blocked_node_leaves_traffic_and_finishes_its_runs(site, admin, on, code):
     blocked, marker = site.nodes[0].name, f"/tmp/{code}"
     scripts = {
         "waits": ("import asyncio", f"open('{marker}', 'w').close()", "await asyncio.sleep(20)"),
         "blocks": ("import time", "time.sleep(45)"),
         "echoes": ("pass",),
     }
-    flows = [await user.add(echo_that(*s) | {"name": f"{n} {code}"}) for n, s in scripts.items()]
+    flows = [await admin.add(echo_that(*s) | {"name": f"{n} {code}"}) for n, s in scripts.items()]
     waits, blocks, echoes = flows
 
     async def wait_for(script, what):
         await asyncio.to_thread(until, lambda: on(blocked, script, check=False), what)
 
     try:
-        runs = [asyncio.create_task(nodes[0].run(waits, code))]
+        runs = [asyncio.create_task(admin.on(blocked).run(waits, code))]
         await wait_for(f"find /tmp -name {code}", "the other user's run has begun")
-        runs.append(asyncio.create_task(nodes[0].run(blocks, code)))
+        runs.append(asyncio.create_task(admin.on(blocked).run(blocks, code)))
         down = f'haproxy_server_status{{proxy="langflow",server="{blocked}",state="DOWN"}} 1'
         await wait_for(f"curl -s 127.0.0.1:8404/metrics | grep -F '{down}'", "no traffic")
-        assert [await user.run(echoes, code) for _ in range(6)] == [code] * 6
+        assert [await admin.run(echoes, code) for _ in range(6)] == [code] * 6
         assert not any(run.done() for run in runs)
         assert await asyncio.gather(*runs) == [code, code]
     finally:
         for flow in flows:
-            await user.call("DELETE", f"/api/v1/flows/{flow.id}")
+            await admin.call("DELETE", f"/api/v1/flows/{flow.id}")

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import os
-
 import pytest
+from lab_user import lab_name
 from langflow_ha.dev.lab import service
 from langflow_ha.dev.lab.model import Lab
 
 
 @pytest.fixture(scope="session")
 def lab() -> Lab:
-    return service.load(f"molecule-{os.environ['MOLECULE_SCENARIO_NAME']}")
+    return service.load(lab_name())
