@@ -13,13 +13,12 @@ from functools import cache
 from langflow_patches.runs.connection import Connection
 from langflow_patches.runs.model import CURRENT, USER_CANCELLED, WEBHOOK, Run, Settings
 from langflow_patches.runs.node import Orders, Report, log, read_orders
+from langflow_patches.runs.pace import Pace
 from langflow_patches.runs.store import Store
 
 Execute = Callable[[Run], Awaitable[None]]
 
 POLL_SECONDS, TICK_SECONDS, LOG_SECONDS = 1.0, 0.5, 15.0
-# The next claim waits until a light request would be answered quickly. The cap keeps the queue moving under overload.
-LAG_TURNS, MAX_LAG_SECONDS, MAX_PAUSE_SECONDS = 64, 0.1, 2.0
 # A run copies its request many times, so large webhooks get fewer slots.
 MAX_REQUEST_BYTES = 32 * 2**20
 # A build is answered before it becomes a job.
@@ -36,19 +35,6 @@ def kinds_to_claim(slots: Mapping[str, int], runs: Collection[Run], orders: Orde
     return [kind for kind, limit in slots.items() if used[kind] < limit]
 
 
-async def wait_for_low_lag() -> None:
-    """Let the runs that have just started use the CPU, and return when the event loop has room for more."""
-    deadline = time.monotonic() + MAX_PAUSE_SECONDS
-    while (began := time.monotonic()) < deadline:
-        await asyncio.sleep(0.02)
-        for _ in range(LAG_TURNS):
-            await asyncio.sleep(0)
-            if time.monotonic() - began > MAX_LAG_SECONDS:
-                break
-        else:
-            return
-
-
 class Worker:
     """The queue's consumer in one process."""
 
@@ -57,6 +43,7 @@ class Worker:
         self._runs: dict[str, Run] = {}
         self._preferred: deque[str] = deque(maxlen=100)
         self._wake = asyncio.Event()
+        self._pace = Pace()
         self._tasks: list[asyncio.Task[None]] = []
         self._claiming = False
         self._stop_at: float | None = None
@@ -78,7 +65,8 @@ class Worker:
         threading.Thread(target=self._beat, args=(loop,), name="heartbeats", daemon=True).start()
 
     def wake(self, preferred: str | None = None) -> None:
-        """Look at the queue now. A `preferred` job goes before older ones."""
+        """Look at the queue, because a run was submitted. A `preferred` job goes before older ones."""
+        self._pace.submitted(time.monotonic())
         if preferred:
             self._preferred.append(preferred)
         self._wake.set()
@@ -137,7 +125,7 @@ class Worker:
             for run in runs:
                 self._launch(run, executors[run.kind])
             if runs:
-                await wait_for_low_lag()
+                await self._pace.wait()
             else:
                 with suppress(TimeoutError):
                     await asyncio.wait_for(self._wake.wait(), POLL_SECONDS)
