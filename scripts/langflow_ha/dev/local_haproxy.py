@@ -36,7 +36,6 @@ def rendered(**changes: Any) -> str:
     environment = Environment(  # noqa: S701 - not HTML
         loader=FileSystemLoader(ROLE / "templates"),
         trim_blocks=True,
-        keep_trailing_newline=True,
         undefined=StrictUndefined,
     )
     # Imitates Ansible's `match` test as far as the template needs it.
@@ -55,7 +54,8 @@ def rendered(**changes: Any) -> str:
     for name in values.keys() - changes.keys():
         if str(values[name]).startswith("{{"):
             values[name] = environment.from_string(values[name]).render(values)
-    return environment.get_template("haproxy.cfg.j2").render(values)
+    # Like Ansible, keep the last newline only of the outermost template.
+    return environment.get_template("haproxy.cfg.j2").render(values) + "\n"
 
 
 def free_port() -> int:

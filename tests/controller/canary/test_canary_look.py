@@ -18,7 +18,7 @@ from langflow_ha.controller.canary.look import count, step_of
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Completed, RemoteError
 
-TEMPLATE = (ROOT / "roles/haproxy/templates/haproxy.cfg.j2").read_text("utf-8")
+TEMPLATE = (ROOT / "roles/haproxy/templates/edge/responses.cfg.j2").read_text("utf-8")
 
 
 def line(server: str = "n1", status: int = 200, waited: int = 99, **changes: Any) -> str:
