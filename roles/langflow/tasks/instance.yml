@@ -55,3 +55,14 @@
     owner: root
     group: root
     mode: "0644"
+
+# systemd puts the tenants into this slice. Their units' weights count only among themselves.
+- name: Write the CPU weight that all tenants share
+  ansible.builtin.copy:
+    content: |
+      [Slice]
+      CPUWeight={{ langflow_cpu_weight }}
+    dest: /etc/systemd/system/system-langflow.slice
+    owner: root
+    group: root
+    mode: "0644"
