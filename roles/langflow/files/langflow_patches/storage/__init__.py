@@ -1,0 +1,1 @@
+"""Shared storage for the components that use the local disk. The patch `shared_files` installs it."""
