@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import json
+import os
 import threading
 import zipfile
 from collections.abc import Iterator
@@ -113,6 +114,9 @@ def site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Site]:
         monkeypatch.setenv("UV_DEFAULT_INDEX", f"{url}/public")
         monkeypatch.setenv("UV_NO_CACHE", "1")
         monkeypatch.setenv("UV_NO_CONFIG", "1")
+        # Without a cache, uv starts every Python on PATH in each run, and then tries to download one.
+        monkeypatch.setenv("PATH", os.defpath)
+        monkeypatch.setenv("UV_PYTHON_DOWNLOADS", "never")
         made = Site(tmp_path / "site", served, url)
         made.want()
         yield made
