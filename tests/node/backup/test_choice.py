@@ -151,4 +151,5 @@ def test_a_restore_needs_its_size_plus_a_tenth_in_free_disk_space() -> None:
 
 def test_a_release_candidate_sorts_before_its_release() -> None:
     ordered = ["", "1.13.0", "1.13.1.dev7", "1.13.1rc0", "1.13.1rc1", "1.13.1", "1.13.2", "1.13.10"]
-    assert sorted(ordered[::-1], key=decide.release) == ordered
+    keys = [decide.release(version) for version in ordered]
+    assert keys == sorted(set(keys))
