@@ -66,3 +66,14 @@ def test_accepted_upgrade_migrates_a_tenant_once_and_rolls_back_without_it(world
     assert migrations == ["n1 langflow migrate", "n1 langflow migrate acme"], out
     assert world.code != 0 and "The database was restored" in out, out
     assert world.versions() == [OLD, OLD]
+
+
+@pytest.mark.parametrize("installed", [True, False])
+def test_check_mode_reports_if_the_release_is_installed(world, options, installed) -> None:
+    if installed:
+        (world.path / ".complete").touch()
+    release = f"__langflow_target_release={world.path}"
+    out = world.run("upgrade_prepare.yml", "--check", *options, "-e", release)
+    assert world.code == 0, out
+    assert (LINE in out, "were not validated" in out) == (installed, not installed)
+    assert not list(world.path.glob("flow-report-*"))

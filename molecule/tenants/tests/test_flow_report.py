@@ -1,4 +1,4 @@
-"""The flow report with the real LangFlow. LAB_NEW_VERSION names a newer release with a bundle; nothing is upgraded."""
+"""The flow report with the real LangFlow. LAB_NEW_VERSION names a newer, prepared release; nothing is upgraded."""
 
 import json
 import os
@@ -50,6 +50,7 @@ async def test_report_covers_the_default_instance_and_a_tenant(site, on, user, a
                 cleanup.push_async_callback(client.call, "DELETE", f"/api/v1/flows/{flow['id']}")
         options = ["-e", "flow_report_limit=0"]
         if NEW:
+            options += ["-e", json.dumps({"upgrade_accept": ["health", "backup", "langflow"]})]
             code, out = play(site, "upgrade.yml", "--check", *options, f"-elangflow_version={NEW}")
         else:
             code, out = play(site, "upgrade_prepare.yml", *options)

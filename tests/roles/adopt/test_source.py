@@ -227,5 +227,5 @@ def test_upload_folders_may_name_the_kind_of_their_owner(tmp_path: Path) -> None
     wanted = [USER, f"flow-{USER}", f"user-{USER}"]
     for name in (*wanted, "user-logs"):
         (tmp_path / name).mkdir()
-    found = load(ROLE / "library/adopt_source.py").namespaces(tmp_path)
+    found = source.namespaces(tmp_path)
     assert [path.name for path in found] == wanted
