@@ -43,7 +43,7 @@ async def test_only_a_superuser_runs_python_interpreter(admin, user, catalog):
             await caller.call("DELETE", f"/api/v1/flows/{flow.id}")
 
     assert str(1234 * 567) in await answer(admin)
-    with pytest.raises(ModelError, match="restricted to administrators"):
+    with pytest.raises(ModelError, match="code-execution components are not allowed"):
         await answer(user)
 
 
