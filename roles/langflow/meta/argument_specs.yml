@@ -6,7 +6,7 @@ argument_specs:
       langflow_version:
         type: str
         default: 1.13.0
-        description: Version of LangFlow; a lock file of this version must be in the role's files.
+        description: LangFlow version. The kit or the inventory must have a lock of it; see docs/upgrade.md.
       langflow_extra_requirements:
         type: list
         elements: str
@@ -15,7 +15,7 @@ argument_specs:
       langflow_lock_directory:
         type: str
         default: ""
-        description: Controller directory with the lock files that `langflow-ha bundle lock` generated for langflow_extra_requirements.
+        description: Directory on the controller with the site's lock files, which replace the role's.
       langflow_bundle_directory:
         type: path
         default: .artefacts
@@ -302,7 +302,14 @@ argument_specs:
         type: str
         default: admin_only
         choices: [all, admin_only, forbidden]
-        description: Who may run custom Python code.
+        description: >-
+          Who may run components with their own code. Python Interpreter also needs langflow_code_interpreters.
+      langflow_code_interpreters:
+        type: bool
+        default: "{{ langflow_custom_components == 'all' }}"
+        description: >-
+          Whether the users whom langflow_custom_components allows may also run Python Interpreter, Smart Transform and
+          the other components that execute code from an input or a model.
       langflow_components_directory:
         type: path
         default: ""
@@ -378,6 +385,10 @@ argument_specs:
         elements: str
         default: []
         description: Environment variables that the configuration of a local MCP server may set.
+      langflow_executable_memory:
+        type: bool
+        default: "{{ langflow_mcp_allowed_packages | as_list | length > 0 }}"
+        description: Whether flows and their child processes may map executable memory, as Node.js and Numba do.
       langflow_dispatches_triggers:
         type: bool
         default: true

@@ -4,11 +4,14 @@ __langflow_python_tags:
   "12": cp311
   "13": cp313
 __langflow_python_tag: "{{ __langflow_python_tags[ansible_facts['distribution_major_version']] }}"
-__langflow_lock_directory: "{{ langflow_lock_directory if langflow_extra_requirements else role_path ~ '/files' }}"
-__langflow_lock_sha256: >-
-  {{ lookup('ansible.builtin.file',
-            __langflow_lock_directory ~ '/requirements-' ~ langflow_version ~ '-' ~ __langflow_python_tag ~ '.txt',
-            rstrip=false) | hash('sha256') }}
+__langflow_lock_name: "requirements-{{ langflow_version }}-{{ __langflow_python_tag }}"
+__langflow_site_lock: "{{ langflow_lock_directory }}/{{ __langflow_lock_name }}"
+# The site's lock wins, so that a later kit does not change what the site runs.
+__langflow_stock_lock: >-
+  {{ __langflow_site_lock ~ '-stock.txt' if (__langflow_site_lock ~ '-stock.txt') is file
+     else role_path ~ '/files/' ~ __langflow_lock_name ~ '.txt' }}
+__langflow_lock: "{{ __langflow_site_lock ~ '.txt' if langflow_extra_requirements else __langflow_stock_lock }}"
+__langflow_lock_sha256: "{{ lookup('ansible.builtin.file', __langflow_lock, rstrip=false) | hash('sha256') }}"
 __langflow_release: "{{ langflow_version }}-{{ __langflow_lock_sha256[:12] }}"
 __langflow_bundle: >-
   {{ langflow_bundle or langflow_bundle_directory ~ '/langflow-' ~ __langflow_release ~ '-' ~ __langflow_python_tag ~ '-x86_64.tar' }}
@@ -128,7 +131,7 @@ __langflow_environment_common:
   # security
   LANGFLOW_ALLOW_CUSTOM_COMPONENTS: "{{ 'false' if langflow_custom_components == 'forbidden' else 'true' }}"
   LANGFLOW_CUSTOM_COMPONENT_ADMIN_ONLY: "{{ 'false' if langflow_custom_components == 'all' else 'true' }}"
-  LANGFLOW_BLOCK_CODE_INTERPRETER_COMPONENTS: "{{ 'false' if langflow_custom_components == 'all' else 'true' }}"
+  LANGFLOW_BLOCK_CODE_INTERPRETER_COMPONENTS: "{{ 'false' if langflow_code_interpreters | bool else 'true' }}"
   LANGFLOW_AGENTIC_EXPERIENCE: "false"
   LANGFLOW_SSRF_PROTECTION_ENABLED: "true"
   LANGFLOW_SSRF_ALLOWED_HOSTS: "{{ (langflow_ssrf_allowed_hosts | as_list + langflow_sandbox_hosts) | join(',') }}"
@@ -194,10 +197,15 @@ __langflow_environment_nfs:
   LANGFLOW_STORAGE_TYPE: local
   # The dev profile allows knowledge bases in node-local files. Without a directory, LangFlow refuses to create them.
   LANGFLOW_KNOWLEDGE_BASES_DIR: ""
+  LANGFLOW_FS_TOOL_BASE_DIR: "{{ langflow_shared_directory }}/fs_sandbox"
+  # Directory still reads only the user's and the flow's own folders.
+  LANGFLOW_DIRECTORY_COMPONENT_ALLOWED_ROOTS: "{{ langflow_shared_directory }}"
   AWS_ENDPOINT_URL_S3: "{{ langflow_flows_s3_endpoint }}"
 
 __langflow_no_proxy: >-
-  {{ ['localhost', '127.0.0.1', '::1', langflow_address, langflow_cluster_addresses, [] if langflow_sandbox_proxy else __langflow_direct_hosts]
+  {{ ['localhost', '127.0.0.1', '::1', langflow_address, langflow_cluster_addresses,
+      langflow_public_url | urlsplit('hostname') if langflow_instance else '',
+      [] if langflow_sandbox_proxy else __langflow_direct_hosts]
      | flatten | select | unique | join(',') }}
 __langflow_direct_hosts: "{{ [langflow_no_proxy_hosts, langflow_s3_endpoint | urlsplit('hostname') if langflow_storage == 's3' else ''] }}"
 __langflow_proxy: "{{ langflow_sandbox_proxy or langflow_proxy_url }}"
