@@ -57,6 +57,28 @@ def test_etcd_catches_up_from_a_snapshot(on, node, code):
     assert "applied snapshot" in on(node, f"journalctl --sync; journalctl {started}")
 
 
+def test_a_damaged_etcd_that_starts_before_the_others_rejoins(lab, on, node, code):
+    on(node, f"{LOCAL_ETCD}etcdctl put {code} kept")
+    data = "/var/lib/etcd/langflow-ha"
+    members = [each.name for each in lab.nodes if "etcd" in each.groups]
+    try:
+        for member in members:
+            on(member, "systemctl stop etcd")
+        since = on(node, "date +%s").strip()
+        on(node, f"rm -rf {data}/member.damaged; truncate -s 9000 {data}/member/snap/db")
+        on(node, "systemctl start --no-block etcd")
+        journal = f"journalctl --unit=etcd --since=@{since}"
+        until(lambda: "could not rebuild" in on(node, journal), "a rebuild without a quorum")
+    finally:
+        for member in members:
+            on(member, "systemctl start --no-block etcd")
+
+    until(lambda: etcd_has(on, node, code) == "kept", "the rebuilt member")
+    assert on(node, f"{ETCD}etcdctl member list").count(", started,") == len(members)
+    # The copy would block the next rebuild for a day.
+    on(node, f"rm -r {data}/member.damaged")
+
+
 def test_a_damaged_etcd_rebuilds_itself_once_and_then_as_status_says(
     on, status, advice, playbook, node, code
 ):

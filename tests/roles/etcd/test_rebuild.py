@@ -13,10 +13,7 @@ script = load("etcd_rebuild.py", role="etcd")
 
 PEER = "https://198.18.10.13:2380"
 CLIENTS = [f"https://198.18.10.{number}:2379" for number in (11, 12, 13)]
-ADDED = (
-    'Member 1f added\n\nETCD_NAME="n3"\nETCD_INITIAL_CLUSTER="n1=a,n2=b,n3=c"\n'
-    f'ETCD_INITIAL_ADVERTISE_PEER_URLS="{PEER}"\nETCD_INITIAL_CLUSTER_STATE="existing"\n'
-)
+OTHERS = [{"ID": n, "name": f"n{n}", "peerURLs": [f"url{n}"]} for n in (1, 2)]
 
 
 def starts(*messages):
@@ -47,34 +44,47 @@ class Member:
         self.data, self.settings = directory / "member", directory
         self.listed = [{"ID": 255, "name": "n3", "peerURLs": [PEER]}]
         self.clients, self.fails, self.calls = CLIENTS, "", []
+        self.refusals, self.dies_after = 0, 0
         self.data.mkdir()
 
     def etcdctl(self, _, *words, env):
         assert env["ETCDCTL_ENDPOINTS"] == ",".join(CLIENTS[:2])
         if words[1] == self.fails:
             raise subprocess.CalledProcessError(1, words)
+        if words[1] == "add" and self.refusals:
+            self.refusals -= 1
+            raise subprocess.CalledProcessError(1, words)
         self.calls.append(" ".join(words[1:]))
-        return {"list": json.dumps({"members": self.listed}), "add": ADDED}.get(words[1], "")
+        changed = {"remove": [], "add": [*self.listed, {"ID": 31, "peerURLs": [PEER]}]}
+        self.listed = changed.get(words[1], self.listed)
+        if len(self.calls) == self.dies_after:
+            raise SystemExit
+        return json.dumps({"members": OTHERS + self.listed})
 
-    def rebuild(self):
+    def rebuild(self, **more):
         (self.settings / "etcdctl.env").write_text(f"ETCDCTL_ENDPOINTS={','.join(self.clients)}\n")
         own = {"ETCD_NAME": "n3", "ETCD_DATA_DIR": str(self.settings), "PATH": ""}
         own |= {"ETCD_INITIAL_ADVERTISE_PEER_URLS": PEER, "ETCD_ADVERTISE_CLIENT_URLS": CLIENTS[2]}
-        return script.rebuild(own, self.settings)
+        return script.rebuild(own, self.settings, **more)
 
 
 @pytest.fixture
 def member(tmp_path, monkeypatch):
     made = Member(tmp_path)
     monkeypatch.setattr(script, "output", made.etcdctl)
+    monkeypatch.setattr(script.time, "sleep", lambda _: None)
     return made
+
+
+def changes(member):
+    return [call for call in member.calls if call.startswith(("remove", "add"))]
 
 
 def test_the_member_gets_a_new_identity_at_most_once_a_day(member):
     member.rebuild()
-    assert member.calls[2:] == ["remove ff", f"add n3 --peer-urls={PEER}"]
+    assert changes(member) == ["remove ff", f"add n3 --peer-urls={PEER}"]
     assert (member.settings / "bootstrap.env").read_text() == (
-        'ETCD_INITIAL_CLUSTER="n1=a,n2=b,n3=c"\nETCD_INITIAL_CLUSTER_STATE="existing"\n'
+        f'ETCD_INITIAL_CLUSTER="n1=url1,n2=url2,n3={PEER}"\nETCD_INITIAL_CLUSTER_STATE="existing"\n'
     )
     assert (member.data.exists(), member.data.with_suffix(".damaged").exists()) == (False, True)
 
@@ -105,3 +115,39 @@ def test_a_single_member_keeps_its_data(member):
     member.clients = CLIENTS[2:]
     assert "no other member" in member.rebuild()
     assert member.data.exists()
+
+
+def test_a_refused_addition_is_repeated(member):
+    member.refusals = 3
+    assert "joins as a new member" in member.rebuild()
+
+
+@pytest.mark.parametrize("call", range(1, 6))
+def test_an_interrupted_rebuild_resumes(member, call):
+    member.dies_after = call
+    with pytest.raises(SystemExit):
+        member.rebuild()
+    assert "joins as a new member" in member.rebuild()
+    assert changes(member) == ["remove ff", f"add n3 --peer-urls={PEER}"]
+
+
+def interrupt(member, step):
+    member.fails = step
+    with pytest.raises(subprocess.CalledProcessError):
+        member.rebuild()
+    member.fails = ""
+
+
+@pytest.mark.parametrize("url", [PEER, "elsewhere"])
+def test_a_rebuild_does_not_resume_after_an_operator_replaced_the_member(member, url):
+    interrupt(member, "add")
+    member.listed = [{"ID": 9, "name": "n3", "peerURLs": [url]}]
+    assert "not rebuilding" in member.rebuild()
+    assert changes(member) == ["remove ff"]
+
+
+@pytest.mark.parametrize(("step", "stays"), [("remove", True), ("add", False)])
+def test_without_new_crashes_only_a_removed_member_resumes(member, step, stays):
+    interrupt(member, step)
+    member.rebuild(damaged=False)
+    assert member.data.exists() == stays
