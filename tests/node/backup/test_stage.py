@@ -7,6 +7,7 @@ import json
 import os
 import shutil
 from contextlib import nullcontext
+from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -16,7 +17,7 @@ from langflow_ha.node.backup import postgres
 from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.model import Backup, BackupError, Kind
 from langflow_ha.node.backup.repository import Target
-from langflow_ha.node.backup.restore import Plan, refuse_timeline_conflict, stage
+from langflow_ha.node.backup.restore import Plan, plan, refuse_timeline_conflict, stage
 from langflow_ha.node.backup.shell import Done
 
 from tests.support.backup import FakeRun, configured
@@ -165,8 +166,8 @@ LATER = 4e9
         ({2: 0, 3: 0}, 0),
         ({2: 0, 3: 0, 4: LATER}, 4),
         ({2: 0, 3: 0, 5: LATER}, 5),
-        # An old gap in the timeline numbers is no conflict: a retry would take the same number.
-        ({2: 0, 3: 0, 5: 0}, 0),
+        # Restores and retention take the highest timeline for the live one.
+        ({2: 0, 3: 0, 5: 0}, 5),
     ],
 )
 def test_a_failover_during_staging_blocks_the_swap(
@@ -188,6 +189,26 @@ def test_a_failover_during_staging_blocks_the_swap(
             BackupError, match=f"timeline {taken} is in the archive.*run the restore again"
         ):
             refuse_timeline_conflict(catalog)
+
+
+def test_the_restored_timeline_skips_the_numbers_that_the_other_site_used(
+    tmp_path: Path, catalog: Catalog, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    segment = f"{4:08X}{1:016X}"
+    backup = Backup(Kind.DATABASE, "B", 0, 1, 1, wal_start=segment, wal_stop=segment)
+    monkeypatch.setattr("langflow_ha.node.backup.restore.backups", lambda _: [backup])
+    monkeypatch.setattr(catalog.repository, "info", list)
+    monkeypatch.setattr(catalog.repository, "wal", dict)
+    monkeypatch.setattr(catalog.repository, "timeline_start_times", lambda _: {4: 0, 6: 0, 8: 0})
+    seen = []
+
+    def histories() -> list[int]:
+        return sorted(int(f.name[:8]) for f in tmp_path.glob("data.restored/pg_wal/*.history"))
+
+    monkeypatch.setattr(postgres.Scratch, "recover", lambda _: seen.extend(histories()))
+    stage(catalog, replace(plan(catalog, Target("immediate"), "B"), refusals=()))
+    assert seen == [2, 3, 4, 5, 7]
+    assert histories() == [2, 3, 4], "a placeholder must not be archived"
 
 
 def test_the_swap_is_refused_without_a_staged_database(catalog: Catalog) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import shutil
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -181,6 +181,20 @@ class Scratch:
             "--archive-mode=off",
             *target.options,
         )
+
+    @contextmanager
+    def skipping(self, timelines: Iterable[int]) -> Iterator[None]:
+        """Keep a recovery from starting one of these timelines.
+
+        PostgreSQL takes the first number that has no history file, in the archive or in pg_wal.
+        """
+        placeholders = [self.directory / "pg_wal" / f"{n:08X}.history" for n in timelines]
+        for file in placeholders:
+            file.touch(mode=0o600)
+            shutil.chown(file, USER, USER)
+        yield
+        for file in placeholders:
+            file.unlink()
 
     def _start(self) -> Done:
         bin_directory = self.repository.database.bin_directory

@@ -68,6 +68,8 @@ class Plan:
     """Possible problems that only the staged restore can confirm."""
     needed: int = 0
     """Bytes that the backup and the replayed WAL take on disk."""
+    gaps: tuple[int, ...] = ()
+    """Timelines that the restored database must not start."""
 
     def as_data(self) -> dict[str, Any]:
         """Return the plan as data for Ansible."""
@@ -132,6 +134,7 @@ def plan(catalog: Catalog, target: Target, label: str, timeline: int = 0) -> Pla
     if line and target.type == "xid" and not timeline:
         refusals += timelines.ambiguous_xid_refusals(target.value, line, backup)
     directory = str(data) + STAGED
+    timeline_starts = catalog.repository.timeline_start_times(info)
     return Plan(
         backup,
         target,
@@ -141,6 +144,7 @@ def plan(catalog: Catalog, target: Target, label: str, timeline: int = 0) -> Pla
         recovery_line.timeline,
         tuple(warnings),
         needed,
+        timelines.gaps(backups(info), timeline_starts, recovery_line.timeline),
     )
 
 
@@ -179,7 +183,8 @@ def _staged(scratch: Scratch, chosen: Plan) -> float:
     try:
         with metrics.stopwatch() as watch:
             scratch.fill(chosen.target, chosen.backup.label)
-            scratch.recover()
+            with scratch.skipping(chosen.gaps):
+                scratch.recover()
     except BaseException:
         scratch.remove()
         raise
@@ -188,23 +193,18 @@ def _staged(scratch: Scratch, chosen: Plan) -> float:
 
 
 def refuse_timeline_conflict(catalog: Catalog) -> None:
-    """Raise BackupError if the staged database's timeline, or a later one, was archived after staging.
+    """Raise BackupError if the staged database's timeline, or a later one, is in the archive.
 
-    A failover of the running cluster takes the same timeline number, and the archive would then reject the restored database's WAL permanently. A
-    higher number from before staging is no conflict: PostgreSQL uses the first number missing from the archive.
+    A failover of the running cluster takes the same timeline number, and the archive would then reject the restored
+    database's WAL permanently. Later restores and the retention take the highest number for the live timeline.
     """
     staged = Path(catalog.config.database.data_directory + STAGED)
     history = max(staged.glob("pg_wal/*.history"), default=None)
     if history is None:
         raise BackupError(f"{staged} contains no restored database: run the restore again")
-    staged_timeline, at = int(history.stem, 16), history.stat().st_mtime
+    staged_timeline = int(history.stem, 16)
     timeline_starts = catalog.repository.timeline_start_times(catalog.repository.info())
-    taken = [
-        n
-        for n, started in timeline_starts.items()
-        if n == staged_timeline or (n > staged_timeline and started > at)
-    ]
-    if taken:
+    if taken := [n for n in timeline_starts if n >= staged_timeline]:
         raise BackupError(
             f"the cluster failed over while the database was restored beside it: timeline {max(taken)} is in the archive, "
             f"and the restored database started timeline {staged_timeline}. No database was replaced: run the restore again"

@@ -77,6 +77,12 @@ def live(found: Sequence[Backup], start_times: Mapping[int, float], at: float | 
     return max(known, default=1)
 
 
+def gaps(found: Sequence[Backup], start_times: Mapping[int, float], after: int) -> tuple[int, ...]:
+    """Return the used timelines above `after` whose history file the archive lacks, such as the other site's."""
+    used = range(after + 1, live(found, start_times, None) + 1)
+    return tuple(number for number in used if number not in start_times)
+
+
 def towards(newest: Line, wanted: int) -> int:
     """Return the timeline to follow for a time at which `wanted` was active.
 
