@@ -6,6 +6,7 @@ Arguments: the snapshot files. A damaged file is kept as NAME.damaged. The other
 
 from __future__ import annotations
 
+import os
 import sys
 from pathlib import Path
 
@@ -31,8 +32,11 @@ def repair(file: Path) -> None:
     """Truncate a torn snapshot, after copying it."""
     data = file.read_bytes() if file.exists() else b""
     if (end := intact(data)) < len(data):
-        file.with_suffix(".damaged").write_bytes(data)
-        file.write_bytes(data[:end])
+        with file.with_suffix(".damaged").open("wb") as copy:
+            copy.write(data)
+            copy.flush()
+            os.fsync(copy.fileno())
+        os.truncate(file, end)
         print(f"{file} was damaged: kept {end} of {len(data)} bytes, and a copy as {file}.damaged")
 
 

@@ -19,11 +19,15 @@ def is_damaged(file: Path) -> bool:
 
 
 def repair(file: Path) -> None:
-    """Rename a damaged database, with its journal."""
+    """Rename a damaged database, with its journal. An earlier one stays, because it may have more dashboards."""
     if file.exists() and is_damaged(file):
+        prefix, number = "damaged", 1
+        while file.with_name(f"{prefix}-{file.name}").exists():
+            number += 1
+            prefix = f"damaged{number}"
         for part in (*file.parent.glob(f"{file.name}-*"), file):
-            part.rename(part.with_name(f"damaged-{part.name}"))
-        print(f"{file} was damaged and is kept as damaged-{file.name}")
+            part.rename(part.with_name(f"{prefix}-{part.name}"))
+        print(f"{file} was damaged and is kept as {prefix}-{file.name}")
 
 
 if __name__ == "__main__":

@@ -13,6 +13,7 @@ import httpx
 import pytest
 from langflow_ha import ROOT
 
+from tests.support.postgresql import load
 from tests.support.promtool import ALERTMANAGER
 from tests.support.real_haproxy import free_port
 
@@ -86,3 +87,13 @@ def test_alertmanager_starts_after_repair_and_keeps_intact_silences(
     assert kept == ([] if torn == snapshot else [torn])
     with running(tmp_path) as client:
         assert len(client.get("/api/v2/silences").json()) == left
+
+
+def test_a_snapshot_stays_until_its_copy_is_on_disk(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "silences").write_bytes(torn := b"\x01a\x09b")
+    monkeypatch.setattr("os.fsync", sys.exit)
+    with pytest.raises(SystemExit):
+        load(REPAIR.name, role="alertmanager").repair(tmp_path / "silences")
+    assert (tmp_path / "silences").read_bytes() == torn

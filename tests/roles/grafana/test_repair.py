@@ -28,3 +28,11 @@ def test_only_an_unreadable_database_is_renamed(tmp_path, tear, name):
     file.write_bytes(content := tear(file.read_bytes()))
     script.repair(file)
     assert {each.name: each.read_bytes() for each in tmp_path.iterdir()} == {name: content}
+
+
+def test_a_second_repair_keeps_the_first_database(tmp_path):
+    contents = {b"dashboards" * 99, b"nearly empty" * 99}
+    for content in contents:
+        (tmp_path / "grafana.db").write_bytes(content)
+        script.repair(tmp_path / "grafana.db")
+    assert {each.read_bytes() for each in tmp_path.glob("damaged*")} == contents
