@@ -6,6 +6,8 @@ site_files_access_key: ""
 site_files_secret_key: ""
 site_files_tenants: []
 site_files_tenant_keys: []
+site_files_databases: []
+site_files_listen: false
 site_files_private_ca: true
 site_files_tls_directory: /etc/langflow-ha/tls
 site_files_directory: ""

@@ -61,6 +61,15 @@ argument_specs:
             type: str
             required: true
             no_log: true
+      site_files_databases:
+        description: The databases whose rows name the files, each with `tenant` (or empty), `name` and `login`.
+        type: list
+        elements: dict
+        default: []
+      site_files_listen:
+        description: Whether both sites run the kit's MinIO, which announces new files. They are then copied at once.
+        type: bool
+        default: false
       site_files_private_ca:
         description: Whether the endpoints have certificates of the sites' CA. If not, the system's trust store is used.
         type: bool

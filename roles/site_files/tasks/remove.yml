@@ -19,7 +19,7 @@
     state: absent
   loop: >-
     {{ __site_files_leftover.files | map(attribute='path') | list
-       + [__site_files_config, __site_files_keys, __site_files_state, __site_files_command] }}
+       + [__site_files_config, __site_files_keys, __site_files_state, __site_files_metrics, __site_files_command] }}
 
 - name: Unload the units of the file replication
   ansible.builtin.systemd_service:

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from langflow_ha.node.site_files import cli, decide, endpoints, rclone
+from langflow_ha.node.site_files import cli, decide, endpoints, held, rclone
 from langflow_ha.node.site_files.config import Store, Tenant
 
 from tests.support.site_files import configured
@@ -23,7 +23,16 @@ FOLLOWING = {
     "database_role": "standby_leader",
 }
 SETPRIV = 'while [ "${1#--}" != "$1" ]; do shift; done; exec "$@"'
-HAS_FILES = """[ $1 != size ] || echo '{"count": 1}'"""
+
+
+def source(has: int, lacks: int) -> str:
+    """Return the script of an rclone whose source has and lacks so many of this site's files."""
+    return f"""[ $1 != size ] || echo '{{"count": {has}}}'
+    [ $1 != lsf ] || printf '.langflow-ha-deleted/%s/\\n' 2001-01-01 9999-01-01
+    for word; do case $word in
+      --log-file=*) seq -f '{{"skipped": "delete", "object": "u/%g"}}' {lacks} > ${{word#*=}};;
+      --backup-dir=*) touch moved;;
+    esac; done"""
 
 
 class Node:
@@ -72,6 +81,7 @@ def node(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Node:
     )
     monkeypatch.setattr(endpoints.Endpoints, "status", made.answer)
     monkeypatch.setattr(cli, "ATTRIBUTE_CACHE_SECONDS", 0)
+    monkeypatch.setattr(held, "TEXTFILE", tmp_path / "metrics")
     monkeypatch.setattr(signal, "signal", lambda *_: None)
     return made
 
@@ -136,17 +146,28 @@ def test_the_same_or_a_missing_share_is_not_copied(node: Node, status: int, comp
 
 
 def test_deleted_files_move_once_a_day_and_expire(node: Node) -> None:
-    listing = (
-        f"[ $1 != lsf ] || printf '.langflow-ha-deleted/%s/\\n' 2001-01-01 9999-01-01; {HAS_FILES}"
-    )
-    assert [node.run("pull", script=listing) for _ in range(2)] == [0, 0]
-    assert node.calls() == ["copy", "size", "sync", "lsf", "delete", "copy"]
+    assert [node.run("pull", script=source(9, 1)) for _ in range(2)] == [0, 0]
+    assert node.calls() == ["copy", "size", "sync", "sync", "lsf", "delete", "copy"]
     assert "delete --rmdirs --include=/2001-01-01/** " in (node.path / "calls").read_text()
 
 
-def test_an_empty_source_removes_nothing(node: Node) -> None:
-    assert node.run("pull", script=HAS_FILES.replace(": 1", ": 0")) == 0
-    assert node.calls() == ["copy", "size"]
+@pytest.mark.parametrize(("has", "lacks"), [(0, 0), (0, 100), (1, 100), (1, 2), (70, 30)])
+def test_an_emptied_source_removes_nothing(node: Node, has: int, lacks: int) -> None:
+    assert node.run("pull", script=source(has, lacks)) == 0
+    assert not (node.path / "moved").exists()
+    assert "delete" not in node.calls()
+    assert f'held{{tenant=""}} {lacks}\n' in (node.path / "metrics").read_text()
+
+
+def test_held_files_move_on_confirmation_and_not_because_of_new_uploads(node: Node) -> None:
+    for has in (1, 5000):
+        node.run("pull", script=source(has, 100))
+        (node.path / "daily").unlink()
+    assert not (node.path / "moved").exists()
+    assert node.run("confirm-deleted", script=source(1, 100), tenants=TENANTS) == 0
+    assert (node.path / "calls").read_text().count("--backup-dir") == 1
+    assert 'held{tenant=""} 0\n' in (node.path / "metrics").read_text()
+    assert node.run("confirm-deleted", "--tenant=nobody") == 2
 
 
 def test_only_old_dates_expire() -> None:
@@ -197,3 +218,18 @@ def test_keep_saves_each_tenants_files_apart(node: Node) -> None:
     kept = node.path / "kept"
     assert node.run("keep", str(kept), script=BUCKETS, tenants=TENANTS) == 0
     assert f"own:a-here {kept}/tenants/acme\n" in (node.path / "buckets").read_text()
+
+
+def test_follow_repeats_the_pass_until_the_site_is_promoted(
+    node: Node, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(cli, "PASS_SECONDS", 0)
+    monkeypatch.setattr(cli, "POLL_SECONDS", 0)
+    monkeypatch.setattr("langflow_ha.node.site_files.new_files.Copier.start", lambda _: None)
+    (node.path / "daily").touch()
+    script = "[ $(wc -l < calls) -lt 3 ] || echo {} > status.json"
+    assert (node.run("follow", script=script), node.calls()) == (0, ["copy"] * 3)
+
+    node.status()
+    assert node.run("follow", script="touch -d yesterday keys") == 0
+    assert len(node.calls()) == 4, "new keys end it too"

@@ -14,13 +14,14 @@ from ansible.template import Templar, trust_as_template
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 from langflow_ha import ROOT
 from langflow_ha.controller.filters.tenants import resolve
-from langflow_ha.node.site_files.config import Config, Store, Tenant, keys, load
+from langflow_ha.node.site_files.config import Config, Database, Store, Tenant, keys, load
 
 ROLE = ROOT / "roles/site_files"
 WIRING = ROOT / "playbooks/group_vars/all"
 SITE: dict[str, Any] = {
     "__paired": True,
     "__tenants": [],
+    "__database_login": "langflow_b",
     "__address": "192.0.2.1",
     "__members": {"minio": [{"address": "192.0.2.1"}]},
     "__peer": {
@@ -65,6 +66,10 @@ def test_a_tenant_has_its_own_keys_and_a_bucket_at_each_site(tmp_path: Path) -> 
     )
     config = replace(configuration(tmp_path, templar), keys_file=str(tmp_path / "keys"))
     assert config.tenants == (Tenant("acme", "tenant-acme", "far"),)
+    assert config.databases == (
+        Database("", "langflow", "langflow_b"),
+        Database("acme", "tenant_acme", "tenant_acme"),
+    )
     assert "acme-secret" not in (tmp_path / "config").read_text(), (
         "a world-readable file must hold no secret"
     )
@@ -79,7 +84,12 @@ def wired(**changes: Any) -> Templar:
     loader = DataLoader()
     variables: dict[str, Any] = {}
     wiring = [WIRING / f"{name}.yml" for name in ("topology", "langflow", "storage", "site_files")]
-    for file in (ROLE / "defaults/main.yml", ROLE / "vars/main.yml", *wiring):
+    for file in (
+        ROLE / "defaults/main.yml",
+        ROLE / "vars/main.yml",
+        *wiring,
+        WIRING / "site_files_sources.yml",
+    ):
         variables |= loader.load_from_file(str(file), trusted_as_template=True)
     return Templar(loader, variables | SITE | changes)
 

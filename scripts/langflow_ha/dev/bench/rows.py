@@ -28,6 +28,7 @@ from langflow_ha.dev.bench import (
     overload,
     pools,
     run_queue,
+    site_files,
     targets,
 )
 from langflow_ha.dev.bench.page import Cells
@@ -122,6 +123,11 @@ def _pools(options: Options) -> Report:
     return Report([target])
 
 
+def _site_files(existing: int, options: Options) -> Report:
+    with only_one(options.site):
+        return Report([asyncio.run(site_files.measure(options.site, existing))])
+
+
 def _gateway(_options: Options) -> Report:
     return Report([gateway.judge(*gateway.measure())])
 
@@ -208,6 +214,8 @@ ROWS: dict[str, Callable[[Options], Report]] = {
     "spread": lambda options: asyncio.run(_spread(options.site)),
     "webhooks": lambda options: asyncio.run(_webhooks(options.site)),
     "pools": _pools,
+    "site-files": partial(_site_files, 0),
+    "site-files-many": partial(_site_files, site_files.MANY),
     "gateway": _gateway,
     "site": _site,
     "demo": _demo,

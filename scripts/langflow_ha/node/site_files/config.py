@@ -42,6 +42,15 @@ class Tenant:
 
 
 @dataclass(frozen=True, slots=True)
+class Database:
+    """The database of one LangFlow, and the role that it logs in with."""
+
+    tenant: str
+    name: str
+    login: str
+
+
+@dataclass(frozen=True, slots=True)
 class Config:
     """The settings of this node. `directory` is this site's share, or empty if the files are in buckets."""
 
@@ -59,6 +68,11 @@ class Config:
     status_file: str
     state_directory: str
     tenants: tuple[Tenant, ...] = ()
+    databases: tuple[Database, ...] = ()
+
+    def instances(self) -> dict[str, Config]:
+        """Return the settings by tenant. The default instance has an empty name."""
+        return {"": self, **{tenant.name: self.of(tenant) for tenant in self.tenants}}
 
     def of(self, tenant: Tenant) -> Config:
         """Return the settings for one tenant's buckets."""
@@ -89,8 +103,9 @@ def keys(config: Config, tenant: str) -> Keys:
 def load(path: Path) -> Config:
     """Read and validate the file. Raises `ConfigError` or `OSError`."""
     raw = strict.read_json(path)
-    # The file of a site without tenants lacks the key.
-    config: Config = strict.build(Config, {"tenants": []} | raw if isinstance(raw, dict) else raw)
+    # The file of a site without tenants lacks the first key, and that of an older release the second.
+    optional: dict[str, object] = {"tenants": [], "databases": []}
+    config: Config = strict.build(Config, optional | raw if isinstance(raw, dict) else raw)
     if config.tenants and config.directory:
         names = [tenant.name for tenant in config.tenants]
         raise strict.ConfigError("site_files_tenants", names, "tenants need buckets, not a share")

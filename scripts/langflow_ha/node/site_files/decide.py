@@ -8,6 +8,9 @@ from datetime import date, timedelta
 from typing import Any
 
 FRESH_SECONDS = 10.0
+MAX_DELETED_SHARE = 0.25
+ALERT_FILES = 10
+"""LangflowSiteFilesHeld fires from this many held files on."""
 
 
 def refusal(status: Mapping[str, Any], now: float, *, leader_only: bool) -> str:
@@ -19,6 +22,15 @@ def refusal(status: Mapping[str, Any], now: float, *, leader_only: bool) -> str:
     if leader_only and status["database_role"] != "standby_leader":
         return "this node is not the standby leader"
     return ""
+
+
+def looks_emptied(present: int, lacking: int, held_before: int) -> bool:
+    """Tell whether the source lacks so many files that it may have lost them.
+
+    New uploads lower the share, so a hold that was reported lasts until most of the files are back.
+    """
+    still_lacking = held_before >= ALERT_FILES and 2 * lacking > held_before
+    return not present or still_lacking or lacking > MAX_DELETED_SHARE * (present + lacking)
 
 
 def expired(names: Iterable[str], today: date, days: int) -> list[str]:

@@ -33,16 +33,17 @@ class Endpoints:
             self._context.load_cert_chain(config.tls("node.crt"), config.tls("node.key"))
         self.errors: dict[str, str] = {}
 
+    def connection(self, endpoint: str) -> http.client.HTTPConnection:
+        """Return a connection that is not open yet."""
+        url = urlsplit(endpoint)
+        if url.scheme == "https":
+            return http.client.HTTPSConnection(url.netloc, timeout=TIMEOUT, context=self._context)
+        return http.client.HTTPConnection(url.netloc, timeout=TIMEOUT)
+
     def status(self, endpoint: str, path: str = "/") -> int:
         """Return the HTTP status of a HEAD request, or 0 without a response."""
-        url = urlsplit(endpoint)
-        connection = (
-            http.client.HTTPSConnection(url.netloc, timeout=TIMEOUT, context=self._context)
-            if url.scheme == "https"
-            else http.client.HTTPConnection(url.netloc, timeout=TIMEOUT)
-        )
         try:
-            with closing(connection):
+            with closing(self.connection(endpoint)) as connection:
                 connection.request("HEAD", path)
                 return connection.getresponse().status
         except (OSError, http.client.HTTPException) as error:

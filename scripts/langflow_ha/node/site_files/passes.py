@@ -8,7 +8,8 @@ import sys
 import tempfile
 import uuid
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from datetime import date
 from http import HTTPStatus
 from pathlib import Path
@@ -30,7 +31,7 @@ NO_UPLOADS = ("--exclude=/*", "--exclude=/profile_pictures/**", "--exclude=/migr
 def run(config: Config, work: Callable[[Rclone], None], refusal: Callable[[], str]) -> None:
     """Do the work on the first LangFlow's files and on each tenant's, and raise `IncompleteError` at the end if any failed."""
     failed = []
-    for name, one in {"": config, **{t.name: config.of(t) for t in config.tenants}}.items():
+    for name, one in config.instances().items():
         try:
             _run_one(one, name, work, refusal)
         except IncompleteError as error:
@@ -101,13 +102,55 @@ def copy(rclone: Rclone) -> None:
     rclone("copy", *FILTER, rclone.peer, rclone.own)
 
 
-def move_deleted(rclone: Rclone, today: date, days: int) -> None:
-    """Move the files that the other site no longer has into today's directory, and delete expired directories."""
-    if not json.loads(rclone("size", "--json", *FILTER, *NO_UPLOADS, rclone.peer))["count"]:
-        print("The other site has no files, so none is moved aside here.", file=sys.stderr)
-        return
-    deleted_directory = f"{rclone.own}/{DELETED}"
-    rclone("sync", *FILTER, f"--backup-dir={deleted_directory}/{today}", rclone.peer, rclone.own)
+@contextmanager
+def _differences(rclone: Rclone, action: str, *command: str) -> Iterator[tuple[str, int]]:
+    """Yield the option that selects the files which a command would `copy` or `delete`, and their number."""
+    with tempfile.TemporaryDirectory() as work:
+        log, names = Path(work, "log"), Path(work, "names")
+        log.touch()
+        # A dry run compares as a pass does.
+        # `rclone check` ignores times, and --compare-dest makes a request for each file.
+        dry_run = ("--dry-run", "--use-json-log", f"--log-file={log}")
+        try:
+            rclone(command[0], *dry_run, *FILTER, *command[1:], outside=True)
+        except IncompleteError:
+            with log.open(encoding="utf-8") as lines:
+                sys.stderr.writelines(deque(lines, maxlen=3))
+            raise
+        count = 0
+        with log.open(encoding="utf-8") as lines, names.open("w", encoding="utf-8") as out:
+            for entry in (json.loads(line) for line in lines if line.startswith("{")):
+                if entry.get("skipped") == action:
+                    out.write(f"{entry['object']}\n")
+                    count += 1
+        yield f"--files-from-raw={names}", count
+
+
+def move_deleted(
+    rclone: Rclone, today: date, days: int, held: dict[str, int], confirmed: str | None
+) -> None:
+    """Move the files that the other site no longer has into today's directory, and delete expired directories.
+
+    If that site may have lost them, they are only counted in `held`, unless their tenant is `confirmed`.
+    """
+    tenant, deleted_directory = rclone.tenant, f"{rclone.own}/{DELETED}"
+    present = json.loads(rclone("size", "--json", *FILTER, *NO_UPLOADS, rclone.peer))["count"]
+    with _differences(rclone, "delete", "sync", rclone.peer, rclone.own) as (only, lacking):
+        if tenant != confirmed and decide.looks_emptied(present, lacking, held[tenant]):
+            held[tenant] = lacking
+            option = f" --tenant {tenant}" if tenant else ""
+            if lacking:
+                print(
+                    f"The other site has {present} files and lacks {lacking} of this site's, which stay. "
+                    f"If users deleted them, run `langflow-ha-site-files confirm-deleted{option}`.",
+                    file=sys.stderr,
+                )
+            return
+        if lacking:
+            # Only the counted files, even if the source is emptied now.
+            aside = f"--backup-dir={deleted_directory}/{today}"
+            rclone("sync", only, aside, rclone.peer, rclone.own)
+    held[tenant] = 0
     found = rclone(
         "lsf", "-R", "--max-depth=2", "--dirs-only", f"--include=/{DELETED}/*/**", rclone.own
     )
@@ -120,22 +163,8 @@ def keep(rclone: Rclone, directory: Path) -> None:
     """Copy the files that the other site lacks, or has in another version, into a local directory. A tenant's go into `tenants/NAME` there."""
     if rclone.tenant:
         directory = directory / "tenants" / rclone.tenant
-    with tempfile.TemporaryDirectory() as work:
-        log, names = Path(work, "log"), Path(work, "names")
-        log.touch()
-        # A dry run compares as a pass does. `rclone check` ignores times, and --compare-dest makes a request for each file.
-        dry_run = ("--dry-run", "--use-json-log", f"--log-file={log}")
-        try:
-            rclone("copy", *dry_run, *FILTER, rclone.own, rclone.peer, outside=True)
-        except IncompleteError:
-            with log.open(encoding="utf-8") as lines:
-                sys.stderr.writelines(deque(lines, maxlen=3))
-            raise
-        with log.open(encoding="utf-8") as lines, names.open("w", encoding="utf-8") as out:
-            entries = (json.loads(line) for line in lines if line.startswith("{"))
-            out.writelines(f"{e['object']}\n" for e in entries if e.get("skipped") == "copy")
-        only = (f"--files-from-raw={names}", "--no-traverse")
-        rclone("copy", *only, rclone.own, str(directory), outside=True)
+    with _differences(rclone, "copy", "copy", rclone.own, rclone.peer) as (only, _):
+        rclone("copy", only, "--no-traverse", rclone.own, str(directory), outside=True)
 
 
 def measure(directory: Path) -> dict[str, int]:
