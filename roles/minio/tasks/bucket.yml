@@ -11,6 +11,7 @@
     - admin user list ha
     - ls {{ __minio_bucket.alias }}/{{ __minio_bucket.name }}
     - ilm rule export ha/{{ __minio_bucket.name }}
+    - retention info --default ha/{{ __minio_bucket.name }}
   register: __minio_reads
   changed_when: false
   no_log: "{{ minio_no_log }}"
@@ -21,6 +22,7 @@
   ansible.builtin.set_fact:
     __minio_has_bucket: "{{ __minio_reads.results[0].rc == 0 }}"
     __minio_has_versions: "{{ __minio_versions.versioning.status | default('') == 'Enabled' }}"
+    __minio_has_lock: "{{ __minio_reads.results[6].rc == 0 }}"
     __minio_has_lifecycle: "{{ __minio_lifecycle_is == __minio_lifecycle }}"
     __minio_has_policy: "{{ __minio_rules_are == __minio_rules_should_be }}"
     __minio_has_grant: "{{ __minio_granted }}"
@@ -55,6 +57,12 @@
         cmd: "{{ __minio_client }} version enable ha/{{ __minio_bucket.name }}"
       changed_when: true
       when: __minio_bucket.versioned and not __minio_has_versions
+
+    - name: Enable object lock on the MinIO bucket
+      ansible.builtin.command:
+        cmd: /usr/bin/python3 -BS {{ __minio_library }}/store_lock.py {{ __minio_bucket.name }} {{ __minio_client }}
+      changed_when: true
+      when: __minio_bucket.versioned and not __minio_has_lock
 
     - name: Set the expiry of old object versions in MinIO
       ansible.builtin.command:

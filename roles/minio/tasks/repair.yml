@@ -8,14 +8,14 @@
     mode: "0755"
   loop: ["{{ __minio_library }}", "{{ __minio_state_dir }}", /etc/systemd/system/minio.service.d]
 
-- name: Install the MinIO heal and scrub scripts
+- name: Install the MinIO maintenance scripts
   ansible.builtin.copy:
     src: "{{ item }}"
     dest: "{{ __minio_library }}/{{ item }}"
     owner: root
     group: root
     mode: "0644"
-  loop: [store_format.py, store_heal.py, store_watch.py]
+  loop: [store_format.py, store_heal.py, store_lock.py, store_watch.py]
 
 - name: Write the MinIO scrub command and the heal and scrub units
   ansible.builtin.template:

@@ -76,6 +76,7 @@ __minio_policy:
         - s3:GetBucketLocation
         - s3:ListBucket
         - s3:ListBucketMultipartUploads
+        - s3:ListenBucketNotification
       Resource: ["arn:aws:s3:::{{ __minio_bucket.name }}"]
     - Effect: Allow
       Action:
@@ -85,6 +86,14 @@ __minio_policy:
         - s3:ListMultipartUploadParts
         - s3:PutObject
       Resource: ["arn:aws:s3:::{{ __minio_bucket.name }}/*"]
+    # Unless they are denied, MinIO lets the actions above delete and overwrite a named version.
+    - Effect: Deny
+      Action: ["s3:DeleteObjectVersion"]
+      Resource: ["arn:aws:s3:::{{ __minio_bucket.name }}/*"]
+    - Effect: Deny
+      Action: ["s3:PutObject"]
+      Resource: ["arn:aws:s3:::{{ __minio_bucket.name }}/*"]
+      Condition: {StringLike: {"s3:versionid": ["?*"]}}
 __minio_policy_name: "bucket-{{ __minio_bucket.name }}"
 # In the form that MinIO returns. The delete marker is removed together with an object's last version.
 __minio_lifecycle: >-
