@@ -1,9 +1,9 @@
 ---
-# A tenant on two sites: forwarding, a switchover and a site loss.
-# Not part of `make test`: `make molecule S=tenantsites`.
+# A tenant on two sites with Valkey, monitoring and a slow link: files, forwarding, a switchover and a site loss.
+# Not part of `make test`: `make molecule S=tenantsites`, as root.
 ansible:
   env:
-    LAB_OPTIONS: --topology sites --subnet 198.18.49.0/24
+    LAB_OPTIONS: --topology fullsites --subnet 198.18.49.0/24
   playbooks:
     prepare: prepare.yml
 scenario:

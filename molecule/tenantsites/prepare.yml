@@ -15,3 +15,8 @@
       ansible.builtin.command:
         argv: [langflow-ha, secrets, init, -i, "{{ inventory }}"]
       changed_when: true
+
+    - name: Delay the link between the sites
+      ansible.builtin.command:
+        argv: [langflow-ha, lab, delay, "50", --name, "{{ inventory | dirname | basename }}"]
+      changed_when: true

@@ -13,7 +13,7 @@ from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.controller.containers.model import LabError
 from langflow_ha.controller.models import lab_servers
 from langflow_ha.controller.models.server import ModelError
-from langflow_ha.dev.lab import service
+from langflow_ha.dev.lab import link, service
 from langflow_ha.dev.lab.model import MEMORY, plan
 
 app = typer.Typer(
@@ -50,7 +50,8 @@ def up(
             "vms: virtual machines, with a kernel and a clock of their own; "
             "nfs: three of them, two clients and a server; "
             "s3: one node, for an object store that is not the lab's; "
-            "sites: the sites north (a1 to a3) and south (b1 to b3), and the witness w."
+            "sites: the sites north (a1 to a3) and south (b1 to b3), and the witness w; "
+            "fullsites: the same with Valkey and monitoring."
         ),
     ] = "standard",
     subnet: Annotated[str, typer.Option(help="IPv4 network; the IPv6 one follows from it.")] = (
@@ -131,6 +132,19 @@ def start_models(
         _say(str(lab_servers.start_scripted(lab.directory, lab.gateway)))
         if ollama:
             _say(str(lab_servers.start_ollama(lab.directory, lab.gateway)))
+
+
+@app.command()
+def delay(
+    milliseconds: Annotated[
+        int, typer.Argument(min=0, max=1000, help="In each direction; 0 removes the delay.")
+    ],
+    name: NameOption = "demo",
+) -> None:
+    """Delay the link between the two sites of a running lab. Needs root."""
+    with _errors():
+        link.delay(service.load(name), milliseconds)
+        _say(f"a round trip between the sites takes {2 * milliseconds} ms more")
 
 
 @app.command("list")

@@ -24,7 +24,8 @@ SHARED_OWNER = 860
 """UID and GID of the shared directory's owner."""
 GROWING = ("standard", "unwatched")
 """Topologies that nodes can be added to."""
-TOPOLOGIES = (*GROWING, "tiers", "shared", "vms", "nfs", "s3", "sites")
+PAIRS = ("sites", "fullsites")
+TOPOLOGIES = (*GROWING, "tiers", "shared", "vms", "nfs", "s3", *PAIRS)
 NORTH, SOUTH = "north", "south"
 """The sites of topology sites. Whatever takes a lab for one site means the first."""
 PUBLIC_NAME = "langflow.sites.test"
@@ -93,7 +94,7 @@ class Lab:
     @property
     def paired(self) -> bool:
         """Whether the lab holds two sites."""
-        return self.topology == "sites"
+        return self.topology in PAIRS
 
     @property
     def peer_inventory(self) -> Path:
@@ -238,24 +239,27 @@ class _Place:
     site: str = ""
 
 
-def _two_sites(systems: Sequence[str]) -> list[_Place]:
+def _two_sites(topology: str, systems: Sequence[str]) -> list[_Place]:
     """Return the smallest two sites that each survive the loss of a node, and their witness."""
     if systems:
-        raise LabError("topology 'sites' fixes the operating systems; leave --os out")
+        raise LabError(f"topology {topology!r} fixes the operating systems; leave --os out")
     # No Valkey: a single active LangFlow needs no shared queue.
     full = tuple(group for group in GROUPS if group != "valkey")
+    layout = [full, full, ("etcd", "minio")]
+    if topology == "fullsites":
+        layout = [(*GROUPS, "monitoring"), GROUPS, ("etcd", "valkey", "minio")]
     places = [
         _Place(f"{letter}{number}", "debian13", groups, site=site)
         for letter, site in (("a", NORTH), ("b", SOUTH))
-        for number, groups in enumerate((full, full, ("etcd", "minio")), start=1)
+        for number, groups in enumerate(layout, start=1)
     ]
     return [*places, _Place("w", "debian13", (WITNESS,))]
 
 
 def _layout(topology: str, nodes: int, systems: Sequence[str]) -> list[_Place]:
     """Return the nodes of a topology."""
-    if topology == "sites":
-        return _two_sites(systems)
+    if topology in PAIRS:
+        return _two_sites(topology, systems)
     if topology == "tiers":
         if systems:
             raise LabError("topology 'tiers' fixes the operating systems; leave --os out")

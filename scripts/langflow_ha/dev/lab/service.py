@@ -13,7 +13,7 @@ from langflow_ha.controller.containers import image
 from langflow_ha.controller.containers.engine import LABEL, Engine
 from langflow_ha.controller.containers.model import LABS, LabError
 from langflow_ha.controller.models import lab_servers
-from langflow_ha.dev.lab import container, disk, inventory, vm, vm_image
+from langflow_ha.dev.lab import container, disk, inventory, link, vm, vm_image
 from langflow_ha.dev.lab.model import (
     CONTAINER,
     VM,
@@ -188,6 +188,7 @@ def replace(lab: Lab, nodes: Iterable[NodeSpec], say: Say) -> None:
 def down(name: str, say: Say) -> None:
     """Remove a lab's model servers, containers, network and directory. Images and artefacts stay."""
     lab_servers.stop(LABS / name)
+    link.remove(LABS / name)
     engine = Engine()
     engine.check()
     disk.detach(engine, LABS / name, say)
