@@ -153,3 +153,12 @@ def test_the_pair_status_comes_from_a_guard_that_has_a_database() -> None:
     reports["n1"]["patroni"] = {"error": "Connection refused"}
     reports["n1"]["site"] = reports["n1"]["site"] | {"pair": None}
     assert "can switch sites now: yes" in terminal(reports)
+
+
+def test_the_views_name_the_last_party_that_keeps_an_armed_writer_running() -> None:
+    alone = paired("writing", peer_mode="unknown")
+    assert "can fail over now: yes, except for the witness" in terminal(alone)
+    assert "witness is a single point of failure" in render.html(made(alone)).decode()
+    assert "except for the standby site" in terminal(paired("writing", witness_reachable=False))
+    assert "single point" not in terminal(paired("writing", peer_mode="unknown", automatic=False))
+    assert "single point" not in terminal(paired("following", peer_mode="unknown"))

@@ -132,6 +132,57 @@ tests:
       - expr: count(ALERTS{alertname="LangflowSiteFailoverNotArmed",alertstate="firing"})
         eval_time: 12m
         exp_samples: []
+  - name: LangflowSiteDependsOnWitness (critical) fires
+    interval: 30s
+    input_series:
+      - {series: 'langflow_ha_site_status_timestamp_seconds{node="n1"}', values: "0+30x60"}
+      - {series: 'langflow_ha_site_mode{node="n1",mode="writing"}', values: "1x60"}
+      - {series: 'langflow_ha_site_automatic{node="n1"}', values: "1x60"}
+      - {series: 'langflow_ha_site_peer_reachable{node="n1"}', values: "0x60"}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="LangflowSiteDependsOnWitness",alertstate="firing"})
+        eval_time: 12m
+        exp_samples: [{labels: '{}', value: 1}]
+  - name: LangflowSiteDependsOnWitness (critical) does not
+    interval: 30s
+    input_series:
+      - {series: 'langflow_ha_site_status_timestamp_seconds{node="n1"}', values: "0+30x60"}
+      - {series: 'langflow_ha_site_mode{node="n1",mode="writing"}', values: "1x60"}
+      - {series: 'langflow_ha_site_automatic{node="n1"}', values: "0x60"}
+      - {series: 'langflow_ha_site_peer_reachable{node="n1"}', values: "0x60"}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="LangflowSiteDependsOnWitness",alertstate="firing"})
+        eval_time: 12m
+        exp_samples: []
+  - name: LangflowSiteDependsOnWitness (critical) does not
+    interval: 30s
+    input_series:
+      - {series: 'langflow_ha_site_status_timestamp_seconds{node="n1"}', values: "0+30x60"}
+      - {series: 'langflow_ha_site_mode{node="n1",mode="writing"}', values: "1x60"}
+      - {series: 'langflow_ha_site_automatic{node="n1"}', values: "1x60"}
+      - {series: 'langflow_ha_site_peer_reachable{node="n1"}', values: "1x60"}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="LangflowSiteDependsOnWitness",alertstate="firing"})
+        eval_time: 12m
+        exp_samples: []
+  - name: LangflowSiteFilesHeld (warning) fires
+    interval: 30s
+    input_series:
+      - {series: 'langflow_ha_site_files_held{node="n1"}', values: "99x60"}
+      - {series: 'patroni_standby_leader{node="n1"}', values: "1x60"}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="LangflowSiteFilesHeld",alertstate="firing"})
+        eval_time: 12m
+        exp_samples: [{labels: '{}', value: 1}]
+  - name: LangflowSiteFilesHeld (warning) does not
+    interval: 30s
+    input_series:
+      - {series: 'langflow_ha_site_files_held{node="n1"}', values: "99x60"}
+      - {series: 'patroni_standby_leader{node="n1"}', values: "0x60"}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="LangflowSiteFilesHeld",alertstate="firing"})
+        eval_time: 12m
+        exp_samples: []
   - name: LangflowSiteStopped (critical) fires
     interval: 30s
     input_series:

@@ -29,7 +29,7 @@ groups:
         labels: {severity: warning, level: minutes, data: database}
         annotations:
           summary: "The standby site's database lag is over one minute, or unknown"
-          description: "A failover to the standby site would lose the writes that it has not received."
+          description: "A failover to the standby site would lose the writes that it has not received, and wait for those that it has not replayed."
           runbook_url: docs/runbooks/LangflowSiteLag.md
       - alert: LangflowSiteLag
         expr: >-
@@ -41,6 +41,14 @@ groups:
           summary: "The standby site's file lag is over ten minutes, or unknown"
           description: "A failover to the standby site would lose the files uploaded since its last complete copy."
           runbook_url: docs/runbooks/LangflowSiteLag.md
+      - alert: LangflowSiteFilesHeld
+        expr: max by (node) (langflow_ha_site_files_held) >= 10 and on (node) patroni_standby_leader == 1
+        for: 5m
+        labels: {severity: warning, level: minutes}
+        annotations:
+          summary: "The writing site lacks many files that the standby site has"
+          description: "Its storage may have lost them. {{ $labels.node }} keeps them until you confirm that they were deleted."
+          runbook_url: docs/runbooks/LangflowSiteFilesHeld.md
       # The retained WAL and the safe size add up to max_slot_wal_keep_size. A lost slot has neither.
       - alert: LangflowSiteSlotFilling
         expr: >-
@@ -64,13 +72,24 @@ groups:
           summary: "The witness is unreachable, or automatic site failover is not armed"
           description: "If the writing site is lost now, an operator may have to promote the standby site."
           runbook_url: docs/runbooks/LangflowSiteFailoverNotArmed.md
+      - alert: LangflowSiteDependsOnWitness
+        expr: >-
+          max(langflow_ha_site_automatic and on (node) langflow_ha_site_mode{mode="writing"} == 1
+          and on (node) langflow:site_guard:fresh) == 1
+          and on () langflow:site_peer_reachable:max == 0
+        for: 2m
+        labels: {severity: critical, level: minutes}
+        annotations:
+          summary: "The witness is a single point of failure"
+          description: "The standby site is unreachable, so this site stops if it loses the witness too. Run `langflow-ha sites disarm`."
+          runbook_url: docs/runbooks/LangflowSiteDependsOnWitness.md
       - alert: LangflowSiteStopped
         expr: max(langflow_ha_site_mode{mode=~"stopped|draining"} and on (node) langflow:site_guard:fresh) == 1
         for: 10m
         labels: {severity: critical, level: minutes}
         annotations:
           summary: "This site neither writes nor follows the other site"
-          description: "It waits for a rejoin after a failover, or a switchover was interrupted. There is no standby site meanwhile."
+          description: "It waits for a rejoin after a failover or a restore, or a switchover was interrupted. There is no standby site meanwhile."
           runbook_url: docs/runbooks/LangflowSiteStopped.md
       - alert: LangflowSiteMayNotWrite
         expr: >-

@@ -8,7 +8,7 @@ from rich.text import Text
 
 from langflow_ha.controller import terminal
 from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus, SiteStatus
-from langflow_ha.node.cluster_status.sites import is_standby
+from langflow_ha.node.cluster_status.sites import is_standby, single_point_of_failure
 from langflow_ha.node.cluster_status.words import age, site_facts, slots, tenant_facts
 
 
@@ -113,6 +113,8 @@ def page(view: ClusterView) -> RenderableType:
         exceptions = "".join(
             f", except for the NFS server {name}" for name in view.verdict.except_for
         )
+        if party := single_point_of_failure(view.sites):
+            exceptions += f", except for {party}"
         parts.append(Text(f"can fail over now: yes{exceptions}", style="bold green"))
     else:
         parts.append(Text("can fail over now: NO, because", style="bold red"))

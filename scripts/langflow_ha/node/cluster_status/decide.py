@@ -13,7 +13,13 @@ from collections.abc import Iterator, Sequence
 
 from langflow_ha.node.cluster_status.model import NodeStatus, Verdict, pools_of, tenants_of
 from langflow_ha.node.cluster_status.repairs import repairs
-from langflow_ha.node.cluster_status.sites import halt, is_standby, unguarded
+from langflow_ha.node.cluster_status.sites import (
+    halt,
+    is_standby,
+    single_point_of_failure,
+    site_status,
+    unguarded,
+)
 
 CERTIFICATE_WARNING_DAYS = 30.0
 DISK_WARNING_PERCENT = 80.0
@@ -238,6 +244,10 @@ def wrong_now(nodes: Sequence[NodeStatus]) -> list[str]:
 def warnings(nodes: Sequence[NodeStatus]) -> list[str]:
     """Return the problems that need attention but do not prevent a failover."""
     found = []
+    if party := single_point_of_failure(site_status(nodes)):
+        found.append(
+            f"{party} is a single point of failure: this site stops without it. Run `langflow-ha sites disarm`"
+        )
     for node in nodes:
         if not node.reachable:
             continue

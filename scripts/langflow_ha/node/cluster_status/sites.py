@@ -47,6 +47,15 @@ def halt(nodes: Sequence[NodeStatus]) -> str:
     return _HALTS.get(status.mode, "") if status else ""
 
 
+def single_point_of_failure(status: SiteStatus | None) -> str:
+    """Return the only party that still renews an armed writer's lease, or else an empty string."""
+    if status is None or status.mode != "writing" or not status.automatic:
+        return ""
+    if status.peer_mode == "unknown":
+        return "the witness" if status.witness_reachable else ""
+    return "the standby site" if status.witness_reachable is False else ""
+
+
 def unguarded(nodes: Sequence[NodeStatus]) -> list[NodeStatus]:
     """Return the database nodes of a paired site that answer, but whose guard is silent. They cannot be promoted."""
     if not any(node.paired for node in nodes):
