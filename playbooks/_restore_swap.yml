@@ -13,6 +13,18 @@
         name: restore
         tasks_from: fits
 
+- name: Keep the standby site from following the restore
+  hosts: restorer_true
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Stop the standby site
+      ansible.builtin.include_role:
+        name: site_guard
+        tasks_from: detach
+      when: __paired
+
 - name: Stop LangFlow on all nodes
   hosts: langflow
   become: true

@@ -61,5 +61,5 @@
   vars:
     other_site_playbook: site_rejoin.yml
     other_site_reason: >-
-      The standby site still has the database from before the restore, and must clone the restored one.
+      The standby site cannot take over until it has cloned the restored database. Its rejoin keeps the old one.
   when: restore_what | default('') in ['database', 'all']

@@ -123,7 +123,7 @@ postgresql_dynamic_config:
     use_pg_rewind: true
     use_slots: true
     # A previous leader that cannot be rewound is re-cloned automatically. Synchronous replication ensures that
-    # no acknowledged write exists only there.
+    # no acknowledged write exists only there. The site guard suspends both settings at a standby site.
     remove_data_directory_on_rewind_failure: true
     remove_data_directory_on_diverged_timelines: true
     parameters: "{{ postgresql_parameters | combine(postgresql_extra_parameters) }}"

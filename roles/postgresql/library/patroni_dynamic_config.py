@@ -9,6 +9,7 @@ import ssl
 import urllib.error
 import urllib.request
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -25,6 +26,11 @@ options:
     type: list
     elements: str
     required: true
+  standby_urls:
+    description: The same for the other site. While that is a standby, no limit may rise above its value there.
+    type: list
+    elements: str
+    default: []
   config:
     description: Wanted values, in the shape of C(GET /config).
     type: dict
@@ -80,6 +86,31 @@ parameters:
   elements: str
   returned: always
 """
+
+STANDBY_LIMITS = {
+    "max_connections": 100,
+    "max_locks_per_transaction": 64,
+    "max_prepared_transactions": 0,
+    "max_wal_senders": 10,
+    "max_worker_processes": 8,
+}
+"""With Patroni's defaults. A standby pauses its replay when the primary has a higher value."""
+
+
+def raised_above(patch: Mapping[str, Any], other: Mapping[str, Any]) -> list[str]:
+    """Return the limits that `patch` sets higher than the other site has them, if that is a standby."""
+    new, theirs = (each.get("postgresql", {}).get("parameters", {}) for each in (patch, other))
+    return [
+        f"{name} = {new[name]} (standby site: {theirs.get(name, default)})"
+        for name, default in STANDBY_LIMITS.items()
+        if "standby_cluster" in other and int(new.get(name) or 0) > int(theirs.get(name, default))
+    ]
+
+
+def with_suspended(live: Mapping[str, Any]) -> dict[str, Any]:
+    """Return `live` with the settings that the site guard keeps aside while the site is a standby."""
+    suspended = live.get("suspended_at_standby_site", {})
+    return {**live, "postgresql": suspended | live.get("postgresql", {})}
 
 
 def difference(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> dict[str, Any]:
@@ -163,6 +194,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "urls": {"type": "list", "elements": "str", "required": True},
+            "standby_urls": {"type": "list", "elements": "str", "default": []},
             "config": {"type": "dict", "required": True},
             "username": {"type": "str", "required": True},
             "password": {"type": "str", "required": True, "no_log": True},
@@ -182,7 +214,14 @@ def main() -> None:
         if module.check_mode:
             module.exit_json(changed=False, patch={}, parameters=[], msg=f"no cluster yet: {error}")
         module.fail_json(msg=f"No member of Patroni answers GET /config: {error}")
+    live = with_suspended(live)
     patch = difference(live, p["config"])
+    # A lost standby site must not block the writer.
+    with suppress(LookupError):
+        if patch and (raised := raised_above(patch, read(p["standby_urls"], context, 3)[1])):
+            module.fail_json(
+                msg=f"{', '.join(raised)} would pause the standby site's replay. Run site.yml for that site first."
+            )
     if patch and not module.check_mode:
         try:
             request(f"{url}/config", context, p["timeout"], patch, (p["username"], p["password"]))

@@ -2,6 +2,9 @@
 - name: Update Patroni's dynamic configuration
   patroni_dynamic_config:
     urls: "{{ __postgresql_member_urls }}"
+    standby_urls: >-
+      {{ postgresql_remote_members | map(attribute='address')
+         | map('regex_replace', '^', 'https://') | map('regex_replace', '$', ':' ~ postgresql_rest_port) | list }}
     config: "{{ postgresql_dynamic_config }}"
     username: "{{ postgresql_rest_user }}"
     password: "{{ postgresql_rest_password }}"

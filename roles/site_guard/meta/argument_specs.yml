@@ -2,7 +2,7 @@
 argument_specs:
   main:
     short_description: Let only one of two sites write
-    options:
+    options: &options
       site_guard_enabled:
         description: Whether the site has a second site. If false, the guard is removed.
         type: bool
@@ -57,7 +57,7 @@ argument_specs:
         type: int
         default: 15
       site_guard_switchover_files_lag_seconds:
-        description: A switchover is refused above this file lag, because the last copy adds to the downtime.
+        description: Above this file lag, a switchover is refused and no automatic failover happens.
         type: int
         default: 600
       site_guard_tls_directory:
@@ -72,3 +72,6 @@ argument_specs:
         description: The kit's node code.
         type: str
         default: /opt/langflow-ha/lib/langflow-ha.pyz
+  detach:
+    short_description: Stop the standby site before a restore
+    options: *options

@@ -101,6 +101,7 @@ BAD: list[tuple[dict[str, Any], dict[str, Any], str, str]] = [
     ({}, {"langflow_version": "1.12.0"}, "langflow_version", "1.12.0"),
     ({}, {"langflow_extra_requirements": "six"}, "langflow_extra_requirements", "six"),
     ({}, {"postgresql_version": 18}, "postgresql_version", "18"),
+    ({}, {"postgresql_max_connections": 400}, "postgresql_max_connections", "stops replaying"),
     ({}, {"database_login": "langflow_b"}, "database_login", "langflow_b"),
     ({}, {"vip_fqdn": "x.example.org"}, "vip_fqdn", "x.example.org"),
     ({"vip_fqdn": ""}, {"vip_fqdn": ""}, "vip_fqdn", "not set"),

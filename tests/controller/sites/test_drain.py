@@ -11,9 +11,10 @@ from langflow_ha.node.site_guard.model import MANUAL, WRITING, Record
 
 
 class Writer:
-    """A site whose one node passes through `states`: those of the default instance and of the tenants."""
+    """A site whose node n1 passes through `states`: those of the default instance and of the tenants."""
 
     record = Record(1, "north", MANUAL, WRITING)
+    view = SimpleNamespace(reports={"n1": None, "n2": None})
 
     def __init__(self, monkeypatch, *states):
         self.states = list(states)
@@ -26,9 +27,8 @@ class Writer:
 
     async def look(self):
         self.state = self.states.pop(0)
-        self.view = SimpleNamespace(
-            reports={"n1": SimpleNamespace(langflow=gather.langflow_state())}
-        )
+        reports = {"n1": SimpleNamespace(langflow=gather.langflow_state())} if self.state else {}
+        self.view = SimpleNamespace(reports=reports | {"n2": SimpleNamespace(langflow="inactive")})
 
     def drain(self):
         asyncio.run(act.Steps(self, self, print)._drain())
@@ -45,3 +45,9 @@ def test_drain_outlasts_its_timeout_while_langflow_or_a_tenant_is_stopping(monke
 def test_drain_times_out_if_nothing_stops_an_instance(monkeypatch, state):
     with pytest.raises(pair.StepError, match="timed out"):
         Writer(monkeypatch, state).drain()
+
+
+def test_a_node_that_misses_a_poll_does_not_count_as_stopped(monkeypatch):
+    writer = Writer(monkeypatch, ("deactivating", ""), None, ("inactive", ""))
+    writer.drain()
+    assert writer.states == []

@@ -131,7 +131,7 @@ def test_standby_is_caught_up_only_past_the_writers_shutdown_checkpoint(
 
 def test_a_failover_needs_nothing_from_the_lost_site_and_shows_the_loss():
     todo = plan.failover(STANDBY, LOST, witness_hears_it=False)
-    assert todo.steps == (Step.CLAIM, Step.FENCE, Step.PROMOTE, Step.SERVE)
+    assert todo.steps == (Step.CLAIM, Step.FENCE, Step.PROMOTE, Step.SERVE, Step.LIST_MISSING_FILES)
     assert todo.notes == (
         "Rows that north stored in the last 3 s may be lost.",
         "Files that north stored in the last 60 s may be lost.",

@@ -106,7 +106,7 @@ def test_the_standby_takes_over_only_if_armed_caught_up_and_on_the_same_release(
     kind, behind, there, granted
 ):
     record = replace(FOLLOWS, kind=kind)
-    progress = Progress(WALL - 70 - behind, None, (there,))
+    progress = Progress(WALL - 70 - behind, WALL - 100, (there,))
     own = Register(record, progress=progress, releases={"b1": RELEASE})
     seen = Seen({OWN: own, WITNESS: Register(record)}, record, member=Member("standby_leader"))
     memory = decide(SOUTH, Memory(), seen, NOW - 70, WALL - 70).memory
@@ -116,7 +116,7 @@ def test_the_standby_takes_over_only_if_armed_caught_up_and_on_the_same_release(
 def test_lag_is_the_age_of_the_newest_position_that_has_arrived():
     samples, progress = (), Progress()
     for at, written, received in ((10, 100, 100), (20, 200, 100), (30, 300, 250), (40, None, 250)):
-        member = Member("standby_leader", streaming=True, received=received)
+        member = Member("standby_leader", streaming=True, received=received, replayed=received)
         seen = Seen({OWN: Register(progress=progress)}, member=member, writer_position=written)
         samples, progress = status.track(SOUTH, samples, seen, at, None)
     assert (progress.database_at, [sample.at for sample in samples]) == (20, [30])
@@ -150,6 +150,19 @@ def test_patroni_settings_follow_the_mode_and_keep_the_operators_slots():
     following = patroni_settings(NORTH, writing, FOLLOWING)
     assert set(writing["slots"]) == {"audit", "standby_site"}
     assert following["standby_cluster"]["host"] == "198.18.0.21,198.18.0.22"
+    assert patroni_settings(NORTH, following, "") == mine
+
+
+def test_patroni_may_delete_a_data_directory_only_while_the_site_does_not_follow():
+    removals = {
+        "remove_data_directory_on_rewind_failure": True,
+        "remove_data_directory_on_diverged_timelines": False,
+    }
+    mine = {"postgresql": {"use_pg_rewind": True, **removals}}
+    following = patroni_settings(NORTH, mine, FOLLOWING)
+    assert following["postgresql"] == {"use_pg_rewind": True}
+    assert patroni_settings(NORTH, following, FOLLOWING) == following
+    assert patroni_settings(NORTH, following, WRITING)["postgresql"].items() > removals.items()
     assert patroni_settings(NORTH, following, "") == mine
 
 

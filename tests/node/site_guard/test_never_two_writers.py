@@ -75,7 +75,7 @@ class World:
         if life != node.life:
             return
         # The standby is always up to date, so that only the protocol holds it back.
-        current = Progress(database_at=WALL + self.now)
+        current = Progress(database_at=WALL + self.now, files_at=WALL + self.now)
         registers = {
             place: replace(self.etcd[name], progress=current)
             for place, name in self.places(node).items()

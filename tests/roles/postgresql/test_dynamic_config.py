@@ -12,6 +12,9 @@ import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
 from langflow_ha import ROOT
+from langflow_ha.node.site_guard.registers import patroni_settings
+
+from tests.support import site_guard
 
 ROLE = ROOT / "roles" / "postgresql"
 
@@ -97,3 +100,18 @@ def test_no_rolling_restart_for_settings_that_only_the_leader_can_lower(
     tasks = yaml.safe_load((ROLE / "tasks/dynamic_config.yml").read_text())
     mark, tell = (templar.evaluate_conditional(trust_as_template(t["when"])) for t in tasks[-2:])
     assert (mark, tell) == (marked, told)
+
+
+def test_a_limit_rises_at_the_standby_site_first() -> None:
+    low, high = ({"postgresql": {"parameters": {"max_connections": n}}} for n in (300, "400"))
+    standby = {"standby_cluster": {"port": 5432}}
+    assert config.raised_above(high, low | standby) == ["max_connections = 400 (standby site: 300)"]
+    assert config.raised_above(high, high | standby) == []
+    assert config.raised_above(high, low) == []
+
+
+def test_settings_that_the_site_guard_has_suspended_are_not_set_again() -> None:
+    wanted = {"postgresql": {"use_slots": True, "remove_data_directory_on_rewind_failure": True}}
+    live = patroni_settings(site_guard.config("south"), wanted, "following")
+    assert config.difference(live, wanted)
+    assert config.difference(config.with_suspended(live), wanted) == {}

@@ -68,6 +68,8 @@ def test_missing_wal_counts_on_the_standby_and_not_on_the_primary(said: str, stu
     [
         (["replica running", "leader running", "sync_standby streaming"], True),
         (["replica starting", "leader running"], True),
+        (["replica running", "standby_leader streaming"], True),
+        (["replica running", "standby_leader running"], False),
         (["leader running", "replica running"], False),
         (["sync_standby running", "leader running"], False),
         (["replica streaming", "leader running"], False),

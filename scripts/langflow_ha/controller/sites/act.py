@@ -10,11 +10,19 @@ from contextlib import suppress
 from dataclasses import replace
 
 from langflow_ha.controller.sites import plan
-from langflow_ha.controller.sites.pair import COMMAND, UNBOUNDED, Side, StepError, wait
+from langflow_ha.controller.sites.pair import (
+    COMMAND,
+    UNBOUNDED,
+    OutdatedError,
+    Side,
+    StepError,
+    wait,
+)
 from langflow_ha.controller.sites.plan import Step
-from langflow_ha.controller.sites.view import has_everything, streams
+from langflow_ha.controller.sites.view import has_everything, is_only_behind, not_streaming, streams
 from langflow_ha.node.site_guard.model import (
     ARMED,
+    DETACHED,
     DRAINING,
     FAILOVER,
     FOLLOWING,
@@ -33,6 +41,8 @@ LANGFLOW_SECONDS = 900.0
 """Longer than LangFlow's own limit for a start."""
 STUCK_SECONDS = 60.0
 """A standby site that neither streams nor changes for this long needs a clone."""
+RECONNECT_SECONDS = 15.0
+"""PostgreSQL tries to stream every 5 s."""
 
 
 class Steps:
@@ -40,7 +50,7 @@ class Steps:
 
     def __init__(self, here: Side, there: Side, say: Callable[[str], None]) -> None:
         self._here, self._there, self._say = here, there, say
-        self._cloned = False
+        self._cloned: set[str] = set()
 
     async def run(self, step: Step) -> None:
         """Carry out one step. Raises `StepError`."""
@@ -68,8 +78,12 @@ class Steps:
         there = self._there
         await there.change(replace(there.record, mode=DRAINING))
 
+        nodes = list(there.view.reports)
+
         def states() -> set[str]:
-            return {report.langflow for report in there.view.reports.values()}
+            # A node that misses one poll may still execute runs.
+            reports = there.view.reports
+            return {reports[name].langflow if name in reports else "silent" for name in nodes}
 
         def stopped() -> bool:
             return bool(states()) and states() <= {"", "inactive", "failed"}
@@ -107,7 +121,13 @@ class Steps:
         # A confirmed writer keeps what it knows about its own promotion.
         fork_xid = here.record.fork_xid if here.record.writer == here.name else 0
         mode = FOLLOWING if here.record.mode == FOLLOWING else STOPPED
-        await here.change(Record(self._epoch(), here.name, FAILOVER, mode, fork_xid))
+        # The other site may not have heard of a restore yet.
+        kind = (
+            DETACHED
+            if (here.record.writer, here.record.kind) == (here.name, DETACHED)
+            else FAILOVER
+        )
+        await here.change(Record(self._epoch(), here.name, kind, mode, fork_xid))
 
     async def _fence(self) -> None:
         here, there = self._here, self._there
@@ -130,6 +150,7 @@ class Steps:
                     raise StepError(
                         f"{there.name} answers, but does not stop writing. Power it off"
                     )
+                await asyncio.sleep(0.5)
                 await here.look(beyond=True)
 
     def _has_yielded(self) -> bool:
@@ -158,6 +179,16 @@ class Steps:
     async def _serve(self) -> None:
         here = self._here
         await wait("LangFlow is ready", LANGFLOW_SECONDS, lambda: here.view.serves, here, pause=4)
+
+    async def _list_missing_files(self) -> None:
+        here, command = self._here, ("langflow-ha-site-files", "missing")
+        try:
+            node = here.view.holder("primary") or here.database_node
+            report = await here.run(node, *command, timeout=600)
+        except StepError as error:
+            report = f"The missing files are unknown ({error}). Run `{' '.join(command)}` on the primary."
+        for line in report.splitlines():
+            self._say(line)
 
     async def _await_standby(self) -> None:
         here, there = self._here, self._there
@@ -205,40 +236,87 @@ class Steps:
 
     async def _clone(self) -> None:
         here = self._here
-        if here.record.mode != STOPPED:
-            await here.change(replace(here.record, mode=STOPPED))
         await self._await_stop()
+        await self._check_source()
         for node in here.view.databases:
             await here.run(node, COMMAND, "discard", timeout=UNBOUNDED)
         await self._follow("--clone")
-        self._cloned = True
+        self._cloned.update(here.view.databases)
+
+    async def _check_source(self) -> None:
+        """Prove that a clone can succeed, before the standby's data is given up for it."""
+        here = self._here
+        try:
+            for node in here.view.databases:
+                await here.run(node, COMMAND, "check-source")
+        except OutdatedError:
+            view = await here.look(beyond=True)
+            if view.errors or not all(r.peer_primary for r in view.database_reports.values()):
+                raise self._cannot_stream() from None
+        except StepError as error:
+            raise StepError(
+                f"{here.name} keeps its database, because it cannot log in to {self._there.name} for replication."
+                f" Check port 5432, and finish any rotation of secrets. {' '.join(str(error).split())}"
+            ) from error
+
+    def _cannot_stream(self) -> StepError:
+        return StepError(
+            f"{self._here.name} cannot stream from {self._there.name}. Check the link, and `journalctl -u patroni`"
+            " on its database nodes"
+        )
 
     async def _await_rejoin(self) -> None:
+        while stuck := await self._stuck_members():
+            if self._cloned.issuperset(stuck) or not self._there.view.holder("primary"):
+                raise self._cannot_stream()
+            if self._here.view.holder("standby_leader") in ("", *stuck):
+                await self._clone_site()
+                continue
+            for node in stuck:
+                self._say(f"{node} cannot catch up, so it is cloned from its own site.")
+                await self._here.run(node, COMMAND, "clone-replica")
+                self._cloned.add(node)
+
+    async def _stuck_members(self) -> list[str]:
+        """Wait until the site streams, or else return the members that make no progress."""
         here, there = self._here, self._there
-        before: object = None
+        # All earlier states, because a server that keeps restarting makes no progress either.
+        seen: set[tuple[str, str, int]] = set()
         changed_at = time.monotonic()
         while True:
             await asyncio.gather(here.look(), there.look())
             if streams(here.view, there.view):
-                return
-            members = here.view.members.values()
-            state = [(member.state, member.replayed) for member in members]
-            if state != before or any(report.copying for report in here.view.reports.values()):
-                before, changed_at = state, time.monotonic()
-            if time.monotonic() - changed_at > STUCK_SECONDS:
-                if self._cloned or not there.view.holder("primary") or not await self._link_works():
-                    raise StepError(
-                        f"{here.name} cannot stream from {there.name}. Check the link, and `journalctl -u patroni` on its database nodes"
-                    )
-                self._say(f"{here.name} cannot catch up, so it is cloned.")
-                await self._clone()
+                return []
+            behind = not_streaming(here.view, there.view)
+            states = {(name, member.state, member.replayed) for name, member in behind.items()}
+            if states - seen or any(report.copying for report in here.view.reports.values()):
+                seen |= states
                 changed_at = time.monotonic()
+            if time.monotonic() - changed_at > STUCK_SECONDS:
+                silent = [name for name in behind if not any(n == name and s for n, s, _ in seen)]
+                if silent:
+                    raise StepError(
+                        f"Patroni does not answer on {', '.join(silent)}. Start it there"
+                    )
+                return list(behind or here.view.databases)
             await asyncio.sleep(2)
 
-    async def _link_works(self) -> bool:
-        """Tell whether a clone could succeed, before the standby's data is given up for it."""
-        view = await self._here.look(beyond=True)
-        return not view.errors and all(r.peer_primary for r in view.database_reports.values())
+    async def _clone_site(self) -> None:
+        here, there = self._here, self._there
+        await self._check_source()
+        # The link may have returned only just now.
+        await asyncio.sleep(RECONNECT_SECONDS)
+        await asyncio.gather(here.look(), there.look())
+        if not there.view.holder("primary"):
+            raise self._cannot_stream()
+        if here.view.holder("standby_leader") not in ("", *not_streaming(here.view, there.view)):
+            return
+        self._say(f"{here.name} cannot catch up, so it is cloned.")
+        needs_copy = here.view.last_primary() and not is_only_behind(here.view, there.view)
+        await here.change(replace(here.record, mode=STOPPED))
+        if needs_copy:
+            await self._keep()
+        await self._clone()
 
     async def _rename_epoch(self, kind: str) -> Side:
         """Start an epoch with the same writer, and wait until every guard acts on it. Return the writer."""
@@ -264,18 +342,35 @@ class Steps:
         return writer
 
     async def _arm(self) -> None:
-        writer = await self._rename_epoch(ARMED)
-        node = next(iter(writer.view.database_reports))
         try:
-            await writer.run(node, COMMAND, "arm", writer.record)
+            writer = await self._rename_epoch(ARMED)
+            await writer.run(writer.database_node, COMMAND, "arm", writer.record)
         except StepError:
             # With a lease and no witness, the loss of the standby would stop the writer.
-            with suppress(StepError):
-                await self._rename_epoch(MANUAL)
+            with suppress(StepError, plan.RefusedError):
+                await self._end_lease()
             raise
 
+    async def _end_lease(self) -> Side:
+        """Turn automatic failover off, and return the writer."""
+        here, there = self._here, self._there
+        writer = here if plan.known_writer(here.view, there.view) is here.view else there
+        try:
+            await writer.run(writer.database_node, COMMAND, "end-lease")
+        except OutdatedError:
+            if not any(report.peer_record for report in writer.view.reports.values()):
+                raise
+            await self._rename_epoch(MANUAL)
+
+        def known() -> bool:
+            epochs = {report.guard_epoch for report in writer.view.database_reports.values()}
+            return epochs - {0} == {writer.record.epoch}
+
+        await wait(f"the guards of {writer.name} have the new record", GUARD_SECONDS, known, writer)
+        return writer
+
     async def _disarm(self) -> None:
-        writer = await self._rename_epoch(MANUAL)
+        writer = await self._end_lease()
         node, report = next(iter(writer.view.database_reports.items()))
         # A lost witness is the usual reason to disarm. If it returns, the guards give it the new record.
         with suppress(StepError):

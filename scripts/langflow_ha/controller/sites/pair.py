@@ -25,6 +25,10 @@ class StepError(Exception):
     """A step failed. Running the command again resumes it."""
 
 
+class OutdatedError(StepError):
+    """The node runs an earlier release of the kit, which lacks the command."""
+
+
 class Side:
     """One site, and its latest view."""
 
@@ -65,6 +69,10 @@ class Side:
             done = await self._remote.run(self._nodes[node], line, timeout=timeout)
         except (RemoteError, OSError) as error:
             raise StepError(f"{node}: {error}") from error
+        if done.code == 2 and "invalid choice" in done.stderr:
+            raise OutdatedError(
+                f"{node} has an earlier release of the kit: run site.yml for {self.name}"
+            )
         if done.code:
             raise StepError(f"{node}: {done.stderr.strip() or f'exit code {done.code}'}")
         return done.stdout
@@ -76,12 +84,18 @@ class Side:
             raise StepError(f"etcd of {self.name} does not answer")
         return self.view.record
 
+    @property
+    def database_node(self) -> str:
+        """The node that changes the site's record. Raises `StepError` if none answers."""
+        node = self.view.holder("standby_leader") or next(iter(self.view.database_reports), "")
+        if not node:
+            raise StepError(f"no database node of {self.name} answers")
+        return node
+
     async def change(self, record: Record, *flags: str) -> None:
         """Replace the record of the latest view; fail if somebody else has changed it since."""
         before, view = self.record, self.view
-        node = view.holder("standby_leader") or next(iter(view.database_reports), "")
-        if not node:
-            raise StepError(f"no database node of {self.name} answers")
+        node = self.database_node
         await self.run(node, COMMAND, "change", str(before.epoch), before.mode, record, *flags)
         reports = {name: replace(r, record=record) for name, r in view.reports.items()}
         self.view = replace(view, reports=reports)

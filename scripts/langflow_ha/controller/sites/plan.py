@@ -12,6 +12,7 @@ from enum import Enum
 from langflow_ha.controller.sites.view import SiteView, can_rewind, streams
 from langflow_ha.node.site_guard.model import (
     ARMED,
+    DETACHED,
     DRAINING,
     FOLLOWING,
     STOPPED,
@@ -37,6 +38,7 @@ class Step(Enum):
     FENCE = "Stop whatever answers at {there}"
     PROMOTE = "Let PostgreSQL at {here} accept writes"
     SERVE = "Wait until LangFlow at {here} is ready"
+    LIST_MISSING_FILES = "List the files that did not reach {here}"
     AWAIT_STANDBY = "Wait until {there} streams from {here}"
     KEEP = "Keep a copy of the databases, and of the rows and files that only {here} has"
     REWIND = "Make {here} follow {there}: rewind, or clone if that fails"
@@ -93,6 +95,14 @@ def roles(here: SiteView, there: SiteView) -> tuple[SiteView, SiteView]:
     """Return the writing site and the other one."""
     newest = max(_record(here), _record(there), key=lambda record: record.term)
     return (here, there) if newest.writer == here.name else (there, here)
+
+
+def known_writer(here: SiteView, there: SiteView) -> SiteView:
+    """Return the writing site, even if the other one is lost."""
+    for site, other in ((here, there), (there, here)):
+        if other.record is None and site.record and site.record.writer == site.name:
+            return site
+    return roles(here, there)[0]
 
 
 def _has_witness(*sites: SiteView) -> bool:
@@ -154,7 +164,10 @@ def failover(here: SiteView, there: SiteView, *, witness_hears_it: bool) -> Plan
     record = _record(here)
     is_writer = record.writer == here.name
     if is_writer and record.mode == WRITING and here.holder("primary"):
-        return Plan(() if here.serves else (Step.SERVE,), (f"{here.name} is the writer.",))
+        if not here.serves:
+            return Plan((Step.SERVE, Step.LIST_MISSING_FILES), (f"{here.name} is the writer.",))
+        hint = f"`langflow-ha-site-files missing` on {here.holder('primary')} lists the files that it lacks."
+        return Plan((), (f"{here.name} is the writer.", hint))
     reached = there.record or any(report.peer_record for report in here.reports.values())
     evidence = still_writes(here, there)
     if witness_hears_it and not reached and not is_writer:
@@ -164,6 +177,8 @@ def failover(here: SiteView, there: SiteView, *, witness_hears_it: bool) -> Plan
             f"{evidence[0]}. Use playbooks/site_switchover.yml, or power it off first"
         )
     _refuse(_leaderless(here))
+    if not here.last_primary() and not is_writer:
+        raise RefusedError(f"{here.name} has no database, because its clone has not finished")
     steps = (Step.CLAIM, Step.FENCE, Step.PROMOTE, Step.SERVE)
     if record.mode != FOLLOWING:
         lost = f"If {there.name} has taken over meanwhile, everything that it wrote since is lost."
@@ -180,7 +195,7 @@ def failover(here: SiteView, there: SiteView, *, witness_hears_it: bool) -> Plan
         + " may be lost."
         for what, at in (("Rows", progress.database_at), ("Files", progress.files_at))
     )
-    return Plan(steps, tuple(losses))
+    return Plan((*steps, Step.LIST_MISSING_FILES), tuple(losses))
 
 
 def rejoin(here: SiteView, there: SiteView) -> Plan:
@@ -202,7 +217,9 @@ def rejoin(here: SiteView, there: SiteView) -> Plan:
     if here.mode == FOLLOWING:
         return Plan((Step.AWAIT_REJOIN, *arm_again))
     keep = (Step.KEEP,) if here.last_primary() else ()
-    follow = Step.REWIND if can_rewind(here, there) else Step.CLONE
+    # A rewind needs the WAL back to the fork, which a restore can put days in the past.
+    rewinds = can_rewind(here, there) and _record(there).kind != DETACHED
+    follow = Step.REWIND if rewinds else Step.CLONE
     return Plan((*keep, follow, Step.AWAIT_REJOIN, *arm_again))
 
 
@@ -220,11 +237,16 @@ def arm(here: SiteView, there: SiteView) -> Plan:
         raise RefusedError(
             f"{writer.name} is {writer.mode} and {standby.name} is {standby.mode}: finish the switchover or rejoin first"
         )
+    # The lease starts before the witness can renew it.
+    _refuse(
+        f"{node} does not reach etcd at {standby.name}"
+        for node, report in writer.database_reports.items()
+        if not report.peer_record
+    )
     return Plan((Step.ARM,))
 
 
 def disarm(here: SiteView, there: SiteView) -> Plan:
     """Plan to turn automatic failover off."""
-    writer, _ = roles(here, there)
-    armed = _record(writer).kind == ARMED
+    armed = _record(known_writer(here, there)).kind == ARMED
     return Plan((Step.DISARM,)) if armed else Plan((), ("Automatic failover is not armed.",))

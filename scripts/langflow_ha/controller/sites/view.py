@@ -79,11 +79,24 @@ def has_everything(standby: SiteView, stopped: SiteView) -> bool:
 
 def streams(standby: SiteView, writer: SiteView) -> bool:
     """Tell whether the standby site has a leader, and all its members that answer stream on the writer's timeline."""
+    return bool(standby.holder("standby_leader")) and not not_streaming(standby, writer)
+
+
+def not_streaming(standby: SiteView, writer: SiteView) -> dict[str, Member]:
+    """Return the standby site's members that do not stream on the writer's timeline."""
     primary = writer.holder("primary")
-    if not primary or not standby.holder("standby_leader"):
+    timeline = writer.members[primary].timeline if primary else None
+    return {n: m for n, m in standby.members.items() if not m.streaming or m.timeline != timeline}
+
+
+def is_only_behind(standby: SiteView, writer: SiteView) -> bool:
+    """Tell whether the writer is known to have all the WAL of the standby site."""
+    primary = writer.holder("primary")
+    target = writer.reports[primary].data
+    if target is None or not can_rewind(standby, writer):
         return False
-    timeline = writer.members[primary].timeline
-    return all(m.streaming and m.timeline == timeline for m in standby.members.values())
+    ends = dict(enumerate((*target.history, writer.members[primary].received), start=1))
+    return all(0 < m.received <= ends.get(m.timeline, 0) for m in standby.members.values())
 
 
 def can_rewind(returning: SiteView, writer: SiteView) -> bool:

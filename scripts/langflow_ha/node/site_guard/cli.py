@@ -42,6 +42,10 @@ def _parser() -> argparse.ArgumentParser:
     add("fence", help="tell this node about a newer record").add_argument("record", type=_record)
     add("arm", help="give the witness a record").add_argument("record", type=_record)
     add("disarm", help="delete the witness's record")
+    add("end-lease", help="turn automatic failover off at the writer")
+    add("detach", help="stop the standby site until its rejoin")
+    add("check-source", help="test the replication login at the other site")
+    add("clone-replica", help="clone this replica from its own site")
     add("keep", help="keep a former writer's data").add_argument("record", type=_record)
     add("discard", help="remove a former writer's data")
     add("repair-slot", help="drop the other site's slot if it is lost")
@@ -66,6 +70,14 @@ def _run(settings: config.Config, given: argparse.Namespace) -> None:
             commands.arm(settings, given.record)
         case "disarm":
             commands.disarm(settings)
+        case "end-lease":
+            commands.end_lease(settings)
+        case "detach":
+            commands.detach(settings)
+        case "check-source":
+            database.check_source(settings)
+        case "clone-replica":
+            database.clone_replica(settings)
         case "keep":
             print(commands.keep_once(settings, given.record.epoch, given.record.fork_xid))
         case "discard":

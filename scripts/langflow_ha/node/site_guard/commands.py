@@ -12,8 +12,10 @@ from dataclasses import replace
 from langflow_ha.node.runtime import strict
 from langflow_ha.node.site_guard import act, database, gather, keep
 from langflow_ha.node.site_guard.config import RUNTIME, Config
+from langflow_ha.node.site_guard.decide import adopted
 from langflow_ha.node.site_guard.model import (
     ARMED,
+    DETACHED,
     FOLLOWING,
     MANUAL,
     OWN,
@@ -23,20 +25,32 @@ from langflow_ha.node.site_guard.model import (
     WRITING,
     Record,
     Register,
+    next_epoch,
 )
 from langflow_ha.node.site_guard.registers import Store, stores
 
 _TRIES = 5
 """The guards may rewrite a record, unchanged, between a read and a write."""
+_STOP_SECONDS = 60
 
 
 class Refused(Exception):  # noqa: N818
     """The site is not in the state that the command needs."""
 
 
-def first_record(config: Config, own: Register, peer: Record | None, *, has_data: bool) -> Record:
-    """Return the record of a site that has none. Pure."""
+def first_record(
+    config: Config, own: Register, peer: Record | None, *, has_data: bool, writes: bool = False
+) -> Record:
+    """Return the record of a site that has none. `writes`: it has a running primary. Pure."""
     site, other = config.site.name, config.peer.name
+    last = own.unpaired
+    if last and has_data and (peer is None or peer.term <= last.term):
+        if config.first_writer != site and not (peer and peer.writer == site):
+            raise Refused(
+                f"first_writing_site is {other}, but {site} wrote last. Set it to {site}."
+            )
+        # Not the current time, which would override a failover that this site has not heard of.
+        return replace(last, epoch=last.epoch + 1, kind=DETACHED)
     if peer and peer.writer == site:
         if not has_data:
             raise Refused(
@@ -55,6 +69,12 @@ def first_record(config: Config, own: Register, peer: Record | None, *, has_data
         if peer.epoch == 1:
             raise Refused(
                 f"{site} has a database of its own, which following {other} would replace. Deploy the standby site on empty nodes."
+            )
+        if writes or config.first_writer == site:
+            raise Refused(
+                f"{site} has a database of its own, but {other} is recorded as the writer. To keep the data of"
+                f" {site}, deploy {other} on empty nodes. To keep that of {other}, make it the first_writing_site,"
+                f" and stop Patroni at {site} before you run this again."
             )
         return replace(peer, mode=STOPPED)
     return replace(peer, mode=FOLLOWING)
@@ -81,7 +101,9 @@ def initialize(config: Config) -> bool:
                 f"{gather.SAVED} is damaged, and {config.peer.name} gives no record. Run the playbook again when it answers."
                 f" If {config.peer.name} is permanently lost, move the file away first."
             )
-        record = first_record(config, own, peer, has_data=database.inspect(config) is not None)
+        writes = "primary" in gather.roles(config, config.site).values()
+        has_data = writes or database.inspect(config) is not None
+        record = first_record(config, own, peer, has_data=has_data, writes=writes)
     if not places[OWN].write(own, record):
         raise Refused("The site's record changed meanwhile. Run the playbook again.")
     if record.epoch == 1 and record.mode == WRITING and gather.saved_record() is None:
@@ -97,6 +119,11 @@ def leave(config: Config, *, check: bool) -> None:
         raise Refused(
             f"peer_inventory is not set, but {config.site.name} is {own.record.mode} ({own.record.kind}). Set it again. Only the writing"
             " site can become a single site, and only after `langflow-ha sites disarm`."
+        )
+    if own.record and config.has_database and not act.CONFIRMED.exists():
+        raise Refused(
+            f"{config.site.name} cannot tell whether {config.peer.name} has taken over. Set peer_inventory again."
+            f" If {config.peer.name} is lost, run playbooks/site_failover.yml first."
         )
     if not check and not store.forget(own):
         raise Refused("The site's record changed meanwhile. Run the playbook again.")
@@ -118,6 +145,54 @@ def change(config: Config, expected: tuple[int, str], record: Record, *, clone: 
                 act.CONFIRMED.touch()
             return
     raise Refused(f"The record of {config.site.name} keeps changing.")
+
+
+def end_lease(config: Config, kind: str = MANUAL) -> None:
+    """Start an epoch of the writer without automatic failover.
+
+    An armed writer may give up its lease only after the witness or the standby site has the new record. Either
+    rules out a grant, which needs the armed record at both.
+    """
+    places, site = stores(config), config.site.name
+    own = places[OWN].read_any()
+    others = {}
+    for place in (WITNESS, PEER) if config.witness else (PEER,):
+        with suppress(OSError):
+            others[place] = places[place].read_any()
+    records = [register.record for register in (own, *others.values()) if register.record]
+    if own.record is None or max(records, key=lambda record: record.term).writer != site:
+        raise Refused(f"{site} is not the writing site. See `langflow-ha status`.")
+    if own.record.kind == ARMED and not others:
+        raise Refused(
+            f"{site} reaches neither the witness nor {config.peer.name}, which may take over. If {config.peer.name}"
+            f" is lost, run playbooks/site_failover.yml with the inventory of {site}."
+        )
+    # A silent site may have been promoted by an operator, and that epoch must stay the higher one.
+    epoch = next_epoch(time.time() if PEER in others else 0, *records)
+    fork_xid = 0 if kind == DETACHED else own.record.fork_xid
+    record = Record(epoch, site, kind, own.record.mode, fork_xid)
+    for place, before in (others | {OWN: own}).items():
+        if before.record is None:
+            continue
+        copy = adopted(config.peer.name, before.record, record) if place == PEER else record
+        if not places[place].write(before, copy):
+            # A guard may have been quicker to pass the record on.
+            stored = places[place].read_any().record
+            if stored is None or stored.term != record.term:
+                raise Refused(f"The record in the {place} etcd changed meanwhile. Try again.")
+
+
+def detach(config: Config) -> None:
+    """Stop the standby site before a restore, so that Patroni does not rewind it. A silent one stops on its return."""
+    end_lease(config, DETACHED)
+    deadline = time.monotonic() + _STOP_SECONDS
+    while running := gather.roles(config, config.peer):
+        if time.monotonic() > deadline:
+            raise Refused(
+                f"PostgreSQL at {config.peer.name} still runs on {', '.join(running)}, and would be rewound."
+                " Start langflow-ha-site or stop Patroni there, and try again."
+            )
+        time.sleep(1)
 
 
 def fence(record: Record) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import shutil
@@ -14,6 +15,8 @@ from langflow_ha.node.site_guard.config import SLOT, Config
 
 RESERVE_BYTES = 2 << 30
 """Disk space that a second copy of the data must leave free."""
+PATRONI = Path("/etc/patroni/config.yml")
+PORT = 5432
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,6 +76,39 @@ def drop_lost_slot(config: Config) -> None:
     _query(config, drop + lost)
 
 
+def check_source(config: Config) -> None:
+    """Log in to the other site's primary as a clone would. Raises `OSError` or `SubprocessError`."""
+    login = re.search(r'replication:\n +username: (".*")\n +password: (".*")', PATRONI.read_text())
+    if login is None:
+        raise OSError(f"{PATRONI} has no replication login")
+    environment = {
+        "PGHOST": ",".join(config.peer.databases),
+        "PGPORT": str(PORT),
+        "PGUSER": json.loads(login[1]),
+        "PGPASSWORD": json.loads(login[2]),
+        "PGSSLMODE": "verify-full",
+        "PGSSLROOTCERT": config.tls.ca_file,
+        "PGTARGETSESSIONATTRS": "primary",
+        "PGCONNECT_TIMEOUT": "5",
+    }
+    psql = [
+        f"{config.bin_directory}/psql",
+        "-Xw",
+        "-d",
+        "replication=true",
+        "-c",
+        "IDENTIFY_SYSTEM",
+    ]
+    subprocess.run(psql, env=environment, capture_output=True, check=True, timeout=35)
+
+
+def clone_replica(config: Config) -> None:
+    """Let Patroni clone this member from its own site. Patroni refuses that for a leader, and without one."""
+    reinit = ["reinit", "--force", "--", config.site.name, config.node]
+    patronictl = ["patronictl", "-c", "/etc/patroni/patronictl.yaml"]
+    subprocess.run([*patronictl, *reinit], capture_output=True, check=True, timeout=35)
+
+
 def inspect(config: Config) -> Data | None:
     """Read the data directory's control file and newest timeline history; None if it has no data."""
     directory = Path(config.data_directory)
@@ -103,6 +139,10 @@ def discard(config: Config) -> None:
     # patroni-stuck-standby deletes this name once the member streams.
     stale = Path(f"{directory}.stale")
     if stale.exists():
+        # A clone writes the control file last. An unfinished one must not replace the copy from before it.
+        if not (directory / "global" / "pg_control").exists():
+            shutil.rmtree(directory)
+            return
         shutil.rmtree(stale)
     directory.rename(stale)
     if shutil.disk_usage(stale).free < size(stale) + RESERVE_BYTES:

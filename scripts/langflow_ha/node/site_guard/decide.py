@@ -18,9 +18,11 @@ from dataclasses import dataclass, field, replace
 from langflow_ha.node.site_guard.config import Config
 from langflow_ha.node.site_guard.model import (
     ARMED,
+    DETACHED,
     DRAINING,
     FOLLOWING,
     GRANTED,
+    MANUAL,
     OWN,
     PEER,
     STOPPED,
@@ -130,11 +132,19 @@ def valid_record(config: Config, seen: Seen) -> Record | None:
         return None
     others = [register.record for register in seen.registers.values() if register.record]
     newest = max([current, *others, seen.saved or current], key=lambda record: record.term)
-    if newest.term == current.term:
-        return current
+    if newest.term != current.term:
+        return adopted(config.site.name, current, newest)
+    peer = seen.registers[PEER].record if PEER in seen.registers else None
+    rejoined = current.kind == DETACHED and peer == replace(current, mode=FOLLOWING)
+    return replace(current, kind=MANUAL) if rejoined else current
+
+
+def adopted(site: str, current: Record, newer: Record) -> Record:
+    """Return a site's version of a newer record."""
     # A previous writer does not follow automatically: that would rewind the writes that only it has.
-    keeps_mode = current.mode == FOLLOWING or newest.writer == config.site.name == current.writer
-    return replace(newest, mode=current.mode if keeps_mode else STOPPED)
+    follows = current.mode == FOLLOWING and newer.kind != DETACHED
+    keeps_mode = follows or newer.writer == site == current.writer
+    return replace(newer, mode=current.mode if keeps_mode else STOPPED)
 
 
 def silence(memory: Memory, seen: Seen, place: str, now: float) -> float:
@@ -204,6 +214,9 @@ def promotion_blocker(config: Config, memory: Memory, seen: Seen, now: float, wa
     complete = own.progress.database_at
     if complete is None or last_heartbeat - complete > config.limits.automatic_loss:
         return f"it could lose more than {config.limits.automatic_loss:g} s of writes"
+    copied = own.progress.files_at
+    if copied is None or last_heartbeat - copied > config.limits.switchover_files_lag:
+        return f"it could lose more than {config.limits.switchover_files_lag:g} s of files"
     here = {(r.version, r.key) for n, r in own.releases.items() if n in config.site.langflows}
     if here != {(r.version, r.key) for r in own.progress.writer_releases}:
         return "the sites have different LangFlow versions or keys"

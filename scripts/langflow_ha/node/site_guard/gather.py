@@ -12,7 +12,7 @@ from pathlib import Path
 from langflow_ha.node.runtime import strict
 from langflow_ha.node.runtime.files import read_state
 from langflow_ha.node.runtime.http_client import request
-from langflow_ha.node.site_guard.config import STATE, Config
+from langflow_ha.node.site_guard.config import STATE, Cluster, Config
 from langflow_ha.node.site_guard.model import Member, Record, Release
 from langflow_ha.node.site_guard.registers import TIMEOUT
 
@@ -36,6 +36,12 @@ def member(address: str, tls: ssl.SSLContext) -> Member:
         replayed=wal.get("location") or wal.get("replayed_location") or 0,
         paused=bool(status.get("pause")),
     )
+
+
+def roles(config: Config, site: Cluster) -> dict[str, str]:
+    """Return the role of each running server of a site that answers, by address."""
+    tls = ssl.create_default_context(cafile=config.tls.ca_file)
+    return {address: role for address in site.databases if (role := member(address, tls).role)}
 
 
 def saved_record() -> Record | None:

@@ -18,6 +18,8 @@ ARMED = "armed"
 """Automatic failover is on, so the writer needs a lease."""
 GRANTED = "granted"
 """The witness has granted this epoch to the standby site."""
+DETACHED = "detached"
+"""The writer was restored or paired again. The other site may have data that it lacks, and stops until its rejoin."""
 
 OWN, PEER, WITNESS = "own", "peer", "witness"
 """The three etcd clusters."""
@@ -30,7 +32,7 @@ class Record:
     epoch: int
     writer: str
     kind: str
-    """How the epoch started: MANUAL, SWITCHOVER, FAILOVER, ARMED or GRANTED."""
+    """How the epoch started: MANUAL, SWITCHOVER, FAILOVER, ARMED, GRANTED or DETACHED."""
     mode: str
     """The state of the site whose etcd holds this copy."""
     fork_xid: int = 0
@@ -91,6 +93,8 @@ class Register:
     patroni: dict[str, object] | None = None
     """Patroni's dynamic configuration; read only from the site's own etcd."""
     patroni_revision: int = 0
+    unpaired: Record | None = None
+    """The record with which the site last left a pair."""
 
 
 @dataclass(frozen=True, slots=True)

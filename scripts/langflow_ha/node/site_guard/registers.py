@@ -27,6 +27,13 @@ _PREFIX = "/langflow-ha/sites/"
 _RECORD, _HEARTBEAT = _PREFIX + "record", _PREFIX + "heartbeat"
 _PROGRESS, _RELEASES = _PREFIX + "progress", _PREFIX + "releases/"
 _ALL = {"key": encode(_PREFIX), "range_end": encode(_PREFIX[:-1] + "0")}
+_UNPAIRED = "/langflow-ha/unpaired"
+_REMOVALS = (
+    "remove_data_directory_on_rewind_failure",
+    "remove_data_directory_on_diverged_timelines",
+)
+_SUSPENDED = "suspended_at_standby_site"
+"""Patroni ignores this key. The Ansible module patroni_dynamic_config reads it."""
 _OF_A_PRIMARY = ("leader", "status", "sync", "history", "failover")
 """Patroni's keys that describe a previous primary. They would keep a rewound member from becoming the standby leader, and an emptied one
 from cloning."""
@@ -38,7 +45,12 @@ def patroni_settings(config: Config, current: Mapping[str, Any], mode: str) -> d
     slots = {
         name: slot for name, slot in (settings.pop("slots", None) or {}).items() if name != SLOT
     }
+    if postgresql := settings.pop(_SUSPENDED, {}) | settings.get("postgresql", {}):
+        settings["postgresql"] = postgresql
     if mode == FOLLOWING:
+        # Only synchronous replication makes these safe. Here all members would delete their data together.
+        if removals := {key: postgresql.pop(key) for key in _REMOVALS if key in postgresql}:
+            settings[_SUSPENDED] = removals
         settings["standby_cluster"] = {
             "host": ",".join(config.peer.databases),
             "port": 5432,
@@ -63,7 +75,8 @@ class Store:
 
     def read(self) -> Register:
         """Read all keys at one revision, with quorum."""
-        ranges = [_ALL, *([{"key": encode(self._patroni + "config")}] if self._patroni else [])]
+        single = [_UNPAIRED, self._patroni + "config"] if self._patroni else []
+        ranges = [_ALL, *({"key": encode(key)} for key in single)]
         answer = self._transaction([], [{"request_range": keys} for keys in ranges])
         try:
             return self._parse(
@@ -108,8 +121,10 @@ class Store:
         return self._if_unchanged(unchanged, changes)
 
     def forget(self, before: Register) -> bool:
-        """Delete the guards' keys and the other site's slot."""
+        """Delete the guards' keys and the other site's slot. A site keeps its last record for the next pairing."""
         changes: list[object] = [{"request_delete_range": _ALL}]
+        if self._patroni and before.record:
+            changes += [_put(_UNPAIRED, asdict(before.record))]
         if before.patroni is not None:
             single = patroni_settings(self._config, before.patroni, "")
             changes += [_put(self._patroni + "config", single)]
@@ -148,6 +163,7 @@ class Store:
             },
             patroni=patroni,
             patroni_revision=patroni_revision,
+            unpaired=strict.build(Record, keys[_UNPAIRED][0]) if _UNPAIRED in keys else None,
         )
 
     def _if_unchanged(self, revisions: Mapping[str, int], changes: Sequence[object]) -> bool:

@@ -35,26 +35,30 @@ class Sample:
 
     at: float
     position: int
+    received: bool = False
 
 
 def track(
     config: Config, samples: Sequence[Sample], seen: Seen, began: float, files_at: float | None
 ) -> tuple[tuple[Sample, ...], Progress]:
-    """Return the samples that the standby leader has not received yet, and its progress.
+    """Return the samples that the standby leader has not replayed yet, and its progress.
 
     Lag is measured against the writer's position, because the time of the last replayed transaction makes an idle site look behind.
     """
     before = seen.registers[OWN].progress
     pending = [*samples, *([Sample(began, seen.writer_position)] if seen.writer_position else [])]
     received = seen.member.received if seen.member and seen.member.streaming else 0
-    reached = [sample.at for sample in pending if sample.position <= received]
+    pending = [Sample(s.at, s.position, s.received or s.position <= received) for s in pending]
+    # A standby whose replay is paused keeps receiving, but cannot be promoted.
+    replayed = seen.member.replayed if seen.member else 0
+    reached = {sample.at for sample in pending if sample.received and sample.position <= replayed}
     peer = seen.registers.get(PEER)
     progress = Progress(
         database_at=max(reached, default=before.database_at),
         files_at=max((at for at in (files_at, before.files_at) if at), default=None),
         writer_releases=releases(config.peer, peer) if peer else before.writer_releases,
     )
-    left = [sample for sample in pending if sample.position > received]
+    left = [sample for sample in pending if sample.at not in reached]
     return tuple(left if len(left) < _MOST_SAMPLES else left[::2]), progress
 
 

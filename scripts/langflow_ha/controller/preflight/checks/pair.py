@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from pathlib import PurePath
 
@@ -51,6 +51,24 @@ def tenants(site: Site, other: Site) -> Iterator[Problem]:
         )
 
 
+def _standby_limits(site: Site) -> dict[str, str]:
+    """Return the PostgreSQL parameters that must not be lower on a standby, by the name under which they are set."""
+    host = next((site.hosts[h] for h in site.groups.get("postgresql", ()) if h in site.hosts), {})
+    default = site.specs.roles["postgresql"]["main"]["postgresql_max_connections"].default
+    limits: dict[str, object] = {
+        "max_connections": host.get("postgresql_max_connections", default),
+        "max_locks_per_transaction": 64,
+        "max_prepared_transactions": 0,
+        "max_wal_senders": 10,
+        "max_worker_processes": 8,
+    }
+    for variable in ("postgresql_parameters", "postgresql_extra_parameters"):
+        if isinstance(given := host.get(variable), Mapping):
+            limits = {name: given.get(name, value) for name, value in limits.items()}
+    connections = {"postgresql_max_connections": str(limits.pop("max_connections"))}
+    return connections | {f"postgresql_extra_parameters.{n}": str(v) for n, v in limits.items()}
+
+
 def _equal_settings(site: Site) -> dict[str, tuple[str | None, str]]:
     """Return what both sites must agree on: variable → (value, why)."""
     schema = "both sites run LangFlow on one database"
@@ -61,6 +79,10 @@ def _equal_settings(site: Site) -> dict[str, tuple[str | None, str]]:
             _text(site, "postgresql_version", "17"),
             "replication needs one major version",
         ),
+        **{
+            name: (value, "a standby with a lower value stops replaying")
+            for name, value in _standby_limits(site).items()
+        },
         DATABASE_LOGIN: (_text(site, DATABASE_LOGIN, "langflow"), schema),
         "vip_fqdn": (site.value("vip_fqdn"), "users reach both sites by one name"),
         "first_writing_site": (site.value("first_writing_site"), "only one site may write"),
