@@ -10,6 +10,8 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from typing import TypeVar
 
 import pytest
+from lab_commands import run
+from langflow_ha import ROOT
 from langflow_ha.controller.drill import capacity, measure
 from langflow_ha.controller.drill.clients import leftovers
 from langflow_ha.controller.drill.clients.load import Load
@@ -22,6 +24,7 @@ from langflow_ha.controller.drill.sites.state import State, database_nodes
 from langflow_ha.controller.drill.watch import Watchers
 from langflow_ha.controller.site.inventory import Node, Site, load_site
 from langflow_ha.controller.site.remote import RemoteError, SshRemote
+from langflow_ha.dev.demo.steps import tool
 from langflow_ha.dev.lab.model import Lab
 
 T = TypeVar("T")
@@ -64,6 +67,13 @@ async def serving(load: Load) -> None:
         return measure.recovered(load.requests, CLASSES, since, in_a_row=False)
 
     await until(recovered, "successful writes")
+
+
+async def playbook(side: State, name: str, *variables: str, tags: str = "all") -> str:
+    """Ansible shares the cores with the nodes, so it runs at idle priority."""
+    words = [str(ROOT / "scripts/behind"), tool("ansible-playbook"), str(ROOT / "playbooks" / name)]
+    options = (f"--tags={tags}", *(f"-e{each}" for each in variables))
+    return await asyncio.to_thread(run, side.site, *words, *options)
 
 
 class Pair:
@@ -124,12 +134,12 @@ class Pair:
     async def run(self, action: str, target: State, confirm: str = "", *options: str) -> None:
         """Run `langflow-ha sites`; raises CommandError."""
         words = command.arguments(action, target.site, confirm or target.name)
-        await command.run([*words, "--load=auto", *options], print)
+        await command.run([*words, *options], print)
 
     async def drill(self, name: str, *options: str) -> None:
         """Run a drill; raises CommandError unless it passes."""
         words = ["drill", "run", "--lab", self.lab.name, "--safety-only", "--drill", name]
-        await command.run([*words, *options], print)
+        await command.run([*words, "--load=auto", *options], print)
 
     async def power(self, side: State, *, on: bool) -> None:
         switch = self.remote.power_on if on else self.remote.power_off

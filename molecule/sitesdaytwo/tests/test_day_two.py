@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 import asyncio
+import time
 from pathlib import Path
 
 import commit_flow
 import pytest
 from lab_commands import run
-from lab_pair import Pair, until
-from langflow_ha import ROOT
+from lab_pair import REWOUND, Pair, playbook, until
 from langflow_ha.controller.bundle.langflow import VERSION
 from langflow_ha.controller.drill.sites import command
 from langflow_ha.controller.drill.sites.clients import public_api
-from langflow_ha.controller.drill.sites.state import State
+from langflow_ha.controller.drill.sites.state import State, database_nodes
 from langflow_ha.dev.demo.steps import tool
 
 pytestmark = pytest.mark.anyio
@@ -21,12 +21,6 @@ pytestmark = pytest.mark.anyio
 
 async def kit(side: State, *words: str) -> str:
     return await asyncio.to_thread(run, side.site, tool("langflow-ha"), *words)
-
-
-async def playbook(side: State, name: str, *variables: str) -> str:
-    """Ansible shares the cores with the nodes, so it runs at idle priority."""
-    words = [str(ROOT / "scripts/behind"), tool("ansible-playbook"), str(ROOT / "playbooks" / name)]
-    return await asyncio.to_thread(run, side.site, *words, *(f"-e{each}" for each in variables))
 
 
 async def replication_reconnects(pair: Pair) -> None:
@@ -99,9 +93,15 @@ async def test_a_restore_reaches_the_standby_site_by_a_rejoin(pair: Pair, code: 
     await pair.healthy()
     assert f"after-{code}" in await flow_names(pair, standby)
 
+    began = time.time()
     to_point = f"restore_what=database restore_type=name restore_target={code}"
     await playbook(writer, "restore.yml", to_point, f"restore_confirm={writer.name}")
+    assert (await pair.state_of(standby)).mode == "stopped"
+    assert REWOUND not in await pair.patroni_log(began)
     await playbook(standby, "site_rejoin.yml", f"site_confirm={standby.name}")
+    dumps = "find /var/lib/langflow-ha-kept -name langflow.dump"
+    kept = f"{dumps} | xargs -rn1 pg_restore -a -t flow -f - | grep -o after-{code} || true"
+    assert any([await pair.on(node, kept) for node in database_nodes(standby.site)])
     await pair.healthy()
     for side in (writer, standby):
         assert [name for name in await flow_names(pair, side) if code in name] == [f"before-{code}"]
