@@ -3,6 +3,7 @@
 import json
 import queue
 import threading
+from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import unquote
 
@@ -14,13 +15,19 @@ from tests.support.site_files import configured
 
 
 class Handler(BaseHTTPRequestHandler):
+    def handle(self):
+        with suppress(ConnectionError):
+            super().handle()
+
     def do_GET(self):
         server, path = self.server, unquote(self.path)
         self.send_response_only(200)
         if "?events=" in path:
+            # Like MinIO, it sends nothing until the client ends the request. Overlapping requests repeat events.
+            self.rfile.read()
             self.end_headers()
-            for name in iter(server.events[path.split("/")[1]].get, None):
-                event = {"Records": [{"s3": {"object": {"key": name}}}]}
+            for name in server.events[path.split("/")[1]]:
+                event = {"Records": [{"s3": {"object": {"key": name, "sequencer": "1"}}}]}
                 self.wfile.write(b'{"Records":null}\n' + json.dumps(event).encode() + b"\n")
             return
         server.read.append(path)
@@ -39,10 +46,10 @@ class Handler(BaseHTTPRequestHandler):
 
 @pytest.fixture
 def store(tmp_path, monkeypatch):
-    monkeypatch.setattr(new_files, "RETRY_SECONDS", 0.01)
+    monkeypatch.setattr(new_files, "LISTEN_SECONDS", 0.05)
     monkeypatch.setattr(new_files, "WORKERS", 1)
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        server.events = {"there": queue.Queue(), "a-there": queue.Queue()}
+        server.events = {"there": [], "a-there": []}
         server.read, server.stored, server.refusal = [], queue.Queue(), ""
         server.content = lambda _: b"new"
         threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
@@ -52,25 +59,22 @@ def store(tmp_path, monkeypatch):
         config = configured(tmp_path, tenants=(Tenant("acme", "a-here", "a-there"),), **stores)
         with new_files.copying(config, lambda: server.refusal):
             yield server
-        for events in server.events.values():
-            events.put(None)
         server.shutdown()
 
 
 @pytest.mark.parametrize(("bucket", "key"), [("", "id"), ("a-", "acme-id")])
 def test_only_the_announced_object_is_read(store, bucket, key):
     name = "files/flow-1/a +%41?#ü.txt"
-    for each in ("secret_key", ".langflow-ha-deleted/2030-01-01/x", name):
-        store.events[f"{bucket}there"].put(each)
+    store.events[f"{bucket}there"] = ["secret_key", ".langflow-ha-deleted/2030-01-01/x", name]
     assert store.stored.get(timeout=30) == (f"/{bucket}here/{name}", b"new", key)
     assert set(store.read) == {f"/{bucket}there/{name}"}
 
 
-def test_a_broken_download_and_a_broken_event_stream_are_repeated(store):
+def test_a_broken_download_is_repeated_and_a_repeated_event_is_not(store):
     store.content = lambda _: b"new" if len(store.read) > 2 else b"n"
-    for each in (None, "x"):
-        store.events["there"].put(each)
-    assert store.stored.get(timeout=30)[:2] == ("/here/x", b"new")
+    for name in "xy":
+        store.events["there"].append(name)
+        assert store.stored.get(timeout=30)[:2] == (f"/here/{name}", b"new")
 
 
 def test_nothing_is_written_while_the_guard_refuses(store):
@@ -79,6 +83,5 @@ def test_nothing_is_written_while_the_guard_refuses(store):
         return b"new"
 
     store.content = content
-    for each in ("refused", "allowed"):
-        store.events["there"].put(each)
+    store.events["there"] = ["refused", "allowed"]
     assert store.stored.get(timeout=30)[0] == "/here/allowed"

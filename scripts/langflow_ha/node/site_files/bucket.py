@@ -7,11 +7,13 @@ from __future__ import annotations
 
 import hashlib
 import hmac
+import socket
 import time
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import closing, contextmanager
+from contextlib import ExitStack, closing, contextmanager
+from dataclasses import dataclass
 from http import HTTPStatus
-from http.client import HTTPException, HTTPResponse
+from http.client import HTTPConnection, HTTPException, HTTPResponse
 from urllib.parse import quote, urlencode, urlsplit
 
 from langflow_ha.node.site_files.config import Keys, Store
@@ -37,6 +39,14 @@ def signature(keys: Keys, region: str, method: str, host: str, target: str) -> d
     return headers | {"Authorization": f"AWS4-HMAC-SHA256 {fields}"}
 
 
+@dataclass(frozen=True, slots=True)
+class Sent:
+    """A request whose response has not been read."""
+
+    connection: HTTPConnection
+    member: int
+
+
 class Bucket:
     """One site's bucket. After a failed request, all threads use the next member."""
 
@@ -44,33 +54,50 @@ class Bucket:
         self._store, self._keys, self._endpoints = store, keys, endpoints
         self._member = 0
 
-    @contextmanager
-    def request(
+    def send(
         self,
         method: str,
         name: str = "",
         query: Mapping[str, str] | None = None,
         body: Iterable[bytes] | None = None,
         headers: Mapping[str, str] | None = None,
-    ) -> Iterator[HTTPResponse]:
-        """Yield a successful response. Raises one of `ERRORS`, and `FileNotFoundError` for status 404."""
+    ) -> Sent:
+        """Send a request. Raises one of `ERRORS`."""
         store, member = self._store, self._member
         endpoint = store.endpoints[member]
         target = quote(f"/{store.bucket}/{name}")
         if query:
             target += "?" + urlencode(sorted(query.items()), quote_via=quote)
         signed = signature(self._keys, store.region, method, urlsplit(endpoint).netloc, target)
-        with closing(self._endpoints.connection(endpoint)) as connection:
-            try:
-                connection.connect()
-                connection.sock.settimeout(SILENT_SECONDS)
-                connection.request(method, target, body, {**(headers or {}), **signed})
+        connection = self._endpoints.connection(endpoint)
+        with self._failing_over(member), ExitStack() as on_error:
+            on_error.callback(connection.close)
+            connection.connect()
+            connection.sock.settimeout(SILENT_SECONDS)
+            connection.request(method, target, body, {**(headers or {}), **signed})
+            on_error.pop_all()
+        return Sent(connection, member)
+
+    @contextmanager
+    def response(self, sent: Sent, *, end_stream: bool = False) -> Iterator[HTTPResponse]:
+        """Yield a successful response. Raises one of `ERRORS`, and `FileNotFoundError` for status 404."""
+        with closing(sent.connection) as connection:
+            with self._failing_over(sent.member):
+                if end_stream:
+                    # A half-close. The TLS socket's own method would stop decrypting.
+                    socket.socket.shutdown(connection.sock, socket.SHUT_WR)
                 response = connection.getresponse()
                 if response.status >= HTTPStatus.MULTIPLE_CHOICES:
                     kind = FileNotFoundError if response.status == HTTPStatus.NOT_FOUND else OSError
-                    raise kind(f"{endpoint} answered {method} with status {response.status}")
-            except ERRORS as error:
-                if not isinstance(error, FileNotFoundError):
-                    self._member = (member + 1) % len(store.endpoints)
-                raise
-            yield response
+                    raise kind(f"{connection.host} answered with status {response.status}")
+            with response:
+                yield response
+
+    @contextmanager
+    def _failing_over(self, member: int) -> Iterator[None]:
+        try:
+            yield
+        except ERRORS as error:
+            if not isinstance(error, FileNotFoundError):
+                self._member = (member + 1) % len(self._store.endpoints)
+            raise

@@ -15,16 +15,17 @@ from contextlib import ExitStack, contextmanager
 from fnmatch import fnmatchcase
 from http.client import HTTPResponse
 
-from langflow_ha.node.site_files.bucket import ERRORS, Bucket
+from langflow_ha.node.site_files.bucket import ERRORS, Bucket, Sent
 from langflow_ha.node.site_files.config import Config, keys
 from langflow_ha.node.site_files.endpoints import Endpoints
 from langflow_ha.node.site_files.passes import LOCAL
 from langflow_ha.node.site_files.rclone import IncompleteError
 
-EVENTS = {"events": "s3:ObjectCreated:*", "ping": "2"}
+EVENTS = {"events": "s3:ObjectCreated:*", "ping": "60"}
 WORKERS = 8
 MAX_WAITING = 10_000
-TRIES, RETRY_SECONDS = 4, 1.0
+TRIES = 4
+LISTEN_SECONDS = 1.0
 CHUNK = 1 << 20
 
 
@@ -50,19 +51,35 @@ class Copier:
             self._changed.notify_all()
 
     def _listen(self) -> None:
+        """Listen with short, overlapping requests, because MinIO buffers its last events until a request ends."""
+        requests: list[Sent] = []
+        seen: list[tuple[str, str]] = []
         failed = False
         while not self._stopped.is_set():
             try:
-                with self._peer.request("GET", query=EVENTS) as events:
+                requests.append(self._peer.send("GET", query=EVENTS))
+                self._stopped.wait(LISTEN_SECONDS)
+                if len(requests) > 1:
+                    known, seen = set(seen), self._events(requests.pop(0))
+                    for name, version in seen:
+                        if (name, version) not in known:
+                            self._add(name)
                     failed = False
-                    while not self._stopped.is_set() and (line := events.readline()):
-                        for record in json.loads(line)["Records"] or ():
-                            self._add(record["s3"]["object"]["key"])
             except (*ERRORS, ValueError, KeyError) as error:
                 if not failed:
-                    print(f"New files wait for the full pass: {error}", file=sys.stderr)
+                    print(f"New files may wait for the full pass: {error}", file=sys.stderr)
                 failed = True
-            self._stopped.wait(RETRY_SECONDS)
+                self._stopped.wait(LISTEN_SECONDS)
+        for request in requests:
+            request.connection.close()
+
+    def _events(self, request: Sent) -> list[tuple[str, str]]:
+        """End a request, and return the name and version of each object that it announced."""
+        with self._peer.response(request, end_stream=True) as lines:
+            objects = (
+                r["s3"]["object"] for line in lines for r in json.loads(line)["Records"] or ()
+            )
+            return [(each["key"], each["sequencer"]) for each in objects]
 
     def _add(self, name: str) -> None:
         local = name.endswith("/") or any(fnmatchcase(name, pattern) for pattern in LOCAL)
@@ -97,13 +114,14 @@ class Copier:
                 self._busy.remove(name)
 
     def _copy(self, name: str) -> None:
-        with self._peer.request("GET", name) as source:
+        with self._peer.response(self._peer.send("GET", name)) as source:
             self._check(name)
             headers = {key: source.getheader(key, "") for key in ("Content-Length", "Content-Type")}
             # The ETag of an object that was uploaded in parts is no MD5.
             if md5 := re.fullmatch(r'"([0-9a-f]{32})"', source.getheader("ETag", "")):
                 headers["Content-MD5"] = base64.b64encode(bytes.fromhex(md5[1])).decode()
-            with self._own.request("PUT", name, body=self._chunks(name, source), headers=headers):
+            upload = self._own.send("PUT", name, body=self._chunks(name, source), headers=headers)
+            with self._own.response(upload):
                 pass
 
     def _chunks(self, name: str, source: HTTPResponse) -> Iterator[bytes]:
