@@ -34,7 +34,6 @@ def fail_over(world):
 @pytest.mark.parametrize("down", [set(), {"north"}])
 def test_pairing_again_stops_the_stale_site(world, down):
     fail_over(world)
-    assert "files missing" in world.said[-2]
     world.unpair(world.south)
     world.down = down
     world.pair(world.south, "south")
@@ -165,3 +164,37 @@ def test_a_failed_arming_does_not_free_an_isolated_writer_from_its_lease(armed):
         armed.run("arm", armed.north)
     armed.wait(120)
     assert armed.south.serves
+
+
+def test_a_failover_ends_with_the_list_of_missing_files(world):
+    fail_over(world)
+    assert "files missing" in world.said[-2]
+
+
+def test_a_restore_at_a_replaced_writer_does_not_outrank_the_unpaired_survivor(world):
+    fail_over(world)
+    world.unpair(world.south)
+    world.down = set()
+    world.wait(12)
+    with pytest.raises(Refused, match="south has a primary"):
+        world.restore(world.north)
+    world.south.reboot()
+    world.restore(world.north)
+    world.pair(world.south, "south")
+    world.wait(30)
+    assert world.south.serves
+
+
+def test_arming_does_not_hide_a_restore_from_the_standby_site(armed):
+    armed.down = {LINK}
+    armed.restore(armed.north)
+    armed.down = set()
+    with pytest.raises(RefusedError, match="rejoin first"):
+        armed.run("arm", armed.north)
+
+
+def test_a_rejoin_ends_when_its_site_takes_over(armed):
+    armed.down = {LINK, NORTH_TO_WITNESS}
+    armed.wait(18)
+    with pytest.raises(StepError, match="has taken over"):
+        armed.run("rejoin", armed.south)

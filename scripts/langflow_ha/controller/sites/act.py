@@ -287,6 +287,8 @@ class Steps:
             await asyncio.gather(here.look(), there.look())
             if streams(here.view, there.view):
                 return []
+            if here.view.record and here.record.writer == here.name:
+                raise StepError(f"{here.name} has taken over meanwhile")
             behind = not_streaming(here.view, there.view)
             states = {(name, member.state, member.replayed) for name, member in behind.items()}
             if states - seen or any(report.copying for report in here.view.reports.values()):

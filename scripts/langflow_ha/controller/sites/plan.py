@@ -105,6 +105,12 @@ def known_writer(here: SiteView, there: SiteView) -> SiteView:
     return roles(here, there)[0]
 
 
+def _follows(standby: SiteView, writer: SiteView) -> bool:
+    """Tell whether a site follows, and is not about to stop for a restore that it has not heard of yet."""
+    own, newest = _record(standby), _record(writer)
+    return own.mode == FOLLOWING and (newest.kind != DETACHED or own.term == newest.term)
+
+
 def _has_witness(*sites: SiteView) -> bool:
     return all(report.has_witness for site in sites for report in site.reports.values())
 
@@ -136,7 +142,7 @@ def switchover(here: SiteView, there: SiteView) -> Plan:
         return Plan(
             finish[1:] if unfinished and not settled else (), (f"{here.name} is the writer.",)
         )
-    if here.mode != FOLLOWING:
+    if not _follows(here, there):
         raise RefusedError(
             f"{here.name} is not a standby site: run playbooks/site_rejoin.yml with its inventory"
         )
@@ -210,11 +216,11 @@ def rejoin(here: SiteView, there: SiteView) -> Plan:
     was_witnessed = any(report.witness_record for report in there.reports.values())
     needs_arming = was_witnessed and _has_witness(here, there) and not _is_armed(there)
     arm_again = (Step.ARM,) if needs_arming else ()
-    if here.mode == FOLLOWING and streams(here, there):
+    if _follows(here, there) and streams(here, there):
         return Plan(arm_again, (f"{here.name} streams from {there.name}.",))
     # A node that returned later would be rewound without a copy.
     _refuse(_missing(here))
-    if here.mode == FOLLOWING:
+    if _follows(here, there):
         return Plan((Step.AWAIT_REJOIN, *arm_again))
     keep = (Step.KEEP,) if here.last_primary() else ()
     # A rewind needs the WAL back to the fork, which a restore can put days in the past.
@@ -233,7 +239,7 @@ def arm(here: SiteView, there: SiteView) -> Plan:
         )
     if _is_armed(writer):
         return Plan((), ("Automatic failover is armed.",))
-    if writer.mode != WRITING or standby.mode != FOLLOWING:
+    if writer.mode != WRITING or not _follows(standby, writer):
         raise RefusedError(
             f"{writer.name} is {writer.mode} and {standby.name} is {standby.mode}: finish the switchover or rejoin first"
         )

@@ -167,8 +167,8 @@ def end_lease(config: Config, kind: str = MANUAL) -> None:
             f"{site} reaches neither the witness nor {config.peer.name}, which may take over. If {config.peer.name}"
             f" is lost, run playbooks/site_failover.yml with the inventory of {site}."
         )
-    # A silent site may have been promoted by an operator, and that epoch must stay the higher one.
-    epoch = next_epoch(time.time() if PEER in others else 0, *records)
+    # A silent or unpaired site may have been promoted by an operator, and that epoch must stay the higher one.
+    epoch = next_epoch(time.time() if PEER in others and others[PEER].record else 0, *records)
     fork_xid = 0 if kind == DETACHED else own.record.fork_xid
     record = Record(epoch, site, kind, own.record.mode, fork_xid)
     for place, before in (others | {OWN: own}).items():
@@ -184,6 +184,8 @@ def end_lease(config: Config, kind: str = MANUAL) -> None:
 
 def detach(config: Config) -> None:
     """Stop the standby site before a restore, so that Patroni does not rewind it. A silent one stops on its return."""
+    if "primary" in gather.roles(config, config.peer).values():
+        raise Refused(f"{config.peer.name} has a primary. Restore there.")
     end_lease(config, DETACHED)
     deadline = time.monotonic() + _STOP_SECONDS
     while running := gather.roles(config, config.peer):
