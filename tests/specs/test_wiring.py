@@ -247,3 +247,12 @@ def test_single_value_is_converted_to_a_list_wherever_preflight_accepts_one() ->
         if name != "overload_groups" and convert(option, "one") == ["one"]:
             uses = re.findall(rf"\b{name}\b(?: \| default\(\[.*?\]\))?( \| as_list)?", text)
             assert uses and all(uses), name
+
+
+def test_the_public_name_loses_its_final_dot(tmp_path: Path) -> None:
+    found, templar = next(hosts_of("standard", tmp_path, vip_fqdn="x.example.org."))
+    assert templar.template(found["langflow_public_url"]) == "https://x.example.org"
+    assert templar.template(found["tls_subject_alt_names"])[-1] == "DNS:x.example.org"
+    assert [name for name, value in wiring().items() if "vip_fqdn" in str(value)] == [
+        "__public_name"
+    ]

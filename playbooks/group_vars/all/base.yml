@@ -27,10 +27,11 @@ tls_subject_alt_names: >-
   {{ (['DNS:' ~ __name, 'DNS:' ~ __name | dns_name] | unique)
      + ['DNS:localhost', 'IP:' ~ __address, 'IP:127.0.0.1', 'IP:::1']
      + (__vip_addresses | map('regex_replace', '^', 'IP:') | list)
-     + (['DNS:' ~ vip_fqdn] if vip_fqdn | default('') and vip_fqdn not in __vip_addresses else []) }}
+     + (['DNS:' ~ __public_name] if __public_name not in __vip_addresses else []) }}
 tls_edge_enabled: "{{ 'balancer' in group_names }}"
 tls_edge_certificate_file: "{{ edge_certificate_file | default('') }}"
 tls_edge_private_key_file: "{{ edge_private_key_file | default('') }}"
+tls_edge_password: "{{ edge_certificate_password | default('') }}"
 tls_renewal_marks: [certificate_renewed]
 tls_address: "{{ __address }}"
 tls_shown_at: >-

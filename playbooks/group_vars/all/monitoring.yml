@@ -84,7 +84,9 @@ prometheus_rules: >-
   {{ ['recording', 'cluster', 'nodes', 'state', 'langflow', 'monitoring']
      + (['backup'] if backup_enabled else []) + (['sites'] if __paired else []) + (['pools'] if __pools else [])
      + (['tenants'] if __tenants else []) }}
-prometheus_runbook_url: "{{ alert_runbook_url | default('docs/runbooks/') }}"
+prometheus_runbook_url: >-
+  {{ alert_runbook_url | default('docs/runbooks/')
+     | regex_replace('^(?=docs/runbooks/$)', 'https://' ~ __public_name ~ '/ha/') }}
 alertmanager_address: "{{ __address }}"
 alertmanager_node_name: "{{ __name }}"
 alertmanager_site: "{{ __site_name }}"

@@ -54,9 +54,11 @@ preflight_backup_directory: >-
   {{ backup_directory if __backup_target == 'directory' and __is.postgresql and __members.postgresql | length > 1 else '' }}
 # Only the certificates, because the file may also contain the private key.
 preflight_edge_certificates: >-
-  {{ lookup('ansible.builtin.file', edge_certificate_file) | regex_findall('-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----')
+  {{ lookup('pem', edge_certificate_file, password=tls_edge_password)
+     | regex_findall('-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----')
      if edge_certificate_file | default('') else [] }}
-preflight_authorities: "{{ [tls_ca_certificate] + query('ansible.builtin.file', *(extra_ca_certificates | default([]) | as_list)) }}"
+preflight_authorities: >-
+  {{ [tls_ca_certificate] + query('pem', *(extra_ca_certificates | default([]) | as_list)) | map('trim') }}
 preflight_share_directory: "{{ external_shared_directory | default('') if __needs_share else '' }}"
 
 preflight_site_name: "{{ __site_name }}"
@@ -66,6 +68,7 @@ preflight_leaving: "{{ groups['removal_leaving'] | default([]) }}"
 preflight_etcd_data_dir: "{{ etcd_data_dir | default('/var/lib/etcd/langflow-ha') }}"
 preflight_patroni_url: "{{ backup_patroni_url ~ '/cluster' if __is.postgresql else '' }}"
 preflight_database_dir: "{{ backup_database_directory }}"
+preflight_database_version: "{{ backup_database_version if __is.postgresql else '' }}"
 preflight_langflow_version: "{{ __langflow_version if __is.langflow and not langflow_bundle | default('') else '' }}"
 preflight_langflow_requirements: "{{ langflow_extra_requirements | default([]) | as_list }}"
 preflight_langflow_lock_directory: "{{ langflow_lock_directory }}"

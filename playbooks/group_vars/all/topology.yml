@@ -50,7 +50,7 @@ __storage: "{{ storage_backend | default('minio') }}"
 __backup_target: "{{ backup_target | default('none') }}"
 __vips: "{{ [vip_ipv4, vip_ipv6 | default('')] | select | list }}"
 __vip_addresses: "{{ __vips | map('split', '/') | map('first') | list }}"
-__public_name: "{{ vip_fqdn | default('', true) or __vip_addresses[0] }}"
+__public_name: "{{ (vip_fqdn | default('', true)).removesuffix('.') or __vip_addresses[0] }}"
 __artefacts: "{{ __data }}/.artefacts"
 __operators: "{{ operator_networks | default(['0.0.0.0/0', '::/0']) | as_list }}"
 

@@ -9,7 +9,7 @@
 
 - name: Install the extra CA certificates
   ansible.builtin.copy:
-    src: "{{ item.0 }}"
+    content: "{{ lookup('pem', item.0) }}"
     dest: "{{ item.1 }}"
     owner: root
     group: root

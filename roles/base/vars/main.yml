@@ -1,7 +1,10 @@
 ---
 __base_authorities: /usr/local/share/ca-certificates
+__base_ca_names: "{{ base_extra_ca_certificates | map('basename') | map('splitext') | map('first') }}"
+# Files of the same name from different directories are told apart by their position in the list.
 __base_authority_files: >-
-  {{ base_extra_ca_certificates | map('basename') | map('splitext') | map('first')
+  {{ (__base_ca_names if __base_ca_names | unique(case_sensitive=true) == __base_ca_names
+      else __base_ca_names | zip(range(1, __base_ca_names | length + 1)) | map('join', '-'))
      | map('regex_replace', '^(.+)$', __base_authorities ~ '/site-\1.crt') }}
 __base_trusted: /etc/ssl/certs/ca-certificates.crt
 __base_apt_settings: /etc/apt

@@ -48,7 +48,7 @@ class ActionModule(ActionBase):  # type: ignore[misc]
             specs.names() | wiring,
             World(
                 datetime.now(UTC),
-                file_reader(Path(task_vars.get("playbook_dir", "."))),
+                file_reader(Path(task_vars.get("playbook_dir", ".")), self._loader),
                 read_pair(hosts, groups, hostvars, self._loader, specs, ignored),
             ),
         )

@@ -30,6 +30,7 @@ preflight_etcd_environment_file: /etc/etcd/etcdctl.env
 preflight_etcd_data_dir: /var/lib/etcd/langflow-ha
 preflight_patroni_url: ""
 preflight_database_dir: /var/lib/postgresql/17/langflow
+preflight_database_version: ""
 preflight_sentinel_files: [/var/lib/valkey/langflow-ha-sentinel.conf, /var/lib/redis/langflow-ha-sentinel.conf]
 preflight_minio_environment_file: /etc/minio/minio.env
 preflight_minio_drives: []

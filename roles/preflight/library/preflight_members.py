@@ -9,6 +9,7 @@ from __future__ import annotations
 import contextlib
 import json
 import os
+import re
 import shlex
 import ssl
 import subprocess
@@ -20,6 +21,7 @@ from urllib.parse import urlsplit
 from ansible.module_utils.basic import AnsibleModule
 
 TIMEOUT_S = 5
+PATRONI = Path("/etc/patroni/config.yml")
 
 
 def assignments(file: Path) -> dict[str, str]:
@@ -73,6 +75,18 @@ def postgresql(url: str, authority: str, data: Path) -> dict[str, Any]:
     return {"data": (data / "PG_VERSION").is_file(), "members": members, "scope": scope}
 
 
+def database_version(data: Path, patroni: Path) -> str:
+    """Return the major version of the node's database, or "" if it has none."""
+    directories = [data]
+    # The default path contains the version, so after a change only Patroni knows where the data is.
+    with contextlib.suppress(OSError):
+        directories += map(Path, re.findall(r"^ +data_dir: (.+)", patroni.read_text("utf-8"), re.M))
+    for directory in directories:
+        with contextlib.suppress(OSError):
+            return (directory / "PG_VERSION").read_text("utf-8").strip()
+    return ""
+
+
 def valkey(files: list[Path]) -> dict[str, Any]:
     """Return the member addresses from Sentinel's file, which needs no password and no running daemon."""
     words = []
@@ -111,6 +125,7 @@ def main() -> None:
             "etcd_data": {"type": "path", "required": True},
             "patroni_url": {"type": "str", "default": ""},
             "database_data": {"type": "path", "required": True},
+            "database_version": {"type": "str", "default": ""},
             "sentinel_files": {"type": "list", "elements": "path", "required": True},
             "minio_environment": {"type": "path", "required": True},
             "minio_drives": {"type": "list", "elements": "path", "required": True},
@@ -127,7 +142,11 @@ def main() -> None:
             "installed": installed,
             "cluster": cluster(Path(given["agent"])),
             "etcd": etcd(Path(given["etcd_environment"]), Path(given["etcd_data"])),
-            "postgresql": postgresql(url, given["authority"], Path(given["database_data"])),
+            "postgresql": {
+                **postgresql(url, given["authority"], Path(given["database_data"])),
+                "version": database_version(Path(given["database_data"]), PATRONI),
+                "version_wanted": given["database_version"],
+            },
             "valkey": valkey([Path(file) for file in given["sentinel_files"]]),
             "minio": minio(Path(given["minio_environment"]), given["minio_drives"]),
         },

@@ -146,6 +146,10 @@ argument_specs:
         description: Data directory of PostgreSQL.
         type: path
         default: /var/lib/postgresql/17/langflow
+      preflight_database_version:
+        description: Major version of PostgreSQL that the node is to run. Empty on other nodes.
+        type: str
+        default: ""
       preflight_sentinel_files:
         description: Sentinel's state files. Missing files are ignored.
         type: list
@@ -460,7 +464,8 @@ argument_specs:
         elements: str
         default: [cluster, langflow]
       alert_runbook_url:
-        description: URL at which you publish docs/runbooks, with a trailing slash. The default is the path in the kit.
+        description: >-
+          Prefix of the alerts' runbook links, with a trailing slash. The default means the copy on the status page.
         type: str
         default: docs/runbooks/
       central_logs:
@@ -538,7 +543,7 @@ argument_specs:
         elements: str
         default: []
       extra_ca_certificates:
-        description: PEM files on the controller with additional CA certificates for the nodes to trust.
+        description: PEM, DER or P7B files on the controller with additional CA certificates for the nodes to trust.
         type: list
         elements: str
         default: []
@@ -617,11 +622,17 @@ argument_specs:
         elements: dict
         default: []
       edge_certificate_file:
-        description: PEM file on the controller, the site's certificate first, then its chain. Empty means one from the site's own CA.
+        description: >-
+          File on the controller with the site's certificate, followed by its chain: PEM, DER, P7B or PFX.
+          Empty means one from the site's own CA.
         type: str
         default: ""
       edge_private_key_file:
-        description: PEM file on the controller with the key of `edge_certificate_file`.
+        description: File on the controller with the key of `edge_certificate_file`. Empty if that file has the key.
+        type: str
+        default: ""
+      edge_certificate_password:
+        description: Password of a PFX file or an encrypted key, also for those of tenants. Keep it in the vault.
         type: str
         default: ""
       tls_ca_certificate:

@@ -38,6 +38,7 @@
     etcd_data: "{{ preflight_etcd_data_dir }}"
     patroni_url: "{{ preflight_patroni_url }}"
     database_data: "{{ preflight_database_dir }}"
+    database_version: "{{ preflight_database_version | string }}"
     sentinel_files: "{{ preflight_sentinel_files }}"
     minio_environment: "{{ preflight_minio_environment_file }}"
     minio_drives: "{{ preflight_minio_drives }}"

@@ -7,6 +7,7 @@ tls_renew_before_days: "{{ tls_validity_days | int // 2 }}"
 tls_edge_enabled: false
 tls_edge_certificate_file: ""
 tls_edge_private_key_file: ""
+tls_edge_password: ""
 tls_renewal_marks: []
 tls_address: ""
 tls_shown_at: []

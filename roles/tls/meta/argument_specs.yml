@@ -59,6 +59,11 @@ argument_specs:
         description: Private key on the controller that belongs to `tls_edge_certificate_file`.
         type: str
         default: ""
+      tls_edge_password:
+        description: Password of the PFX files and encrypted keys of the edge and the tenants.
+        type: str
+        default: ""
+        no_log: true
       tls_renewal_marks:
         description: Groups that a node joins after a certificate renewal, so that later plays reload the affected daemons.
         type: list

@@ -20,8 +20,8 @@
       {{ (__tls_own.results | map(attribute='content') | map('b64decode') | map('trim') | list
           + [tls_ca_certificate | trim])
          if tls_edge_certificate_file | length == 0 else
-         [lookup('ansible.builtin.file', tls_edge_certificate_file),
-          lookup('ansible.builtin.file', tls_edge_private_key_file)] }}
+         query('pem', *[tls_edge_certificate_file, tls_edge_private_key_file] | select, password=tls_edge_password)
+         | map('trim') | unique }}
     __tls_edge_text: "{{ __tls_edge_parts | join('\n') }}\n"
   block:
     - name: Read the checksum of the current edge certificate

@@ -69,7 +69,9 @@
         mode: "0600"
       vars:
         __tls_parts: >-
-          {{ query('ansible.builtin.file', __tls_tenant.certificate_file, __tls_tenant.private_key_file) if __tls_tenant.certificate_file
+          {{ query('pem', *[__tls_tenant.certificate_file, __tls_tenant.private_key_file] | select,
+                   password=tls_edge_password) | unique
+             if __tls_tenant.certificate_file
              else [__tls_tenant_signed.certificate | default('', true), __tls_held.results[1].content | default('') | b64decode] }}
       register: __tls_tenant_written
       diff: false

@@ -212,6 +212,12 @@ def test_there_are_enough_bad_inventories() -> None:
             },
         },
         {"vip_ipv6": "", "vip_fqdn": ""},
+        {
+            "vip_fqdn": "langflow.example.org.",
+            "edge_certificate_file": "/pki/good.crt",
+            "edge_private_key_file": "/pki/locked.key",
+            "edge_certificate_password": "passphrase",
+        },
         {"vip_router_id": "51", "site_environment": "test"},
         {
             "edge_certificate_file": "/pki/good.crt",

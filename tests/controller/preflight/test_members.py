@@ -235,3 +235,23 @@ def test_adding_a_node_is_rejected_if_limit_excludes_a_member(reported: Reports)
 def test_an_unreachable_node_causes_no_membership_problem(reported: Reports) -> None:
     reported["n3"] = {"unreachable": True, "msg": "no route"}
     assert judge(reported, wanted("n1", "n2", "n3")) == []
+
+
+@pytest.mark.parametrize("path", ["{version}/blue", "own directory"])
+@pytest.mark.parametrize(("version", "refused"), [("17", False), ("18", True)])
+def test_another_postgresql_version_is_refused_once_there_is_data(
+    path: str, version: str, refused: bool, reported: Reports, tmp_path: Path
+) -> None:
+    module = runpy.run_path(str(ROOT / "roles/preflight/library/preflight_members.py"))
+    data, patroni = tmp_path / path.format(version=17), tmp_path / "config.yml"
+
+    def found() -> list[tuple[str, str, str]]:
+        stored = module["database_version"](tmp_path / path.format(version=version), patroni)
+        reported["n1"]["members"]["postgresql"] |= {"version": stored, "version_wanted": version}
+        return checks(judge(reported, wanted("n1", "n2", "n3")))
+
+    assert found() == []
+    data.mkdir(parents=True)
+    (data / "PG_VERSION").write_text("17\n")
+    patroni.write_text(f"postgresql:\n  data_dir: {data}\n")
+    assert found() == [("database_version", "postgresql_version", "18")] * refused

@@ -122,7 +122,7 @@ alert_smtp_server: ""  # such as mail.example.org:587
 alert_webhook_urls: []  # such as [https://alerts.example.org/langflow]
 alert_deadman_url: ""  # such as https://hc.example.org/ping/…
 
-# Where you publish the kit's docs/runbooks, with a trailing slash. Alerts and the status page link to the runbooks there.
+# Prefix of the alerts' runbook links, with a trailing slash. The default means the copy on the status page.
 alert_runbook_url: docs/runbooks/  # such as https://git.example.org/langflow-ha/docs/runbooks/
 
 # --- run history in LangFlow's database ---
@@ -156,6 +156,7 @@ operator_networks:
 # --- certificate that browsers see ---
 
 # Certificate (with its chain below it) and key, as PEM files on the controller, outside this inventory. Empty: one from the site's own CA.
+# A PFX file needs no key file. Put its password into the vault as edge_certificate_password.
 edge_certificate_file: ""  # such as /home/operator/mysite-tls/langflow.crt
 edge_private_key_file: ""  # such as /home/operator/mysite-tls/langflow.key
 

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleError
+from ansible.parsing.vault import is_encrypted
 
 from langflow_ha.controller.filters.members import MemberError, member_address
 from langflow_ha.controller.filters.tenants import secret_kind
@@ -16,6 +17,7 @@ from langflow_ha.controller.preflight.checks.shape import GROUPS, REMOVED
 from langflow_ha.controller.preflight.model import Foreign, Side, Unreadable, Vars
 from langflow_ha.controller.preflight.specs import Specs
 from langflow_ha.controller.site import peer
+from langflow_ha.controller.site.pem import LockedError
 from langflow_ha.controller.site.secret_forms import FORMER, PREVIOUS
 
 
@@ -123,13 +125,23 @@ def read_pair(
     return own, _side(theirs, other.groups, other.hosts)
 
 
-def file_reader(base: Path) -> Callable[[str], bytes | None]:
-    """Return a function that reads a controller file; relative paths start at `base`."""
+def file_reader(base: Path, loader: Any) -> Callable[[str], bytes | None]:
+    """Return a function that reads a controller file; relative paths start at `base`.
+
+    Ansible's `loader` decrypts it. The function raises LockedError if no vault password fits.
+    """
 
     def read(path: str) -> bytes | None:
         try:
-            return (base / Path(path).expanduser()).read_bytes()
+            file = base / Path(path).expanduser()
+            data = file.read_bytes()
+            return bytes(loader._get_file_contents(str(file))[0]) if is_encrypted(data) else data
         except OSError:
             return None
+        except AnsibleError:
+            raise LockedError(
+                "is encrypted with ansible-vault, and no vault password of this run opens it",
+                "give it the site's vault password: ansible-vault rekey FILE",
+            ) from None
 
     return read

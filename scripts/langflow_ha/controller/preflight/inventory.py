@@ -62,7 +62,15 @@ CHECKS: tuple[Check, ...] = (
     *pair.CHECKS,
 )
 
-NOTES = (databases.notes, names.notes, storage.notes, monitoring.notes, retention.notes)
+NOTES = (
+    databases.notes,
+    names.notes,
+    storage.notes,
+    monitoring.notes,
+    retention.notes,
+    certificates.notes,
+    tenants.notes,
+)
 
 
 def _site_name(variables: Vars, specs: Specs) -> str:

@@ -93,6 +93,22 @@ def renamed(site: Members) -> Iterator[Problem]:
             )
 
 
+def database_version(site: Members) -> Iterator[Problem]:
+    """Reject another major version of PostgreSQL than the one that wrote the data."""
+    databases = [answer["postgresql"] for answer in site.reported.values() if answer["installed"]]
+    stored = {each.get("version") for each in databases if each.get("version_wanted")}
+    wanted = {answer["postgresql"].get("version_wanted") for answer in site.reported.values()}
+    for version in sorted(filter(None, stored)):
+        for other in sorted(filter(None, wanted - {version})):
+            yield Problem(
+                "database_version",
+                "postgresql_version",
+                other,
+                f"the site has data of PostgreSQL {version}, which version {other} cannot open",
+                f"set it back to {version}: the kit does not upgrade PostgreSQL to another major version",
+            )
+
+
 def layout(site: Members) -> Iterator[Problem]:
     """Reject MinIO members that differ from the existing layout."""
     expected = list(site.wanted["minio"].values())
@@ -177,7 +193,7 @@ def limited(site: Members) -> Iterator[Problem]:
 
 def problems(site: Members, skip: Collection[str] = ()) -> list[Problem]:
     """Return all membership problems."""
-    checks = (renamed, unlisted_members, layout, drives, quorum, limited)
+    checks = (renamed, database_version, unlisted_members, layout, drives, quorum, limited)
     found = [problem for check in checks for problem in check(site)]
     return [problem for problem in dict.fromkeys(found) if problem.check not in skip]
 

@@ -36,6 +36,7 @@ class Note:
     variable: str
     value: str
     text: str
+    level: str = "note"
 
 
 @dataclass(frozen=True)
@@ -174,6 +175,9 @@ class Site:
         raw = self.raw(name)
         if raw is Unset:
             return option.default if option.has_default else None
+        if name == "vip_fqdn" and isinstance(raw, str):
+            # The final dot of a zone file belongs in no certificate or URL.
+            raw = raw.removesuffix(".")
         return None if contains_placeholder(raw) else convert(option, raw)
 
     def address(self, host: str) -> Address | None:

@@ -48,7 +48,8 @@ def note_lines(notes: Sequence[Note]) -> Iterator[tuple[str, str]]:
     """Yield (text, colour) pairs for the notes; nothing if there are none."""
     for note in notes:
         yield "", "normal"
-        yield f"note: {note.variable} = {note.value}", "bright yellow"
+        value = f" = {note.value}" if note.value else ""
+        yield f"{note.level}: {note.variable}{value}", "bright yellow"
         yield _paragraph("", note.text), "normal"
     if notes:
         yield "", "normal"

@@ -136,6 +136,32 @@ def _ssh_command(name: str, values: Mapping[str, Any], inventory: Path) -> tuple
     return (*command, f"{user}@{host}" if user else host)
 
 
+def open_inventory(inventory: Path, vault_password_file: Path | None) -> tuple[Any, Any, Any]:
+    """Return Ansible's loader, inventory manager and variable manager. Raises AnsibleError."""
+    from ansible.inventory.manager import InventoryManager
+    from ansible.parsing.dataloader import DataLoader
+    from ansible.parsing.vault import VaultSecretsContext, get_file_vault_secret
+    from ansible.plugins.loader import init_plugin_loader
+    from ansible.utils.collection_loader import AnsibleCollectionConfig
+    from ansible.vars.manager import VariableManager
+
+    # Variables need the plugin loader to look up secrets through a collection, such as the one for HashiCorp Vault.
+    if AnsibleCollectionConfig.collection_finder is None:
+        init_plugin_loader()
+    forget_variable_files()
+    loader = DataLoader()
+    # Inline `!vault` values take their passwords from this process-wide context, not from the loader.
+    if not VaultSecretsContext.current(optional=True):
+        VaultSecretsContext.initialize(VaultSecretsContext([]))
+    if vault_password_file:
+        secret = get_file_vault_secret(filename=str(vault_password_file.resolve()), loader=loader)
+        secret.load()
+        loader.set_vault_secrets([("default", secret)])
+        VaultSecretsContext.current().secrets.insert(0, ("default", secret))
+    manager = InventoryManager(loader=loader, sources=[str(inventory)])
+    return loader, manager, VariableManager(loader=loader, inventory=manager)
+
+
 def _inventory_variables(
     inventory: Path, vault_password_file: Path | None
 ) -> dict[str, dict[str, Any]]:
@@ -144,33 +170,15 @@ def _inventory_variables(
     `ansible-inventory --list` does not render templates such as `{{ inventory_dir }}/ssh/id`, which are common in SSH key paths.
     """
     from ansible.errors import AnsibleError
-    from ansible.inventory.manager import InventoryManager
-    from ansible.parsing.dataloader import DataLoader
-    from ansible.parsing.vault import get_file_vault_secret
-    from ansible.plugins.loader import init_plugin_loader
     from ansible.template import Templar
-    from ansible.utils.collection_loader import AnsibleCollectionConfig
-    from ansible.vars.manager import VariableManager
 
-    # Variables need the plugin loader to look up secrets through a collection, such as the one for HashiCorp Vault.
-    if AnsibleCollectionConfig.collection_finder is None:
-        init_plugin_loader()
     pattern = re.compile(
         r"ansible_(host|port|user|become|sudo_pass|ssh_|private_key)|(vip_(ipv4|ipv6|fqdn)|site_name|cluster_address)$"
     )
     more = {"site_environment", "langflow_ha_mode", "langflow_superuser", "tls_ca_certificate"}
     more |= {"inventory_dir", "peer_inventory", SUPERUSER_PASSWORD, SUPERUSER_PASSWORD + FORMER}
-    forget_variable_files()
-    loader = DataLoader()
     try:
-        if vault_password_file:
-            secret = get_file_vault_secret(
-                filename=str(vault_password_file.resolve()), loader=loader
-            )
-            secret.load()
-            loader.set_vault_secrets([("default", secret)])
-        manager = InventoryManager(loader=loader, sources=[str(inventory)])
-        variables = VariableManager(loader=loader, inventory=manager)
+        loader, manager, variables = open_inventory(inventory, vault_password_file)
         groups = manager.get_groups_dict()
 
         def rendered(host: Any) -> dict[str, Any]:
@@ -251,7 +259,7 @@ def build_site(
         nodes=tuple(nodes[name] for name in members),
         vip4=vip4,
         vip6=_bare(shared.get("vip_ipv6")),
-        url=str((lab or {}).get("url") or f"https://{shared.get('vip_fqdn') or vip4}").rstrip("/"),
+        url=str((lab or {}).get("url") or f"https://{shared.get('vip_fqdn') or vip4}").rstrip("/."),
         ca_file=_ca_file(shared, lab),
         superuser=str(shared.get("langflow_superuser") or "admin"),
         credentials=credentials,

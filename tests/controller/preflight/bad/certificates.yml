@@ -5,8 +5,8 @@
   set:
     edge_certificate_file: /pki/good.crt
   expect:
-    - message: 'edge_private_key_file: is empty although edge_certificate_file is set'
-      fix: set both or neither
+    - message: 'edge_private_key_file: is empty, and edge_certificate_file contains no private key'
+      fix: name the file with the certificate's key
 
 - name: key without certificate
   set:
@@ -54,8 +54,8 @@
     edge_certificate_file: /pki/good.crt
     edge_private_key_file: /pki/locked.key
   expect:
-    - message: 'edge_private_key_file = /pki/locked.key: contains no unencrypted private key in PEM format'
-      fix: 'convert it: openssl pkey -in OLD -out NEW'
+    - message: 'edge_private_key_file = /pki/locked.key: is an encrypted key, and edge_certificate_password is not set'
+      fix: put the file's password into the vault as edge_certificate_password, in quotes
 
 - name: issued for another name
   set:
@@ -71,10 +71,10 @@
     edge_certificate_file: /pki/garbage
     edge_private_key_file: /pki/garbage
   expect:
-    - message: 'edge_private_key_file = /pki/garbage: contains no unencrypted private key in PEM format'
-      fix: 'convert it: openssl pkey -in OLD -out NEW'
-    - message: 'edge_certificate_file = /pki/garbage: contains no certificate in PEM format'
-      fix: 'convert it: openssl x509 -in OLD -inform der -out NEW'
+    - message: 'edge_private_key_file = /pki/garbage: contains no private key in PEM, DER or PFX format'
+      fix: name the file with the certificate's key
+    - message: 'edge_certificate_file = /pki/garbage: contains no certificate in PEM, DER, P7B or PFX format'
+      fix: name the file that your CA issued
 
 - name: extra authorities missing, not PEM, expired
   set:
@@ -85,7 +85,7 @@
   expect:
     - message: 'extra_ca_certificates = /pki/gone.pem: there is no such file on the controller'
       fix: correct the file or its path; start the path with "{{ inventory_dir }}/" or "/"
-    - message: 'extra_ca_certificates = /pki/garbage: contains no certificate in PEM format'
+    - message: 'extra_ca_certificates = /pki/garbage: contains no certificate in PEM, DER or P7B format'
       fix: correct the file or its path; start the path with "{{ inventory_dir }}/" or "/"
     - message: 'extra_ca_certificates = /pki/expired.crt: expired on 2026-10-22 (CN=edge)'
       fix: correct the file or its path; start the path with "{{ inventory_dir }}/" or "/"

@@ -73,7 +73,7 @@ def _public_url(site: Site) -> str:
         return site.url
     # A lab's `url` has the VIP, because the controller cannot resolve its public name.
     variables = yaml.safe_load((site.inventory / "group_vars/all/main.yml").read_text("utf-8"))
-    return f"https://{variables['vip_fqdn']}"
+    return f"https://{variables['vip_fqdn']}".removesuffix(".")
 
 
 @contextlib.asynccontextmanager

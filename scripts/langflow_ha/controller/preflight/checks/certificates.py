@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Iterator
 from ipaddress import ip_address
 from typing import NamedTuple
@@ -11,9 +12,11 @@ from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
-from langflow_ha.controller.preflight.model import Problem, Site, parse_address
+from langflow_ha.controller.preflight.model import Note, Problem, Site, parse_address
+from langflow_ha.controller.site.pem import LockedError, as_pem
 
 DATE = "%Y-%m-%d"
+TRUST_STORES = ("/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/cert.pem", "/etc/ssl/cert.pem")
 
 
 class File(NamedTuple):
@@ -78,18 +81,73 @@ def served(site: Site, chain: File, key: File, name: str, source: str) -> Iterat
     """Check a certificate and its key for the host name `name`, which the setting `source` gives."""
     if not chain.path and not key.path:
         return
-    for file, other in ((chain, key), (key, chain)):
-        if file.path == "":
-            reason = f"is empty although {other.variable} is set"
-            yield Problem("certificate", *file, reason, "set both or neither")
-            return
-    chain_pem, key_pem = (site.world.read_file(str(file.path)) for file in (chain, key))
-    for file, content in ((chain, chain_pem), (key, key_pem)):
-        if content is None:
-            reason = "there is no such file on the controller"
-            yield Problem("certificate", *file, reason, 'correct the path; start it with "/"')
-    if chain_pem is not None and key_pem is not None:
+    if chain.path == "":
+        reason = f"is empty although {key.variable} is set"
+        yield Problem("certificate", *chain, reason, "set both or neither")
+        return
+    chain_pem = _read(site, chain)
+    key_pem = _read(site, key) if key.path else chain_pem
+    if isinstance(chain_pem, Problem) or isinstance(key_pem, Problem):
+        yield from (each for each in (chain_pem, key_pem) if isinstance(each, Problem))
+    elif not key.path and _key(key_pem) is None:
+        reason = f"is empty, and {chain.variable} contains no private key"
+        yield Problem("certificate", *key, reason, "name the file with the certificate's key")
+    else:
         yield from _contents(site, chain, key, chain_pem, key_pem, name, source)
+
+
+def _read(site: Site, file: File, *, keys: bool = True) -> bytes | Problem:
+    """Return a file as the roles read it."""
+    try:
+        data = site.world.read_file(str(file.path))
+        if data is not None:
+            password = site.value("edge_certificate_password") or ""
+            return as_pem(data, password if keys else None).encode()
+    except LockedError as error:
+        return Problem("certificate", *file, error.reason, error.fix)
+    reason = "there is no such file on the controller"
+    return Problem("certificate", *file, reason, 'correct the path; start it with "/"')
+
+
+def _certificates_in(site: Site, path: str) -> list[x509.Certificate]:
+    pem = _read(site, File("", path))
+    return [] if isinstance(pem, Problem) else _certificates(pem)
+
+
+def _roots(site: Site) -> set[x509.Name]:
+    """Return the root CAs that the site or the controller knows."""
+    known = _certificates((site.value("tls_ca_certificate") or "").encode())
+    for path in site.value("extra_ca_certificates") or []:
+        known += _certificates_in(site, path)
+    # Some public roots have serial numbers that the library warns about.
+    with warnings.catch_warnings(action="ignore"):
+        for path in TRUST_STORES:
+            known += _certificates(site.world.read_file(path) or b"")
+    return {each.subject for each in known if each.subject == each.issuer}
+
+
+def incomplete(site: Site, file: File) -> Iterator[Note]:
+    """Name the issuer at which a chain ends before a root. Only a warning: clients may know more roots."""
+    chain = _certificates_in(site, file.path) if file.path else []
+    if not chain:
+        return
+    path, others = chain[:1], {each.subject: each for each in chain[1:]}
+    while path[-1].issuer in others:
+        path.append(others.pop(path[-1].issuer))
+    last = path[-1]
+    if last.issuer != last.subject and _roots(site).isdisjoint(each.issuer for each in path):
+        yield Note(
+            *file,
+            f'The file lacks the certificate of "{last.issuer.rfc4514_string()}", which issued '
+            f'"{last.subject.rfc4514_string()}". If that is an intermediate CA, add its certificate to the file, or '
+            "clients will reject the site. If it is your root CA, list it in extra_ca_certificates.",
+            "warning",
+        )
+
+
+def notes(site: Site) -> Iterator[Note]:
+    """Warn about an edge certificate without its intermediates."""
+    yield from incomplete(site, File("edge_certificate_file", site.value("edge_certificate_file")))
 
 
 def _contents(
@@ -106,15 +164,15 @@ def _contents(
         yield Problem(
             "certificate",
             *key_file,
-            "contains no unencrypted private key in PEM format",
-            "convert it: openssl pkey -in OLD -out NEW",
+            "contains no private key in PEM, DER or PFX format",
+            "name the file with the certificate's key",
         )
     if not chain:
         yield Problem(
             "certificate",
             *chain_file,
-            "contains no certificate in PEM format",
-            "convert it: openssl x509 -in OLD -inform der -out NEW",
+            "contains no certificate in PEM, DER, P7B or PFX format",
+            "name the file that your CA issued",
         )
         return
     leaf = chain[0]
@@ -187,11 +245,11 @@ def own_authority(site: Site) -> Iterator[Problem]:
 def extra_authorities(site: Site) -> Iterator[Problem]:
     """Check the files of additional CA certificates that the nodes must trust."""
     for path in site.value("extra_ca_certificates") or []:
-        data = site.world.read_file(str(path))
-        if data is None:
-            reason = "there is no such file on the controller"
+        data = _read(site, File("extra_ca_certificates", str(path)), keys=False)
+        if isinstance(data, Problem):
+            reason = data.reason
         elif not (chain := _certificates(data)):
-            reason = "contains no certificate in PEM format"
+            reason = "contains no certificate in PEM, DER or P7B format"
         elif expired := [c for c in chain if c.not_valid_after_utc <= site.world.now]:
             reason = f"{_out_of_date(site, expired[0])} ({expired[0].subject.rfc4514_string()})"
         else:

@@ -9,7 +9,7 @@ from langflow_ha.controller.preflight.checks.databases import PASSWORDS
 from langflow_ha.controller.preflight.checks.names import shown
 from langflow_ha.controller.preflight.checks.secret_values import INIT, ROTATE
 from langflow_ha.controller.preflight.checks.tenant_entries import problem, resolved, well_formed
-from langflow_ha.controller.preflight.model import Problem, Site, Unreadable, Unset, listing
+from langflow_ha.controller.preflight.model import Note, Problem, Site, Unreadable, Unset, listing
 from langflow_ha.controller.secrets.token_key import token_public_key
 from langflow_ha.controller.site.secret_forms import is_fernet_key, weakness
 
@@ -106,6 +106,15 @@ def own_certificates(site: Site) -> Iterator[Problem]:
             for name in ("certificate_file", "private_key_file")
         )
         yield from certificates.served(site, chain, key, tenant["host"], "the tenant's host")
+
+
+def notes(site: Site) -> Iterator[Note]:
+    """Warn about a tenant's certificate without its intermediates."""
+    for tenant in resolved(site):
+        name = f"certificate_file of tenant {tenant['name']}"
+        yield from certificates.incomplete(
+            site, certificates.File(name, tenant["certificate_file"])
+        )
 
 
 CHECKS = (well_formed, distinct, placement, object_storage, secrets, own_certificates)
