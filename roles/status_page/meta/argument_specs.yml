@@ -91,3 +91,10 @@ argument_specs:
         description: Whether to hide the output of tasks that handle secrets.
         type: bool
         default: true
+  summary:
+    short_description: Show the site's URL and whether it can fail over
+    options:
+      status_page_site_url:
+        description: URL of LangFlow, without a trailing slash. The play passes it.
+        type: str
+        required: true

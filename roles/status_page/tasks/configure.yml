@@ -34,6 +34,19 @@
     mode: "0644"
   when: status_page_served and status_page_tenant_hosts | length > 0
 
+# Read for every request, so no restart is needed.
+- name: Install the status page's runbooks
+  ansible.builtin.copy:
+    content: "{{ role_path | realpath | dirname | dirname | status_page_runbooks }}\n"
+    dest: /opt/langflow-ha/lib/runbooks.json
+    owner: root
+    group: root
+    mode: "0644"
+  diff: false
+  when:
+    - status_page_served
+    - not ansible_check_mode or __node_daemon_code.stat.exists
+
 - name: Write the node report units
   ansible.builtin.template:
     src: "{{ item }}.j2"

@@ -93,7 +93,7 @@ def test_the_page_loads_no_external_resources(read: Reader) -> None:
     assert read.values("src") == []
     # A runbook link loads nothing until it is clicked.
     links = [h for h in read.values("href") if not h.startswith(("data:", RUNBOOKS))]
-    assert links == ["status.json"]
+    assert links == ["docs/runbooks/", "status.json"]
     style, script = read.texts["style"], read.texts["script"]
     assert "url(" not in "".join(style) and "@import" not in "".join(style)
     assert "http" not in "".join(script)
@@ -154,13 +154,17 @@ def test_the_page_lists_alerts_or_says_why_alerting_is_unavailable() -> None:
     ("runbook", "shown"),
     [
         (f"{RUNBOOKS}X.md", f'<a id="runbook-0" href="{RUNBOOKS}X.md">What to do</a>'),
-        ("docs/runbooks/X.md", "What to do: <code>docs/runbooks/X.md</code>"),
+        ("docs/runbooks/X.md", '<a id="runbook-0" href="docs/runbooks/X.md">What to do</a>'),
+        (
+            "https://vip/ha/docs/runbooks/X.md",
+            '<a id="runbook-0" href="docs/runbooks/X.md">What to do</a>',
+        ),
+        ("wiki/X.md", "What to do: <code>wiki/X.md</code>"),
         ("javascript:alert(1)", "What to do: <code>javascript:alert(1)</code>"),
         ("", "UTC</small>\n</p>"),
     ],
 )
 def test_an_alert_links_to_or_names_its_runbook(runbook: str, shown: str) -> None:
-    """If the site publishes no runbooks, the page shows the path in the kit without a link."""
     alerts = firing([[alert("X", "critical", "gone", annotations={"runbook_url": runbook})]])
     assert shown in render.html(made(healthy(), alerts)).decode()
 

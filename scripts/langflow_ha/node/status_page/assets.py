@@ -73,6 +73,11 @@ svg text{fill:var(--dim);font-size:10px}
 .flows li{display:grid;grid-template-columns:1fr auto;gap:0 .5rem}
 .flows bdi{overflow:hidden;text-overflow:ellipsis;white-space:nowrap}
 .bar{grid-column:1/-1;height:4px;fill:currentColor}
+.runbook li{margin:.3rem 0}.runbook ol,.runbook ul{padding-left:1.6rem}
+.runbook pre,.runbook code{background:var(--card)}
+.runbook pre{padding:.5rem;overflow-x:auto}
+.runbook table{display:block;overflow-x:auto;overflow-wrap:normal;border-collapse:collapse}
+.runbook td,.runbook th{border:1px solid var(--line);padding:.3rem .5rem;text-align:left}
 #stale{position:sticky;top:0;z-index:1;margin:0;padding:.6rem .75rem;background:var(--no);color:#fff;font-weight:600}
 .unseen{position:absolute;width:1px;height:1px;margin:0;overflow:hidden;clip-path:inset(50%)}
 [hidden]{display:none!important}

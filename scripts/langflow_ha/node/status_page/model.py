@@ -71,7 +71,7 @@ class Alert:
     summary: str
     since: str
     runbook: str
-    """The runbook's URL, or its path in the kit if the site publishes no runbooks. Empty if the alert names none."""
+    """The runbook's URL or path. Empty if the alert names none."""
 
 
 @dataclass(frozen=True, slots=True)

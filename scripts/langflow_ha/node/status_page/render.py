@@ -17,6 +17,7 @@ from langflow_ha.node.runtime.prometheus import page as as_page
 from langflow_ha.node.status_page import plots
 from langflow_ha.node.status_page.assets import SCRIPT, STYLE
 from langflow_ha.node.status_page.model import Chip, Event, Layer, Level, Page, Plots
+from langflow_ha.node.status_page.runbooks import INDEX as RUNBOOKS
 
 REFRESH_S = 10
 """Reload interval for browsers without JavaScript."""
@@ -102,7 +103,7 @@ def _document(page: Page, windows: Sequence[Plots]) -> Iterator[str]:
     yield from _drills(cluster.drills)
     yield from _nodes(page)
     yield "</main>"
-    yield '<footer><p class="dim">'
+    yield f'<footer><p><a href="{RUNBOOKS}">Runbooks</a></p><p class="dim">'
     yield f"Served by {escape(page.served_by)}. Every balancer also serves this page at its own address, "
     yield 'even when no node owns the virtual IP. As JSON: <a href="status.json">status.json</a>. On a node: '
     yield "<code>langflow-ha check all</code>; on the controller: <code>langflow-ha status</code>.</p></footer>"
@@ -187,7 +188,9 @@ def _alerts(page: Page) -> Iterator[str]:
 
 def _runbook(runbook: str, number: int) -> str:
     """Return the runbook's link or path; the numbered id preserves keyboard focus across refreshes."""
-    if re.match("https?://", runbook):
+    # A relative link also works at a balancer's own address, while no node owns the VIP.
+    runbook = re.sub(f"^https://[^/]+/ha/(?={RUNBOOKS})", "", runbook)
+    if re.match(f"https?://|{RUNBOOKS}", runbook):
         return f'<br><a id="runbook-{number}" href="{escape(runbook)}">What to do</a>'
     return f"<br>What to do: <code>{escape(runbook)}</code>" if runbook else ""
 

@@ -16,7 +16,7 @@ from langflow_ha.node.runtime.http import (
 )
 from langflow_ha.node.runtime.listener import bound
 from langflow_ha.node.runtime.pages import JSON, TEXT
-from langflow_ha.node.status_page import render
+from langflow_ha.node.status_page import render, runbooks
 from langflow_ha.node.status_page.assets import POLICY
 from langflow_ha.node.status_page.config import Config
 from langflow_ha.node.status_page.gather import (
@@ -132,4 +132,7 @@ class Server:
             return JSON, render.data(await self._page.get(fresh))
         if self._config.page and path == "/metrics":
             return TEXT, render.metrics(await gather(self._config, self._report, LATE_REPORT))
+        if self._config.page and path.startswith(_PAGE):
+            body = runbooks.html(path.removeprefix(_PAGE), runbooks.load())
+            return (HTML, body) if body else None
         return None
