@@ -26,6 +26,7 @@ SUBCOMMANDS = {
     "bundle": "langflow_ha.controller.bundle.cli",
     "secrets": "langflow_ha.controller.secrets.cli",
     "status": "langflow_ha.controller.status.cli",
+    "support-bundle": "langflow_ha.controller.support_bundle.cli",
     "runs": "langflow_ha.controller.runs.cli",
     "sites": "langflow_ha.controller.sites.cli",
     "backup": "langflow_ha.controller.backup.cli",

@@ -9,6 +9,7 @@ from typing import Any
 
 import httpx
 import pytest
+from lab_user import lab_name
 from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.controller.secrets.init import paths
 from langflow_ha.controller.secrets.vault import Vault
@@ -36,7 +37,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 @pytest.fixture(scope="session")
 def lab() -> Lab:
-    return service.load(f"molecule-{os.environ['MOLECULE_SCENARIO_NAME']}")
+    return service.load(lab_name())
 
 
 @pytest.fixture(scope="session")
@@ -64,9 +65,8 @@ def pytest_runtest_makereport(item: pytest.Item) -> Iterator[None]:
     report = outcome.get_result()
     if report.when != "call" or not report.failed:
         return
-    name = os.environ.get("MOLECULE_SCENARIO_NAME", "")
     engine = Engine()
-    for node in service.load(f"molecule-{name}").nodes:
+    for node in service.load(lab_name()).nodes:
         _, journal = engine.execute(node.container, *JOURNAL)
         _, failed = engine.execute(
             node.container, "systemctl", "--failed", "--no-legend", "--plain"

@@ -1,0 +1,1 @@
+"""One archive with a site's status, versions, configuration and recent logs."""
