@@ -437,3 +437,17 @@
         tasks_from: duration
       vars:
         node_exporter_run_began: "{{ __run_began }}"
+
+- name: "Result: show the URL and the verdict"
+  hosts: balancer
+  tags: [always]
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Show the URL and the verdict
+      ansible.builtin.include_role:
+        name: status_page
+        tasks_from: summary
+      vars:
+        status_page_site_url: "https://{{ __public_name }}"
+      when: not ansible_check_mode

@@ -15,7 +15,7 @@ from tests.support.playbooks import run_playbook, said
 
 @pytest.mark.playbooks
 def test_every_node_gets_the_deployment_duration_metric(tmp_path: Path) -> None:
-    first, *_, last = yaml.safe_load((ROOT / "playbooks/site.yml").read_text("utf-8"))
+    first, *_, last, _result = yaml.safe_load((ROOT / "playbooks/site.yml").read_text("utf-8"))
     wait = {"hosts": "cluster", "gather_facts": False, "tasks": [{"command": "sleep 2"}]}
     (tmp_path / "play.yml").write_text(yaml.safe_dump([first, wait, last | {"become": False}]))
     nodes = {

@@ -52,7 +52,8 @@ def test_a_tag_deploys_its_component_unless_a_shared_setting_has_changed(site):
     assert site.code == 0, out
 
     out = run(site, "--tags=haproxy")
-    assert site.code == 0 and roles(site) == {"preflight", "tenant", "haproxy", "verify"}, out
+    assert site.code == 0 and site.calls("n1")[-1] == "status_page summary", out
+    assert roles(site) == {"preflight", "tenant", "haproxy", "verify", "status_page"}, out
 
     site.settings["secret_valkey_password"] = "password that no playbook has deployed"
     site.balancers = ("n1",)

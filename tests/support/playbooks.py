@@ -19,6 +19,8 @@ SETTINGS = {
     "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
     "ANSIBLE_ROLES_PATH": str(ROOT / "roles"),
     "ANSIBLE_NOCOLOR": "1",
+    # Tests also check which tasks ran without a change, and that no task shows a secret.
+    "ANSIBLE_STDOUT_CALLBACK": "default",
     "ANSIBLE_PIPELINING": "1",
     # ansible_playbook.py runs local modules faster than Mitogen starts. The scenarios use Mitogen.
     "ANSIBLE_STRATEGY": "linear",

@@ -25,6 +25,7 @@ FURTHER = {
     "node_exporter": ("duration",),
     "pgbouncer": ("reload", "retire"),
     "preflight": ("address", "inventory"),
+    "status_page": ("summary",),
     "tenant": ("check", "retire"),
 }
 STOPS = {

@@ -41,7 +41,7 @@ def environment(directory: Path) -> dict[str, str]:
         DIRECTORY: str(directory),
         "ANSIBLE_DIFF_ALWAYS": "1",
         "ANSIBLE_LOG_PATH": str(directory / OUTPUT),
-        "ANSIBLE_CALLBACKS_ENABLED": f"{callbacks}, community.general.log_plays",
+        "ANSIBLE_CALLBACKS_ENABLED": f"{callbacks}, ansible.posix.profile_tasks, community.general.log_plays",
         "ANSIBLE_LOG_FOLDER": str(directory / RESULTS),
     }
 

@@ -43,7 +43,7 @@ def test_ansible_progress_shows_only_plays_and_failures() -> None:
     made, out = steps()
     progress = Progress(made)
     for line in (
-        "PLAY [1. Preflight] ****\n",
+        "PLAY [1. Preflight]\n",
         "TASK [base : install] ****\n",
         "\x1b[0;32mok: [n1]\x1b[0m\n",
         "fatal: [n2]: FAILED! => msg\n",

@@ -17,7 +17,7 @@ from rich.console import Console
 
 from langflow_ha import ROOT
 
-PLAY = re.compile(r"^PLAY \[(.+)\] \*+")
+PLAY = re.compile(r"^PLAY \[(.+)\]")
 TASK = re.compile(r"^(?:TASK|RUNNING HANDLER) \[(.+)\] \*+")
 ANSI = re.compile(r"\x1b\[[0-9;]*m")
 TAIL = 60
