@@ -42,7 +42,9 @@ health_agent_report_etcd_url: "{{ 'https://' ~ __address ~ ':2379/health' if __i
 health_agent_report_minio_url: "{{ 'https://' ~ __address ~ ':9000' if __is.minio else '' }}"
 health_agent_report_langflow_version_url: "{{ 'http://' ~ __address ~ ':7860/api/v1/version' if __is.langflow else '' }}"
 health_agent_report_haproxy_socket: "{{ '/run/haproxy/admin.sock' if __is.balancer else '' }}"
-health_agent_report_backup_file: "{{ backup_work_directory ~ '/status.json' if backup_enabled and __is.postgresql else '' }}"
+health_agent_report_backup_file: >-
+  {{ backup_work_directory | default('/var/lib/langflow-ha-backup') ~ '/status.json'
+     if backup_enabled and __is.postgresql else '' }}
 health_agent_report_data_directories: >-
   {{ ([postgresql_data_dir | default('/var/lib/postgresql')] if __is.postgresql else [])
      + (minio_drives | default(['/var/lib/minio']) if __is.minio else []) }}
@@ -53,7 +55,7 @@ health_agent_report_valkey_password: "{{ secret_valkey_password if __is.valkey e
 __fast_failover: >-
   {{ (fast_failover | default(true) | bool) and __members.etcd | length >= 3 and __members.cluster | length >= 3 }}
 fast_failover_enabled: "{{ __fast_failover }}"
-fast_failover_fence: "{{ __is.postgresql }}"
+fast_failover_has_database: "{{ __is.postgresql }}"
 fast_failover_node_name: "{{ __name }}"
 fast_failover_address: "{{ __address }}"
 fast_failover_members: "{{ __members.cluster }}"

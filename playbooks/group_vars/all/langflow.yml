@@ -23,7 +23,12 @@ langflow_database_user: "{{ __database_login }}"
 langflow_database_password: "{{ secret_langflow_database_password }}"
 # Longer than the backend proxy lets a connection wait for a primary.
 langflow_database_connect_timeout: "{{ backend_proxy_database_wait_seconds | default(15) | int + 5 }}"
-langflow_max_upload_megabytes: "{{ [haproxy_max_body_bytes | default(268435456) | int // 1048576, 1] | max }}"
+# Each of the two limits is the other's default. hostvars has no role defaults, so this is not a cycle.
+langflow_default_upload_megabytes: >-
+  {{ [hostvars[inventory_hostname].haproxy_max_body_bytes | default(268435456) | int // 1048576, 1] | max }}
+haproxy_default_body_bytes: >-
+  {{ groups['langflow'] | default([]) | map('extract', hostvars)
+     | map(attribute='langflow_max_upload_megabytes', default=256) | map('int') | max | default(256) * 1048576 }}
 langflow_job_queue: "{{ 'redis' if __members.valkey else 'asyncio' }}"
 langflow_valkey_password: "{{ valkey_client_password or secret_valkey_password }}"
 langflow_storage: "{{ 'nfs' if __storage == 'nfs' else 's3' }}"

@@ -2,6 +2,7 @@
 # The files of this directory map the inventory's groups and site variables (docs/reference.md) to role variables, so that roles need no group names.
 # Operators can also set role variables that are not wired here. Values here follow from the topology and override the inventory's
 # `all` group on purpose. So never define an operator's variable here: read it with `default()`.
+# Whatever is defined here is listed as internal in the reference, and preflight warns an inventory that sets it.
 
 # The kit's root directory; in a site directory, playbooks/ is a link into it. A playbook outside playbooks/ must set this itself.
 __project: "{{ playbook_dir | realpath | dirname }}"
@@ -67,7 +68,7 @@ shared_settings_values:
   members: "{{ __members }}"
   virtual IP: "{{ __vips + [__public_name] }}"
   storage: "{{ [__storage, __backup_target] + (['pgbouncer'] if __pgbouncer else []) }}"
-  upload limit: "{{ langflow_max_upload_megabytes }}"
+  upload limit: "{{ langflow_max_upload_megabytes | default(langflow_default_upload_megabytes) }}"
   fast failover: "{{ __fast_failover }}"
   central logs and traces: "{{ [__central_logs, __traces] }}"
   # The sandbox gives LangFlow a Valkey login of its own.

@@ -5,6 +5,7 @@
 fast_failover_enabled: true
 # Stop the database of an isolated leader before the other nodes elect a new one.
 fast_failover_fence: true
+fast_failover_has_database: true
 
 fast_failover_listen_addresses: [127.0.0.1]
 fast_failover_http_port: 7952

@@ -37,6 +37,10 @@ argument_specs:
         description: Whether to stop the database immediately on a leader that is isolated from the majority.
         type: bool
         default: true
+      fast_failover_has_database:
+        description: Whether this node runs PostgreSQL. Other nodes have nothing to fence.
+        type: bool
+        default: true
       fast_failover_listen_addresses:
         description: Addresses of /status and /metrics.
         type: list

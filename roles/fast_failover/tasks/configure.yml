@@ -7,5 +7,5 @@
     group: root
     mode: "0644"
   loop: [langflow-ha-fence.path, langflow-ha-fence.service]
-  when: fast_failover_fence
+  when: __fast_failover_fences
   notify: Restart the fence path unit

@@ -4,7 +4,7 @@
   ansible.builtin.stat:
     path: /etc/systemd/system/langflow-ha-fence.path
   register: __fast_failover_fence_unit
-  when: ansible_check_mode or not fast_failover_fence
+  when: ansible_check_mode or not __fast_failover_fences
 
 - name: Start and enable the fencing path unit
   systemd_service:
@@ -13,7 +13,7 @@
     state: started
     daemon_reload: true
   when:
-    - fast_failover_fence
+    - __fast_failover_fences
     - not ansible_check_mode or __fast_failover_fence_unit.stat.exists
 
 - name: Stop and disable the fencing path unit
@@ -22,5 +22,5 @@
     enabled: false
     state: stopped
   when:
-    - not fast_failover_fence
+    - not __fast_failover_fences
     - __fast_failover_fence_unit.stat.exists

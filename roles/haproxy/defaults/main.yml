@@ -80,7 +80,8 @@ haproxy_max_waiting_requests: 1000
 haproxy_database_probe_port: 8405
 
 # Limits per request and per client; meta/argument_specs.yml describes each variable.
-haproxy_max_body_bytes: 268435456
+haproxy_default_body_bytes: 268435456
+haproxy_max_body_bytes: "{{ haproxy_default_body_bytes }}"
 haproxy_small_body_bytes: 2097152
 haproxy_largest_bodies_at_once: 2
 haproxy_body_timeout_seconds: 10

@@ -189,9 +189,13 @@ argument_specs:
         type: int
         default: 8405
         description: Port on which the LangFlow nodes' backend proxies report whether they reach a primary.
-      haproxy_max_body_bytes:
+      haproxy_default_body_bytes:
         type: int
         default: 268435456
+        description: Default of `haproxy_max_body_bytes`.
+      haproxy_max_body_bytes:
+        type: int
+        default: "{{ haproxy_default_body_bytes }}"
         description: Largest request body, with or without a Content-Length. LangFlow needs up to three times as much memory for it.
       haproxy_small_body_bytes:
         type: int

@@ -86,7 +86,8 @@ langflow_takes_over_pools: []
 
 # --- Files -------------------------------------------------------------------
 langflow_storage: s3
-langflow_max_upload_megabytes: 256
+langflow_default_upload_megabytes: 256
+langflow_max_upload_megabytes: "{{ langflow_default_upload_megabytes }}"
 langflow_s3_endpoint: https://127.0.0.1:9000
 langflow_s3_region: us-east-1
 langflow_s3_bucket: langflow

@@ -160,9 +160,13 @@ argument_specs:
         type: int
         default: 20
         description: Seconds that a new database connection may take, including the wait for a primary in the backend proxy.
-      langflow_max_upload_megabytes:
+      langflow_default_upload_megabytes:
         type: int
         default: 256
+        description: Default of `langflow_max_upload_megabytes`.
+      langflow_max_upload_megabytes:
+        type: int
+        default: "{{ langflow_default_upload_megabytes }}"
         description: Largest upload that LangFlow accepts and that the editor offers, in MiB.
       langflow_database_pool_timeout:
         type: int
@@ -409,11 +413,11 @@ argument_specs:
       langflow_memory_max:
         type: str
         default: 4G
-        description: systemd's MemoryMax.
+        description: Memory at which the kernel kills LangFlow (systemd's MemoryMax).
       langflow_memory_high:
         type: str
         default: 3G
-        description: systemd's MemoryHigh.
+        description: Memory above which LangFlow is throttled (systemd's MemoryHigh).
       langflow_cpu_quota:
         type: str
         default: ""

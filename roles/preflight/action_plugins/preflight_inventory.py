@@ -13,16 +13,19 @@ from ansible.utils.display import Display
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "scripts"))
 
+from langflow_ha.controller.preflight.checks import internals
 from langflow_ha.controller.preflight.gather import (
     file_reader,
     host_variables,
+    places,
     read_pair,
     site_hosts,
 )
 from langflow_ha.controller.preflight.inventory import notes, problems
 from langflow_ha.controller.preflight.model import World
 from langflow_ha.controller.preflight.report import count, lines, note_lines
-from langflow_ha.controller.preflight.specs import load_specs, wiring_names
+from langflow_ha.controller.preflight.specs import load_specs, wiring
+from langflow_ha.controller.preflight.variables import RETIRED, Variables
 
 
 class ActionModule(ActionBase):  # type: ignore[misc]
@@ -35,8 +38,9 @@ class ActionModule(ActionBase):  # type: ignore[misc]
         """Check the inventory that the play runs with."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         hostvars, groups = task_vars["hostvars"], task_vars["groups"]
-        specs, wiring = load_specs(), wiring_names()
-        ignored = wiring | set(self._task.args.get("foreign") or [])
+        specs, wired = load_specs(), wiring()
+        foreign, skip = (self._task.args.get(name) or [] for name in ("foreign", "skip"))
+        ignored = {*wired, *RETIRED, *foreign}
         hosts = {
             host: host_variables(hostvars.raw_get(host), hostvars[host].__getitem__, specs, ignored)
             for host in site_hosts(groups)
@@ -45,16 +49,21 @@ class ActionModule(ActionBase):  # type: ignore[misc]
             hosts,
             {group: list(members) for group, members in groups.items()},
             specs,
-            specs.names() | wiring,
+            specs.names() | set(wired),
             World(
                 datetime.now(UTC),
                 file_reader(Path(task_vars.get("playbook_dir", ".")), self._loader),
                 read_pair(hosts, groups, hostvars, self._loader, specs, ignored),
             ),
         )
-        found = problems(*site, self._task.args.get("skip") or [])
+        found = problems(*site, skip)
         if not found:
-            for text, colour in note_lines(notes(*site)):
+            inventory = self._task.get_variable_manager()._inventory
+            nodes = [inventory.get_host(host) for host in hosts]
+            given = places(nodes, self._loader, task_vars["ansible_inventory_sources"])
+            given = {name: where for name, where in given.items() if name not in foreign}
+            warnings = internals.notes(Variables(specs, wired), given, hosts, groups, skip)
+            for text, colour in note_lines([*notes(*site), *warnings]):
                 Display().display(text, color=colour)
             return {
                 **result,

@@ -290,3 +290,14 @@ def test_monitoring_without_an_alert_receiver_gets_a_note(good: Inventory) -> No
     assert "no alert receiver is set" in note.text
     good.set("alert_webhook_urls", ["https://alerts.example.org/x"])
     assert (good.notes(), good.problems()) == ([], [])
+
+
+def test_the_upload_limit_is_a_number_that_the_balancers_admit(good: Inventory) -> None:
+    good.set("langflow_max_upload_megabytes", "7M")
+    assert [problem.value for problem in good.problems()] == ["7M"]
+    good.set("langflow_max_upload_megabytes", 7)
+    good.set("haproxy_max_body_bytes", 7 * 2**20)
+    assert good.problems() == []
+    assert "The balancers refuse more" not in str(good.notes())
+    good.set("langflow_max_upload_megabytes", 8)
+    assert "The balancers refuse more" in str(good.notes())

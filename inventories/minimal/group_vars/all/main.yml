@@ -34,7 +34,14 @@ langflow_ha_mode: active_active
 # The full version number of the release to run.
 langflow_version: 1.13.0
 
-# Python packages to install with it: names, extras, or wheels (paths relative to this inventory). After a change run
+# Sizes, with their defaults. See docs/sizing.md.
+# langflow_workers: 1
+# langflow_memory_high: 3G
+# langflow_memory_max: 4G
+# langflow_max_upload_megabytes: 256
+# postgresql_max_connections: 300
+
+# Python packages to install with LangFlow: names, extras, or wheels (paths relative to this inventory). After a change run
 # `langflow-ha bundle lock`, `langflow-ha bundle build` and site.yml. See docs/packages.md.
 # langflow_extra_requirements:
 #   - langflow[bundles]

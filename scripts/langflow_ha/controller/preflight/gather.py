@@ -8,6 +8,7 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import is_encrypted
+from ansible.vars.plugins import get_vars_from_inventory_sources
 
 from langflow_ha.controller.filters.members import MemberError, member_address
 from langflow_ha.controller.filters.tenants import secret_kind
@@ -75,6 +76,22 @@ def host_variables(
             message = " ".join(str(error).split())
             variables[name] = Unreadable(message) if name in operators else str(raw[name])
     return variables
+
+
+def places(
+    hosts: Sequence[Any], loader: Any, sources: Sequence[str]
+) -> dict[str, dict[str, object]]:
+    """Return variable → group or host → value, for what the inventory sets for these Host objects.
+
+    `hostvars` cannot tell: there the wiring has already replaced the values of the group `all`.
+    """
+    found: dict[str, dict[str, object]] = {}
+    groups = {group.name: group for host in hosts for group in host.get_groups()}
+    for entity in (*groups.values(), *hosts):
+        files = get_vars_from_inventory_sources(loader, sources, [entity], "task")
+        for name, value in {**entity.vars, **files}.items():
+            found.setdefault(str(name), {})[str(entity.name)] = value
+    return found
 
 
 def _address(host: str, variables: Vars) -> str:

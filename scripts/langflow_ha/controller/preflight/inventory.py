@@ -70,6 +70,7 @@ NOTES = (
     retention.notes,
     certificates.notes,
     tenants.notes,
+    settings.notes,
 )
 
 

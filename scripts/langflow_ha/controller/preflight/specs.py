@@ -79,7 +79,8 @@ def _option(name: str, raw: Mapping[str, Any]) -> Option:
     )
 
 
-def _read(path: Path) -> Any:
+def read_yaml(path: Path) -> Any:
+    """Parse one of the kit's YAML files."""
     # The pure Python loader needs a second for the specs, in every run of a playbook.
     loader = yaml.CSafeLoader if yaml.__with_libyaml__ else yaml.SafeLoader
     return yaml.load(path.read_text("utf-8"), loader)  # noqa: S506 - both loaders are safe
@@ -91,7 +92,7 @@ def load_specs(root: Path = ROOT) -> Specs:
     summaries: dict[tuple[str, str], str] = {}
     for path in sorted(root.glob("roles/*/meta/argument_specs.yml")):
         role = path.parents[1].name
-        entries = (_read(path) or {}).get("argument_specs", {})
+        entries = (read_yaml(path) or {}).get("argument_specs", {})
         roles[role] = {}
         for entry, body in entries.items():
             options = body.get("options") or {}
@@ -105,7 +106,7 @@ def wiring(root: Path = ROOT) -> dict[str, Any]:
     return {
         name: value
         for path in sorted(root.glob("playbooks/group_vars/**/*.yml"))
-        for name, value in _read(path).items()
+        for name, value in read_yaml(path).items()
     }
 
 

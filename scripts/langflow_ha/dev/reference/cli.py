@@ -9,6 +9,7 @@ import typer
 
 from langflow_ha import ROOT
 from langflow_ha.controller.preflight.specs import load_specs, wiring
+from langflow_ha.controller.preflight.variables import Variables
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.options import (
     InventoryOption,
@@ -35,7 +36,7 @@ app = typer.Typer(
 def pages() -> dict[Path, str]:
     """Return the expected content of the generated pages."""
     rules = wiring()["__firewall_map"]
-    return {FILE: reference(load_specs()), PORTS_FILE: ports(rules)}
+    return {FILE: reference(Variables(load_specs(), wiring())), PORTS_FILE: ports(rules)}
 
 
 def _is(file: Path, text: str) -> bool:

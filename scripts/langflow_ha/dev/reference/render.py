@@ -1,22 +1,41 @@
-"""Argument specs as Markdown. Pure."""
+"""Argument specs as Markdown."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping
+import re
+from collections.abc import Iterable, Iterator
+from itertools import islice
 from typing import Any
 
-from langflow_ha.controller.preflight.specs import Entry, Option, Specs
+from langflow_ha.controller.preflight.checks.internals import MAX_SOURCES
+from langflow_ha.controller.preflight.specs import Option
+from langflow_ha.controller.preflight.variables import RETIRED, Kind, Variables
 
 HEAD = """\
 # Reference of all variables
 
 Generated from `roles/*/meta/argument_specs.yml` by `langflow-ha reference write`; do not edit by hand.
 
+Put settings into `inventories/<site>/group_vars/all/main.yml` and run `site.yml`. The variables in the
+[appendix](#appendix-internal-variables) are not settings.
+
+## Common settings
+
 """
 
+TASKS = {
+    "Publish the site": "vip_ipv4 vip_fqdn edge_certificate_file edge_private_key_file",
+    "Control access": "client_networks operator_networks sso_issuer_url langflow_custom_components",
+    "Choose the software": "langflow_version langflow_extra_requirements",
+    "Size it": "langflow_workers langflow_memory_high langflow_memory_max postgresql_max_connections",
+    "Allow larger flows": "langflow_max_upload_megabytes langflow_run_timeout_seconds",
+    "Reach company services": "langflow_ssrf_allowed_hosts langflow_proxy_url extra_ca_certificates",
+    "Keep data and get alerts": "storage_backend backup_target alert_mail_to",
+}
+
 SITE_SECTIONS = (
-    ("site", "Site variables", "Set in `inventories/<site>/group_vars/all/main.yml`."),
+    ("site", "Site variables", "These have the same value on all hosts of a site."),
     ("host", "Host variables", "Set beside `ansible_host` in `inventories/<site>/hosts.yml`."),
     ("secrets", "Secrets", "Made by `langflow-ha secrets init`, kept in the vault."),
 )
@@ -24,10 +43,27 @@ SITE_SECTIONS = (
 ROLES = """\
 ## Role variables
 
-These are the roles' defaults. Most are derived from the variables above in
-`playbooks/group_vars/all`; the others can be set in the inventory like a site variable.
+Set these in `group_vars/all`, for a group, for a host or with `-e`. Preflight warns if a role on other hosts depends
+on a value that only a group has. Roles that run on the controller, such as `bundle` and the schedules, see only
+`group_vars/all` and `-e`.
 
 """
+
+APPENDIX = """\
+## Appendix: internal variables
+
+Preflight warns if an inventory sets one of these, and names the setting to use. It refuses a changed port.
+Where the manual passes one with `-e`, that holds for the run.
+
+| class | meaning | a value in the inventory |
+|---|---|---|
+| derived | Computed in `playbooks/group_vars/all` | Is ignored in `group_vars/all`; elsewhere it overrides the result |
+| argument | Passed to the role by its caller | Is ignored wherever the caller passes one |
+| fixed | A port, path or name that components share | Changes one component only |
+| unused | From an earlier release | Is ignored |
+
+| variable | class | use instead | meaning |
+|---|---|---|---|"""
 
 
 def _literal(value: Any) -> str:
@@ -42,56 +78,81 @@ def _literal(value: Any) -> str:
 
 
 def _cell(text: str) -> str:
+    text = re.sub(r"\b[CVOE]\(([^()]*)\)", r"`\1`", text)
     return text.replace("|", "\\|").replace("\n", " ")
 
 
-def _row(option: Option) -> str:
+def _row(option: Option, variables: Variables) -> str:
     kind = f"list of {option.elements}" if option.elements else option.type
     default = "required" if option.required else _literal(option.default)
     if not option.required and not option.has_default:
         default = "none"
+    # Show the value of a derived default, not the internal variable that carries it.
+    if (source := str(option.default).strip("{ }")) in variables.wiring:
+        settings = [f"`{name}`" for name in variables.sources(source) if name in variables.options]
+        default = ", or follows ".join([_literal(variables.options[source][1].default), *settings])
     description = option.description
     if option.choices:
         description += " One of: " + ", ".join(f"`{choice}`" for choice in option.choices) + "."
     return f"| `{option.name}` | {kind} | {_cell(default)} | {_cell(description)} |"
 
 
-def _table(options: Entry) -> Iterator[str]:
+def _table(options: Iterable[Option], variables: Variables) -> Iterator[str]:
     yield "| variable | type | default | meaning |"
     yield "|---|---|---|---|"
-    for option in options.values():
-        yield _row(option)
+    for option in options:
+        yield _row(option, variables)
     yield ""
 
 
-def _role(name: str, entries: Mapping[str, Entry], specs: Specs) -> Iterator[str]:
+def _role(name: str, variables: Variables, kinds: dict[str, Kind]) -> Iterator[str]:
     merged: dict[str, Option] = {}
-    for entry, options in entries.items():
+    for entry, options in variables.specs.roles[name].items():
         if name == "preflight" and entry in {section for section, _, _ in SITE_SECTIONS}:
             continue
         for option in options.values():
-            merged.setdefault(option.name, option)
+            if kinds[option.name] is Kind.SETTING:
+                merged.setdefault(option.name, option)
     yield f"### {name}"
     yield ""
-    summary = specs.summaries.get((name, "main"), "").removesuffix(".")
+    summary = variables.specs.summaries.get((name, "main"), "").removesuffix(".")
     yield f"{summary}. See [the role](../roles/{name}/README.md)."
     yield ""
-    yield from _table(merged) if merged else ["No variables.", ""]
+    yield from _table(merged.values(), variables) if merged else ["No settings.", ""]
 
 
-def _lines(specs: Specs) -> Iterator[str]:
+def _internal(name: str, kind: Kind, variables: Variables) -> str:
+    sources = ", ".join(islice(variables.sources(name), MAX_SOURCES))
+    sources = re.sub(r"\w+(?=,|$)", r"`\g<0>`", sources)
+    meaning = "No longer used." if name in RETIRED else variables.options[name][1].description
+    value = f": {_literal(variables.options[name][1].default)}" if kind is Kind.FIXED else ""
+    return f"| `{name}` | {kind.name.lower()}{_cell(value)} | {sources} | {_cell(meaning)} |"
+
+
+def _lines(variables: Variables) -> Iterator[str]:
+    specs = variables.specs
+    for task, names in TASKS.items():
+        yield f"### {task}"
+        yield ""
+        options = [specs.site.get(name) or variables.options[name][1] for name in names.split()]
+        yield from _table(options, variables)
     for entry, title, where in SITE_SECTIONS:
         yield f"## {title}"
         yield ""
         yield where
         yield ""
-        yield from _table(specs.roles["preflight"][entry])
+        yield from _table(specs.roles["preflight"][entry].values(), variables)
     yield ROLES.rstrip("\n")
     yield ""
-    for name, entries in specs.roles.items():
-        yield from _role(name, entries, specs)
+    kinds = {name: variables.kind(name) for name in sorted({*variables.options, *RETIRED})}
+    for name in specs.roles:
+        yield from _role(name, variables, kinds)
+    yield APPENDIX
+    for name, kind in kinds.items():
+        if kind is not Kind.SETTING:
+            yield _internal(name, kind, variables)
 
 
-def reference(specs: Specs) -> str:
+def reference(variables: Variables) -> str:
     """Return the whole reference as Markdown."""
-    return HEAD + "\n".join(_lines(specs)).rstrip("\n") + "\n"
+    return HEAD + "\n".join(_lines(variables)).rstrip("\n") + "\n"

@@ -11,13 +11,16 @@ from urllib.parse import urlsplit
 from langflow_ha.controller.filters.values import as_list
 from langflow_ha.controller.preflight.checks.names import shown
 from langflow_ha.controller.preflight.model import (
+    Note,
     Problem,
     Site,
     Unset,
     contains_placeholder,
     convert,
     parse_address,
+    whole,
 )
+from langflow_ha.controller.preflight.variables import FREE_PORTS
 
 SITE_NAME = re.compile(r"[a-z][a-z0-9-]{0,30}")
 # 1.13.0, 17, v3.5.21, 3.0.0-rc.1, RELEASE.2026-09-07T16-13-09Z, 8.1.3-1+deb13u1
@@ -38,16 +41,9 @@ CEILINGS = {
     ),
 }
 """Role → (soft memory limit, limit at which the kernel kills the daemon, consequence if the first is not lower)."""
-FREE_PORTS = {
-    "dns_failover_rfc2136_port",
-    "backup_scratch_port",
-    "log_store_inner_port",
-    "minio_console_port",
-    "prometheus_long_port",
-}
-"""Ports that only their own role uses."""
 HIGHEST_BOUND = 95
 """Percent of `langflow_memory_high`. With a higher threshold, LangFlow is throttled before its graceful restart."""
+UPLOAD = "langflow_max_upload_megabytes"
 APT_TEXTS = ("http_proxy_url", "apt_mirror", "apt_security_mirror")
 FEWEST_SURVIVORS = 2
 """A majority of three. A single survivor cannot tell whether it is the isolated node."""
@@ -313,6 +309,22 @@ def memory_ceilings(site: Site) -> Iterator[Problem]:
                 )
 
 
+def upload_limit(site: Site) -> Iterator[Problem]:
+    """Require a number, because the balancers compute their limit from it."""
+    for variables in site.hosts.values():
+        if UPLOAD in variables and (whole(variables[UPLOAD]) or 0) < 1:
+            reason, fix = "is not a whole number of 1 or more", "give MiB without a unit, like 256"
+            yield Problem("type", UPLOAD, shown(UPLOAD, variables[UPLOAD]), reason, fix)
+
+
+def notes(site: Site) -> Iterator[Note]:
+    """Warn about an upload limit that the balancers' own limit cuts short."""
+    upload, body = whole(site.raw(UPLOAD)), whole(site.raw("haproxy_max_body_bytes"))
+    if upload and body and upload > max(body // 2**20, 1):
+        text = f"The balancers refuse more than haproxy_max_body_bytes ({body}). Set only one of the two."
+        yield Note(UPLOAD, str(upload), text, "warning")
+
+
 def production(site: Site) -> Iterator[Problem]:
     """Reject settings that are acceptable in a lab but unsafe in production."""
     if site.value("site_environment") != "production":
@@ -367,5 +379,6 @@ CHECKS = (
     further_addresses,
     memory_bound,
     memory_ceilings,
+    upload_limit,
     production,
 )

@@ -1,0 +1,2 @@
+---
+__fast_failover_fences: "{{ fast_failover_fence | bool and fast_failover_has_database }}"

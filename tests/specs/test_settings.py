@@ -1,0 +1,155 @@
+"""Every setting takes effect from anywhere in an inventory, and every internal variable gets a warning."""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from ansible.inventory.manager import InventoryManager
+from ansible.parsing.dataloader import DataLoader
+from ansible.plugins.loader import filter_loader, init_plugin_loader
+from ansible.template import Templar, trust_as_template
+from ansible.utils.collection_loader import AnsibleCollectionConfig
+from ansible.vars.hostvars import HostVars
+from ansible.vars.manager import VariableManager
+from langflow_ha import ROOT
+from langflow_ha.controller.preflight.checks import internals
+from langflow_ha.controller.preflight.gather import places
+from langflow_ha.controller.preflight.specs import load_specs, read_yaml, wiring
+from langflow_ha.controller.preflight.variables import RETIRED, Kind, Variables
+
+KIT = Variables(load_specs(), wiring())
+PLACES = ["group_vars/all", "group_vars/langflow", "host_vars/app"]
+GROUPS = {"langflow": ["app"], "postgresql": ["app"], "balancer": ["edge"]}
+
+
+@pytest.fixture(scope="module")
+def settings() -> set[str]:
+    return {name for name in KIT.options if KIT.kind(name) is Kind.SETTING}
+
+
+class Inventory:
+    """Two hosts and one file of variables, which Ansible loads together with the wiring."""
+
+    def __init__(self, directory: Path, place: str, values: dict[str, Any]) -> None:
+        if AnsibleCollectionConfig.collection_finder is None:
+            init_plugin_loader()
+        filter_loader.add_directory(str(ROOT / "plugins/filter"))
+        groups = {name: {"hosts": dict.fromkeys(hosts)} for name, hosts in GROUPS.items()}
+        (directory / "hosts.yml").write_text(json.dumps(groups))
+        (directory / place).parent.mkdir()
+        (directory / place).write_text(json.dumps(values))
+        self.loader = DataLoader()
+        self.loader.set_basedir(str(ROOT / "playbooks"))
+        inventory = InventoryManager(self.loader, sources=[str(directory)])
+        manager = VariableManager(self.loader, inventory)
+        HostVars(inventory, manager, self.loader)
+        self.hosts = {host.name: manager.get_vars(host=host) for host in inventory.get_hosts()}
+        self.given = places(inventory.get_hosts(), self.loader, [str(directory)])
+
+    def value(self, host: str, expression: str) -> Any:
+        """Evaluate an expression in a play that has the roles of both tiers."""
+        variables: dict[str, Any] = {}
+        for role in ("langflow", "haproxy", "fast_failover"):
+            for file in ROOT.glob(f"roles/{role}/[dv]*/main.yml"):
+                variables |= self.loader.load_from_file(str(file), trusted_as_template=True)
+        templar = Templar(self.loader, variables | self.hosts[host])
+        return templar.evaluate_expression(trust_as_template(expression))
+
+    def warnings(self, *skip: str) -> dict[str, str]:
+        notes = internals.notes(KIT, self.given, self.hosts, GROUPS, skip)
+        return {note.variable.split()[0]: note.text for note in notes}
+
+
+@pytest.mark.parametrize("place", PLACES)
+def test_each_variable_takes_effect_or_gets_a_warning(
+    place: str, settings: set[str], tmp_path: Path
+) -> None:
+    names = {*KIT.options, *RETIRED}
+    inventory = Inventory(tmp_path, place, dict.fromkeys(names, "mine"))
+    ignored = {name for name in names if inventory.hosts["app"][name] != "mine"}
+    warned = {n.variable.split()[0]: n.text for n in internals.internal(KIT, inventory.given)}
+    assert not settings & ignored
+    assert set(warned) == names - settings
+    assert {name for name, text in warned.items() if "ignore your value" in text} == ignored
+    for name, instead in {
+        "keepalived_timing": "vip_timing",
+        "backup_site_name": "site_name",
+        "etcd_members": "group etcd",
+        **RETIRED,
+    }.items():
+        assert f"Use instead: {instead}." in warned[name]
+
+
+def test_no_role_overrides_a_setting(settings: set[str]) -> None:
+    assert not settings & {
+        name for file in ROOT.glob("roles/*/vars/*.yml") for name in read_yaml(file)
+    }
+
+
+def test_the_wiring_repeats_the_default_of_each_role_setting_correctly(settings: set[str]) -> None:
+    text = " ".join(map(str, KIT.wiring.values()))
+    repeated = re.findall(r"\b(\w+) \| default\(('[^']*'|\d+|true|false)\)", text)
+    assert len(repeated) > 50
+    for name, literal in repeated:
+        if name in settings and (option := KIT.options[name][1]).has_default:
+            assert "{{" in str(option.default) or yaml.safe_load(literal) == option.default, name
+
+
+def test_the_example_inventories_name_only_settings(settings: set[str]) -> None:
+    text = " ".join(file.read_text("utf-8") for file in ROOT.glob("inventories/**/*.yml"))
+    assert set(re.findall(r"(\w+): ", text)) & set(KIT.options) - settings == set()
+
+
+@pytest.mark.parametrize(
+    ("name", "kind"),
+    [
+        ("haproxy_https_port", Kind.FIXED),
+        ("tls_directory", Kind.FIXED),
+        ("langflow_database_name", Kind.FIXED),
+        ("schedule_user", Kind.ARGUMENT),
+        ("site_change_action", Kind.ARGUMENT),
+        ("upgrade_failed_nodes", Kind.ARGUMENT),
+        ("restore_target", Kind.SETTING),
+        ("etcd_data_dir", Kind.SETTING),
+        ("minio_drives", Kind.SETTING),
+    ],
+)
+def test_the_class_follows_from_the_use(name: str, kind: Kind) -> None:
+    assert KIT.kind(name) is kind
+
+
+@pytest.mark.parametrize("place", PLACES)
+def test_dependents_follow_the_settings_that_were_ignored(place: str, tmp_path: Path) -> None:
+    values = {
+        "langflow_max_upload_megabytes": 7,
+        "backup_work_directory": "/srv/other",
+        "fast_failover_fence": "false",
+    }
+    inventory = Inventory(tmp_path, place, values | {"backup_target": "s3"})
+    assert inventory.value("app", "shared_settings_values['upload limit']") == 7
+    assert inventory.value("edge", "haproxy_max_body_bytes") == 7 * 2**20
+    assert inventory.value("app", "health_agent_report_backup_file") == "/srv/other/status.json"
+    assert inventory.value("app", "__fast_failover_fences") is False
+    assert set(inventory.warnings()) == (set(values) if place == "group_vars/all" else set())
+    assert inventory.warnings("newly_effective") == {}
+
+
+@pytest.mark.parametrize(("values", "mib"), [({}, 256), ({"haproxy_max_body_bytes": 2**30}, 1024)])
+def test_their_defaults_follow_the_site(values: dict[str, int], mib: int, tmp_path: Path) -> None:
+    inventory = Inventory(tmp_path, "group_vars/all", values)
+    assert inventory.value("app", "langflow_max_upload_megabytes") == mib
+    assert inventory.value("edge", "haproxy_max_body_bytes") == mib * 2**20
+    assert inventory.value("app", "__fast_failover_fences") is True
+    assert inventory.value("edge", "__fast_failover_fences") is False
+
+
+def test_a_groups_setting_that_other_hosts_need_gets_a_warning(tmp_path: Path) -> None:
+    values = {"langflow_run_timeout_seconds": 900, "langflow_memory_high": "2G"}
+    ((name, text),) = Inventory(tmp_path, "group_vars/langflow", values).warnings().items()
+    assert name == "langflow_run_timeout_seconds"
+    assert "The role haproxy on edge depends on this setting" in text
