@@ -20,6 +20,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
+from langflow_ha.controller.preflight.variables import RETIRED
 
 HERE = Path(__file__).resolve().parent
 
@@ -110,6 +111,14 @@ class Checkout:
                     if not self.release or settable or entry in ("site", "host", "secrets"):
                         yield name
                         yield from (f"{name}={choice}" for choice in option.get("choices", []))
+
+    def accepted_variables(self) -> Iterator[str]:
+        """Every name of the reference, internal ones too: an inventory may hold any of them."""
+        for file in self.root.glob("roles/*/meta/argument_specs.yml"):
+            for body in load(file)["argument_specs"].values():
+                yield from body.get("options") or {}
+        if not self.release:
+            yield from RETIRED
 
     def groups(self) -> Iterator[str]:
         """The groups that playbooks read; of a release, the documented ones that no upgrade creates."""
