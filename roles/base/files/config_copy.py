@@ -36,6 +36,7 @@ PATTERNS = (
     # The scripts that the units run.
     *("usr/local/*/langflow-ha*", "usr/local/libexec/backend-proxy*"),
     *("usr/local/lib/langflow-ha*/**/*", "opt/langflow-ha/bin/*"),
+    "opt/langflow-ha/lib/runbooks.json",
 )
 LARGEST = 1 << 20
 SETTLED_S = 60
@@ -112,7 +113,9 @@ def restore(root: Path) -> list[Path]:
         try:
             content, old = file.read_bytes(), copy.read_bytes()
             if is_invalid(content, old) or is_cut(content, old):
-                write(aside(copy), content)
+                # What an interrupted restore left must not replace the torn file that it kept.
+                if not (aside(copy).is_file() and old.startswith(content.rstrip(b"\0"))):
+                    write(aside(copy), content)
                 write(file, old)
                 restored.append(file)
                 print(

@@ -122,3 +122,11 @@ def test_every_literal_destination_of_the_roles_has_a_copy(tmp_path):
     copied = {str(file.relative_to(tmp_path)) for file, _ in script.files(tmp_path)}
     binaries = {"opt/langflow-ha/lib/langflow-ha.pyz", "usr/local/bin/oauth2-proxy"}
     assert set(names) - copied == {"etc/etcd/bootstrap.env", *binaries}
+
+
+def test_a_repeated_restore_keeps_the_first_torn_file(tmp_path, file):
+    for torn in (b"newer setting\0", b""):
+        file.write_bytes(torn)
+        script.restore(tmp_path)
+    (aside,) = (tmp_path / script.COPIES).rglob("*.torn")
+    assert aside.read_bytes() == b"newer setting\0"
