@@ -17,7 +17,7 @@ SEED ?= 0
 # 0 uses each row's own number of repetitions.
 REPEAT ?= 0
 
-.PHONY: help setup setup-python setup-engine setup-browser setup-promtool setup-haproxy setup-sandbox setup-postgresql lint test-unit test-playbooks test-browser molecule test demo demo-sites demo-down drills bench soak compare bundle docs lock
+.PHONY: help setup setup-python setup-engine setup-browser setup-promtool setup-haproxy setup-sandbox setup-postgresql setup-linters lint test-unit test-playbooks test-browser molecule test demo demo-sites demo-down drills bench soak compare bundle docs lock
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 14
@@ -45,7 +45,10 @@ setup-sandbox:
 setup-postgresql:
 	@scripts/bootstrap postgresql
 
-lint: setup-python ## run ansible-lint, yamllint, ruff and mypy, and check the handbook's links
+setup-linters:
+	@scripts/bootstrap linters
+
+lint: setup-python setup-linters ## run the linters and mypy, and check the handbook's links
 	@scripts/run-checks lint
 
 test-unit: setup-python setup-promtool setup-haproxy setup-sandbox setup-postgresql ## run the unit tests (no containers)
@@ -60,7 +63,7 @@ test-browser: setup-python setup-browser ## test the status page in Chromium
 molecule: setup ## run one molecule scenario in containers: make molecule S=cluster
 	@scripts/run-checks molecule $(S)
 
-test: setup setup-browser setup-promtool setup-haproxy setup-sandbox setup-postgresql ## run lint, the tests and the molecule scenario "cluster"
+test: setup setup-browser setup-promtool setup-haproxy setup-sandbox setup-postgresql setup-linters ## run lint, the tests and the molecule scenario "cluster"
 	@scripts/run-checks all
 
 demo: setup ## deploy a cluster in local containers and measure a failover

@@ -30,6 +30,9 @@ class Checks:
         share = self.script.with_name("cpu-share")
         share.write_text('#!/bin/sh\nexport SHARE=$1\nshift\nexec "$@"\n')
         share.chmod(0o755)
+        lint = self.script.with_name("lint-files")
+        lint.write_text("#!/bin/sh\n[ $1 != python ] || exec mypy\n")
+        lint.chmod(0o755)
         self.bin = root / "bin"
         self.bin.mkdir()
         for tool in TOOLS:
@@ -84,7 +87,7 @@ def test_lab_checks_run_in_parallel_with_checks_that_need_no_lab(
     checks.stub("molecule", f"touch {tmp_path}/scenario")
     checks.stub("pytest", f"case $* in *browser) {wait_until(tmp_path / 'scenario')} ;; esac")
     code, out = checks.run()
-    assert code == 0 and out.endswith("12 passed, 0 failed\n"), out
+    assert code == 0 and out.endswith("14 passed, 0 failed\n"), out
     assert out.index("=== unit tests") < out.index("=== bundle of LangFlow") < out.index("=== molecule cluster") < out.index("=== yamllint")  # fmt: skip
 
 
@@ -121,7 +124,7 @@ def test_a_failure_in_either_lane_is_shown_and_counted_once(checks: Checks) -> N
     checks.stub("mypy", "echo 'x.py:1: error: wrong'; exit 1")
     checks.stub("langflow-ha", "case $* in *langflow*) echo 'error: no wheel'; exit 1 ;; esac")
     code, out = checks.run()
-    assert code == 1 and out.endswith("10 passed, 2 failed\n"), out
+    assert code == 1 and out.endswith("12 passed, 2 failed\n"), out
     end = after_the_lanes(out)
     assert end.count("error: wrong") == 1 and end.count("error: no wheel") == 1
 
