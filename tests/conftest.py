@@ -1,3 +1,6 @@
+import gc
+from socketserver import BaseServer
+
 from hypothesis import settings
 
 from tests.support.real_postgresql import job_database, postgresql_server  # noqa: F401
@@ -5,3 +8,11 @@ from tests.support.real_postgresql import job_database, postgresql_server  # noq
 # Every run tries the same examples. They have no deadline, because their time depends on the machine's load.
 settings.register_profile("kit", derandomize=True, deadline=None)
 settings.load_profile("kit")
+
+# A stub server's shutdown() waits for the next poll, by default for up to 0.5 s.
+BaseServer.serve_forever.__defaults__ = (0.05,)
+
+
+def pytest_collection_finish():
+    """Keep the garbage collector from scanning the collected tests again and again."""
+    gc.freeze()

@@ -7,6 +7,7 @@ that may need another interpreter, run as usual.
 
 from __future__ import annotations
 
+import gc
 import json
 import os
 import runpy
@@ -22,7 +23,15 @@ from ansible.executor.module_common import _BuiltModule
 from ansible.module_utils import basic
 from ansible.module_utils.common.json import Direction, get_module_encoder
 from ansible.plugins.action import ActionBase
-from ansible.plugins.loader import filter_loader, init_plugin_loader, test_loader
+from ansible.plugins.loader import (
+    become_loader,
+    callback_loader,
+    connection_loader,
+    filter_loader,
+    init_plugin_loader,
+    shell_loader,
+    test_loader,
+)
 
 HERE = frozenset({"command", "copy", "file", "find", "getent", "ping", "setup", "slurp", "stat", "systemd", "systemd_service"})  # fmt: skip
 PROFILE = "legacy"
@@ -116,6 +125,13 @@ def prepare() -> None:
         import_module(f"ansible_collections.ansible.{collection}")
     for loader in (filter_loader, test_loader):
         list(loader.all())
+    # Otherwise every run parses the documentation of each of these plugins.
+    for loader in (become_loader, connection_loader, shell_loader):
+        list(loader.all(class_only=True))
+    callback_loader.get("default", class_only=True)
+    import_module("ansible.module_utils.facts.default_collectors")
+    # Otherwise each run's garbage collector scans, and so copies, all of this.
+    gc.freeze()
 
 
 def serve() -> None:

@@ -9,6 +9,7 @@ import subprocess
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -31,8 +32,9 @@ class HaproxyError(Exception):
     """HAProxy is missing, refuses its configuration or does not work."""
 
 
-def rendered(**changes: Any) -> str:
-    """Return the configuration as the role writes it."""
+@cache
+def _environment() -> Environment:
+    """Shared, because compiling the templates costs far more than rendering them."""
     environment = Environment(  # noqa: S701 - not HTML
         loader=FileSystemLoader(ROLE / "templates"),
         trim_blocks=True,
@@ -41,6 +43,12 @@ def rendered(**changes: Any) -> str:
     )
     # Imitates Ansible's `match` test as far as the template needs it.
     environment.tests["match"] = lambda text, start: str(text).startswith(start)
+    return environment
+
+
+def rendered(**changes: Any) -> str:
+    """Return the configuration as the role writes it."""
+    environment = _environment()
     values = {
         **yaml.safe_load((ROLE / "defaults/main.yml").read_text("utf-8")),
         "ansible_managed": "managed",
