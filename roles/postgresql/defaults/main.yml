@@ -2,7 +2,14 @@
 # Required, with no default: postgresql_members, postgresql_node_name, postgresql_address, postgresql_etcd_hosts,
 # postgresql_superuser_password, postgresql_replication_password, postgresql_rewind_password, postgresql_rest_password.
 
-postgresql_packages: [postgresql-17, postgresql-17-pgvector, patroni, python3-psycopg2, python3-etcd, python3-pythonjsonlogger, acl]
+postgresql_packages:
+  - postgresql-{{ postgresql_version }}
+  - postgresql-{{ postgresql_version }}-pgvector
+  - patroni
+  - python3-psycopg2
+  - python3-etcd
+  - python3-pythonjsonlogger
+  - acl
 postgresql_version: "17"
 # Debian assigns system UIDs up from 100 and down from 999. For a UID above 999, logind would remove the user's shared memory.
 postgresql_user_id: 543

@@ -61,8 +61,8 @@ argument_specs:
         type: list
         elements: str
         default:
-          - postgresql-17
-          - postgresql-17-pgvector
+          - postgresql-{{ postgresql_version }}
+          - postgresql-{{ postgresql_version }}-pgvector
           - patroni
           - python3-psycopg2
           - python3-etcd
@@ -72,7 +72,7 @@ argument_specs:
       postgresql_version:
         type: str
         default: '17'
-        description: Major version of PostgreSQL; the packages must match.
+        description: Major version of PostgreSQL. Only 17 is tested and bundled. A site with data cannot change it.
       postgresql_scope:
         type: str
         default: langflow

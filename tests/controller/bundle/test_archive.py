@@ -52,7 +52,7 @@ def _installed(role: Path) -> set[str]:
                     names = variables[one[1]]
                 names = EXPRESSIONS.get(names, names) if isinstance(names, str) else names
                 found |= {names} if isinstance(names, str) else set(names)
-    return found
+    return {re.sub(r"{{ (\w+) }}", lambda found: known[found[1]], name) for name in found}
 
 
 @pytest.mark.parametrize("role", sorted((ROOT / "roles").iterdir()), ids=lambda role: role.name)
