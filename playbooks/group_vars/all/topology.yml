@@ -2,6 +2,7 @@
 # The files of this directory map the inventory's groups and site variables (docs/reference.md) to role variables, so that roles need no group names.
 # Operators can also set role variables that are not wired here. Values here follow from the topology and override the inventory's
 # `all` group on purpose. So never define an operator's variable here: read it with `default()`.
+# Whatever is defined here is listed as internal in the reference, and preflight warns an inventory that sets it.
 
 # The kit's root directory; in a site directory, playbooks/ is a link into it. A playbook outside playbooks/ must set this itself.
 __project: "{{ playbook_dir | realpath | dirname }}"
@@ -50,7 +51,7 @@ __storage: "{{ storage_backend | default('minio') }}"
 __backup_target: "{{ backup_target | default('none') }}"
 __vips: "{{ [vip_ipv4, vip_ipv6 | default('')] | select | list }}"
 __vip_addresses: "{{ __vips | map('split', '/') | map('first') | list }}"
-__public_name: "{{ vip_fqdn | default('', true) or __vip_addresses[0] }}"
+__public_name: "{{ (vip_fqdn | default('', true)).removesuffix('.') or __vip_addresses[0] }}"
 __artefacts: "{{ __data }}/.artefacts"
 __operators: "{{ operator_networks | default(['0.0.0.0/0', '::/0']) | as_list }}"
 
@@ -67,7 +68,7 @@ shared_settings_values:
   members: "{{ __members }}"
   virtual IP: "{{ __vips + [__public_name] }}"
   storage: "{{ [__storage, __backup_target] + (['pgbouncer'] if __pgbouncer else []) }}"
-  upload limit: "{{ langflow_max_upload_megabytes }}"
+  upload limit: "{{ langflow_max_upload_megabytes | default(langflow_default_upload_megabytes) }}"
   fast failover: "{{ __fast_failover }}"
   central logs and traces: "{{ [__central_logs, __traces] }}"
   # The sandbox gives LangFlow a Valkey login of its own.

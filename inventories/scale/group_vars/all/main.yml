@@ -34,7 +34,14 @@ langflow_ha_mode: active_active
 # The full version number of the release to run.
 langflow_version: 1.13.0
 
-# Python packages to install with it: names, extras, or wheels (paths relative to this inventory). After a change run
+# Sizes, with their defaults. See docs/sizing.md.
+# langflow_workers: 1
+# langflow_memory_high: 3G
+# langflow_memory_max: 4G
+# langflow_max_upload_megabytes: 256
+# postgresql_max_connections: 300
+
+# Python packages to install with LangFlow: names, extras, or wheels (paths relative to this inventory). After a change run
 # `langflow-ha bundle lock`, `langflow-ha bundle build` and site.yml. See docs/packages.md.
 # langflow_extra_requirements:
 #   - langflow[bundles]
@@ -104,7 +111,7 @@ alert_smtp_server: ""  # such as mail.example.org:587
 alert_webhook_urls: []  # such as [https://alerts.example.org/langflow]
 alert_deadman_url: ""  # such as https://hc.example.org/ping/…
 
-# Where you publish the kit's docs/runbooks, with a trailing slash. Alerts and the status page link to the runbooks there.
+# Prefix of the alerts' runbook links, with a trailing slash. The default means the copy on the status page.
 alert_runbook_url: docs/runbooks/  # such as https://git.example.org/langflow-ha/docs/runbooks/
 
 # --- run history in LangFlow's database ---
@@ -138,6 +145,7 @@ operator_networks:
 # --- certificate that browsers see ---
 
 # Certificate (with its chain below it) and key, as PEM files on the controller, outside this inventory. Empty: one from the site's own CA.
+# A PFX file needs no key file. Put its password into the vault as edge_certificate_password.
 edge_certificate_file: ""  # such as /home/operator/mysite-tls/langflow.crt
 edge_private_key_file: ""  # such as /home/operator/mysite-tls/langflow.key
 

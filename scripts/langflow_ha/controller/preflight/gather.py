@@ -7,6 +7,8 @@ from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleError
+from ansible.parsing.vault import is_encrypted
+from ansible.vars.plugins import get_vars_from_inventory_sources
 
 from langflow_ha.controller.filters.members import MemberError, member_address
 from langflow_ha.controller.filters.tenants import secret_kind
@@ -16,6 +18,7 @@ from langflow_ha.controller.preflight.checks.shape import GROUPS, REMOVED
 from langflow_ha.controller.preflight.model import Foreign, Side, Unreadable, Vars
 from langflow_ha.controller.preflight.specs import Specs
 from langflow_ha.controller.site import peer
+from langflow_ha.controller.site.pem import LockedError
 from langflow_ha.controller.site.secret_forms import FORMER, PREVIOUS
 
 
@@ -75,6 +78,22 @@ def host_variables(
     return variables
 
 
+def places(
+    hosts: Sequence[Any], loader: Any, sources: Sequence[str]
+) -> dict[str, dict[str, object]]:
+    """Return variable → group or host → value, for what the inventory sets for these Host objects.
+
+    `hostvars` cannot tell: there the wiring has already replaced the values of the group `all`.
+    """
+    found: dict[str, dict[str, object]] = {}
+    groups = {group.name: group for host in hosts for group in host.get_groups()}
+    for entity in (*groups.values(), *hosts):
+        files = get_vars_from_inventory_sources(loader, sources, [entity], "task")
+        for name, value in {**entity.vars, **files}.items():
+            found.setdefault(str(name), {})[str(entity.name)] = value
+    return found
+
+
 def _address(host: str, variables: Vars) -> str:
     try:
         return member_address(host, variables)
@@ -123,13 +142,23 @@ def read_pair(
     return own, _side(theirs, other.groups, other.hosts)
 
 
-def file_reader(base: Path) -> Callable[[str], bytes | None]:
-    """Return a function that reads a controller file; relative paths start at `base`."""
+def file_reader(base: Path, loader: Any) -> Callable[[str], bytes | None]:
+    """Return a function that reads a controller file; relative paths start at `base`.
+
+    Ansible's `loader` decrypts it. The function raises LockedError if no vault password fits.
+    """
 
     def read(path: str) -> bytes | None:
         try:
-            return (base / Path(path).expanduser()).read_bytes()
+            file = base / Path(path).expanduser()
+            data = file.read_bytes()
+            return bytes(loader._get_file_contents(str(file))[0]) if is_encrypted(data) else data
         except OSError:
             return None
+        except AnsibleError:
+            raise LockedError(
+                "is encrypted with ansible-vault, and no vault password of this run opens it",
+                "give it the site's vault password: ansible-vault rekey FILE",
+            ) from None
 
     return read

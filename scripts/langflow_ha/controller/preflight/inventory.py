@@ -62,7 +62,16 @@ CHECKS: tuple[Check, ...] = (
     *pair.CHECKS,
 )
 
-NOTES = (databases.notes, names.notes, storage.notes, monitoring.notes, retention.notes)
+NOTES = (
+    databases.notes,
+    names.notes,
+    storage.notes,
+    monitoring.notes,
+    retention.notes,
+    certificates.notes,
+    tenants.notes,
+    settings.notes,
+)
 
 
 def _site_name(variables: Vars, specs: Specs) -> str:
