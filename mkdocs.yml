@@ -38,7 +38,7 @@ nav:
       - Architecture: architecture.md
       - Runs: runs.md
       - Planned VIP moves: vip-moves.md
-      - Changes inside LangFlow: patches.md
+      - Changes to upstream programs: patches.md
       - Fast database failover: fast-failover.md
       - Admission control and request limits: traffic.md
       - Models and starter flows: models.md
@@ -56,6 +56,7 @@ nav:
       - Traces: traces.md
       - Backup and restore: backup.md
       - Upgrading LangFlow: upgrade.md
+      - The flow report: flow-report.md
       - Python packages and model providers: packages.md
       - Updating Debian packages: updates.md
       - Migrate a single-node LangFlow: adopt.md
