@@ -54,6 +54,7 @@ nav:
       - Monitoring: monitoring.md
       - Logs: logs.md
       - Traces: traces.md
+      - Automatic repairs: repairs.md
       - Backup and restore: backup.md
       - Upgrading LangFlow: upgrade.md
       - The flow report: flow-report.md

@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from langflow_ha.controller.filters.scrapes import JOBS
+from langflow_ha.node.site_files import held
 from langflow_ha.node.site_guard import status
 
 HEAD = """\
@@ -82,7 +83,7 @@ def metrics(known: str) -> str:
 
 def two_sites() -> str:
     """Return the section of the site guard. It comes from the guard's code, because a single site has none."""
-    source = "With [two sites](sites.md), langflow-ha-site.service adds these to the job `node`."
+    source = "With [two sites](sites.md), the guard and the file copy add these to the job `node`."
     rows = [(name, *what) for name, what in sorted(_site_guard().items())]
     return "".join(f"{line}\n" for line in ("", "## Two sites", "", source, "", *_table(rows)))
 
@@ -92,6 +93,7 @@ def _site_guard() -> dict[str, tuple[str, str]]:
     document = {"mode": "", "epoch": 0, "at": 0, "pair": defaultdict(int)}
     text = "\n".join(status.metrics(document, may_write=False))
     found = re.findall(r"^# HELP (\w+) (.*)\n# TYPE \w+ (\w+)$", text, re.MULTILINE)
+    found.append((held.METRIC, held.HELP, "gauge"))
     return {name: (kind, meaning) for name, meaning, kind in found}
 
 
