@@ -15,4 +15,4 @@
     owner: root
     group: root
     mode: "0755"
-  loop: [/usr/local/bin/langflow-ha-site, /usr/local/lib/langflow-ha/site-permit]
+  loop: [/usr/local/bin/langflow-ha-site, /usr/local/lib/langflow-ha/site-permit, /usr/local/lib/langflow-ha/site-rewind]

@@ -162,6 +162,7 @@ def test_patroni_may_delete_a_data_directory_only_while_the_site_does_not_follow
     following = patroni_settings(NORTH, mine, FOLLOWING)
     assert following["postgresql"] == {"use_pg_rewind": True}
     assert patroni_settings(NORTH, following, FOLLOWING) == following
+    assert patroni_settings(NORTH, following, STOPPED)["postgresql"] == following["postgresql"]
     assert patroni_settings(NORTH, following, WRITING)["postgresql"].items() > removals.items()
     assert patroni_settings(NORTH, following, "") == mine
 

@@ -30,7 +30,11 @@ def save(record: Record) -> None:
 
 
 def control_database(config: Config, decision: Decision) -> bool:
-    """Write the permits that Patroni's start and promotion wait for. Return True if PostgreSQL had to be fenced."""
+    """Write the permits that Patroni waits for. Return True if PostgreSQL had to be fenced."""
+    if decision.may_rewind_until is None:
+        (RUNTIME / "may-rewind").unlink(missing_ok=True)
+    else:
+        write_atomically(RUNTIME / "may-rewind", f"{int(decision.may_rewind_until)}\n")
     write_atomically(RUNTIME / "may-promote", f"{int(max(decision.may_promote_until, 0))}\n")
     write_atomically(RUNTIME / "may-start", f"{int(max(decision.may_start_until, 0))}\n")
     if not decision.fence:

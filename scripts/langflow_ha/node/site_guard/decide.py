@@ -73,6 +73,8 @@ class Decision:
     may_start_until: float = 0.0
     fence: str = ""
     """STOP or KILL if PostgreSQL must not run on this node."""
+    may_rewind_until: float | None = None
+    """None at the writing site, where a rewind needs no permit."""
 
 
 def decide(config: Config, before: Memory, seen: Seen, now: float, wall: float) -> Decision:
@@ -105,6 +107,8 @@ def decide(config: Config, before: Memory, seen: Seen, now: float, wall: float) 
         fence = KILL
 
     sends_heartbeat = writer and record.mode != FOLLOWING
+    # Only the writer's record tells a failover there from a restore, after which this site has the newer data.
+    may_rewind = record.mode == FOLLOWING and not writer and _holds(seen, PEER, record)
     return Decision(
         memory,
         record,
@@ -121,6 +125,7 @@ def decide(config: Config, before: Memory, seen: Seen, now: float, wall: float) 
         may_promote_until=may_promote_until,
         may_start_until=now + PERMIT_SECONDS if record.mode == FOLLOWING else may_promote_until,
         fence=fence,
+        may_rewind_until=None if sends_heartbeat else now + PERMIT_SECONDS if may_rewind else 0.0,
     )
 
 

@@ -15,6 +15,7 @@ from langflow_ha.node.site_guard.model import (
     FOLLOWING,
     OWN,
     PEER,
+    STOPPED,
     WITNESS,
     Progress,
     Record,
@@ -47,10 +48,10 @@ def patroni_settings(config: Config, current: Mapping[str, Any], mode: str) -> d
     }
     if postgresql := settings.pop(_SUSPENDED, {}) | settings.get("postgresql", {}):
         settings["postgresql"] = postgresql
+    # Only synchronous replication makes these safe. At a standby site, all members would delete their data together.
+    if mode in (FOLLOWING, STOPPED) and postgresql.keys() & _REMOVALS:
+        settings[_SUSPENDED] = {key: postgresql.pop(key) for key in _REMOVALS if key in postgresql}
     if mode == FOLLOWING:
-        # Only synchronous replication makes these safe. Here all members would delete their data together.
-        if removals := {key: postgresql.pop(key) for key in _REMOVALS if key in postgresql}:
-            settings[_SUSPENDED] = removals
         settings["standby_cluster"] = {
             "host": ",".join(config.peer.databases),
             "port": 5432,
