@@ -48,6 +48,15 @@ def test_a_dead_workers_run_is_failed_and_reported(tmp_path: Path, job_database:
     event = json.loads((tmp_path / "events").read_text())
     assert event["event"] == "run_lost" and dead in event["detail"]
 
+    table.sql("ALTER TABLE job RENAME COLUMN type TO kind")
+    for _ in range(6):
+        table.now += 1
+        board.post(observe(poll, table.clock))
+        daemon.step(table.clock)
+    daemon.journal.flush(60)
+    (line,) = (x for x in (tmp_path / "events").read_text().splitlines() if "queue_unreadable" in x)
+    assert "does not exist" in line
+
 
 def test_the_secrets_of_an_earlier_release_still_load(tmp_path: Path) -> None:
     (tmp_path / "secrets").write_text('{"database": "url", "secret_key": "key"}')

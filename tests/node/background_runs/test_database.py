@@ -1,11 +1,13 @@
 """The daemon's statements and its trigger, on a real PostgreSQL."""
 
+import random
 import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
 import psycopg2
 import pytest
+from langflow_ha.node.background_runs import sql
 from langflow_ha.node.background_runs.database import Database
 from langflow_ha.node.background_runs.model import Action, Jobs, Orphan
 
@@ -159,3 +161,15 @@ def test_a_poll_waits_for_the_synchronous_standby(table):
         finally:
             require("")
         assert poll.result().writable
+
+
+@pytest.mark.parametrize(
+    ("status", "statement"),
+    [("in_progress", sql.EXECUTING), ("queued", sql.UNSHARED), ("queued", sql.COUNTS)],
+    ids=["executing", "unshared", "counts"],
+)
+def test_a_poll_reads_a_large_request_once(table, status, statement):
+    """A schedule's request contains its whole flow. This one fills 125 pages."""
+    table.add(status, {"request": random.Random(0).randbytes(500_000).hex()})
+    (((explained,),),) = table.sql(f"EXPLAIN (ANALYZE, BUFFERS, FORMAT JSON) {statement}")
+    assert explained["Plan"]["Shared Hit Blocks"] + explained["Plan"]["Shared Read Blocks"] < 250

@@ -4,21 +4,23 @@ from __future__ import annotations
 
 import json
 import os
+from collections.abc import Sequence
 from dataclasses import asdict
 from pathlib import Path
 
 from langflow_ha.node.background_runs import events
 from langflow_ha.node.background_runs.config import Config, Secrets
 from langflow_ha.node.background_runs.database import Database
-from langflow_ha.node.background_runs.decide import decide
+from langflow_ha.node.background_runs.decide import QUEUE, decide, fresh_jobs
 from langflow_ha.node.background_runs.gather import local_facts, probes_for
 from langflow_ha.node.background_runs.model import Decision, Jobs, Orders, Orphan, State
 from langflow_ha.node.background_runs.snapshot import Snapshot, metrics_text, status_json
 from langflow_ha.node.probing.board import Board, start
 from langflow_ha.node.probing.hosts import Suspects
+from langflow_ha.node.probing.model import Observation
 from langflow_ha.node.runtime.clock import Clock, boottime
 from langflow_ha.node.runtime.files import write_atomically
-from langflow_ha.node.runtime.journal import Journal
+from langflow_ha.node.runtime.journal import INFO, WARNING, Event, Journal
 from langflow_ha.node.runtime.loop import Loop
 from langflow_ha.node.runtime.pages import JSON, TEXT, PageServer
 
@@ -51,6 +53,7 @@ class Daemon:
         self._last: Decision | None = None
         self.journal = Journal(Path(config.journal), config.journal_bytes, config.node)
         self._closed = self._failed = 0
+        self._unreadable = False
 
     def step(self, clock: Clock) -> Snapshot:
         """Wait up to one tick for observations, decide, act, and return the snapshot to publish."""
@@ -67,6 +70,7 @@ class Daemon:
         self._suspects.names = new.verdict.suspects
         for event in events.transitions(before, new):
             self.journal.record(event)
+        self._report_polls(observations, fresh_jobs(self._config, new.state, now))
         for result in self._database.results():
             self._closed += isinstance(result, Orphan)
             self._failed += isinstance(result, OSError)
@@ -75,6 +79,15 @@ class Daemon:
         return Snapshot(
             self._config, new, local.start, self._closed, self._failed, self.journal.dropped
         )
+
+    def _report_polls(self, observations: Sequence[Observation], jobs: Jobs | None) -> None:
+        errors = [seen.detail for seen in observations if seen.check == QUEUE and seen.detail]
+        if errors and not jobs and not self._unreadable:
+            self._unreadable = True
+            self.journal.record(Event(WARNING, "queue_unreadable", errors[-1]))
+        elif jobs and self._unreadable:
+            self._unreadable = False
+            self.journal.record(Event(INFO, "queue_readable", ""))
 
     def _write(self, orders: Orders, now: float) -> None:
         if self._orders and (orders != self._written or now - self._written_at >= _ORDERS_INTERVAL):

@@ -28,13 +28,17 @@ _ERROR = """'{"type": "worker_lost"}'::jsonb"""
 # --- the daemon ---
 
 READY = f"SELECT pg_is_in_recovery(), to_regclass('job') IS NOT NULL, ({trigger.INSTALLED_VERSION})"
+# The metadata contains the request, which can be large. Without this copy, each use would decompress it again.
+_UNPACKED = """(
+  SELECT job_id, flow_id, status, type, created_timestamp, job_metadata::jsonb #> '{}' AS job_metadata
+  FROM job WHERE status = '%s' OFFSET 0) j"""
 _RUNS = f"""
 SELECT j.job_id::text, j.flow_id::text, {_GUARD},
   coalesce(substring({_META} ->> 'langflow_ha_pid' FROM '^[0-9]{{1,9}}$')::int, 0), {_STORED},
   jsonb_array_length(jsonb_path_query_array({_HISTORY}, '$[*] ? (@.event == "repeated")'))
-FROM job j"""
-EXECUTING = f"{_RUNS} WHERE j.status = 'in_progress' ORDER BY j.created_timestamp LIMIT {MAX_RUNS}"
-UNSHARED = f"{_RUNS} WHERE {_UNSHARED} ORDER BY j.created_timestamp LIMIT {MAX_RUNS}"
+FROM"""
+EXECUTING = f"{_RUNS} {_UNPACKED % 'in_progress'} ORDER BY j.created_timestamp LIMIT {MAX_RUNS}"
+UNSHARED = f"{_RUNS} {_UNPACKED % 'queued'} WHERE {_UNSHARED} ORDER BY j.created_timestamp LIMIT {MAX_RUNS}"
 # This waits for what a heartbeat waits for, and changes no row: the update needs the table's lock, and the WAL
 # record makes the commit wait for the synchronous standby.
 WRITE = """
@@ -92,7 +96,7 @@ _NOTED = f"""jsonb_set({_META} - {_OWNER_KEYS} #- '{{langflow_ha,claim}}', '{{la
 COUNTS = f"""
 SELECT count(*), (SELECT count(*) FROM job j WHERE {_LOST}), greatest(0, extract(epoch FROM now()) - min(
   coalesce(({_META} #>> '{{langflow_ha,not_before}}')::float8, extract(epoch FROM j.created_timestamp))))
-FROM job j WHERE j.status = 'queued' AND {_STORED}
+FROM {_UNPACKED % "queued"} WHERE {_STORED}
 """
 LIST = f"""
 SELECT json_build_object(
