@@ -9,6 +9,5 @@
       {{ __upgrade_end_out if upgrade_left_out else __upgrade_end_stranded if upgrade_stranded else __upgrade_end_restored if upgrade_restored
          else __upgrade_end_kept if upgrade_kept else __upgrade_end_back }}
     success_msg: "Every node has LangFlow {{ upgrade_version }}."
-    quiet: true
   run_once: true
   when: not ansible_check_mode
