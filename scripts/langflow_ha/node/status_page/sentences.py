@@ -64,6 +64,8 @@ KINDS = {
     "runs_fenced": "{node} is cut off, and gives up its runs unless it reaches the database",
     "claims_paused": "{node} takes no queued runs",
     "claims_resumed": "{node} takes queued runs again",
+    "queue_unreadable": "{node} cannot read the run queue, so it detects no lost runs",
+    "queue_readable": "{node} can read the run queue again",
 }
 
 # The sentences for a check that passes and for one that fails.
