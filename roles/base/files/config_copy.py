@@ -25,6 +25,7 @@ PATTERNS = (
     *("etc/systemd/system/*.d/*langflow-ha*", "etc/systemd/system/minio.service.d/*"),
     # The share's unit is named after a directory that the operator chooses.
     "etc/systemd/system/*.mount",
+    "etc/systemd/system/system-langflow.slice",
     *("etc/nfs.conf.d/langflow-ha*", "etc/systemd/journald.conf.d/langflow-ha*"),
     *("etc/hosts", "etc/cloud/templates/hosts.debian.tmpl"),
     *("etc/chrony/sources.d/site.sources", "etc/chrony/sources.d/previous.sources"),
