@@ -1,4 +1,4 @@
-"""A stand-in for LangFlow's key migration script, which is in none of its packages.
+"""A stub for LangFlow's key migration script, which is in none of its packages.
 
 It has the same options, refusal and summary, but covers only the values that the scenario stores.
 """
