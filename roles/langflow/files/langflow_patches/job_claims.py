@@ -14,6 +14,8 @@ async def nothing(*_arguments: Any, **_options: Any) -> list[object]:
 
 def apply(module: ModuleType) -> None:
     """Route the status of claimed runs through the queue, and report all other jobs to the worker."""
+    import asyncio
+
     from langflow_patches.runs.model import claimed
     from langflow_patches.runs.worker import worker
 
@@ -30,7 +32,9 @@ def apply(module: ModuleType) -> None:
 
     async def update_status(self: Any, job_id: object, status: Any, **options: Any) -> Any:
         if not (run := claimed(job_id)):
-            return await update(self, job_id, status, **options)
+            write = update(self, job_id, status, **options)
+            # A client that leaves cancels its run. Without its last status, the job would be declared lost.
+            return await (write if status == "in_progress" else asyncio.shield(write))
         if status != "in_progress":
             await worker().store.finish(run, status.value)
         return None
