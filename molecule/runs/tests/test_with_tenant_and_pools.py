@@ -1,6 +1,6 @@
 """Operations lose no run on a site with pools, PgBouncer and a tenant. This file turns them on, so it runs last.
 
-n1 is the editor and serves the tenant. n2 is a runner and the tenant's standby.
+The first LangFlow node is the editor and serves the tenant. The second is a runner and the tenant's standby.
 """
 
 import asyncio
@@ -75,62 +75,66 @@ async def test_a_tenant_serves_a_hundred_at_once(tenant):
         await all_finish_once(tenant)
 
 
-async def test_maintenance_waits_for_runs(runs, tenant, play):
-    held = [await tenant.send(kind, node="n2", seconds=90) for kind in DETACHED * 2]
+async def test_maintenance_waits_for_runs(runs, tenant, play, names):
+    node = sorted(names)[1]
+    held = [await tenant.send(kind, node=node, seconds=90) for kind in DETACHED * 2]
     await started(held)
     keep_busy(runs, tenant)
     try:
-        await play("maintenance.yml", maintenance_node="n2", maintenance_state="on")
+        await play("maintenance.yml", maintenance_node=node, maintenance_state="on")
         for senders in (runs, tenant):
-            assert {bool(run.ends) for run in senders.all if run.ran_on == ["n2"]} == {True}
+            assert {bool(run.ends) for run in senders.all if run.ran_on == [node]} == {True}
     finally:
-        await play("maintenance.yml", maintenance_node="n2", maintenance_state="off")
+        await play("maintenance.yml", maintenance_node=node, maintenance_state="off")
     await asyncio.gather(all_finish_once(runs), all_finish_once(tenant))
 
 
-async def test_an_update_with_a_reboot_waits_for_runs(lab, runs, tenant, play, on):
+async def test_an_update_with_a_reboot_waits_for_runs(lab, runs, tenant, play, on, names):
+    node = sorted(names)[1]
     script = SCENARIOS / "daytwo/lib/bootable.py"
     assert (
         await (await asyncio.create_subprocess_exec(sys.executable, script, lab.name)).wait() == 0
     )
     boot = "systemctl show -P UserspaceTimestamp"
-    before = on("n2", boot)
+    before = on(node, boot)
     keep_busy(runs, tenant)
     await play(
         "update_packages.yml",
-        "--limit=n2",
+        f"--limit={node}",
         update_packages_yes=lab.name,
         update_packages_only=["haproxy"],
         update_packages_reboot="always",
     )
     await asyncio.gather(all_finish_once(runs), all_finish_once(tenant))
-    assert on("n2", boot) != before
+    assert on(node, boot) != before
 
 
-async def test_the_restart_for_memory_waits_for_runs(runs, on):
+async def test_the_restart_for_memory_waits_for_runs(runs, on, names):
+    node = max(names)
     path, invocation = "/etc/langflow-ha/agent.json", "systemctl show -P InvocationID langflow"
     lower = (
         f"import json; c = json.load(open('{path}'));"
         f"c['recycling'].update(memory_bytes=1, after=5, tries=1); json.dump(c, open('{path}', 'w'))"
     )
     restart = "systemctl restart langflow-ha-agent"
-    before = on("n3", invocation)
-    await started([await runs.send(kind, node="n3", seconds=90) for kind in DETACHED * 2])
-    assert ["n3"] in [run.ran_on for run in runs.all]
-    on("n3", f'cp -p {path} /run/agent.json && python3 -c "{lower}" && {restart}')
+    before = on(node, invocation)
+    await started([await runs.send(kind, node=node, seconds=90) for kind in DETACHED * 2])
+    assert [node] in [run.ran_on for run in runs.all]
+    on(node, f'cp -p {path} /run/agent.json && python3 -c "{lower}" && {restart}')
     try:
         keep_busy(runs)
-        await asyncio.to_thread(until, lambda: on("n3", invocation) != before, "a restart", 400)
+        await asyncio.to_thread(until, lambda: on(node, invocation) != before, "a restart", 400)
     finally:
-        await asyncio.to_thread(on, "n3", f"mv /run/agent.json {path} && {restart}")
+        await asyncio.to_thread(on, node, f"mv /run/agent.json {path} && {restart}")
     await all_finish_once(runs)
 
 
-async def test_a_tenants_lost_runs_are_listed_and_retried(site, tenant, on):
+async def test_a_tenants_lost_runs_are_listed_and_retried(site, tenant, on, names):
+    node = min(names)
     await started([await tenant.send(kind, seconds=HELD_S) for kind in DETACHED * 2])
-    lost = [run for run in tenant.all if run.ran_on == ["n1"]]
+    lost = [run for run in tenant.all if run.ran_on == [node]]
     assert lost
-    await asyncio.to_thread(on, "n1", "systemctl kill --signal=KILL langflow@acme")
+    await asyncio.to_thread(on, node, "systemctl kill --signal=KILL langflow@acme")
     rows = await listed(site, tenant, len(lost), "--tenant=acme")
     release(tenant)
     await asyncio.to_thread(runs_command, site, "retry", "--tenant=acme", *(r["job"] for r in rows))
