@@ -6,7 +6,16 @@ import pytest
 from langflow_ha.controller.sites.pair import StepError
 from langflow_ha.controller.sites.plan import RefusedError
 from langflow_ha.node.site_guard.commands import Refused
-from langflow_ha.node.site_guard.model import ARMED, MANUAL, STOPPED, WITNESS, Member, Register
+from langflow_ha.node.site_guard.model import (
+    ARMED,
+    GRANTED,
+    MANUAL,
+    OWN,
+    STOPPED,
+    WITNESS,
+    Member,
+    Register,
+)
 
 from tests.support.site_pair import LINK, REPLICATION, World
 
@@ -96,6 +105,39 @@ def test_an_isolated_writer_cannot_be_disarmed(armed):
         armed.run("disarm", armed.north)
     armed.wait(120)
     assert armed.south.serves
+
+
+@pytest.mark.parametrize("ahead", [0, 3600])
+@pytest.mark.parametrize("overtaken", [WITNESS, OWN])
+def test_a_disarm_at_the_standby_site_outranks_a_grant_of_the_same_round(armed, overtaken, ahead):
+    """The disarm comes just before south stores the grant in `overtaken`. South's clock is `ahead` of north's."""
+    store = armed.south.stores[overtaken]
+
+    def disarm_first(before, record):
+        assert record.kind == GRANTED
+        del store.write
+        armed.down, armed.now = {NORTH_TO_WITNESS}, armed.now - ahead
+        armed.north.command("end-lease")
+        armed.down, armed.now = {LINK, NORTH_TO_WITNESS}, armed.now + ahead
+        return store.write(before, record)
+
+    armed.wait(18)
+    armed.down, store.write = {LINK, NORTH_TO_WITNESS}, disarm_first
+    armed.wait(240)
+    armed.down = set()
+    armed.wait(18)
+    assert armed.north.serves and armed.south.streaming
+    assert armed.etcd[WITNESS].record.writer == "north"
+
+
+def test_a_site_that_took_over_and_left_the_pair_cannot_end_the_lease(armed):
+    armed.wait(18)
+    armed.down = {LINK, NORTH_TO_WITNESS}
+    armed.wait(120)
+    armed.unpair(armed.south)
+    armed.down = {NORTH_TO_WITNESS}
+    with pytest.raises(StepError, match="reaches neither"):
+        armed.run("disarm", armed.north)
 
 
 def test_arming_is_refused_while_the_link_is_cut(armed):

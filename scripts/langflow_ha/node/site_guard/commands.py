@@ -25,6 +25,7 @@ from langflow_ha.node.site_guard.model import (
     WRITING,
     Record,
     Register,
+    granted_epoch,
     next_epoch,
 )
 from langflow_ha.node.site_guard.registers import Store, stores
@@ -150,8 +151,8 @@ def change(config: Config, expected: tuple[int, str], record: Record, *, clone: 
 def end_lease(config: Config, kind: str = MANUAL) -> None:
     """Start an epoch of the writer without automatic failover.
 
-    An armed writer may give up its lease only after the witness or the standby site has the new record. Either
-    rules out a grant, which needs the armed record at both.
+    An armed writer may give up its lease only after the witness or the standby site has the new record. At the
+    witness, it rules out a grant. At the standby site, it outranks a grant that the site has not stored yet.
     """
     places, site = stores(config), config.site.name
     own = places[OWN].read_any()
@@ -162,13 +163,15 @@ def end_lease(config: Config, kind: str = MANUAL) -> None:
     records = [register.record for register in (own, *others.values()) if register.record]
     if own.record is None or max(records, key=lambda record: record.term).writer != site:
         raise Refused(f"{site} is not the writing site. See `langflow-ha status`.")
-    if own.record.kind == ARMED and not others:
+    reaches_standby = PEER in others and others[PEER].record is not None
+    if own.record.kind == ARMED and WITNESS not in others and not reaches_standby:
         raise Refused(
             f"{site} reaches neither the witness nor {config.peer.name}, which may take over. If {config.peer.name}"
             f" is lost, run playbooks/site_failover.yml with the inventory of {site}."
         )
     # A silent or unpaired site may have been promoted by an operator, and that epoch must stay the higher one.
-    epoch = next_epoch(time.time() if PEER in others and others[PEER].record else 0, *records)
+    at_least = max(time.time(), granted_epoch(own.record) + 1) if reaches_standby else 0
+    epoch = next_epoch(at_least, *records)
     fork_xid = 0 if kind == DETACHED else own.record.fork_xid
     record = Record(epoch, site, kind, own.record.mode, fork_xid)
     for place, before in (others | {OWN: own}).items():

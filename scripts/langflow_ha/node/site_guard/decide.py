@@ -30,7 +30,7 @@ from langflow_ha.node.site_guard.model import (
     WRITING,
     Record,
     Seen,
-    next_epoch,
+    granted_epoch,
 )
 
 PERMIT_SECONDS = 20.0
@@ -208,7 +208,7 @@ def _writes(
         and silence(memory, seen, WITNESS, now) >= config.limits.silence
         and not promotion_blocker(config, memory, seen, now, wall)
     ):
-        return {WITNESS: Record(next_epoch(wall, record), config.site.name, GRANTED, FOLLOWING)}
+        return {WITNESS: Record(granted_epoch(record), config.site.name, GRANTED, FOLLOWING)}
     return {}
 
 

@@ -52,6 +52,11 @@ def next_epoch(wall: float, *records: Record | None) -> int:
     return max([int(wall), *(record.epoch + 1 for record in records if record)])
 
 
+def granted_epoch(armed: Record) -> int:
+    """Return the epoch of an automatic failover. It depends on no clock, so a disarm can outrank a grant unseen."""
+    return armed.epoch + 1
+
+
 @dataclass(frozen=True, slots=True)
 class Release:
     """What a LangFlow node runs."""
