@@ -11,6 +11,9 @@ pytestmark = pytest.mark.anyio
 async def test_pairing_again_stops_the_stale_site_and_not_the_live_one(pair: Pair) -> None:
     lost, survivor = await pair.states()
     files = [side.site.inventory / "group_vars/all/zz_pairing.yml" for side in (survivor, lost)]
+    if lost.automatic:
+        # An armed witness would race the failover, and stop the stale site before the pairing does.
+        await pair.run("disarm", lost)
     await pair.power(lost, on=False)
     await pair.run("failover", survivor, lost.name)
     try:
@@ -27,3 +30,5 @@ async def test_pairing_again_stops_the_stale_site_and_not_the_live_one(pair: Pai
             file.unlink(missing_ok=True)
     await pair.run("rejoin", lost)
     assert (await pair.healthy())[0].name == survivor.name
+    if lost.automatic:
+        await pair.run("arm", survivor)

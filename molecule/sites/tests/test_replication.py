@@ -52,11 +52,19 @@ async def test_a_higher_limit_at_the_writer_blocks_the_switchover(pair: Pair) ->
 
     try:
         await set_limit(writer, before + 100, "replica", "primary")
+        # The primary's restart alone can cause a lag.
+        paused = "select 1 where pg_is_wal_replay_paused()"
+        await until(lambda: pair.sql(standby.leader, paused), "a paused replay", 120)
         await lags(pair, standby)
-        assert await pair.sql(standby.leader, "select pg_is_wal_replay_paused()") == "t"
         with pytest.raises(CommandError, match="database lag"):
             await pair.run("switchover", standby)
     finally:
         await set_limit(standby, before + 100, "any")
-        await set_limit(writer, before, "primary", "replica")
+        await set_limit(writer, before, "primary")
+        # Patroni keeps a standby's higher value until it has replayed the lower one.
+        await pair.healthy()
+        await set_limit(writer, before, "replica")
         await set_limit(standby, before, "any")
+    await pair.healthy()
+    limits = {await pair.sql(node, "show max_connections") for node in database_nodes(*pair.sites)}
+    assert limits == {str(before)}
