@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import shutil
 import subprocess
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -25,6 +26,10 @@ _SETTINGS = """listen_addresses = ''
 unix_socket_directories = '{directory}'
 hba_file = '{directory}/data/keep_hba.conf'
 max_connections = 10
+"""
+_RECOVERY = """hot_standby = off
+restore_command = 'exit 1'
+recovery_target_timeline = '{timeline}'
 """
 
 
@@ -100,16 +105,23 @@ def _server_on_a_copy(config: Config, target: Path) -> Iterator[Path]:
     shutil.chown(work, "postgres", "postgres")
     try:
         subprocess.run(["cp", "-a", "--reflink=auto", f"{source}/", data], check=True)
-        # Without the signal file, crash recovery replays all the WAL that a replica has received.
-        for name in ("postmaster.pid", "standby.signal", "postgresql.auto.conf"):
+        settings = _SETTINGS.format(directory=work)
+        if (data / "standby.signal").exists():
+            # Crash recovery would stay on the control file's timeline, which lags a promotion by minutes.
+            (data / "standby.signal").rename(data / "recovery.signal")
+            received = (int(wal.name[:8], 16) for wal in data.glob("pg_wal/" + "[0-9A-F]" * 24))
+            settings += _RECOVERY.format(timeline=max(received, default=1))
+        for name in ("postmaster.pid", "postgresql.auto.conf"):
             (data / name).unlink(missing_ok=True)
         shutil.rmtree(data / "pg_replslot")
         (data / "pg_replslot").mkdir()
-        write_atomically(data / "postgresql.conf", _SETTINGS.format(directory=work))
+        write_atomically(data / "postgresql.conf", settings)
         # Only postgres and root can enter the socket's directory.
         write_atomically(data / "keep_hba.conf", "local all all trust\n")
         shutil.chown(data / "pg_replslot", "postgres")
         program(config, "pg_ctl", "start", "-w", "-t", "86400", "-D", data, "-l", work / "log")
+        while _recovers(config, work):
+            time.sleep(0.2)
         # After a password rotation the owner may not log in.
         allow = "SELECT format('ALTER ROLE %I LOGIN', pg_get_userbyid(datdba)) FROM pg_database"
         as_superuser = ("-XAt", "-h", work, "-d", "postgres", "-c")
@@ -118,6 +130,15 @@ def _server_on_a_copy(config: Config, target: Path) -> Iterator[Path]:
         yield work
     finally:
         _remove(config, work)
+
+
+def _recovers(config: Config, sockets: Path) -> bool:
+    """Tell whether the server still rejects connections. pg_ctl does not wait for an archive recovery."""
+    try:
+        program(config, "pg_isready", "-h", sockets, "-d", "postgres", "-t", "60")
+    except subprocess.CalledProcessError as error:
+        return error.returncode == 1
+    return False
 
 
 def _remove(config: Config, work: Path) -> None:
