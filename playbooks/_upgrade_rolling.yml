@@ -1,6 +1,16 @@
 ---
 # Drains and upgrades one node at a time: drained nodes first, the VIP owner last. The first failure rolls back and ends the upgrade.
 # Imported by upgrade.yml, upgrade_undo.yml and canary.yml. The upgrade role creates the groups, which may be empty.
+- name: "Rolling: undrain the serving nodes on a balancer that has returned"
+  hosts: langflow
+  become: true
+  gather_facts: false
+  tasks:
+    # A balancer that was lost during an offline upgrade returns with all nodes drained.
+    - name: Return the LangFlow node to traffic on every balancer
+      ansible.builtin.include_tasks: tasks/undrain.yml
+      when: __upgrade_partly_drained | default(false) and 'upgrade_stop' not in group_names
+
 - name: "Rolling: switch the next node to the target version"
   hosts: upgrade_roll_out:upgrade_roll_first:upgrade_roll_last
   become: true

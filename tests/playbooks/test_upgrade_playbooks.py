@@ -296,6 +296,22 @@ def test_node_left_drained_by_an_interruption_is_upgraded_first_and_undrained(
         assert [line.split()[0] for line in changing] == ["n1"] * 9 + ["n2"] * 9
 
 
+def test_node_that_returns_after_an_offline_upgrade_is_upgraded_alone(world: World) -> None:
+    """Its balancer still has both nodes drained, and its release fails the preflight on the new schema."""
+    world.upgraded()
+    link = world.path / "nodes/n1/current"
+    link.unlink()
+    link.symlink_to(link.parent / f"releases/{OLD}-abc")
+    admin = world.path / "old-admin"
+    admin.write_text('#!/bin/sh\ntest "$1" = schema && echo new\n')
+    admin.chmod(0o755)
+    world.traffic = {"n1": "DRAIN", "n2": "DRAIN/UP"}
+    out = world.run("upgrade.yml", f"--extra-vars=upgrade_admin={admin}")
+    assert world.code == 0 and world.versions() == [NEW, NEW], out
+    assert world.calls("n2", "langflow", "haproxy") == ["haproxy undrain n1", "haproxy undrain n2"]
+    assert f"Every node has LangFlow {NEW}." in out
+
+
 def test_undo_is_rolling_if_the_schema_is_unchanged(world: World) -> None:
     world.run("upgrade.yml")
     (world.path / "log").write_text("")

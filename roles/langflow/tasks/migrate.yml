@@ -7,3 +7,11 @@
       {{ [__langflow_lib ~ '/langflow-admin'] + (['--tenant', langflow_instance] if langflow_instance else [])
          + ['--release', __langflow_release_dir, 'migration'] }}
   changed_when: true
+  # If the primary is lost, wait for the failover: a rollback would need a restore, which refuses a lost node.
+  register: __langflow_migrated
+  until: >-
+    __langflow_migrated.rc | default(0) == 0
+    or (__langflow_migrated.stdout | default('') ~ __langflow_migrated.stderr | default(''))
+       is not search('connection (failed|timeout|to server)|consuming input failed|terminating connection')
+  retries: 4
+  delay: 15

@@ -11,7 +11,7 @@
   delegate_to: "{{ upgrade_status.summary.postgresql_primaries | first }}"
   when: upgrade_backup_enabled and upgrade_status.summary.postgresql_primaries | length == 1
 
-# Exit code 2: 1.12 has no such command yet.
+# Exit code 2: 1.12 has no such command yet. The previous release always fails it on a migrated schema.
 - name: Run LangFlow's migration preflight
   ansible.builtin.command:
     argv: ["{{ upgrade_admin }}", migration-preflight, --target-version, "{{ upgrade_version }}"]
@@ -20,7 +20,7 @@
   changed_when: false
   check_mode: false
   run_once: true
-  when: "'langflow' not in upgrade_accept"
+  when: "'langflow' not in upgrade_accept and not __upgrade_resumes_migrated"
 
 - name: Refuse an upgrade that failed the pre-checks
   ansible.builtin.assert:

@@ -46,6 +46,7 @@
     __upgrade_from_version: "{{ __upgrade_current.stat.lnk_source | basename | regex_replace('-[0-9a-f]+$', '') }}"
     __upgrade_done: >-
       {{ __upgrade_current.stat.lnk_source is search('/' ~ upgrade_version ~ '-[0-9a-f]+$') and not __upgrade_out }}
+    __upgrade_partly_drained: "{{ __upgrade_drained and not __upgrade_out }}"
     __upgrade_running_tenants: "{{ __upgrade_tenant_units.results | rejectattr('rc') | map(attribute='item') | list }}"
     __upgrade_back_to: "{{ __upgrade_current.stat.lnk_source }}"
 

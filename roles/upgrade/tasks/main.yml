@@ -14,7 +14,7 @@
 
 - name: Check and confirm the upgrade, then group the nodes
   ansible.builtin.include_tasks: "{{ item }}"
-  loop: [findings.yml, confirm.yml, group.yml, out_first.yml]
+  loop: [resume.yml, findings.yml, confirm.yml, group.yml, out_first.yml]
   vars:
     confirm_question: "{{ __upgrade_summary }}"
     __upgrade_rolls: "{{ not __upgrade_stops | bool }}"

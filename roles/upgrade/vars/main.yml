@@ -2,11 +2,12 @@
 __upgrade_link: "{{ upgrade_directory }}/current"
 __upgrade_record_file: "{{ upgrade_directory }}/upgrade.json"
 __upgrade_systems: {"12": debian12, "13": debian13}
+# The node's states on the balancers, such as DRAIN/UP.
+__upgrade_traffic: >-
+  {{ upgrade_status.nodes | selectattr('name', 'eq', inventory_hostname) | map(attribute='traffic') | join }}
+__upgrade_drained: "{{ __upgrade_traffic is search('DRAIN|MAINT') }}"
 # Whether the node is out of service. An interrupted run may have left it stopped or drained.
-__upgrade_out: >-
-  {{ __upgrade_active.rc != 0
-     or upgrade_status.nodes | selectattr('name', 'eq', inventory_hostname) | map(attribute='traffic') | select('search', 'DRAIN|MAINT')
-        | list | length > 0 }}
+__upgrade_out: "{{ __upgrade_active.rc != 0 or (__upgrade_drained and 'UP' not in __upgrade_traffic) }}"
 # Nodes that were not serving the target version when the playbook started. Valid only in the play that includes all nodes.
 __upgrade_others: >-
   {{ ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, '__upgrade_done'))
