@@ -1,5 +1,6 @@
 ---
 # An upgrade to a real LangFlow release with migrations: first one that cannot start, then a successful one and its rollback.
+# The last upgrade loses a node.
 # Not part of `make test`: `make molecule S=offlineupgrade`.
 ansible:
   env:
@@ -18,6 +19,8 @@ scenario:
     - verify
     - side_effect steps/again.yml
     - side_effect steps/back.yml
+    - verify
+    - verify tests
     - verify
     - destroy
 verifier:

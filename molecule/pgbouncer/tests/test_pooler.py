@@ -1,11 +1,14 @@
 """With `pgbouncer_enabled`, every LangFlow uses the database through the primary's PgBouncer. The tests run in order."""
 
+import asyncio
 import re
+import time
 
 import pytest
 from lab_code import run_code
 from lab_fixtures import until
-from lab_tenants import answers_during
+from lab_load import none_lost, steady_runs
+from lab_tenants import WITNESS_PORT, answers_during, declared
 
 pytestmark = pytest.mark.anyio
 
@@ -39,8 +42,11 @@ def pooled(on, primary):
 
 
 @pytest.fixture
-def switch(site, playbook, user, acme):
+def switch(lab, site, playbook, user, acme):
     """Sets `pgbouncer_enabled` and deploys it; returns the responses that users got meanwhile."""
+
+    with declared(site) as tenants:
+        tenants["acme"]["sandbox_allow"] = [f"{lab.gateway}:{WITNESS_PORT}"]
 
     def deploy(value):
         settings = site.inventory / "group_vars/all/pgbouncer.yml"
@@ -98,6 +104,30 @@ def test_the_verdict_is_no_while_the_standbys_have_no_pgbouncer(site, on, status
         for node in standbys:
             on(node, "systemctl start langflow-ha-pooler")
     until(lambda: status()["verdict"]["can_fail_over"], "a healthy cluster")
+
+
+async def test_a_failover_under_load_loses_no_run(site, on, status, primary):
+    """PostgreSQL and Patroni die. Their PgBouncer lives on, and must not keep its clients."""
+
+    def successors():
+        return set(status()["summary"]["postgresql_primaries"]) - {primary}
+
+    until(lambda: status()["verdict"]["can_fail_over"], "a healthy cluster")
+    async with steady_runs(site, ["acme"]) as senders:
+        await asyncio.sleep(20)
+        assert all(any(run.starts and not run.ends for run in runs.all) for runs in senders)
+        assert pooled(on, primary)
+        try:
+            crash = "systemctl kill --signal=KILL patroni || true; systemctl stop patroni"
+            await asyncio.to_thread(on, primary, crash)
+            fault_at = time.monotonic()
+            (successor,) = await asyncio.to_thread(until, successors, "a new primary")
+            print(f"status shows {successor} as primary after {time.monotonic() - fault_at:.0f} s")
+            await asyncio.to_thread(until, lambda: pooled(on, successor), "its PgBouncer serves")
+            await none_lost(senders)
+        finally:
+            await asyncio.to_thread(on, primary, "systemctl start patroni")
+    until(lambda: status()["verdict"]["can_fail_over"], "the previous primary is a standby", 600)
 
 
 def test_a_second_run_changes_nothing(playbook):

@@ -1,0 +1,50 @@
+"""A steady load of ordinary users' runs of 30 s, for faults during which requests may fail."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter
+from collections.abc import AsyncIterator, Sequence
+from contextlib import AsyncExitStack, asynccontextmanager
+
+from lab_runs import WAIT_S, final_state
+from lab_tenants import WITNESS_PORT, api_of
+from langflow_ha.controller.drill.runs import count
+from langflow_ha.controller.drill.runs.client import Runs, witnessed
+from langflow_ha.controller.drill.session import logged_in
+from langflow_ha.controller.site.inventory import Site
+
+INTERVAL_S = 12
+
+
+@asynccontextmanager
+async def steady_runs(site: Site, tenants: Sequence[str]) -> AsyncIterator[list[Runs]]:
+    """Send webhooks and background runs to the default instance, and to the first tenant if there is one."""
+    async with AsyncExitStack() as stack:
+        admin = await logged_in(site)
+        stack.push_async_callback(admin.close)
+        senders = {"default": await stack.enter_async_context(witnessed(site, admin))}
+        for name in tenants[:1]:
+            api = await stack.enter_async_context(api_of(site, name))
+            senders[name] = await stack.enter_async_context(witnessed(site, api, port=WITNESS_PORT))
+        for runs in senders.values():
+            runs.every(INTERVAL_S, runs.webhook)
+            runs.every(INTERVAL_S, runs.background)
+        try:
+            yield list(senders.values())
+        finally:
+            for name, runs in senders.items():
+                print(f"{name}: {runs.tally()}; {dict(Counter(run.status for run in runs.all))}")
+
+
+async def none_lost(senders: Sequence[Runs]) -> None:
+    """End the load. Check that every accepted run completed once, and that new runs are answered."""
+    await asyncio.gather(*(runs.settle(WAIT_S) for runs in senders))
+    for runs in senders:
+        checks = count.planned_work_checks(runs.all, runs.all[0].sent, outage=True)
+        failed = [check for check in checks if not check.ok]
+        assert not failed, failed
+        for run in runs.all:
+            assert not run.job or await final_state(runs, run) == "completed", run
+        last = await runs.sync(seconds=1)
+        assert last.answered, last.note
