@@ -4,10 +4,12 @@ Arguments: the client, its directory, the CA file, the alias and the bucket. Pri
 """
 
 import http.client
+import io
 import json
 import ssl
 import subprocess
 import sys
+import tarfile
 import uuid
 from pathlib import Path
 
@@ -26,7 +28,7 @@ def client(*words: str) -> str:
     return subprocess.run(command, capture_output=True, text=True, check=False).stdout
 
 
-def send(method: str, target: str, body: str = "", **more: str) -> str:
+def send(method: str, target: str, body: str | bytes = "", **more: str) -> str:
     connection = http.client.HTTPSConnection(host, timeout=60, context=context)
     connection.request(
         method, target, body, signature(keys, "us-east-1", method, host, target) | more
@@ -34,9 +36,19 @@ def send(method: str, target: str, body: str = "", **more: str) -> str:
     return connection.getresponse().getheader("x-amz-version-id", "")
 
 
+def archive(name: str, version: str) -> bytes:
+    """Return an archive whose empty file replaces a version."""
+    member, content = tarfile.TarInfo(name), io.BytesIO()
+    member.pax_headers = {"minio.versionId": version}
+    with tarfile.open(fileobj=content, mode="w") as tar:
+        tar.addfile(member)
+    return content.getvalue()
+
+
 def after(way: str) -> list[str]:
     """Return the content of the old and of the current version."""
-    path = f"/{bucket}/.langflow-ha-probe-{uuid.uuid4()}"
+    folder = f".langflow-ha-probe-{uuid.uuid4()}"
+    path, unpack = f"/{bucket}/{folder}/file", {"x-amz-meta-snowball-auto-extract": "true"}
     old = send("PUT", path, "old")
     send("PUT", path, "new")
     match way:
@@ -48,6 +60,11 @@ def after(way: str) -> list[str]:
             client("rm", f"--version-id={old}", alias + path)
         case "overwrite the version":
             send("PUT", f"{path}?versionId={old}", "other")
+        case "unpack an archive":
+            send("PUT", f"{path}.tar", archive(f"{folder}/file", old), **unpack)
+        case "unpack an archive into a directory":
+            unpack["x-amz-meta-minio-snowball-prefix"] = folder
+            send("PUT", f"{path}.tar", archive("file", old), **unpack)
         case "purge":
             send("DELETE", path, **{"x-minio-force-delete": "true"})
     left = [client("cat", f"--version-id={old}", f"ha{path}"), client("cat", f"ha{path}")]
@@ -60,6 +77,8 @@ WAYS = (
     "delete the version",
     "delete in a batch",
     "overwrite the version",
+    "unpack an archive",
+    "unpack an archive into a directory",
     "purge",
 )
 print(json.dumps({way: after(way) for way in WAYS}))

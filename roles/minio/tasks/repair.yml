@@ -15,9 +15,9 @@
     owner: root
     group: root
     mode: "0644"
-  loop: [store_format.py, store_heal.py, store_lock.py, store_watch.py]
+  loop: [store_format.py, store_heal.py, store_lock.py, store_retain.py, store_watch.py]
 
-- name: Write the MinIO scrub command and the heal and scrub units
+- name: Write the MinIO scrub command and the maintenance units
   ansible.builtin.template:
     src: "{{ item | basename }}.j2"
     dest: "{{ item }}"
@@ -31,6 +31,8 @@
       - "{{ __minio_scrub_command }}"
       - /etc/systemd/system/langflow-ha-store-scrub.service
       - /etc/systemd/system/langflow-ha-store-scrub.timer
+      - /etc/systemd/system/langflow-ha-store-retain.service
+      - /etc/systemd/system/langflow-ha-store-retain.timer
     __minio_heal_paths:
       - /etc/systemd/system/langflow-ha-store-heal.service
       - /etc/systemd/system/langflow-ha-store-heal.timer
@@ -46,6 +48,15 @@
   when: not ansible_check_mode or __minio_repair_files is not changed
   vars:
     __minio_scrubs: "{{ minio_scrub_enabled and (minio_members | first).name == minio_node_name }}"
+
+- name: Schedule the renewal of MinIO's retention on the first member only
+  ansible.builtin.systemd_service:
+    name: langflow-ha-store-retain.timer
+    state: "{{ 'started' if __minio_retains else 'stopped' }}"
+    enabled: "{{ __minio_retains }}"
+  when: not ansible_check_mode or __minio_repair_files is not changed
+  vars:
+    __minio_retains: "{{ minio_noncurrent_days | int > 0 and (minio_members | first).name == minio_node_name }}"
 
 # From now on, minio.service starts and stops this timer.
 - name: Start the timer of the MinIO heal

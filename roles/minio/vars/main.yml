@@ -94,6 +94,10 @@ __minio_policy:
       Action: ["s3:PutObject"]
       Resource: ["arn:aws:s3:::{{ __minio_bucket.name }}/*"]
       Condition: {StringLike: {"s3:versionid": ["?*"]}}
+    # An archive that MinIO unpacks can name versions too. Its upload needs the right to write a directory.
+    - Effect: Deny
+      Action: ["s3:PutObject"]
+      Resource: ["arn:aws:s3:::{{ __minio_bucket.name }}*/"]
 __minio_policy_name: "bucket-{{ __minio_bucket.name }}"
 # In the form that MinIO returns. The delete marker is removed together with an object's last version.
 __minio_lifecycle: >-

@@ -31,7 +31,7 @@ FILES = "ha/langflow/files"
 SEED = """set -e; directory=$(mktemp -d -p /var/tmp); trap 'rm -r $directory' EXIT; cd $directory
 seq 100 | split -l 1
 for user in $(seq {hundreds}); do {client} cp * {files}/bench/$user/ >/dev/null </dev/null; done"""
-UNSEED = f"{CLIENT} rm --recursive --versions --force {FILES}/bench/ >/dev/null"
+UNSEED = f"{CLIENT} rm --recursive --versions --force --bypass {FILES}/bench/ >/dev/null"
 TICKS = "cut -d' ' -f14,15 /proc/$(systemctl show -P MainPID langflow-ha-site-files.service)/stat"
 """The CPU time of the process that copies new files, without its full passes."""
 
@@ -56,6 +56,8 @@ async def measure(site: Site, existing: int) -> Target:
             seed = SEED.format(hundreds=existing // 100, client=CLIENT, files=FILES)
             await _on(writer.leader, seed)
             await _on(standby.leader, "langflow-ha-site-files copy")
+        # After a deployment or a change of sites, the timer starts the copier only at the next full minute.
+        await _on(standby.leader, "systemctl start langflow-ha-site-files.service && sleep 5")
         before = await _cpu_seconds(standby.leader)
         delays = await _delays(writer.site, standby.leader)
         return judge(existing, delays, await _cpu_seconds(standby.leader) - before)

@@ -9,7 +9,7 @@ import hashlib
 import hmac
 import socket
 import time
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
 from http import HTTPStatus
@@ -58,7 +58,7 @@ class Bucket:
         self,
         method: str,
         name: str = "",
-        query: Mapping[str, str] | None = None,
+        query: Sequence[tuple[str, str]] = (),
         body: Iterable[bytes] | None = None,
         headers: Mapping[str, str] | None = None,
     ) -> Sent:
@@ -67,7 +67,7 @@ class Bucket:
         endpoint = store.endpoints[member]
         target = quote(f"/{store.bucket}/{name}")
         if query:
-            target += "?" + urlencode(sorted(query.items()), quote_via=quote)
+            target += "?" + urlencode(sorted(query), quote_via=quote)
         signed = signature(self._keys, store.region, method, urlsplit(endpoint).netloc, target)
         connection = self._endpoints.connection(endpoint)
         with self._failing_over(member), ExitStack() as on_error:

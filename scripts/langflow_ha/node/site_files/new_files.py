@@ -21,7 +21,9 @@ from langflow_ha.node.site_files.endpoints import Endpoints
 from langflow_ha.node.site_files.passes import LOCAL
 from langflow_ha.node.site_files.rclone import IncompleteError
 
-EVENTS = {"events": "s3:ObjectCreated:*", "ping": "60"}
+WRITES = ("CompleteMultipartUpload", "Copy", "Post", "Put")
+"""A wildcard would include the weekly renewal of every file's retention."""
+EVENTS = (*(("events", f"s3:ObjectCreated:{write}") for write in WRITES), ("ping", "60"))
 WORKERS = 8
 MAX_WAITING = 10_000
 TRIES = 4
