@@ -5,6 +5,7 @@ The first LangFlow node is the editor and serves the tenant. The second is a run
 
 import asyncio
 import json
+import os
 import shutil
 import sys
 from pathlib import Path
@@ -29,6 +30,8 @@ from langflow_ha.dev.demo.steps import tool
 pytestmark = pytest.mark.anyio
 
 SCENARIOS = Path(__file__).parents[2]
+KEY_SCRIPT = os.getenv("LANGFLOW_KEY_SCRIPT", str(SCENARIOS / "runs/files/migrate_secret_key.py"))
+"""LangFlow's packages lack its migration script, so the default is a stub."""
 DETACHED = ("webhook", "background")
 
 
@@ -179,7 +182,7 @@ async def test_queued_runs_outlive_a_rotation_of_the_secret_key(site, runs, play
         await runs.webhook(seconds=1)
         await play(
             "rotate_langflow_key.yml",
-            langflow_key_script=str(SCENARIOS / "runs/files/migrate_secret_key.py"),
+            langflow_key_script=KEY_SCRIPT,
             rotate_secrets_accept=["pause"],
         )
         assert not queued.starts
