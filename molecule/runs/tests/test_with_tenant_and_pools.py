@@ -104,7 +104,7 @@ async def test_an_update_with_a_reboot_waits_for_runs(lab, runs, tenant, play, o
     await play(
         "update_packages.yml",
         f"--limit={node}",
-        update_packages_yes=lab.name,
+        update_packages_yes="{{ site_name }}",
         update_packages_only=["haproxy"],
         update_packages_reboot="always",
     )
@@ -145,7 +145,7 @@ async def test_a_tenants_lost_runs_are_listed_and_retried(site, tenant, on, name
     assert {(len(run.starts), len(run.ends)) for run in lost} == {(2, 1)}
 
 
-async def test_a_restore_repeats_no_run(lab, site, runs, tenant, summary, on, play, code):
+async def test_a_restore_repeats_no_run(site, runs, tenant, summary, on, play, code):
     (primary,) = summary["postgresql_primaries"]
     for senders in (runs, tenant):
         # Each has ten slots, so two runs are queued.
@@ -159,7 +159,7 @@ async def test_a_restore_repeats_no_run(lab, site, runs, tenant, summary, on, pl
         restore_what="database",
         restore_type="name",
         restore_target=code,
-        restore_confirm=lab.name,
+        restore_confirm="{{ site_name }}",
     )
     assert len(await listed(site, runs, 12)) == 12
     assert len(await listed(site, tenant, 12, "--tenant=acme")) == 12
