@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 from lab_commands import run as command
 from lab_fixtures import until
+from lab_load import keep_busy
 from lab_runs import (
     HELD_S,
     all_finish_once,
@@ -64,14 +65,6 @@ def play(playbook):
     )
 
 
-def keep_busy(*senders):
-    """While a node is away, one process with five slots takes the background runs of 30 s."""
-    for runs in senders:
-        runs.every(8, runs.webhook)
-        runs.every(8, runs.background)
-        runs.every(16, runs.stream)
-
-
 async def test_a_tenant_serves_a_hundred_at_once(tenant):
     for kind in (*DETACHED, "sync"):
         await asyncio.gather(*(tenant.send(kind, seconds=1) for _ in range(100)))
@@ -80,9 +73,9 @@ async def test_a_tenant_serves_a_hundred_at_once(tenant):
 
 async def test_maintenance_waits_for_runs(runs, tenant, play, names):
     node = sorted(names)[1]
+    await keep_busy(runs, tenant)
     held = [await tenant.send(kind, node=node, seconds=90) for kind in DETACHED * 2]
     await started(held)
-    keep_busy(runs, tenant)
     try:
         await play("maintenance.yml", maintenance_node=node, maintenance_state="on")
         for senders in (runs, tenant):
@@ -100,7 +93,7 @@ async def test_an_update_with_a_reboot_waits_for_runs(lab, runs, tenant, play, o
     )
     boot = "systemctl show -P UserspaceTimestamp"
     before = on(node, boot)
-    keep_busy(runs, tenant)
+    await keep_busy(runs, tenant)
     await play(
         "update_packages.yml",
         f"--limit={node}",
@@ -121,11 +114,11 @@ async def test_the_restart_for_memory_waits_for_runs(runs, on, names):
     )
     restart = "systemctl restart langflow-ha-agent"
     before = on(node, invocation)
+    await keep_busy(runs)
     await started([await runs.send(kind, node=node, seconds=90) for kind in DETACHED * 2])
-    assert [node] in [run.ran_on for run in runs.all]
+    assert [node] in [run.ran_on for run in runs.all if not run.ends]
     on(node, f'cp -p {path} /run/agent.json && python3 -c "{lower}" && {restart}')
     try:
-        keep_busy(runs)
         await asyncio.to_thread(until, lambda: on(node, invocation) != before, "a restart", 400)
     finally:
         await asyncio.to_thread(on, node, f"mv /run/agent.json {path} && {restart}")

@@ -1,20 +1,46 @@
-"""A steady load of ordinary users' runs of 30 s, for faults during which requests may fail."""
+"""Steady loads of ordinary users' runs of 30 s."""
 
 from __future__ import annotations
 
 import asyncio
+import time
 from collections import Counter
 from collections.abc import AsyncIterator, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 
 from lab_runs import WAIT_S, final_state
 from lab_tenants import WITNESS_PORT, api_of
+from langflow_ha.controller.drill import capacity
 from langflow_ha.controller.drill.runs import count
 from langflow_ha.controller.drill.runs.client import Runs, witnessed
 from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.site.inventory import Site
 
 INTERVAL_S = 12
+SHORTEST_INTERVAL_S = 8
+"""While a node is away, one process with five slots takes the background runs of 30 s."""
+
+
+async def runs_per_second(senders: Sequence[Runs]) -> float:
+    """Measure the lab's capacity with runs that do not wait."""
+    clients = [*senders] * (capacity.CLIENTS // len(senders))
+    began = time.monotonic()
+    done = await asyncio.gather(*(runs.sync(seconds=0) for runs in clients))
+    assert [run.note for run in done if not run.answered] == []
+    return len(done) / (time.monotonic() - began)
+
+
+async def keep_busy(*senders: Runs) -> None:
+    """Send webhooks, background runs and half as many streams, at up to a third of the capacity."""
+    # The first round warms the processes up.
+    most = max([await runs_per_second(senders) for _ in range(2)])
+    in_a_round = 2.5 * len(senders)
+    interval = max(SHORTEST_INTERVAL_S, in_a_round / (capacity.FRACTION * most))
+    print(f"sending {in_a_round / interval:.2f} runs/s; the capacity is {most:.2f}")
+    for runs in senders:
+        runs.every(interval, runs.webhook)
+        runs.every(interval, runs.background)
+        runs.every(2 * interval, runs.stream)
 
 
 @asynccontextmanager
