@@ -106,11 +106,16 @@ def test_the_verdict_is_no_while_the_standbys_have_no_pgbouncer(site, on, status
     until(lambda: status()["verdict"]["can_fail_over"], "a healthy cluster")
 
 
-async def test_a_failover_under_load_loses_no_run(site, on, status, primary):
+async def test_a_slow_failover_under_load_loses_no_run(site, on, status, primary):
     """PostgreSQL and Patroni die. Their PgBouncer lives on, and must not keep its clients."""
 
     def successors():
         return set(status()["summary"]["postgresql_primaries"]) - {primary}
+
+    def signal_standbys(name):
+        for node in site.nodes:
+            if "postgresql" in node.groups and node.name != primary:
+                on(node.name, f"systemctl kill --kill-whom=main --signal={name} patroni")
 
     until(lambda: status()["verdict"]["can_fail_over"], "a healthy cluster")
     async with steady_runs(site, ["acme"]) as senders:
@@ -119,8 +124,14 @@ async def test_a_failover_under_load_loses_no_run(site, on, status, primary):
         assert pooled(on, primary)
         try:
             crash = "systemctl kill --signal=KILL patroni || true; systemctl stop patroni"
-            await asyncio.to_thread(on, primary, crash)
-            fault_at = time.monotonic()
+            try:
+                await asyncio.to_thread(signal_standbys, "STOP")
+                await asyncio.to_thread(on, primary, crash)
+                fault_at = time.monotonic()
+                # Longer than a run's lease, and than LangFlow's own of 45 s.
+                await asyncio.sleep(50)
+            finally:
+                await asyncio.to_thread(signal_standbys, "CONT")
             (successor,) = await asyncio.to_thread(until, successors, "a new primary")
             print(f"status shows {successor} as primary after {time.monotonic() - fault_at:.0f} s")
             await asyncio.to_thread(until, lambda: pooled(on, successor), "its PgBouncer serves")
