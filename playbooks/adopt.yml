@@ -1,5 +1,5 @@
 ---
-# Migrates a single-node LangFlow with SQLite into the running cluster: docs/adopt.md. --check validates and shows the plan.
+# Migrates a single-node LangFlow into the running cluster: docs/adopt.md. --check validates and shows the plan.
 # Until step 3, the cluster and the old instance keep serving, and a failure changes nothing.
 - name: Refuse --limit
   ansible.builtin.import_playbook: _refuse_limit.yml

@@ -126,3 +126,22 @@ def test_the_old_instance_is_started_again_when_the_move_fails(tmp_path: Path) -
     assert "nowhere" in said(done) and "the old instance was started again" in said(done)
     assert log.read_text().split() == ["stopped", "started"]
     assert not copy.exists()
+
+
+@pytest.mark.playbooks
+def test_conflicting_postgresql_sources_are_refused_without_their_password(tmp_path: Path) -> None:
+    url = "postgresql://ann:hidden-word@db/langflow"
+    variables = {
+        "adopt_source_database": url,
+        "adopt_source_url": url,
+        "adopt_source_dump_file": "old.dump",
+        "adopt_source_stop": ["true"],
+    }
+    check = {"ansible.builtin.include_role": {"name": "adopt", "tasks_from": "check"}}
+    play = {"hosts": "localhost", "gather_facts": False, "vars": variables, "tasks": [check]}
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
+    done = run_playbook("-i", "localhost,", "-c", "local", tmp_path / "play.yml")
+    assert done.returncode != 0
+    for fix in ("set adopt_source_url", "only one of", "path on the old host", "dump it again"):
+        assert fix in said(done)
+    assert "hidden-word" not in said(done)

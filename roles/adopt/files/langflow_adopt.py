@@ -7,6 +7,7 @@ the copy: it applies LangFlow's migrations to an older schema, and prepares the 
     langflow_adopt.py judge    --copy DIR --database NEW --aside OLD --mark COMMENT [--replace] [--accept WORD …]
     langflow_adopt.py settings --copy DIR --database NEW --secret-key FILE
 
+The copy's database is DIR/langflow.db or, with --restored NAME, that database on the cluster's server.
 `judge` prints a JSON object with refusals, warnings and a summary. `settings` prints a JSON object with two
 environment files: source.env points LangFlow's commands at the copy, and target.env at the new database.
 Exit codes: 0 success (also when `judge` reports refusals), 1 failure.
@@ -33,6 +34,8 @@ RESERVE = 256 << 20
 """Bytes to keep free in a shared directory for uploads."""
 COUNTED = ("flow", "file", "variable", "apikey", "message")
 """Tables whose rows the summary counts."""
+Database = Path | str
+"""The copy's database: an SQLite file or a PostgreSQL URL."""
 
 
 @dataclass(frozen=True)
@@ -58,6 +61,8 @@ class Copy:
     """Whether the schema has a knowledge base table. Before LangFlow 1.10, knowledge bases were only on disk."""
     files_bytes: int = 0
     """Size of the files that are not yet in the cluster's shared directory."""
+    drift: str = ""
+    """How the tables differ from LangFlow's models."""
 
 
 @dataclass(frozen=True)
@@ -90,7 +95,7 @@ class Wanted:
 def schema_refusal(revision: str, known: frozenset[str]) -> str:
     """Return why the schema cannot be adopted, or "" if it can (an older schema is migrated). Pure."""
     if not revision:
-        return "the old database has no LangFlow schema: check that adopt_source_database is the right file."
+        return "the old database has no LangFlow schema: check adopt_source_database, or the source of the dump."
     unknown = [part for part in revision.split(",") if part not in known]
     if unknown:
         return (
@@ -114,7 +119,13 @@ def judge(copy: Copy, cluster: Cluster, wanted: Wanted) -> tuple[list[str], list
         )
     if not copy.users:
         refusals.append(
-            "the old database has no users: check that adopt_source_database is the right file and that the old instance has run at least once."
+            "the old database has no users: check adopt_source_database, or the source of the dump, and that the old"
+            " instance has run at least once."
+        )
+    if copy.drift:
+        refusals.append(
+            "LangFlow would not start, because the old database's tables differ from its models. Undo the manual"
+            f" change, such as an added index or column. {copy.drift}"
         )
     if copy.knowledge_bases:
         refusals.append(
@@ -190,21 +201,46 @@ def summary(copy: Copy, cluster: Cluster) -> str:
     )
 
 
-def read_revision(database: Path) -> str:
+def _connect(database: Database) -> Any:
+    if isinstance(database, Path):
+        return sqlite3.connect(database)
+    import psycopg2
+
+    return psycopg2.connect(database)
+
+
+def _execute(connection: Any, statement: str) -> Any:
+    cursor = connection.cursor()
+    cursor.execute(statement)
+    return cursor
+
+
+def _url(database: Database) -> str:
+    return f"sqlite:///{database}" if isinstance(database, Path) else database
+
+
+def copied_database(environment: Mapping[str, str], copy: Path, restored: str) -> Database:
+    """Return the copy's database. Pure."""
+    if restored:
+        return with_database(environment["LANGFLOW_DATABASE_URL"], restored)
+    return copy / "langflow.db"
+
+
+def read_revision(database: Database) -> str:
     """Return the revisions of a copy, joined by commas; "" without LangFlow's schema."""
-    connection = sqlite3.connect(database)
+    connection = _connect(database)
     try:
         if not _tables(connection) >= {"alembic_version"}:
             return ""
-        rows = connection.execute("SELECT version_num FROM alembic_version ORDER BY 1")
+        rows = _execute(connection, "SELECT version_num FROM alembic_version ORDER BY 1")
         return ",".join(str(row[0]) for row in rows)
     finally:
         connection.close()
 
 
-def lists_knowledge_bases(database: Path) -> bool:
+def lists_knowledge_bases(database: Database) -> bool:
     """Tell whether a copy has LangFlow's table of knowledge bases."""
-    with closing(sqlite3.connect(database)) as connection:
+    with closing(_connect(database)) as connection:
         return "knowledge_base" in _tables(connection)
 
 
@@ -222,9 +258,9 @@ def password_check(password: str) -> Callable[[str], bool]:
     return fits
 
 
-def read_copy(database: Path, superuser: str, fits: Callable[[str], bool]) -> Copy:
+def read_copy(database: Database, superuser: str, fits: Callable[[str], bool]) -> Copy:
     """Read a copy with the current schema, checking only the superuser's password hash."""
-    connection = sqlite3.connect(database)
+    connection = _connect(database)
     try:
         users = tuple(
             User(
@@ -233,8 +269,8 @@ def read_copy(database: Path, superuser: str, fits: Callable[[str], bool]) -> Co
                 last is not None,
                 name.lower() == superuser.lower() and fits(hashed or ""),
             )
-            for name, hashed, is_superuser, last in connection.execute(
-                'SELECT username, password, is_superuser, last_login_at FROM "user"'
+            for name, hashed, is_superuser, last in _execute(
+                connection, 'SELECT username, password, is_superuser, last_login_at FROM "user"'
             )
         )
         tables = _tables(connection)
@@ -245,14 +281,19 @@ def read_copy(database: Path, superuser: str, fits: Callable[[str], bool]) -> Co
     return Copy(read_revision(database), users, rows, bases)
 
 
-def _tables(connection: sqlite3.Connection) -> set[str]:
-    rows = connection.execute("SELECT name FROM sqlite_master WHERE type = 'table'")
+def _tables(connection: Any) -> set[str]:
+    rows = _execute(
+        connection,
+        "SELECT name FROM sqlite_master WHERE type = 'table'"
+        if isinstance(connection, sqlite3.Connection)
+        else "SELECT tablename FROM pg_tables WHERE schemaname = 'public'",
+    )
     return {str(row[0]) for row in rows}
 
 
-def _count(connection: sqlite3.Connection, table: str) -> int:
+def _count(connection: Any, table: str) -> int:
     # Table names are constants in this file, never user input.
-    (count,) = connection.execute(f'SELECT count(*) FROM "{table}"').fetchone()  # noqa: S608
+    (count,) = _execute(connection, f'SELECT count(*) FROM "{table}"').fetchone()  # noqa: S608
     return int(count)
 
 
@@ -308,24 +349,42 @@ def known_revisions() -> tuple[frozenset[str], str]:
     return known, str(scripts.get_current_head())
 
 
-def migrate(database: Path) -> None:
+def migrate(database: Database) -> None:
     """Upgrade the copy's schema with LangFlow's migrations."""
     from langflow.services.database.sqlite_to_postgres import (  # type: ignore[import-not-found]
         upgrade_to_head,
     )
 
-    upgrade_to_head(f"sqlite:///{database}")
+    upgrade_to_head(_url(database))
 
 
-def let_start_claim(database: Path) -> None:
+def schema_drift(url: str) -> str:
+    """Compare a PostgreSQL database with the models, as LangFlow does at every start. Return the differences."""
+    from alembic import command, config, util
+    from langflow.cli.integrity import script_directory
+
+    options = config.Config(stdout=sys.stderr)
+    options.set_main_option("script_location", script_directory().dir)
+    options.set_main_option(
+        "sqlalchemy.url", url.replace("://", "+psycopg://", 1).replace("%", "%%")
+    )
+    try:
+        command.check(options)
+    except util.AutogenerateDiffsDetected as error:
+        return str(error)[:1000]
+    return ""
+
+
+def let_start_claim(database: Database) -> None:
     """Make the cluster's first start set the site's password on the default superuser.
 
     LangFlow does this only for an account that never signed in (`teardown_superuser`). Under AUTO_LOGIN,
     every visit counts as a sign-in, although nobody knows the account's password.
     """
-    with closing(sqlite3.connect(database)) as connection, connection:
-        connection.execute(
-            'UPDATE "user" SET last_login_at = NULL WHERE username = ?', (DEFAULT_SUPERUSER,)
+    with closing(_connect(database)) as connection, connection:
+        _execute(
+            connection,
+            f"""UPDATE "user" SET last_login_at = NULL WHERE username = '{DEFAULT_SUPERUSER}'""",  # noqa: S608
         )
 
 
@@ -335,11 +394,11 @@ def with_database(url: str, name: str) -> str:
 
 
 def settings(
-    environment: Mapping[str, str], copy: Path, secret_key: Path, database: str
+    environment: Mapping[str, str], copy: Path, secret_key: Path, database: str, restored: str = ""
 ) -> dict[str, dict[str, str]]:
     """Return the variables of both environment files, by file name. Pure."""
     target = with_database(environment["LANGFLOW_DATABASE_URL"], database)
-    source = f"sqlite:///{copy}/langflow.db"
+    source = _url(copied_database(environment, copy, restored))
     return {
         "source.env": {
             "LANGFLOW_DATABASE_URL": source,
@@ -362,10 +421,10 @@ def _escaped(value: str) -> str:
     return "".join(f"\\{character}" if character in '\\"`$' else character for character in value)
 
 
-def run_judge(copy: Path, wanted: Wanted) -> dict[str, Any]:
+def run_judge(copy: Path, wanted: Wanted, restored: str = "") -> dict[str, Any]:
     """Gather the facts, migrate the copy if needed, and validate it."""
-    database = copy / "langflow.db"
     environment = os.environ
+    database = copied_database(environment, copy, restored)
     known, head = known_revisions()
     cluster = read_cluster(environment, known)
     found = revision = read_revision(database)
@@ -383,6 +442,8 @@ def run_judge(copy: Path, wanted: Wanted) -> dict[str, Any]:
             read_copy(database, cluster.superuser, fits),
             knowledge_bases_listed=listed,
             files_bytes=bytes_to_come(copy / "files", share) if share else 0,
+            # The conversion from SQLite creates new tables.
+            drift=schema_drift(_url(database)) if restored else "",
         )
     refusals, warnings = judge(seen, cluster, wanted)
     return {
@@ -402,6 +463,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     parser.add_argument("--copy", type=Path, required=True)
     parser.add_argument("--database", required=True)
     parser.add_argument("--secret-key", type=Path, help="file with the site's key")
+    parser.add_argument("--restored", default="")
     parser.add_argument("--aside", default="")
     parser.add_argument("--mark", default="")
     parser.add_argument("--replace", action="store_true")
@@ -410,13 +472,15 @@ def main(arguments: Sequence[str] | None = None) -> int:
     if options.command == "settings":
         # LangFlow uses this as its configuration directory. Unpacking does not create it if the instance has no files.
         (options.copy / "files").mkdir(exist_ok=True)
-        files = settings(os.environ, options.copy, options.secret_key, options.database)
+        files = settings(
+            os.environ, options.copy, options.secret_key, options.database, options.restored
+        )
         print(json.dumps({name: environment_file(values) for name, values in files.items()}))
         return 0
     wanted = Wanted(
         options.database, options.aside, options.mark, options.replace, tuple(options.accept)
     )
-    print(json.dumps(run_judge(options.copy, wanted)))
+    print(json.dumps(run_judge(options.copy, wanted, options.restored)))
     return 0
 
 

@@ -28,7 +28,7 @@ module: adopt_source
 short_description: Inspect a LangFlow that uses SQLite, and archive its database and files
 options:
   database:
-    description: The SQLite database.
+    description: The SQLite database. Empty packs only the files.
     type: path
     required: true
   directory:
@@ -99,13 +99,13 @@ class Seen:
 def refusals(seen: Seen, *, must_be_closed: bool) -> list[str]:
     """Return why the instance cannot be packed. Pure."""
     found = []
-    if seen.database_bytes is None:
+    if seen.database and seen.database_bytes is None:
         hint = (
             f"; check whether you meant {', '.join(seen.elsewhere)}"
             if seen.elsewhere
             else "; LangFlow's default is site-packages/langflow/langflow.db in its Python environment,"
             " unless LANGFLOW_DATABASE_URL or LANGFLOW_SAVE_DB_IN_CONFIG_DIR changes it. With a container, that path is inside"
-            " the container, and docs/adopt.md explains how to copy the file out"
+            " the container, and docs/adopt.md explains how to copy the file out, or how to name a PostgreSQL database"
         )
         found.append(f"adopt_source_database: {seen.database} is not a file{hint}.")
     if not seen.directory_exists:
@@ -177,14 +177,14 @@ def stored_files(directory: Path) -> Iterator[tuple[Path, os.stat_result]]:
                     yield path, found
 
 
-def look(database: Path, directory: Path, archive: Path | None) -> Seen:
+def look(database: Path | None, directory: Path, archive: Path | None) -> Seen:
     """Inspect the instance without opening its files."""
     exists = directory.is_dir()
     sizes = [found.st_size for _, found in stored_files(directory)] if exists else []
-    there = database.is_file()
+    there = database is not None and database.is_file()
     room = shutil.disk_usage(archive.parent).free if archive else None
     return Seen(
-        database=str(database),
+        database=str(database or ""),
         directory=str(directory),
         database_bytes=database.stat().st_size if there else None,
         directory_exists=exists,
@@ -192,7 +192,7 @@ def look(database: Path, directory: Path, archive: Path | None) -> Seen:
         files_bytes=sum(sizes),
         open_by=holders(database) if there else (),
         elsewhere=tuple(str(path) for path in directory.rglob("langflow*.db"))
-        if exists and not there
+        if database and exists and not there
         else (),
         free_bytes=room,
     )
@@ -242,14 +242,16 @@ def pack(seen: Seen, archive: Path, changed_since: float) -> int:
     packed = 0
     with tempfile.TemporaryDirectory(dir=archive.parent) as place:
         copy = Path(place, "copy.db")
-        copy_database(Path(seen.database), copy, is_open=bool(seen.open_by))
+        if seen.database:
+            copy_database(Path(seen.database), copy, is_open=bool(seen.open_by))
         descriptor = os.open(archive, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
         os.fchown(descriptor, owner.st_uid, owner.st_gid)
         with (
             os.fdopen(descriptor, "wb") as stream,
             tarfile.open(fileobj=stream, mode="w", format=tarfile.PAX_FORMAT) as tar,
         ):
-            tar.add(copy, "langflow.db", filter=_anonymous)
+            if seen.database:
+                tar.add(copy, "langflow.db", filter=_anonymous)
             for path, found in stored_files(Path(seen.directory)):
                 if max(found.st_ctime, found.st_mtime) >= changed_since:
                     name = Path("files") / path.relative_to(seen.directory)
@@ -279,7 +281,8 @@ def main() -> None:
         supports_check_mode=True,
     )
     options: dict[str, Any] = module.params
-    database, directory = Path(options["database"]), Path(options["directory"])
+    database = Path(options["database"]) if options["database"] else None
+    directory = Path(options["directory"])
     archive = Path(options["archive"]) if options["archive"] else None
     seen = look(database, directory, archive)
     found = refusals(seen, must_be_closed=options["must_be_closed"])

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Migrate a single-node LangFlow with SQLite into the cluster
+    short_description: Migrate a single-node LangFlow into the cluster
     description:
       - >-
         Runs on one LangFlow node. C(main) inspects, copies and validates the old instance. C(rehearse) and C(move) convert it, and C(clean) removes
@@ -28,6 +28,22 @@ argument_specs:
         description: Path of the SQLite database on the old host.
         type: str
         default: "{{ adopt_source_directory }}/langflow.db"
+      adopt_source_url:
+        description: URL of the old instance's PostgreSQL database, for pg_dump and psql on the old host.
+        type: str
+        default: ""
+        no_log: true
+      adopt_source_dump_command:
+        description: >-
+          Command on the old host that prints the old database as `pg_dump --format=custom` does. It is logged, so it
+          must contain no password.
+        type: list
+        elements: str
+        default: []
+      adopt_source_dump_file:
+        description: File on the old host that `pg_dump --format=custom` wrote after the old instance was stopped.
+        type: str
+        default: ""
       adopt_source_stop:
         description: >-
           Command that stops the old instance, such as [systemctl, stop, langflow]. Empty means that it is already stopped. Nothing is moved while a
@@ -53,6 +69,7 @@ argument_specs:
           Failed LangFlow checks to accept, by the name before the colon, such as files (rows whose file content is missing). Add knowledge_bases to
           leave behind the disk-only knowledge bases of an instance older than LangFlow 1.10.
           Add flows to accept that some flows will stop.
+          Add in_use if the remaining clients of an old PostgreSQL database do not write.
         type: list
         elements: str
         default: []
@@ -66,6 +83,15 @@ argument_specs:
         description: Database that the old instance is converted into before the databases are swapped.
         type: str
         required: true
+      adopt_database_hosts:
+        description: Inventory hosts of the cluster's PostgreSQL. The primary restores a dump.
+        type: list
+        elements: str
+        default: []
+      adopt_database_user:
+        description: LangFlow's PostgreSQL login, which restores a dump.
+        type: str
+        default: langflow
       adopt_aside_database:
         description: Name under which the cluster's previous database is kept.
         type: str

@@ -27,9 +27,14 @@
       vars:
         ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
+    # Before the files, so that the archive has every file that the dump lists.
+    - name: Dump a PostgreSQL source
+      ansible.builtin.include_tasks: postgresql_dump.yml
+      when: __adopt_from_postgresql
+
     - name: Pack the old instance's database and files
       adopt_source:
-        database: "{{ adopt_source_database }}"
+        database: "{{ '' if __adopt_from_postgresql else adopt_source_database }}"
         directory: "{{ adopt_source_directory }}"
         archive: "{{ __adopt_there.path }}/langflow.tar"
         changed_since: "{{ __adopt_changed_since }}"
@@ -89,6 +94,10 @@
         state: absent
       changed_when: false
       check_mode: false
+
+    - name: Restore a PostgreSQL source
+      ansible.builtin.include_tasks: postgresql_restore.yml
+      when: __adopt_from_postgresql
 
   always:
     - name: Remove the archive from the old host

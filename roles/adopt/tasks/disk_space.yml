@@ -30,15 +30,15 @@
     - where: "{{ __adopt_here.path }} on the controller"
       fix: Set the environment variable TMPDIR to a directory on another file system.
       df: "{{ __adopt_room_here.stdout }}"
-      copies: 1
+      bytes: "{{ __adopt_copied.archive_bytes + __adopt_dumped.size | default(0) }}"
     - where: "{{ __adopt_work }} on {{ inventory_hostname }}"
       fix: Free disk space there, or mount a larger file system.
       df: "{{ __adopt_room.stdout }}"
       # The archive and its unpacked content.
-      copies: 2
+      bytes: "{{ 2 * __adopt_copied.archive_bytes }}"
   loop_control:
     label: "{{ item.where }}"
   vars:
     # The number before the percentage, in KiB.
     __adopt_free: "{{ (item.df | regex_search('(\\d+)\\s+\\d+%', '\\1') | first | int) // 1024 }}"
-    __adopt_needed: "{{ (item.copies * __adopt_copied.archive_bytes) // 1048576 + __adopt_reserve }}"
+    __adopt_needed: "{{ (item.bytes | int) // 1048576 + __adopt_reserve }}"

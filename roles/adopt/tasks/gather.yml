@@ -31,8 +31,9 @@
           - "{{ __adopt_judgement.summary }}"
           - >-
             {{ __adopt_copied.source.files }} files ({{ (__adopt_copied.source.files_bytes / 1048576) | round(1) }} MiB) will be copied to
-            {{ adopt_shared_directory or 'the bucket ' ~ adopt_bucket }}. The database size is
-            {{ (__adopt_copied.source.database_bytes / 1048576) | round(1) }} MiB.
+            {{ adopt_shared_directory or 'the bucket ' ~ adopt_bucket }}. The
+            {{ 'dump' if __adopt_from_postgresql else 'database' }} size is
+            {{ (__adopt_dumped.size | default(__adopt_copied.source.database_bytes) / 1048576) | round(1) }} MiB.
           - >-
             {{ 'Check mode ends here. In a real run' if ansible_check_mode else 'Next' }}, the adoption is rehearsed with this copy. Then the old
             instance is stopped{{ '' if adopt_source_stop else ' (by you, because adopt_source_stop is empty)' }}, copied again and converted.

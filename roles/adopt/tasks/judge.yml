@@ -40,7 +40,8 @@
   ansible.builtin.command:
     argv: >-
       {{ [__adopt_admin] + __adopt_at_site
-         + ['script', __adopt_script, 'settings', '--copy', __adopt_copy, '--secret-key', __adopt_key, '--database', adopt_database] }}
+         + ['script', __adopt_script, 'settings'] + __adopt_copy_options
+         + ['--secret-key', __adopt_key, '--database', adopt_database] }}
   register: __adopt_settings
   no_log: "{{ adopt_no_log }}"
   changed_when: false

@@ -23,6 +23,7 @@
 
     - name: Convert the final copy to PostgreSQL
       ansible.builtin.include_tasks: convert.yml
+      when: not __adopt_from_postgresql
 
     - name: Copy the files to the cluster's storage
       ansible.builtin.include_tasks: files.yml

@@ -4,6 +4,7 @@
   block:
     - name: Convert the first copy to PostgreSQL
       ansible.builtin.include_tasks: convert.yml
+      when: not __adopt_from_postgresql
 
     - name: Test the file copy with a dry run
       ansible.builtin.include_tasks: files.yml

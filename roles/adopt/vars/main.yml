@@ -21,8 +21,8 @@ __adopt_at_target: "{{ __adopt_at_site + ['--environment', __adopt_work ~ '/targ
 __adopt_judgement: "{{ __adopt_judged.stdout_lines | last | from_json }}"
 __adopt_judge: >-
   {{ [__adopt_admin] + __adopt_at_site
-     + ['script', __adopt_script, 'judge', '--copy', __adopt_copy,
-        '--database', adopt_database, '--aside', adopt_aside_database, '--mark', adopt_mark]
+     + ['script', __adopt_script, 'judge'] + __adopt_copy_options
+     + ['--database', adopt_database, '--aside', adopt_aside_database, '--mark', adopt_mark]
      + (['--replace'] if adopt_replace else []) + ['--accept'] + adopt_accept }}
 __adopt_relocate: >-
   {{ (['script', __adopt_to_share] if adopt_shared_directory else [])
@@ -30,3 +30,14 @@ __adopt_relocate: >-
 # For rescue blocks: the failure message, plus the last line of stderr if a command failed.
 __adopt_reason: >-
   {{ ([ansible_failed_result.msg | default(ansible_failed_result)] + (ansible_failed_result.stderr_lines | default([]))[-1:]) | join(': ') }}
+
+# --- A source on PostgreSQL: tasks/postgresql_*.yml put its copy into the cluster's server, so nothing is converted ---
+__adopt_sources: "{{ [adopt_source_url, adopt_source_dump_command, adopt_source_dump_file] | select | length }}"
+__adopt_from_postgresql: "{{ __adopt_sources | int > 0 }}"
+# Holds the first copy. The final one goes into adopt_database.
+__adopt_scratch: "{{ adopt_database }}_copy"
+__adopt_copy_options: >-
+  {{ ['--copy', __adopt_copy] + (['--restored', __adopt_restored.database] if __adopt_from_postgresql else []) }}
+__adopt_dump: /var/lib/langflow-adopt.dump
+__adopt_libpq: {PGHOST: /var/run/postgresql, LC_ALL: C.UTF-8}
+__adopt_primaries: "{{ __adopt_members.results | selectattr('primary', 'defined') | selectattr('primary') }}"
