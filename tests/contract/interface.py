@@ -16,6 +16,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterable, Iterator
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -52,6 +53,7 @@ def text(files: Iterable[Path]) -> str:
     )
 
 
+@cache
 def load(file: Path) -> Any:
     return yaml.load(file.read_text("utf-8"), yaml.CSafeLoader) or {}
 

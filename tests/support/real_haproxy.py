@@ -96,6 +96,8 @@ def edge(
         haproxy_server_port=port,
         **{"haproxy_database_probe_port": port, **ports, **changes},
     )
+    # HAProxy's own HTTP client is unused, and loading the system's CAs for it is most of a start.
+    text = text.replace("\nglobal\n", "\nglobal\n    httpclient.ssl.verify none\n")
     for theirs, ours in (replacements or {}).items():
         assert theirs in text, theirs
         text = text.replace(theirs, ours)

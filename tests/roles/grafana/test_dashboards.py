@@ -8,6 +8,7 @@ import json
 import re
 import subprocess
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
@@ -60,6 +61,7 @@ def queries(path: Path) -> Iterator[str]:
             yield from panel["queries"].values()
 
 
+@cache
 def recorded() -> set[str]:
     files = (ROOT / "roles/prometheus/files/rules").glob("*.yml")
     groups = [group for file in files for group in yaml.safe_load(file.read_text())["groups"]]
