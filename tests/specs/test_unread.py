@@ -63,8 +63,8 @@ def test_every_file_that_notifies_a_handler_is_checked_for_a_pending_restart(rol
             handler = task.get("notify")
             if handler is None or (at_once and handler not in marks):
                 continue
-            for module in ("template", "copy", "file"):
-                if arguments := task.get(f"ansible.builtin.{module}"):
+            for module in ("template", "copy", "file", "service_file"):
+                if arguments := task.get(f"ansible.builtin.{module}", task.get(module)):
                     written.setdefault(handler, set()).update(
                         _destinations(task, arguments["dest"])
                     )
@@ -132,3 +132,21 @@ def test_file_newer_than_the_service_start_notifies_the_handler(
     assert done.returncode == 0, out
     assert re.findall(r"started \w+", out) == ["started before"]
     assert "changed=1" in out
+
+
+@pytest.mark.playbooks
+def test_a_caller_without_a_handler_learns_of_the_files_in_a_directory(tmp_path: Path) -> None:
+    (tmp_path / "lib/__pycache__").mkdir(parents=True)
+    for name, at in {"lib/old": 1000, "start": 2000, "lib/new": 3000}.items():
+        (tmp_path / name).touch()
+        os.utime(tmp_path / name, (at, at))
+    tasks = _load(ROOT / "roles/tenant/tasks/service.yml")
+    (check,) = (task for task in tasks if "ansible.builtin.include_role" in task)
+    check["name"] = "Check"
+    check["vars"] |= {"unread_files": [f"{tmp_path}/lib"], "unread_since": f"{tmp_path}/start"}
+    that = [f"__unread_found.stdout == '{tmp_path}/lib/new'", "unread_contents is undefined"]
+    play = {"hosts": "localhost", "connection": "local", "gather_facts": False}
+    play["tasks"] = [check, {"ansible.builtin.assert": {"that": that}}]
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
+    done = run_playbook(tmp_path / "play.yml")
+    assert done.returncode == 0, said(done)

@@ -31,7 +31,7 @@ backup_tenants: >-
 backup_files_directory: "{{ langflow_shared_directory }}"
 backup_files_owner_id: "{{ langflow_user_id }}"
 backup_configuration_directory: "{{ inventory_dir }}"
-backup_patroni_url: "https://{{ '[%s]' | format(__address) if ':' in __address else __address }}:8008"
+backup_patroni_url: "https://{{ __address | url_host }}:8008"
 backup_database_version: "{{ postgresql_version | default('17') }}"
 backup_database_login: "{{ __database_login }}"
 backup_langflow_version: "{{ __langflow_version }}"

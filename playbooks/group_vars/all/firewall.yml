@@ -59,13 +59,4 @@ __tenant_ports: "{{ __tenants_here | map(attribute='port') | list }}"
 __tenant_metrics_ports: "{{ __tenants_here | map(attribute='metrics_port') | list + __tenants_here | map(attribute='runs_port') | list }}"
 __if_tenants: "{{ 'langflow' if __tenants_here else '' }}"
 __anywhere: [0.0.0.0/0, "::/0"]
-firewall_rules: >-
-  {%- set rules = [] -%}
-  {%- for rule in __firewall_map if rule.at in group_names -%}
-  {%- set sources = rule.sources if 'sources' in rule else __members[rule.from] | map(attribute='address') | list -%}
-  {%- if sources -%}
-  {%- set ports = rule.ports | default([]) | flatten | map('int') | unique -%}
-  {{- rules.append({'name': rule.name, 'protocol': rule.protocol | default('tcp'), 'ports': ports, 'sources': sources}) -}}
-  {%- endif -%}
-  {%- endfor -%}
-  {{- rules -}}
+firewall_rules: "{{ __firewall_map | node_rules(group_names, __members) }}"

@@ -11,13 +11,7 @@ log_store_binary_sha256: "{{ lookup('ansible.builtin.file', log_store_binary ~ '
 log_shipper_enabled: "{{ __central_logs }}"
 log_shipper_node_name: "{{ __name }}"
 log_shipper_listen_addresses: "{{ __metrics_addresses }}"
-log_shipper_stores: >-
-  {%- set stores = [] -%}
-  {%- for member in __members.monitoring if __central_logs -%}
-  {%- set host = '[' ~ member.address ~ ']' if ':' in member.address else member.address -%}
-  {{- stores.append({'name': member.name, 'url': 'https://' ~ host ~ ':9428'}) -}}
-  {%- endfor -%}
-  {{- stores -}}
+log_shipper_stores: "{{ __members.monitoring | member_urls(9428) if __central_logs else [] }}"
 
 # --- traces: each LangFlow node has a collector, which sends to the monitoring nodes and to an optional external collector ---
 __traces: "{{ traces_enabled | default(false) | bool }}"
@@ -33,13 +27,7 @@ trace_collector_binary: "{{ __artefacts }}/collector-{{ __collector_version }}-l
 trace_collector_binary_sha256: "{{ lookup('ansible.builtin.file', trace_collector_binary ~ '.sha256').split()[0] if __traces else '' }}"
 trace_collector_local_enabled: "{{ __is.langflow }}"
 trace_collector_store_enabled: "{{ __traces and __is.monitoring }}"
-trace_collector_stores: >-
-  {%- set stores = [] -%}
-  {%- for member in __members.monitoring if __traces -%}
-  {%- set host = '[' ~ member.address ~ ']' if ':' in member.address else member.address -%}
-  {{- stores.append({'name': member.name, 'url': 'https://' ~ host ~ ':4318'}) -}}
-  {%- endfor -%}
-  {{- stores -}}
+trace_collector_stores: "{{ __members.monitoring | member_urls(4318) if __traces else [] }}"
 trace_collector_forward_url: "{{ trace_forward_url | default('') }}"
 trace_collector_forward_headers: "{{ trace_forward_headers | default({}) }}"
 trace_collector_listen_addresses: "{{ __metrics_addresses }}"

@@ -59,26 +59,16 @@ __probe_map:
     probe: https
     interval: 5s
     timeout: 5s
-    targets: "{{ __vip_addresses | map('regex_replace', '^(.*:.*)$', '[\\1]') | map('regex_replace', '^(.*)$', 'https://\\1/health_check') | map('community.general.dict_kv', 'address') | list }}"
+    targets: "{{ __vip_addresses | map('url_host') | map('regex_replace', '^(.*)$', 'https://\\1/health_check') | map('community.general.dict_kv', 'address') | list }}"
 prometheus_scrapes: >-
-  {%- set jobs = [] -%}
-  {%- for job in __scrape_map if job.members -%}
-  {%- set targets = [] -%}
-  {%- for member in job.members -%}
-  {%- set host = '[' ~ member.address ~ ']' if ':' in member.address else member.address -%}
-  {{- targets.append({'node': member.name, 'address': host ~ ':' ~ job.port}) -}}
-  {%- endfor -%}
-  {%- set rest = job | dict2items | rejectattr('key', 'in', ['members', 'port']) | items2dict -%}
-  {{- jobs.append(rest | combine({'targets': targets})) -}}
-  {%- endfor -%}
-  {{- jobs + __tenant_scrapes + (__probe_map if __members.balancer else []) -}}
+  {{ __scrape_map | member_scrapes + __tenant_scrapes + (__probe_map if __members.balancer else []) }}
 prometheus_address: "{{ __address }}"
 prometheus_node_name: "{{ __name }}"
 prometheus_site: "{{ __site_name }}"
 prometheus_password: "{{ secret_monitoring_password }}"
 prometheus_alertmanagers: "{{ __alertmanagers }}"
 __alertmanagers: >-
-  {{ __members.monitoring | map(attribute='address') | map('regex_replace', '^(.*:.*)$', '[\1]')
+  {{ __members.monitoring | map(attribute='address') | map('url_host')
      | map('regex_replace', '$', ':9093') | list }}
 prometheus_rules: >-
   {{ ['recording', 'cluster', 'nodes', 'state', 'langflow', 'monitoring']
@@ -103,12 +93,6 @@ alertmanager_overload_token: "{{ overload_token | default('') }}"
 alertmanager_slack_url: "{{ alert_slack_url | default('') }}"
 grafana_address: "{{ __address }}"
 grafana_password: "{{ secret_monitoring_password }}"
-grafana_prometheus: >-
-  {%- set found = [] -%}
-  {%- for member in __members.monitoring -%}
-  {%- set host = '[' ~ member.address ~ ']' if ':' in member.address else member.address -%}
-  {{- found.append({'name': member.name, 'url': 'https://' ~ host ~ ':9090'}) -}}
-  {%- endfor -%}
-  {{- found -}}
+grafana_prometheus: "{{ __members.monitoring | member_urls(9090) }}"
 grafana_logs_url: "{{ 'https://' ~ __bracketed ~ ':9428' if __central_logs else '' }}"
 alertmanager_deadman_url: "{{ alert_deadman_url | default('') }}"

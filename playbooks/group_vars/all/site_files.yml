@@ -2,14 +2,14 @@
 # File replication between two sites.
 site_files_enabled: "{{ __paired }}"
 site_files_own: >-
-  {{ {'endpoints': __members.minio | map(attribute='address') | map('regex_replace', '^(.*:.*)$', '[\1]')
+  {{ {'endpoints': __members.minio | map(attribute='address') | map('url_host')
                    | map('regex_replace', '^(.+)$', 'https://\1:9000') | list
                    if __storage != 's3' else [external_s3_endpoint],
       'bucket': langflow_s3_bucket, 'region': langflow_s3_region} }}
 # With a share, the other site's database nodes serve the files.
 __peer_file_servers: >-
   {{ __peer.members['postgresql' if __storage == 'nfs' else 'minio'] | default([]) | map(attribute='address')
-     | map('regex_replace', '^(.*:.*)$', '[\1]')
+     | map('url_host')
      | map('regex_replace', '^(.+)$', 'https://\1:' ~ (7958 if __storage == 'nfs' else 9000)) | list }}
 site_files_peer: >-
   {{ {'endpoints': [__peer.s3.endpoint], 'bucket': __peer.s3.bucket, 'region': __peer.s3.region} if __paired and __storage == 's3'

@@ -17,33 +17,12 @@ tls_removed_tenants: "{{ __removed_tenants | default([]) }}"
 verify_tenant_hosts: "{{ __tenants | map(attribute='host') | list }}"
 
 haproxy_tenants: >-
-  {%- set found = [] -%}
-  {%- for each in __tenants -%}
-  {{- found.append({'name': each.name, 'host': each.host, 'port': each.port, 'nodes': each.nodes, 'requests': each.requests | int,
-                    'requests_per_credential': each.requests_per_credential | int,
-                    'token_public_key': lookup('ansible.builtin.vars', each.secrets.token_key) | token_public_key if __verify_tokens else ''}) -}}
-  {%- endfor -%}
-  {{- found -}}
-# The connection limit is what preflight counts: the pool and its overflow, the run queue, langflow-ha-runs, and knowledge bases.
+  {{ __tenants | tenant_routes(query('ansible.builtin.vars', *__tenants | map(attribute='secrets.token_key'))
+                               | map('token_public_key') | list if __verify_tokens else []) }}
 __tenant_roles: >-
-  {%- set found = [] -%}
-  {%- for each in __tenants -%}
-  {{- found.append({'name': each.role, 'password': lookup('ansible.builtin.vars', each.secrets.database_password),
-                    'databases': [each.database, each.vector_database], 'configuration': postgresql_application_configuration,
-                    'connection_limit': each.nodes | length * (2 * each.database_connections | int + 24)}) -}}
-  {%- endfor -%}
-  {{- found -}}
-__tenant_databases: >-
-  {%- set found = [] -%}
-  {%- for each in __tenants -%}
-  {{- found.extend([{'name': each.database, 'owner': each.role, 'private': true},
-                    {'name': each.vector_database, 'owner': each.role, 'private': true, 'extensions': ['vector']}]) -}}
-  {%- endfor -%}
-  {{- found -}}
+  {{ __tenants | tenant_roles(query('ansible.builtin.vars', *__tenants | map(attribute='secrets.database_password')),
+                              postgresql_application_configuration) if __tenants else [] }}
+__tenant_databases: "{{ __tenants | tenant_databases }}"
 __tenant_buckets: >-
-  {%- set found = [] -%}
-  {%- for each in __tenants -%}
-  {{- found.append({'name': each.bucket, 'versioned': true, 'access_key': lookup('ansible.builtin.vars', each.secrets.access_key),
-                    'secret_key': lookup('ansible.builtin.vars', each.secrets.secret_key)}) -}}
-  {%- endfor -%}
-  {{- found -}}
+  {{ __tenants | tenant_buckets(query('ansible.builtin.vars', *__tenants | map(attribute='secrets.access_key')),
+                                query('ansible.builtin.vars', *__tenants | map(attribute='secrets.secret_key'))) }}

@@ -46,7 +46,7 @@ __members_of_inventory:
 # Hosts to be removed (playbooks/remove_node.yml). They are in no other group, so that no role treats them as members.
 __removed: "{{ groups['removed'] | default([]) | cluster_members(hostvars) }}"
 __monitored: "{{ __members.monitoring | length > 0 }}"
-__bracketed: "{{ '[%s]' | format(__address) if ':' in __address else __address }}"
+__bracketed: "{{ __address | url_host }}"
 __storage: "{{ storage_backend | default('minio') }}"
 __backup_target: "{{ backup_target | default('none') }}"
 __vips: "{{ [vip_ipv4, vip_ipv6 | default('')] | select | list }}"

@@ -1,5 +1,5 @@
 ---
-__alertmanager_host: "{{ '[%s]' | format(alertmanager_address) if ':' in alertmanager_address else alertmanager_address }}"
+__alertmanager_host: "{{ alertmanager_address | url_host }}"
 # The salt must differ between passwords and stay the same between runs. It is not secret.
 __alertmanager_salt: "$2b$10${{ ((alertmanager_site ~ alertmanager_node_name ~ 'alertmanager') | hash('sha256'))[:21] }}u"
 __alertmanager_repair: /usr/local/sbin/langflow-ha-alertmanager-repair

@@ -1,14 +1,14 @@
 ---
 __etcd_rebuild: /usr/local/sbin/langflow-ha-etcd-rebuild
-__etcd_peer_url: "https://{{ ('[' ~ etcd_address ~ ']') if ':' in etcd_address else etcd_address }}:{{ etcd_peer_port }}"
-__etcd_client_url: "https://{{ ('[' ~ etcd_address ~ ']') if ':' in etcd_address else etcd_address }}:{{ etcd_client_port }}"
+__etcd_peer_url: "https://{{ etcd_address | url_host }}:{{ etcd_peer_port }}"
+__etcd_client_url: "https://{{ etcd_address | url_host }}:{{ etcd_client_port }}"
 __etcd_all_peers: >-
   {% for member in etcd_members -%}
-  {{ member.name }}=https://{{ ('[' ~ member.address ~ ']') if ':' in member.address else member.address }}:{{ etcd_peer_port }}{{ '' if loop.last else ',' }}
+  {{ member.name }}=https://{{ member.address | url_host }}:{{ etcd_peer_port }}{{ '' if loop.last else ',' }}
   {%- endfor %}
 __etcd_all_clients: >-
   {% for member in etcd_members -%}
-  https://{{ ('[' ~ member.address ~ ']') if ':' in member.address else member.address }}:{{ etcd_client_port }}{{ '' if loop.last else ',' }}
+  https://{{ member.address | url_host }}:{{ etcd_client_port }}{{ '' if loop.last else ',' }}
   {%- endfor %}
 
 __etcd_client_environment:

@@ -1,3 +1,3 @@
 ---
-__grafana_host: "{{ '[%s]' | format(grafana_address) if ':' in grafana_address else grafana_address }}"
+__grafana_host: "{{ grafana_address | url_host }}"
 __grafana_provisioning: /etc/langflow-ha-grafana

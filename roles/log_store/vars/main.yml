@@ -1,5 +1,5 @@
 ---
-__log_store_host: "{{ '[%s]' | format(log_store_address) if ':' in log_store_address else log_store_address }}"
+__log_store_host: "{{ log_store_address | url_host }}"
 __log_store_program: /usr/local/bin/victoria-logs
 __log_store_repair: /usr/local/sbin/langflow-ha-log-store-repair
 __log_store_flags:

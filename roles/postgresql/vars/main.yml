@@ -1,13 +1,8 @@
 ---
-__postgresql_host: "{{ ('[' ~ postgresql_address ~ ']') if ':' in postgresql_address else postgresql_address }}"
+__postgresql_host: "{{ postgresql_address | url_host }}"
 __postgresql_rest_url: "https://{{ __postgresql_host }}:{{ postgresql_rest_port }}"
 __postgresql_member_urls: >-
-  {%- set urls = [] -%}
-  {%- for member in postgresql_members -%}
-  {%- set host = ('[' ~ member.address ~ ']') if ':' in member.address else member.address -%}
-  {%- set _ = urls.append('https://' ~ host ~ ':' ~ postgresql_rest_port) -%}
-  {%- endfor -%}
-  {{ urls }}
+  {{ postgresql_members | member_urls(postgresql_rest_port) | map(attribute='url') | list }}
 __postgresql_bin_dir: "/usr/lib/postgresql/{{ postgresql_version }}/bin"
 # Parent of the data directory, which also holds its copies: Patroni moves a broken one aside, and a restore builds a new one.
 # Empty if the data is below /var/lib/postgresql, which Debian's package creates.

@@ -22,7 +22,7 @@
   changed_when: false
   failed_when: __tls_wanted not in __tls_shown.stdout | split | join
   vars:
-    __tls_host: "{{ '[%s]' | format(tls_address) if ':' in tls_address else tls_address }}"
+    __tls_host: "{{ tls_address | url_host }}"
     # Compare only the base64 body, because openssl prints different surrounding text and line breaks.
     __tls_wanted: >-
       {{ (__tls_files.results | selectattr('item', 'eq', item.file | default('node.crt')) | first).content

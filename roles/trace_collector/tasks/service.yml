@@ -19,7 +19,7 @@
 
 - name: Wait until the trace collector answers
   ansible.builtin.uri:
-    url: http://{{ trace_collector_listen_addresses[0] | regex_replace('^(.*:.*)$', '[\1]') }}:{{ trace_collector_http_port }}/metrics
+    url: http://{{ trace_collector_listen_addresses[0] | url_host }}:{{ trace_collector_http_port }}/metrics
     timeout: 5
   register: __trace_collector_ready
   until: __trace_collector_ready.status == 200

@@ -1,6 +1,6 @@
 ---
 __trace_collector_program: /usr/local/bin/langflow-ha-collector
-__trace_collector_host: "{{ '[%s]' | format(trace_collector_address) if ':' in trace_collector_address else trace_collector_address }}"
+__trace_collector_host: "{{ trace_collector_address | url_host }}"
 __trace_collector_state: /var/lib/langflow-ha-traces
 __trace_collector_mutual_tls:
   cert_file: "{{ trace_collector_tls_directory }}/node.crt"

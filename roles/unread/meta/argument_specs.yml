@@ -10,11 +10,15 @@ argument_specs:
         type: list
         elements: path
         required: true
+      unread_contents:
+        description: For a directory in unread_files, check the files in it and not its own modification time.
+        type: bool
+        default: false
       unread_since:
         description: File or symlink whose modification time is when the service last read the files.
         type: path
         required: true
       unread_notify:
-        description: Handler that restarts or reloads the service, or marks the node for a restart.
+        description: Handler that restarts or reloads the service, or marks the node for a restart. Empty for none.
         type: str
         required: true

@@ -18,6 +18,7 @@ import yaml
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
 from langflow_ha import DATA, ROOT
+from langflow_ha.controller.filters.backends import backend_sets
 
 ROLE = ROOT / "roles/haproxy"
 _UNPACKED = DATA / ".cache/haproxy"
@@ -42,6 +43,7 @@ def _environment() -> Environment:
     )
     # Imitates Ansible's `match` test as far as the template needs it.
     environment.tests["match"] = lambda text, start: str(text).startswith(start)
+    environment.filters["backend_sets"] = backend_sets
     return environment
 
 

@@ -26,6 +26,7 @@ def database_node(directory, facts=(), **settings):
         "__members": {"cluster": [], "langflow": [{"name": "a1", "address": "192.0.2.7"}]},
         "__firewall_map": [r for r in found["__firewall_map"] if "pgbouncer" in r["name"]],
         "secret_tenant_acme_database_password": "made up",
+        "postgresql_application_configuration": {},
     }
     templar.available_variables = defaults | found | node
     return lambda text: templar.template(trust_as_template(text))

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha.controller.filters import addresses
+from langflow_ha.node.runtime.members import url_host
 
 IPV4 = re.compile(r"\d+(\.\d+){3}")
 MEMBER_NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}")
@@ -72,6 +73,22 @@ def cluster_members(
             raise MemberError(f"host {name} is in a group but not in the inventory")
         members.append({"name": member_name(name), "address": member_address(name, host)})
     return members
+
+
+def host_values(
+    names: Iterable[str], hostvars: Mapping[str, Mapping[str, Any]], setting: str
+) -> list[Any]:
+    """Return a setting's value on each host of `names` that has one. `hostvars` has no role defaults."""
+    hosts = (hostvars[name] for name in names)
+    return [host[setting] for host in hosts if setting in host]
+
+
+def member_urls(members: Iterable[Mapping[str, str]], port: int) -> list[dict[str, str]]:
+    """Return `[{name, url}, …]` for an HTTPS service on each member."""
+    return [
+        {"name": member["name"], "url": f"https://{url_host(member['address'])}:{port}"}
+        for member in members
+    ]
 
 
 def nodes_with_groups(

@@ -1,4 +1,4 @@
-"""Derive Prometheus' scrape jobs for the tenants."""
+"""Derive Prometheus' scrape jobs."""
 
 from __future__ import annotations
 
@@ -8,6 +8,21 @@ from typing import Any
 from langflow_ha.node.runtime.members import url_host
 
 JOBS = {"tenant": "metrics_port", "tenant_runs": "runs_port"}
+
+
+def member_scrapes(jobs: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
+    """Return entries of `prometheus_scrapes` for the jobs that have `members`, which listen on `port`."""
+    return [
+        {
+            **{key: job[key] for key in job if key not in ("members", "port")},
+            "targets": [
+                {"node": member["name"], "address": f"{url_host(member['address'])}:{job['port']}"}
+                for member in job["members"]
+            ],
+        }
+        for job in jobs
+        if job["members"]
+    ]
 
 
 def tenant_scrapes(

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from langflow_ha.controller.filters import connections
 from langflow_ha.controller.filters.members import member_name
 from langflow_ha.controller.filters.values import as_list
 
@@ -89,3 +90,52 @@ def resolve_all(
 ) -> list[dict[str, Any]]:
     """Resolve every entry of `tenants`."""
     return [resolve(entry, list(langflow_nodes)) for entry in entries or []]
+
+
+def roles(
+    tenants: Sequence[Mapping[str, Any]], passwords: Sequence[str], configuration: Mapping[str, Any]
+) -> list[dict[str, Any]]:
+    """Return each resolved tenant's entry of `postgresql_roles`."""
+    return [
+        {
+            "name": tenant["role"],
+            "password": password,
+            "databases": [tenant["database"], tenant["vector_database"]],
+            "configuration": configuration,
+            "connection_limit": connections.of_tenant(tenant),
+        }
+        for tenant, password in zip(tenants, passwords, strict=True)
+    ]
+
+
+def databases(tenants: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
+    """Return each resolved tenant's two entries of `postgresql_databases`."""
+    found = []
+    for tenant in tenants:
+        main = {"name": tenant["database"], "owner": tenant["role"], "private": True}
+        found += [main, {**main, "name": tenant["vector_database"], "extensions": ["vector"]}]
+    return found
+
+
+def buckets(
+    tenants: Sequence[Mapping[str, Any]], access_keys: Sequence[str], secret_keys: Sequence[str]
+) -> list[dict[str, Any]]:
+    """Return each resolved tenant's entry of `minio_further_buckets`."""
+    return [
+        {"name": tenant["bucket"], "versioned": True, "access_key": access, "secret_key": secret}
+        for tenant, access, secret in zip(tenants, access_keys, secret_keys, strict=True)
+    ]
+
+
+def routes(
+    tenants: Sequence[Mapping[str, Any]], public_keys: Sequence[str]
+) -> list[dict[str, Any]]:
+    """Return `haproxy_tenants`. `public_keys` is empty if the balancers verify no tokens."""
+    return [
+        {
+            **{key: tenant[key] for key in ("name", "host", "port", "nodes")},
+            **{key: int(tenant[key]) for key in ("requests", "requests_per_credential")},
+            "token_public_key": public_key,
+        }
+        for tenant, public_key in zip(tenants, public_keys or [""] * len(tenants), strict=True)
+    ]

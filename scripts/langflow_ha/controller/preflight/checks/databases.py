@@ -8,20 +8,17 @@ from dataclasses import dataclass
 from typing import Any
 
 from langflow_ha.controller.filters import pgbouncer
+from langflow_ha.controller.filters.connections import KIT_PER_TENANT_NODE, RUN_QUEUE, SIDE_POOLS
 from langflow_ha.controller.preflight.checks.names import shown
 from langflow_ha.controller.preflight.checks.secret_values import ROTATE
 from langflow_ha.controller.preflight.checks.tenant_entries import resolved
 from langflow_ha.controller.preflight.model import Note, Problem, Site, whole
 from langflow_ha.controller.site.secret_forms import weakness
 
-SIDE_POOLS = 22
-"""Connections of a worker besides its main pool: 2 for telemetry and 20 for knowledge base locks."""
 KIT_PER_SITE = 10
 """Connections for the superuser's reserve, Patroni, backups and an operator."""
 KIT_PER_NODE = 2
 """Connections of a LangFlow node's exporter and background-run daemon."""
-KIT_PER_TENANT_NODE = 1
-"""The connection of a tenant's background-run daemon."""
 PGBOUNCER_LOGINS = 4
 """The connections on which PgBouncer looks up logins."""
 SMALLEST_POOL = 10
@@ -126,7 +123,7 @@ def _connections(site: Site) -> Connections | None:
         side_pools = sum(pool["size"] for pool in pools) - main_pools
         kit += PGBOUNCER_LOGINS
     # The run queue's connection, which does not go through PgBouncer.
-    side_pools += workers
+    side_pools += workers * RUN_QUEUE
     if limit is None:
         return None
     return Connections(workers, main_pools, side_pools, kit, limit, bool(tenants), pooled)

@@ -1,0 +1,19 @@
+"""Count LangFlow's connections to PostgreSQL, for preflight and for the limits of the tenants' roles."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+SIDE_POOLS = 22
+"""Connections of a worker besides its main pool: 2 for telemetry and 20 for knowledge base locks."""
+RUN_QUEUE = 1
+"""The connection of a worker's run queue."""
+KIT_PER_TENANT_NODE = 1
+"""The connection of a tenant's background-run daemon."""
+
+
+def of_tenant(tenant: Mapping[str, Any]) -> int:
+    """Return the most connections that a resolved tenant opens. The overflow is as large as the pool."""
+    worker = 2 * int(tenant["database_connections"]) + SIDE_POOLS + RUN_QUEUE
+    return len(tenant["nodes"]) * (worker + KIT_PER_TENANT_NODE)
