@@ -24,7 +24,8 @@ from langflow_ha.controller.preflight.variables import RETIRED, Kind, Variables
 
 KIT = Variables(load_specs(), wiring())
 PLACES = ["group_vars/all", "group_vars/langflow", "host_vars/app"]
-GROUPS = {"langflow": ["app"], "postgresql": ["app"], "balancer": ["edge"]}
+GROUPS = {"langflow": ["app"], "postgresql": ["app"], "monitoring": ["app"], "balancer": ["edge"]}
+GROUPS |= {"cluster": ["app", "edge"], "etcd": ["app", "edge"], "langflow_editor": ["app"]}
 
 
 @pytest.fixture(scope="module")
@@ -148,8 +149,67 @@ def test_their_defaults_follow_the_site(values: dict[str, int], mib: int, tmp_pa
     assert inventory.value("edge", "__fast_failover_fences") is False
 
 
-def test_a_groups_setting_that_other_hosts_need_gets_a_warning(tmp_path: Path) -> None:
-    values = {"langflow_run_timeout_seconds": 900, "langflow_memory_high": "2G"}
-    ((name, text),) = Inventory(tmp_path, "group_vars/langflow", values).warnings().items()
-    assert name == "langflow_run_timeout_seconds"
-    assert "The role haproxy on edge depends on this setting" in text
+FOLLOWERS = {
+    "app": [
+        ("langflow_run_timeout_seconds", "900", "keepalived_drain_seconds", 930),
+        ("langflow_max_upload_megabytes", 1, "haproxy_max_body_bytes", 2**20),
+        ("langflow_proxy_url", "http://p", "oauth2_proxy_outbound_proxy_url", "http://p"),
+        ("langflow_no_proxy_hosts", "idp", "oauth2_proxy_no_proxy_hosts", ["idp"]),
+        ("langflow_exporter_limits", {"window": 60}, "status_page_run_window", 60),
+        ("grafana_package", "g.deb", "bundle_debs", ["g.deb"]),
+    ],
+    "edge": [
+        ("haproxy_max_body_bytes", 2**30, "langflow_max_upload_megabytes", 1024),
+        ("haproxy_runs_on_editors", "yes", "langflow_takes_over_pools", ["runner", "worker"]),
+    ],
+}
+"""For each host: a setting and its value, and what the other host derives from it."""
+
+
+@pytest.mark.parametrize(
+    ("place", "owner", "other"),
+    [("host_vars/app", "app", "edge"), ("group_vars/balancer", "edge", "app")],
+)
+def test_other_hosts_follow_a_setting(place: str, owner: str, other: str, tmp_path: Path) -> None:
+    values = {name: value for name, value, _, _ in FOLLOWERS[owner]}
+    inventory = Inventory(tmp_path, place, values)
+    for name, _, follower, expected in FOLLOWERS[owner]:
+        assert inventory.value(other, follower) == expected, name
+    assert set(inventory.warnings()) == values.keys() & internals.NEWLY_FOLLOWED.keys()
+    assert inventory.warnings("newly_effective") == {}
+
+
+def test_a_balancer_keeps_its_own_values(tmp_path: Path) -> None:
+    values = {"langflow_run_timeout_seconds": 900, "langflow_proxy_url": "http://p"}
+    inventory = Inventory(tmp_path, "host_vars/edge", values)
+    assert inventory.value("edge", "haproxy_run_timeout_seconds") == 900
+    assert inventory.value("edge", "oauth2_proxy_outbound_proxy_url") == "http://p"
+
+
+def test_every_setting_that_another_tier_reads_is_followed(settings: set[str]) -> None:
+    # These roles use a setting only where its component runs.
+    local = {"base", "tls", "firewall", "health_agent", "preflight", "shared_settings", "sandbox"}
+    local |= {"adopt", "upgrade", "restore", "site_guard"}
+    crossing = set()
+    for name in settings - {*KIT.specs.site, *KIT.specs.host, *KIT.specs.secrets}:
+        if tiers := KIT.role_groups.get(KIT.options[name][0]):
+            readers = KIT.readers(name)
+            for reader in readers:
+                readers += [each for each in KIT.readers(reader) if each not in readers]
+            roles = {KIT.options[each][0] for each in readers if each in KIT.options} - local
+            if any(KIT.role_groups.get(role) != tiers for role in roles):
+                crossing.add(name)
+    assert crossing
+    assert crossing <= {row[0] for rows in FOLLOWERS.values() for row in rows}
+
+
+def test_a_setting_that_cannot_act_in_its_place_gets_a_warning(tmp_path: Path) -> None:
+    reasons = {
+        "etcd_election_timeout_ms": "need the same value",
+        "haproxy_maxconn": "runs on other hosts",
+        "drill_repeat": "runs on the controller",
+    }
+    values = dict.fromkeys([*reasons, "langflow_workers", "postgresql_max_connections"], 7)
+    warnings = Inventory(tmp_path, "host_vars/app", values).warnings()
+    assert warnings.keys() == reasons.keys()
+    assert all(reason in warnings[name] for name, reason in reasons.items())

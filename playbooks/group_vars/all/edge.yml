@@ -3,7 +3,7 @@
 haproxy_address: "{{ __address }}"
 haproxy_servers: "{{ __members.langflow }}"
 haproxy_backend_policy: "{{ 'prefer_local' if langflow_ha_mode | default('active_active') == 'active_standby' else 'balance' }}"
-haproxy_run_timeout_seconds: "{{ langflow_run_timeout_seconds | default(300) }}"
+haproxy_run_timeout_seconds: "{{ __longest_run }}"
 haproxy_stats_password: "{{ secret_haproxy_stats_password }}"
 haproxy_status_servers: "{{ __members.balancer }}"
 haproxy_status_networks: "{{ __operators }}"

@@ -25,7 +25,8 @@ langflow_database_password: "{{ secret_langflow_database_password }}"
 langflow_database_connect_timeout: "{{ backend_proxy_database_wait_seconds | default(15) | int + 5 }}"
 # Each of the two limits is the other's default. hostvars has no role defaults, so this is not a cycle.
 langflow_default_upload_megabytes: >-
-  {{ [hostvars[inventory_hostname].haproxy_max_body_bytes | default(268435456) | int // 1048576, 1] | max }}
+  {{ [([inventory_hostname] + groups['balancer'] | default([])) | host_values(hostvars, 'haproxy_max_body_bytes')
+      | first | default(268435456) | int // 1048576, 1] | max }}
 haproxy_default_body_bytes: >-
   {{ groups['langflow'] | default([]) | map('extract', hostvars)
      | map(attribute='langflow_max_upload_megabytes', default=256) | map('int') | max | default(256) * 1048576 }}

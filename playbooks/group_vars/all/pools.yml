@@ -13,4 +13,4 @@ langflow_pool: "{{ __pools | dict2items | selectattr('value', 'contains', __name
 # The queued runs of a lost pool go where its requests go.
 langflow_takes_over_pools: >-
   {{ ['editor', 'worker'] if langflow_pool == 'runner'
-     else ['runner', 'worker'] if langflow_pool == 'editor' and haproxy_runs_on_editors | default(false) | bool else [] }}
+     else ['runner', 'worker'] if langflow_pool == 'editor' and __runs_on_editors | bool else [] }}

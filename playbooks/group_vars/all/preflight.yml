@@ -90,4 +90,4 @@ bundle_components: >-
      + (['dns'] if groups['dns'] | default([]) else []) }}
 bundle_langflow_versions: "{{ [__langflow_version] }}"
 bundle_inventory: "{{ __packages_inventory }}"
-bundle_debs: "{{ [grafana_package] if grafana_package | default('') else [] }}"
+bundle_debs: "{{ [__grafana_package] | select | list }}"

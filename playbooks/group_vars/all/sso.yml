@@ -26,5 +26,5 @@ oauth2_proxy_client_id: "{{ sso_client_id | default('') }}"
 oauth2_proxy_client_secret: "{{ sso_client_secret | default('') }}"
 oauth2_proxy_cookie_key: "{{ secret_sso_cookie_key if __sso else '' }}"
 # The balancers reach the provider the way that LangFlow does.
-oauth2_proxy_outbound_proxy_url: "{{ langflow_proxy_url | default('') }}"
-oauth2_proxy_no_proxy_hosts: "{{ langflow_no_proxy_hosts | default([]) | as_list }}"
+oauth2_proxy_outbound_proxy_url: "{{ __langflow_proxy_url }}"
+oauth2_proxy_no_proxy_hosts: "{{ __langflow_no_proxy_hosts | as_list }}"

@@ -31,6 +31,19 @@ SHARED_NAME = re.compile(
     r"|(database|master|node|superuser)_name|(prometheus|alertmanager|log_store)_user)$"
 )
 """Endings of the variables by which components find each other."""
+ONE_VALUE = re.compile(
+    r"postgresql_(version|patroni_\w+|max\w+|synchronous_node_count|shared_buffers|effective_cache_size"
+    r"|member_slots_ttl|archive_timeout|(extra_)?parameters|dynamic_config|application_configuration"
+    r"|replication_name|rewind_name|rest_user)"
+    r"|etcd_(heartbeat_interval|election_timeout)_ms|minio_drives|backup_retention_\w+"
+    r"|langflow_(s3_prefix|background_lease_ttl|background_retention_days)|retention_\w+_days"
+)
+"""Settings of something that a role's hosts share: Patroni's configuration in etcd, a protocol, or stored data."""
+CONTROLLER_ROLES = {
+    *("bundle", "drill", "overload"),
+    *("certificate_schedule", "drill_schedule", "flows_schedule"),
+}
+"""These run on localhost, which is in no group."""
 GROUP = re.compile(r"__(?:members|is)\.(\w+)|groups\['(\w+)'\]|'(\w+)' in group_names")
 EXPRESSION = re.compile(r"{{.*?}}|{%.*?%}", re.S)
 

@@ -10,7 +10,13 @@ from typing import Any
 
 from langflow_ha.controller.preflight.checks.internals import MAX_SOURCES
 from langflow_ha.controller.preflight.specs import Option
-from langflow_ha.controller.preflight.variables import RETIRED, Kind, Variables
+from langflow_ha.controller.preflight.variables import (
+    CONTROLLER_ROLES,
+    ONE_VALUE,
+    RETIRED,
+    Kind,
+    Variables,
+)
 
 HEAD = """\
 # Reference of all variables
@@ -35,7 +41,11 @@ TASKS = {
 }
 
 SITE_SECTIONS = (
-    ("site", "Site variables", "These have the same value on all hosts of a site."),
+    (
+        "site",
+        "Site variables",
+        "Set these in `group_vars/all`. Preflight refuses values that differ between a site's hosts.",
+    ),
     ("host", "Host variables", "Set beside `ansible_host` in `inventories/<site>/hosts.yml`."),
     ("secrets", "Secrets", "Made by `langflow-ha secrets init`, kept in the vault."),
 )
@@ -43,9 +53,19 @@ SITE_SECTIONS = (
 ROLES = """\
 ## Role variables
 
-Set these in `group_vars/all`, for a group, for a host or with `-e`. Preflight warns if a role on other hosts depends
-on a value that only a group has. Roles that run on the controller, such as `bundle` and the schedules, see only
-`group_vars/all` and `-e`.
+Set these in `group_vars/all`, for a group, for a host or with `-e`. Roles on other hosts follow:
+
+| setting | what follows | if hosts differ |
+|---|---|---|
+| `langflow_run_timeout_seconds`, `langflow_max_upload_megabytes` | The balancers' limits | The largest value |
+| `haproxy_max_body_bytes` | LangFlow's default upload limit | The node's own, else the first balancer's |
+| `haproxy_runs_on_editors` | Editors take over queued runs | True if any is |
+| `langflow_proxy_url`, `langflow_no_proxy_hosts` | Single sign-on | The balancer's own, else the first node's |
+| `langflow_exporter_limits` | The status page's window for runs | The balancer's own, else the first node's |
+| `grafana_package` | The offline bundle | That of `all`, else the first monitoring node's |
+
+A setting marked **One value per site** must be the same on all hosts of its role. Preflight warns if it differs, and
+if a setting is made only for hosts that do not run its role.
 
 """
 
@@ -94,6 +114,8 @@ def _row(option: Option, variables: Variables) -> str:
     description = option.description
     if option.choices:
         description += " One of: " + ", ".join(f"`{choice}`" for choice in option.choices) + "."
+    if ONE_VALUE.fullmatch(option.name):
+        description += " **One value per site.**"
     return f"| `{option.name}` | {kind} | {_cell(default)} | {_cell(description)} |"
 
 
@@ -117,6 +139,8 @@ def _role(name: str, variables: Variables, kinds: dict[str, Kind]) -> Iterator[s
     yield ""
     summary = variables.specs.summaries.get((name, "main"), "").removesuffix(".")
     yield f"{summary}. See [the role](../roles/{name}/README.md)."
+    if name in CONTROLLER_ROLES:
+        yield "It runs on the controller, so it sees only `group_vars/all` and `-e`."
     yield ""
     yield from _table(merged.values(), variables) if merged else ["No settings.", ""]
 

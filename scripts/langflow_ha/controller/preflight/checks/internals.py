@@ -2,12 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 
 from langflow_ha.controller.preflight.checks.names import shown
 from langflow_ha.controller.preflight.model import Note, Vars, listing
-from langflow_ha.controller.preflight.variables import RETIRED, Kind, Variables
+from langflow_ha.controller.preflight.variables import (
+    CONTROLLER_ROLES,
+    ONE_VALUE,
+    RETIRED,
+    Kind,
+    Variables,
+)
 
 Places = Mapping[str, Mapping[str, object]]
 """Variable → group or host for which the inventory sets it → value, not evaluated."""
@@ -18,6 +24,13 @@ NEWLY_EFFECTIVE = {
     "fast_failover_fence": "With false, an isolated leader does not stop its database at once.",
 }
 """Settings that the wiring of release 0.2.0 overrode."""
+NEWLY_FOLLOWED = {
+    "langflow_run_timeout_seconds": "The balancers allow the longest run of any node",
+    "langflow_proxy_url": "Single sign-on uses it on balancers that have no value",
+    "langflow_no_proxy_hosts": "Single sign-on uses it on balancers that have no value",
+    "haproxy_max_body_bytes": "LangFlow's default upload limit follows it",
+}
+"""Settings that release 0.2.0 did not pass between LangFlow nodes and balancers."""
 MAX_SOURCES = 5
 
 
@@ -65,37 +78,55 @@ def newly_effective(given: Places) -> Iterator[Note]:
             )
 
 
-def out_of_reach(
+def _differs(name: str, hosts: Iterable[Vars], default: object = None) -> bool:
+    values = [host.get(name, default) for host in hosts]
+    return any(value != values[0] and str(value) != str(values[0]) for value in values)
+
+
+def newly_followed(
+    given: Places, hosts: Mapping[str, Vars], groups: Mapping[str, Sequence[str]]
+) -> Iterator[Note]:
+    """Name a group's or host's values that other hosts follow, as they did not in earlier releases."""
+    serving = [hosts[host] for group in ("langflow", "balancer") for host in groups.get(group, ())]
+    for name, effect in NEWLY_FOLLOWED.items():
+        if name in given and _differs(name, serving):
+            yield Note(
+                f"{name} (set for {listing(given[name])})",
+                "",
+                f"{effect}; up to release 0.2.0 each host used only its own value. "
+                "To hide this warning, add newly_effective to preflight_skip.",
+                "warning",
+            )
+
+
+def misplaced(
     variables: Variables,
     given: Places,
     hosts: Mapping[str, Vars],
     groups: Mapping[str, Sequence[str]],
 ) -> Iterator[Note]:
-    """Name a group's or host's setting that a role on other hosts depends on."""
+    """Name each group's or host's setting that cannot act there. Released inventories have such, so none is refused."""
 
-    def hosts_of(name: str) -> list[str]:
-        tiers = variables.role_groups.get(variables.options[name][0], [])
-        # A role of all nodes uses a setting only for the component on its own node.
-        members = {host for tier in tiers if tier != "cluster" for host in groups.get(tier, ())}
-        return [host for host in hosts if host in members]
+    def members(*tiers: str) -> list[Vars]:
+        return [hosts[host] for tier in tiers for host in groups.get(tier, ())]
 
     for name in sorted(given.keys() & variables.options.keys()):
-        if set(given[name]) == {"all"} or not any(name in hosts[host] for host in hosts_of(name)):
+        # A spare's settings act once it joins.
+        if set(given[name]) == {"all"} or not any(name in host for host in members("cluster")):
             continue
-        for reader in variables.readers(name):
-            # With `extract`, the wiring fetches the value from the hosts that have it.
-            if reader not in variables.options or "'extract'" in str(variables.wiring[reader]):
-                continue
-            values = [hosts[host].get(name) for host in hosts_of(name)]
-            if apart := [host for host in hosts_of(reader) if hosts[host].get(name) not in values]:
-                yield Note(
-                    f"{name} (set for {listing(given[name])})",
-                    "",
-                    f"The role {variables.options[reader][0]} on {listing(apart)} depends on this setting, "
-                    "but does not get its value. Set it in group_vars/all.",
-                    "warning",
-                )
-                break
+        role, option = variables.options[name]
+        own = members(*variables.role_groups.get(role, ()))
+        if role in CONTROLLER_ROLES:
+            reason = f"The role {role} runs on the controller, which is in no group."
+        elif ONE_VALUE.fullmatch(name) and _differs(name, own, option.default):
+            reason = f"All hosts of the role {role} need the same value, but theirs differ."
+        elif own and not any(name in host for host in own) and not variables.readers(name):
+            reason = f"It has no effect, because the role {role} runs on other hosts."
+        else:
+            continue
+        if variables.kind(name) is Kind.SETTING:
+            where = f"{name} (set for {listing(given[name])})"
+            yield Note(where, "", f"{reason} Set it in group_vars/all only.", "warning")
 
 
 def notes(
@@ -106,8 +137,9 @@ def notes(
     skip: Collection[str] = (),
 ) -> list[Note]:
     """Return all warnings about where and what the inventory sets."""
+    new = [*newly_effective(given), *newly_followed(given, hosts, groups)]
     return [
         *internal(variables, given),
-        *out_of_reach(variables, given, hosts, groups),
-        *(() if "newly_effective" in skip else newly_effective(given)),
+        *misplaced(variables, given, hosts, groups),
+        *(() if "newly_effective" in skip else new),
     ]
