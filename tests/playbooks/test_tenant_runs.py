@@ -34,9 +34,10 @@ def roles_that_write_to(out: Path) -> Path:
         shutil.copytree(ROOT / "roles" / name, roles / name)
     writes = yaml.safe_load((roles / "node_daemon/tasks/configure.yml").read_text())
     for task in writes:
-        given = task["ansible.builtin.template"]
+        action = "service_file" if "service_file" in task else "ansible.builtin.template"
+        given = task[action]
         name = given["dest"].replace("/etc/systemd/system/", "").replace(" }}", " | basename }}")
-        task["ansible.builtin.template"] = {"src": given["src"], "dest": f"{out}/{name}"}
+        task[action] = {"src": given["src"], "dest": f"{out}/{name}"}
     find = {
         "ansible.builtin.debug": {"msg": "find"},
         "register": "__unread_found",

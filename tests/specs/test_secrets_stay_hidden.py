@@ -22,7 +22,8 @@ ROLES = sorted(SPECS.roles)
 SECRET = re.compile(r"^secret_|_(password|passphrase|secret_key|private_key|signing_key)$")
 EXPRESSION = re.compile(r"{{.*?}}|{%.*?%}", re.S)
 COMMANDS = ("ansible.builtin.command", "ansible.builtin.shell", "ansible.builtin.raw")
-WRITERS = ("ansible.builtin.template", "ansible.builtin.copy", "ansible.builtin.lineinfile")
+TEMPLATES = ("ansible.builtin.template", "service_file")
+WRITERS = (*TEMPLATES, "ansible.builtin.copy", "ansible.builtin.lineinfile")
 # These modules print only conditions and messages, or nothing. Included tasks are checked separately.
 SHOW_NO_VALUES = re.compile(r"ansible\.builtin\.(assert|(include|import)_\w+|meta|group_by)$")
 # Not secret: the names in a list of buckets or roles, and lengths.
@@ -135,7 +136,9 @@ def module_of(task: Task) -> tuple[str, Any]:
 def templates_of(directory: Path, task: Task) -> list[Path]:
     """Return the templates that a task may write: the one that it names, or those in its loop."""
     text = yaml.safe_dump(dict(task), width=1 << 16)
-    source = str(task["ansible.builtin.template"].get("src", ""))
+    source = str(module_of(task)[1].get("src", ""))
+    if "_archive" in source:
+        return []
     if "{{" not in source:
         return [directory / source]
     # Use the templates that a literal loop names, and otherwise all of them.
@@ -169,7 +172,7 @@ def findings(scanned: Found, secret: set[str], templates: Path) -> list[str]:
             if mentioned(shown) & known:
                 found.append(f"{where}: command line")
         has_secret = loops_over_secret or bool(mentioned(arguments) & known)
-        if module == "ansible.builtin.template":
+        if module in TEMPLATES:
             texts = [
                 path.read_text("utf-8") for path in templates_of(templates, task) if path.is_file()
             ]

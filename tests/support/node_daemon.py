@@ -35,7 +35,7 @@ def writes(role: str) -> list[dict[str, Any]]:
             continue
         values = _load("node_daemon/defaults/main.yml") | call["vars"]
         for task in _load("node_daemon/tasks/configure.yml"):
-            arguments = task["ansible.builtin.template"]
+            arguments = task.get("service_file") or task["ansible.builtin.template"]
             for holder, key in ((arguments, "src"), (arguments, "dest"), (task, "notify")):
                 holder[key] = environment.from_string(holder[key]).render(values)
             if arguments["dest"]:

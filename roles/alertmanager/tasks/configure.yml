@@ -49,7 +49,7 @@
   no_log: "{{ alertmanager_no_log }}"
 
 - name: Write Alertmanager's cluster and unit settings
-  ansible.builtin.template:
+  service_file:
     src: "{{ item.src }}.j2"
     dest: "{{ item.dest }}"
     owner: root

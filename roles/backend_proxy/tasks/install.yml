@@ -69,7 +69,7 @@
   when: __backend_proxy_haproxy.stat.exists or not ansible_check_mode
 
 - name: Write the backend proxy's unit
-  ansible.builtin.template:
+  service_file:
     src: backend-proxy.service.j2
     dest: /etc/systemd/system/backend-proxy.service
     owner: root

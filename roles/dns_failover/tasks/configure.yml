@@ -3,7 +3,7 @@
   when: dns_failover_mode == 'powerdns'
   block:
     - name: Write the zone of the public name
-      ansible.builtin.template:
+      service_file:
         src: public.zone.j2
         dest: /etc/powerdns/langflow-ha/public.zone
         owner: root
@@ -13,7 +13,7 @@
       notify: Restart PowerDNS
 
     - name: Write the zone list of PowerDNS
-      ansible.builtin.template:
+      service_file:
         src: named.conf.j2
         dest: /etc/powerdns/langflow-ha/named.conf
         owner: root
@@ -22,7 +22,7 @@
       notify: Restart PowerDNS
 
     - name: Write pdns.conf
-      ansible.builtin.template:
+      service_file:
         src: pdns.conf.j2
         dest: /etc/powerdns/pdns.conf
         owner: root
@@ -32,7 +32,7 @@
       notify: Restart PowerDNS
 
     - name: Write the drop-in of the PowerDNS unit
-      ansible.builtin.template:
+      service_file:
         src: pdns.unit.conf.j2
         dest: /etc/systemd/system/pdns.service.d/langflow-ha.conf
         owner: root

@@ -9,7 +9,7 @@
 
 # etcd has no configuration validator, so the argument specs and the assertions in install.yml validate the settings.
 - name: Write the etcd configuration
-  ansible.builtin.template:
+  service_file:
     src: etcd.env.j2
     dest: /etc/etcd/etcd.env
     owner: root
@@ -34,7 +34,7 @@
     mode: "0755"
 
 - name: Write the etcd unit's drop-in
-  ansible.builtin.template:
+  service_file:
     src: unit.conf.j2
     dest: /etc/systemd/system/etcd.service.d/langflow-ha.conf
     owner: root

@@ -12,7 +12,7 @@
       {{ __exporters_wanted | map('regex_replace', '^(.*)$', '/etc/systemd/system/prometheus-\1-exporter.service.d') | list }}
 
 - name: Write the exporters' web configuration
-  ansible.builtin.template:
+  service_file:
     src: exporters-web.yml.j2
     dest: /etc/prometheus/exporters-web.yml
     owner: root
@@ -21,7 +21,7 @@
   notify: Restart the exporters
 
 - name: Write the blackbox exporter's probe modules
-  ansible.builtin.template:
+  service_file:
     src: blackbox.yml.j2
     dest: /etc/prometheus/blackbox.yml
     owner: root
@@ -32,7 +32,7 @@
   notify: Restart the exporters
 
 - name: Write the exporters' environment files
-  ansible.builtin.template:
+  service_file:
     src: "{{ item }}.j2"
     dest: /etc/default/prometheus-{{ item }}-exporter
     owner: root
@@ -44,7 +44,7 @@
   notify: Restart the exporters
 
 - name: Write the exporters' hardening drop-ins
-  ansible.builtin.template:
+  service_file:
     src: unit.conf.j2
     dest: /etc/systemd/system/prometheus-{{ item }}-exporter.service.d/langflow-ha.conf
     owner: root

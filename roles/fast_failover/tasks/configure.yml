@@ -1,6 +1,6 @@
 ---
 - name: Write the fencing units
-  ansible.builtin.template:
+  service_file:
     src: "{{ item }}.j2"
     dest: /etc/systemd/system/{{ item }}
     owner: root

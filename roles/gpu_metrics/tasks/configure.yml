@@ -1,6 +1,6 @@
 ---
 - name: Write the GPU exporter's unit
-  ansible.builtin.template:
+  service_file:
     src: langflow-ha-gpu.service.j2
     dest: /etc/systemd/system/langflow-ha-gpu.service
     owner: root

@@ -26,7 +26,7 @@
   notify: Restart Grafana
 
 - name: Write Grafana's configuration
-  ansible.builtin.template:
+  service_file:
     src: "{{ item.src }}.j2"
     dest: "{{ item.dest }}"
     owner: root

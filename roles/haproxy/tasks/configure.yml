@@ -117,7 +117,7 @@
       notify: Reload haproxy
 
     - name: Write the HAProxy unit's drop-in
-      ansible.builtin.template:
+      service_file:
         src: unit.conf.j2
         dest: /etc/systemd/system/haproxy.service.d/50-langflow-ha.conf
         owner: root

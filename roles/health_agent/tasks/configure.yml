@@ -23,7 +23,7 @@
   notify: Mark health agent for restart
 
 - name: Write the health agent's units
-  ansible.builtin.template:
+  service_file:
     src: "{{ item }}.j2"
     dest: /etc/systemd/system/{{ item }}
     owner: root

@@ -47,7 +47,7 @@
   when: ansible_check_mode
 
 - name: Install the kit's node-side code
-  ansible.builtin.copy:
+  service_file:
     src: "{{ health_agent_sources | health_agent_archive }}"
     dest: /opt/langflow-ha/lib/langflow-ha.pyz
     owner: root

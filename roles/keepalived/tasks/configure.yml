@@ -116,7 +116,7 @@
         mode: "0755"
 
     - name: Write the Keepalived unit drop-in
-      ansible.builtin.template:
+      service_file:
         src: unit.conf.j2
         dest: /etc/systemd/system/keepalived.service.d/50-langflow-ha.conf
         owner: root

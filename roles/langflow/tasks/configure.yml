@@ -28,7 +28,7 @@
 
 # A process may start at any moment, so the patches come before the hook that loads them.
 - name: Install LangFlow's patches and startup hook
-  ansible.builtin.copy:
+  service_file:
     src: "{{ (role_path ~ '/files/langflow_patches') | langflow_package_archive if item.endswith('.zip') else item }}"
     dest: "{{ __langflow_lib }}/startup/{{ item }}"
     owner: root
@@ -45,7 +45,7 @@
   loop: [langflow_health_checks.py, langflow_requests.py]
 
 - name: Write the LangFlow environment file
-  ansible.builtin.template:
+  service_file:
     src: langflow.env.j2
     dest: /etc/langflow/langflow.env
     owner: root
@@ -67,7 +67,7 @@
 
 # systemd-analyze checks the ExecStart= path, so the release must be activated first.
 - name: Write the LangFlow unit
-  ansible.builtin.template:
+  service_file:
     src: langflow.service.j2
     dest: /etc/systemd/system/langflow.service
     owner: root

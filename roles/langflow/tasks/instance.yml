@@ -40,7 +40,7 @@
   loop: [langflow_prestart.py, langflow-admin]
 
 - name: Write the environment file of the tenant {{ langflow_instance }}
-  ansible.builtin.template:
+  service_file:
     src: langflow.env.j2
     dest: "{{ __langflow_env_file }}"
     owner: root
@@ -49,7 +49,7 @@
   no_log: "{{ langflow_no_log }}"
 
 - name: Write the unit of the tenant {{ langflow_instance }}
-  ansible.builtin.template:
+  service_file:
     src: langflow.service.j2
     dest: /etc/systemd/system/langflow@{{ langflow_instance }}.service
     owner: root

@@ -8,7 +8,7 @@
     mode: "0755"
 
 - name: Make the journal persistent
-  ansible.builtin.template:
+  service_file:
     src: journald.conf.j2
     dest: /etc/systemd/journald.conf.d/langflow-ha.conf
     owner: root

@@ -18,7 +18,7 @@
   notify: Restart the log store
 
 - name: Configure the log store's authenticating proxy
-  ansible.builtin.template:
+  service_file:
     src: log-gate.cfg.j2
     dest: /etc/langflow-ha/log-gate.cfg
     owner: root
@@ -38,7 +38,7 @@
   when: not ansible_check_mode or __log_store_installed is not changed
 
 - name: Write the log store unit
-  ansible.builtin.template:
+  service_file:
     src: langflow-ha-log-store.service.j2
     dest: /etc/systemd/system/langflow-ha-log-store.service
     owner: root
@@ -47,7 +47,7 @@
   notify: Restart the log store
 
 - name: Write the unit of the log store's authenticating proxy
-  ansible.builtin.template:
+  service_file:
     src: langflow-ha-log-gate.service.j2
     dest: /etc/systemd/system/langflow-ha-log-gate.service
     owner: root

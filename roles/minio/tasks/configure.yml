@@ -45,7 +45,7 @@
         label: "{{ item.dest }}"
 
     - name: Write the MinIO environment file
-      ansible.builtin.template:
+      service_file:
         src: minio.env.j2
         dest: "{{ __minio_config_dir }}/minio.env"
         owner: root

@@ -48,7 +48,7 @@
   notify: Mark for a restart
 
 - name: Write the MinIO unit
-  ansible.builtin.template:
+  service_file:
     src: minio.service.j2
     dest: /etc/systemd/system/minio.service
     owner: root

@@ -19,7 +19,7 @@
 
 # The retry unit comes first, because the mount unit names it in OnFailure=.
 - name: Write the NFS mount and retry units
-  ansible.builtin.template:
+  service_file:
     src: "{{ item.src }}"
     dest: "/etc/systemd/system/{{ item.name }}"
     owner: root

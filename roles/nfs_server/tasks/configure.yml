@@ -23,7 +23,7 @@
     - /etc/systemd/system/nfsdcld.service.d
 
 - name: Write the NFS server configuration
-  ansible.builtin.template:
+  service_file:
     src: nfs.conf.j2
     dest: /etc/nfs.conf.d/langflow-ha.conf
     owner: root

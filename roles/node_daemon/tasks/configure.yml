@@ -26,7 +26,7 @@
   notify: "{{ node_daemon_notify }}"
 
 - name: Write the unit of {{ node_daemon_name }}
-  ansible.builtin.template:
+  service_file:
     src: "{{ node_daemon_name | regex_replace('@[^.]+', '') }}.service.j2"
     dest: /etc/systemd/system/{{ node_daemon_name }}.service
     owner: root

@@ -1,6 +1,6 @@
 ---
 - name: Write the node exporter options
-  ansible.builtin.template:
+  service_file:
     src: prometheus-node-exporter.j2
     dest: /etc/default/prometheus-node-exporter
     owner: root
@@ -20,7 +20,7 @@
     - /etc/systemd/system/prometheus-node-exporter.service.d
 
 - name: Write the node exporter TLS configuration
-  ansible.builtin.template:
+  service_file:
     src: node-exporter-web.yml.j2
     dest: /etc/prometheus/node-exporter-web.yml
     owner: root
@@ -30,7 +30,7 @@
   notify: Restart the node exporter
 
 - name: Write the node exporter drop-in for access to the TLS key
-  ansible.builtin.template:
+  service_file:
     src: unit.conf.j2
     dest: /etc/systemd/system/prometheus-node-exporter.service.d/langflow-ha.conf
     owner: root

@@ -1,6 +1,6 @@
 ---
 - name: Write the oauth2-proxy configuration
-  ansible.builtin.template:
+  service_file:
     src: sso.toml.j2
     dest: /etc/langflow-ha/sso.toml
     owner: root
@@ -11,7 +11,7 @@
   notify: Restart oauth2-proxy
 
 - name: Write the outbound proxy settings of oauth2-proxy
-  ansible.builtin.template:
+  service_file:
     src: sso.env.j2
     dest: /etc/langflow-ha/sso.env
     owner: root
@@ -21,7 +21,7 @@
   notify: Restart oauth2-proxy
 
 - name: Write the oauth2-proxy unit
-  ansible.builtin.template:
+  service_file:
     src: langflow-ha-sso.service.j2
     dest: /etc/systemd/system/langflow-ha-sso.service
     owner: root

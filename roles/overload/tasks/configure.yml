@@ -13,7 +13,7 @@
   notify: Restart the overload receiver
 
 - name: Write the overload receiver unit
-  ansible.builtin.template:
+  service_file:
     src: langflow-ha-overload.service.j2
     dest: /etc/systemd/system/langflow-ha-overload.service
     owner: root

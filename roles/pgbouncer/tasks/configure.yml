@@ -1,7 +1,7 @@
 ---
 # PgBouncer has no configuration checker. These files hold no secret.
 - name: Write PgBouncer's configuration and unit
-  ansible.builtin.template:
+  service_file:
     src: "{{ item | basename }}.j2"
     dest: "{{ item }}"
     owner: root

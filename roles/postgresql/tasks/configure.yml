@@ -17,7 +17,7 @@
   loop: [patroni-etcd-order, patroni-check-config, patroni-clock-step, patroni-repair-files, patroni-stuck-standby]
 
 - name: Install Patroni's start script
-  ansible.builtin.copy:
+  service_file:
     src: patroni
     dest: /usr/local/lib/langflow-ha/patroni
     owner: root
@@ -89,7 +89,7 @@
     mode: "0755"
 
 - name: Write the Patroni unit drop-in
-  ansible.builtin.template:
+  service_file:
     src: unit.conf.j2
     dest: /etc/systemd/system/patroni.service.d/langflow-ha.conf
     owner: root

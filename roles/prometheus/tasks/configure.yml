@@ -78,7 +78,7 @@
   notify: Reload Prometheus
 
 - name: Write the Prometheus unit settings
-  ansible.builtin.template:
+  service_file:
     src: "{{ item.src }}.j2"
     dest: "{{ item.dest }}"
     owner: root

@@ -1,6 +1,6 @@
 ---
 - name: Write the long-term Prometheus configuration
-  ansible.builtin.template:
+  service_file:
     src: prometheus-long.yml.j2
     dest: /etc/prometheus/prometheus-long.yml
     owner: root
@@ -11,7 +11,7 @@
   notify: Restart the long-term Prometheus
 
 - name: Write the long-term Prometheus unit
-  ansible.builtin.template:
+  service_file:
     src: "{{ __prometheus_long_unit }}.j2"
     dest: /etc/systemd/system/{{ __prometheus_long_unit }}
     owner: root

@@ -5,7 +5,7 @@
   register: __sandbox_langflow
 
 - name: Write the Squid configuration
-  ansible.builtin.template:
+  service_file:
     src: squid.conf.j2
     dest: "{{ __sandbox_squid_file }}"
     owner: root
@@ -18,7 +18,7 @@
 
 # A new node has no user langflow yet.
 - name: Write the sandbox's nftables rules
-  ansible.builtin.template:
+  service_file:
     src: rules.nft.j2
     dest: "{{ __sandbox_rules_file }}"
     owner: root
@@ -28,7 +28,7 @@
   notify: "{{ __sandbox_notify }}"
 
 - name: Write the egress proxy's unit and the sandbox's drop-ins
-  ansible.builtin.template:
+  service_file:
     src: "{{ item.src }}"
     dest: "{{ item.dest }}"
     owner: root

@@ -48,7 +48,7 @@
     - not ansible_check_mode or __node_daemon_code.stat.exists
 
 - name: Write the node report units
-  ansible.builtin.template:
+  service_file:
     src: "{{ item }}.j2"
     dest: /etc/systemd/system/{{ item }}
     owner: root
@@ -60,7 +60,7 @@
   notify: Restart the node report socket
 
 - name: Write the status page unit
-  ansible.builtin.template:
+  service_file:
     src: langflow-ha-page.service.j2
     dest: /etc/systemd/system/langflow-ha-page.service
     owner: root

@@ -20,7 +20,7 @@
   notify: Restart the trace collector
 
 - name: Write the trace collector unit
-  ansible.builtin.template:
+  service_file:
     src: langflow-ha-traces.service.j2
     dest: /etc/systemd/system/langflow-ha-traces.service
     owner: root

@@ -1,6 +1,6 @@
 ---
 - name: Write the Valkey settings that need a restart
-  ansible.builtin.template:
+  service_file:
     src: start.conf.j2
     dest: "{{ __valkey_start_file }}"
     owner: root

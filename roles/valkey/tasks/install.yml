@@ -11,7 +11,7 @@
   loop: ["{{ __valkey_server_unit }}", "{{ __valkey_sentinel_unit }}"]
 
 - name: Write the Valkey server drop-in
-  ansible.builtin.template:
+  service_file:
     src: server.dropin.conf.j2
     dest: "/etc/systemd/system/{{ __valkey_server_unit }}.d/langflow-ha.conf"
     owner: root
@@ -20,7 +20,7 @@
   notify: Mark for a restart
 
 - name: Write the Sentinel drop-in
-  ansible.builtin.template:
+  service_file:
     src: sentinel.dropin.conf.j2
     dest: "/etc/systemd/system/{{ __valkey_sentinel_unit }}.d/langflow-ha.conf"
     owner: root
