@@ -42,7 +42,9 @@ argument_specs:
         type: str
         default: ""
       health_agent_tie_breakers:
-        description: Addresses outside the cluster, used only by clusters of two members.
+        description: >-
+          Addresses outside the cluster, used only by clusters of two members. They cannot tell a dead peer from a
+          partition between only the two members, in which both may hold the VIP.
         type: list
         elements: dict
         default: []
