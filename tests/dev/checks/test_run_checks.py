@@ -1,4 +1,4 @@
-"""The two parallel lanes of `run-checks all`, with stubs for the checks."""
+"""The parallel lanes of `run-checks all`, with stubs for the checks."""
 
 from __future__ import annotations
 
@@ -31,12 +31,16 @@ class Checks:
         share.write_text('#!/bin/sh\nexport SHARE=$1\nshift\nexec "$@"\n')
         share.chmod(0o755)
         lint = self.script.with_name("lint-files")
-        lint.write_text("#!/bin/sh\n[ $1 != python ] || exec mypy\n")
+        lint.write_text(
+            "#!/bin/sh\ncase $1 in python) exec mypy ;; ansible) ansible-lint ;; esac\n"
+        )
         lint.chmod(0o755)
         self.bin = root / "bin"
         self.bin.mkdir()
         for tool in TOOLS:
             self.stub(tool, "true")
+        # On a busy host, the real one would starve the stubs until the timeout.
+        self.stub("nice", 'shift 2; exec "$@"')
 
     def stub(self, tool: str, script: str) -> None:
         (self.bin / tool).write_text(f'#!/bin/sh\necho "{tool} $*" >>{self.calls}\n{script}\n')
@@ -76,7 +80,7 @@ def wait_until(path: Path) -> str:
 
 
 def after_the_lanes(out: str) -> str:
-    """The second lane prints its own summary."""
+    """Each lane prints its own summary."""
     return re.split(r"\d+ passed, \d+ failed\n", out)[-2]
 
 
@@ -114,10 +118,26 @@ def test_a_scenario_can_wait_for_the_other_lane_to_finish(checks: Checks) -> Non
 
 
 def test_what_runs_beside_the_lab_has_a_bounded_cpu_share(checks):
-    for tool in ("molecule", "ansible-lint"):
+    for tool in ("molecule", "ansible-lint", "pytest"):
         checks.stub(tool, f"echo {tool} has $SHARE")
     _, out = checks.run()
-    assert "molecule has 1024\n" in out and "ansible-lint has 512\n" in out
+    assert "molecule has 1024\n" in out and "pytest has 512\n" in out
+    assert "ansible-lint has idle\n" in out
+
+
+def test_lint_starts_beside_the_unit_tests_and_delays_only_the_drills(checks, tmp_path):
+    checks.stub("pytest", f"{wait_until(tmp_path / 'lint')}; touch {tmp_path}/tests-$SHARE")
+    others = "; ".join(wait_until(tmp_path / name) for name in ("scenario", "tests-512"))
+    checks.stub("mypy", f"touch {tmp_path}/lint; {others}; sleep 0.5; touch {tmp_path}/over")
+    checks.stub("molecule", f"touch {tmp_path}/scenario; flock {checks.script} ls {tmp_path}/over")
+    code, out = checks.run()
+    assert code == 0, out
+
+
+def test_a_killed_check_does_not_inherit_the_last_runs_result(checks):
+    assert checks.run()[0] == 0
+    checks.stub("mkdocs", "kill -9 $PPID")
+    assert checks.run()[1].endswith("13 passed, 1 failed\n")
 
 
 def test_a_failure_in_either_lane_is_shown_and_counted_once(checks: Checks) -> None:
