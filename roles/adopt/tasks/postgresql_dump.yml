@@ -14,3 +14,12 @@
   delegate_to: "{{ adopt_source_host }}"
   changed_when: false
   check_mode: false
+  no_log: "{{ adopt_no_log }}"
+  # The next task shows the reason, which no_log would hide.
+  failed_when: false
+
+- name: Fail if the old database was not dumped
+  ansible.builtin.assert:
+    that: __adopt_dumped.size is defined
+    fail_msg: "{{ __adopt_dumped.msg | default('') }}"
+    quiet: true

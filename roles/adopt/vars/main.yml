@@ -32,7 +32,8 @@ __adopt_reason: >-
   {{ ([ansible_failed_result.msg | default(ansible_failed_result)] + (ansible_failed_result.stderr_lines | default([]))[-1:]) | join(': ') }}
 
 # --- A source on PostgreSQL: tasks/postgresql_*.yml put its copy into the cluster's server, so nothing is converted ---
-__adopt_sources: "{{ [adopt_source_url, adopt_source_dump_command, adopt_source_dump_file] | select | length }}"
+__adopt_sources: >-
+  {{ [adopt_source_url | length, adopt_source_dump_command, adopt_source_dump_file] | select | length }}
 __adopt_from_postgresql: "{{ __adopt_sources | int > 0 }}"
 # Holds the first copy. The final one goes into adopt_database.
 __adopt_scratch: "{{ adopt_database }}_copy"
