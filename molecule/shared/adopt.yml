@@ -7,14 +7,15 @@
     project: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
     scenario: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
     lab: "{{ project }}/.lab/molecule-{{ scenario }}"
+    source: "{{ project }}/molecule/shared/{{ old_kind | default('old') }}"
     playbook:
       - ansible-playbook
       - "--inventory={{ lab }}/inventory"
-      - "--inventory={{ project }}/molecule/shared/old/hosts.yml"
+      - "--inventory={{ source }}/hosts.yml"
   tasks:
     - name: Create the old instance
       ansible.builtin.command:
-        argv: "{{ playbook + [project ~ '/molecule/shared/old/make.yml'] }}"
+        argv: "{{ playbook + [source ~ '/make.yml'] }}"
       changed_when: true
 
     - name: Check that the adoption refuses to run without the old secret key

@@ -7,6 +7,7 @@
     project: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
     scenario: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
     inventory: "--inventory={{ project }}/.lab/molecule-{{ scenario }}/inventory"
+    source: "{{ project }}/molecule/shared/{{ old_kind | default('old') }}"
   tasks:
     - name: Restore the cluster's previous secret key
       ansible.builtin.command:
@@ -20,5 +21,5 @@
 
     - name: Start the old instance again
       ansible.builtin.command:
-        argv: [ansible-playbook, "{{ inventory }}", "--inventory={{ project }}/molecule/shared/old/hosts.yml", "{{ project }}/molecule/shared/old/again.yml"]
+        argv: [ansible-playbook, "{{ inventory }}", "--inventory={{ source }}/hosts.yml", "{{ project }}/molecule/shared/old/again.yml"]
       changed_when: true

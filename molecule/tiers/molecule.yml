@@ -17,4 +17,7 @@ scenario:
     - side_effect ../shared/adopt.yml
     - verify
     - side_effect ../shared/adopt_undo.yml
+    - side_effect ../shared/adopt_postgresql.yml
+    - verify
+    - side_effect ../shared/adopt_postgresql_undo.yml
     - destroy

@@ -7,6 +7,7 @@
     scenario: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
     project: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
     had: "{{ lookup('ansible.builtin.file', project ~ '/.lab/molecule-' ~ scenario ~ '/old-instance.json') | from_json }}"
+    node: "{{ groups['langflow'] | last }}"
   tasks:
     - name: Start the old LangFlow service
       ansible.builtin.command:
@@ -24,5 +25,6 @@
         body: {username: bob, password: "{{ had.users.bob }}"}
         status_code: "{{ item.answer }}"
       loop:
-        - {at: "127.0.0.1:7900", answer: 200}
-        - {at: "{{ ansible_host }}:7860", answer: 401}
+        - {host: old, at: "127.0.0.1:7900", answer: 200}
+        - {host: "{{ node }}", at: "{{ hostvars[node].ansible_host }}:7860", answer: 401}
+      delegate_to: "{{ item.host }}"

@@ -1,6 +1,7 @@
 """Fill a single-node LangFlow through its API as users would, and print the data that must exist after the adoption.
 
-It creates users, a flow, a credential, a file and an API key. It runs on a node, so it uses only the standard library.
+It creates users, a flow, a credential, a file, an API key and a chat.
+It runs on a node, so it uses only the standard library.
 Usage: fill.py URL FLOW_FILE SUPERUSER, with the superuser's password on standard input.
 """
 
@@ -75,7 +76,10 @@ def fill(base: str, flow: dict[str, Any], superuser: str, password: str) -> dict
         token,
     )
     key = call(f"{base}/api/v1/api_key/", json.dumps({"name": "old"}).encode(), token=token)
+    chat = {"input_value": "Grüße,\t'old' \\. chat", "session_id": "old chat"}
+    call(f"{base}/api/v1/run/{made['id']}?x-api-key={key['api_key']}", json.dumps(chat).encode())
     return {
+        "message": chat["input_value"],
         "users": {superuser: password, name: own},
         "flow": made["id"],
         "credential": credential["value"],

@@ -80,6 +80,15 @@ def test_a_file_is_the_same_byte_for_byte(old: dict[str, Any], cluster: httpx.Cl
     assert answer.content.hex() == old["file"]["content"]
 
 
+def test_the_chat_history_is_kept(old: dict[str, Any], cluster: httpx.Client) -> None:
+    bearer = log_in(cluster, "bob", old["users"]["bob"])
+    answer = cluster.get(
+        "/api/v1/monitor/messages", params={"session_id": "old chat"}, headers=bearer
+    )
+    assert answer.status_code == 200, answer.text
+    assert [message["text"] for message in answer.json()] == [old["message"]] * 2
+
+
 def test_a_stored_credential_decrypts(old: dict[str, Any], lab: Lab) -> None:
     node = langflow_node(lab).container
     write = f"cat > /run/unlock.py <<'END'\n{UNLOCK}\nEND"
@@ -96,8 +105,19 @@ def test_langflow_finds_nothing_missing(old: dict[str, Any], lab: Lab) -> None:
 
 
 def test_the_old_instance_is_there_and_off(old: dict[str, Any], lab: Lab) -> None:
-    node = [node for node in lab.nodes if "langflow" in node.groups][-1].container
+    node = [node for node in lab.nodes if "postgresql" in node.groups][-1].container
+    code, fingerprint = Engine().execute(node, "cat", "/opt/fingerprint")
+    from_postgresql = code == 0
+    if from_postgresql:
+        url = "postgresql://reader@127.0.0.1:7901/postgres"
+        assert Engine().execute(node, "psql", url, "-Atf", "/opt/fingerprint.sql") == (
+            0,
+            fingerprint,
+        )
+    else:
+        node = [node for node in lab.nodes if "langflow" in node.groups][-1].container
     code, output = Engine().execute(node, "systemctl", "is-active", "langflow-old")
     assert (code != 0, output.strip()) == (True, "inactive")
     code, output = Engine().execute(node, "ls", "/srv/langflow-old")
-    assert {"langflow.db", "secret_key"} <= set(output.split())
+    assert "secret_key" in output.split()
+    assert ("langflow.db" in output.split()) != from_postgresql
