@@ -12,6 +12,7 @@ from typing import Any
 import yaml
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from langflow_ha import ROOT
+from langflow_ha.controller.filters.backends import backend_sets
 
 from tests.support.node import packed
 from tests.support.status_page import RAW
@@ -70,6 +71,7 @@ def edge(**changes: Any) -> list[str]:
         "haproxy_stats_password": "secret",
         **changes,
     }
+    environment.filters["backend_sets"] = backend_sets
     text = environment.get_template("haproxy.cfg.j2").render(values)
     return [line.strip() for line in text.splitlines()]
 
