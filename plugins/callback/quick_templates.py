@@ -1,7 +1,7 @@
 """Cut the controller's CPU time for templates, which is most of a run that changes nothing. Results stay the same.
 
-ansible-core compiles a template each time it is used, wraps every variable of the task for each template, and copies all facts
-for each task. The changes patch its internals, so they apply only to the tested release.
+ansible-core compiles a template each time it is used, and wraps every variable of the task for each template.
+The changes patch its internals, so they apply only to the tested release.
 """
 
 from __future__ import annotations
@@ -116,17 +116,6 @@ def wrap_variables_on_use() -> None:
     jinja._flatten_and_lazify_vars = layers
 
 
-def share_facts() -> None:
-    """Give tasks the facts without a deep copy. A template changes only its own copy of a value, and a worker only its own memory."""
-    from ansible.vars import clean, manager
-
-    def namespace_facts(facts: dict[str, Any]) -> dict[str, Any]:
-        names = clean.namespace_facts({name: name for name in facts})["ansible_facts"]
-        return {"ansible_facts": {short: facts[name] for short, name in names.items()}}
-
-    manager.namespace_facts = namespace_facts
-
-
 class CallbackModule(CallbackBase):  # type: ignore[misc]
     """Provide the callback plugin under the class name that Ansible requires."""
 
@@ -143,7 +132,6 @@ class CallbackModule(CallbackBase):  # type: ignore[misc]
             self.shared = SharedCode()
             compile_once(self.shared)
             wrap_variables_on_use()
-            share_facts()
 
     def v2_runner_on_start(self, host: Any, task: Any) -> None:
         """Load new code before the next fork, so that each worker does not have to."""
