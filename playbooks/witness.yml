@@ -28,7 +28,7 @@
   gather_facts: false
   tasks:
     - name: Restart the witness's etcd
-      systemd_service:
+      systemd_unit:
         name: etcd.service
         state: restarted
         daemon_reload: true

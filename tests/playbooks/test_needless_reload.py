@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from langflow_ha import ROOT
 
-all_read = runpy.run_path(str(ROOT / "plugins/action/systemd_service.py"))["all_read"]
+all_read = runpy.run_path(str(ROOT / "plugins/action/systemd_unit.py"))["all_read"]
 LOAD = "mkdir -p units/a.d; touch units/a; touch loaded; sleep 0.05"
 
 

@@ -1,4 +1,4 @@
-"""In a role, the short name `systemd_service` resolves to the kit's plugin. Ansible's own module would reload every time."""
+"""Roles use the kit's action `systemd_unit`. Ansible's own module would reload every time."""
 
 from __future__ import annotations
 

@@ -47,7 +47,7 @@ def roles_that_write_to(out: Path) -> Path:
     (roles / "unread/tasks/main.yml").write_text(yaml.safe_dump([find]))
     handlers = yaml.safe_load((roles / "background_runs/handlers/main.yml").read_text())
     for task in handlers:
-        task["ansible.builtin.debug"] = {"msg": f"restarted {task.pop('systemd_service')['name']}"}
+        task["ansible.builtin.debug"] = {"msg": f"restarted {task.pop('systemd_unit')['name']}"}
     (roles / "background_runs/handlers/main.yml").write_text(yaml.safe_dump(handlers))
     return roles
 

@@ -8,7 +8,7 @@
 
 # Restarts immediately, because the other members deliver alerts in the meantime.
 - name: Restart Alertmanager
-  systemd_service:
+  systemd_unit:
     name: prometheus-alertmanager.service
     state: restarted
     daemon_reload: true

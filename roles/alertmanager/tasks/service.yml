@@ -1,6 +1,6 @@
 ---
 - name: Start Alertmanager
-  systemd_service:
+  systemd_unit:
     name: prometheus-alertmanager.service
     state: started
     enabled: true

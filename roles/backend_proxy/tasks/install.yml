@@ -32,7 +32,7 @@
         state: absent
 
 - name: Disable haproxy.service until the haproxy role needs the unit
-  systemd_service:
+  systemd_unit:
     name: haproxy.service
     enabled: false
     daemon_reload: true

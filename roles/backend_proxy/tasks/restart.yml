@@ -1,7 +1,7 @@
 ---
 # For a play with serial: 1. Closes this node's database and queue connections, so drain LangFlow first.
 - name: Restart the backend proxy
-  systemd_service:
+  systemd_unit:
     name: backend-proxy.service
     state: restarted
     daemon_reload: true

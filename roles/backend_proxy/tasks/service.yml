@@ -1,6 +1,6 @@
 ---
 - name: Start and enable the backend proxy
-  systemd_service:
+  systemd_unit:
     name: backend-proxy.service
     state: started
     enabled: true

@@ -18,7 +18,7 @@
   register: __background_runs_unit_file
 
 - name: Stop and disable {{ __background_runs_name }}
-  systemd_service:
+  systemd_unit:
     name: "{{ __background_runs_name }}.service"
     state: stopped
     enabled: false
@@ -35,7 +35,7 @@
     - "{{ __background_runs_unit }}"
 
 - name: Unload the unit {{ __background_runs_name }}
-  systemd_service:
+  systemd_unit:
     daemon_reload: true
   when: __background_runs_unit_file.stat.exists
 

@@ -8,7 +8,7 @@
   check_mode: false
 
 - name: Start and enable the backup timers
-  systemd_service:
+  systemd_unit:
     name: "langflow-ha-backup-{{ item.name }}.timer"
     state: started
     enabled: true

@@ -8,5 +8,5 @@
   changed_when: true
 
 - name: Apply the CPU weight of login sessions
-  systemd_service:
+  systemd_unit:
     daemon_reload: true

@@ -14,7 +14,7 @@
   register: __base_config_copy
 
 - name: Start and enable the copy and the restore of configuration files
-  systemd_service:
+  systemd_unit:
     name: "{{ item }}"
     state: started
     enabled: true

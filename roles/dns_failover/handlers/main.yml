@@ -1,6 +1,6 @@
 ---
 - name: Restart PowerDNS
-  systemd_service:
+  systemd_unit:
     name: pdns.service
     state: restarted
     daemon_reload: true

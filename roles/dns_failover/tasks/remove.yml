@@ -9,7 +9,7 @@
   register: __dns_failover_others
 
 - name: Stop and disable the units of the other modes
-  systemd_service:
+  systemd_unit:
     name: "{{ item }}"
     enabled: false
     state: stopped

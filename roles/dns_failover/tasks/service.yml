@@ -14,7 +14,7 @@
   when: ansible_check_mode
 
 - name: Start and enable PowerDNS or the timer of the DNS updater
-  systemd_service:
+  systemd_unit:
     name: "{{ 'pdns.service' if dns_failover_mode == 'powerdns' else 'langflow-ha-dns.timer' }}"
     enabled: true
     state: started

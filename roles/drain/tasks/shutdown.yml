@@ -9,7 +9,7 @@
   register: __drain_unit
 
 - name: Start and enable the unit that orders the shutdown
-  systemd_service:
+  systemd_unit:
     name: langflow-ha-shutdown.service
     state: started
     enabled: true

@@ -39,7 +39,7 @@
       {{ peers | join(',') }}
 
 - name: Start the new etcd member
-  systemd_service:
+  systemd_unit:
     name: etcd.service
     state: restarted
     enabled: true

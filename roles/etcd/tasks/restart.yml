@@ -15,7 +15,7 @@
 
 # On SIGTERM, a leader transfers leadership to another member.
 - name: Restart etcd
-  systemd_service:
+  systemd_unit:
     name: etcd.service
     state: restarted
     daemon_reload: true

@@ -87,7 +87,7 @@
 
 # The unit becomes ready only with quorum. no_block lets the members start in any order.
 - name: Start etcd
-  systemd_service:
+  systemd_unit:
     name: etcd.service
     state: started
     enabled: true

@@ -1,7 +1,7 @@
 ---
 # Restarts immediately, because no quorum or traffic depends on the exporters.
 - name: Restart the exporters
-  systemd_service:
+  systemd_unit:
     name: prometheus-{{ item }}-exporter.service
     state: restarted
     daemon_reload: true

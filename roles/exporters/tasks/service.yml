@@ -1,6 +1,6 @@
 ---
 - name: Start the exporters
-  systemd_service:
+  systemd_unit:
     name: prometheus-{{ item }}-exporter.service
     state: started
     enabled: true

@@ -7,7 +7,7 @@
   when: ansible_check_mode or not __fast_failover_fences
 
 - name: Start and enable the fencing path unit
-  systemd_service:
+  systemd_unit:
     name: langflow-ha-fence.path
     enabled: true
     state: started

@@ -7,7 +7,7 @@
   changed_when: true
 
 - name: Load the firewall rules
-  systemd_service:
+  systemd_unit:
     name: langflow-ha-firewall.service
     daemon_reload: true
     state: reloaded

@@ -1,7 +1,7 @@
 ---
 # In check mode on a new node, the unit does not exist yet.
 - name: Start and enable the GPU exporter
-  systemd_service:
+  systemd_unit:
     name: langflow-ha-gpu.service
     enabled: true
     state: started

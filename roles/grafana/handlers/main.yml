@@ -1,6 +1,6 @@
 ---
 - name: Restart Grafana
-  systemd_service:
+  systemd_unit:
     name: grafana-server.service
     state: restarted
     daemon_reload: true

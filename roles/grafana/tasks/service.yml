@@ -1,6 +1,6 @@
 ---
 - name: Start Grafana
-  systemd_service:
+  systemd_unit:
     name: grafana-server.service
     state: started
     enabled: true

@@ -2,7 +2,7 @@
 # A restart closes this balancer's connections, so restart the VIP owner last, after the VIP has moved.
 # A configuration change needs only a reload.
 - name: Restart haproxy
-  systemd_service:
+  systemd_unit:
     name: haproxy.service
     state: restarted
     daemon_reload: true

@@ -1,6 +1,6 @@
 ---
 - name: Start haproxy
-  systemd_service:
+  systemd_unit:
     name: haproxy.service
     state: started
     enabled: true

@@ -1,7 +1,7 @@
 ---
 # Does not move the VIP, because the new agent starts from the old agent's weight.
 - name: Restart the health agent and langflow-ha-restart.path
-  systemd_service:
+  systemd_unit:
     name: "{{ item }}"
     state: restarted
     daemon_reload: true

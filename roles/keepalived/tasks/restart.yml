@@ -4,7 +4,7 @@
   ansible.builtin.include_tasks: before_move.yml
 
 - name: Restart Keepalived
-  systemd_service:
+  systemd_unit:
     name: keepalived.service
     state: restarted
     daemon_reload: true

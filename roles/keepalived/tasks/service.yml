@@ -1,6 +1,6 @@
 ---
 - name: Start and enable Keepalived
-  systemd_service:
+  systemd_unit:
     name: keepalived.service
     state: started
     enabled: true

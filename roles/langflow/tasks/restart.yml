@@ -4,7 +4,7 @@
   ansible.builtin.import_tasks: standby.yml
 
 - name: Restart LangFlow
-  systemd_service:
+  systemd_unit:
     name: langflow.service
     state: restarted
     daemon_reload: true

@@ -3,7 +3,7 @@
   ansible.builtin.import_tasks: standby.yml
 
 - name: Enable LangFlow at boot
-  systemd_service:
+  systemd_unit:
     name: langflow.service
     state: "{{ 'started' if ansible_check_mode and not __langflow_standby else omit }}"
     enabled: true

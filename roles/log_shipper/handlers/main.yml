@@ -15,7 +15,7 @@
   when: not ansible_check_mode
 
 - name: Restart the log shipper
-  systemd_service:
+  systemd_unit:
     name: langflow-ha-ship.service
     state: restarted
     daemon_reload: true

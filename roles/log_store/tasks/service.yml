@@ -7,7 +7,7 @@
   when: ansible_check_mode
 
 - name: Start and enable the log store and the authenticating proxy
-  systemd_service:
+  systemd_unit:
     name: "{{ item }}"
     enabled: true
     state: started

@@ -26,7 +26,7 @@
     - not ansible_check_mode
 
 - name: Restart MinIO
-  systemd_service:
+  systemd_unit:
     name: minio.service
     state: restarted
     daemon_reload: true

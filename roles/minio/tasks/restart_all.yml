@@ -1,6 +1,6 @@
 ---
 - name: Restart all MinIO members at once (files are unavailable for about 30 s)
-  systemd_service:
+  systemd_unit:
     name: minio.service
     state: restarted
     daemon_reload: true

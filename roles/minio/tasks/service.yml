@@ -1,7 +1,7 @@
 ---
 # The first member to start is not ready until others start, so do not wait for systemd here.
 - name: Start and enable MinIO
-  systemd_service:
+  systemd_unit:
     name: minio.service
     state: started
     enabled: true

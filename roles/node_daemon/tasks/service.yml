@@ -7,7 +7,7 @@
   when: ansible_check_mode
 
 - name: Start and enable {{ node_daemon_name }}
-  systemd_service:
+  systemd_unit:
     name: "{{ node_daemon_name }}.service"
     enabled: true
     state: started

@@ -1,7 +1,7 @@
 ---
 # Neither a quorum nor traffic depends on the exporter, so it restarts immediately.
 - name: Restart the node exporter
-  systemd_service:
+  systemd_unit:
     name: prometheus-node-exporter.service
     state: restarted
     daemon_reload: true

@@ -5,7 +5,7 @@
   register: __node_exporter_unit
 
 - name: Start and enable the node exporter
-  systemd_service:
+  systemd_unit:
     name: prometheus-node-exporter.service
     state: started
     enabled: true

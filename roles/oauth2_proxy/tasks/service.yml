@@ -7,7 +7,7 @@
   when: ansible_check_mode
 
 - name: Start oauth2-proxy
-  systemd_service:
+  systemd_unit:
     name: langflow-ha-sso.service
     enabled: true
     state: started

@@ -5,7 +5,7 @@
   register: __overload_unit
 
 - name: Start or stop the overload receiver
-  systemd_service:
+  systemd_unit:
     name: langflow-ha-overload.service
     enabled: "{{ overload_enabled }}"
     state: "{{ 'started' if overload_enabled | bool else 'stopped' }}"

@@ -4,7 +4,7 @@
   when: not ansible_check_mode or __pgbouncer_files.results | last is not changed
   block:
     - name: Start and enable PgBouncer
-      systemd_service:
+      systemd_unit:
         name: langflow-ha-pooler.service
         state: started
         enabled: true

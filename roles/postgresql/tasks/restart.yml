@@ -33,7 +33,7 @@
     - __postgresql_member.json.pending_restart | default(false)
 
 - name: Restart Patroni
-  systemd_service:
+  systemd_unit:
     name: patroni.service
     state: restarted
     daemon_reload: true

@@ -1,6 +1,6 @@
 ---
 - name: Start and enable Patroni
-  systemd_service:
+  systemd_unit:
     name: patroni.service
     state: started
     enabled: true

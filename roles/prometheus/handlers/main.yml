@@ -8,14 +8,14 @@
 
 # Restarts immediately, because the other Prometheus keeps scraping.
 - name: Restart Prometheus
-  systemd_service:
+  systemd_unit:
     name: prometheus.service
     state: restarted
     daemon_reload: true
   when: not ansible_check_mode
 
 - name: Restart the long-term Prometheus
-  systemd_service:
+  systemd_unit:
     name: "{{ __prometheus_long_unit }}"
     state: restarted
     daemon_reload: true

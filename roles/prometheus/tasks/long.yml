@@ -26,7 +26,7 @@
   register: __prometheus_long
 
 - name: Start or stop the long-term Prometheus
-  systemd_service:
+  systemd_unit:
     name: "{{ __prometheus_long_unit }}"
     state: "{{ 'started' if prometheus_long_enabled else 'stopped' }}"
     enabled: "{{ prometheus_long_enabled }}"

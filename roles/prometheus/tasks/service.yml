@@ -1,6 +1,6 @@
 ---
 - name: Start Prometheus
-  systemd_service:
+  systemd_unit:
     name: prometheus.service
     state: started
     enabled: true

@@ -1,7 +1,7 @@
 ---
 # In check mode on a new node, the timer does not exist yet.
 - name: Start the retention timer
-  systemd_service:
+  systemd_unit:
     name: langflow-ha-retention.timer
     state: started
     enabled: true

@@ -16,7 +16,7 @@
       loop: ["{{ __sandbox_drop_in }}", "{{ __sandbox_flush_drop_in }}"]
 
     - name: Unload the sandbox's drop-ins
-      systemd_service:
+      systemd_unit:
         daemon_reload: true
 
     # Adding the table first makes this work whether or not it exists.

@@ -39,5 +39,5 @@
       loop: "{{ [__sandbox_units ~ '/' ~ __sandbox_unit] + ([] if sandbox_squid_shared else [__sandbox_package_drop_in]) + [__sandbox_directory] }}"
 
     - name: Unload the egress proxy's unit
-      systemd_service:
+      systemd_unit:
         daemon_reload: true

@@ -1,7 +1,7 @@
 ---
 # A running LangFlow keeps its Squid until both restart.
 - name: Start the egress proxy
-  systemd_service:
+  systemd_unit:
     name: "{{ __sandbox_unit }}"
     state: "{{ 'restarted' if __sandbox_squid_configuration is changed and not __sandbox_langflow.stat.exists else 'started' }}"
     enabled: true

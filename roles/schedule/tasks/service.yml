@@ -6,7 +6,7 @@
 
 # A running timer keeps its calculated trigger time until it is restarted.
 - name: Start or stop the timer
-  systemd_service:
+  systemd_unit:
     name: "{{ schedule_name }}.timer"
     enabled: "{{ schedule_enabled }}"
     state: "{{ 'stopped' if not schedule_enabled | bool else 'restarted' if __schedule_units is changed else 'started' }}"

@@ -1,7 +1,7 @@
 ---
 # Restarts immediately: its permits and its lease outlast a restart.
 - name: Restart the site guard
-  systemd_service:
+  systemd_unit:
     name: langflow-ha-site.service
     state: restarted
     daemon_reload: true

@@ -7,7 +7,7 @@
   when: ansible_check_mode
 
 - name: Start the node report socket and the status page
-  systemd_service:
+  systemd_unit:
     name: "{{ item }}"
     enabled: true
     state: started

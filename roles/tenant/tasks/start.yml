@@ -9,7 +9,7 @@
 
 # One node at a time, because two starts on an empty database duplicate LangFlow's seed data.
 - name: Start and enable the LangFlow of {{ tenant_name }}
-  systemd_service:
+  systemd_unit:
     name: langflow@{{ tenant_name }}.service
     state: "{{ omit if __tenant_marker.stat.exists | default(false) else 'started' }}"
     enabled: true

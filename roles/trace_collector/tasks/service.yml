@@ -7,7 +7,7 @@
   when: ansible_check_mode
 
 - name: Start the trace collector
-  systemd_service:
+  systemd_unit:
     name: langflow-ha-traces.service
     enabled: true
     state: started

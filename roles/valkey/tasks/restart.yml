@@ -4,7 +4,7 @@
   ansible.builtin.import_tasks: hand_over.yml
 
 - name: Restart the Valkey server
-  systemd_service:
+  systemd_unit:
     name: "{{ __valkey_server_unit }}"
     state: restarted
     daemon_reload: true

@@ -1,6 +1,6 @@
 ---
 - name: Start and enable Valkey and Sentinel
-  systemd_service:
+  systemd_unit:
     name: "{{ item }}"
     state: started
     enabled: true

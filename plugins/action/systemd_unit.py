@@ -2,8 +2,6 @@
 
 Roles always request the reload, because a run may have been interrupted between writing a unit and reloading. Each reload costs
 about 0.3 s of CPU time on all nodes at once, which delays requests on busy nodes.
-
-Tasks must use the short name, as for the kit's other plugins. `ansible.builtin.systemd_service` bypasses this wrapper.
 """
 
 from __future__ import annotations
@@ -27,7 +25,7 @@ def all_read(units: str = UNITS, loaded: str = LOADED) -> str:
 
 
 class ActionModule(ActionBase):  # type: ignore[misc]
-    """Replace the `systemd_service` module."""
+    """Take the arguments of `ansible.builtin.systemd_service`."""
 
     def run(self, tmp: None = None, task_vars: dict[str, Any] | None = None) -> Any:
         """Run the module, without `daemon_reload` if the units are already loaded."""
