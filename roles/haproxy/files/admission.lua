@@ -347,7 +347,9 @@ end)
 local function arrived_at(txn)
     local first = txn.f:fc_http_major() == 1 and txn.f:http_first_req() ~= 0
     local opened_ms = first and txn:get_var("sess.opened_ms")
-    return opened_ms and math.max(opened_ms / 1000, now() - HANDSHAKE_SECONDS) or now()
+    -- Only the age carries over: now() falls behind the system clock with every stall or clock step.
+    local age = opened_ms and (txn.f:date(0, "ms") - opened_ms) / 1000 or 0
+    return now() - math.max(0, math.min(age, HANDSHAKE_SECONDS))
 end
 
 core.register_fetches("run_queue_is_full", function(txn)

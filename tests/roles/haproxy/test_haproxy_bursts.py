@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import http.client
+import os
+import re
 import shutil
+import signal
 import ssl
 import time
 from collections import Counter
@@ -159,13 +162,25 @@ def test_a_burst_is_bounded_and_shedding_rules_out_the_next_one(tmp_path):
         assert served() == {200: 2 + 6, 503: 6}
 
 
-def test_a_run_that_connected_during_a_burst_belongs_to_it(tmp_path):
+def stall(found, seconds):
+    """HAProxy takes a stall for a clock step, so its own clock stays behind the system's from then on."""
+    pid = int(re.search(r"^Pid: (\d+)", found.command.ask("show info"), re.MULTILINE)[1])
+    time.sleep(0.05)
+    os.kill(pid, signal.SIGSTOP)
+    try:
+        time.sleep(seconds)
+    finally:
+        os.kill(pid, signal.SIGCONT)
+
+
+def test_a_run_that_connected_during_a_burst_belongs_to_it_also_after_a_stall(tmp_path):
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     with (
         ThreadPoolExecutor(8) as pool,
         site(tmp_path, "prefer_local", BURST_SECONDS=0.2, MOST=2) as (found, (node, *_), _),
     ):
+        stall(found, 2)
         port = found.client.base_url.port
         slow = http.client.HTTPSConnection("127.0.0.1", port, timeout=30, context=context)
         slow.connect()
