@@ -4,12 +4,10 @@ __etcd_peer_url: "https://{{ etcd_address | url_host }}:{{ etcd_peer_port }}"
 __etcd_client_url: "https://{{ etcd_address | url_host }}:{{ etcd_client_port }}"
 __etcd_all_peers: >-
   {% for member in etcd_members -%}
-  {{ member.name }}=https://{{ member.address | url_host }}:{{ etcd_peer_port }}{{ '' if loop.last else ',' }}
-  {%- endfor %}
+  {{ member.name }}=https://{{ member.address | url_host }}:{{ etcd_peer_port }}{{ '' if loop.last else ',' }}{% endfor %}
 __etcd_all_clients: >-
   {% for member in etcd_members -%}
-  https://{{ member.address | url_host }}:{{ etcd_client_port }}{{ '' if loop.last else ',' }}
-  {%- endfor %}
+  https://{{ member.address | url_host }}:{{ etcd_client_port }}{{ '' if loop.last else ',' }}{% endfor %}
 
 __etcd_client_environment:
   ETCDCTL_API: "3"
