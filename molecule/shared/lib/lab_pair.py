@@ -70,7 +70,7 @@ async def serving(load: Load) -> None:
 
 
 async def playbook(side: State, name: str, *variables: str, tags: str = "all") -> str:
-    """Ansible shares the cores with the nodes, so it runs at idle priority."""
+    """Ansible shares the cores with the nodes, so it runs at low priority."""
     words = [str(ROOT / "scripts/behind"), tool("ansible-playbook"), str(ROOT / "playbooks" / name)]
     options = (f"--tags={tags}", *(f"-e{each}" for each in variables))
     return await asyncio.to_thread(run, side.site, *words, *options)
