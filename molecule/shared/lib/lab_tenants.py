@@ -38,12 +38,7 @@ async def api_of(site: Site, tenant: str) -> AsyncIterator[Api]:
     """Log in. The lab has no DNS, so the client connects to the VIP and names the host in TLS and HTTP."""
     host, secret = f"{tenant}.lab.test", f"tenant-{tenant}-superuser"
     password = run(site, tool("langflow-ha"), "secrets", "show", secret).strip()
-
-    async def address(request: httpx.Request) -> None:
-        request.headers["host"] = request.extensions["sni_hostname"] = host
-
-    async with client(site.url, site.ca_file) as http:
-        http.event_hooks = {"request": [address]}
+    async with client(site.url, site.ca_file, host) as http:
         api = await logged_in(replace(site, credentials={"password": password}), http)
         http.cookies.clear()
         yield api

@@ -9,9 +9,8 @@ from collections.abc import Awaitable, Callable
 
 import httpx
 
-from langflow_ha.controller.drill.clients import fresh, leftovers
+from langflow_ha.controller.drill.clients import fresh, http, leftovers
 from langflow_ha.controller.drill.clients.http import Api, tls_context
-from langflow_ha.controller.drill.engine import INVOCATION
 from langflow_ha.controller.drill.session import logged_in, only_one
 from langflow_ha.controller.models import starters
 from langflow_ha.controller.models.client import Client
@@ -33,14 +32,22 @@ WAITING_TIMEOUT_S = 60.0
 
 
 async def measure(
-    site: Site, server: ModelServer, remote: Remote, say: Callable[[str], None]
+    site: Site,
+    server: ModelServer,
+    remote: Remote,
+    say: Callable[[str], None],
+    host: str = "",
+    unit: str = "langflow.service",
 ) -> Measurement:
-    """Run the whole benchmark. Raises SessionError, RemoteError, ModelError and httpx.HTTPError."""
+    """Run the whole benchmark; a tenant has its own `host` and `unit`.
+
+    Raises SessionError, RemoteError, ModelError and httpx.HTTPError.
+    """
     with only_one(site):
-        api = await logged_in(site)
+        api = await logged_in(site, http.client(site.url, site.ca_file, host))
         try:
-            starts = await _starts(site, remote)
-            send = echo(site, api, api.key)
+            starts = await _starts(site, remote, unit)
+            send = echo(site, api, api.key, host)
             peak = await capacity(send, len(starts))
             say(f"capacity: {peak:.1f} echo runs a second")
             steps = []
@@ -54,7 +61,7 @@ async def measure(
             )
             say(f"running {WAITING_RUNS} flows that wait for a model, {AT_ONCE} at once")
             waiting = await _waiting_runs(api, server, list(starts))
-            now = await _starts(site, remote)
+            now = await _starts(site, remote, unit)
             await leftovers.remove_own(api)
         finally:
             await api.close()
@@ -62,16 +69,19 @@ async def measure(
     return Measurement(peak, [*steps, overload], after, restarted, waiting)
 
 
-async def _starts(site: Site, remote: Remote) -> dict[str, str]:
+async def _starts(site: Site, remote: Remote, unit: str) -> dict[str, str]:
     nodes = [node for node in site.nodes if "langflow" in node.groups]
-    return {node.name: (await remote.run(node, INVOCATION)).stdout for node in nodes}
+    command = f"systemctl show --property=InvocationID --value {unit}"
+    return {node.name: (await remote.run(node, command)).stdout for node in nodes}
 
 
-def echo(site: Site, api: Api, key: str) -> Send:
+def echo(site: Site, api: Api, key: str, host: str = "") -> Send:
     """Return a client that runs the echo flow with an API key."""
     context = tls_context(site.ca_file)
     url = f"{site.url}/api/v1/run/{api.echo_id}"
     headers = {"x-api-key": key, "content-type": "application/json"}
+    if host:
+        headers["host"] = host
 
     async def send() -> fresh.Response:
         answer = await fresh.request(url, context, headers, b'{"input_value": "benchmark"}')

@@ -31,6 +31,7 @@ from langflow_ha.dev.bench import (
     run_queue,
     site_files,
     targets,
+    tenant,
 )
 from langflow_ha.dev.bench.page import Cells
 from langflow_ha.dev.bench.targets import Target
@@ -113,6 +114,14 @@ def _overload(options: Options) -> Report:
     server = lab_servers.start_scripted(lab.directory, lab.gateway)
     measurement = asyncio.run(overload.measure(site, server, SshRemote(), console.print))
     return Report(targets.judge(measurement), targets.steps_table(measurement))
+
+
+def _tenant_overload(options: Options) -> Report:
+    lab = service.load(options.lab)
+    site, host, unit = tenant.first(options.site, lab)
+    server = lab_servers.start_scripted(lab.directory, lab.gateway)
+    found = asyncio.run(overload.measure(site, server, SshRemote(), console.print, host, unit))
+    return Report(targets.judge(found), targets.steps_table(found))
 
 
 def _pools(options: Options) -> Report:
@@ -219,6 +228,7 @@ ROWS: dict[str, Callable[[Options], Report]] = {
     "overhead": _overhead,
     "idle": _idle,
     "overload": _overload,
+    "tenant-overload": _tenant_overload,
     "spread": lambda options: asyncio.run(_spread(options.site)),
     "webhooks": lambda options: asyncio.run(_webhooks(options.site)),
     "pools": _pools,
@@ -233,4 +243,4 @@ ROWS: dict[str, Callable[[Options], Report]] = {
     "runs-power": _queued,
 }
 """In execution order: a node that has just booted would disturb the rows without a fault."""
-WITH_DETAILS = ("idle", "overload")
+WITH_DETAILS = ("idle", "overload", "tenant-overload")

@@ -48,7 +48,7 @@ async def request(
         try:
             if secure:
                 link = (context or ssl.create_default_context()).wrap_socket(
-                    link, server_hostname=host, do_handshake_on_connect=False
+                    link, server_hostname=headers.get("host", host), do_handshake_on_connect=False
                 )
                 await _when_ready(link, link.do_handshake)
             connecting.reschedule(None)

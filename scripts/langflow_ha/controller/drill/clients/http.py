@@ -63,10 +63,18 @@ async def fetch_fresh(url: str, context: ssl.SSLContext | None) -> int:
     return answer.status_code
 
 
-def client(url: str, ca_file: Path | None) -> httpx.AsyncClient:
-    """Return a keep-alive HTTP/1.1 client with the load's timeouts that ignores proxy variables."""
+def client(url: str, ca_file: Path | None, host: str = "") -> httpx.AsyncClient:
+    """Return a keep-alive HTTP/1.1 client with the load's timeouts that ignores proxy variables.
+
+    It connects to `url`, and names `host` in TLS and HTTP if that is given.
+    """
+
+    async def name_host(request: httpx.Request) -> None:
+        request.headers["host"] = request.extensions["sni_hostname"] = host
+
     return httpx.AsyncClient(
         base_url=url,
+        event_hooks={"request": [name_host] if host else []},
         verify=tls_context(ca_file),
         timeout=httpx.Timeout(REQUEST_S, connect=CONNECT_S),
         # No limit, because queueing for a connection in the client would distort the cluster's latency.
