@@ -9,6 +9,7 @@ from __future__ import annotations
 import time
 from typing import Any
 
+from ansible import constants
 from ansible.plugins.callback.default import CallbackModule as Default
 
 DOCUMENTATION = """
@@ -44,6 +45,10 @@ class CallbackModule(Default):  # type: ignore[misc]
         self._message = False
         self._shown_play = ""
         self._shown_at = time.monotonic()
+        # Many plays name groups that only a handler creates. In ansible.cfg, this setting would also hide a misspelled
+        # --limit, which Ansible has checked by now.
+        if not self._verbose and constants.HOST_PATTERN_MISMATCH == "warning":
+            constants.HOST_PATTERN_MISMATCH = "ignore"
 
     def get_option(self, name: str, *arguments: Any, **options: Any) -> Any:
         if not self._verbose and name in ("display_ok_hosts", "display_skipped_hosts"):

@@ -15,7 +15,7 @@ pytestmark = pytest.mark.playbooks
 
 LOCAL = ("-clocal", f"-eansible_python_interpreter={sys.executable}")
 PLAY = """
-- {name: HIDDEN play, hosts: "all:!all", gather_facts: false, tasks: [debug: ]}
+- {name: HIDDEN play, hosts: HIDDEN_group, gather_facts: false, tasks: [debug: ]}
 - name: "Data: deploy"
   hosts: all
   gather_facts: false
@@ -59,7 +59,8 @@ def output(directory, *options):
 
 
 def test_only_changes_messages_warnings_and_failures_are_shown(tmp_path):
-    out = output(tmp_path)
+    out = output(tmp_path, "--limit=!misspelled")
+    assert "ignoring: misspelled" in out
     assert not re.search("HIDDEN|skipping|included:|RETRYING", out), out
     assert "waiting: [n1] Poll" in out
 
