@@ -77,9 +77,12 @@ end
 -- A queue as long as the runs in flight makes a run wait about as long as a run takes (Little's law). Quick flows are therefore
 -- shed early, and flows that wait for a model anyway may queue longer.
 -- On starved nodes, even the shortest queue takes so long that clients give up, and their runs then waste the CPU that is left.
-local function longest_queue(average_runs, runs_per_second, starved)
-    local length = math.max(SHORTEST_QUEUE, math.min(average_runs, LONGEST_QUEUE))
-    return starved and math.max(1, math.min(length, runs_per_second * STARVED_WAIT_SECONDS // 1)) or length
+-- The same holds for a slow node that serves alone, because SHORTEST_QUEUE is sized for three.
+local function longest_queue(average_runs, runs_per_second, starved, alone)
+    local start_soon = runs_per_second * STARVED_WAIT_SECONDS // 1
+    local shortest = alone and math.max(RUNS.least, math.min(start_soon, SHORTEST_QUEUE)) or SHORTEST_QUEUE
+    local length = math.max(shortest, math.min(average_runs, LONGEST_QUEUE))
+    return starved and math.max(1, math.min(length, start_soon)) or length
 end
 
 -- A burst of flows that wait for a model also brings the limit down, but such a node has held more runs without lagging.
@@ -362,7 +365,7 @@ core.register_fetches("run_queue_is_full", function(txn)
         pool.burst_until = now() + BURST_SECONDS
     end
     local in_burst = arrived_at(txn) < pool.burst_until
-    local longest = in_burst and BURST_QUEUE or longest_queue(average, rate, starved)
+    local longest = in_burst and BURST_QUEUE or longest_queue(average, rate, starved, #pool.standby_order > 0)
     local full = api_queue_stands(txn) or not was_held(txn) and waiting >= longest
     if full then
         pool.shed_at, pool.burst_until = now(), in_burst and 0 or pool.burst_until

@@ -144,6 +144,8 @@ def test_an_overloaded_node_stores_all_webhooks_and_a_bounded_number_of_backgrou
 
 def test_a_burst_is_bounded_and_shedding_rules_out_the_next_one(tmp_path):
     constants = {"BURST_QUEUE": 10, "BURST_SECONDS": 30, "CALM_SECONDS": 60, "MOST": 2}
+    # The first burst must not raise the measured rate, which would lengthen the queue.
+    constants["AVERAGE_SECONDS"] = 1000
     with (
         ThreadPoolExecutor(20) as pool,
         site(tmp_path, "prefer_local", **constants) as (found, (node, *_), _),
@@ -159,7 +161,7 @@ def test_a_burst_is_bounded_and_shedding_rules_out_the_next_one(tmp_path):
             return statuses(runs)
 
         assert served() == {200: 2 + 10, 503: 2}
-        assert served() == {200: 2 + 6, 503: 6}
+        assert served() == {200: 2 + 2, 503: 10}
 
 
 def stall(found, seconds):
@@ -185,12 +187,12 @@ def test_a_run_that_connected_during_a_burst_belongs_to_it_also_after_a_stall(tm
         slow = http.client.HTTPSConnection("127.0.0.1", port, timeout=30, context=context)
         slow.connect()
         node.model_answers.clear()
-        runs = [pool.submit(found.client.post, RUN) for _ in range(8)]
-        until(lambda: arrived(found) == 8, "the short queue is full")
+        runs = [pool.submit(found.client.post, RUN) for _ in range(4)]
+        until(lambda: arrived(found) == 4, "the short queue is full")
         time.sleep(0.3)
         assert found.client.post(RUN).status_code == 503
         slow.request("POST", RUN)
-        until(lambda: arrived(found) == 10, "the slow client's run has arrived")
+        until(lambda: arrived(found) == 6, "the slow client's run has arrived")
         node.model_answers.set()
-        assert (slow.getresponse().status, statuses(runs)) == (200, {200: 8})
+        assert (slow.getresponse().status, statuses(runs)) == (200, {200: 4})
         slow.close()
