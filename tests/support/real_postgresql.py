@@ -6,7 +6,7 @@ import signal
 import subprocess
 import tempfile
 import time
-from contextlib import closing
+from contextlib import closing, contextmanager
 from pathlib import Path
 
 import psycopg2
@@ -56,8 +56,9 @@ def wait_for_start(url):
             time.sleep(0.05)
 
 
-@pytest.fixture(scope="session")
-def postgresql_server():
+@contextmanager
+def installation():
+    """Yield the options with which subprocess runs PostgreSQL's programs in a temporary directory."""
     # PostgreSQL refuses to run as root, and another user may be unable to read the checkout.
     user = "nobody" if os.geteuid() == 0 else None
     with tempfile.TemporaryDirectory() as home:
@@ -69,16 +70,30 @@ def postgresql_server():
         if user:
             shutil.chown(home, user)
         libraries = ":".join(map(str, usr.glob("lib/*-linux-gnu")))
-        options = {"user": user, "cwd": home, "env": {"LD_LIBRARY_PATH": libraries}}
-        subprocess.run([initdb, "-N", "-Atrust", "-Utest", "-EUTF8", "data"], check=True, **options)
-        argv = [initdb.with_name("postgres"), "-F", "-D", "data", "-h", "", "-k", home]
-        with subprocess.Popen(argv, **options) as server:
-            try:
-                url = f"postgresql://test@/postgres?host={home}"
-                wait_for_start(url)
-                yield url
-            finally:
-                server.send_signal(signal.SIGINT)
+        environment = {"LD_LIBRARY_PATH": libraries, "PATH": f"{initdb.parent}:{os.defpath}"}
+        yield {"user": user, "cwd": home, "env": environment}
+
+
+@contextmanager
+def running(data, options):
+    argv = ["postgres", "-F", "-D", data, "-h", "", "-k", options["cwd"]]
+    with subprocess.Popen(argv, **options) as server:
+        try:
+            url = f"postgresql://test@/postgres?host={options['cwd']}"
+            wait_for_start(url)
+            yield url
+        finally:
+            server.send_signal(signal.SIGINT)
+
+
+@pytest.fixture(scope="session")
+def postgresql_server():
+    with installation() as options:
+        subprocess.run(
+            ["initdb", "-N", "-Atrust", "-Utest", "-EUTF8", "data"], check=True, **options
+        )
+        with running("data", options) as url:
+            yield url
 
 
 @pytest.fixture

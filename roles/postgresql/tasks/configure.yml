@@ -14,7 +14,7 @@
     owner: root
     group: root
     mode: "0755"
-  loop: [patroni-etcd-order, patroni-check-config, patroni-clock-step, patroni-repair-files, patroni-stuck-standby]
+  loop: [patroni-etcd-order, patroni-check-config, patroni-clock-step, patroni-repair-files, patroni-rewind, patroni-stuck-standby]
 
 - name: Install Patroni's start script
   service_file:

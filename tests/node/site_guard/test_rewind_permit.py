@@ -31,13 +31,12 @@ FOLLOWS = replace(WRITES, mode=FOLLOWING)
 def rewind(tmp_path, monkeypatch):
     """Run the role's scripts, with a pg_rewind that prints its arguments and a sleep that returns at once."""
     monkeypatch.setattr(act, "RUNTIME", tmp_path)
-    programs = "/usr/lib/postgresql/{{ site_guard_database_version }}/bin"
     for name in ("site-permit", "site-rewind"):
         text = (ROOT / f"roles/site_guard/templates/{name}.j2").read_text()
-        for directory in ("/run/langflow-ha-site", "/usr/local/lib/langflow-ha", programs):
+        for directory in ("/run/langflow-ha-site", "/usr/local/lib/langflow-ha"):
             text = text.replace(directory, str(tmp_path))
         (tmp_path / name).write_text(text.replace("sleep ", ": "))
-    (tmp_path / "pg_rewind").write_text('#!/bin/sh\nprintf %s "$*"\n')
+    (tmp_path / "patroni-rewind").write_text('#!/bin/sh\nprintf %s "$*"\n')
     for script in tmp_path.iterdir():
         script.chmod(0o755)
 
