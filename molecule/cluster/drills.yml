@@ -15,16 +15,17 @@
         argv: [flock, --timeout, "3600", "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/scripts/run-checks", "true"]
       changed_when: false
 
-    - name: Restart every LangFlow under runs of 30 s
+    # Two nodes show the handover, and each takes minutes on a slow host. The scenario `runs` restarts all three.
+    - name: Restart two LangFlow nodes in turn under runs of 30 s
       ansible.builtin.include_tasks: ../shared/tasks/under_load.yml
       vars:
         work:
           name: "`site.yml`: a changed LangFlow setting"
           first: [[cp, "{{ scenario_directory }}/vars/setting.yml", "{{ inventory }}/group_vars/all/"]]
           options: [--run-seconds=30, --safety-only]
-          run: [site.yml, --tags=langflow]
+          run: [site.yml, --tags=langflow, "--limit=!n1"]
 
-    - name: Check that every LangFlow process has the new setting
+    - name: Check that both LangFlow processes have the new setting
       ansible.builtin.command:
         argv:
           - ansible
@@ -32,7 +33,7 @@
           - --become
           - --module-name=ansible.builtin.shell
           - --args=grep -qz ^ROLLING_RESTART= /proc/$(systemctl show -P MainPID langflow)/environ
-          - langflow
+          - langflow:!n1
       changed_when: false
 
     - name: Run the drills of power loss and killed daemons
