@@ -698,6 +698,15 @@ def test_a_lost_run_fails_planned_work_and_a_missing_witness_is_reported(
     assert bool(record.uncounted) != witness
 
 
+@pytest.mark.parametrize(("load", "seconds"), [(2, 4), (1, 4), (0.5, 8), (0.1, 15)])
+def test_long_runs_follow_a_light_load_and_always_overlap(load, seconds):
+    assert during.intervals(load) == {
+        "webhook": seconds,
+        "background": seconds,
+        "stream": 10 / load,
+    }
+
+
 def test_a_nonzero_command_exit_code_fails_the_drill(world: World) -> None:
     record = run_during(world, "exit 4")
     assert record.outcome is Outcome.FAILED
