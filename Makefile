@@ -16,6 +16,8 @@ MINUTES ?= 30
 SEED ?= 0
 # 0 uses each row's own number of repetitions.
 REPEAT ?= 0
+# A multiple of the drills' default load. auto is a third of the measured capacity, and at most 1.
+LOAD ?= auto
 
 .PHONY: help setup setup-python setup-engine setup-browser setup-promtool setup-haproxy setup-sandbox setup-postgresql setup-linters lint test-unit test-playbooks test-browser molecule test demo demo-sites demo-down drills bench soak compare bundle docs lock
 
@@ -75,8 +77,8 @@ demo-sites: setup ## deploy two sites in local containers and measure the loss o
 demo-down: setup ## remove the demo cluster; LAB=demo-sites removes the two sites
 	@langflow-ha lab down --name $(LAB)
 
-drills: setup ## run every drill against the demo cluster and write an HTML and a Markdown report
-	@langflow-ha drill run --lab $(LAB) --profile full --repeat 0 --report .lab/$(LAB)/drills/report.md
+drills: setup ## run every drill against the demo cluster and write reports: make drills REPEAT=1 LOAD=1 OPTIONS=--integrity=never
+	@langflow-ha drill run --lab $(LAB) --profile full --repeat $(REPEAT) --load $(LOAD) --report .lab/$(LAB)/drills/report.md $(OPTIONS)
 
 bench: setup setup-haproxy ## measure the demo cluster against the targets and update docs/benchmarks.md: make bench ROWS="overload site" REPEAT=3
 	@langflow-ha bench --lab $(LAB) --write docs/benchmarks.md --repeat $(REPEAT) $(addprefix --row ,$(ROWS))
