@@ -698,6 +698,29 @@ def test_a_lost_run_fails_planned_work_and_a_missing_witness_is_reported(
     assert bool(record.uncounted) != witness
 
 
+def test_long_runs_are_awaited_while_the_writes_are_read_back(world, monkeypatch):
+    monkeypatch.setattr(during, "QUIET_S", 0)
+    settling, settle = asyncio.Event(), during.Runs.settle
+
+    async def announced(runs, quiet_s):
+        settling.set()
+        return await settle(runs, quiet_s)
+
+    async def read_back(*_):
+        await asyncio.wait_for(settling.wait(), 10)
+        return [], "the read-back failed"
+
+    def engine(made):
+        made.witnessed = run_cluster.Cluster("drops webhooks").witnessed
+        return during.During(made, ["true"], long_runs=during.LongRuns(0))
+
+    monkeypatch.setattr(during.Runs, "settle", announced)
+    monkeypatch.setattr(Engine, "_missing", read_back)
+    record = asyncio.run(world.drill(during.drill(["true"], None), engine, integrity=False))
+    assert "the read-back failed" in record.reason
+    assert "every accepted run finished" in record.reason
+
+
 @pytest.mark.parametrize(("load", "seconds"), [(2, 4), (1, 4), (0.5, 8), (0.1, 15)])
 def test_long_runs_follow_a_light_load_and_always_overlap(load, seconds):
     assert during.intervals(load) == {

@@ -129,7 +129,9 @@ class During(PartialLoadEngine):
             runs.every(seconds, partial(runs.send, kind, cookies=wanted.cookies))
         return runs
 
-    async def _count_runs(self, runs: Runs, evidence: Evidence) -> Evidence:
+    async def _count_runs(self, evidence: Evidence) -> list[Check]:
+        if not (runs := self._runs):
+            return []
         self.say("waiting for the accepted runs")
         checks = []
         try:
@@ -137,10 +139,9 @@ class During(PartialLoadEngine):
         except RunsError as error:
             checks.append(Check("runs were counted", False, str(error)))
         outage = evidence.drill.budget.kind is BudgetKind.GAP
-        checks += count.planned_work_checks(
+        return checks + count.planned_work_checks(
             runs.all, evidence.fault_at, outage=outage, may_shed=evidence.drill.safety_only
         )
-        return replace(evidence, witnessed=runs.all, extra_checks=(*evidence.extra_checks, *checks))
 
     async def _refusal(self, drill: Drill, view: ClusterView) -> str:
         if self.allow_degraded:
@@ -158,8 +159,12 @@ class During(PartialLoadEngine):
                     await asyncio.wait_for(process.wait(), STOP_S)
 
     async def _verify(self, evidence: Evidence, load: Clients, *, integrity: bool) -> Evidence:
-        found = await super()._verify(evidence, load, integrity=integrity)
+        # Counting stops the long runs, which would otherwise keep arriving and slow the read-back.
+        found, counted = await asyncio.gather(
+            super()._verify(evidence, load, integrity=integrity), self._count_runs(evidence)
+        )
         if self._runs:
-            found = await self._count_runs(self._runs, found)
+            found = replace(found, witnessed=self._runs.all)
         ended = Check("the command succeeded", self.code == 0, f"exit code {self.code}")
-        return replace(found, extra_checks=(*found.extra_checks, ended), uncounted=self._uncounted)
+        checks = (*found.extra_checks, *counted, ended)
+        return replace(found, extra_checks=checks, uncounted=self._uncounted)
