@@ -277,6 +277,16 @@ local function queued(txn, class)
     return total
 end
 
+local function executing(txn)
+    local pool, total = pool_of(txn), 0
+    for _, backend in ipairs(pool.backends[RUNS]) do
+        for name in pairs(pool.nodes) do
+            total = total + txn.f:srv_conn(backend .. "/" .. name)
+        end
+    end
+    return total
+end
+
 -- Requests that waited for a database failover (hold.lua) are released together. Their number is already bounded, and the
 -- queues that they find are no sign of overload.
 local function was_held(txn)
@@ -361,11 +371,16 @@ core.register_fetches("run_queue_is_full", function(txn)
         average, rate = average + node.runs, rate + node.rate
     end
     local starved = share_of_nodes(txn, is_starved) > 0.5
-    if waiting == 0 and not starved and now() > pool.shed_at + CALM_SECONDS then
+    local calm, alone = not starved and now() > pool.shed_at + CALM_SECONDS, #pool.standby_order > 0
+    if waiting == 0 and calm then
         pool.burst_until = now() + BURST_SECONDS
     end
+    -- A single node still starts a burst when its first clients come back, and lags too much for the average to follow.
+    if alone and calm then
+        average = math.max(average, executing(txn))
+    end
     local in_burst = arrived_at(txn) < pool.burst_until
-    local longest = in_burst and BURST_QUEUE or longest_queue(average, rate, starved, #pool.standby_order > 0)
+    local longest = in_burst and BURST_QUEUE or longest_queue(average, rate, starved, alone)
     local full = api_queue_stands(txn) or not was_held(txn) and waiting >= longest
     if full then
         pool.shed_at, pool.burst_until = now(), in_burst and 0 or pool.burst_until

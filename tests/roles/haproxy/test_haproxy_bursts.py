@@ -62,6 +62,17 @@ def statuses(requests):
     return Counter(request.result().status_code for request in requests)
 
 
+def held_runs(found, node, pool, count):
+    """Send runs one by one while the model does not answer, and count their statuses."""
+    node.model_answers.clear()
+    runs, before = [], arrived(found)
+    for _ in range(count):
+        runs.append(pool.submit(found.client.post, RUN))
+        until(lambda: arrived(found) == before + len(runs), "the run has arrived")
+    node.model_answers.set()
+    return statuses(runs)
+
+
 def overload(found, node, pool):
     """Make the only serving node lag, and return the runs that it holds."""
     node.lag_s = 0.5
@@ -150,18 +161,20 @@ def test_a_burst_is_bounded_and_shedding_rules_out_the_next_one(tmp_path):
         ThreadPoolExecutor(20) as pool,
         site(tmp_path, "prefer_local", **constants) as (found, (node, *_), _),
     ):
+        assert held_runs(found, node, pool, 14) == {200: 2 + 10, 503: 2}
+        assert held_runs(found, node, pool, 14) == {200: 2 + 2, 503: 10}
 
-        def served():
-            node.model_answers.clear()
-            runs, before = [], arrived(found)
-            for _ in range(14):
-                runs.append(pool.submit(found.client.post, RUN))
-                until(lambda: arrived(found) == before + len(runs), "the run has arrived")
-            node.model_answers.set()
-            return statuses(runs)
 
-        assert served() == {200: 2 + 10, 503: 2}
-        assert served() == {200: 2 + 2, 503: 10}
+@pytest.mark.parametrize("layout", ["prefer_local", "tenant"])
+def test_a_node_that_serves_alone_queues_as_many_runs_as_it_holds_until_it_sheds(tmp_path, layout):
+    # As just after a burst: it is over, and the averages have not yet followed it.
+    constants = {"BURST_SECONDS": -60, "AVERAGE_SECONDS": 1000, "CALM_SECONDS": 60, "MOST": 5}
+    with (
+        ThreadPoolExecutor(12) as pool,
+        site(tmp_path, layout, **constants) as (found, (node, *_), _),
+    ):
+        assert held_runs(found, node, pool, 12) == {200: 5 + 5, 503: 2}
+        assert held_runs(found, node, pool, 12) == {200: 5 + 2, 503: 5}
 
 
 def stall(found, seconds):
