@@ -335,6 +335,18 @@ def quick(id_: str, **changes: Any) -> Drill:
     return replace(drill, **values)
 
 
+def test_a_reduced_load_does_not_wait_for_its_schedule_to_prove_the_recovery(world):
+    def sparse(engine):
+        load = engine.make_load()
+        load.share, engine.make_load = 0.0001, lambda: load
+        return engine
+
+    drill = quick("none", classes=("ui", "run"), budget=Budget(BudgetKind.FAILED, 0, ("ui",)))
+    record = asyncio.run(world.drill(drill, sparse, integrity=False))
+    assert record.outcome is Outcome.PASSED, record.reason
+    assert record.classes["run"].total == 3
+
+
 def test_a_power_drill_measures_the_outage_and_cleans_up(world: World) -> None:
     generous = Budget(BudgetKind.GAP, 30, ("ui",))
     record = asyncio.run(world.drill(quick("vip-power", budget=generous)))

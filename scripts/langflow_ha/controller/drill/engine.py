@@ -415,8 +415,14 @@ class Engine:
         self, drill: Drill, names: tuple[str, ...], load: Clients, since: float
     ) -> bool:
         """Tell whether all clients have recovered and the targets have started LangFlow."""
-        recovered = _recovered(drill, load, drill.classes, since)
-        return recovered and not await self._any_output(STARTING, names)
+        if await self._any_output(STARTING, names):
+            return False
+        for cls in drill.classes:
+            # At load 0.1, three scheduled model runs would take two minutes.
+            while not _recovered(drill, load, [cls], since):
+                if time.time() > since + drill.steady_s or not await load.send_early(cls):
+                    return False
+        return True
 
     async def _any_output(self, command: str, names: tuple[str, ...]) -> bool:
         """Tell whether a command prints anything on one of the nodes. Polling the cluster view would cost each node 0.5 s of CPU."""

@@ -43,6 +43,10 @@ class DatabaseLoad:
         for cls in classes:
             self._tasks += [asyncio.create_task(self._write(cls, node)) for node in self._nodes]
 
+    async def send_early(self, cls: str) -> bool:
+        """See `Clients.send_early`. This load is never reduced."""
+        return False
+
     async def stop(self) -> float:
         """See `Clients.stop`."""
         ended = time.time()

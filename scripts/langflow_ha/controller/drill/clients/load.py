@@ -67,6 +67,9 @@ class Clients(Protocol):
     def start(self, classes: Collection[str], patience: float = 1.0) -> None:
         """Start sending and return immediately. `patience` multiplies the time that a background run may take."""
 
+    async def send_early(self, cls: str) -> bool:
+        """Under a reduced load, send one more request of a class whose last one succeeded. Tell whether it was sent."""
+
     async def stop(self) -> float:
         """Stop sending, wait a limited time for pending requests, and return when sending stopped."""
 
@@ -149,6 +152,14 @@ class Load:
     async def send(self, cls: str) -> None:
         """Send and record one request outside the schedule."""
         await self._one(cls, self.classes[cls][1])
+
+    async def send_early(self, cls: str) -> bool:
+        """See `Clients.send_early`."""
+        works = next((r.ok for r in reversed(self.requests) if r.cls == cls), False)
+        if self.share >= 1 or not works or all(task.done() for task in self._tasks):
+            return False
+        await self.send(cls)
+        return True
 
     async def stop(self) -> float:
         """See `Clients.stop`."""
