@@ -9,7 +9,8 @@ __backup_scheduled_jobs:
   - {name: files, service: langflow-ha-backup-run@files.service, calendar: "{{ backup_files_calendar }}", delay: "{{ backup_random_delay_minutes }}"}
   - {name: flows, service: langflow-ha-backup-run@flows.service, calendar: "{{ backup_flows_calendar }}", delay: 0}
   - {name: config, service: langflow-ha-backup-run@config.service, calendar: "{{ backup_config_calendar }}", delay: "{{ backup_random_delay_minutes }}"}
-  - {name: check, service: langflow-ha-backup@check.service, calendar: "{{ backup_check_calendar }}", delay: 0}
+  # Nodes that share a hypervisor's CPUs would otherwise all slow down at once.
+  - {name: check, service: langflow-ha-backup@check.service, calendar: "{{ backup_check_calendar }}", delay: 3}
   - {name: verify, service: langflow-ha-backup@verify.service, calendar: "{{ backup_verify_calendar }}", delay: "{{ backup_random_delay_minutes }}"}
   - {name: prove, service: langflow-ha-backup@rehearse.service, calendar: "{{ backup_prove_calendar }}", delay: "{{ backup_random_delay_minutes }}"}
 __backup_timer_names: >-
