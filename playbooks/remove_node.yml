@@ -36,7 +36,7 @@
   tasks:
     - name: Release the VIP and wait for its connections
       ansible.builtin.include_role:
-        name: keepalived
+        name: "{{ __vip_role }}"
         tasks_from: leave
 
     - name: Stop Keepalived on the departing node

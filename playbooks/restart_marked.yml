@@ -180,7 +180,7 @@
   tasks:
     - name: Group the balancers by VIP ownership
       ansible.builtin.include_role:
-        name: keepalived
+        name: "{{ __vip_role }}"
         tasks_from: locate
 
 - name: "Restart: balancers, the VIP owner last"
@@ -192,12 +192,12 @@
     # This moves the VIP within 0.1 s, so that no client reaches the restarting HAProxy.
     - name: Restart Keepalived
       ansible.builtin.include_role:
-        name: keepalived
+        name: "{{ __vip_role }}"
         tasks_from: restart
 
     - name: Wait for the connections that HAProxy still serves
       ansible.builtin.include_role:
-        name: keepalived
+        name: "{{ __vip_role }}"
         tasks_from: drain
       when: inventory_hostname in groups['restart_haproxy'] | default([])
 

@@ -27,6 +27,10 @@
         __peer: "{{ __peer_of_inventory }}"
       run_once: true # noqa: run-once[task]
 
+    - name: Find the clients of an external database
+      ansible.builtin.include_tasks: tasks/external_database.yml
+      when: __external_database
+
     # Without them each role calls apt, which takes seconds. A run without tags gets them from the role base.
     - name: Read which packages are installed
       ansible.builtin.package_facts:
@@ -70,7 +74,7 @@
   tasks:
     - name: Test the VIP before the first deployment
       ansible.builtin.include_role:
-        name: keepalived
+        name: "{{ __vip_role }}"
         tasks_from: prove
       when: "'vip_proof' not in preflight_skip | default([])"
 
@@ -83,7 +87,7 @@
   tasks:
     - name: Release the VIP and stop Keepalived
       ansible.builtin.include_role:
-        name: keepalived
+        name: "{{ __vip_role }}"
         tasks_from: leave
 
     - name: Stop HAProxy
@@ -241,11 +245,11 @@
   any_errors_fatal: true
   roles:
     - {role: haproxy, tags: [haproxy]}
-    - {role: keepalived, tags: [keepalived]}
+    - {role: keepalived, tags: [keepalived], when: not __external_balancer}
 
 # Backups need object storage, the backend proxies and the kit's node code, which the plays above deploy.
 - name: "Backup: deploy the backup jobs"
-  hosts: postgresql
+  hosts: postgresql:database_clients
   tags: [backup]
   become: true
   any_errors_fatal: true
@@ -261,7 +265,7 @@
     - role: site_files
 
 - name: "Data: schedule the deletion of old traces and messages"
-  hosts: postgresql
+  hosts: postgresql:database_clients
   tags: [postgresql]
   become: true
   any_errors_fatal: true
@@ -400,7 +404,7 @@
       when: ansible_limit is not defined and __all_tags
 
 - name: "Backup: start the initial backups"
-  hosts: postgresql
+  hosts: postgresql:database_clients
   tags: [backup]
   become: true
   any_errors_fatal: true

@@ -23,7 +23,7 @@
   tasks:
     - name: Move the VIP to another balancer
       ansible.builtin.include_role:
-        name: keepalived
+        name: "{{ __vip_role }}"
         tasks_from: restart
 
 - name: "2b. Switch over the PostgreSQL primary"

@@ -25,19 +25,19 @@
 
 - name: Check whether the node owns the VIP
   ansible.builtin.include_role:
-    name: keepalived
+    name: "{{ __vip_role }}"
     tasks_from: locate
   when: __is.balancer
 
 - name: Move the VIP to another balancer
   ansible.builtin.include_role:
-    name: keepalived
+    name: "{{ __vip_role }}"
     tasks_from: restart
   when: inventory_hostname in groups['vip_owner_true'] | default([])
 
 # Also on a balancer that owned the VIP until a moment ago.
 - name: Wait for the connections that HAProxy still serves
   ansible.builtin.include_role:
-    name: keepalived
+    name: "{{ __vip_role }}"
     tasks_from: drain
   when: __is.balancer

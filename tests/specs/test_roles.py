@@ -23,6 +23,7 @@ OPERATORS = ("site", "host", "secrets")
 # Roles without a daemon of their own have no service to install, configure and start.
 WITHOUT_SERVICE = {
     *(
+        "active_balancer",
         "adopt",
         "bundle",
         "canary",

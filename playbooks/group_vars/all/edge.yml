@@ -13,7 +13,7 @@ haproxy_peer_address: "{{ __peer.vip_addresses[-1 if ':' in __address else 0] if
 keepalived_address: "{{ __address }}"
 keepalived_members: "{{ __members.balancer }}"
 keepalived_interface: "{{ vip_interface | default('') }}"
-keepalived_router_id: "{{ vip_router_id }}"
+keepalived_router_id: "{{ 0 if __external_balancer else vip_router_id }}"
 keepalived_vip_ipv4: "{{ vip_ipv4 }}"
 keepalived_vip_ipv6: "{{ vip_ipv6 | default('') }}"
 keepalived_timing: "{{ vip_timing | default('balanced') }}"

@@ -7,7 +7,11 @@ __firewall_map:
   - {name: web from the cluster itself, ports: [80, 443], from: cluster, at: balancer}
   # If the VIP is in a different network from the cluster addresses, nodes connect to it from their addresses in that network.
   - {name: web from beside the virtual IP, ports: [80, 443], sources: "{{ __vips if vip_interface | default('') else [] }}", at: balancer}
-  - {name: virtual IP, protocol: vrrp, sources: "{{ __members.balancer | map(attribute='address') }}", at: balancer}
+  - name: virtual IP
+    protocol: vrrp
+    sources: "{{ __members.balancer | map(attribute='address') }}"
+    at: "{{ '' if __external_balancer else 'balancer' }}"
+  - {name: external load balancer, ports: [80, 443, 8407], sources: "{{ __external_balancers }}", at: balancer}
   - {name: counters of the rate limits, ports: [8406], from: balancer, at: "{{ 'balancer' if __rate_limits else '' }}"}
   - {name: langflow from the balancers, ports: [7860], from: balancer, at: langflow}
   - {name: langflow from its peers, ports: [7860], from: langflow, at: langflow}

@@ -10,7 +10,7 @@ __rate_limits: >-
 haproxy_balancers: "{{ __members.balancer }}"
 # The kit's probes come from the nodes of both sites. The owner of a VIP reaches it from that address.
 haproxy_own_addresses: >-
-  {{ (['127.0.0.1', '::1'] + __vip_addresses + __peer.vip_addresses
+  {{ (['127.0.0.1', '::1'] + ([] if __external_balancer else __vip_addresses) + __peer.vip_addresses
       + (__members.cluster + __peer.members.cluster) | map(attribute='address') | list) | unique
      if __rate_limits else [] }}
 

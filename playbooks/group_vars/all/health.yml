@@ -44,7 +44,7 @@ health_agent_report_langflow_version_url: "{{ 'http://' ~ __address ~ ':7860/api
 health_agent_report_haproxy_socket: "{{ '/run/haproxy/admin.sock' if __is.balancer else '' }}"
 health_agent_report_backup_file: >-
   {{ backup_work_directory | default('/var/lib/langflow-ha-backup') ~ '/status.json'
-     if backup_enabled and __is.postgresql else '' }}
+     if backup_enabled and __runs_database_jobs else '' }}
 health_agent_report_data_directories: >-
   {{ ([postgresql_data_dir | default('/var/lib/postgresql')] if __is.postgresql else [])
      + (minio_drives | default(['/var/lib/minio']) if __is.minio else []) }}

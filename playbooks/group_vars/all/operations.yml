@@ -51,7 +51,7 @@ __parts:
   - {role: backend_proxy, here: "{{ __is.langflow }}", units: [backend-proxy.service], await: wait}
   - {role: langflow, here: "{{ __is.langflow }}", units: [langflow.service]}
   - {role: haproxy, here: "{{ __is.balancer }}", units: [haproxy.service]}
-  - {role: keepalived, here: "{{ __is.balancer }}", units: [keepalived.service], await: await}
+  - {role: keepalived, here: "{{ __runs_keepalived }}", units: [keepalived.service], await: await}
   - {role: health_agent, here: true, units: [langflow-ha-agent.service], await: await}
 drain_seconds: "{{ health_agent_langflow_graceful_timeout }}"
 drain_maintenance_marker: "{{ maintenance_note | default('/var/lib/langflow-ha-out') }}"

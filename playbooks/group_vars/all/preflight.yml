@@ -6,6 +6,7 @@ preflight_balanced_tenants: "{{ __tenants | map('combine', {'environment': {}}) 
 preflight_components: >-
   {{ __is | dict2items | selectattr('value') | map(attribute='key') | list + ['cluster'] + (['traces'] if trace_collector_enabled else [])
      + (['sso'] if __sso and __is.balancer else [])
+     + (['readiness'] if __external_balancer and __is.balancer else [])
      + (['pgbouncer'] if __pgbouncer and __is.postgresql else []) + (['pgbouncer_client'] if __pgbouncer and __is.langflow else []) }}
 preflight_address: "{{ __address }}"
 preflight_host_name: "{{ __given_address }}"
@@ -16,7 +17,7 @@ preflight_take_over: "{{ take_over | default([]) | as_list }}"
 preflight_daemons: "{{ __daemons | selectattr('here') }}"
 __daemons:
   - {name: haproxy, here: "{{ __is.balancer }}", units: [haproxy.service], files: [/etc/haproxy/haproxy.cfg], kept: [/etc/haproxy]}
-  - {name: keepalived, here: "{{ __is.balancer }}", units: [keepalived.service], files: [/etc/keepalived/keepalived.conf], kept: [/etc/keepalived]}
+  - {name: keepalived, here: "{{ __runs_keepalived }}", units: [keepalived.service], files: [/etc/keepalived/keepalived.conf], kept: [/etc/keepalived]}
   - name: redis
     here: "{{ __is.valkey }}"
     units: [redis-sentinel.service, redis-server.service]
@@ -45,13 +46,14 @@ __daemons:
     files: [/etc/grafana/grafana.ini]
     kept: [/etc/grafana]
 preflight_vip_interface: "{{ vip_interface | default('') }}"
-preflight_vips: "{{ __vips if __is.balancer else [] }}"
+preflight_vips: "{{ __vips if __runs_keepalived else [] }}"
 preflight_asked_directly: "{{ ['127.0.0.1', __public_name] + (__members.cluster | map(attribute='address') | list) }}"
 preflight_share_server: "{{ external_nfs_server | default('') if __needs_share else '' }}"
 preflight_minio_drives: "{{ minio_drives | default(['/var/lib/minio/drive1', '/var/lib/minio/drive2']) if __is.minio else [] }}"
 preflight_own_disks: "{{ [] if minio_allow_root_disk | default(false) | bool else preflight_minio_drives }}"
 preflight_backup_directory: >-
-  {{ backup_directory if __backup_target == 'directory' and __is.postgresql and __members.postgresql | length > 1 else '' }}
+  {{ backup_directory if __backup_target == 'directory' and __runs_database_jobs
+     and (__external_database or __members.postgresql | length > 1) else '' }}
 # Only the certificates, because the file may also contain the private key.
 preflight_edge_certificates: >-
   {{ lookup('pem', edge_certificate_file, password=tls_edge_password)
@@ -87,6 +89,7 @@ bundle_components: >-
      + (['backup'] if __backup_target != 'none' else []) + (['nfs'] if __storage == 'nfs' else [])
      + (['logs'] if __central_logs else []) + (['traces'] if __traces else [])
      + (['sandbox'] if __sandboxed else []) + (['sso'] if __sso else []) + (['pgbouncer'] if __pgbouncer else [])
+     + (['external_database'] if __external_database else [])
      + (['dns'] if groups['dns'] | default([]) else []) }}
 bundle_langflow_versions: "{{ [__langflow_version] }}"
 bundle_inventory: "{{ __packages_inventory }}"

@@ -66,7 +66,7 @@ __unrotated_secret_names: >-
 # What several components must agree on.
 shared_settings_values:
   members: "{{ __members }}"
-  virtual IP: "{{ __vips + [__public_name] }}"
+  virtual IP: "{{ __vips + [__public_name] + (['external'] if __external_balancer else []) }}"
   storage: "{{ [__storage, __backup_target] + (['pgbouncer'] if __pgbouncer else []) }}"
   upload limit: "{{ langflow_max_upload_megabytes | default(langflow_default_upload_megabytes) }}"
   fast failover: "{{ __fast_failover }}"

@@ -109,6 +109,9 @@ haproxy_rate_limit_mode: enforce
 haproxy_own_addresses: []
 haproxy_balancers: []
 haproxy_counters_port: 8406
+haproxy_ready_port: 8407
+haproxy_ready_agent_port: 7950
+haproxy_ready_overlap_seconds: 0
 haproxy_token_public_key: ""
 
 # Single sign-on (docs/gateway.md).

@@ -345,6 +345,18 @@ argument_specs:
         type: int
         default: 8406
         description: Port on which the balancers exchange these counters. Both ends present their node certificate.
+      haproxy_ready_port:
+        type: int
+        default: 8407
+        description: Port of the readiness URL for an external load balancer.
+      haproxy_ready_agent_port:
+        type: int
+        default: 7950
+        description: HTTP port of the local health agent, which says whether this balancer is active.
+      haproxy_ready_overlap_seconds:
+        type: int
+        default: 0
+        description: How long a healthy balancer stays ready after another has taken over. 0 means no readiness URL.
       haproxy_sso_issuer:
         description: Issuer of the single sign-on provider. Empty turns single sign-on off.
         type: str

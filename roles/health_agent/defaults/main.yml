@@ -6,6 +6,7 @@ health_agent_weight_file: /run/langflow-ha/vip-weight
 # "" or [] = that component is not on this node.
 health_agent_vip_addresses: []
 health_agent_vip_interface: ""
+health_agent_active_file: ""
 health_agent_tie_breakers: []
 health_agent_haproxy_live_url: ""
 health_agent_haproxy_usable_url: ""

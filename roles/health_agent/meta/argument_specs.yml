@@ -37,6 +37,10 @@ argument_specs:
         type: list
         elements: str
         default: []
+      health_agent_active_file:
+        description: File in C(/run/langflow-ha) that marks the balancer elected by the agents. Empty with Keepalived.
+        type: str
+        default: ""
       health_agent_vip_interface:
         description: The interface that Keepalived tracks for the VIP. While it is down, the node is unfit. Empty = that of the cluster address.
         type: str

@@ -35,5 +35,6 @@
       vip_ipv4 = {{ keepalived_vip_ipv4 }}: {{ inventory_hostname }} got no answer while {{ __keepalived_holder }} had this address
       ({{ __keepalived_answer.stdout | trim }}). The network probably lets each machine use only its own address. Allow the VIP on every
       balancer's port: port security or allowed address pairs in OpenStack, the IP filter in Proxmox, SpoofGuard in NSX. Public clouds move
-      an address only through their API, which the kit does not use. See docs/inventory.md.
+      an address only through their API, which the kit does not use. See docs/inventory.md, or
+      docs/external-balancer.md for a site without a VIP.
   when: inventory_hostname != __keepalived_holder and __keepalived_answer.rc != 0

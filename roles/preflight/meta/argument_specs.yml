@@ -146,6 +146,14 @@ argument_specs:
         description: Data directory of PostgreSQL.
         type: path
         default: /var/lib/postgresql/17/langflow
+      preflight_external_database:
+        description: The external PostgreSQL, as the wiring describes it. Empty for the kit's own.
+        type: dict
+        default: {}
+      preflight_dumps:
+        description: Whether the LangFlow nodes back up the external PostgreSQL.
+        type: bool
+        default: false
       preflight_database_version:
         description: Major version of PostgreSQL that the node is to run. Empty on other nodes.
         type: str
@@ -284,6 +292,17 @@ argument_specs:
         description: VRRP router id, 1 to 255. No other VRRP pair in the balancers' subnet may use it.
         type: int
         required: true
+      external_balancer_networks:
+        description: >-
+          Addresses or networks from which an external load balancer connects. If set, no Keepalived runs, `vip_ipv4` is
+          that balancer's address, and `vip_router_id` is not needed.
+        type: list
+        elements: str
+        default: []
+      external_balancer_detection_seconds:
+        description: Longest time that the external load balancer needs to mark a target up or down, 1 to 300.
+        type: int
+        default: 15
       vip_timing:
         description: >-
           How fast a lost balancer is noticed: an advert every 1 s (conservative), 0.3 s (balanced)
@@ -339,6 +358,30 @@ argument_specs:
         type: str
         choices: [minio, s3, nfs]
         default: minio
+      external_database_host:
+        description: Name of the primary of an external PostgreSQL, which replaces the groups postgresql and etcd.
+        type: str
+        default: ""
+      external_database_port:
+        description: Port of the external PostgreSQL.
+        type: int
+        default: 5432
+      external_database_ca_file:
+        description: File on the controller with the CA of the external PostgreSQL's certificate.
+        type: str
+        default: ""
+      external_database_user:
+        description: Login for the external PostgreSQL. Its password is `secret_langflow_database_password`.
+        type: str
+        default: langflow
+      external_database_name:
+        description: LangFlow's database on the external PostgreSQL.
+        type: str
+        default: langflow
+      external_database_vector_name:
+        description: Database for knowledge bases on the external PostgreSQL.
+        type: str
+        default: langflow_kb
       external_s3_endpoint:
         description: URL of the object store, with `storage_backend` s3.
         type: str

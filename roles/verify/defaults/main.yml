@@ -1,4 +1,5 @@
 ---
+verify_active_file: ""
 verify_balancers: []
 verify_ca_file: /etc/ssl/certs/ca-certificates.crt
 verify_tenant_hosts: []

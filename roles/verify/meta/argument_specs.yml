@@ -13,6 +13,10 @@ argument_specs:
         description: Virtual IPv4 address without prefix length.
         type: str
         required: true
+      verify_active_file:
+        description: Behind an external load balancer, the file that marks the owner in place of the address.
+        type: str
+        default: ""
       verify_balancers:
         description: Names of all balancers, to detect a run that excludes some of them.
         type: list

@@ -1,7 +1,9 @@
 ---
 - name: Look for the virtual IP on the node
   ansible.builtin.command:
-    argv: [ip, -o, addr, show, to, "{{ verify_vip }}/32"]
+    argv: >-
+      {{ ['find', verify_active_file | dirname, '-ignore_readdir_race', '-path', verify_active_file]
+         if verify_active_file else ['ip', '-o', 'addr', 'show', 'to', verify_vip ~ '/32'] }}
   register: __verify_address
   changed_when: false
 

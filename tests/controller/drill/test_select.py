@@ -133,3 +133,15 @@ def test_no_drill_while_the_backups_cannot_be_read() -> None:
     backup = BackupStatus(0.0, (), ("the target is away",))
     found = refusal(DRILLS["vip-power"], view(replace(HEALTHY[0], backup=backup), *HEALTHY[1:]), [])
     assert "the target is away" in found
+
+
+def test_drills_follow_an_external_load_balancer_and_database() -> None:
+    groups = GROUPS - {"etcd", "postgresql"}
+    behind = view(*(replace(n, behind_balancer=True, groups=groups) for n in HEALTHY))
+    assert refusal(DRILLS["vip-power"], behind, []) == ""
+    assert "no PostgreSQL" in refusal(DRILLS["node-power"], behind, [])
+    for name in ("keepalived-kill", "vip-move", "vrrp-cut"):
+        assert "no Keepalived" in refusal(DRILLS[name], behind, [])
+    machines = [Node("n1", "n1", "n1", groups, ("ssh",), sudo=False, detection_s=5)]
+    assert suited(DRILLS["vip-power"], machines).budget.limit == 6
+    assert suited(DRILLS["haproxy-reload"], machines) == DRILLS["haproxy-reload"]

@@ -35,7 +35,7 @@ def test_version_option_prints_the_version() -> None:
     assert (result.exit_code, result.output) == (0, f"langflow-ha {version()}\n")
 
 
-@pytest.mark.parametrize("shape", ["standard", "minimal", "scale"])
+@pytest.mark.parametrize("shape", ["standard", "minimal", "scale", "external"])
 def test_the_inventory_is_the_example_with_the_name_of_the_site(shape: str, tmp_path: Path) -> None:
     site, example = tmp_path / "blue", ROOT / "inventories" / shape
     result = run("init", site, "--shape", shape)

@@ -8,7 +8,7 @@ from random import Random
 
 from langflow_ha.controller.drill.catalogue.classes import DATABASE
 from langflow_ha.controller.drill.faults import FAULTS
-from langflow_ha.controller.drill.model import Drill, Request
+from langflow_ha.controller.drill.model import BudgetKind, Drill, Request
 from langflow_ha.controller.site.inventory import Node
 from langflow_ha.node.cluster_status.model import ClusterView
 
@@ -103,10 +103,27 @@ def _single(names: tuple[str, ...], what: str) -> tuple[str, ...]:
 
 
 def suited(drill: Drill, nodes: Sequence[Node]) -> Drill:
-    """Return the drill unchanged, or with database-only clients if the site has no LangFlow."""
+    """Adapt the drill to a site without LangFlow, or to one whose failover waits for an external load balancer."""
+    detection = max((node.detection_s for node in nodes), default=0)
+    if detection and drill.target == "vip_holder" and drill.budget.kind is BudgetKind.GAP:
+        drill = replace(
+            drill,
+            budget=replace(drill.budget, limit=max(drill.budget.limit, detection + 1)),
+            handover_s=max(drill.handover_s, detection),
+            hold_max_s=drill.hold_max_s + detection,
+        )
+    if drill.prepare == "primary_elsewhere" and not any("postgresql" in n.groups for n in nodes):
+        drill = replace(drill, prepare="")
     if any("langflow" in node.groups for node in nodes):
         return drill
     return replace(drill, classes=DATABASE)
+
+
+def inapplicable(fault: str, view: ClusterView) -> str:
+    """Return why the site cannot have this fault, or ""."""
+    if view.behind_balancer and fault.startswith(("keepalived_", "vrrp_", "vip_")):
+        return "there is no Keepalived behind an external load balancer"
+    return ""
 
 
 def disturbed(active: Sequence[str]) -> str:
@@ -134,10 +151,12 @@ def refusal(drill: Drill, view: ClusterView, active: list[str]) -> str:
     """
     if unavailable := [cls for cls in drill.budget.classes if cls not in drill.classes]:
         return f"its budget covers {', '.join(unavailable)}, and this cluster has no LangFlow"
-    if reason := disturbed(active):
+    if reason := inapplicable(drill.fault, view) or disturbed(active):
         return reason
     if not view.verdict.can_fail_over:
         return f"the cluster cannot fail over now: {view.verdict.because[0]}"
+    if drill.prepare.startswith("primary_") and not _members(view, "postgresql"):
+        return "there is no PostgreSQL node in this cluster"
     if drill.needs_standby and view.primaries and not view.synchronous_standbys:
         return "PostgreSQL has no synchronous standby"
     if view.backup:

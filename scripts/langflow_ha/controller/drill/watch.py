@@ -44,6 +44,7 @@ class Watchers:
         options = json.dumps(
             {
                 "vips": self._site.vips,
+                "active_file": "/run/langflow-ha/active" if node.detection_s else "",
                 "address": node.cluster_address,
                 "postgresql": "postgresql" in node.groups,
                 "valkey": "valkey" in node.groups,

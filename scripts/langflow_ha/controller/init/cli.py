@@ -41,6 +41,7 @@ def init(
         Shape,
         typer.Option(
             help="standard: three machines that each run everything; minimal: two and a witness; scale: machines for each tier; "
+            "external: three machines that use your load balancer and your PostgreSQL; "
             "multisite: two sites, in inventory and inventory-south."
         ),
     ] = Shape.STANDARD,

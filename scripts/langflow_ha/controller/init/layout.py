@@ -26,6 +26,7 @@ class Shape(StrEnum):
     MINIMAL = "minimal"
     SCALE = "scale"
     MULTISITE = "multisite"
+    EXTERNAL = "external"
 
 
 def site_name(directory: Path) -> str:

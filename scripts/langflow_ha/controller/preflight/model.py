@@ -154,6 +154,11 @@ class Site:
     known: Collection[str]
     world: World
 
+    @property
+    def behind_balancer(self) -> bool:
+        """Whether an external load balancer has the site's address."""
+        return self.raw("external_balancer_networks") not in (Unset, None, "", [])
+
     def members(self, group: str) -> list[str]:
         """Return the hosts of a group, in inventory order."""
         return [host for host in self.groups.get(group, ()) if host in self.hosts]
@@ -179,6 +184,11 @@ class Site:
             # The final dot of a zone file belongs in no certificate or URL.
             raw = raw.removesuffix(".")
         return None if contains_placeholder(raw) else convert(option, raw)
+
+    @property
+    def has_external_database(self) -> bool:
+        """Whether the inventory asks for an external PostgreSQL, even with an unusable name."""
+        return self.raw("external_database_host") not in (Unset, None, "")
 
     def address(self, host: str) -> Address | None:
         """Return the host's cluster address as the inventory gives it; None when that is a name or invalid."""

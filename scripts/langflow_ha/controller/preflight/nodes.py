@@ -44,6 +44,7 @@ PORTS: dict[str, tuple[Port, ...]] = {
         Port(8404, OWN, ("haproxy.service",)),
         Port(8404, LOOPBACK, ("haproxy.service",)),
     ),
+    "readiness": (Port(8407, ANY, ("haproxy.service",)),),
     "langflow": (
         Port(7860, OWN, _LANGFLOW),
         Port(9190, OWN, _LANGFLOW),

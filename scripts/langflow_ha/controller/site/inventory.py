@@ -54,6 +54,8 @@ class Node:
     sudo_password: str = field(default="", repr=False)
     inventory_name: str = ""
     """Set if it is not the member name."""
+    detection_s: int = 0
+    """How long an external load balancer needs to notice the loss of a balancer; 0 with Keepalived."""
 
     def command(self, remote: str) -> list[str]:
         """Return the argument vector that runs `remote` (shell text) as root on the node."""
@@ -176,6 +178,7 @@ def _inventory_variables(
         r"ansible_(host|port|user|become|sudo_pass|ssh_|private_key)|(vip_(ipv4|ipv6|fqdn)|site_name|cluster_address)$"
     )
     more = {"site_environment", "langflow_ha_mode", "langflow_superuser", "tls_ca_certificate"}
+    more |= {"external_balancer_networks", "external_balancer_detection_seconds"}
     more |= {"inventory_dir", "peer_inventory", SUPERUSER_PASSWORD, SUPERUSER_PASSWORD + FORMER}
     try:
         loader, manager, variables = open_inventory(inventory, vault_password_file)
@@ -213,6 +216,15 @@ def _bare(vip: Any) -> str:
     return str(ip_interface(str(vip)).ip) if vip else ""
 
 
+def _detection_s(values: Mapping[str, Any]) -> int:
+    if not values.get("external_balancer_networks"):
+        return 0
+    seconds = str(values.get("external_balancer_detection_seconds", 15))
+    if not seconds.isdecimal():
+        raise SiteError(f"external_balancer_detection_seconds = {seconds}: give whole seconds")
+    return int(seconds)
+
+
 def build_site(
     inventory: Path, hosts: Mapping[str, Mapping[str, Any]], lab: Mapping[str, Any] | None = None
 ) -> Site:
@@ -236,6 +248,7 @@ def build_site(
             sudo_password=_sudo_password(values),
             container=str(described.get(name, {}).get("container", "")),
             address6=str(described.get(name, {}).get("address6", "")),
+            detection_s=_detection_s(values),
         )
         for name, values in hosts.items()
     }

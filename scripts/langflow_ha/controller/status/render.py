@@ -7,7 +7,12 @@ from rich.table import Table
 from rich.text import Text
 
 from langflow_ha.controller import terminal
-from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus, SiteStatus
+from langflow_ha.node.cluster_status.model import (
+    ClusterView,
+    NodeStatus,
+    SiteStatus,
+    external_database_clients,
+)
 from langflow_ha.node.cluster_status.sites import is_standby, single_point_of_failure
 from langflow_ha.node.cluster_status.words import age, site_facts, slots, tenant_facts
 
@@ -49,7 +54,7 @@ def _row(node: NodeStatus) -> list[str]:
         langflow = "standby"
     return [
         node.name,
-        ("VIP " if node.holds_vip else "")
+        (("active " if node.behind_balancer else "VIP ") if node.holds_vip else "")
         + ("BAD" if node.keepalived is False else node.standing or "-"),
         langflow,
         (node.traffic or "-") + ("" if node.canary is None else f" {node.canary}%"),
@@ -71,9 +76,10 @@ def _sites(sites: SiteStatus) -> list[Text]:
 
 def page(view: ClusterView) -> RenderableType:
     """Return the whole page."""
+    front = "external load balancer (not judged)" if view.behind_balancer else "VIP"
     # No borders, because the table would not fit 80 columns.
     table = Table(
-        title=Text(f"{view.site}: VIP {', '.join(view.vips)}", style="table.title"),
+        title=Text(f"{view.site}: {front} {', '.join(view.vips)}", style="table.title"),
         title_justify="left",
         box=None,
         pad_edge=False,
@@ -113,6 +119,8 @@ def page(view: ClusterView) -> RenderableType:
         exceptions = "".join(
             f", except for the NFS server {name}" for name in view.verdict.except_for
         )
+        if external_database_clients(view.nodes):
+            exceptions += ", not counting the external PostgreSQL"
         if party := single_point_of_failure(view.sites):
             exceptions += f", except for {party}"
         parts.append(Text(f"can fail over now: yes{exceptions}", style="bold green"))

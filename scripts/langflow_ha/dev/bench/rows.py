@@ -169,6 +169,15 @@ def _flow_report(options: Options) -> Report:
     return Report([flow_report.judge(*costs)])
 
 
+def _external_balancer(options: Options) -> Report:
+    detection = max(node.detection_s for node in options.site.nodes)
+    if not detection:
+        raise NotMeasuredError(f"the lab {options.lab} has no external load balancer")
+    event = f"the active balancer loses power, which the external one detects in {detection} s"
+    row = failover.Failover("vip-power", event, "ui", detection + 1, has_plain=False)
+    return _failover(row, options)
+
+
 def _failover(row: failover.Failover, options: Options) -> Report:
     kit, plain, source = _records(row.drill, options, with_plain=row.has_plain and options.plain)
     return Report(failover.judge(row, kit, plain), source=source)
@@ -240,6 +249,7 @@ ROWS: dict[str, Callable[[Options], Report]] = {
     "growth": _growth,
     "flow-report": _flow_report,
     **{row.drill: partial(_failover, row) for row in failover.FAILOVERS},
+    "external-balancer": _external_balancer,
     "runs-power": _queued,
 }
 """In execution order: a node that has just booted would disturb the rows without a fault."""

@@ -50,6 +50,7 @@ def up(
             "vms: virtual machines, with a kernel and a clock of their own; "
             "nfs: three of them, two clients and a server; "
             "s3: one node, for an object store that is not the lab's; "
+            "external: n1 to n3, and bare machines for a company's database (db1, db2) and load balancer (lb); "
             "sites: the sites north (a1 to a3) and south (b1 to b3), and the witness w; "
             "fullsites: the same with Valkey and monitoring."
         ),

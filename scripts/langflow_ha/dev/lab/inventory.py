@@ -17,6 +17,8 @@ from langflow_ha.controller.secrets.vault import Vault, write_private
 from langflow_ha.controller.site.peer import WITNESS
 from langflow_ha.dev.lab.model import (
     BACKUPS,
+    COMPANY_BALANCER,
+    COMPANY_DATABASE,
     CONTAINER,
     GROUPS,
     GROWING,
@@ -38,7 +40,8 @@ NOTE = "# Written by `langflow-ha lab up`; changes here are lost at the next one
 
 
 def _members(lab: Lab) -> list[NodeSpec]:
-    return [node for node in lab.nodes if not {SPARE, WITNESS} & set(node.groups)]
+    outside = {SPARE, WITNESS, COMPANY_BALANCER, COMPANY_DATABASE}
+    return [node for node in lab.nodes if not outside & set(node.groups)]
 
 
 def _addresses(node: NodeSpec) -> dict[str, Any]:
@@ -126,11 +129,18 @@ def variables(
         values["backup_target"] = "s3"
         values |= {"backup_s3_endpoint": endpoint, "backup_s3_bucket": "langflow-backup"}
         extra_cas = [*extra_cas, lab.store_ca_file]
+    if lab.topology == "external":
+        del values["vip_ipv6"], values["vip_router_id"]
+        values["vip_ipv4"] = lab.vip
+        values["external_balancer_networks"] = [lab.vip]
+        values["haproxy_proxy_protocol_networks"] = [lab.vip]
+        # Three checks, each 0.5 s after the last and with a timeout of 0.5 s.
+        values["external_balancer_detection_seconds"] = 3
     if lab.paired:
         values |= _pair(lab, site)
         own += [lab.peer_vip, PUBLIC_NAME]
     skipped = []
-    if lab.topology not in (*GROWING, "shared") or len(_members(lab)) < LEAST_NODES:
+    if lab.topology not in (*GROWING, "shared", "external") or len(_members(lab)) < LEAST_NODES:
         # These labs test tiers, single components or database faults with fewer nodes than a real site needs.
         skipped.append("sizes")
     if any(node.kind == VM for node in lab.nodes):

@@ -25,7 +25,7 @@ SHARED_OWNER = 860
 GROWING = ("standard", "unwatched")
 """Topologies that nodes can be added to."""
 PAIRS = ("sites", "fullsites")
-TOPOLOGIES = (*GROWING, "tiers", "shared", "vms", "nfs", "s3", *PAIRS)
+TOPOLOGIES = (*GROWING, "tiers", "shared", "vms", "nfs", "s3", "external", *PAIRS)
 NORTH, SOUTH = "north", "south"
 """The sites of topology sites. Whatever takes a lab for one site means the first."""
 PUBLIC_NAME = "langflow.sites.test"
@@ -42,6 +42,8 @@ ADDED_GROUPS = ("balancer", "langflow", "postgresql")
 """Groups of an added node. The etcd, Valkey and MinIO groups keep their size."""
 SPARE = "spare"
 """Group of prepared machines that are not members yet; the overload hook adds them."""
+COMPANY_BALANCER, COMPANY_DATABASE = "company_balancer", "company_database"
+"""Groups of topology external that are not members. The scenario of that name sets them up."""
 _NAME = re.compile(r"[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?")
 
 
@@ -256,10 +258,28 @@ def _two_sites(topology: str, systems: Sequence[str]) -> list[_Place]:
     return [*places, _Place("w", "debian13", (WITNESS,))]
 
 
+def _external(systems: Sequence[str]) -> list[_Place]:
+    """Return a site without database nodes, and the company's machines that it uses."""
+    if systems:
+        raise LabError("topology 'external' fixes the operating systems; leave --os out")
+    serving = ("balancer", "langflow", "valkey", "minio")
+    layout = {
+        "n1": serving,
+        "n2": serving,
+        "n3": ("valkey", "minio", "monitoring"),
+        "db1": (COMPANY_DATABASE,),
+        "db2": (COMPANY_DATABASE,),
+        "lb": (COMPANY_BALANCER,),
+    }
+    return [_Place(name, "debian13", groups) for name, groups in layout.items()]
+
+
 def _layout(topology: str, nodes: int, systems: Sequence[str]) -> list[_Place]:
     """Return the nodes of a topology."""
     if topology in PAIRS:
         return _two_sites(topology, systems)
+    if topology == "external":
+        return _external(systems)
     if topology == "tiers":
         if systems:
             raise LabError("topology 'tiers' fixes the operating systems; leave --os out")
@@ -312,7 +332,7 @@ def _spec(
     place: _Place,
     memory: int,
 ) -> NodeSpec:
-    host = FIRST_NODE + index
+    host = VIP if COMPANY_BALANCER in place.groups else FIRST_NODE + index
     return NodeSpec(
         name=place.name,
         os=place.os,

@@ -36,6 +36,8 @@ EXPRESSIONS = {
     r"\{\{ __tenant_ports \}\}": "17000 + 10 * `number`",
     r"\{\{ __tenant_metrics_ports \}\}": "a tenant's port + 5 and + 7",
     r"\{\{ __if_tenants \}\}": "langflow, with `tenants`",
+    r"\{\{ __external_balancers \}\}": "`external_balancer_networks`",
+    r"\{\{ '' if __external_balancer else '(\w+)' \}\}": r"\1, with Keepalived",
     r"\{\{ __anywhere \}\}": "anywhere",
     r"\{\{ '(\w+)' if __paired else '' \}\}": r"\1, with a `peer_inventory`",
     r"\{\{ '(\w+)' if __storage == 'nfs' else '' \}\}": r"\1, with `storage_backend` nfs",

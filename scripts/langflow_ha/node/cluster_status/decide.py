@@ -11,7 +11,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from langflow_ha.node.cluster_status.model import NodeStatus, Verdict, pools_of, tenants_of
+from langflow_ha.node.cluster_status.model import (
+    NodeStatus,
+    Verdict,
+    external_database_clients,
+    pools_of,
+    tenants_of,
+)
 from langflow_ha.node.cluster_status.repairs import repairs
 from langflow_ha.node.cluster_status.sites import (
     halt,
@@ -66,6 +72,8 @@ def unmet_requirements(all_nodes: Sequence[NodeStatus], left: Sequence[NodeStatu
         if (members := _members(all_nodes, group))
         for requirement in check(members, _members(alive, group), _members(lost, group))
     ]
+    if external_database_clients(all_nodes) and not any(node.reaches_database for node in alive):
+        found.append("no LangFlow node reaches a writable primary of the external PostgreSQL")
     return [*([halted] if halted else []), *found, *_tenants(all_nodes, alive)]
 
 
@@ -209,9 +217,10 @@ def conflicts(nodes: Sequence[NodeStatus]) -> list[str]:
     found = []
     owners = [n.name for n in nodes if n.holds_vip]
     if _members(nodes, "balancer") and len(owners) != 1:
-        found.append(
-            f"the VIP has {len(owners)} owners ({', '.join(owners) or 'none'}) instead of one"
-        )
+        what = f"the VIP has {len(owners)} owners"
+        if any(n.behind_balancer for n in nodes):
+            what = f"{len(owners)} balancers are active"
+        found.append(f"{what} ({', '.join(owners) or 'none'}) instead of one")
     primaries = [n.name for n in nodes if n.postgresql == "primary"]
     holders = {}
     if not is_standby(nodes):
@@ -244,6 +253,11 @@ def wrong_now(nodes: Sequence[NodeStatus]) -> list[str]:
 def warnings(nodes: Sequence[NodeStatus]) -> list[str]:
     """Return the problems that need attention but do not prevent a failover."""
     found = []
+    if clients := external_database_clients(nodes):
+        found.append("PostgreSQL is external: the kit cannot judge its redundancy")
+        found += [
+            f"{n.name}: it reaches no writable primary" for n in clients if not n.reaches_database
+        ]
     if party := single_point_of_failure(site_status(nodes)):
         found.append(
             f"{party} is a single point of failure: this site stops without it. Run `langflow-ha sites disarm`"

@@ -136,6 +136,8 @@ class NodeStatus:
     error: str = ""
     """Why the node could not be queried. All other fields are then unknown."""
     holds_vip: bool = False
+    behind_balancer: bool = False
+    """An external load balancer has the site's address. `holds_vip` then marks the active balancer."""
     standing: str = ""
     """The node's eligibility to own the VIP, according to its health agent: fit, unfit, isolated, …"""
     standing_reason: str = ""
@@ -160,6 +162,8 @@ class NodeStatus:
     postgresql: str = ""
     """`primary` or `replica`, "" when PostgreSQL does not run."""
     postgresql_state: str = ""
+    reaches_database: bool | None = None
+    """The node's backend proxy has a primary."""
     synchronous: bool = False
     """The replica has every acknowledged commit."""
     streaming: bool | None = None
@@ -264,6 +268,13 @@ def pools_of(nodes: Sequence[NodeStatus]) -> tuple[Pool, ...]:
     )
 
 
+def external_database_clients(nodes: Sequence[NodeStatus]) -> list[NodeStatus]:
+    """Return the nodes that report on an external PostgreSQL; none if the site has its own."""
+    if any("postgresql" in node.groups for node in nodes):
+        return []
+    return [node for node in nodes if node.reaches_database is not None]
+
+
 def tenants_of(nodes: Sequence[NodeStatus]) -> tuple[Tenant, ...]:
     """Return the tenants as the VIP's holder sees them, or else as another balancer does."""
     holder_first = sorted(nodes, key=lambda node: not node.holds_vip)
@@ -295,6 +306,11 @@ class ClusterView:
     """The last run of each drill, the newest first."""
     sites: SiteStatus | None = None
     """None on an unpaired site."""
+
+    @property
+    def behind_balancer(self) -> bool:
+        """Whether an external load balancer replaces Keepalived."""
+        return any(n.behind_balancer for n in self.nodes)
 
     @property
     def vip_owners(self) -> tuple[str, ...]:
@@ -367,7 +383,7 @@ def as_data(view: ClusterView) -> dict[str, Any]:
     data = asdict(view)
     for node in data["nodes"]:
         node["groups"] = sorted(node["groups"])
-        del node["tenants"]
+        del node["tenants"], node["reaches_database"]
     data["summary"] = {
         "vip_owners": view.vip_owners,
         "postgresql_primaries": view.primaries,
@@ -377,6 +393,9 @@ def as_data(view: ClusterView) -> dict[str, Any]:
         "canaries": view.canaries,
         "admission": asdict(view.admission) if view.admission else None,
     }
+    if clients := external_database_clients(view.nodes):
+        reached = [node.name for node in clients if node.reaches_database]
+        data["summary"]["external_database"] = {"reached_from": reached, "redundancy": "unknown"}
     if view.pools:
         data["summary"]["pools"] = [asdict(pool) for pool in view.pools]
     if view.tenants:

@@ -25,6 +25,14 @@ class WeightFile:
         return True
 
 
+def mark_active(path: Path, *, active: bool) -> None:
+    """Create or remove the elected balancer's marker. Like a VIP, it outlasts a restart of the agent."""
+    if active:
+        path.touch()
+    else:
+        path.unlink(missing_ok=True)
+
+
 class Handover:
     """The weight saved across a planned restart of the agent.
 

@@ -65,6 +65,8 @@ class Agent:
         self._seq += 1
         self._weight = self._effective_weight(new, now)
         self._weight_file.write(self._weight)
+        if self._config.active_file and new.verdict.active != around.vip_held:
+            act.mark_active(Path(self._config.active_file), active=new.verdict.active)
         if new.verdict.restart_langflow:
             ask_systemd(Path(self._config.paths.restart_request))
             self._restarts += 1

@@ -195,6 +195,8 @@ class Config:
     vip_addresses: tuple[str, ...]
     vip_interface: str
     """The interface that Keepalived tracks for the VIP; "" or no key = that of the cluster address."""
+    active_file: str
+    """Behind an external load balancer, this file marks the elected balancer; "" or no key = Keepalived elects."""
     tie_breakers: tuple[TieBreaker, ...]
     haproxy: Haproxy | None
     langflow: Langflow | None
@@ -220,7 +222,8 @@ def load(path: Path) -> Config:
 def parse(raw: object) -> Config:
     """Build a `Config` from decoded JSON, or raise `ConfigError`."""
     # Optional, because a deployment installs this code before the file that has the key.
-    config: Config = build(Config, {"vip_interface": "", **raw} if isinstance(raw, dict) else raw)
+    optional = {"vip_interface": "", "active_file": ""}
+    config: Config = build(Config, optional | raw if isinstance(raw, dict) else raw)
     _check_members(config)
     _check_addresses(config)
     _check_urls(config)

@@ -123,6 +123,7 @@ def decide(
             restart_langflow=restart,
             recycle_langflow=graceful_restart,
             kill_keepalived=kill_keepalived,
+            active=bool(config.active_file) and _elected(config, state, standing, around, now),
             canary_weight=around.canary_weight if config.langflow else None,
         ),
     )
@@ -362,6 +363,37 @@ def _loses(config: Config, state: State, held_for: float, others: Sequence[Owner
         if lead > _SAME_AGE or (abs(lead) <= _SAME_AGE and rank[config.node] > rank[other.name]):
             return True
     return False
+
+
+def _elected(
+    config: Config, state: State, standing: VipEligibility, around: LocalFacts, now: float
+) -> bool:
+    """Decide, in place of Keepalived, whether this balancer is the active one.
+
+    Only one is active, because run slots and webhook feeds are local to each HAProxy. A fit balancer beats an unfit
+    one, and among fit ones a willing one wins. The active one stays until a better one has taken over.
+    """
+    if standing is VipEligibility.UNKNOWN:
+        return around.vip_held
+    if standing in (VipEligibility.ISOLATED, VipEligibility.YIELDING):
+        return False
+    views = fresh_views(config, state)
+    willing = {name: view.keepalived for name, view in views.items()}
+    own = (standing is VipEligibility.FIT, around.keepalived)
+    owners = {
+        owner: (owner.fit, willing.get(owner.name, True))
+        for owner in owners_in_reach(config, state, now) + owners_reported_by_peers(config, state)
+    }
+    if any(merit > own for merit in owners.values()):
+        return False
+    equals = [owner for owner, merit in owners.items() if merit == own]
+    if state.held_since is not None:
+        return not _loses(config, state, now - state.held_since, equals)
+    candidates = {n: (v.fit, v.keepalived) for n, v in views.items() if v.checks.get(HAPROXY)}
+    candidates[config.node] = own
+    in_order = [member.name for member in config.members if member.name in candidates]
+    best = max(in_order, key=lambda name: candidates[name])
+    return standing is VipEligibility.FIT and not equals and best == config.node
 
 
 # --- LangFlow --------------------------------------------------------------------------------

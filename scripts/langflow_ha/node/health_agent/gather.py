@@ -103,13 +103,20 @@ def probes_for(config: Config, transport: Transport) -> tuple[Probe, ...]:
 
 def read_local_facts(config: Config, proc: Path = Path("/proc/self/net")) -> LocalFacts:
     """Read the local facts that are cheap enough to read on every iteration."""
+    maintenance = os.access(config.paths.maintenance_file, os.F_OK)
+    if config.active_file:
+        held = os.access(config.active_file, os.F_OK)
+        willing = not maintenance and not os.access(f"{config.active_file}.resign", os.F_OK)
+    else:
+        held = probes.address_present(config.vip_addresses, proc)
+        willing = os.path.lexists(_KEEPALIVED)
     return LocalFacts(
-        vip_held=probes.address_present(config.vip_addresses, proc),
-        maintenance=os.access(config.paths.maintenance_file, os.F_OK),
+        vip_held=held,
+        maintenance=maintenance,
         canary_weight=canary.weight(config.paths.canary_file),
         starved=pressure.starved(),
         vip_link=not config.vip_interface or probes.link_up(config.vip_interface),
-        keepalived=os.path.lexists(_KEEPALIVED),
+        keepalived=willing,
         store_healing=bool(config.report.minio_url) and store_healing(),
         standby=site.standby(),
     )

@@ -49,7 +49,7 @@ class LocalFacts:
     vip_link: bool = True
     """Whether the VIP's interface is up. Otherwise Keepalived is in FAULT."""
     keepalived: bool = True
-    """Whether Keepalived is running."""
+    """Whether the node offers to take over: Keepalived runs, or the agents elect and no planned work is under way."""
     store_healing: bool = False
     """Whether healing of the local MinIO is due or running."""
     standby: bool = False
@@ -189,6 +189,8 @@ class Verdict:
     kill_keepalived: bool = False
     canary_weight: int | None = None
     """Reported in the status even while maintenance drains the node."""
+    active: bool = False
+    """Whether the agents elect this balancer to take the external load balancer's traffic."""
 
     @property
     def fit(self) -> bool:

@@ -83,7 +83,9 @@ def _sections(config: Config) -> Iterator[tuple[str, Section]]:
     yield "versions", lambda: _versions(report.packages)
     yield "certificates", lambda: {path: _not_after(path) for path in report.certificates}
     yield "agent", lambda: _agent(config)
-    if config.vip_addresses:
+    if config.active_file:
+        yield "vip", lambda: {"held": Path(config.active_file).exists(), "external": True}
+    elif config.vip_addresses:
         yield "vip", lambda: {"held": probes.address_present(config.vip_addresses)}
     if config.langflow:
         ready_url = config.langflow.ready_url

@@ -5,9 +5,11 @@ from __future__ import annotations
 import socket
 import time
 
+from langflow_ha.node.health_agent.model import VipEligibility
 from langflow_ha.node.health_agent.snapshot import Snapshot, metrics_text, peer_json, status_json
 from langflow_ha.node.runtime import threads
 from langflow_ha.node.runtime.clock import Clock
+from langflow_ha.node.runtime.http import answer
 from langflow_ha.node.runtime.listener import bound
 from langflow_ha.node.runtime.pages import JSON, TEXT, PageServer
 
@@ -33,6 +35,17 @@ class Server(PageServer[Snapshot]):
         self.agent_check_port = listener.getsockname()[1]
         self.serve([address], http_port)
         threads.start(AGENT_CHECK, lambda: self._serve_agent_checks(listener))
+
+    def _page(self, method: bytes, path: bytes) -> bytes:
+        """Add `/active`. HAProxy's readiness URL follows a 503 after a delay, and a 404 at once."""
+        if (method, path) != (b"GET", b"/active"):
+            return super()._page(method, path)
+        verdict = self.snapshot.decision.verdict if self.snapshot else None
+        if verdict and verdict.active:
+            return answer("200 OK", TEXT, b"active\n")
+        if not verdict or verdict.standing in (VipEligibility.FIT, VipEligibility.UNKNOWN):
+            return answer("503 Service Unavailable", TEXT, b"standby\n")
+        return answer("404 Not Found", TEXT, f"{verdict.standing}\n".encode())
 
     def _serve_agent_checks(self, listener: socket.socket) -> None:
         """Answer agent checks sequentially. Nothing is read, so no client can block the next one."""

@@ -54,7 +54,7 @@ class PeerView:
     owners: tuple[Owner, ...] = ()
     """Other VIP owners that reported directly to this peer; empty from older agents that lack this field."""
     keepalived: bool = True
-    """Whether the peer's Keepalived is running; True from older agents that lack this field."""
+    """Whether the peer offers to take over (`LocalFacts.keepalived`); True from older agents that lack this field."""
     failing: tuple[str, ...] = ()
     """The peer's checks whose last probe failed, even if they still count as up; empty from older agents that lack this field."""
 

@@ -121,7 +121,8 @@ def service(cluster: ClusterView) -> str:
         parts = ["LangFlow is stopped, because this site does not write"]
         if not cluster.primaries:
             leader = ("standby leader", "postgresql", cluster.standby_leaders)
-    for what, group, names in (("virtual IP", "balancer", cluster.vip_owners), leader):
+    front = "active balancer" if cluster.behind_balancer else "virtual IP"
+    for what, group, names in ((front, "balancer", cluster.vip_owners), leader):
         if any(group in node.groups for node in cluster.nodes):
             parts.append(f"{what}: {_names(names) if names else 'none'}")
     return " · ".join(parts)
@@ -217,8 +218,9 @@ def _severity_order(alert: Alert) -> tuple[int, str]:
 
 def layers(cluster: ClusterView) -> list[Layer]:
     """Return the cluster's layers, omitting those that no node runs."""
+    front = "Behind load balancer" if cluster.behind_balancer else "Virtual IP"
     rows: list[tuple[str, str, str, Callable[[NodeStatus], tuple[str, Level]]]] = [
-        ("balancer", "Virtual IP", ", ".join(cluster.vips), lambda n: _balancer(n, cluster)),
+        ("balancer", front, ", ".join(cluster.vips), lambda n: _balancer(n, cluster)),
         ("langflow", "LangFlow", "readiness, state in HAProxy", _langflow),
         ("postgresql", "PostgreSQL", "", _database),
         ("etcd", "etcd", "elects the primary", lambda n: _up(n.etcd, "healthy", "NOT healthy")),
@@ -298,7 +300,8 @@ def _balancer(node: NodeStatus, cluster: ClusterView) -> tuple[str, Level]:
     if not node.holds_vip:
         return ("standby", Level.OK) if fit else (standing, Level.BAD)
     alone = len(cluster.vip_owners) == 1
-    words = ["OWNER" if alone else "one of SEVERAL owners"] + ([] if fit else [standing])
+    owner = "ACTIVE" if node.behind_balancer else "OWNER"
+    words = [owner if alone else "one of SEVERAL owners"] + ([] if fit else [standing])
     return ", ".join(words), Level.OK if fit and alone else Level.BAD
 
 

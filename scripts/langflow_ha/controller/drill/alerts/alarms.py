@@ -36,7 +36,7 @@ from langflow_ha.controller.drill.clients.load import Load
 from langflow_ha.controller.drill.engine import Engine
 from langflow_ha.controller.drill.model import Outcome
 from langflow_ha.controller.drill.orders import Undo, phases
-from langflow_ha.controller.drill.select import NoTarget, not_now, targets
+from langflow_ha.controller.drill.select import NoTarget, inapplicable, not_now, targets
 from langflow_ha.controller.drill.session import SessionError
 from langflow_ha.controller.site.remote import RemoteError
 from langflow_ha.node.cluster_status.model import ClusterView
@@ -165,6 +165,8 @@ class Alarms(Engine):
 
     async def _trigger(self, cause: Cause) -> list[Result]:
         view = await self._recent_view()
+        if reason := inapplicable(cause.fault, view):
+            return self._left_out(cause, cause.alerts, reason)
         try:
             names = self._targets(cause, view)
         except NoTarget as none:

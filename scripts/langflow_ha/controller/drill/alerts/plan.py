@@ -10,7 +10,7 @@ from langflow_ha.controller.drill.alerts import judge
 from langflow_ha.controller.drill.alerts.faults import FAULTS
 from langflow_ha.controller.drill.alerts.model import Cause
 from langflow_ha.controller.drill.orders import phases
-from langflow_ha.controller.drill.select import NoTarget, targets
+from langflow_ha.controller.drill.select import NoTarget, inapplicable, targets
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote
 from langflow_ha.controller.status.gather import gather
@@ -29,6 +29,8 @@ async def planned(
             where = ", ".join(names) or cause.traffic.replace("_", " ")
         except NoTarget as none:
             names, where = (), f"not here: {none}"
+        if reason := inapplicable(cause.fault, view):
+            names, where = (), f"not here: {reason}"
         lines.append(f"{cause.title}{' (synthetic metric)' if cause.made_up else ''}: {where}")
         lines += [
             f"  {expected.name}, {rules[expected.name].level}, seen within {expected.seen_s:g} s"

@@ -96,12 +96,12 @@ def holds(vips: list[str]) -> bool:
     return False
 
 
-def watch_vip(vips: list[str]) -> None:
+def watch_vip(vips: list[str], active_file: str = "") -> None:
     """Sample VIP ownership at a fixed rate; never returns."""
     while True:
         started = time.monotonic()
         try:
-            emit("vip", holds(vips))
+            emit("vip", Path(active_file).exists() if active_file else holds(vips))
         except OSError:
             emit("vip", None)
         time.sleep(max(0.0, VIP_INTERVAL_S - (time.monotonic() - started)))
@@ -243,7 +243,7 @@ def main() -> None:
         # Only the database is sampled. Its process exits when the connection closes.
         os.wait()
         os._exit(0)
-    watch_vip(options["vips"])
+    watch_vip(options["vips"], options.get("active_file", ""))
 
 
 if __name__ == "__main__":

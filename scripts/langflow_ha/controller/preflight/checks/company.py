@@ -83,6 +83,8 @@ def forms(site: Site) -> Iterator[Problem]:
 def proxies_in_front(site: Site) -> Iterator[Problem]:
     """Reject invalid networks, and those that would trust everyone or lock the nodes out."""
     vip = parse_address(str(site.value("vip_ipv4")).partition("/")[0])
+    if site.behind_balancer:
+        vip = None
     own = [address for address in (*map(site.address, site.hosts), vip) if address]
     only_proxies = "list only the addresses of the proxies"
     for name in (*PROXIES, "haproxy_unlimited_networks"):

@@ -232,6 +232,8 @@ def types(site: Site) -> Iterator[Problem]:
 def required(site: Site) -> Iterator[Problem]:
     """Report required site variables that are not set."""
     for name, option in site.specs.site.items():
+        if name == "vip_router_id" and site.behind_balancer:
+            continue
         if option.required and (site.raw(name) is Unset or site.raw(name) in ("", [], None)):
             fix = (
                 "run: langflow-ha secrets init --inventory <directory of this inventory>"

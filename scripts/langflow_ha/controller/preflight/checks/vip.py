@@ -53,7 +53,7 @@ def well_formed(site: Site) -> Iterator[Problem]:
         address, network = interface.ip, interface.network
         if address.is_multicast or address.is_loopback or address.is_unspecified:
             reason = "is not a usable unicast address"
-        elif "/" not in text:
+        elif "/" not in text or site.behind_balancer:
             continue
         elif network.prefixlen == network.max_prefixlen:
             reason = f"has the prefix /{network.prefixlen}, so no node can be in its subnet"
@@ -89,7 +89,7 @@ def in_subnet(site: Site) -> Iterator[Problem]:
     Balancers with a `vip_interface` are checked in `preflight.nodes.network`, because only the node knows that interface's subnet.
     """
     for variable, interface in parsed(site).items():
-        if interface.network.prefixlen == interface.network.max_prefixlen:
+        if site.behind_balancer or interface.network.prefixlen == interface.network.max_prefixlen:
             continue
         outside = [
             f"{host} {address}"

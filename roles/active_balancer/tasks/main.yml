@@ -1,0 +1,3 @@
+---
+- name: Prepare the balancer for the election
+  ansible.builtin.import_tasks: prove.yml
