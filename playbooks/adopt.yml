@@ -7,6 +7,7 @@
 - name: Refuse a standby site
   ansible.builtin.import_playbook: _check_standby.yml
   vars:
+    external_refusal: An adoption creates and renames databases, which the login may not do.
     standby_refusal: >-
       Its database is read-only. Run `{{ __at_peer }}/adopt.yml`, then site.yml here.
 

@@ -6,6 +6,7 @@
 - name: Refuse a standby site
   ansible.builtin.import_playbook: _check_standby.yml
   vars:
+    external_refusal: Such a site has no adoption to undo.
     standby_refusal: >-
       Its database is read-only. Run `{{ __at_peer }}/adopt_undo.yml`, then site.yml here.
 

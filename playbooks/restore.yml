@@ -11,7 +11,7 @@
   ansible.builtin.import_playbook: _restore_check_hosts.yml
 
 - name: "2. Plan the restore"
-  hosts: postgresql
+  hosts: postgresql:database_clients
   become: true
   any_errors_fatal: true
   roles:
@@ -30,6 +30,10 @@
 
 - name: "4. Database: swap in the restored database"
   ansible.builtin.import_playbook: _restore_swap.yml
+  when: restore_what in ['database', 'all'] and not ansible_check_mode and not __external_database
+
+- name: "4a. External database: load the dump"
+  ansible.builtin.import_playbook: _restore_dump.yml
   when: restore_what in ['database', 'all'] and not ansible_check_mode
 
 - name: "5. Restore files or a flow"

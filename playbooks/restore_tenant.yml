@@ -4,6 +4,7 @@
 - name: Refuse a standby site
   ansible.builtin.import_playbook: _check_standby.yml
   vars:
+    external_refusal: Such a site has no tenants.
     standby_refusal: Its data is a copy of the writing site's. Run `{{ __at_peer }}/restore_tenant.yml`.
 
 - name: "1. Check that the nodes are reachable"

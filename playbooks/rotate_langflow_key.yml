@@ -145,7 +145,7 @@
         tasks_from: forget
 
 - name: "9. Update the configuration backup with the new vault"
-  hosts: postgresql
+  hosts: postgresql:database_clients
   become: true
   any_errors_fatal: true
   gather_subset: [min]

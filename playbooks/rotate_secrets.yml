@@ -8,6 +8,10 @@
 
 - name: Check whether this is a standby site
   ansible.builtin.import_playbook: _check_standby.yml
+  vars:
+    external_refusal: >-
+      {{ 'The kit cannot change its login: see docs/external-database.md#change-the-password.'
+         if database_login_former is defined else '' }}
 
 - name: "1. Run the rotation pre-checks"
   hosts: localhost
@@ -111,7 +115,7 @@
     - role: haproxy
 
 - name: "3e. Clients: update the backup and retention jobs and the file copy"
-  hosts: postgresql
+  hosts: postgresql:database_clients
   become: true
   any_errors_fatal: true
   gather_subset: [min]
@@ -208,7 +212,7 @@
       when: __paired and not ansible_check_mode
 
 - name: "8. Update the configuration backup with the new vault"
-  hosts: postgresql
+  hosts: postgresql:database_clients
   become: true
   any_errors_fatal: true
   gather_subset: [min]

@@ -33,7 +33,7 @@
 
 # A restore refuses to run if disk space is short, the backup has expired or Patroni is paused.
 - name: "1b. Plan the restore and check for blockers"
-  hosts: postgresql
+  hosts: postgresql:database_clients
   become: true
   gather_facts: false
   any_errors_fatal: true

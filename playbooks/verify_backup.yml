@@ -3,6 +3,7 @@
 - name: Refuse a standby site
   ansible.builtin.import_playbook: _check_standby.yml
   vars:
+    external_refusal: A restore test needs a scratch server. `langflow-ha-backup verify` on a node reads the dumps.
     standby_refusal: >-
       Only the writing site takes backups. Run `{{ __at_peer }}/verify_backup.yml`.
 

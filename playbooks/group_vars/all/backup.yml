@@ -38,7 +38,7 @@ backup_langflow_version: "{{ __langflow_version }}"
 backup_database_directory: >-
   {{ postgresql_data_dir | default('/var/lib/postgresql/' ~ backup_database_version ~ '/' ~ backup_site_name) }}
 restore_site_name: "{{ backup_site_name }}"
-restore_patroni_url: "{{ backup_patroni_url }}"
+restore_patroni_url: "{{ '' if __external_database else backup_patroni_url }}"
 restore_scope: "{{ backup_site_name }}"
 restore_data_dir: "{{ backup_database_directory }}"
 restore_application_nodes: "{{ groups['langflow'] | default([]) }}"

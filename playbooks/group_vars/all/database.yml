@@ -32,7 +32,8 @@ postgresql_rest_password: "{{ secret_patroni_rest_password }}"
 postgresql_client_networks: "{{ (__langflow_networks + ([__address ~ '/32'] if __pgbouncer_open else [])) | unique }}"
 __langflow_networks: "{{ __members.langflow | map(attribute='address') | map('regex_replace', '$', '/32') | list }}"
 # The owner is `langflow`. The login role changes with each new password, so the previous login works until all clients have switched.
-__database_login: "{{ database_login | default('langflow') }}"
+__database_login: >-
+  {{ external_database_user | default('langflow') if __external_database else database_login | default('langflow') }}
 postgresql_roles: "{{ [__database_owner] + ([__database_login_role] if __database_login != 'langflow' else []) + __tenant_roles }}"
 __database_owner:
   name: langflow

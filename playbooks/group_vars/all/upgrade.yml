@@ -24,7 +24,7 @@ upgrade_status: "{{ __cluster_status.stdout | from_json }}"
 upgrade_bundle: "{{ langflow_bundle | default('') }}"
 upgrade_inventory: "{{ __packages_inventory }}"
 upgrade_nodes: "{{ groups['langflow'] | default([]) }}"
-upgrade_databases: "{{ groups['postgresql'] | default([]) }}"
+upgrade_databases: "{{ [inventory_hostname] if __external_database else groups['postgresql'] | default([]) }}"
 upgrade_backup_enabled: "{{ __backup_target != 'none' }}"
 upgrade_vip: "{{ __vip_addresses[0] }}"
 upgrade_dependent_units: >-

@@ -29,7 +29,8 @@ end
 -- A late answer to the last check does not count against the only server that is up. An answer that rejects it does.
 local function may_be_primary(server, alone)
     local status = server:get_stats().check_status or ""
-    return status:find("L7OK") or alone and not (status:find("L7STS") or status:find("L7RSP"))
+    return status:find("L7OK")
+        or alone and not (status:find("L7STS") or status:find("L7RSP") or status:find("PROCERR"))
 end
 
 -- After a switchover the old primary is still "up" too, and soon runs again as a read-only standby. So connections pass only when

@@ -15,6 +15,10 @@ argument_specs:
         type: bool
         default: true
         description: Hide tasks that carry the password.
+      backend_proxy_external_database:
+        description: The external PostgreSQL, as the wiring describes it. Empty for the kit's own.
+        type: dict
+        default: {}
       backend_proxy_postgresql_members:
         type: list
         elements: dict

@@ -3,6 +3,9 @@
   ansible.builtin.import_tasks: validate.yml
 - name: Install HAProxy and the backend proxy's unit
   ansible.builtin.import_tasks: install.yml
+- name: Connect the backend proxy to an external database
+  ansible.builtin.include_tasks: external.yml
+  when: backend_proxy_external_database | length > 0
 - name: Configure the backend proxy
   ansible.builtin.import_tasks: configure.yml
 - name: Start the backend proxy

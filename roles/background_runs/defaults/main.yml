@@ -41,3 +41,4 @@ background_runs_no_log: true
 background_runs_secret_key: ""
 background_runs_tenant_signing_secret: key
 background_runs_langflow_port: 7860
+background_runs_external_database: {}

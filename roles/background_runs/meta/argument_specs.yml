@@ -82,6 +82,10 @@ argument_specs:
         type: list
         elements: int
         default: [7860, 7950, 22]
+      background_runs_external_database:
+        description: The external PostgreSQL, as the wiring describes it. Empty for the kit's own.
+        type: dict
+        default: {}
       background_runs_database_host:
         description: Address of LangFlow's database, normally the local backend proxy.
         type: str

@@ -59,3 +59,4 @@ backup_work_directory: /var/lib/langflow-ha-backup
 backup_scratch_port: 5499
 backup_memory_max: 1G
 backup_no_log: true
+backup_external_database: {}

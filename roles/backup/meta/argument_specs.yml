@@ -115,6 +115,10 @@ argument_specs:
         type: str
         default: ""
         description: Data directory of PostgreSQL.
+      backup_external_database:
+        description: The external PostgreSQL, as the wiring describes it. Empty for the kit's own.
+        type: dict
+        default: {}
       backup_database_port:
         type: int
         default: 5432

@@ -18,17 +18,20 @@
     - {path: "{{ backup_work_directory }}", owner: root, mode: "0711"}
   loop_control:
     label: "{{ item.path }}"
-  when: not ansible_check_mode or ansible_facts['getent_passwd']['postgres'] is not none
+  when:
+    - item.owner in __backup_owners
+    - not ansible_check_mode or ansible_facts['getent_passwd']['postgres'] is not none
 
 - name: Prepare the backup target directory
   ansible.builtin.import_tasks: target.yml
   when:
     - backup_target_directory | length > 0
+    - backup_external_database | length == 0
     - not ansible_check_mode or ansible_facts['getent_passwd']['postgres'] is not none
 
 - name: Check whether pgBackRest's configuration directory exists
   ansible.builtin.stat:
-    path: /etc/pgbackrest
+    path: "{{ backup_work_directory if backup_external_database else '/etc/pgbackrest' }}"
   register: __backup_pgbackrest
   when: ansible_check_mode
 
@@ -45,6 +48,7 @@
         validate: /usr/local/lib/langflow-ha/pgbackrest-check-config %s
       diff: "{{ not backup_no_log }}"
       no_log: "{{ backup_no_log }}"
+      when: backup_external_database | length == 0
 
     - name: Write the passphrase for restic
       ansible.builtin.copy:

@@ -19,5 +19,16 @@
 - name: Check that every node reads the same backup target
   ansible.builtin.command:
     cmd: "{{ __backup_command }} reach"
+  register: __backup_reached
   changed_when: false
   when: not ansible_check_mode
+
+# Without a leader, each node would create a repository in a directory that is not shared.
+- name: Compare the nodes' repositories of dumps
+  ansible.builtin.assert:
+    that: __backup_reached.stdout == hostvars[ansible_play_hosts | first].__backup_reached.stdout
+    fail_msg: >-
+      {{ inventory_hostname }} has another repository than {{ ansible_play_hosts | first }}: mount the same
+      backup_directory on all LangFlow nodes.
+    quiet: true
+  when: backup_external_database | length > 0 and not ansible_check_mode

@@ -23,7 +23,8 @@ __backup_kind_of_job:
   {full: database, diff: database, files: files, flows: flows, config: config, check: database, verify: database, prove: database, resume: database}
 __backup_wanted_jobs: >-
   {%- set jobs = [] -%}
-  {%- for job in __backup_jobs if __backup_kind_of_job[job.name] in backup_maximum_age_hours -%}
+  {%- for job in __backup_jobs if __backup_kind_of_job[job.name] in backup_maximum_age_hours
+      and not (backup_external_database and job.name == 'prove') -%}
   {{- jobs.append(job) -}}
   {%- endfor -%}
   {{- jobs -}}
@@ -57,3 +58,5 @@ __backup_texts:
   shell path:
     backup_database_directory: "{{ backup_database_directory }}"
     backup_code: "{{ backup_code }}"
+# The dumps of an external database need neither the user postgres nor pgBackRest.
+__backup_owners: "{{ ['root'] if backup_external_database else ['root', 'postgres'] }}"

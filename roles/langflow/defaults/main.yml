@@ -168,3 +168,4 @@ langflow_sso_environment: {}
 langflow_keep_stopped: false
 # Whether the node receives traffic again after a drained restart.
 langflow_turn_over: false
+langflow_external_database: {}

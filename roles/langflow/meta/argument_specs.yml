@@ -106,6 +106,10 @@ argument_specs:
         description: Whether log lines carry their request's trace ID. Always on when langflow_trace_endpoint is set.
         type: bool
         default: false
+      langflow_external_database:
+        description: The external PostgreSQL, as the wiring describes it. Empty for the kit's own.
+        type: dict
+        default: {}
       langflow_database_host:
         type: str
         default: 127.0.0.1

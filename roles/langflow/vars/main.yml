@@ -35,10 +35,12 @@ __langflow_denied: "{{ langflow_denied_addresses | as_list | reject('in', __lang
 __langflow_database_options: >-
   connect_timeout={{ langflow_database_connect_timeout
   }}&keepalives=1&keepalives_idle=10&keepalives_interval=5&keepalives_count=3&tcp_user_timeout=15000&sslmode={{
-  langflow_database_sslmode }}&sslrootcert={{ langflow_ca_file }}&fallback_application_name=langflow-{{ langflow_node_name }}
+  langflow_database_sslmode }}&sslrootcert={{ langflow_external_database.ca_file | default(langflow_ca_file)
+  }}&fallback_application_name=langflow-{{ langflow_node_name }}{{ langflow_external_database.url_options | default('') }}
 __langflow_database_authority: >-
   {{ langflow_database_user }}:{{ langflow_database_password | urlencode | replace('/', '%2F') }}@{{
-  langflow_database_host }}:{{ langflow_database_pooler_port | int or langflow_database_port }}
+  langflow_external_database.host | default(langflow_database_host) }}:{{
+  langflow_database_pooler_port | int or langflow_database_port }}
 __langflow_valkey_authority: >-
   {{ langflow_valkey_user }}:{{ langflow_valkey_password | urlencode | replace('/', '%2F') }}@{{ langflow_valkey_host }}:{{ langflow_valkey_port }}
 
@@ -89,14 +91,18 @@ __langflow_environment_common:
   # Holds sitecustomize.py, which loads the patches.
   PYTHONPATH: "{{ __langflow_lib }}/startup"
   # database
-  LANGFLOW_DATABASE_URL: "postgresql://{{ __langflow_database_authority }}/{{ langflow_database_name }}?{{ __langflow_database_options }}"
+  LANGFLOW_DATABASE_URL: >-
+    postgresql://{{ __langflow_database_authority }}/{{
+    langflow_external_database.name | default(langflow_database_name) }}?{{ __langflow_database_options }}
   LANGFLOW_DATABASE_CONNECTION_RETRY: "true"
   LANGFLOW_MIGRATION_LOCK_NAMESPACE: lfha
   # Replaces all of LangFlow's defaults, so pool_pre_ping (needed to survive a failover) is repeated here.
   LANGFLOW_DB_CONNECTION_SETTINGS: >-
     {{ {'pool_size': langflow_database_pool_size | int, 'max_overflow': langflow_database_max_overflow | int,
         'pool_timeout': langflow_database_pool_timeout | int, 'pool_pre_ping': true, 'pool_recycle': 600, 'echo': false} | to_json }}
-  PGVECTOR_CONNECTION_STRING: "postgresql://{{ __langflow_database_authority }}/{{ langflow_vector_database_name }}?{{ __langflow_database_options }}"
+  PGVECTOR_CONNECTION_STRING: >-
+    postgresql://{{ __langflow_database_authority }}/{{
+    langflow_external_database.vector_name | default(langflow_vector_database_name) }}?{{ __langflow_database_options }}
   # secrets and accounts
   LANGFLOW_SECRET_KEY: "{{ langflow_secret_key }}"
   LANGFLOW_CACHE_SIGNING_KEY: "{{ langflow_cache_signing_key }}"

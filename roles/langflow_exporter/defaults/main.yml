@@ -25,3 +25,4 @@ langflow_exporter_limits:
 langflow_exporter_code: /opt/langflow-ha/lib/langflow-ha.pyz
 langflow_exporter_python: /opt/langflow/current/venv/bin/python
 langflow_exporter_no_log: true
+langflow_exporter_external_database: {}

@@ -21,6 +21,10 @@ argument_specs:
         description: Port of /status and /metrics.
         type: int
         default: 7955
+      langflow_exporter_external_database:
+        description: The external PostgreSQL, as the wiring describes it. Empty for the kit's own.
+        type: dict
+        default: {}
       langflow_exporter_database_host:
         description: Address of LangFlow's database; by default the local backend proxy.
         type: str

@@ -12,11 +12,13 @@ from ansible.utils.display import Display
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "scripts"))
 
-from langflow_ha.controller.preflight import daemons, members
+from langflow_ha.controller.preflight import daemons, external_database, members
 from langflow_ha.controller.preflight.artefacts import bundle_problems, manifest_problems
 from langflow_ha.controller.preflight.gather import plain
+from langflow_ha.controller.preflight.model import Problem
 from langflow_ha.controller.preflight.nodes import from_result, notes, problems
 from langflow_ha.controller.preflight.report import count, lines, note_lines
+from langflow_ha.controller.preflight.specs import load_specs
 
 
 class ActionModule(ActionBase):  # type: ignore[misc]
@@ -24,6 +26,18 @@ class ActionModule(ActionBase):  # type: ignore[misc]
 
     _supports_check_mode = True
     _requires_connection = False
+
+    def _database_problems(self, database: dict[str, Any], task_vars: Any) -> list[Problem]:
+        if not database:
+            return []
+        hostvars, given = task_vars["hostvars"], self._task.args
+        clients = (hostvars[host] for host in task_vars["groups"]["langflow"])
+        needed = external_database.needed_connections(clients, load_specs())
+        probed = {
+            str(host): plain(hostvars[host].get(given["probed"], {}))
+            for host in task_vars["ansible_play_hosts"]
+        }
+        return list(external_database.problems(database, probed, needed, dumps=given["dumps"]))
 
     def run(self, tmp: Any = None, task_vars: Any = None) -> dict[str, Any]:
         """Validate all nodes of the play together."""
@@ -55,6 +69,10 @@ class ActionModule(ActionBase):  # type: ignore[misc]
         )
         found += members.problems(members.from_results(reported, *known), skip)
         found += [p for p in daemons.problems(foreign, take_over) if p.check not in skip]
+        database = plain(self._task.args.get("database", {}))
+        faults = list(external_database.switched(database, reported.values()))
+        faults += self._database_problems(database, task_vars)
+        found += [p for p in faults if p.check not in skip]
         found += bundle_problems(nodes.values())
         for manifest in self._task.args.get("manifests") or []:
             found += manifest_problems(Path(str(manifest)))
@@ -64,4 +82,8 @@ class ActionModule(ActionBase):  # type: ignore[misc]
             return {**result, "changed": False, "msg": f"All {len(nodes)} nodes passed the checks."}
         for text, colour in lines(found, "the nodes"):
             Display().display(text, color=colour)
+        if any(problem.check == external_database.SETUP for problem in found):
+            Display().display(
+                f"-- For psql, as a superuser:\n{external_database.setup_sql(database)}"
+            )
         return {**result, "failed": True, "msg": f"{count(found)}, listed above"}

@@ -63,3 +63,5 @@ preflight_minimum_cpus:
   langflow: 2
   postgresql: 2
 preflight_maximum_clock_skew_seconds: 2.0
+preflight_external_database: {}
+preflight_dumps: false

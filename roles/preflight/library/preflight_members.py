@@ -22,6 +22,8 @@ from ansible.module_utils.basic import AnsibleModule
 
 TIMEOUT_S = 5
 PATRONI = Path("/etc/patroni/config.yml")
+EXTERNAL_DATABASE = Path("/etc/backend-proxy/database.address")
+LANGFLOW = Path("/etc/langflow/langflow.env")
 
 
 def assignments(file: Path) -> dict[str, str]:
@@ -87,6 +89,13 @@ def database_version(data: Path, patroni: Path) -> str:
     return ""
 
 
+def deployed_database() -> str:
+    """Return the address of the node's external database, "own" for the kit's, or "" on a new node."""
+    with contextlib.suppress(OSError):
+        return EXTERNAL_DATABASE.read_text("utf-8").strip()
+    return "own" if any(map(os.path.exists, (PATRONI, LANGFLOW))) else ""
+
+
 def valkey(files: list[Path]) -> dict[str, Any]:
     """Return the member addresses from Sentinel's file, which needs no password and no running daemon."""
     words = []
@@ -140,6 +149,7 @@ def main() -> None:
         changed=False,
         members={
             "installed": installed,
+            "database": deployed_database(),
             "cluster": cluster(Path(given["agent"])),
             "etcd": etcd(Path(given["etcd_environment"]), Path(given["etcd_data"])),
             "postgresql": {

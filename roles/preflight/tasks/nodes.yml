@@ -56,11 +56,28 @@
   failed_when: false
   ignore_unreachable: true
 
+- name: Log in to the external database
+  preflight_database:
+    host: "{{ preflight_external_database.host }}"
+    port: "{{ preflight_external_database.port }}"
+    user: "{{ preflight_external_database.user }}"
+    password: "{{ preflight_external_database.password }}"
+    authorities: "{{ preflight_external_database.authorities }}"
+    names: ["{{ preflight_external_database.name }}", "{{ preflight_external_database.vector_name }}"]
+  register: __preflight_database
+  failed_when: false
+  ignore_unreachable: true
+  no_log: true
+  when: preflight_external_database | length > 0 and 'langflow' in preflight_components
+
 - name: Validate all nodes
   preflight_judge:
     observed: __preflight_observed
     reported: __preflight_reported
     daemons: __preflight_daemons
+    probed: __preflight_database
+    database: "{{ preflight_external_database | dict2items | rejectattr('key', 'eq', 'password') | items2dict }}"
+    dumps: "{{ preflight_dumps }}"
     take_over: "{{ preflight_take_over }}"
     members: "{{ preflight_members }}"
     removed: "{{ preflight_removed }}"

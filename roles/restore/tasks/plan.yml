@@ -8,6 +8,7 @@
     timeout: 5
   register: __restore_state
   check_mode: false
+  when: restore_patroni_url | length > 0
 
 - name: Refuse to restore while Patroni is paused and would leave PostgreSQL running
   ansible.builtin.assert:
@@ -18,7 +19,7 @@
 
 # Such a member could be leader, or be promoted, during the swap. A dead member drops out when its lease expires.
 - name: Check that this run reaches every live Patroni member
-  when: restore_what in ['database', 'all'] and not __restore_tenant and __restore_state.status != -1
+  when: restore_what in ['database', 'all'] and not __restore_tenant and __restore_state.status | default(-1) != -1
   block:
     - name: List the Patroni members
       ansible.builtin.uri:
@@ -70,7 +71,8 @@
   vars:
     __restore_plan: "{{ __restore_database_plan.stdout | default('{}', true) | from_json }}"
     __restore_database_lines: >-
-      {{ ['Database: backup ' ~ __restore_plan.backup.label ~ ' (' ~ (__restore_plan.backup.size / 1048576) | round(1) ~ ' MiB, complete at '
+      {{ __restore_plan.description if 'description' in __restore_plan else
+         ['Database: backup ' ~ __restore_plan.backup.label ~ ' (' ~ (__restore_plan.backup.size / 1048576) | round(1) ~ ' MiB, complete at '
           ~ '%Y-%m-%d %H:%M:%S%z' | ansible.builtin.strftime(__restore_plan.backup.at) ~ '), recovered to '
           ~ ({'default': 'the end of the archive', 'immediate': 'the end of the backup'}[restore_type] | default(restore_type ~ ' ' ~ restore_target))
           ~ ' on timeline ' ~ __restore_plan.timeline ~ '.',

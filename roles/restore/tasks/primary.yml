@@ -8,3 +8,4 @@
     timeout: 5
   register: __restore_primary
   check_mode: false
+  when: restore_patroni_url | length > 0

@@ -20,4 +20,4 @@
       patronictl show-config {{ restore_scope | quote }} > {{ __restore_configuration }}.new
       test ! -s {{ __restore_configuration }}.new || mv {{ __restore_configuration }}.new {{ __restore_configuration }}
   changed_when: true
-  when: not __restore_tenant
+  when: not __restore_tenant and restore_patroni_url | length > 0

@@ -8,3 +8,4 @@ retention_calendar: "*-*-* 01:00"
 retention_database_name: langflow
 retention_database_user: langflow
 retention_tenants: []
+retention_external_database: {}

@@ -15,6 +15,10 @@ argument_specs:
         description: When the job runs, as a systemd calendar expression.
         type: str
         default: "*-*-* 01:00"
+      retention_external_database:
+        description: The external PostgreSQL, as the wiring describes it. Empty for the kit's own.
+        type: dict
+        default: {}
       retention_database_name:
         description: Name of LangFlow's database.
         type: str

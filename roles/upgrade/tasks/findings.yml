@@ -8,8 +8,8 @@
   changed_when: false
   check_mode: false
   run_once: true
-  delegate_to: "{{ upgrade_status.summary.postgresql_primaries | first }}"
-  when: upgrade_backup_enabled and upgrade_status.summary.postgresql_primaries | length == 1
+  delegate_to: "{{ __upgrade_restorers | first }}"
+  when: upgrade_backup_enabled and __upgrade_restorers | length == 1
 
 # Exit code 2: 1.12 has no such command yet. The previous release always fails it on a migrated schema.
 - name: Run LangFlow's migration preflight

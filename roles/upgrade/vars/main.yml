@@ -47,7 +47,10 @@ __upgrade_undo_summary: >-
   {{ __upgrade_undo_restore if __upgrade_restores else __upgrade_way_roll }}
 __upgrade_undo_restore: >-
   Method: LangFlow stops on all nodes, and the database is restored to {{ __upgrade_record.at }}, before the upgrade. All later changes (flows,
-  messages, users, runs) are lost from it. The current database is kept aside on the database nodes. Uploaded files are not changed.
+  messages, users, runs) are lost from it. The current database is kept aside. Uploaded files are not changed.
+__upgrade_restorers: >-
+  {{ upgrade_databases if 'external_database' in upgrade_status.summary
+     else upgrade_status.summary.postgresql_primaries }}
 __upgrade_points: >-
   {{ __upgrade_pointed.results | selectattr('stdout', 'defined') | map(attribute='stdout') | map('from_json') | selectattr('point') | list }}
 # For a rescue block: the failed task and its message, plus the last stderr line of a command.

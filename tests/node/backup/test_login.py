@@ -47,7 +47,9 @@ def _flows(catalog: Catalog) -> None:
     [
         pytest.param(_flows, id="flows"),
         pytest.param(
-            lambda catalog: create._schema(live(catalog.config.database, catalog.run), "langflow"),
+            lambda catalog: create.schema_revision(
+                live(catalog.config.database, catalog.run), "langflow"
+            ),
             id="schema",
         ),
         pytest.param(

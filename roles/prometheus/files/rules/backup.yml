@@ -80,11 +80,13 @@ groups:
       - alert: LangflowBackupUnproven
         # 0 means never tested. The age then counts from the oldest backup, so that a new site has time for its first restore test. An unreachable
         # node's last value still counts, because it may be the only node that ran a test.
+        # A site with an external PostgreSQL has no restore test.
         expr: >-
           time() - (
             max((langflow_backup_verify_timestamp_seconds or last_over_time(langflow_backup_verify_timestamp_seconds[14d])) != 0)
             or min(langflow_backup_oldest_timestamp_seconds != 0)
           ) > 16 * 86400
+          unless on () (up{job="backend_proxy"} unless on () up{job="patroni"})
           unless on () langflow:site_standby:newest
         labels: {severity: warning, level: minutes}
         annotations:

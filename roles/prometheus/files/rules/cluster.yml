@@ -41,7 +41,10 @@ groups:
           description: "The health probe through the virtual IP fails or takes over 5 s, so users probably get errors or timeouts too. The cause can be the virtual IP, HAProxy, LangFlow or the database."
           runbook_url: docs/runbooks/LangflowApiTimeout.md
       - alert: LangflowNoPrimary
-        expr: (sum(patroni_primary) == 0 or absent(patroni_primary)) unless on () langflow:site_standby:newest
+        # An external PostgreSQL has no Patroni to scrape. It has a primary if a backend proxy finds one.
+        expr: >-
+          (sum(patroni_primary) == 0 or absent(patroni_primary)) unless on () langflow:site_standby:newest
+          unless on () (langflow_ha_check_ok{check="postgresql"} == 1 unless on () up{job="patroni"})
         for: 15s
         labels: {severity: critical, level: seconds}
         annotations:

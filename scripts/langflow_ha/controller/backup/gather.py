@@ -20,9 +20,9 @@ class NoAnswer(Exception):  # noqa: N818 - an expected result, not an error
 async def ask(site: Site, remote: Remote) -> tuple[str, dict[str, Any]]:
     """Return the node that answered and its answer; raises NoAnswer."""
     reasons = []
-    for node in site.nodes:
-        if "postgresql" not in node.groups:
-            continue
+    databases = [node for node in site.nodes if "postgresql" in node.groups]
+    # The LangFlow nodes back up an external database.
+    for node in databases or [node for node in site.nodes if "langflow" in node.groups]:
         try:
             done = await remote.run(node, COMMAND, timeout=TIMEOUT_S)
             if done.code == 0:

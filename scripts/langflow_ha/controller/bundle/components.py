@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 CONTROLLER = "controller"
-BY_CHOICE = ("logs", "traces", "dns", "sandbox", "sso", "pgbouncer")
+BY_CHOICE = ("logs", "traces", "dns", "sandbox", "sso", "pgbouncer", "external_database")
 """Optional components, included only on request."""
 
 # The packages that each component's roles install. tests/controller/bundle/test_archive.py compares this with the roles.
@@ -39,6 +39,7 @@ PACKAGES: dict[str, tuple[str, ...]] = {
         "python3-pythonjsonlogger",
     ),
     "pgbouncer": ("pgbouncer",),
+    "external_database": ("postgresql-client",),
     "backup": ("pgbackrest", "rclone", "restic"),
     "valkey": ("prometheus-redis-exporter", "valkey-sentinel", "valkey-server", "valkey-tools"),
     "minio": ("minio-client",),

@@ -84,6 +84,8 @@ def refusal(name: str, settings: Mapping[str, Any]) -> str:
     """Return why a secret cannot be rotated at a site with these settings, "" when it can."""
     if name in REFUSED:
         return REFUSED[name]
+    if name == DATABASE and settings.get("external_database_host"):
+        return 'the database team sets it. See docs/external-database.md, "Change the password"'
     if secret_kind(name):
         return 'a tenant\'s secrets do not change under load. See docs/secrets.md, "Tenants"'
     setting, required = GIVEN_BY_OTHERS.get(name, ("", ""))

@@ -97,7 +97,10 @@ class Catalog:
     def read_everything(self) -> list[str]:
         """Verify every byte of the target, then record and return the damage found."""
         # restic goes first: a locked repository raises, which would discard hours of pgBackRest's verification.
-        found = self.snapshots.verify() + self.repository.verify()
+        return self.record_damage(self.snapshots.verify() + self.repository.verify())
+
+    def record_damage(self, found: list[str]) -> list[str]:
+        """Keep the result of a verification, and return it."""
         if found:
             write_atomically(self.config.work / DAMAGE, json.dumps(found))
         else:

@@ -30,13 +30,13 @@ from langflow_ha.node.backup import (
 )
 from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.create import JOBS, bridge_gap, make
-from langflow_ha.node.backup.model import BackupError, LockedError
+from langflow_ha.node.backup.external import commands as external
+from langflow_ha.node.backup.model import CHECK_FAILED, FAILED, OK, USAGE, BackupError, LockedError
 from langflow_ha.node.backup.postgres import is_primary, is_standby, is_standby_leader, live
 from langflow_ha.node.backup.repository import STANZA_MISSING, Target, explained
 from langflow_ha.node.backup.shell import run
 from langflow_ha.node.runtime.strict import ConfigError
 
-OK, FAILED, USAGE, CHECK_FAILED = 0, 1, 2, 3
 NOT_HERE = "this node is not the primary: nothing to do here"
 TARGETS = ("default", "immediate", "time", "xid", "name")
 
@@ -160,6 +160,10 @@ def _swap(catalog: Catalog, arguments: argparse.Namespace) -> int:
     kept = tenant_restore.swap(live(catalog.config.database, catalog.run), tenant)
     print(json.dumps({"kept_aside": kept}))
     return OK
+
+
+def _load(_catalog: Catalog, _: argparse.Namespace) -> int:
+    raise BackupError("`load` is only for an external database: run playbooks/restore.yml")
 
 
 def _fits(catalog: Catalog, _: argparse.Namespace) -> int:
@@ -311,6 +315,7 @@ def _arguments() -> argparse.ArgumentParser:
             default=0,
             help="timeline to follow; default: the one active at the target time, or the current one",
         )
+    command("load", _load, "replace an external database's contents with the staged dump")
     command("fits", _fits, "check that the staged database can still replace the current one")
     command(
         "swap", _swap, "replace a stopped tenant's databases with the staged ones"
@@ -356,6 +361,8 @@ def main(argv: Sequence[str] | None = None) -> int:
         parser.print_help()
         return USAGE
     try:
+        if settings.database.external:
+            return external.dispatch(settings, run, arguments)
         code: int = arguments.act(Catalog(settings, run), arguments)
     except BackupError as error:
         print(f"langflow-ha-backup: {error}", file=sys.stderr)

@@ -12,6 +12,21 @@ DEFAULT_PATH = Path("/etc/langflow-ha/backup.json")
 
 
 @dataclass(frozen=True, slots=True)
+class External:
+    """A PostgreSQL that the kit does not run."""
+
+    service_file: str
+    """libpq's settings, with the login, as the service `langflow`."""
+    vector_database: str
+    keep_days: int
+
+    @property
+    def environment(self) -> dict[str, str]:
+        """The environment in which PostgreSQL's client programs reach the server."""
+        return {"PGSERVICEFILE": self.service_file, "PGSERVICE": "langflow", "HOME": "/nonexistent"}
+
+
+@dataclass(frozen=True, slots=True)
 class Database:
     """This node's database and its Patroni endpoint."""
 
@@ -30,6 +45,7 @@ class Database:
     ca_file: str
     certificate: str
     key: str
+    external: External | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -144,6 +160,8 @@ def parse(raw: object) -> Config:
     """Build a `Config` from decoded JSON, or raise `ConfigError`."""
     # The file of a site without tenants lacks the key.
     given = {"tenants": [], **raw, "tenant": ""} if isinstance(raw, dict) else raw
+    if isinstance(given, dict) and isinstance(database := given.get("database"), dict):
+        given["database"] = {"external": None, **database}
     config: Config = build(Config, given)
     if (config.target_store is None) == (not config.target_directory):
         raise ConfigError(

@@ -61,16 +61,16 @@ def _snapshot(catalog: Catalog, kind: Kind) -> str:
         description = "the configuration"
         if not directory.is_dir():
             raise BackupError(f"{directory} does not exist: run site.yml to create it")
-    _save(catalog, kind, directory)
+    save(catalog, kind, directory)
     return description
 
 
-def _save(catalog: Catalog, kind: Kind, directory: Path) -> None:
+def save(catalog: Catalog, kind: Kind, directory: Path, *tags: str) -> None:
     """Take a snapshot. A daily kind waits for a locked repository, because its next run is a day away."""
     while True:
         try:
             # Each attempt removes stale locks, then waits five minutes for the others.
-            return catalog.snapshots.save(kind, directory)
+            return catalog.snapshots.save(kind, directory, *tags)
         except LockedError:
             if kind is Kind.FLOWS:
                 raise
@@ -105,7 +105,7 @@ def _database(catalog: Catalog, type_: str, *options: str) -> str:
     catalog.repository.info()
     checksums.await_backlog(server)
     notes = {"langflow-version": config.langflow_version}
-    if schema := _schema(server, config.database.application):
+    if schema := schema_revision(server, config.database.application):
         notes["langflow-schema"] = schema
     catalog.repository.demand(
         f"making a {type_} backup",
@@ -121,7 +121,7 @@ def _database(catalog: Catalog, type_: str, *options: str) -> str:
     )
 
 
-def _schema(server: Server, database: str) -> str:
+def schema_revision(server: Server, database: str) -> str:
     """Return the revision of LangFlow's schema, "" before its first start."""
     has_table = server.lines("SELECT 1 WHERE to_regclass('alembic_version') IS NOT NULL", database)
     return (
@@ -140,7 +140,8 @@ def _require_space(catalog: Catalog, job: str) -> None:
     if not directory:
         return
     free = shutil.disk_usage(directory).free
-    full = [b.stored for b in backups(catalog.repository.info()) if b.type == job == "full"]
+    earlier = [] if catalog.config.database.external else backups(catalog.repository.info())
+    full = [b.stored for b in earlier if b.type == job == "full"]
     needed = max([*full[-1:], FLOOR])
     if free < needed:
         raise BackupError(

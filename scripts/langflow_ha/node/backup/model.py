@@ -5,6 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from enum import StrEnum
 
+OK, FAILED, USAGE, CHECK_FAILED = 0, 1, 2, 3
+"""Exit codes of the command."""
+
 
 class Kind(StrEnum):
     """A kind of backup, each with its own schedule."""
@@ -17,6 +20,9 @@ class Kind(StrEnum):
 
 REPLACED = "replaced"
 """Type of the snapshot that a restore takes of the files it replaces. It can be restored only by its label."""
+
+DUMP = "dump"
+"""Type of a backup of an external database."""
 
 
 def series(kind: Kind, tenant: str) -> str:

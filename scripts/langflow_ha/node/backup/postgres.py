@@ -8,6 +8,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 
 from langflow_ha.node.backup.config import Database
@@ -100,6 +101,7 @@ class Server:
     login: str
     """The role that the application logs in with."""
     run: Run
+    system_user: str = USER
 
     def command(self, name: str) -> list[str]:
         """Return the psql command that runs a script in database `name` and stops at the first error."""
@@ -111,7 +113,7 @@ class Server:
 
     def psql(self, script: str, name: str) -> Done:
         """Run a script in database `name`; stops at the first error."""
-        return self.run(self.command(name), user=USER, stdin=script)
+        return self.run(self.command(name), user=self.system_user, stdin=script)
 
     def lines(self, script: str, name: str = OWN) -> list[str]:
         """Return the output of a script, line by line; raises BackupError with PostgreSQL's reason."""
@@ -124,7 +126,7 @@ class Server:
     def stream(self, query: str, name: str, each_row: Callable[[str], None]) -> None:
         """Pass the rows of a query to `each_row` as they arrive; raises BackupError like `lines`, or if a row takes over `QUERY_S`."""
         script = STREAM.format(limit_s=QUERY_S, query=query)
-        done = self.run(self.command(name), user=USER, stdin=script, each_line=each_row)
+        done = self.run(self.command(name), user=self.system_user, stdin=script, each_line=each_row)
         if done.code:
             raise BackupError(f"database {name}: {done.reason}")
 
@@ -136,8 +138,19 @@ class Server:
         )
 
 
+class ExternalServer(Server):
+    """A server that `run` selects through the environment."""
+
+    def command(self, name: str) -> list[str]:
+        """Return the psql command that runs a script in database `name` and stops at the first error."""
+        return ["psql", "-XqtAw", "--set=ON_ERROR_STOP=1", f"--dbname={name}"]
+
+
 def live(database: Database, run: Run) -> Server:
-    """Return Patroni's own server on this node."""
+    """Return Patroni's own server on this node, or the external one."""
+    if database.external:
+        connected = partial(run, environment=database.external.environment)
+        return ExternalServer("", database.port, database.login, connected, system_user="")
     return Server(database.socket_directory, database.port, database.login, run)
 
 

@@ -11,7 +11,15 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha.node.backup.config import Config
-from langflow_ha.node.backup.model import REPLACED, Backup, BackupError, Kind, LockedError, series
+from langflow_ha.node.backup.model import (
+    DUMP,
+    REPLACED,
+    Backup,
+    BackupError,
+    Kind,
+    LockedError,
+    series,
+)
 from langflow_ha.node.backup.shell import Done, Run
 
 NO_REPOSITORY = 10
@@ -72,7 +80,8 @@ def backups(raw: Sequence[Mapping[str, Any]]) -> list[Backup]:
                 at=at,
                 size=int(summary.get("total_bytes_processed", 0)),
                 stored=int(summary.get("data_added_packed", 0)),
-                type=REPLACED if REPLACED in tags else "",
+                type=REPLACED if REPLACED in tags else DUMP if DUMP in tags else "",
+                notes=dict(tag.split("=", 1) for tag in tags if "=" in tag),
                 seconds=at - _seconds(str(started)) if started else 0.0,
                 tenant=tenant,
             )

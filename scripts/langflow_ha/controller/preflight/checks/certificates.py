@@ -244,8 +244,11 @@ def own_authority(site: Site) -> Iterator[Problem]:
 
 def extra_authorities(site: Site) -> Iterator[Problem]:
     """Check the files of additional CA certificates that the nodes must trust."""
-    for path in site.value("extra_ca_certificates") or []:
-        data = _read(site, File("extra_ca_certificates", str(path)), keys=False)
+    files = [("extra_ca_certificates", path) for path in site.value("extra_ca_certificates") or []]
+    if database_ca := site.value("external_database_ca_file"):
+        files.append(("external_database_ca_file", database_ca))
+    for variable, path in files:
+        data = _read(site, File(variable, str(path)), keys=False)
         if isinstance(data, Problem):
             reason = data.reason
         elif not (chain := _certificates(data)):
@@ -256,7 +259,7 @@ def extra_authorities(site: Site) -> Iterator[Problem]:
             continue
         yield Problem(
             "certificate",
-            "extra_ca_certificates",
+            variable,
             str(path),
             reason,
             'correct the file or its path; start the path with "{{ inventory_dir }}/" or "/"',

@@ -15,7 +15,8 @@ MOST_DAYS = 36500
 def days(site: Site) -> Iterator[Problem]:
     """Require a number of days that is the same on all database nodes, because any of them can become the primary."""
     for name in (TRACES, MESSAGES):
-        values = [site.hosts[host].get(name, 0) for host in site.members("postgresql")]
+        hosts = site.members("postgresql") or site.members("langflow")
+        values = [site.hosts[host].get(name, 0) for host in hosts]
         numbers = [whole(value) for value in values]
         for value, number in zip(values, numbers, strict=True):
             if number is None or not 0 <= number <= MOST_DAYS:

@@ -94,8 +94,9 @@ def _needed(site: Site) -> Iterator[tuple[str, int, str]]:
     yield "cluster", 1, "the cluster has no node"
     yield "balancer", 2, "with fewer than two balancers the virtual IP cannot move"
     yield "langflow", 2, "with fewer than two LangFlow nodes, one failure stops the service"
-    yield "postgresql", 2, "with fewer than two database nodes there is no standby"
-    yield "etcd", 3, "with fewer than three etcd members, one failure loses the quorum"
+    if not site.has_external_database:
+        yield "postgresql", 2, "with fewer than two database nodes there is no standby"
+        yield "etcd", 3, "with fewer than three etcd members, one failure loses the quorum"
     if site.value("langflow_ha_mode") == "active_active":
         why = "active_active shares queue and cache in Valkey, whose Sentinels need a majority"
         yield "valkey", 3, why
