@@ -91,7 +91,12 @@ class Variables:
     def role_groups(self) -> dict[str, list[str]]:
         """The groups to which site.yml deploys each role."""
         return {
-            entry["role"] if isinstance(entry, dict) else entry: play["hosts"].split(":")
+            entry["role"] if isinstance(entry, dict) else entry: [
+                # No inventory has this group: the playbooks form it for an external database.
+                group
+                for group in play["hosts"].split(":")
+                if group != "database_clients"
+            ]
             for play in read_yaml(self.root / "playbooks/site.yml")
             for entry in play.get("roles", ())
         }

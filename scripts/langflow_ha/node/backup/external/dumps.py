@@ -6,6 +6,7 @@ import shutil
 import time
 from collections import deque
 from collections.abc import Sequence
+from functools import partial
 from pathlib import Path
 
 from langflow_ha.node.backup import create, disk_space, restore
@@ -90,7 +91,9 @@ class Dumps(Catalog):
             schema = "".join(filter(str.isalnum, schema))
             notes = f"langflow-version={self.config.langflow_version}", f"langflow-schema={schema}"
             earlier = {backup.label for backup in self.saved()}
-            create.save(self, Kind.DATABASE, self.outgoing, DUMP, *notes, *tags)
+            # LangFlow may be stopped for a tagged dump, which therefore cannot wait hours for a verification's lock.
+            save = self.snapshots.save if tags else partial(create.save, self)
+            save(Kind.DATABASE, self.outgoing, DUMP, *notes, *tags)
         finally:
             shutil.rmtree(self.outgoing)
         return [backup for backup in self.saved() if backup.label not in earlier][-1]
