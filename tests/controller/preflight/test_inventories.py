@@ -11,7 +11,7 @@ import pytest
 import yaml
 from langflow_ha import ROOT
 from langflow_ha.controller.overload.state import write_groups
-from langflow_ha.controller.secrets.init import create_password_file, init_secrets
+from langflow_ha.controller.secrets.init import create_password_file, init_secrets, paths
 
 from tests.support.playbooks import run_playbook
 
@@ -32,6 +32,11 @@ def filled_in(name: str, target: Path) -> list[str | Path]:
     password_file = target.parent / "vault-password"
     create_password_file(password_file)
     init_secrets(target, password_file, "langflow")
+    if name == "external":
+        ca = yaml.safe_load(paths(target)[1].read_text("utf-8"))["tls_ca_certificate"]
+        (target.parent / "database-ca.crt").write_text(ca)
+        main = target / "group_vars/all/main.yml"
+        main.write_text(main.read_text("utf-8").replace("/home/operator", str(target.parent)))
     return ["--vault-password-file", password_file]
 
 

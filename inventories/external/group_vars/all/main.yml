@@ -32,7 +32,7 @@ external_balancer_detection_seconds: 15
 
 # The name that always leads to the primary, and the CA of its certificate (a PEM file on the controller).
 external_database_host: CHANGE_ME  # e.g. db.example.org
-external_database_ca_file: CHANGE_ME  # e.g. /etc/ssl/certs/ca-certificates.crt
+external_database_ca_file: CHANGE_ME  # e.g. /home/operator/database-ca.crt
 
 # --- files, backups and run history ---
 
