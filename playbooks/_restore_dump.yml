@@ -50,7 +50,7 @@
   tasks:
     - name: Report that the dump was not loaded
       ansible.builtin.fail:
-        msg: "The database was not restored: {{ __restore_loaded.stderr | default('see the error above') }}"
+        msg: "The database was not restored: {{ __restore_loaded.stderr | default('see the error above', true) }}"
       when: __restore_loaded | default({}) is failed
 
     # Otherwise the newest dump could be one of the contents that were just replaced.

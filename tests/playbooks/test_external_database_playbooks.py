@@ -31,9 +31,10 @@ class External(World):
         status.write_text(
             status.read_text().replace(own, '"postgresql_primaries": [], "external_database": {}')
         )
-        fail = "test $1 != load || { echo disk full >&2; exit 1; }" if self.load_fails else ""
+        end = "echo disk full >&2; exit 1" if self.load_fails else "true"
+        load = f"test $1 != load || {{ cat > /dev/null; {end}; }}"
         self._tool(
-            "keeper", f"echo tool $* >> {self.path}/log; {fail}\necho '{json.dumps(ANSWER)}'"
+            "keeper", f"echo tool $* >> {self.path}/log; {load}\necho '{json.dumps(ANSWER)}'"
         )
 
     def play(self, playbook, **variables):

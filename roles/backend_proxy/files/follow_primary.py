@@ -73,6 +73,8 @@ def move(address: str, port: str) -> None:
 def main() -> int:
     """Prefer the name's servers. The current one stays in use while DNS fails or lags."""
     os.environ.update(PGSERVICEFILE=f"{DIRECTORY}/database.conf", RES_OPTIONS="timeout:1")
+    # libpq fails if it may not look for a client certificate in the home directory.
+    os.environ["HOME"] = "/nonexistent"
     with open(f"{DIRECTORY}/database.address", encoding="utf-8") as file:  # noqa: PTH123 - a slow import
         host, port, *_ = file.read().split()
     current = os.environ["HAPROXY_SERVER_ADDR"], os.environ["HAPROXY_SERVER_PORT"]

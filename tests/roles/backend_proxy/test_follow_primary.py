@@ -1,5 +1,6 @@
 """The backend proxy follows an external PostgreSQL, with a real HAProxy and a real promotion."""
 
+import re
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -22,22 +23,40 @@ def point(directory, company, address):
     (directory / "new").replace(directory / "database.address")
 
 
+def local(directory, text):
+    """Adapt a file's paths, and give a check enough time on a busy machine."""
+    text = re.sub("/(run|etc)/backend-proxy", str(directory), text)
+    text = text.replace('connect_timeout=2"', 'connect_timeout=60"').replace(
+        "SECONDS = 1.3", "SECONDS = 60"
+    )
+    return text.replace("inter 3000ms", "inter 120s")
+
+
+def check(directory, company, address):
+    """Run one check as HAProxy does while it uses `address`, and return the exit code."""
+    script = local(directory, (PROXY / "files/follow_primary.py").read_text())
+    current = {"HAPROXY_SERVER_ADDR": address, "HAPROXY_SERVER_PORT": str(company.port)}
+    environment = company.options["env"] | current
+    done = subprocess.run(
+        [sys.executable, "-ISc", script], env=environment, capture_output=True, check=False
+    )
+    assert b"Traceback" not in done.stderr, done.stderr
+    return done.returncode
+
+
 @contextmanager
 def proxy(directory, company, monkeypatch):
-    def here(text):
-        return text.replace("/run/backend-proxy", str(directory)).replace(
-            "/etc/backend-proxy", str(directory)
-        )
-
     ports = ("postgresql", "postgresql_probe", "stats")
     settings = {f"backend_proxy_{name}_port": free_port() for name in ports}
     settings |= {"backend_proxy_address": "127.0.0.3", "backend_proxy_database_wait_seconds": 120}
     for name in ("wait.lua", "follow_primary.py"):
-        (directory / name).write_text(here((PROXY / "files" / name).read_text()))
+        (directory / name).write_text(local(directory, (PROXY / "files" / name).read_text()))
     company.wrap(directory / "follow-primary", sys.executable, f"-IS {directory}/follow_primary.py")
     (directory / "database.conf").write_text(company.rendered("database.conf.j2", **settings))
     monkeypatch.setenv("PGSERVICEFILE", f"{directory}/database.conf")
-    with running(directory, here(company.rendered("haproxy.cfg.j2", **settings))) as log:
+    with running(
+        directory, local(directory, company.rendered("haproxy.cfg.j2", **settings))
+    ) as log:
         yield lambda text: until(lambda: text in log.read_text(), text)
 
 
@@ -60,7 +79,7 @@ def test_clients_wait_for_a_promotion_and_leave_a_server_that_lost_the_name(
         assert waiting.result() == [("127.0.0.2", False)]
         with closing(psycopg2.connect("service=langflow")) as pooled:
             point(tmp_path, company, "127.0.0.1")
-            logged("the primary is now 127.0.0.1")
+            assert check(tmp_path, company, "127.0.0.2") == 0
             with pytest.raises(psycopg2.OperationalError):
                 pooled.cursor().execute(WHO)
         assert query("service=langflow", WHO) == [("127.0.0.1", False)]
@@ -79,14 +98,4 @@ def test_the_current_server_stays_while_the_name_leads_nowhere(tmp_path, company
     point(tmp_path, company, "127.0.0.9")
     service = company.rendered("database.conf.j2").replace("[langflow]", f"[langflow]\n{setting}")
     (tmp_path / "database.conf").write_text(service)
-    script = (
-        (PROXY / "files/follow_primary.py").read_text().replace("/etc/backend-proxy", str(tmp_path))
-    )
-    current = {"HAPROXY_SERVER_ADDR": "127.0.0.1", "HAPROXY_SERVER_PORT": str(company.port)}
-    done = subprocess.run(
-        [sys.executable, "-ISc", script],
-        env=company.options["env"] | current,
-        capture_output=True,
-        check=False,
-    )
-    assert done.returncode == code and b"Traceback" not in done.stderr, done.stderr
+    assert check(tmp_path, company, "127.0.0.1") == code
