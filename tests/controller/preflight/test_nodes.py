@@ -19,7 +19,7 @@ from langflow_ha.controller.preflight.nodes import PORTS, from_result, notes, pr
 from langflow_ha.controller.secrets.authority import authority_certificate, new_authority_key
 
 DEFAULTS = yaml.safe_load((ROOT / "roles/preflight/defaults/main.yml").read_text())
-OPTIONAL = {"nfs_server", "traces", "sso", "pgbouncer", "pgbouncer_client"}
+OPTIONAL = {"nfs_server", "traces", "readiness", "sso", "pgbouncer", "pgbouncer_client"}
 EVERYTHING = [component for component in PORTS if component not in OPTIONAL]
 """The components of a converged node with default settings. An NFS server is a separate machine."""
 
