@@ -224,14 +224,19 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowRestartedTooOften",severity="critical",alertstate="firing"})
         eval_time: 5m
         exp_samples: []
-  - name: LangflowNoPrimary follows the backend proxies of an external database
+  - name: LangflowNoPrimary with an external database (critical) fires
     interval: 5s
     input_series:
-      - {series: 'langflow_ha_check_ok{check="postgresql",node="n1"}', values: "1x24 0x40"}
+      - {series: 'langflow_ha_check_ok{check="postgresql",node="n1"}', values: "1x3 0x40"}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="LangflowNoPrimary",alertstate="firing"})
+        eval_time: 2m
+        exp_samples: [{labels: '{}', value: 1}]
+  - name: LangflowNoPrimary with an external database (critical) does not
+    interval: 5s
+    input_series:
+      - {series: 'langflow_ha_check_ok{check="postgresql",node="n1"}', values: "1x43"}
     promql_expr_test:
       - expr: count(ALERTS{alertname="LangflowNoPrimary",alertstate="firing"})
         eval_time: 2m
         exp_samples: []
-      - expr: count(ALERTS{alertname="LangflowNoPrimary",alertstate="firing"})
-        eval_time: 4m
-        exp_samples: [{labels: '{}', value: 1}]
