@@ -65,6 +65,8 @@ nav:
       - Flows as code: flows.md
       - Installing the kit: install.md
       - Your company's inventory: inventory.md
+      - On your PostgreSQL: external-database.md
+      - Behind your load balancer: external-balancer.md
       - Air-gapped sites: airgap.md
       - Two sites: sites.md
       - Pools: pools.md
