@@ -20,7 +20,7 @@ def plays(playbook: str) -> list[dict[str, Any]]:
 PLAYS = plays("rotate_secrets.yml")
 WIRING: dict[str, Any] = wiring()
 # These roles store no secret on a node. They use it only while a playbook runs.
-RUNTIME_ONLY = {"adopt", "flows", "verify"}
+RUNTIME_ONLY = {"adopt", "flows", "preflight", "verify"}
 
 
 def entries(play: dict[str, Any]) -> list[tuple[str, str]]:

@@ -10,6 +10,7 @@ from pathlib import Path
 from types import ModuleType
 
 import pytest
+from jinja2 import Template
 from langflow_ha import ROOT
 
 ROLES = ROOT / "roles"
@@ -88,7 +89,7 @@ def test_killed_agent_leaves_the_unhealthy_weight(tmp_path: Path, there: str) ->
     elif there == "pipe":
         os.mkfifo(weight)
     template = STOPPED.read_text("utf-8")
-    script = template.replace("{{ health_agent_weight_file | quote }}", str(weight))
+    script = Template(template.replace(" | quote", "")).render(health_agent_weight_file=weight)
     subprocess.run(["sh", "-c", script], env={"SERVICE_RESULT": "signal"}, check=True, timeout=30)
     assert (weight.read_text(), weight.is_symlink()) == ("-100\n", False)
     assert victim.read_text() == "root:secret"

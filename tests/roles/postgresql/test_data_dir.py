@@ -26,7 +26,7 @@ def test_the_unit_may_write_beside_the_data_directory(
     unit = (ROOT / "roles" / role / "templates" / UNITS[role]).read_text()
     # Only these lines: the others need more of a site.
     lines = unit[
-        unit.index("ReadWritePaths=") : unit.index(
+        unit.index("ProtectSystem=") : unit.index(
             "ProtectHome=" if role == "postgresql" else "{% if backup_textfile"
         )
     ]
