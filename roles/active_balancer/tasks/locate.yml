@@ -5,7 +5,7 @@
     get_checksum: false
   register: __active_balancer_marker
 
-- name: Group the balancer by whether it is active
+- name: Group the HAProxy nodes into active and standby
   ansible.builtin.group_by:
     key: vip_owner_{{ __active_balancer_marker.stat.exists | string | lower }}
   changed_when: false
