@@ -1,5 +1,6 @@
 ---
-# A site behind the company's load balancer, on the company's PostgreSQL: a model flow, planned work and a node loss.
+# A site behind the company's load balancer, on the company's PostgreSQL: an upgrade with a rollback, a model flow,
+# planned work and a node loss.
 ansible:
   env:
     LAB_OPTIONS: --topology external --subnet 198.18.66.0/24
@@ -11,7 +12,10 @@ scenario:
     - destroy
     - create
     - prepare
+    - side_effect ../offlineupgrade/steps/deploy_old.yml
     - converge
+    - side_effect ../offlineupgrade/steps/failing.yml
+    - side_effect ../offlineupgrade/steps/forward.yml
     - verify
     - destroy
 verifier:
