@@ -2,15 +2,20 @@
 
 import asyncio
 import json
+from functools import partial
 
 import pytest
 from lab_commands import run
 from lab_fixtures import until
+from lab_runs import all_finish_once, started
+from langflow_ha.controller.drill.runs.client import witnessed
+from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.dev.demo.steps import tool
 
 pytestmark = pytest.mark.anyio
 NAME = "db.company.test"
 PSQL = "cd /; runuser -u postgres -- psql -XqtA flows -c"
+FILES = "/api/v2/files"
 FLOWS = "/api/v1/flows/"
 
 
@@ -29,6 +34,15 @@ def servers(lab, on):
 
 async def new_flow(user, name):
     return await user.call("POST", FLOWS, json={"name": name, "data": {"nodes": [], "edges": []}})
+
+
+def promote(new, clients, on):
+    on(new.name, f"{PSQL} 'SELECT pg_promote()'")
+    for name in clients:
+        on(
+            name,
+            f'text=$(sed "s/.* {NAME}/{new.address} {NAME}/" /etc/hosts); echo "$text" > /etc/hosts',
+        )
 
 
 def test_status_does_not_judge_the_database(status, clients, on):
@@ -50,12 +64,7 @@ async def test_a_write_waits_for_a_promotion_and_langflow_keeps_running(
     write = asyncio.create_task(new_flow(user, code))
     await asyncio.sleep(2)
     waited = not write.done()
-    on(new.name, f"{PSQL} 'SELECT pg_promote()'")
-    for name in clients:
-        on(
-            name,
-            f'text=$(sed "s/.* {NAME}/{new.address} {NAME}/" /etc/hosts); echo "$text" > /etc/hosts',
-        )
+    promote(new, clients, on)
     try:
         await write
     finally:
@@ -64,18 +73,51 @@ async def test_a_write_waits_for_a_promotion_and_langflow_keeps_running(
     assert starts() == before
 
 
+async def test_every_run_finishes_across_a_promotion(site, clients, servers, on):
+    old, new = servers
+    admin = await logged_in(site)
+    try:
+        async with witnessed(site, admin) as runs:
+            await started([await runs.send(kind, seconds=30) for kind in ("webhook", "background")])
+            for send in (runs.webhook, runs.background, runs.sync):
+                runs.every(4, partial(send, seconds=5))
+            await asyncio.sleep(7)
+            await asyncio.to_thread(on, old.name, "systemctl stop postgresql@17-main")
+            try:
+                await asyncio.sleep(4)
+                await asyncio.to_thread(promote, new, clients, on)
+                await asyncio.sleep(15)
+                await all_finish_once(runs)
+                print(runs.tally())
+            finally:
+                on(old.name, f"become-standby {new.address}")
+    finally:
+        await admin.close()
+
+
 async def test_a_restore_returns_to_the_dump(lab, site, clients, servers, on, user, playbook, code):
+    def vectors(sql):
+        return on(
+            servers[0].name, f"{PSQL} 'SET ROLE flows; {sql}'".replace("flows", "flows_kb", 1)
+        )
+
     flow = await new_flow(user, code)
+    file = await user.call("POST", FILES, files={"file": (f"{code}.json", json.dumps([code]))})
+    vectors(f"CREATE TABLE {code} AS SELECT ARRAY[1, 2]::vector")
     for job in ("full", "files", "flows", "config"):
         on(
             clients[-1],
             f"systemctl start langflow-ha-backup-run@{job}; langflow-ha-backup run {job}",
         )
     await user.call("DELETE", FLOWS + flow["id"])
+    await user.call("DELETE", f"{FILES}/{file['id']}")
+    vectors(f"DELETE FROM {code}")
     await new_flow(user, f"{code}-later")
     playbook("restore.yml", "-e", f"restore_what=all restore_confirm={lab.name}")
     names = on(servers[0].name, f"{PSQL} 'SELECT name FROM flow'").splitlines()
     assert code in names and f"{code}-later" not in names
+    assert await user.call("GET", f"{FILES}/{file['id']}") == [code]
+    assert vectors(f"TABLE {code}").strip() == "[1,2]"
     listed = json.loads(run(site, tool("langflow-ha"), "backup", "list", "--json"))
     assert ("database", "replaced") in {(one["kind"], one["type"]) for one in listed["backups"]}
 
