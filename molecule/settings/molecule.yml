@@ -13,4 +13,5 @@ scenario:
     - side_effect ../shared/operate.yml
     - side_effect ../shared/check_running.yml
     - verify
+    - verify tests
     - destroy
