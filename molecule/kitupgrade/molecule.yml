@@ -1,6 +1,6 @@
 ---
 # A cluster deployed by an earlier kit moves to this one under load, with a Python package of its own, and restores its old backup.
-# Not part of `make test`.
+# Not part of `make test`. `OLD_KIT=1900bd0e make molecule S=kitupgrade` starts from release 0.2.0 instead of 0.1.0.
 # Each step also runs by hand against an existing lab: LAB=demo ansible-playbook molecule/kitupgrade/steps/STEP.yml
 ansible:
   env:

@@ -1,5 +1,5 @@
 ---
-# That commit installs langflow-base, which has no model providers. The clone needs its history.
+# The default is release 0.1.0, whose langflow-base has no model providers. The clone needs its history.
 - name: Deploy the lab with an earlier kit
   hosts: localhost
   connection: local
@@ -7,7 +7,8 @@
   vars_files: [../../shared/vars/operator.yml, ../vars/steps.yml]
   environment: "{{ kit_environment }}"
   vars:
-    commit: 76dbbfbb
+    first_release: 76dbbfbb
+    commit: "{{ lookup('ansible.builtin.env', 'OLD_KIT') or first_release }}"
     old_kit: "{{ project }}/.cache/kit-{{ commit }}"
   tasks:
     - name: Create the directory of the earlier kit
@@ -31,12 +32,13 @@
         state: link
 
     # The lab's vault is from this kit. With this secret, the upgrade would rename MinIO's root user, which pauses file access.
-    - name: Remove the secret that the earlier kit's vaults lack
+    - name: Remove the secret that the first release's vaults lack
       ansible.builtin.command:
         argv: [ansible-vault, edit, "{{ inventory }}/group_vars/all/vault.yml"]
       environment:
         EDITOR: sed -i /^secret_minio_root_user:/d
       changed_when: true
+      when: commit == first_release
 
     - name: Build and deploy with the earlier kit
       ansible.builtin.command:
@@ -52,6 +54,7 @@
         ANSIBLE_ROLES_PATH: "{{ old_kit }}/roles"
         ANSIBLE_ACTION_PLUGINS: "{{ old_kit }}/plugins/action"
         ANSIBLE_FILTER_PLUGINS: "{{ old_kit }}/plugins/filter"
+        ANSIBLE_LOOKUP_PLUGINS: "{{ old_kit }}/plugins/lookup"
         # This only saves time. It does not change what is deployed.
         ANSIBLE_STRATEGY: accelerated
         ANSIBLE_STRATEGY_PLUGINS: "{{ project }}/plugins/strategy"
