@@ -353,6 +353,13 @@ def test_only_failures_during_the_expected_outage_are_tolerated(
     assert share_check(drill, sent, fault_at=90.0, undo_at=undo_at).ok is fine
 
 
+@pytest.mark.parametrize(("failing", "fine"), [(range(108, 280), True), (range(116, 280), False)])
+def test_an_outage_is_found_for_a_client_that_sent_nothing_before_the_undo(failing, fine):
+    sent = [Request("model", at, at + 1, at not in failing) for at in range(98, 320, 10)]
+    times = {"fault_at": 100.0, "undo_at": 105.0, "load_end": 330.0}
+    assert share_check("power-cycle", sent, **times).ok is fine
+
+
 def test_a_site_without_a_model_is_judged_by_the_other_classes() -> None:
     classes = ("ui", "model")
     drill = replace(DRILLS["vip-power"], classes=classes, budget=Budget(BudgetKind.GAP, 1, classes))

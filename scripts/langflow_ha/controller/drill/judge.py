@@ -216,7 +216,10 @@ def _failed_share(e: Evidence) -> Check:
     """Check that no class had many failures outside the fault's outage."""
     ok, details = True, []
     for cls in e.drill.classes:
-        latest_end = measure.outage_end(e.requests, cls, e.undo_at, e.load_end)
+        # A slow client may send nothing during a short fault, and meet the outage only after the undo.
+        starts = (r.start for r in e.requests if r.cls == cls and r.start >= e.fault_at)
+        seen_at = max(e.undo_at, min(starts, default=e.undo_at))
+        latest_end = measure.outage_end(e.requests, cls, seen_at, e.load_end)
         if _is_announced(e.drill):
             latest_end = e.load_end
         longest_s = _allowed_downtime_s(e.drill, cls)
