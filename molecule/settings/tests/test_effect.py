@@ -12,6 +12,8 @@ from langflow_ha.dev.demo.steps import tool
 
 pytestmark = pytest.mark.anyio
 NAME = "flows.company.test"
+TRANSIENT = "^user@|^systemd-|store-heal"
+"""Services that end by themselves. The heal job does so every ten minutes."""
 SETTINGS = {
     "langflow_max_upload_megabytes": 7,
     "backup_work_directory": "/srv/other",
@@ -39,6 +41,8 @@ mv password.yml ../inventory/group_vars/all/
 @pytest.fixture(scope="module")
 def pki(site):
     path = site.lab / "company-pki"
+    if (path / "chain.crt").exists():
+        return path
     path.mkdir(exist_ok=True)
     names = ",".join([f"DNS:{NAME}", *(f"IP:{ip}" for ip in (site.vip4, site.vip6) if ip)])
     subprocess.run(["sh", "-ec", ISSUE, "-", names, tool("ansible-vault")], cwd=path, check=True)
@@ -112,19 +116,21 @@ def test_a_pfx_file_is_served_with_its_chain(site, pki):
 
 def test_a_missing_intermediate_is_named(pki, playbook):
     files = f"edge_certificate_file={pki}/second.crt edge_private_key_file={pki}/second.key"
-    assert "CN=issuing" in playbook("preflight.yml", "-e", files)
+    with pytest.raises(AssertionError, match=r'(?s)"CN=issuing".*Nothing was changed'):
+        playbook("preflight.yml", "-e", files)
 
 
-def test_a_key_from_the_vault_and_new_comments_restart_nothing(site, pki, on, playbook):
+def test_a_key_from_the_vault_and_new_comments_restart_nothing(site, pki, on, playbook, code):
     def starts():
         running = "systemctl list-units --plain --no-legend -t service --state running"
-        script = f"""for unit in $({running} | cut -d' ' -f1 | grep -v '^user@\\|^systemd-'); do
+        script = f"""for unit in $({running} | cut -d' ' -f1 | grep -Ev '{TRANSIENT}'); do
             echo $unit $(systemctl show -P InvocationID $unit); done"""
         return {(n.name, line) for n in site.nodes for line in on(n.name, script).splitlines()}
 
     before = starts()
     files = f"edge_certificate_file={pki}/chain.crt edge_private_key_file={pki}/second.key"
-    playbook("site.yml", "-e", files, "-e", "ansible_managed=Reworded")
+    playbook("site.yml", "-e", files, "-e", f"ansible_managed={code}")
     assert served_certificate(site, pki) == "second"
-    assert on("n1", "grep -rls Reworded /etc", check=False)
-    assert before and not before - starts()
+    assert on("n1", f"grep -rls {code} /etc", check=False)
+    restarted = before - starts()
+    assert before and not restarted, restarted
