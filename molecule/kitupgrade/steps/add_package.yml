@@ -30,6 +30,13 @@
           acme_tools-1.0.dist-info/WHEEL: "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n"
           acme_tools-1.0.dist-info/RECORD: "acme_tools.py,,\n"
 
+    # The wheel's hash is part of the bundle's name, so a later run can reuse the bundle.
+    - name: Set a fixed time on the files of the wheel
+      ansible.builtin.file:
+        path: "{{ contents }}"
+        recurse: true
+        modification_time: "202401010000.00"
+
     - name: Pack the wheel
       ansible.builtin.command:
         argv: ["{{ ansible_playbook_python }}", -m, zipfile, --create, "{{ inventory }}/{{ wheel }}", acme_tools.py, acme_tools-1.0.dist-info]
