@@ -162,6 +162,15 @@ def test_the_summary_shows_the_failed_tasks_message_not_molecules_last_lines(
     assert "a table\n        the reason\n" in summary and "it failed" not in summary, summary
 
 
+def test_the_summary_keeps_the_verdict_at_the_end_of_a_long_failed_command(checks):
+    verdict = f"FAILED, {'counts ' * 60}the reason"
+    output = f"echo 'fatal: [n1]: FAILED! =>'; seq -f '    step %g' 200; echo '    {verdict}'"
+    checks.stub("molecule", f"{output}; echo PLAY RECAP; exit 2")
+    summary = checks.run()[1].rpartition("=== what failed in")[2]
+    assert "step 1\n" in summary and "step 100\n" not in summary, summary
+    assert verdict in summary
+
+
 def test_the_slowest_failure_is_printed_last_and_long_output_is_truncated(checks: Checks) -> None:
     checks.stub("molecule", "sleep 3; echo 'error: no VIP'; exit 2")
     checks.stub("mypy", f"echo 'error: {'x' * 5000}'; exit 1")

@@ -358,10 +358,8 @@ def during_command(
         add_row(table, result)
     summaries = record.summarise([result])
     console.print(record.table(summaries))
-    lines = [outcome_line(result), *class_lines(result), *run_lines(result)]
-    if result.classes:
-        lines.append(span_line(result))
-    for line in lines:
+    span = [span_line(result)] if result.classes else []
+    for line in (*class_lines(result), *run_lines(result), *span, outcome_line(result)):
         console.print(line, markup=False, soft_wrap=True)
     raise typer.Exit(record.exit_code(summaries))
 
