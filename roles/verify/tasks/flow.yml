@@ -1,5 +1,6 @@
 ---
 # Creates, runs and deletes a flow, which tests the whole path from the balancer through LangFlow to the database.
+# A busy site sheds requests with 503, without executing them. That is no fault, so they are repeated for longer than errors.
 - name: Log in to LangFlow
   ansible.builtin.uri:
     url: "{{ verify_url }}/api/v1/login"
@@ -32,6 +33,9 @@
         body: {name: verify}
         timeout: 30
       register: __verify_key
+      until: __verify_key.status != 503
+      retries: "{{ verify_retries }}"
+      delay: "{{ verify_delay_seconds }}"
       no_log: "{{ verify_no_log }}"
 
     # Uses a known ID, so that a retry leaves no duplicate. The first flow after a start is slow and can time out.
@@ -47,8 +51,8 @@
         status_code: [200, 201]
         timeout: 30
       register: __verify_flow
-      until: __verify_flow is success
-      retries: 2
+      until: __verify_flow is success or (__verify_flow.status != 503 and __verify_flow.attempts >= 3)
+      retries: "{{ verify_retries }}"
       delay: "{{ verify_delay_seconds }}"
       no_log: "{{ verify_no_log }}"
 
@@ -65,8 +69,8 @@
         timeout: 60
       register: __verify_run
       failed_when: __verify_run.status != 200 or 'are you there?' not in __verify_run.content
-      until: __verify_run is success
-      retries: 2
+      until: __verify_run is success or (__verify_run.status != 503 and __verify_run.attempts >= 3)
+      retries: "{{ verify_retries }}"
       delay: "{{ verify_delay_seconds }}"
       no_log: "{{ verify_no_log }}"
 
@@ -81,4 +85,8 @@
         status_code: [200, 204, 404]
         timeout: 30
       loop: "{{ ['flows/' ~ __verify_key.json.id, 'api_key/' ~ __verify_key.json.id] if __verify_key.json.id is defined else [] }}"
+      register: __verify_deleted
+      until: __verify_deleted.status != 503
+      retries: "{{ verify_retries }}"
+      delay: "{{ verify_delay_seconds }}"
       no_log: "{{ verify_no_log }}"

@@ -1,4 +1,4 @@
-"""The verify role's test flow, against a LangFlow that has just started."""
+"""The verify role's test flow, against a LangFlow that has just started or is busy."""
 
 from __future__ import annotations
 
@@ -24,28 +24,25 @@ ANSWERS = {
 }
 
 
-class Starting(ThreadingHTTPServer):
-    """Answers the first creation and the first run of a flow too late for a proxy."""
+class LangFlow(ThreadingHTTPServer):
+    """Answers each call with its `errors` first."""
 
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), Answer)
-        self.slow = {"PUT flows", "POST run"}
+        self.errors: dict[str, list[int]] = {}
         self.kept: set[str] = set()
 
 
 class Answer(BaseHTTPRequestHandler):
-    server: Starting
+    server: LangFlow
 
     def answer(self) -> None:
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
         what, _, name = self.path.removeprefix("/api/v1/").partition("?")[0].partition("/")
         call, thing = f"{self.command} {what}", f"{what}/{name or KEY}"
-        if self.command == "DELETE":
-            self.server.kept.discard(thing)
-        elif what in ("flows", "api_key"):
-            self.server.kept.add(thing)
-        code = 504 if call in self.server.slow else 200
-        self.server.slow.discard(call)
+        code = (self.server.errors.get(call) or [200]).pop(0)
+        if code != 503 and what in ("flows", "api_key"):
+            (self.server.kept.discard if self.command == "DELETE" else self.server.kept.add)(thing)
         self.send_response(code)
         self.send_header("Content-Type", "application/json")
         self.end_headers()
@@ -58,27 +55,47 @@ class Answer(BaseHTTPRequestHandler):
 
 
 @pytest.fixture
-def langflow() -> Iterator[Starting]:
-    with Starting() as server:
+def langflow() -> Iterator[LangFlow]:
+    with LangFlow() as server:
         Thread(target=server.serve_forever, daemon=True).start()
         yield server
         server.shutdown()
 
 
-def test_flow_check_is_retried_after_a_gateway_timeout_and_cleaned_up(
-    langflow: Starting, tmp_path: Path
-) -> None:
-    """Otherwise a slow first flow would roll an upgrade back, which includes a restore of the database."""
+def verify(langflow, tmp_path):
     variables = {
         "ansible_python_interpreter": sys.executable,
         "verify_url": f"http://127.0.0.1:{langflow.server_port}",
         "verify_superuser_password": "p",
         "verify_flow_file": str(ROOT / "scripts/langflow_ha/controller/drill/data/echo_flow.json"),
         "verify_delay_seconds": 0,
+        "verify_retries": 6,
     }
     task = {"ansible.builtin.include_role": {"name": "verify", "tasks_from": "flow"}}
     play = {"hosts": "localhost", "gather_facts": False, "vars": variables, "tasks": [task]}
     (tmp_path / "flow.yml").write_text(yaml.safe_dump([play]))
-    done = run_playbook(tmp_path / "flow.yml")
-    assert done.returncode == 0 and not langflow.slow, said(done)
+    return run_playbook(tmp_path / "flow.yml")
+
+
+def test_flow_check_is_retried_after_a_gateway_timeout_and_cleaned_up(langflow, tmp_path):
+    """Otherwise a slow first flow would roll an upgrade back, which includes a restore of the database."""
+    langflow.errors = {"PUT flows": [504], "POST run": [504]}
+    done = verify(langflow, tmp_path)
+    assert done.returncode == 0 and not any(langflow.errors.values()), said(done)
     assert langflow.kept == set(), "the check must delete everything that it created"
+
+
+def test_flow_check_waits_while_a_busy_site_sheds_its_requests(langflow, tmp_path):
+    calls = ("POST api_key", "PUT flows", "POST run", "DELETE flows", "DELETE api_key")
+    langflow.errors = {call: [503] * 5 for call in calls}
+    done = verify(langflow, tmp_path)
+    assert done.returncode == 0 and not any(langflow.errors.values()), said(done)
+    assert langflow.kept == set()
+
+
+@pytest.mark.parametrize(("status", "attempts"), [(500, 3), (503, 7)])
+def test_flow_check_gives_up_on_a_flow_that_never_runs(langflow, tmp_path, status, attempts):
+    langflow.errors = {"POST run": [status] * 10}
+    done = verify(langflow, tmp_path)
+    assert done.returncode != 0 and len(langflow.errors["POST run"]) == 10 - attempts, said(done)
+    assert langflow.kept == set()
