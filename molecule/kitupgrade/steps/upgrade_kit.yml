@@ -1,5 +1,5 @@
 ---
-# The steps of docs/upgrade-notes.md. No request may fail.
+# The steps of docs/upgrade-notes.md. No request may fail, and every accepted run must finish once.
 - name: Upgrade the lab to the current kit
   hosts: localhost
   connection: local
@@ -16,6 +16,4 @@
             - [langflow-ha, bundle, lock, "--inventory={{ inventory }}", --os=debian13]
             - [langflow-ha, bundle, build, "--inventory={{ inventory }}"]
             - "{{ playbook + [project ~ '/playbooks/site.yml', '--check', '--diff'] }}"
-          # The processes of the old kit cancel their runs when they stop.
-          options: [--no-runs]
           run: [site.yml]

@@ -20,7 +20,9 @@ MAX_BYTES = 1 << 20
 MAX_FILES = 1000
 MAX_LINES = 20
 UNLISTED_SECONDS = 60.0
-"""The wait for a LangFlow that an earlier release of the kit started, which does not list its runs."""
+"""The shortest wait for a LangFlow that an earlier release of the kit started, which does not list its runs."""
+BETWEEN_SCHEDULES = range(15, 45)
+"""The seconds of a minute in which such a LangFlow may be stopped. Even when drained, it starts the scheduled runs."""
 
 
 def running_instances(runtime: Path, tenant: str) -> list[str]:
@@ -78,17 +80,31 @@ def describe_worker(name: str, document: object, now: float) -> Iterator[str]:
             yield f"{name} is unreadable"
 
 
-def pending(runtime: Path, tenant: str, waited: float) -> Iterator[str]:
+def describe_unlisted(counted: object, waited: float, now: float) -> Iterator[str]:
+    """Yield the reasons to wait for a LangFlow whose runs only langflow-ha-runs has `counted`. Pure."""
+    match counted:
+        case {"unfinished": int(runs)} if runs:
+            yield f"unfinished runs: {runs}"
+        case {"unfinished": None}:
+            yield "its runs cannot be counted now"
+    if waited < UNLISTED_SECONDS:
+        yield f"too old to list its runs, so they get at least {UNLISTED_SECONDS:g} s"
+    elif int(now % 60) not in BETWEEN_SCHEDULES:
+        yield "a schedule may be due"
+
+
+def pending(runtime: Path, tenant: str, waited: float, now: float) -> Iterator[str]:
     """Yield the reasons to keep waiting."""
     for instance in running_instances(runtime, tenant):
         try:
             files = sorted(worker_files(runtime / instance))
         except OSError:
-            if waited < UNLISTED_SECONDS:
-                yield f"{instance}: too old to list its runs, so they get {UNLISTED_SECONDS:g} s"
+            daemon = runtime / instance.replace("langflow", "langflow-ha-runs", 1)
+            for reason in describe_unlisted(read_document(daemon / "local.json"), waited, now):
+                yield f"{instance}: {reason}"
             continue
         for file in files:
-            for reason in describe_worker(file.name, read_document(file), time.time()):
+            for reason in describe_worker(file.name, read_document(file), now):
                 yield f"{instance}: {reason}"
 
 
@@ -97,7 +113,7 @@ def wait(runtime: Path, tenant: str, seconds: float) -> list[str]:
     started = time.monotonic()
     while True:
         waited = time.monotonic() - started
-        lines = list(islice(pending(runtime, tenant, waited), MAX_LINES + 1))
+        lines = list(islice(pending(runtime, tenant, waited, time.time()), MAX_LINES + 1))
         if not lines or waited >= seconds:
             return [*lines[:MAX_LINES], "and more"] if len(lines) > MAX_LINES else lines
         time.sleep(0.25)

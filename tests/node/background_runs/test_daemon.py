@@ -44,6 +44,7 @@ def test_a_dead_workers_run_is_failed_and_reported(tmp_path: Path, job_database:
     assert b"langflow_ha_runs_lost" not in metrics_text(shown, table.now + 10)
     assert json.loads(orders.read_text()) == {"claim": True, "fence": False}
     assert orders.stat().st_mode & 0o777 == 0o644
+    assert json.loads((tmp_path / "local.json").read_text()) == {"unfinished": 2}
     daemon.journal.flush(60)
     event = json.loads((tmp_path / "events").read_text())
     assert event["event"] == "run_lost" and dead in event["detail"]
@@ -56,6 +57,7 @@ def test_a_dead_workers_run_is_failed_and_reported(tmp_path: Path, job_database:
     daemon.journal.flush(60)
     (line,) = (x for x in (tmp_path / "events").read_text().splitlines() if "queue_unreadable" in x)
     assert "does not exist" in line
+    assert json.loads((tmp_path / "local.json").read_text()) == {"unfinished": None}
 
 
 def test_the_secrets_of_an_earlier_release_still_load(tmp_path: Path) -> None:

@@ -19,6 +19,7 @@ from tests.support.playbooks import run_playbook, said
 SCRIPT = runpy.run_path(str(ROOT / "roles/drain/files/wait_for_runs.py"))
 wait, pending = SCRIPT["wait"], SCRIPT["pending"]
 RUN = {"job": "j1", "flow": "f1", "kind": "webhook", "since": time.time()}
+HALF_PAST = 630
 
 
 def start(runtime: Path, instance: str = "langflow") -> Path:
@@ -59,10 +60,30 @@ def test_idle_worker_counts_until_it_has_seen_the_marker_or_died(tmp_path: Path)
     assert wait(tmp_path, "", 0) == []
 
 
-def test_process_of_an_earlier_release_gets_a_fixed_time(tmp_path: Path) -> None:
+def test_process_of_an_earlier_release_gets_a_minimum_time(tmp_path: Path) -> None:
     start(tmp_path).parent.rmdir()
-    assert "too old" in next(pending(tmp_path, "", 59))
-    assert list(pending(tmp_path, "", 60)) == []
+    assert "too old" in next(pending(tmp_path, "", 59, HALF_PAST))
+    assert list(pending(tmp_path, "", 60, HALF_PAST)) == []
+
+
+@pytest.mark.parametrize("suffix", ["", "@acme"])
+@pytest.mark.parametrize(
+    ("unfinished", "reasons"),
+    [(2, ["unfinished runs: 2"]), (None, ["its runs cannot be counted now"]), (0, [])],
+)
+def test_process_of_an_earlier_release_finishes_its_jobs(tmp_path, suffix, unfinished, reasons):
+    start(tmp_path, f"langflow{suffix}").parent.rmdir()
+    daemon = tmp_path / f"langflow-ha-runs{suffix}"
+    daemon.mkdir()
+    (daemon / "local.json").write_text(json.dumps({"unfinished": unfinished}))
+    found = list(pending(tmp_path, "", 200, HALF_PAST))
+    assert found == [f"langflow{suffix}: {reason}" for reason in reasons]
+
+
+@pytest.mark.parametrize("second", [55, 0, 7])
+def test_process_of_an_earlier_release_is_not_stopped_when_schedules_are_due(tmp_path, second):
+    start(tmp_path).parent.rmdir()
+    assert list(pending(tmp_path, "", 200, 600 + second)) == ["langflow: a schedule may be due"]
 
 
 @pytest.mark.parametrize("kind", ["link", "fifo", "directory", "deep", "large", "shape"])

@@ -13,8 +13,13 @@ from langflow_ha.node.background_runs.config import Config, Secrets
 from langflow_ha.node.background_runs.database import Database
 from langflow_ha.node.background_runs.decide import QUEUE, decide, fresh_jobs
 from langflow_ha.node.background_runs.gather import local_facts, probes_for
-from langflow_ha.node.background_runs.model import Decision, Jobs, Orders, Orphan, State
-from langflow_ha.node.background_runs.snapshot import Snapshot, metrics_text, status_json
+from langflow_ha.node.background_runs.model import Decision, Jobs, Orders, Orphan, Run, State
+from langflow_ha.node.background_runs.snapshot import (
+    Snapshot,
+    local_runs,
+    metrics_text,
+    status_json,
+)
 from langflow_ha.node.probing.board import Board, start
 from langflow_ha.node.probing.hosts import Suspects
 from langflow_ha.node.probing.model import Observation
@@ -50,6 +55,7 @@ class Daemon:
         self._orders = orders
         self._written: Orders | None = None
         self._written_at = 0.0
+        self._counted = ""
         self._last: Decision | None = None
         self.journal = Journal(Path(config.journal), config.journal_bytes, config.node)
         self._closed = self._failed = 0
@@ -76,9 +82,11 @@ class Daemon:
             self._failed += isinstance(result, OSError)
             self.journal.record(events.attempt(result))
         self._database.order(new.verdict.orphans, now)
-        return Snapshot(
+        snapshot = Snapshot(
             self._config, new, local.start, self._closed, self._failed, self.journal.dropped
         )
+        self._write_count(local_runs(snapshot, now))
+        return snapshot
 
     def _report_polls(self, observations: Sequence[Observation], jobs: Jobs | None) -> None:
         errors = [seen.detail for seen in observations if seen.check == QUEUE and seen.detail]
@@ -93,6 +101,13 @@ class Daemon:
         if self._orders and (orders != self._written or now - self._written_at >= _ORDERS_INTERVAL):
             write_atomically(self._orders, json.dumps(asdict(orders)))
             self._written, self._written_at = orders, now
+
+    def _write_count(self, runs: Sequence[Run] | None) -> None:
+        """The drain reads this for a LangFlow of an earlier release, which does not list its runs."""
+        text = json.dumps({"unfinished": None if runs is None else len(runs)})
+        if self._orders and text != self._counted:
+            write_atomically(self._orders.with_name("local.json"), text)
+            self._counted = text
 
 
 def run(config: Config, secrets: Secrets) -> None:

@@ -7,7 +7,7 @@ from dataclasses import asdict, dataclass
 
 from langflow_ha.node.background_runs.config import Config
 from langflow_ha.node.background_runs.decide import fresh_jobs, names_of
-from langflow_ha.node.background_runs.model import Decision
+from langflow_ha.node.background_runs.model import Decision, Run
 from langflow_ha.node.runtime.pages import as_json
 from langflow_ha.node.runtime.prometheus import counter, gauge, page
 
@@ -27,14 +27,14 @@ class Snapshot:
 def status_json(snap: Snapshot, now: float) -> bytes:
     """Render the full status for operators."""
     state, verdict = snap.decision.state, snap.decision.verdict
-    jobs = fresh_jobs(snap.config, state, now)
+    jobs, local = fresh_jobs(snap.config, state, now), local_runs(snap, now)
     status = {
         "node": snap.config.node,
         "start": snap.start,
         "queued": state.jobs.queued if state.polled_at else None,
         "lost": jobs.lost if jobs else None,
         "orders": asdict(verdict.orders),
-        "queued_here": _queued_here(snap, now),
+        "queued_here": None if local is None else sum(run.waiting for run in local),
         "queue_age": round(now - state.polled_at, 3) if state.polled_at else None,
         "orphans": len(verdict.orphans),
         "of_nobody": verdict.unknown,
@@ -78,13 +78,13 @@ def _metrics(snap: Snapshot, now: float) -> Iterator[str]:
     yield from gauge("runs_loop_age_seconds", "Age of the last decision.", _age(snap, now))
 
 
-def _queued_here(snap: Snapshot, now: float) -> int | None:
-    """Return the number of runs queued in a local LangFlow that predates the shared queue, or None if unknown."""
+def local_runs(snap: Snapshot, now: float) -> list[Run] | None:
+    """Return the runs that depend on this node's running LangFlow, or None if unknown."""
     jobs = fresh_jobs(snap.config, snap.decision.state, now)
     if snap.start is None or jobs is None:
         return None
     names = names_of(snap.start, snap.config.node)
-    return sum(run.waiting and run.owner in names for run in jobs.runs)
+    return [run for run in jobs.runs if run.owner in names]
 
 
 def _age(snap: Snapshot, now: float) -> float:
