@@ -6,6 +6,7 @@ import os
 from pathlib import Path
 
 import pytest
+from langflow_ha import ROOT
 
 from tests.support.real_ansible import run_play
 
@@ -37,6 +38,20 @@ def test_mitogen_is_the_default(tmp_path):
 def test_workers_may_use_every_cpu(tmp_path):
     play = "- {hosts: localhost, gather_facts: false, tasks: [debug: {msg: \"cpus={{ lookup('pipe', 'env -i nproc') }};\"}]}"
     assert f"cpus={len(os.sched_getaffinity(0))};" in run_play(tmp_path, play, before="")
+
+
+def test_a_delegated_task_does_not_need_the_nodes_python_version(tmp_path):
+    (tmp_path / "group_vars").symlink_to(ROOT / "playbooks/group_vars")
+    (tmp_path / "hosts").write_text("old\n[cluster]\nn1\n[all:vars]\nansible_connection=local\n")
+    play = """
+- hosts: n1
+  gather_facts: false
+  tasks:
+    - ping:
+    - {setup: {gather_subset: ["!all", "!min", python]}, delegate_to: old, register: old}
+    - debug: {msg: "python={{ old.ansible_facts.ansible_python.executable }};"}
+"""
+    assert "python=/usr/bin/python3;" in run_play(tmp_path, play, "-i", "hosts", before="")
 
 
 def test_linear_strategy_turns_mitogen_off_without_a_warning(tmp_path):

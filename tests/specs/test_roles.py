@@ -183,7 +183,8 @@ def test_no_task_uses_ignore_errors(role: str) -> None:
 
 def test_wiring_sets_only_variables_that_exist() -> None:
     known = SPECS.names()
-    unknown = [n for n in wiring_names() if not n.startswith(("__", "mitogen_")) and n not in known]
+    foreign = ("__", "mitogen_", "ansible_")
+    unknown = [n for n in wiring_names() if not n.startswith(foreign) and n not in known]
     assert sorted(unknown) == []
 
 

@@ -3,6 +3,7 @@
   hosts: adopt_source
   become: true
   gather_facts: false
+  vars_files: [../../../playbooks/group_vars/cluster.yml]
   vars:
     scenario: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
     project: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"

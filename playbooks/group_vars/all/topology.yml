@@ -14,9 +14,6 @@ __data: >-
 # For units on the controller, which may run as another user.
 __controller_environment: "{{ {'LANGFLOW_HA_DATA': __data} if __installed else {} }}"
 
-# The large files are compressed already. Compressing a bundle again costs a minute of CPU for each node.
-mitogen_ssh_compression: false
-
 # --- site defaults that several roles need ---
 __site_name: "{{ site_name | default('langflow') }}"
 __langflow_version: "{{ langflow_version | default('1.13.0') }}"
