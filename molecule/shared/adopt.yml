@@ -37,6 +37,12 @@
           - "--from-file={{ lab }}/old-secret-key"
       changed_when: true
 
+    - name: Validate the old instance through its other sources
+      ansible.builtin.command:
+        argv: "{{ playbook + ['--check', '--extra-vars', item | to_json, project ~ '/playbooks/adopt.yml'] }}"
+      loop: "{{ other_sources | default([]) }}"
+      changed_when: false
+
     - name: Run the adoption playbook
       ansible.builtin.command:
         argv: "{{ playbook + ['--extra-vars', 'adopt_yes=molecule-' ~ scenario, project ~ '/playbooks/adopt.yml'] }}"

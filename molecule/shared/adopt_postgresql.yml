@@ -17,4 +17,11 @@
 
 - name: Adopt an old instance that uses PostgreSQL
   ansible.builtin.import_playbook: adopt.yml
-  vars: {old_kind: old/postgresql}
+  vars:
+    old_kind: old/postgresql
+    other_sources:
+      - adopt_source_url: ""
+        adopt_source_dump_command: [pg_dump, --format=custom, "postgresql://reader@127.0.0.1:7901/postgres"]
+      - adopt_source_url: ""
+        adopt_source_dump_file: /opt/langflow-old.dump
+        adopt_source_stop: []

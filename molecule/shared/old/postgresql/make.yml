@@ -72,3 +72,8 @@
       ansible.builtin.command:
         argv: [psql, "{{ adopt_source_url }}", -vON_ERROR_STOP=1, -Atf, /opt/fingerprint.sql, -o, /opt/fingerprint]
       changed_when: true
+
+    - name: Dump the old database to a file
+      ansible.builtin.command:
+        argv: [pg_dump, --format=custom, --file=/opt/langflow-old.dump, "{{ adopt_source_url }}"]
+      changed_when: true
