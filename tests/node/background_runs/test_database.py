@@ -1,5 +1,6 @@
 """The daemon's statements and its trigger, on a real PostgreSQL."""
 
+import json
 import random
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -173,3 +174,11 @@ def test_a_poll_reads_a_large_request_once(table, status, statement):
     table.add(status, {"request": random.Random(0).randbytes(500_000).hex()})
     (((explained,),),) = table.sql(f"EXPLAIN (ANALYZE, BUFFERS, FORMAT JSON) {statement}")
     assert explained["Plan"]["Shared Hit Blocks"] + explained["Plan"]["Shared Read Blocks"] < 250
+
+
+def test_a_heartbeat_with_stale_metadata_does_not_erase_the_runs_process(table):
+    job = table.add("queued", {"request": {}})
+    stale = table.row(job)["job_metadata"] | {"heartbeat_at": "later"}
+    table.sql("UPDATE job SET status = 'in_progress'")
+    table.sql("UPDATE job SET job_metadata = %s", json.dumps(stale))
+    assert [(run.owner, run.heartbeat) for run in table.poll().runs] == [(PROCESS, "later")]

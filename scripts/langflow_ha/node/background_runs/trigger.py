@@ -11,7 +11,7 @@ from __future__ import annotations
 
 NAME = "langflow_ha_job"
 """Name of the trigger and of its function."""
-VERSION = 2
+VERSION = 3
 """Increase this with every change to the function, so that an outdated one is replaced."""
 
 # The lock is needed because concurrent CREATE OR REPLACE statements fail. The comment stays at 1 because daemons of
@@ -44,6 +44,10 @@ BEGIN
         to_char(clock_timestamp() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"+00:00"'));
     END IF;
     NEW.job_metadata := meta || jsonb_build_object('langflow_ha_run_by', process);
+  ELSIF NEW.status = 'in_progress' AND NOT meta ? 'langflow_ha_run_by'
+    AND OLD.job_metadata::jsonb ? 'langflow_ha_run_by' THEN
+    -- LangFlow's first heartbeat can write back the metadata that it read before the start.
+    NEW.job_metadata := meta || jsonb_build_object('langflow_ha_run_by', OLD.job_metadata::jsonb -> 'langflow_ha_run_by');
   ELSIF NEW.status = 'queued' AND NOT meta ? 'langflow_ha'
     AND (TG_OP = 'INSERT' OR meta ->> 'owner' <> coalesce(OLD.job_metadata::jsonb ->> 'owner', '')) THEN
     NEW.job_metadata := meta || jsonb_build_object('langflow_ha_accepted_by', process);
