@@ -182,9 +182,8 @@ def test_no_task_uses_ignore_errors(role: str) -> None:
 
 
 def test_wiring_sets_only_variables_that_exist() -> None:
-    known = SPECS.names()
-    foreign = ("__", "mitogen_", "ansible_")
-    unknown = [n for n in wiring_names() if not n.startswith(foreign) and n not in known]
+    known = {*SPECS.names(), "ansible_interpreter_python_fallback"}
+    unknown = [n for n in wiring_names() if not n.startswith(("__", "mitogen_")) and n not in known]
     assert sorted(unknown) == []
 
 
