@@ -1,5 +1,6 @@
 ---
 # The steps of docs/upgrade-notes.md. No request may fail, and every accepted run must finish once.
+# tests/test_upgrade.py checks that at the end, so that one late request does not skip the checks of the stored data.
 - name: Upgrade the lab to the current kit
   hosts: localhost
   connection: local
@@ -17,3 +18,4 @@
             - [langflow-ha, bundle, build, "--inventory={{ inventory }}"]
             - "{{ playbook + [project ~ '/playbooks/site.yml', '--check', '--diff'] }}"
           run: [site.yml]
+          verdict_file: "{{ lab_directory }}/upgrade.json"

@@ -1,6 +1,7 @@
 ---
 # Runs `work` under the drill load and adds the client impact to the table `noticed`. Keys of `work`: `name`, `run` (a playbook with arguments),
-# `first` and `then` (commands run without load), `options` (for `drill during`) and `fails_with` (the text of an expected failure).
+# `first` and `then` (commands run without load), `options` (for `drill during`), `fails_with` (the text of an expected failure) and
+# `verdict_file` (gets the result, and a failure then does not end the scenario; a later test must check that file).
 - name: Run the preparation commands
   ansible.builtin.command:
     argv: "{{ preparation }}"
@@ -20,6 +21,7 @@
     must_fail: ["{{ ansible_playbook_python }}", "{{ project }}/molecule/shared/lib/fails_with.py", "{{ work.fails_with }}"]
   register: worked
   changed_when: true
+  failed_when: worked.rc not in ([0, 1] if work.verdict_file is defined else [0])
   # Exit code 3: not started, because the cluster has not settled or has no backup yet.
   until: worked.rc != 3
   retries: 20
@@ -28,6 +30,13 @@
 - name: Show the client impact
   ansible.builtin.debug:
     msg: "{{ worked.stdout_lines[-12:] }}"
+
+- name: Save the result for a later test
+  ansible.builtin.copy:
+    content: "{{ {'rc': worked.rc, 'output': worked.stdout ~ worked.stderr} | to_json }}"
+    dest: "{{ work.verdict_file }}"
+    mode: "0644"
+  when: work.verdict_file is defined
 
 - name: Run the cleanup commands
   ansible.builtin.command:
