@@ -1,12 +1,13 @@
 """Fill a single-node LangFlow through its API as users would, and print the data that must exist after the adoption.
 
-It creates users, a flow, a credential, a file, an API key and a chat.
-It runs on a node, so it uses only the standard library.
+It creates users, flows, a credential, a file, an API key and a chat.
+It runs on a node, so it uses only the standard library and a copy of the drills' `flow.py` beside it.
 Usage: fill.py URL FLOW_FILE SUPERUSER, with the superuser's password on standard input.
 """
 
 from __future__ import annotations
 
+import gzip
 import json
 import secrets
 import sys
@@ -15,7 +16,11 @@ import urllib.request
 from pathlib import Path
 from typing import Any
 
+from flow import graph
+
 BOUNDARY = secrets.token_hex(16)
+WITNESS = "http://witness.invalid"
+"""The test replaces this, because its witness does not listen yet."""
 
 
 def call(
@@ -31,7 +36,8 @@ def call(
     if token:
         request.add_header("authorization", f"Bearer {token}")
     with urllib.request.urlopen(request, timeout=60) as answer:
-        return json.load(answer)
+        packed = answer.headers["content-encoding"] == "gzip"
+        return json.loads(gzip.decompress(answer.read()) if packed else answer.read())
 
 
 def log_in(base: str, name: str, password: str) -> str:
@@ -48,6 +54,18 @@ def multipart(name: str, content: bytes) -> bytes:
         "Content-Type: application/octet-stream\r\n\r\n"
     )
     return head.encode() + content + f"\r\n--{BOUNDARY}--\r\n".encode()
+
+
+def add_slow_flows(base: str, token: str) -> dict[str, str]:
+    """Store the drills' witnessed flows with this instance's components, and return their IDs."""
+    categories = call(f"{base}/api/v1/all", token=token)
+    categories.pop("component_display_names", None)
+    components = {name: found[name] for found in categories.values() for name in found}
+    ids = {}
+    for name in ("chat", "webhook"):
+        document = {"name": f"old slow {name}", "data": graph(name, components, WITNESS)}
+        ids[name] = call(f"{base}/api/v1/flows/", json.dumps(document).encode(), token=token)["id"]
+    return ids
 
 
 def fill(base: str, flow: dict[str, Any], superuser: str, password: str) -> dict[str, Any]:
@@ -82,6 +100,8 @@ def fill(base: str, flow: dict[str, Any], superuser: str, password: str) -> dict
         "message": chat["input_value"],
         "users": {superuser: password, name: own},
         "flow": made["id"],
+        "slow_flows": add_slow_flows(base, token),
+        "witness": WITNESS,
         "credential": credential["value"],
         "file": {"id": stored["id"], "content": content.hex()},
         "api_key": key["api_key"],

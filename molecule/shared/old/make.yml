@@ -42,12 +42,15 @@
     - name: Wait until the old instance answers
       ansible.builtin.import_tasks: answers.yml
 
-    - name: Copy the test data script and flow
+    - name: Copy the test data script and flows
       ansible.builtin.copy:
         src: "{{ item }}"
         dest: "{{ old }}/"
         mode: "0644"
-      loop: [fill.py, "{{ project }}/scripts/langflow_ha/controller/drill/data/echo_flow.json"]
+      loop:
+        - fill.py
+        - "{{ project }}/scripts/langflow_ha/controller/drill/data/echo_flow.json"
+        - "{{ project }}/scripts/langflow_ha/controller/drill/runs/flow.py"
 
     - name: Read the old instance's superuser password
       ansible.builtin.slurp:

@@ -1,7 +1,8 @@
-"""The users of an adopted instance keep their passwords, keys, files and credentials in the cluster."""
+"""The users of an adopted instance keep their passwords, keys, flows, files and credentials in the cluster."""
 
 from __future__ import annotations
 
+import asyncio
 import json
 import ssl
 from collections.abc import Iterator
@@ -9,7 +10,12 @@ from typing import Any
 
 import httpx
 import pytest
+from lab_runs import all_finish_once
 from langflow_ha.controller.containers.engine import Engine
+from langflow_ha.controller.drill.clients.http import Api, client
+from langflow_ha.controller.drill.runs.client import SECONDS, Runs
+from langflow_ha.controller.drill.runs.user import call
+from langflow_ha.controller.drill.runs.witness import Witness
 from langflow_ha.dev.lab.model import Lab, NodeSpec
 
 ADMIN = "/usr/local/lib/langflow-ha/langflow-admin"
@@ -71,6 +77,26 @@ def test_a_flow_runs_with_an_old_api_key(old: dict[str, Any], cluster: httpx.Cli
     )
     assert answer.status_code == 200, answer.text
     assert "still there?" in answer.text
+
+
+def test_an_ordinary_users_old_slow_flows_finish_once(old, lab):
+    async def run_each_kind():
+        witness = Witness(SECONDS, {})
+        async with client(lab.url, lab.ca_file) as http, witness.listening(lab.gateway):
+            bob = Api(http)
+            bob.key = old["api_key"]
+            assert not (await call(bob, "GET", "/api/v1/users/whoami"))["is_superuser"]
+            for flow in old["slow_flows"].values():
+                stored = json.dumps((await call(bob, "GET", f"/api/v1/flows/{flow}"))["data"])
+                data = json.loads(stored.replace(old["witness"], witness.url))
+                await call(bob, "PATCH", f"/api/v1/flows/{flow}", json={"data": data})
+            runs = Runs(bob, witness)
+            runs.flow_ids = old["slow_flows"]
+            await asyncio.gather(*map(runs.send, ("sync", "stream", "webhook", "background")))
+            await all_finish_once(runs)
+            return runs.tally()
+
+    assert asyncio.run(run_each_kind()).finished == 4
 
 
 def test_a_file_is_the_same_byte_for_byte(old: dict[str, Any], cluster: httpx.Client) -> None:
