@@ -101,7 +101,6 @@ def fill(base: str, flow: dict[str, Any], superuser: str, password: str) -> dict
         "users": {superuser: password, name: own},
         "flow": made["id"],
         "slow_flows": add_slow_flows(base, token),
-        "witness": WITNESS,
         "credential": credential["value"],
         "file": {"id": stored["id"], "content": content.hex()},
         "api_key": key["api_key"],

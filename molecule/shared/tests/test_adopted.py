@@ -87,8 +87,9 @@ def test_an_ordinary_users_old_slow_flows_finish_once(old, lab):
             bob.key = old["api_key"]
             assert not (await call(bob, "GET", "/api/v1/users/whoami"))["is_superuser"]
             for flow in old["slow_flows"].values():
-                stored = json.dumps((await call(bob, "GET", f"/api/v1/flows/{flow}"))["data"])
-                data = json.loads(stored.replace(old["witness"], witness.url))
+                data = (await call(bob, "GET", f"/api/v1/flows/{flow}"))["data"]
+                for node, step in zip(data["nodes"][1:], ("start", "end"), strict=True):
+                    node["data"]["node"]["template"]["url_input"]["value"] = f"{witness.url}/{step}"
                 await call(bob, "PATCH", f"/api/v1/flows/{flow}", json={"data": data})
             runs = Runs(bob, witness)
             runs.flow_ids = old["slow_flows"]
