@@ -45,6 +45,8 @@ class Cluster:
     def __init__(self, defect: str = "", slots: int = 5) -> None:
         self.defect, self.slots = defect, slots
         self.refusals = 0
+        self.outcome = "completed"
+        """The state that a job gets after its last component."""
         self.states: dict[str, str] = {}
         self.inputs: dict[str, str] = {}
         self.executing: dict[str, dict[str, asyncio.Task[None]]] = {n.name: {} for n in NODES}
@@ -87,7 +89,7 @@ class Cluster:
         else:
             await self.slept.wait()
         if node in self.executing:
-            self.states[job] = "completed"
+            self.states[job] = self.outcome
             del self.executing[node][job]
             self.claim()
 

@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import AsyncIterator, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 
-from lab_runs import WAIT_S, final_state
+from lab_runs import WAIT_S
 from lab_tenants import WITNESS_PORT, api_of
 from langflow_ha.controller.drill import capacity
 from langflow_ha.controller.drill.runs import count
@@ -73,7 +73,5 @@ async def none_lost(senders: Sequence[Runs]) -> None:
         checks = count.planned_work_checks(runs.all, runs.all[0].sent, outage=True)
         failed = [check for check in checks if not check.ok]
         assert not failed, failed
-        for run in runs.all:
-            assert not run.job or await final_state(runs, run) == "completed", run
         last = await runs.sync(seconds=1)
         assert last.answered, last.note

@@ -52,9 +52,6 @@ async def all_finish_once(runs: Runs) -> None:
     checks = count.planned_work_checks(runs.all, runs.all[0].sent, outage=False)
     failed = [f"{check.name}: {check.detail}" for check in checks if not check.ok]
     assert not failed, "\n".join(failed)
-    for run in runs.all:
-        if run.job:
-            assert await final_state(runs, run) == "completed", run
 
 
 def runs_command(site: Site, *words: str) -> Any:

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 from lab_pair import Pair, until
-from lab_runs import HELD_S, WAIT_S, final_state, started
+from lab_runs import HELD_S, WAIT_S, started
 from langflow_ha.controller.drill.model import Run
 from langflow_ha.controller.drill.runs import count
 from langflow_ha.controller.drill.runs.client import Runs, witnessed
@@ -65,8 +65,6 @@ async def switch_under_runs(pair: Pair, runs: Runs, old: State, new: State) -> N
     checks = count.planned_work_checks(runs.all, held[0].sent, outage=True)
     assert [f"{check.name}: {check.detail}" for check in checks if not check.ok] == []
     assert queued.ran_on[0] in [node.name for node in new.site.nodes]
-    for run in runs.all:
-        assert not run.job or await final_state(runs, run) == "completed", run
 
 
 async def test_a_switchover_and_the_failback_finish_every_accepted_run_once(pair: Pair) -> None:

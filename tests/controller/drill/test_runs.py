@@ -52,6 +52,42 @@ def test_one_wrong_run_fails_planned_work(defect: str, tally: Tally, failed: lis
     asyncio.run(scenario())
 
 
+@pytest.mark.parametrize(
+    ("outcome", "reported"),
+    [("failed", "failed"), ("in_progress", "in_progress"), ("", "unknown")],
+)
+def test_a_run_whose_job_does_not_complete_is_lost(outcome, reported):
+    async def scenario():
+        cluster = Cluster()
+        cluster.outcome = outcome
+        async with cluster.witnessed() as runs:
+            run = await runs.background()
+            await asyncio.gather(*cluster.tasks)
+            assert await runs.settle(0) == Tally(1, 1, 0, lost=1)
+        (failed,) = [c for c in count.planned_work_checks(runs.all, 0, outage=True) if not c.ok]
+        assert failed.name == "every accepted run finished"
+        assert run.ends and run.job in failed.detail and f"job state: {reported}" in failed.detail
+
+    asyncio.run(scenario())
+
+
+@pytest.mark.parametrize("first", ["in_progress", ""])
+def test_settling_waits_for_a_job_to_store_its_result(first):
+    async def scenario():
+        cluster = Cluster()
+        cluster.outcome = first
+        async with cluster.witnessed() as runs:
+            run = await runs.background()
+            await asyncio.gather(*cluster.tasks)
+            asyncio.get_running_loop().call_later(
+                0.1, cluster.states.update, {run.job: "completed"}
+            )
+            assert await runs.settle(60) == Tally(1, 1, 1)
+        assert run.state == "completed"
+
+    asyncio.run(scenario())
+
+
 def test_settling_waits_for_a_run_of_the_chosen_duration() -> None:
     async def scenario() -> None:
         async with Cluster().witnessed() as runs:

@@ -225,6 +225,8 @@ class Run:
     ran_on: list[str] = field(default_factory=list)
     """The node of each start."""
     ends: list[float] = field(default_factory=list)
+    state: str = ""
+    """What LangFlow last reported of the job; "" if it was not asked."""
 
     @property
     def attached(self) -> bool:
@@ -235,6 +237,11 @@ class Run:
     def accepted(self) -> bool:
         """Whether the site took the run. A synchronous run gets its status only at the end, so its start counts."""
         return 200 <= self.status < 300 or (self.attached and bool(self.starts))
+
+    @property
+    def finished(self) -> bool:
+        """Whether the run reached its end. A job can still fail after that, when it stores its result."""
+        return bool(self.ends) and self.state in ("", "completed")
 
 
 @dataclass(frozen=True, slots=True)

@@ -22,7 +22,7 @@ import httpx
 
 from langflow_ha.controller.drill import tasks
 from langflow_ha.controller.drill.clients.http import FLOW_PREFIX, Api, ApiError, tls_context
-from langflow_ha.controller.drill.model import Run, Tally
+from langflow_ha.controller.drill.model import DEFINITE, Run, Tally
 from langflow_ha.controller.drill.runs import count, flow, user
 from langflow_ha.controller.drill.runs.witness import Witness, address_towards
 from langflow_ha.controller.models.client import NODE_HEADER
@@ -32,6 +32,7 @@ SECONDS = 30.0
 ANSWER_S = 90.0
 """Timeout of a request, in addition to the duration of an attached run."""
 POLL_S = 0.2
+JOB_POLL_S = 1.0
 EVENTS_PAGE = 100
 DORMANT = {"cron": "0 0 29 2 *", "timezone": "UTC"}
 FAILURES = (httpx.HTTPError, ApiError, OSError, ValueError, LookupError)
@@ -195,16 +196,31 @@ class Runs:
         self._trigger = ""
 
     async def settle(self, quiet_s: float) -> Tally:
-        """Stop, then wait until all accepted runs have ended, or none has started or ended for `quiet_s`."""
+        """Stop, then wait until all accepted runs have ended, or none has started or ended for `quiet_s`.
+
+        Their jobs then get another `quiet_s` to reach a final state.
+        """
         await self.stop()
         since = time.time()
-        while self.tally().lost:
+        while any(run.accepted and not run.ends for run in self.all):
             # Only first executions are progress, so that a run that repeats for ever cannot prolong the wait.
             progress = [at for run in self.all for at in run.starts[:1] + run.ends[:1]]
             if time.time() > max([since, *progress]) + quiet_s:
                 break
             await asyncio.sleep(POLL_S)
+        await self._read_states(quiet_s)
         return self.tally()
+
+    async def _read_states(self, wait_s: float) -> None:
+        end = time.monotonic() + wait_s
+        pending = [run for run in self.all if run.job and run.state not in DEFINITE]
+        while True:
+            for run in pending:
+                run.state = await self.state(run) or "unknown"
+            pending = [run for run in pending if run.ends and run.state not in DEFINITE]
+            if not pending or time.monotonic() > end:
+                return
+            await asyncio.sleep(JOB_POLL_S)
 
     async def close(self) -> None:
         """Let the remaining runs end, and delete the flows."""

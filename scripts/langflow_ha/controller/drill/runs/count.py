@@ -9,13 +9,13 @@ from langflow_ha.controller.drill.model import Check, Run, Tally
 
 
 def tally(runs: Sequence[Run]) -> Tally:
-    """Count the runs. An accepted run that has not ended yet counts as lost."""
+    """Count the runs. An accepted run that has not finished yet counts as lost."""
     accepted = [run for run in runs if run.accepted]
     return Tally(
         sent=len(runs),
         accepted=len(accepted),
-        finished=sum(bool(run.ends) for run in accepted),
-        lost=sum(not run.ends for run in accepted),
+        finished=sum(run.finished for run in accepted),
+        lost=sum(not run.finished for run in accepted),
         twice=sum(map(_twice, runs)),
         unanswered=sum(run.attached and not run.answered for run in accepted),
         refused_but_ran=sum(map(_refused_but_ran, runs)),
@@ -50,7 +50,8 @@ def none_of(name: str, wrong: Sequence[Run], origin: float) -> Check:
         f"started on {node} at {at - origin:+.0f} s"
         for node, at in zip(run.ran_on, run.starts, strict=True)
     ]
-    facts = [f"sent at {run.sent - origin:+.0f} s", *(starts or ["never started"]), run.note]
+    state = run.state and f"job state: {run.state}"
+    facts = [f"sent at {run.sent - origin:+.0f} s", *(starts or ["never started"]), state, run.note]
     first = f"{run.kind} {run.job or run.token} ({', '.join(filter(None, facts))})"
     return Check(name, False, f"{len(wrong)} wrong, first: {first}")
 
@@ -60,7 +61,7 @@ def planned_work_checks(
 ) -> list[Check]:
     """Check that every accepted run finished once. With an announced `outage`, requests may fail."""
     wrong = {
-        "every accepted run finished": [r for r in runs if r.accepted and not r.ends],
+        "every accepted run finished": [r for r in runs if r.accepted and not r.finished],
         "no run executed twice": [r for r in runs if _twice(r)],
         "no run executed after a 503": [r for r in runs if _refused_but_ran(r)],
     }
