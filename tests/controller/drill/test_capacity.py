@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import itertools
 from collections import Counter
 from types import SimpleNamespace
@@ -13,10 +14,11 @@ import typer
 from langflow_ha.controller.drill import capacity, measure
 from langflow_ha.controller.drill.clients.http import Api
 from langflow_ha.controller.drill.clients.load import Load
-from langflow_ha.controller.drill.model import Answer, Request
+from langflow_ha.controller.drill.model import Answer, Request, Run
+from langflow_ha.controller.drill.runs.client import RunsError
 
 
-def sized(monkeypatch, wanted, cost_s, *, runs_ok=True):
+def sized(monkeypatch, wanted, cost_s, *, runs_ok=True, long_run=None):
     """Size the load of a server that takes `cost_s` of a simulated clock for each of 50 requests a second."""
     clock = SimpleNamespace(now=0.0, monotonic=lambda: clock.now)
     monkeypatch.setattr(capacity, "time", clock)
@@ -25,10 +27,22 @@ def sized(monkeypatch, wanted, cost_s, *, runs_ok=True):
         clock.now += cost_s
         return Answer(ok, 200 if ok else 503)
 
+    async def send(kind, seconds):
+        run = Run(kind, "token", clock.now, seconds, 202, answered=True)
+        long_run(run, clock)
+        return run
+
+    @contextlib.asynccontextmanager
+    async def witnessed():
+        if isinstance(long_run, RunsError):
+            raise long_run
+        yield SimpleNamespace(send=send)
+
     transport = httpx.MockTransport(lambda _: httpx.Response(200))
     probe = Load("http://vip", None, Api(httpx.AsyncClient(transport=transport)))
     probe.classes = {"ui": (0.025, lambda: serve(True)), "run": (0.1, lambda: serve(runs_ok))}
-    return asyncio.run(capacity.size(wanted, probe, ["ui", "run"], print)), probe
+    size = capacity.size(wanted, probe, ["ui", "run"], print, long_run and witnessed)
+    return asyncio.run(size), probe
 
 
 @pytest.mark.parametrize(
@@ -40,6 +54,29 @@ def test_the_load_is_a_third_of_the_capacity_within_its_limits(monkeypatch, cost
 
 def test_refused_requests_are_not_capacity(monkeypatch):
     assert sized(monkeypatch, capacity.AUTO, 0.01, runs_ok=False)[0].capacity == 1
+
+
+def test_long_runs_take_their_share_of_the_capacity(monkeypatch):
+    def execute(run, clock):
+        # At 0.6 runs a second, they cost as much as all other requests together.
+        clock.now += 0.5 / 0.6
+        run.ends.append(clock.now)
+
+    monkeypatch.setattr(capacity, "MEASURE_S", 100)
+    size, _ = sized(monkeypatch, capacity.AUTO, 0.01, long_run=execute)
+    assert size.capacity == pytest.approx(1, abs=0.03)
+
+
+def test_runs_that_are_only_accepted_are_not_capacity(monkeypatch):
+    monkeypatch.setattr(capacity, "RUN_S", 0)
+    _, probe = sized(monkeypatch, capacity.AUTO, 0.01, long_run=lambda *_: None)
+    failed = {request.cls for request in probe.requests if not request.ok}
+    assert failed == {"long webhook", "long background", "long stream"}
+
+
+def test_a_site_that_cannot_reach_the_witness_is_measured_without_long_runs(monkeypatch):
+    size, _ = sized(monkeypatch, capacity.AUTO, 0.01, long_run=RunsError("not allowed"))
+    assert size == capacity.Size(0.67, 2)
 
 
 def test_a_given_load_is_not_measured(monkeypatch):

@@ -26,6 +26,7 @@ from langflow_ha.controller.drill.faults import PREPARATIONS
 from langflow_ha.controller.drill.measure import STALE_S
 from langflow_ha.controller.drill.model import Budget, BudgetKind, Drill, Outcome, Record
 from langflow_ha.controller.drill.orders import drawn
+from langflow_ha.controller.drill.runs import pace
 from langflow_ha.controller.drill.series import TimedRecord
 from langflow_ha.controller.models.client import Flow
 from langflow_ha.controller.site.inventory import Node, Site
@@ -735,7 +736,7 @@ def test_long_runs_are_awaited_while_the_writes_are_read_back(world, monkeypatch
 
 @pytest.mark.parametrize(("load", "seconds"), [(2, 4), (1, 4), (0.5, 8), (0.1, 15)])
 def test_long_runs_follow_a_light_load_and_always_overlap(load, seconds):
-    assert during.intervals(load) == {
+    assert pace.intervals(load) == {
         "webhook": seconds,
         "background": seconds,
         "stream": 10 / load,

@@ -10,12 +10,16 @@ import math
 import time
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass
+from functools import partial
 
 import httpx
 import typer
 
 from langflow_ha.controller.drill.clients.http import ApiError
 from langflow_ha.controller.drill.clients.load import Load
+from langflow_ha.controller.drill.model import Answer
+from langflow_ha.controller.drill.runs import pace
+from langflow_ha.controller.drill.runs.client import Runs, RunsError, Witnessed
 
 AUTO = 0.0
 """The value of `--load auto`."""
@@ -26,6 +30,8 @@ CLIENTS = 8
 """Enough to keep three nodes busy, and too few for admission control to shed any."""
 WARM_UP_ROUNDS = 3
 MEASURE_S = 8.0
+RUN_S, POLL_S = 30.0, 0.05
+"""How long, and how often, a client looks for the end of a detached run."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,14 +65,39 @@ def decide(capacity: float) -> Size:
 
 
 async def size(
-    wanted: float, probe: Load, classes: Collection[str], say: Callable[[str], None]
+    wanted: float,
+    probe: Load,
+    classes: Collection[str],
+    say: Callable[[str], None],
+    witnessed: Witnessed | None = None,
 ) -> Size:
-    """Return the wanted load, or for `AUTO` measure with `probe`, which cannot be used afterwards."""
+    """Return the wanted load, or for `AUTO` measure with `probe`, which cannot be used afterwards.
+
+    Give `witnessed` if the load will include long runs, so that the capacity includes their cost.
+    """
     if wanted != AUTO:
         return Size(wanted)
-    found = decide(await measure(probe, classes))
+    async with contextlib.AsyncExitStack() as stack:
+        # Without a witness the load has no long runs either, which the drill reports.
+        with contextlib.suppress(RunsError):
+            if witnessed:
+                runs = await stack.enter_async_context(witnessed())
+                for kind, seconds in pace.intervals(1).items():
+                    probe.classes[f"long {kind}"] = seconds, partial(_run_to_end, runs, kind)
+                    classes = (*classes, f"long {kind}")
+        found = decide(await measure(probe, classes))
     say(f"the clients send {found}")
     return found
+
+
+async def _run_to_end(runs: Runs, kind: str) -> Answer:
+    """Execute a long run without its pause. A run that is only queued is not capacity."""
+    run = await runs.send(kind, seconds=0)
+    with contextlib.suppress(TimeoutError):
+        async with asyncio.timeout(RUN_S):
+            while run.answered and not run.ends:
+                await asyncio.sleep(POLL_S)
+    return Answer(run.answered and bool(run.ends), run.status)
 
 
 async def measure(probe: Load, classes: Collection[str]) -> float:

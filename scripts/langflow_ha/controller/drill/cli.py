@@ -374,7 +374,9 @@ async def _during(
     *,
     allow_degraded: bool,
 ) -> Record:
-    async with session(site, progress_printer(), load=load, witness_port=witness_port) as engine:
+    async with session(
+        site, progress_printer(), load=load, witness_port=witness_port, long_runs=bool(long_runs)
+    ) as engine:
         # Skip `check-integrity`, which LangFlow versions before 1.13 lack.
         return await during.During(
             engine, command, allow_degraded=allow_degraded, long_runs=long_runs

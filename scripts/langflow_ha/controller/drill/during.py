@@ -22,15 +22,12 @@ from langflow_ha.controller.drill.judge import Evidence
 from langflow_ha.controller.drill.model import Budget, BudgetKind, Check, Drill, Record
 from langflow_ha.controller.drill.runs import count
 from langflow_ha.controller.drill.runs.client import SECONDS, Runs, RunsError
+from langflow_ha.controller.drill.runs.pace import intervals
 from langflow_ha.controller.drill.select import disturbed
 from langflow_ha.node.cluster_status.model import ClusterView
 
 STOP_S = 30.0
 """Timeout for an interrupted command to exit."""
-DETACHED_EVERY_S = 4.0
-DETACHED_SLOWEST_S = 15.0
-"""At this pace, four runs of 30 s are always executing."""
-STREAM_EVERY_S = 10.0
 QUIET_S = 60.0
 """Unfinished runs are lost once no run has started or ended for this long, in addition to a run's duration."""
 
@@ -43,13 +40,6 @@ class LongRuns:
     cookies: bool = False
     required: bool = False
     """Whether the command must not run without them."""
-
-
-def intervals(load: float) -> dict[str, float]:
-    """Return the seconds between two long runs of each kind. A fixed pace would alone overload a slow cluster."""
-    # A faster pace would need more slots for background runs than a site has by default.
-    detached = min(DETACHED_EVERY_S / min(load, 1), DETACHED_SLOWEST_S)
-    return {"webhook": detached, "background": detached, "stream": STREAM_EVERY_S / load}
 
 
 def drill(command: Sequence[str], outage_s: float | None, title: str = "") -> Drill:

@@ -128,10 +128,12 @@ async def session(
     seed: int = 0,
     load: float = 1.0,
     witness_port: int = 0,
+    *,
+    long_runs: bool = False,
 ) -> AsyncIterator[Engine]:
     """Yield an engine that is ready to run drills; removes what it left in LangFlow afterwards.
 
-    `load`: share of the usual client load, or `capacity.AUTO`.
+    `load`: share of the usual client load, or `capacity.AUTO`. `long_runs`: whether that load includes them.
     """
     connection = remote or SshRemote()
     interrupt_on_signals()
@@ -158,6 +160,7 @@ async def session(
             engine = optional.PartialLoadEngine(site, connection, view, clients, say, seed)
             engine.left_out = await optional.prepare(site, api, say)
             served = [cls for cls in ALL if cls not in engine.left_out]
-            engine.size = await capacity.size(load, Load(site.url, context, api), served, say)
             engine.witnessed = lambda: witnessed(site, admin, port=witness_port)
+            probe, runs = Load(site.url, context, api), engine.witnessed if long_runs else None
+            engine.size = await capacity.size(load, probe, served, say, runs)
             yield engine
