@@ -5,7 +5,7 @@ import json
 from functools import partial
 
 import pytest
-from lab_runs import HELD_S, all_finish_once, release, started
+from lab_runs import HELD_S, all_finish_once, eventually, release, started
 from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.dev.lab import service
 
@@ -41,6 +41,26 @@ async def test_a_database_switchover_fails_no_run(runs, summary, status, playboo
     release(runs)
     await all_finish_once(runs)
     assert status()["summary"]["postgresql_primaries"] != summary["postgresql_primaries"]
+
+
+async def test_attached_runs_that_end_as_the_primary_stops_are_answered(
+    runs, summary, on, playbook
+):
+    """PostgreSQL refuses logins for a moment before the backend proxies make connections wait."""
+    (primary,) = summary["postgresql_primaries"]
+    kinds = ("sync", "stream") * 10
+    answers = asyncio.gather(*(runs.send(kind, seconds=HELD_S) for kind in kinds))
+    await eventually(lambda: sum(bool(run.starts) for run in runs.all) == len(kinds), "all started")
+    switchover = asyncio.create_task(
+        asyncio.to_thread(playbook, "switchover.yml", "--extra-vars=switchover_what=primary")
+    )
+    demotion = "timeout 120 journalctl -f -n 0 -u patroni | grep -q 'Demoting self'"
+    await asyncio.to_thread(on, primary, demotion)
+    for run in runs.all:
+        runs.witness.release(run.token)
+        await asyncio.sleep(0.1)
+    await asyncio.gather(switchover, answers)
+    await all_finish_once(runs)
 
 
 async def test_systemctl_restart_waits_for_runs_of_more_than_30_seconds(runs, on, names):

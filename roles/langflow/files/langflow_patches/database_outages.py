@@ -1,15 +1,16 @@
-"""Repeat the database calls of a background run or webhook when a failover interrupts them."""
+"""Repeat the database calls of an executing run when a failover interrupts them."""
 
 from types import ModuleType
 from typing import Any
 
 from langflow_patches.core.patch import Patch
 
-REASON = "A database switchover would fail runs that nobody sends again."
+REASON = "A database switchover would fail executing runs, and lose the results of those that end in it."
 # None of these has an effect outside the database.
 CALLS = {
     "langflow.services.jobs.service": (
         "JobService.get_job_by_job_id",
+        "JobService.update_job_status",
         "JobService.append_event",
         "JobService.unconsumed_signals",
         "JobService.consume_signals",

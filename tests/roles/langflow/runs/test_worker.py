@@ -6,7 +6,7 @@ from functools import wraps
 
 import pytest
 from langflow_patches.runs import outages, worker
-from langflow_patches.runs.model import CURRENT, USER_CANCELLED, Run, Settings
+from langflow_patches.runs.model import CURRENT, USER_CANCELLED, Run, Settings, claimed
 from langflow_patches.runs.node import Orders, read_orders
 
 from tests.support.real_postgresql import query
@@ -136,7 +136,7 @@ def test_large_webhooks_get_fewer_slots():
     [(Run("", ""), True, 2), (Run("", ""), False, 1), (None, True, 1)],
 )
 @in_loop
-async def test_only_a_claimed_run_repeats_a_call_after_a_disconnect(run, disconnect, calls):
+async def test_only_a_run_repeats_a_call_after_a_disconnect(run, disconnect, calls):
     cause, made = OSError(), []
 
     async def call():
@@ -148,3 +148,20 @@ async def test_only_a_claimed_run_repeats_a_call_after_a_disconnect(run, disconn
     with pytest.raises(KeyError):
         await outages.repeated(call)()
     assert len(made) == calls
+
+
+@in_loop
+async def test_an_attached_run_waits_briefly_for_the_database_and_has_no_claim():
+    with worker.Worker(None, Settings.read({})).attached("job", "flow"):
+        assert outages.may_wait(time.monotonic() - 5)
+        assert not outages.may_wait(time.monotonic() - 20)
+        assert claimed("job") is None
+    assert not outages.may_wait(time.monotonic())
+
+
+@in_loop
+async def test_a_job_inside_a_claimed_run_waits_as_long_as_that_run():
+    CURRENT.set(outer := Run("outer", "", claim="claim"))
+    with worker.Worker(None, Settings.read({})).attached("inner", "flow"):
+        assert outages.may_wait(time.monotonic() - 200)
+        assert claimed("outer") is outer

@@ -64,10 +64,10 @@ class Run:
 
 
 CURRENT: ContextVar[Run | None] = ContextVar("langflow_ha_run", default=None)
-"""The claimed run for which the current task works."""
+"""The outermost run for which the current task works."""
 
 
 def claimed(job: object) -> Run | None:
-    """Return the current run if it is this job. A run can start other jobs."""
+    """Return the current run if it is this job and has a claim. A run can start other jobs."""
     run = CURRENT.get()
-    return run if run and run.job == str(job) else None
+    return run if run and run.claim and run.job == str(job) else None

@@ -1,4 +1,4 @@
-"""Let a claimed run wait out a database failover. It has no client that would send it again."""
+"""Let an executing run wait out a database failover. Sending it again would repeat its side effects."""
 
 import asyncio
 import time
@@ -11,12 +11,16 @@ from langflow_patches.runs.model import CURRENT
 
 Call = Callable[..., Awaitable[Any]]
 OUTAGE_SECONDS, RETRY_SECONDS = 300.0, 1.0
+# A client waits for an attached run. This is the default of backend_proxy_database_wait_seconds.
+ATTACHED_OUTAGE_SECONDS = 15.0
 
 
 def may_wait(began: float) -> bool:
-    """Tell whether the current task works for a claimed run that has time left."""
+    """Tell whether the current task works for a run that has time left."""
     run = CURRENT.get()
-    return run is not None and not run.abandoned and time.monotonic() < began + OUTAGE_SECONDS
+    if run is None or run.abandoned:
+        return False
+    return time.monotonic() < began + (OUTAGE_SECONDS if run.claim else ATTACHED_OUTAGE_SECONDS)
 
 
 def is_disconnect(error: BaseException | None) -> bool:

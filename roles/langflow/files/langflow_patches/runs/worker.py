@@ -75,6 +75,7 @@ class Worker:
     def attached(self, job: str, flow: str) -> Iterator[None]:
         """Give heartbeats to a job that does not come from the queue, and make a stop wait for it."""
         run = self._runs[job] = Run(job, flow)
+        outer = CURRENT.set(CURRENT.get() or run)
         # A task of another thread's event loop cannot be cancelled from here.
         if threading.current_thread() is threading.main_thread():
             run.task = asyncio.current_task()
@@ -83,6 +84,7 @@ class Worker:
         finally:
             run.ending = True
             self._runs.pop(job, None)
+            CURRENT.reset(outer)
 
     def cancel(self, job: str) -> bool:
         """Stop a run for its user, if it executes here."""
