@@ -113,7 +113,11 @@ def test_dead_node_is_reported_before_any_change(node: Node) -> None:
 
 STUBS = {
     "keeper": """echo '{"seconds": 1}'""",
-    "patronictl": 'case $1 in show-config) cat {path}/shown ;; edit-config) cat "$4" > {path}/given ;; esac',
+    # The first edit fails, as it does until a new primary has created the config key.
+    "patronictl": """case $1 in
+show-config) cat {path}/shown ;;
+edit-config) ! mkdir {path}/key && cat "$4" > {path}/given ;;
+esac""",
     # The module queries the unit's state before it starts anything.
     "systemctl": "echo LoadState=loaded; echo ActiveState=active",
 }

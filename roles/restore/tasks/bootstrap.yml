@@ -32,4 +32,9 @@
     cmd: >-
       test ! -s {{ __restore_configuration }} ||
       patronictl edit-config {{ restore_scope | quote }} --replace {{ __restore_configuration }} --force --quiet
+  register: __restore_configured
+  # Patroni creates the config key one loop after the promotion, and patronictl fails until then.
+  until: __restore_configured.rc == 0
+  retries: 20
+  delay: 3
   changed_when: true
