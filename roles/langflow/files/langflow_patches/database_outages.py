@@ -5,7 +5,9 @@ from typing import Any
 
 from langflow_patches.core.patch import Patch
 
-REASON = "A database switchover would fail executing runs, and lose the results of those that end in it."
+REASON = (
+    "A database switchover would fail executing runs, and lose the results of those that end in it."
+)
 # None of these has an effect outside the database.
 CALLS = {
     "langflow.services.jobs.service": (
