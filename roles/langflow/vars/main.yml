@@ -13,7 +13,7 @@ __langflow_bundle: >-
 __langflow_releases_dir: /opt/langflow/releases
 __langflow_release_dir: "{{ __langflow_releases_dir }}/{{ __langflow_release }}"
 # A LangFlow that is still starting has already read the old settings.
-# With a default: Ansible evaluates `throttle` for skipped tasks too.
+# With a default: Ansible evaluates `loop` for skipped tasks too.
 __langflow_running: "{{ __langflow_status.stdout | default('') is search('Active: (active|activating|reloading)') }}"
 __langflow_standby: "{{ __langflow_marker.stat.exists | default(false) }}"
 __langflow_kept_files:
