@@ -72,7 +72,39 @@ def test_dead_or_undeployed_balancer_is_skipped(tmp_path: Path, verb: str) -> No
 def test_queueing_requests_for_a_switchover_skips_a_dead_balancer(tmp_path: Path) -> None:
     code, out = run(tmp_path, "hold", "exit 0")
     assert code == 0 and "it goes on" in out, out
-    assert (tmp_path / "log").read_text() == "hold 7\n"
+    assert (tmp_path / "log").read_text() == "load\nhold 7\n"
+    assert out.count("item=dead") == 1, "a second timeout would come while the clients wait"
+
+
+def test_the_busiest_balancer_queues_last_and_is_released_first(tmp_path: Path) -> None:
+    tasks = shutil.copytree(ROOT / "roles/haproxy", tmp_path / "roles/haproxy") / "tasks/hold.yml"
+    tool = tmp_path / "tool"
+    tasks.write_text(tasks.read_text().replace(f"[{TOOL}", f'[{tool}, "{{{{ balancer }}}}"'))
+    # The tool of an earlier release does not know `load`.
+    loads = "case $1 in busy) echo 10;; quiet) echo 9;; old) exit 1;; esac"
+    tool.write_text(f"#!/bin/sh\n[ $2 = load ] || exec echo $* >> {tmp_path}/log\n{loads}\n")
+    tool.chmod(0o755)
+    here = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
+    balancers = {"balancer": {"hosts": dict.fromkeys(["quiet", "busy", "old"], here)}}
+    (tmp_path / "hosts.yml").write_text(yaml.safe_dump(balancers))
+    steps = [
+        {"ansible.builtin.include_tasks": str(ROOT / f"playbooks/tasks/{verb}_requests.yml")}
+        for verb in ("resume", "pause", "resume")
+    ]
+    play = {"hosts": "quiet", "gather_facts": False, "tasks": steps}
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
+
+    done = run_playbook(
+        f"--inventory={tmp_path}/hosts.yml",
+        tmp_path / "play.yml",
+        ANSIBLE_ROLES_PATH=str(tmp_path / "roles"),
+    )
+
+    assert done.returncode == 0, said(done)
+    log = (tmp_path / "log").read_text().splitlines()
+    assert sorted(log[:3]) == ["busy hold 0", "old hold 0", "quiet hold 0"]
+    assert log[3:6] == ["old hold 7", "quiet hold 7", "busy hold 7"]
+    assert log[6:] == ["busy hold 0", "quiet hold 0", "old hold 0"]
 
 
 @pytest.mark.parametrize("verb", ["drain", "undrain"])

@@ -4,6 +4,7 @@
     langflow-ha-haproxy drain NAME SECONDS   # send no new requests; give those in flight SECONDS to finish
     langflow-ha-haproxy undrain NAME
     langflow-ha-haproxy spare NAME SECONDS   # wait at most SECONDS until its pool and tenants can do without it
+    langflow-ha-haproxy load                 # print the requests in flight plus those of the last second
     langflow-ha-haproxy hold SECONDS         # queue API requests for at most SECONDS; 0 releases them
     langflow-ha-haproxy leave SECONDS        # close connections after each response; wait for requests in flight
     langflow-ha-haproxy save-state
@@ -19,10 +20,11 @@ from __future__ import annotations
 import csv
 import json
 import os
+import re
 import socket
 import sys
 import time
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from pathlib import Path
 
 SOCKET = "/run/haproxy/admin.sock"
@@ -46,6 +48,8 @@ POOLS = ("editor", "runner", "worker")
 FORCED = {"maint": 0x01, "drain": 0x08}
 # How long ``hold`` waits for requests in flight. The queued requests wait that much longer.
 FINISH_SECONDS = 1.5
+# A request of this age, such as a model's answer, is unlikely to finish in that time.
+LONG_SECONDS = 5
 
 
 class RefusedError(Exception):
@@ -203,23 +207,34 @@ def spare(name: str, seconds: float) -> None:
 def hold(seconds: float) -> None:
     """Queue API requests in HAProxy for at most ``seconds``; 0 releases them.
 
-    Short requests in flight finish first, because the switchover would abort their transactions. Open streams never finish.
+    Short requests in flight finish first, because the switchover would abort their transactions.
     """
     order(f"hold requests {seconds:g}")
-    await_requests(min(seconds, FINISH_SECONDS), ignored=("langflow_sticky",))
+    await_requests(min(seconds, FINISH_SECONDS), lambda: short_requests(ask("show sess")))
 
 
-def in_flight(statistics: str, ignored: tuple[str, ...] = ()) -> int:
-    """Count the requests in the backends without an ``ignored`` prefix, from ``show stat``. Requests queued by ``hold`` are not in a backend."""
+def short_requests(streams: str) -> int:
+    """Count the recent requests in LangFlow's backends, from ``show sess``. Open streams, which use langflow_sticky, never finish."""
+    # An age of a minute or more looks like 1m5s.
+    ages = re.findall(r" be=langflow(?!_sticky)\S* .* age=(\d+)s ", streams)
+    return sum(int(age) < LONG_SECONDS for age in ages)
+
+
+def total(statistics: str, *columns: str) -> int:
+    """Add up the backends' ``columns`` of ``show stat``."""
     lines = csv.DictReader(statistics.removeprefix("# ").splitlines())
-    backends = (row for row in lines if row["svname"] == "BACKEND")
-    return sum(int(row["scur"]) for row in backends if not row["pxname"].startswith(ignored))
+    return sum(int(row[name]) for row in lines if row["svname"] == "BACKEND" for name in columns)
 
 
-def await_requests(seconds: float, ignored: tuple[str, ...] = ()) -> int:
-    """Wait at most ``seconds`` for the requests in flight, and return how many are left."""
+def in_flight(statistics: str) -> int:
+    """Count the requests in the backends, from ``show stat``. Requests queued by ``hold`` are not in a backend."""
+    return total(statistics, "scur")
+
+
+def await_requests(seconds: float, count: Callable[[], int]) -> int:
+    """Wait at most ``seconds`` until ``count`` finds no request, and return how many are left."""
     deadline = time.monotonic() + seconds
-    while (left := in_flight(ask("show stat"), ignored)) and time.monotonic() < deadline:
+    while (left := count()) and time.monotonic() < deadline:
         time.sleep(0.01)
     return left
 
@@ -230,7 +245,7 @@ def leave(seconds: float) -> None:
     Every response closes its connection for twice ``seconds``, which also covers the move itself.
     """
     order(f"leave clients {2 * seconds:g}")
-    if left := await_requests(seconds):
+    if left := await_requests(seconds, lambda: in_flight(ask("show stat"))):
         print(f"{left} requests still in flight after {seconds:g} s", file=sys.stderr)
 
 
@@ -244,6 +259,8 @@ def main(arguments: list[str]) -> int:
                 undrain(name)
             case ["spare", name, seconds]:
                 spare(name, float(seconds))
+            case ["load"]:
+                print(total(ask("show stat"), "scur", "rate"))
             case ["hold", seconds]:
                 hold(float(seconds))
             case ["leave", seconds]:

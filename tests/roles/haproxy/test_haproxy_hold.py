@@ -53,6 +53,27 @@ def test_hold_waits_a_limited_time_for_runs_in_flight_but_not_for_open_streams(t
         assert waited and running.result().status_code == 200
 
 
+def test_hold_does_not_wait_for_a_long_run_which_still_counts_as_load(tmp_path, capsys):
+    run = "/api/v1/run/some-flow"
+    with edge(tmp_path) as found, ThreadPoolExecutor() as pool:
+        found.command.FINISH_SECONDS, found.command.LONG_SECONDS = 30, 2
+
+        def load():
+            assert found.command.main(["load"]) == 0
+            return int(capsys.readouterr().out)
+
+        until(lambda: load() == 0, "the balancer is idle")
+        found.langflow.model_answers.clear()
+        running = pool.submit(found.client.post, run, json={}, timeout=60)
+        try:
+            until(lambda: found.langflow.seen[run], "the run has begun")
+            pool.submit(found.command.hold, 30).result(20)
+            assert not running.done() and load() > 0
+        finally:
+            found.langflow.model_answers.set()
+        assert running.result().status_code == 200
+
+
 def test_hold_expires_if_it_is_not_released(held: Edge) -> None:
     started = time.monotonic()
     held.command.hold(0.5)
