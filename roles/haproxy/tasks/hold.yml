@@ -1,6 +1,6 @@
 ---
 # Parameters: haproxy_hold_on, haproxy_hold_seconds. A balancer that is down has no requests to queue, and must not block a switchover.
-# Clients wait from their balancer's command on. So the connections are opened first, and the busiest balancer queues last and is released first.
+# To keep the clients' wait short, the busiest balancer queues last and is released first. Reading the loads also opens the SSH connections.
 - name: Order the balancers for queueing
   when:
     - haproxy_hold_seconds | int > 0
