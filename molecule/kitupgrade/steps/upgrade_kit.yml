@@ -8,6 +8,14 @@
   vars_files: [../../shared/vars/operator.yml, ../vars/steps.yml]
   environment: "{{ kit_environment }}"
   tasks:
+    # The upgrade switches the primary over. The lab's longer check interval would add up to 1.5 s to the clients' wait.
+    - name: Check the PostgreSQL standbys at the production interval
+      ansible.builtin.copy:
+        content: |
+          backend_proxy_check_standby_interval_ms: 500
+        dest: "{{ inventory }}/group_vars/all/standby_checks.yml"
+        mode: "0644"
+
     - name: Run site.yml under load
       ansible.builtin.include_tasks: ../../shared/tasks/under_load.yml
       vars:

@@ -33,6 +33,7 @@ backend_proxy_ca_file: /etc/langflow-ha/tls/ca.crt
 # get twice the time and need three failures.
 backend_proxy_check_interval_ms: 500
 backend_proxy_check_fast_interval_ms: 250
+backend_proxy_check_standby_interval_ms: 0
 backend_proxy_check_timeout_ms: 1000
 # Idle timeout of a pooled connection. It can be long, because the health checks detect a dead peer.
 backend_proxy_idle_timeout: 24h

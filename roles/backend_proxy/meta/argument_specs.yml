@@ -127,6 +127,12 @@ argument_specs:
         type: int
         default: 250
         description: Milliseconds between checks while a server changes its state.
+      backend_proxy_check_standby_interval_ms:
+        type: int
+        default: 0
+        description: >-
+          Milliseconds between checks of a Patroni standby. After a promotion, clients wait up to this long for the new primary.
+          0 uses `backend_proxy_check_interval_ms`.
       backend_proxy_check_timeout_ms:
         type: int
         default: 1000

@@ -191,6 +191,15 @@ def promote(member):
     until(lambda: member.seen["/primary"] > checks + 1, "the member has passed a check")
 
 
+def test_a_long_check_interval_need_not_delay_the_next_primary(tmp_path):
+    intervals = {
+        "backend_proxy_check_interval_ms": 600_000,
+        "backend_proxy_check_standby_interval_ms": 100,
+    }
+    with proxy(tmp_path, 60, **intervals) as (database, port, _), waiting_query(port):
+        database.primary = True
+
+
 def test_a_connection_waits_while_two_members_claim_to_be_the_primary(tmp_path):
     with two_members(tmp_path) as (old, new, port):
         promote(new)
