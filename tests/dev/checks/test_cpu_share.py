@@ -15,7 +15,7 @@ GROUPS = Path("/sys/fs/cgroup/cpu")
 @pytest.mark.parametrize(
     ("script", "arguments", "weights"),
     # The kernel reports 3 for an idle group.
-    [("cpu-share", ["idle"], {2, 3}), ("behind", [], {512})],
+    [("cpu-share", ["idle"], {2, 3}), ("behind", [], {128})],
 )
 def test_a_new_session_stays_in_a_cgroup_of_the_given_weight(script, arguments, weights):
     command = [ROOT / "scripts" / script, *arguments, "setsid", "-w", "cat", "/proc/self/cgroup"]
