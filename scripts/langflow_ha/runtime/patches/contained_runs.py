@@ -47,11 +47,11 @@ def note_jobs(module: ModuleType) -> None:
     execute = module.JobService.execute_with_status
 
     async def execute_job(
-        self: Any, job_id: object, work: Any, *arguments: Any, **options: Any
+        self: Any, job_id: object, run_coro_func: Any, *arguments: Any, **options: Any
     ) -> Any:
         async def noted_work(*arguments: Any, **options: Any) -> Any:
             with noted(job=str(job_id)):
-                return await work(*arguments, **options)
+                return await run_coro_func(*arguments, **options)
 
         return await execute(self, job_id, noted_work, *arguments, **options)
 
