@@ -1,23 +1,21 @@
-"""Two rigs for all tests. CONTRIBUTING.md lists the variables that choose their release and their patches."""
+"""Two rigs for all tests outside features/. CONTRIBUTING.md lists the variables that choose their release and their patches."""
 
-import os
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, contextmanager, nullcontext
+from contextlib import ExitStack, nullcontext
 
 import pytest
-from langflow_ha.controller.bundle.langflow import VERSION
 from langflow_ha.dev.rig.site import running
 from packaging.version import Version
 
+from tests.support.rig_session import CHOICE, RELEASE, showing_log
 from tests.support.rig_special import SpecialSite
 
-RELEASE = os.environ.get("RIG_RELEASE") or VERSION
 LIMITS = {
     "langflow_component_cpu_seconds": 4,
     "langflow_run_memory_megabytes": 400,
     "langflow_repeat_policy": "without_side_effects",
 }
-# Knowledge bases in local files, because the rig's PostgreSQL has no pgvector.
+# Knowledge bases in local files, because this rig's PostgreSQL has no pgvector.
 ENVIRONMENT = {
     "LANGFLOW_TRIGGER_DISPATCHER_POLL_INTERVAL_S": "0.5",
     "LANGFLOW_TRIGGER_LEASE_TTL_S": "4",
@@ -29,12 +27,11 @@ ENVIRONMENT = {
 @pytest.fixture(scope="session")
 def _rigs(request):
     """The second rig starts in the background, and only if a chosen test needs it."""
-    choice = RELEASE, os.environ.get("RIG_KIT", ""), os.environ.get("RIG_WITHOUT", "").split()
     needed = {name for test in request.session.items for name in test.fixturenames}
-    with running(*choice) as first, ExitStack() as cleanup, ThreadPoolExecutor() as background:
+    with running(*CHOICE) as first, ExitStack() as cleanup, ThreadPoolExecutor() as background:
         node, second = first.add_node(langflow_extra_environment=ENVIRONMENT, **LIMITS), None
         if "special" in needed:
-            site = SpecialSite(cleanup.enter_context(running(*choice)), cleanup)
+            site = SpecialSite(cleanup.enter_context(running(*CHOICE)), cleanup)
             second = background.submit(site.start, after_earlier_kit="rollout" in needed)
         node.ready()
         yield first, second
@@ -99,12 +96,3 @@ def _serving(rig):
     with showing_log(rig.nodes[0].ready()):
         yield
     rig.gates.open_all()
-
-
-@contextmanager
-def showing_log(node):
-    start = node.log.stat().st_size
-    yield
-    lines = node.log.read_bytes()[start:].decode(errors="replace").splitlines()
-    text = "\n".join(line[:600] for line in lines if '"level": "info"' not in line)
-    print(text[-8000:])

@@ -23,7 +23,7 @@ PASSWORD = "only-for-the-rig"  # noqa: S105 - protects nothing
 
 
 @contextmanager
-def installation() -> Iterator[dict[str, Any]]:
+def installation(*, pgvector: bool = False) -> Iterator[dict[str, Any]]:
     """Yield the options with which subprocess runs PostgreSQL's programs in a temporary directory."""
     # PostgreSQL refuses to run as root, and another user may be unable to read the checkout.
     user = "nobody" if os.geteuid() == 0 else None
@@ -31,13 +31,28 @@ def installation() -> Iterator[dict[str, Any]]:
         usr = Path("/usr")
         if (unpacked := DATA / ".cache/postgresql/usr").exists():
             usr = shutil.copytree(unpacked, Path(home, "usr"), symlinks=True)
-        if not (initdb := max(usr.glob("lib/postgresql/*/bin/initdb"), default=None)):
+        initdb = max(usr.glob("lib/postgresql/*/bin/initdb"), default=None)
+        if pgvector and not any(usr.glob("share/postgresql/*/extension/vector.control")):
+            initdb = _from_conda_forge(Path(home, "conda"))
+        if not initdb:
             raise FileNotFoundError("PostgreSQL is missing: run `make setup-postgresql`")
         if user:
             shutil.chown(home, user)
         libraries = ":".join(map(str, usr.glob("lib/*-linux-gnu")))
         environment = {"LD_LIBRARY_PATH": libraries, "PATH": f"{initdb.parent}:{os.defpath}"}
         yield {"user": user, "cwd": home, "env": environment}
+
+
+def _from_conda_forge(prefix: Path) -> Path:
+    """Install PostgreSQL with pgvector. It cannot be moved afterwards, but micromamba caches the packages."""
+    if not shutil.which("micromamba"):
+        raise FileNotFoundError(
+            "PostgreSQL's extension pgvector is missing: run `make setup-postgresql`. "
+            "On a system that has no package of it, such as Debian 12, install micromamba"
+        )
+    create = ["micromamba", "create", "--yes", "--quiet", "--prefix", str(prefix)]
+    subprocess.run([*create, "-c", "conda-forge", "postgresql=17", "pgvector"], check=True)
+    return prefix / "bin/initdb"
 
 
 class Database:
@@ -52,6 +67,11 @@ class Database:
         self.start()
         self.sql("CREATE ROLE langflow LOGIN", url=self._admin)
         self.sql("CREATE DATABASE langflow OWNER langflow", url=self._admin)
+
+    def add_vector_database(self) -> None:
+        """Create the database of the knowledge bases. Needs an installation with pgvector."""
+        self.sql("CREATE DATABASE langflow_kb OWNER langflow", url=self._admin)
+        self.sql("CREATE EXTENSION vector", url=f"{self._admin.rpartition('/')[0]}/langflow_kb")
 
     def start(self) -> None:
         role = yaml.safe_load((ROOT / "roles/postgresql/defaults/main.yml").read_text())

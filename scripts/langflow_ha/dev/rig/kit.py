@@ -19,6 +19,8 @@ from ansible.utils.collection_loader import AnsibleCollectionConfig
 from langflow_ha import ROOT
 from langflow_ha.runtime import archive
 
+STOCK = "stock"
+
 
 @dataclass(frozen=True)
 class Kit:
@@ -26,6 +28,14 @@ class Kit:
 
     root: Path
     startup: Path
+    patched: bool = True
+
+    @classmethod
+    def chosen(cls, directory: Path, name: str, without: Collection[str] = ()) -> Kit:
+        """`name` is empty for the checkout, STOCK, or a released commit."""
+        if name == STOCK:
+            return cls.stock(directory)
+        return cls.released(directory, name) if name else cls.current(directory, without)
 
     @classmethod
     def current(cls, directory: Path, without: Collection[str] = ()) -> Kit:
@@ -37,7 +47,7 @@ class Kit:
     @classmethod
     def stock(cls, directory: Path) -> Kit:
         """The role's environment without any patch."""
-        return cls(ROOT, directory)
+        return cls(ROOT, directory, patched=False)
 
     @classmethod
     def released(cls, directory: Path, commit: str) -> Kit:

@@ -32,11 +32,16 @@ from langflow_ha.dev.rig.user import UNFINISHED, User
 class Rig:
     """`kit` is what nodes run by default. Files are stored in a directory that all nodes share."""
 
-    def __init__(self, directory: Path, version: str, kit: Kit, cleanup: ExitStack) -> None:
+    def __init__(
+        self, directory: Path, version: str, kit: Kit, cleanup: ExitStack, *, pgvector: bool = False
+    ) -> None:
         self.directory, self.version, self.kit, self._cleanup = directory, version, kit, cleanup
         self.venv = release.install(version)
-        self.database = Database(cleanup.enter_context(installation()), directory / "database.log")
+        programs = cleanup.enter_context(installation(pgvector=pgvector))
+        self.database = Database(programs, directory / "database.log")
         cleanup.callback(self.database.stop)
+        if pgvector:
+            self.database.add_vector_database()
         self.valkey = Valkey(directory / "valkey.log")
         cleanup.callback(self.valkey.process.kill)
         self.gates = cleanup.enter_context(Gates())
@@ -44,6 +49,8 @@ class Rig:
         cleanup.callback(self.gates.open_all)
         self.proxy = cleanup.enter_context(Proxy())
         self.nodes: list[Node] = []
+        self.plugins: list[Path] = []
+        """Directories that later nodes get in PYTHONPATH."""
 
     def add_node(self, kit: Kit | None = None, **settings: object) -> Node:
         """Start a node, without waiting for it. `settings` are variables of the role langflow."""
@@ -68,9 +75,11 @@ class Rig:
         node.environment["OPENAI_BASE_URL"] = f"{self.gates.url}/no-model"
         # Nor may LangFlow without its patches reach the internet. The rig itself uses no HTTPS.
         node.environment.setdefault("https_proxy", self.proxy.url)
+        node.environment["PYTHONPATH"] += "".join(f":{path}" for path in self.plugins)
         self.nodes.append(node)
         self._cleanup.callback(node.remove)
-        node.start_daemon(self.database.url)
+        if node.kit.patched:
+            node.start_daemon(self.database.url)
         return node.start()
 
     @cached_property
@@ -96,9 +105,9 @@ class Rig:
         gate.answer = answer
         return gate
 
-    def add_model(self, user: User) -> Gate:
-        """Set up the scripted model as a user's provider, behind an open gate."""
-        gate = self.model_gate()
+    def add_model(self, user: User, gate: Gate | None = None) -> Gate:
+        """Set up the scripted model as a user's provider, by default behind a new, open gate."""
+        gate = gate or self.model_gate()
         names = VARIABLES[OPENAI_COMPATIBLE]
         for name, value, kind in zip(
             names, (f"{gate.url}/v1", "key"), ("Generic", "Credential"), strict=True
@@ -144,11 +153,14 @@ class Rig:
 
 @contextmanager
 def running(
-    version: str = VERSION, commit: str = "", without: Collection[str] = ()
+    version: str = VERSION,
+    commit: str = "",
+    without: Collection[str] = (),
+    *,
+    pgvector: bool = False,
 ) -> Iterator[Rig]:
-    """Yield a rig without nodes. They run the checkout `without` some patches, or the kit of a released `commit`."""
+    """Yield a rig without nodes. They run the checkout `without` some patches, or the kit of a released `commit`, or "stock"."""
     with ExitStack() as cleanup:
         directory = Path(cleanup.enter_context(tempfile.TemporaryDirectory(prefix="rig-")))
-        code = directory / "kit"
-        kit = Kit.released(code, commit) if commit else Kit.current(code, without)
-        yield Rig(directory, version, kit, cleanup)
+        kit = Kit.chosen(directory / "kit", commit, without)
+        yield Rig(directory, version, kit, cleanup, pgvector=pgvector)

@@ -4,21 +4,26 @@ from __future__ import annotations
 
 import uuid
 from functools import cached_property
-from typing import Any
+from typing import Any, Protocol
 
 import httpx
 
 from langflow_ha.dev.rig.flows import Canvas, Json
-from langflow_ha.dev.rig.node import Node
 from langflow_ha.dev.rig.processes import wait_for
 
 UNFINISHED = ("queued", "in_progress")
 
 
+class Server(Protocol):
+    """A node, or the balancer in front of several."""
+
+    url: str
+
+
 class User:
     """Requests go to `node`, unless one names another with `via`."""
 
-    def __init__(self, node: Node, name: str, password: str) -> None:
+    def __init__(self, node: Server, name: str, password: str) -> None:
         self.node, self.name = node, name
         # One connection for each request, as from the balancer.
         limits = httpx.Limits(max_connections=None, max_keepalive_connections=0)
@@ -27,10 +32,13 @@ class User:
         self.http.cookies.clear()
         self.bearer = {"authorization": f"Bearer {login['access_token']}"}
         key = self.call("POST", "/api/v1/api_key/", json={"name": "rig"}, headers=self.bearer)
-        self.http.headers["x-api-key"] = key["api_key"]
+        self.key: str = key["api_key"]
+        self.http.headers["x-api-key"] = self.key
         self.id: str = key["user_id"]
 
-    def send(self, method: str, path: str, via: Node | None = None, **more: Any) -> httpx.Response:
+    def send(
+        self, method: str, path: str, via: Server | None = None, **more: Any
+    ) -> httpx.Response:
         return self.http.request(method, (via or self.node).url + path, **more)
 
     def call(self, method: str, path: str, **more: Any) -> Any:
