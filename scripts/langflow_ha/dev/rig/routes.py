@@ -28,7 +28,7 @@ class RouteLog:
         (self.directory / REQUESTS).write_text("")
 
     def all(self) -> set[str]:
-        return {f"{route['method']} {route['path']}" for route in self._routes()}
+        return {_name(route) for route in self._routes()}
 
     def served(self) -> set[str]:
         """Return the routes that have answered a request without an error."""
@@ -37,7 +37,7 @@ class RouteLog:
         for method, path, status in map(json.loads, lines):
             # Like the router, take the first that matches.
             matching = (
-                f"{route['method']} {route['path']}"
+                _name(route)
                 for route in routes
                 if route["method"] in (method, MOUNT) and re.match(route["pattern"], path)
             )
@@ -47,3 +47,8 @@ class RouteLog:
 
     def _routes(self) -> list[dict[str, str]]:
         return list(json.loads((self.directory / ROUTES).read_text()))
+
+
+def _name(route: dict[str, str]) -> str:
+    """LangFlow lists many routes with and without a last slash. They count as one."""
+    return f"{route['method']} /{route['path'].strip('/')}"
