@@ -23,12 +23,12 @@ def test_the_stored_digests_are_those_of_the_release(rig):
 @pytest.mark.slow
 @pytest.mark.parametrize("command", ["check-integrity", "migration"])
 def test_langflows_commands_accept_the_kits_tables(rig, node, command, since_1_13):
-    tables = "SELECT 1 FROM pg_tables WHERE tablename IN ('langflow_ha_run', 'langflow_ha_flow')"
-    wait_for(lambda: len(rig.database.sql(tables)) == 2, "the kit's tables", 20)
+    tables = "SELECT 1 FROM pg_tables WHERE starts_with(tablename, 'langflow_ha_')"
+    wait_for(lambda: len(rig.database.sql(tables)) == 3, "the kit's tables", 20)
     argv = [node.venv / "bin/langflow", command]
     done = subprocess.run(argv, env=node.environment, cwd=node.home, capture_output=True, text=True)
     printed = done.stdout + done.stderr
-    assert done.returncode == 0 and not re.search("langflow_ha_(run|flow)", printed), printed[
-        -3000:
-    ]
-    assert len(rig.database.sql(tables)) == 2
+    assert done.returncode == 0 and not re.search("langflow_ha_(run|flow|schema)", printed), (
+        printed[-3000:]
+    )
+    assert len(rig.database.sql(tables)) == 3

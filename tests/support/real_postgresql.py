@@ -9,6 +9,7 @@ import psycopg2
 import pytest
 from langflow_ha import ROOT
 from langflow_ha.dev.rig.backends import installation
+from langflow_ha.runtime.state import schema
 
 UNPACKED = ROOT / ".cache/postgresql/usr"
 SCHEMA = """
@@ -85,3 +86,10 @@ def job_database(postgresql_server):
     )
     query(postgresql_server, SCHEMA)
     return postgresql_server
+
+
+def migrate(url, *migrations):
+    """Return whether the kit's schema had to be changed."""
+    with closing(psycopg2.connect(url)) as connection, connection.cursor() as cursor:
+        connection.autocommit = True
+        return schema.migrate(cursor, *migrations)

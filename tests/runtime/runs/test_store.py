@@ -11,9 +11,9 @@ from langflow_ha.runtime.runs import store as statements
 from langflow_ha.runtime.runs.body import Body
 from langflow_ha.runtime.runs.connection import Connection, NotAppliedError, UncertainError
 from langflow_ha.runtime.runs.model import Run
-from langflow_ha.runtime.state import lost, queue, schema
+from langflow_ha.runtime.state import lost, queue
 
-from tests.support.real_postgresql import query
+from tests.support.real_postgresql import migrate, query
 from tests.support.run_queue import FLOW, KINDS, add, read, store_of, take_claim
 
 
@@ -51,7 +51,7 @@ def lose_answer(monkeypatch):
 
 
 def test_racing_processes_claim_each_run_once(job_database):
-    query(job_database, schema.INSTALL)
+    migrate(job_database)
     jobs = [add(job_database, kind=KINDS[n % 2]) for n in range(60)]
 
     async def consume(store):

@@ -55,6 +55,7 @@ class Database:
         self._limits = limits
         self._clock = clock
         self._repair = _Scan(schema.REPAIR, _MAX_PAUSE)
+        self._untracked = _Scan(schema.UNTRACKED, _MAX_PAUSE, rows=[(0, 0.0)])
         self._bodies = _Scan(lost.FORGET_BODIES, _MAX_PAUSE)
         self._counts = _Scan(lost.COUNTS, 5.0)
         self._deleted_flows = _Scan(flows.FORGET_DELETED, _MAX_PAUSE)
@@ -74,21 +75,21 @@ class Database:
         """Settle the ordered orphans, keep the kit's tables installed, and read the runs. Raises OSError."""
         with self._connection.cursor() as cursor:
             cursor.execute(schema.STATE)
-            standby, table_exists, current = cursor.fetchone()
+            standby, table_exists = cursor.fetchone()
             if standby:
                 raise OSError("it is a standby")
             if not table_exists:
                 return Jobs()
-            if not current:
-                cursor.execute(schema.INSTALL)
+            if schema.migrate(cursor):
                 self._repair.due = 0.0
         try:
             self._settle()
         except OSError as error:
             self._results.put(error)
         with self._connection.cursor() as cursor:
+            untracked, untracked_for = self._repair_copies(cursor)
             # Each changes some rows at a time, and goes on at the next poll.
-            for cleanup in (self._repair, self._bodies, self._deleted_flows):
+            for cleanup in (self._bodies, self._deleted_flows):
                 if cleanup.read(cursor, self._clock):
                     cleanup.due, cleanup.rows = 0.0, []
             counts = self._counts.read(cursor, self._clock)
@@ -98,7 +99,19 @@ class Database:
             # An idle site writes no WAL.
             if runs:
                 cursor.execute(lost.WRITE)
-        return replace(Jobs(runs, bool(runs), *(counts[0] if counts else ())), flows=contained)
+        jobs = Jobs(runs, bool(runs), *(counts[0] if counts else ()))
+        oldest = max(jobs.oldest, untracked_for)
+        return replace(jobs, oldest=oldest, flows=contained, untracked=untracked)
+
+    def _repair_copies(self, cursor: Any) -> tuple[int, float]:
+        """Copy some jobs, and return what is left. The next poll goes on, unless their copies fail again."""
+        before = self._untracked.rows[0][0]
+        if repaired := self._repair.read(cursor, self._clock):
+            self._repair.rows, self._untracked.due = [], 0.0
+        left, longest = self._untracked.read(cursor, self._clock)[0]
+        if repaired and left != before:
+            self._repair.due = 0.0
+        return left, longest
 
     def _settle(self) -> None:
         decided_at, orphans = self._ordered

@@ -51,6 +51,8 @@ class Jobs:
     """The longest wait in the queue, without the runs of isolated and paused flows."""
     flows: tuple[ContainedFlow, ...] = ()
     """The isolated and paused flows, and those with an incident in the last hour."""
+    untracked: int = 0
+    """Unfinished jobs that lack their copy, so that no process claims or watches them."""
 
 
 @dataclass(frozen=True, slots=True)

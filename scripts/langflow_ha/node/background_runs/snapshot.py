@@ -69,6 +69,9 @@ def _metrics(snap: Snapshot, now: float) -> Iterator[str]:
         yield from gauge(
             "runs_lost", "Lost runs that were neither retried nor dismissed.", jobs.lost
         )
+        yield from gauge(
+            "runs_untracked", "Accepted runs that are missing from the queue.", jobs.untracked
+        )
     yield from _flow_metrics(jobs.flows if jobs else ())
     yield from gauge(
         "runs_claiming", "1 while this node is fit for queued runs.", verdict.orders.claim

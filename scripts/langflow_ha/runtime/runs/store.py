@@ -30,9 +30,7 @@ BACKLOG_SECONDS = 1.0
 
 def install(cursor: Any) -> None:
     """Create the kit's tables if langflow-ha-runs has not, and copy the unfinished jobs of earlier releases."""
-    cursor.execute(schema.STATE)
-    if not cursor.fetchone()[-1]:
-        cursor.execute(schema.INSTALL)
+    if schema.migrate(cursor):
         cursor.execute(schema.REPAIR)
 
 

@@ -5,9 +5,10 @@ LangFlow refuses to start with a further column or index on its own tables, but 
 
 # ruff: noqa: S608 - only constants are interpolated
 
+from collections.abc import Mapping
+from typing import Any
+
 NAME = "langflow_ha_job"
-VERSION = 4
-"""Increase this with every change below, so that an outdated schema is replaced."""
 AUTHORITY = "langflow_ha.sees_heartbeats"
 """A transaction sets this to declare a run lost although it has recent heartbeats."""
 LARGE_BYTES = 128 * 1024
@@ -38,15 +39,27 @@ CREATE TABLE IF NOT EXISTS langflow_ha_flow (
   clean_runs int NOT NULL DEFAULT 0, quiet_seconds int NOT NULL DEFAULT 0
 );
 """
+MIGRATIONS = {4: _RUNS + _FLOWS, 5: ""}
+"""The changes of the tables, by version. Versions 1 to 3 had only a trigger.
+
+Never edit a released one. Each must be safe to repeat, and must leave what the processes of earlier releases use. A
+change of a function needs a new version too, which may be empty.
+"""
+VERSION = max(MIGRATIONS)
+
+# The error's own message can quote a user's request.
+_WARN = "RAISE WARNING 'the trigger % failed for the job % with SQLSTATE %', TG_NAME, id, SQLSTATE"
 _COPIES = f"status, created, {LANE}, bytes, home, head_start, not_before, stored, repeats, claim, process, pid, heartbeat"
 # A trigger, so that the copy also follows LangFlow's own statements and those of earlier releases. It fails none of
-# them: REPAIR makes up for a copy that failed.
+# them: REPAIR makes up for a copy that failed, and UNTRACKED counts those that fail again.
 _COPY = f"""
 CREATE OR REPLACE FUNCTION langflow_ha_copy() RETURNS trigger LANGUAGE plpgsql AS $body$
 DECLARE
+  id text;
   meta jsonb;
   kit jsonb;
 BEGIN
+  id := coalesce(NEW.job_id, OLD.job_id);
   IF NEW.status IN {UNFINISHED} THEN
     meta := coalesce(nullif(NEW.job_metadata::jsonb #> '{{}}', 'null'), '{{}}');
     kit := meta -> 'langflow_ha';
@@ -69,7 +82,9 @@ BEGIN
     DELETE FROM langflow_ha_run WHERE job_id = OLD.job_id;
   END IF;
   RETURN NULL;
-EXCEPTION WHEN OTHERS THEN RETURN NULL;
+EXCEPTION WHEN OTHERS THEN
+  {_WARN};
+  RETURN NULL;
 END $body$;
 CREATE OR REPLACE TRIGGER langflow_ha_copy AFTER INSERT OR UPDATE OR DELETE ON job
   FOR EACH ROW EXECUTE FUNCTION langflow_ha_copy();
@@ -77,14 +92,17 @@ CREATE OR REPLACE TRIGGER langflow_ha_copy AFTER INSERT OR UPDATE OR DELETE ON j
 # This trigger records in `job_metadata` which process a row depends on, from the connection's `application_name`.
 # A process that predates the shared queue starts a run without checking its status. So the trigger refuses its updates
 # of a row that was taken from it, and the error keeps the run from starting twice. It makes no other statement fail.
-# The comment stays at 1, because daemons of earlier releases put their own function back if it differs.
+# Earlier releases put their own functions back if the trigger's comment is not 1, or the version in the first line is
+# below their own.
 _OWNER = f"""
 CREATE OR REPLACE FUNCTION {NAME}() RETURNS trigger LANGUAGE plpgsql AS $body$
 -- version {VERSION}
 DECLARE
   process text := current_setting('application_name');
+  id text;
   meta jsonb;
 BEGIN
+  id := NEW.job_id;
   meta := coalesce(nullif(NEW.job_metadata::jsonb, 'null'), '{{}}');
   IF OLD.job_metadata::jsonb #>> '{{langflow_ha,taken_from}}' = process THEN
     IF OLD.status <> 'queued' OR meta #>> '{{langflow_ha,claim}}' IS NULL THEN
@@ -124,23 +142,58 @@ BEGIN
   RETURN NEW;
 EXCEPTION
   WHEN object_in_use THEN RAISE;
-  WHEN OTHERS THEN RETURN NEW;
+  WHEN OTHERS THEN
+    {_WARN};
+    RETURN NEW;
 END $body$;
 CREATE OR REPLACE TRIGGER {NAME} BEFORE INSERT OR UPDATE ON job FOR EACH ROW EXECUTE FUNCTION {NAME}();
 COMMENT ON TRIGGER {NAME} ON job IS '1';
 """
 
+FUNCTIONS = _COPY + _OWNER
+_HAS_TABLES = " AND ".join(
+    f"to_regclass('langflow_ha_{name}') IS NOT NULL" for name in ("schema", "run", "flow")
+)
 # Concurrent CREATE OR REPLACE statements fail. Every writer locks `job` before the kit's tables, and so does this.
-INSTALL = f"""
+_PREPARE = f"""
 SELECT pg_advisory_xact_lock(hashtext('{NAME}'));
 LOCK job IN SHARE ROW EXCLUSIVE MODE;
-{_RUNS}{_FLOWS}{_COPY}{_OWNER}
+CREATE TABLE IF NOT EXISTS langflow_ha_schema (version int PRIMARY KEY, applied timestamptz NOT NULL DEFAULT now());
+DELETE FROM langflow_ha_schema WHERE NOT ({_HAS_TABLES});
 """
-# Whether the server is a standby, whether LangFlow has created its tables, and whether the kit's are current.
-STATE = f"""
-SELECT pg_is_in_recovery(), to_regclass('job') IS NOT NULL, to_regclass('langflow_ha_run') IS NOT NULL AND EXISTS (
-  SELECT FROM pg_proc WHERE substring(prosrc FROM '-- version ([0-9]+)')::int >= {VERSION}
-    AND oid = (SELECT tgfoid FROM pg_trigger WHERE tgname = '{NAME}' AND tgrelid = to_regclass('job')))
+STATE = "SELECT pg_is_in_recovery(), to_regclass('job') IS NOT NULL"
+"""Whether the server is a standby, and whether LangFlow has created its tables."""
+# A process of an earlier release that waited for the lock installs its functions after ours.
+_INTACT = f"""
+SELECT {_HAS_TABLES} AND count(*) = 2 AND max(substring(prosrc FROM '-- version ([0-9]+)')::int) >= {VERSION}
+FROM pg_trigger JOIN pg_proc p ON p.oid = tgfoid
+WHERE tgrelid = to_regclass('job') AND tgname IN ('{NAME}', 'langflow_ha_copy')
+"""
+
+
+def migrate(cursor: Any, migrations: Mapping[int, str] = MIGRATIONS) -> bool:
+    """Apply the missing migrations and the functions in one transaction, and tell whether that was needed."""
+    cursor.execute(_INTACT)
+    if cursor.fetchone()[0]:
+        cursor.execute("SELECT version FROM langflow_ha_schema")
+        if migrations.keys() <= {version for (version,) in cursor.fetchall()}:
+            return False
+    steps = (
+        f"""DO $step$ BEGIN
+        INSERT INTO langflow_ha_schema VALUES ({version}) ON CONFLICT DO NOTHING;
+        IF FOUND THEN {statements} END IF; END $step$;"""
+        for version, statements in sorted(migrations.items())
+    )
+    cursor.execute(_PREPARE + "".join(steps) + FUNCTIONS)
+    return True
+
+
+_UNTRACKED = f"""job j WHERE status IN {UNFINISHED}
+  AND NOT EXISTS (SELECT FROM langflow_ha_run r WHERE r.job_id = j.job_id AND r.status = j.status::text)"""
+# No process claims or watches a job without its copy. Returns their number, and the longest wait of a queued one.
+UNTRACKED = f"""
+SELECT count(*), coalesce(extract(epoch FROM now() - min(created_timestamp) FILTER (WHERE status = 'queued')), 0)::float8
+FROM {_UNTRACKED}
 """
 # Copies the jobs that are older than the trigger, some at a time, and returns them.
 REPAIR = f"""
@@ -150,9 +203,7 @@ WITH ended AS (
     WHERE NOT EXISTS (SELECT FROM job j WHERE j.job_id = r.job_id AND j.status IN {UNFINISHED})
     FOR UPDATE SKIP LOCKED)))
 UPDATE job SET status = status WHERE job_id = ANY (ARRAY(
-  SELECT job_id FROM job j
-  WHERE status IN {UNFINISHED}
-    AND NOT EXISTS (SELECT FROM langflow_ha_run r WHERE r.job_id = j.job_id AND r.status = j.status::text)
+  SELECT job_id FROM {_UNTRACKED}
   ORDER BY status DESC, created_timestamp LIMIT 100 FOR NO KEY UPDATE SKIP LOCKED))
 RETURNING job_id
 """
