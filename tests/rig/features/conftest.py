@@ -9,11 +9,13 @@ from langflow_ha.dev.rig.kit import STOCK
 from tests.support.rig_session import CHOICE, KIT, showing_log
 
 HERE = Path(__file__).parent
+LEFT_OUT = pytest.StashKey[list]()
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items):
-    """Every feature test is a core test of the rig."""
+    """Every feature test is a core test of the rig. The test of the routes comes last."""
+    items.sort(key=lambda test: test.path == HERE / "test_routes.py")
     for test in items:
         if test.path.is_relative_to(HERE):
             test.add_marker("rig")
@@ -22,6 +24,33 @@ def pytest_collection_modifyitems(items):
                 test.get_closest_marker("kit") or test.get_closest_marker("patch")
             ):
                 test.add_marker(pytest.mark.xfail(reason="needs the kit"))
+
+
+def pytest_deselected(items):
+    for test in items:
+        _leave_out(test)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(item):
+    report = yield
+    if not report.passed:
+        _leave_out(item)
+    return report
+
+
+def _leave_out(test):
+    if test.path.is_relative_to(HERE) and test.path.name != "test_routes.py":
+        test.config.stash.setdefault(LEFT_OUT, []).append(test.name)
+
+
+@pytest.fixture
+def after_all_tests(request):
+    """Skip unless each feature test was chosen and has passed."""
+    files = set(HERE.glob("test_*.py")) - {test.path for test in request.session.items}
+    single = [name for name in request.config.args if "::" in name]
+    if missing := [*(f.name for f in files), *single, *request.config.stash.get(LEFT_OUT, [])]:
+        pytest.skip(f"needs all feature tests to pass first, and lacks {missing[:3]}")
 
 
 @pytest.fixture(scope="session")

@@ -1,6 +1,13 @@
 """The site as a whole."""
 
-from langflow_ha.dev.rig.flows import MODEL
+import json
+import re
+import uuid
+
+import httpx
+import pytest
+
+from tests.support.rig_flows import asking
 
 
 def test_the_nodes_take_turns(alice):
@@ -9,10 +16,7 @@ def test_the_nodes_take_turns(alice):
 
 
 def test_a_new_user_can_ask_the_model_on_each_node(site, rig, alice, model):
-    canvas = rig.canvas()
-    answer = canvas.add("LanguageModelComponent", model=MODEL, input_value=canvas.add("ChatInput"))
-    canvas.add("ChatOutput", input_value=(answer, "text_output"))
-    flow = alice.save(canvas)
+    flow = alice.save(asking(rig))
     for node in site.nodes:
         assert f"You said: to {node.name}" in alice.run(flow, f"to {node.name}", via=node).text
     assert len(model.requests) == 2
@@ -31,3 +35,69 @@ def test_the_sdk_lists_a_users_own_flows(site, rig, alice, bob):
     hers, his = site.client(listed, site.url, [alice.key, bob.key])
     assert flow in hers
     assert flow not in his
+
+
+def test_each_node_is_healthy_and_runs_the_release(site, rig, alice):
+    for node in site.nodes:
+        for path in ("/health", "/health_check", "/healthz"):
+            assert httpx.get(node.url + path, trust_env=False, timeout=180).json()["status"] == "ok"
+        version = alice.call("GET", "/api/v1/version", via=node)["version"]
+        assert version == rig.version
+
+
+def test_the_editor_of_one_node_loads_its_script_from_the_other(alice, n1, n2):
+    for path in ("/", "/index.html", "/flows"):
+        (script,) = re.findall(
+            r'src="\./(assets/index[^"]+)"', alice.send("GET", path, via=n1).text
+        )
+        assert "javascript" in alice.send("HEAD", f"/{script}", via=n2).headers["content-type"]
+        assert alice.send("HEAD", path).is_success
+    assert alice.send("GET", "/favicon.ico").headers["content-type"].startswith("image/")
+
+
+def test_the_api_describes_itself(alice):
+    assert "/api/v1/run/{flow_id_or_name}" in alice.call("GET", "/openapi.json")["paths"]
+    for page in ("/docs", "/redoc"):
+        assert "/openapi.json" in alice.send("GET", page).text
+    for path in ("/openapi.json", "/docs", "/redoc"):
+        assert alice.send("HEAD", path).is_success
+    for method in ("GET", "HEAD"):
+        assert alice.send(method, "/api/v1/no-such-route").status_code == 404
+
+
+def test_the_editor_gets_the_roles_settings_from_both_nodes(site, alice, n1, n2):
+    config = alice.call("GET", "/api/v1/config", via=n1)
+    assert config == alice.call("GET", "/api/v1/config", via=n2)
+    expected = {"max_file_size_upload": 256, "mcp_base_url": site.url, "webhook_auth_enable": True}
+    assert expected.items() <= config.items()
+
+
+def test_a_key_for_the_store_is_sent_by_the_other_node(site, bob, n1, n2):
+    user, key = site.add_user(), uuid.uuid4().hex
+    tags = [{"id": str(uuid.uuid4()), "name": "Agents"}]
+    site.store.answer = lambda *_: ("application/json", json.dumps({"data": tags}))
+    assert user.call("GET", "/api/v1/store/check/")["enabled"]
+    assert user.call("GET", "/api/v1/store/tags") == tags
+    user.call("POST", "/api/v1/api_key/store", json={"api_key": key}, via=n1)
+    assert user.call("GET", "/api/v1/store/check/api_key", via=n2)["has_api_key"]
+    assert site.store.headers[-1]["authorization"] == f"Bearer {key}"
+    assert not bob.call("GET", "/api/v1/store/check/api_key")["has_api_key"]
+
+
+def test_the_assistant_is_off(since_1_13, alice):
+    assert not alice.call("GET", "/api/v1/agentic/check-config")["enabled"]
+    assert alice.send("POST", "/api/v1/agentic/assist", json={}).status_code == 404
+
+
+@pytest.mark.parametrize(
+    ("method", "path", "status"),
+    [
+        ("GET", "/logs", 501),
+        ("GET", "/logs-stream", 501),
+        ("GET", "/api/v1/data-subjects/requests", 404),
+        ("GET", "/api/v1/users/me/data-export", 404),
+        ("POST", "/api/v1/extensions/lfx-openai/bundles/openai/reload", 404),
+    ],
+)
+def test_what_is_off_by_default_is_refused_even_to_an_administrator(admin, method, path, status):
+    assert admin.send(method, path).status_code == status

@@ -42,6 +42,8 @@ class DefaultSite:
         port = free_port()
         self.rig, self.url = rig, f"http://{LOOPBACK}:{port}"
         self.bucket, self.model = cleanup.enter_context(Bucket()), rig.model_gate()
+        self.store = rig.gates.new().open()
+        """Stands in for LangFlow's component store."""
         self.routes = RouteLog(rig.directory / "routes")
         rig.plugins.append(self.routes.directory)
         model = {
@@ -56,6 +58,7 @@ class DefaultSite:
             "langflow_s3_access_key": Bucket.KEY,
             "langflow_s3_secret_key": "secret",
             "langflow_models": [model],
+            "langflow_extra_environment": {"LANGFLOW_STORE_URL": self.store.url},
         }
         if not rig.kit.patched:
             settings["langflow_share_storage_keys"] = True
