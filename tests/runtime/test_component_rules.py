@@ -8,6 +8,7 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
+from langflow_ha.runtime.core.wrapping import wrap
 from langflow_ha.runtime.patches import outdated_components
 
 
@@ -20,7 +21,7 @@ class Stock(dict[str, str]):
 @pytest.fixture
 def lfx(monkeypatch: pytest.MonkeyPatch) -> Mock:
     module = Mock(
-        _sanitize_admin_only_flow_build=lambda target, **_: target,
+        _sanitize_admin_only_flow_build=lambda target, type_to_current_hash: target,
         _extract_flow_data=lambda target: target,
         _compute_code_hash=str.upper,
         get_component_code_lookups_for_validation=lambda: {
@@ -30,7 +31,8 @@ def lfx(monkeypatch: pytest.MonkeyPatch) -> Mock:
         SubstitutableComponentTypes=Stock,
     )
     monkeypatch.setitem(sys.modules, "lfx.services.deps", module)
-    outdated_components.apply(module)
+    monkeypatch.setitem(sys.modules, "lfx.utils", Mock(flow_validation=module))
+    wrap(module, "_sanitize_admin_only_flow_build", outdated_components.update_first)
     return module
 
 

@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-import ast
 import shutil
 import subprocess
 import sys
-from dataclasses import replace
 
 import pytest
 from langflow_ha.runtime.archive import NAME, PACKAGE, pack
-from langflow_ha.runtime.core.patch import discover
-from langflow_ha.runtime.core.targets import provides
 
 PATCH = """
 from langflow_ha.runtime.core.patch import Patch
@@ -39,7 +35,10 @@ def run(tmp_path):
             (tmp_path / name).write_text(text)
         (tmp_path / NAME).write_bytes(pack(package))
         shutil.copy(PACKAGE / "sitecustomize.py", tmp_path)
-        command, environment = [sys.executable, "-Bc", program], {"PYTHONPATH": str(tmp_path)}
+        command, environment = (
+            [sys.executable, "-Bc", program],
+            {"PYTHONPATH": str(tmp_path), "RUNTIME_DIRECTORY": str(tmp_path)},
+        )
         done = subprocess.run(command, env=environment, cwd=tmp_path, capture_output=True)
         return done.returncode, done.stdout.decode().strip(), done.stderr.decode()
 
@@ -67,9 +66,11 @@ def test_a_failing_patch_is_not_caught_like_an_import_error(run):
 
 
 @pytest.mark.parametrize("target", ["renamed = 1", "value = None"])
-def test_a_speed_up_that_does_not_fit_is_reported_and_skipped(run, target):
-    code, _, errors = run("import langflow.late", target, ["speed"])
-    assert code == 0 and "skipped: the speed patch my_speed" in errors
+@pytest.mark.parametrize("kind", ["speed", "convenience"])
+def test_an_optional_patch_that_does_not_fit_is_reported_and_skipped(run, target, kind, tmp_path):
+    code, _, errors = run("import langflow.late", target, [kind])
+    assert code == 0 and f"skipped: the {kind} patch my_{kind}" in errors
+    assert f"patch my_{kind}" in (tmp_path / f"skipped-my_{kind}").read_text()
 
 
 def test_a_running_process_keeps_its_archive_through_a_deployment(run):
@@ -81,27 +82,3 @@ def test_the_archive_depends_only_on_the_sources(tmp_path):
     copy = shutil.copytree(PACKAGE, tmp_path / PACKAGE.name, copy_function=shutil.copyfile)
     (copy / "core/hook.pyc").write_text("bytecode")
     assert pack(copy) == pack()
-
-
-def test_needs_are_found_only_where_they_exist_at_run_time():
-    module = ast.parse("""
-from a import b as c
-if TYPE_CHECKING: from a import Hint
-try: import d.e
-except ImportError: fallback = None
-class Service:
-    limit = 5
-    async def run(self, job, *, user, **options): self.session = local = self.inherited
-""")
-    present = ["c", "d", "fallback", "Service.limit", "Service.session", "Service.run(user, job)"]
-    absent = ["b", "Hint", "run", "c(job)", "Service.local", "Service.inherited", "Service.run(id)"]
-    assert [need for need in present + absent if provides(module, need)] == present
-
-
-def test_a_patch_can_be_limited_to_versions():
-    def fitting(versions=(), since=""):
-        patch = replace(discover()[0], versions=versions, since=since)
-        return [v for v in ("1.1.0", "1.9.0", "1.13.0", "1.14.1") if patch.is_for(v)]
-
-    assert fitting(versions=("1.1", "1.9.0")) == ["1.1.0", "1.9.0"]
-    assert fitting(since="1.13") == ["1.13.0", "1.14.1"]

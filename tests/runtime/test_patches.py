@@ -13,7 +13,8 @@ from langflow_ha import ROOT
 # Several patches share a target, and each stub has only what its own patch needs.
 HOOK = """
 from langflow_ha.runtime.core import hook, patch
-hook.install([p for p in patch.discover() if p.name == {!r}])
+import os
+hook.install([p for p in patch.discover() if p.name == {!r} and os.environ.get(p.setting, not p.setting)])
 """
 
 
@@ -39,7 +40,7 @@ def test_the_pool_for_knowledge_base_locks_tests_its_connections(tmp_path: Path)
     package = tmp_path / "langflow/services/knowledge_base_storage"
     package.mkdir(parents=True)
     (package / "runtime.py").write_text(
-        "create_async_engine = dict\ndef lock(): return create_async_engine(pool_size=20)\n"
+        "def create_async_engine(**kw): return kw\ndef lock(): return create_async_engine(pool_size=20)\n"
     )
     program = "from langflow.services.knowledge_base_storage.runtime import *; print(lock())"
     assert (
@@ -70,7 +71,7 @@ def test_behind_pgbouncer_the_side_engines_keep_no_pool(
         "sqlalchemy/__init__": "",
         "sqlalchemy/pool": "NullPool = 'null'",
         f"langflow/services/{module.replace('.', '/')}": (
-            "def create_async_engine(url, **options): return options\n"
+            "def create_async_engine(url, **kw): return kw\n"
             "def engine(): return create_async_engine('url', pool_size=2, max_overflow=0, connect_args={'a': 1})"
         ),
     }.items():
@@ -101,8 +102,9 @@ S3 = {
 TRANSPORTS = """
 import httpx
 class SSRFProtectedSyncTransport(httpx.HTTPTransport):
-    def __init__(self, pinned_ips, fail_closed=True): super().__init__()
-class SSRFProtectedTransport(httpx.AsyncHTTPTransport): pass
+    def __init__(self, pinned_ips, verify=True, fail_closed=True): super().__init__()
+class SSRFProtectedTransport(httpx.AsyncHTTPTransport):
+    def __init__(self, pinned_ips, verify=True, fail_closed=True): super().__init__()
 """
 
 

@@ -10,7 +10,7 @@ from langflow_ha.runtime.runs import outages
 
 
 def test_a_candidate_gets_the_patches_of_its_release() -> None:
-    patch = replace(database_outages.PATCHES[0], versions=("1.13.1",), since="1.13.1")
+    patch = replace(database_outages.PATCHES[0], since="1.13.1", until=("1.13.2",))
     assert list(filter(patch.is_for, ["1.13.0", "1.13.1rc0", "1.13.10"])) == ["1.13.1rc0"]
 
 

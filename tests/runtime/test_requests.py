@@ -9,6 +9,7 @@ import pytest
 from fastapi import APIRouter, FastAPI, Request, routing
 from fastapi.responses import PlainTextResponse, StreamingResponse
 from langflow_ha import ROOT
+from langflow_ha.runtime.core.hook import change
 from langflow_ha.runtime.patches import skipped_routers
 
 
@@ -82,14 +83,14 @@ def fetch(app, method, path, body=None, root_path=""):
 def test_responses_do_not_change(status, sent):
     stock = fetch(application()[0], *sent)
     app, _ = application()
-    skipped_routers.apply(routing)
+    change(routing, skipped_routers.PATCHES)
     assert stock[0] == status
     assert fetch(app, *sent) == stock
 
 
 def test_the_routes_of_an_unrelated_router_are_not_tried(monkeypatch):
     app, _ = application()
-    skipped_routers.apply(routing)
+    change(routing, skipped_routers.PATCHES)
     tried, matches = [], routing.APIRoute.matches
     monkeypatch.setattr(
         routing.APIRoute, "matches", lambda r, scope: tried.append(r.path) or matches(r, scope)
@@ -102,7 +103,7 @@ def test_a_route_that_is_added_later_is_found():
     app, _ = application()
     late = APIRouter()
     app.include_router(late)
-    skipped_routers.apply(routing)
+    change(routing, skipped_routers.PATCHES)
     assert fetch(app, "GET", "/plugin")[0] == 404
     late.get("/plugin")(lambda: "found")
     assert fetch(app, "GET", "/plugin")[:2] == (200, '"found"')

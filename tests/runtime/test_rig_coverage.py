@@ -1,4 +1,4 @@
-"""Each patch that a site depends on is tested on real LangFlow."""
+"""Each patch but the speed-ups has a test on real LangFlow. `make test-patches` shows that it fails without the patch."""
 
 import re
 
@@ -6,8 +6,8 @@ from langflow_ha import ROOT
 from langflow_ha.runtime.core.patch import discover
 
 
-def test_each_required_patch_has_a_rig_test():
-    tests = "".join(file.read_text("utf-8") for file in ROOT.glob("tests/rig/test_*.py"))
+def test_each_patch_has_a_rig_test():
+    tests = "".join(file.read_text("utf-8") for file in ROOT.glob("tests/rig/**/test_*.py"))
     marked = set(re.findall(r'pytest\.mark\.patch\((?:name=)?"(\w+)"\)', tests))
-    assert {patch.name for patch in discover() if patch.required} <= marked
+    assert {patch.name for patch in discover() if patch.kind != "speed"} <= marked
     assert marked <= {patch.name for patch in discover()}

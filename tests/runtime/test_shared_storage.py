@@ -83,16 +83,15 @@ def test_directory_lists_both_folders_of_its_user(settings, monkeypatch):
 
 def test_a_subfolder_needs_a_share(settings):
     with folders.allowed(object()), pytest.raises(ValueError, match="storage_backend: nfs"):
-        folders.list_files(list, f"{settings.config_dir}/me/docs", load_hidden=False)
+        folders.list_files(list, f"{settings.config_dir}/me/docs", False, types=[])
 
 
 def test_opening_an_upload_as_a_path_needs_a_share(settings):
-    call = (
-        lambda *_: "read",
-        SimpleNamespace(display_name="Docling"),
+    call, files = (
+        (lambda: "read", SimpleNamespace(display_name="Docling")),
         [SimpleNamespace(path="me/a")],
     )
     with pytest.raises(ValueError, match=r"Docling .*storage_backend: nfs"):
-        folders.require_on_disk(*call)
+        folders.require_on_disk(*call, file_list=files)
     settings.storage_type = "local"
-    assert folders.require_on_disk(*call) == "read"
+    assert folders.require_on_disk(*call, file_list=files) == "read"

@@ -6,6 +6,7 @@ from types import SimpleNamespace
 import httpx
 import pytest
 from langflow_ha.dev.rig.gates import Gates
+from langflow_ha.runtime.core.hook import change
 from langflow_ha.runtime.patches import site_keys
 from langflow_ha.runtime.support.provided import parse
 
@@ -21,7 +22,7 @@ def client_for(monkeypatch):
         monkeypatch.setattr(site_keys, "provided", lambda: site)
         names = ("Client", "AsyncClient")
         module = SimpleNamespace(**{n: type(n, (getattr(httpx, n),), {}) for n in names})
-        site_keys.apply_to_requests(module)
+        change(module, site_keys.PATCHES[:1])
         return module.Client
 
     return patched

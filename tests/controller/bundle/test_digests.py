@@ -6,7 +6,7 @@ from langflow_ha.dev.rig.digests import TESTED
 from langflow_ha.runtime.core.patch import Patch, discover
 
 SOURCE = "class A:\n  def run(self, n=0):\n    return f'{n:>{n}} é'\n"
-PATCH = Patch(target="lfx.a", needs=("A.run(n)", "helper"), kind="security", reason="", apply=id)
+PATCH = Patch(target="lfx.a", needs=("A.run(n)", "helper"), kind="security", reason="")
 
 
 def release(source=SOURCE, helper="def work(): pass"):

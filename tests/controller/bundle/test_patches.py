@@ -18,7 +18,9 @@ def build(tmp_path, monkeypatch):
                 wheel.writestr(f"langflow/{file}", "def load(app): pass")
 
     def build(kind, need):
-        one = patch.Patch(target="langflow.server", needs=(need,), kind=kind, reason="", apply=id)
+        one = patch.Patch(
+            target="langflow.server", needs=(need,), kind=kind, reason="", name="mine"
+        )
         monkeypatch.setattr(patch, "discover", lambda: [one])
         lines = []
         return langflow.build("debian13", lines.append), "\n".join(lines)
@@ -51,4 +53,4 @@ def test_a_function_that_no_tested_release_has_is_a_warning(build):
     bundle, printed = build("security", "load(app)")
     assert artefacts.is_sealed(bundle)
     assert "warning: langflow.server:load differs from all tested releases" in printed
-    assert "check the patch builtins" in printed
+    assert "check the patch mine" in printed

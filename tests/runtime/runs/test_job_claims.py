@@ -1,9 +1,9 @@
 """The status of a run that has a client attached."""
 
 import asyncio
-from types import SimpleNamespace
 
 import pytest
+from langflow_ha.runtime.core.wrapping import wrap
 from langflow_ha.runtime.patches import job_claims
 
 pytestmark = pytest.mark.anyio
@@ -16,14 +16,12 @@ async def test_only_the_last_status_is_written_after_the_client_has_left(status,
     writing, committed, written = asyncio.Event(), asyncio.Event(), []
 
     class JobService:
-        create_job = execute_with_status = None
-
         async def update_job_status(self, job_id, status):
             writing.set()
             await committed.wait()
             written.append(status)
 
-    job_claims.apply(SimpleNamespace(JobService=JobService))
+    wrap(JobService, "update_job_status", job_claims.update_status)
     request = asyncio.create_task(JobService().update_job_status("job", status))
     await writing.wait()
     request.cancel()

@@ -6,7 +6,6 @@ import ast
 import hashlib
 import json
 from collections.abc import Iterable, Iterator, Mapping
-from functools import cache
 from pathlib import Path
 
 from langflow_ha.runtime.core import targets
@@ -27,10 +26,9 @@ def needed(patches: Iterable[Patch]) -> dict[str, set[str]]:
     """Return the patches that need each `module:name` of LangFlow's own packages."""
     found: dict[str, set[str]] = {}
     for patch in patches:
-        for need in patch.needs:
-            other, _, name = need.partition("(")[0].rpartition(":")
-            if (module := other or patch.target).partition(".")[0] in PACKAGES:
-                found.setdefault(f"{module}:{name}", set()).add(patch.name)
+        for need in patch.needed():
+            if need.path[:1] not in '"' and need.module.partition(".")[0] in PACKAGES:
+                found.setdefault(f"{need.module}:{need.path}", set()).add(patch.name)
     return found
 
 
@@ -51,23 +49,11 @@ def _canonical(node: object) -> object:
 
 def of_release(names: Iterable[str], read: targets.Reader) -> dict[str, str]:
     """Return the digest of each name that is a function. An imported one is followed to its definition."""
-    parsed = cache(lambda module: targets.parse(module, read))
-
-    def find(module: str, path: str) -> ast.AST | None:
-        tree = parsed(module) if module.partition(".")[0] in PACKAGES else None
-        node = tree
-        for name in path.split("."):
-            node = node and targets.member(node, name)
-        if tree and isinstance(node, ast.alias):
-            for line in ast.walk(tree):
-                if isinstance(line, ast.ImportFrom) and node in line.names and not line.level:
-                    return find(line.module or "", node.name)
-        return node
-
+    source = targets.Source(lambda name: read(name) if name.split("/")[0] in PACKAGES else None)
     return {
         name: hashlib.sha256(json.dumps(_canonical(node)).encode()).hexdigest()[:12]
         for name in names
-        if isinstance(node := find(*name.split(":")), targets.FUNCTIONS)
+        if isinstance(node := source.find(*name.split(":")), targets.FUNCTIONS)
     }
 
 

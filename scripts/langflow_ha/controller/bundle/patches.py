@@ -30,7 +30,7 @@ class Wheels:
 
 
 def check(bundle: Path, version: str, say: Say) -> None:
-    """Report changed functions and the speed-ups that do not fit. Raise BuildError if another patch does not."""
+    """Report changed functions and the patches that are skipped. Raise BuildError if a required one does not fit."""
     try:
         with tarfile.open(bundle) as archive:
             read = Wheels(archive).read
@@ -38,7 +38,7 @@ def check(bundle: Path, version: str, say: Say) -> None:
             changes = list(digests.changes(verdict.usable, read, digests.stored()))
     except (tarfile.TarError, zipfile.BadZipFile, SyntaxError) as error:
         raise BuildError(f"{bundle.name} cannot be read: {error}") from error
-    for message in verdict.skipped:
+    for message in verdict.skipped.values():
         say(f"skipped: {message}")
     for message in changes:
         say(f"warning: {message}")

@@ -53,7 +53,7 @@ class Switch:
     def apply(self, module: ModuleType) -> None:
         owners = [module, *(value for value in vars(module).values() if isinstance(value, type))]
         before = [(owner, name, old) for owner in owners for name, old in vars(owner).items()]
-        self._patch.apply(module)
+        hook.change(module, [self._patch])
         self._changes = [(o, n, old, vars(o)[n]) for o, n, old in before if vars(o)[n] is not old]
 
     def follow_imports(self) -> None:
@@ -130,11 +130,16 @@ def serve(variant: str, pipe: int) -> None:
         before=lambda: spent.update({"at fork": spent["inherited"] + time.process_time()}),
         after_in_child=lambda: spent.update(inherited=spent["at fork"]),
     )
-    chosen = [p for p in hook.fitting_patches() if not p.required or p.name == "no_version_check"]
+    chosen = [
+        p for p in hook.fitting_patches() if p.kind == "speed" or p.name == "no_version_check"
+    ]
     chosen = [p for p in chosen if p.name not in (variant, "frozen_heap")]
     switches = {p.name: Switch(p) for p in chosen if p.name in WHILE_SERVING}
     hook.install(
-        [replace(p, apply=switches[p.name].apply) if p.name in switches else p for p in chosen]
+        [
+            replace(p, wraps={}, apply=switches[p.name].apply) if p.name in switches else p
+            for p in chosen
+        ]
     )
     server = import_module("uvicorn.server").Server
     startup = server.startup

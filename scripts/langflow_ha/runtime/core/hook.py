@@ -1,14 +1,19 @@
 """The import hook that applies each patch when its target is imported."""
 
+import os
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from functools import partial
 from importlib import metadata
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
+from inspect import isfunction, isroutine
 from pathlib import Path
 from types import ModuleType
 
-from langflow_ha.runtime.core.patch import Patch, discover
+from langflow_ha.runtime.core.patch import Patch, discover, wrappers
 from langflow_ha.runtime.core.targets import check
+from langflow_ha.runtime.core.wrapping import wrap
 
 
 def report(message: str) -> None:
@@ -16,19 +21,55 @@ def report(message: str) -> None:
     print(f"langflow_patches: {message}", file=sys.stderr)
 
 
-def apply(patch: Patch, module: ModuleType) -> bool:
-    """Apply a patch and tell whether that worked."""
+def skip(name: str, message: str) -> None:
+    """Go on without a patch. `langflow-ha status` shows the file."""
+    report(f"skipped: {message}")
+    if directory := os.environ.get("RUNTIME_DIRECTORY"):
+        with suppress(OSError):
+            Path(directory, f"skipped-{name}").write_text(message)
+
+
+def attempt(patch: Patch, change: Callable[[], None]) -> bool:
+    """Make one of a patch's changes, and tell whether that worked."""
     try:
-        patch.apply(module)
+        change()
     except Exception as error:
         message = f"the {patch.kind} patch {patch.name} failed: {error!r}"
-        if patch.required:
+        if patch.required or patch.setting:
             sys.excepthook(type(error), error, error.__traceback__)
             # LangFlow catches Exception around many imports, and would go on.
             raise SystemExit(f"langflow_patches: {message}") from error
-        report(f"skipped: {message}")
+        skip(patch.name, message)
         return False
     return True
+
+
+def functions(module: ModuleType) -> dict[str, object]:
+    """Return what can be called in a module and its classes, by path."""
+    found = dict(vars(module))
+    for name, value in vars(module).items():
+        if isinstance(value, type):
+            found |= {f"{name}.{member}": each for member, each in vars(value).items()}
+    return {
+        path: getattr(each, "__func__", each) for path, each in found.items() if isroutine(each)
+    }
+
+
+def run_apply(patch: Patch, module: ModuleType) -> None:
+    """Refuse an `apply` that replaces a function by hand, because nothing would check the signature."""
+    if patch.apply:
+        before = functions(module)
+        patch.apply(module)
+        for path, now in functions(module).items():
+            if isfunction(now) and now is not before.get(path, now) and "wrapper" not in vars(now):
+                raise TypeError(f"{path} was replaced; list it in `wraps` instead")
+
+
+def change(module: ModuleType, patches: Sequence[Patch]) -> None:
+    """Apply patches to a module that has run."""
+    applied = [patch for patch in patches if attempt(patch, partial(run_apply, patch, module))]
+    for patch, path in wrappers(applied):
+        attempt(patch, partial(wrap, module, path, patch.wraps[path]))
 
 
 class Loader(SourceFileLoader):
@@ -37,11 +78,10 @@ class Loader(SourceFileLoader):
     patches: Sequence[Patch] = ()
 
     def exec_module(self, module: ModuleType) -> None:
-        if not any(apply(patch, module) for patch in self.patches if patch.runs_target):
+        running = (patch for patch in self.patches if patch.runs_target)
+        if not any(attempt(patch, partial(run_apply, patch, module)) for patch in running):
             super().exec_module(module)
-        for patch in self.patches:
-            if not patch.runs_target:
-                apply(patch, module)
+        change(module, [patch for patch in self.patches if not patch.runs_target])
 
 
 class Finder:
@@ -75,9 +115,9 @@ def fitting_patches() -> list[Patch]:
     except metadata.PackageNotFoundError:
         # A child process with its own environment, such as an MCP server.
         return []
-    verdict = check(discover(), version, read_installed)
-    for message in verdict.skipped:
-        report(f"skipped: {message}")
+    verdict = check(discover(), version, read_installed, os.environ)
+    for name, message in verdict.skipped.items():
+        skip(name, message)
     if verdict.errors:
         errors = "; ".join(verdict.errors)
         raise SystemExit(f"langflow_patches: {errors}. Set langflow_version to a supported one.")
@@ -86,7 +126,11 @@ def fitting_patches() -> list[Patch]:
 
 def install(patches: Sequence[Patch]) -> None:
     """Apply the patches whose targets are loaded already, and the others when theirs are."""
+    # A missing order must stop the start, not one import.
+    wrappers(patches)
     # Not first: the import that is under way has passed that place already.
     sys.meta_path.insert(sys.meta_path.index(PathFinder), Finder(patches))
-    for patch in [p for p in patches if p.target in sys.modules and not p.runs_target]:
-        apply(patch, sys.modules[patch.target])
+    for target in sys.modules.keys() & {patch.target for patch in patches}:
+        change(
+            sys.modules[target], [p for p in patches if p.target == target and not p.runs_target]
+        )

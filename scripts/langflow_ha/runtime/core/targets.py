@@ -1,11 +1,13 @@
 """Check patches against the source text of a release. Nothing is imported, so the release need not be installed."""
 
 import ast
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cache
+from importlib.util import resolve_name
+from inspect import iscoroutinefunction
 
-from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.patch import Need, Patch
 
 # Returns a file by its path below site-packages, or None.
 Reader = Callable[[str], bytes | None]
@@ -17,7 +19,8 @@ class Verdict:
     """The patches that fit a release, and a message for each one that does not."""
 
     usable: list[Patch] = field(default_factory=list)
-    skipped: list[str] = field(default_factory=list)
+    skipped: dict[str, str] = field(default_factory=dict)
+    """By the patch's name."""
     errors: list[str] = field(default_factory=list)
 
 
@@ -47,49 +50,79 @@ def member(scope: ast.AST, name: str) -> ast.AST | None:
     return None
 
 
-def provides(module: ast.AST, need: str) -> bool:
-    """Tell whether a module has a dotted name, with the parameters that follow it in parentheses."""
-    path, _, parameters = need.removesuffix(")").partition("(")
-    node = module
-    for name in filter(None, path.split(".")):
-        if not (found := member(node, name)):
+class Source:
+    """The syntax trees of a release."""
+
+    def __init__(self, read: Reader) -> None:
+        self._read = read
+        self._parsed = cache(self._parse)
+
+    def _parse(self, module: str) -> tuple[ast.AST | None, str]:
+        """Return a module's tree, and the package from which its relative imports start."""
+        for suffix, package in (("/__init__.py", module), (".py", module.rpartition(".")[0])):
+            if (source := self._read(module.replace(".", "/") + suffix)) is not None:
+                return ast.parse(source), package
+        return None, ""
+
+    def find(self, module: str, path: str, *, follow: bool = True) -> ast.AST | None:
+        """Return the definition of a dotted name. With `follow`, an import or an alias leads to its origin."""
+        node, package = self._parsed(module)
+        if not (tree := node):
+            return None
+        if path.startswith('"'):
+            literals = (each for each in ast.walk(tree) if isinstance(each, ast.Constant))
+            return next((each for each in literals if each.value == path[1:-1]), None)
+        for name in filter(None, path.split(".")):
+            node = node and member(node, name)
+        if follow and isinstance(node, ast.alias):
+            for line in ast.walk(tree):
+                if isinstance(line, ast.ImportFrom) and node in line.names:
+                    origin = resolve_name("." * line.level + (line.module or ""), package)
+                    return self.find(origin, node.name) or node
+        if follow and isinstance(node, ast.Name):
+            for line in ast.iter_child_nodes(tree):
+                match line:
+                    case ast.Assign([target], ast.Name(other)) if target is node:
+                        return self.find(module, other)
+        return node
+
+    def provides(self, need: Need) -> bool:
+        """Tell whether the release has a name with its parameters, and of the same kind as its wrapper."""
+        node = self.find(need.module, need.path, follow=bool(need.parameters or need.wrapper))
+        if not isinstance(node, FUNCTIONS):
+            return bool(node) and not (need.parameters or need.wrapper)
+        if need.wrapper and iscoroutinefunction(need.wrapper) != isinstance(node, FUNCTIONS[1]):
             return False
-        node = found
-    arguments = ast.iter_child_nodes(node.args) if isinstance(node, FUNCTIONS) else ()
-    names = {argument.arg for argument in arguments if isinstance(argument, ast.arg)}
-    return names.issuperset(parameters.replace(",", " ").split())
+        names = {each.arg for each in ast.iter_child_nodes(node.args) if isinstance(each, ast.arg)}
+        return names.issuperset(need.parameters)
 
 
-def parse(module: str, read: Reader) -> ast.AST | None:
-    """Return a module's syntax tree, or None if the release lacks it."""
-    for suffix in ("/__init__.py", ".py"):
-        if (source := read(module.replace(".", "/") + suffix)) is not None:
-            return ast.parse(source)
-    return None
+def check(
+    patches: Iterable[Patch],
+    version: str,
+    read: Reader,
+    environment: Mapping[str, str] | None = None,
+) -> Verdict:
+    """Sort the patches for a LangFlow version by whether the release has all that they need.
 
-
-def check(patches: Iterable[Patch], version: str, read: Reader) -> Verdict:
-    """Sort the patches for a LangFlow version by whether the release has all that they need."""
-    parsed = cache(lambda module: parse(module, read))
-
-    def missing(patch: Patch) -> Iterator[str]:
-        for need in ("", *patch.needs):
-            other, _, name = need.rpartition(":")
-            module = other or patch.target
-            if not (tree := parsed(module)):
-                yield module
-            elif not provides(tree, name):
-                yield f"{module}:{name}"
-
-    verdict = Verdict()
+    `environment` is LangFlow's. Without it, as in a bundle's build, no setting counts as set or as unset.
+    """
+    source, verdict = Source(read), Verdict()
+    # Half of a patch could do harm, so its parts of one kind are used or left out together.
+    groups: dict[tuple[str, str], list[Patch]] = {}
     for patch in patches:
-        if not patch.is_for(version):
+        off = environment is not None and patch.setting and not environment.get(patch.setting)
+        if patch.is_for(version) and not off:
+            groups.setdefault((patch.name, patch.kind), []).append(patch)
+    for (name, kind), parts in groups.items():
+        missing = (str(n) for part in parts for n in part.needed() if not source.provides(n))
+        if not (names := ", ".join(dict.fromkeys(missing))):
+            verdict.usable += parts
             continue
-        if names := ", ".join(dict.fromkeys(missing(patch))):
-            message = (
-                f"the {patch.kind} patch {patch.name} needs {names}, which LangFlow {version} lacks"
-            )
-            (verdict.errors if patch.required else verdict.skipped).append(message)
+        message = f"the {kind} patch {name} needs {names}, which LangFlow {version} lacks"
+        served = any(part.setting for part in parts)
+        if parts[0].required or (served and environment is not None):
+            verdict.errors.append(message)
         else:
-            verdict.usable.append(patch)
+            verdict.skipped[name] = message + "; a site that configures it cannot start" * served
     return verdict

@@ -2,19 +2,29 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from functools import wraps
-from types import ModuleType
+from functools import partial
 from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 REASON = (
     "A careless flow would stop one worker after another, and nobody would know which flow it is."
 )
-AUTHORIZERS = {
-    "langflow.services.authorization.guards": "ensure_flow_permission",
-    "langflow.services.authorization.public_access": "authorize_public_flow_access",
-}
+# The relay knows a run by its path.
+ROUTES = (
+    'langflow.api.v1.endpoints:"/run/{flow_id_or_name}"',
+    'langflow.api.v1.endpoints:"/run/session/{flow_id_or_name}"',
+    'langflow.api.v1.endpoints:"/run/advanced/{flow_id_or_name}"',
+    'langflow.api.v1.chat:"/build/{flow_id}/flow"',
+    'langflow.api.v1.chat:"/build_public_tmp/{flow_id}/flow"',
+    'langflow.api.v1.openai_responses:"/responses"',
+    'langflow.api.v1.mcp:"/mcp"',
+    'langflow.api.v1.mcp_projects:"/mcp/project"',
+    'langflow.api.v1.a2a:"/a2a"',
+    'langflow.api.v2.workflow:"/workflows"',
+    'langflow.api.v2.workflow_public:"/workflows/public"',
+)
 
 
 @contextmanager
@@ -42,92 +52,79 @@ def noted(job: str = "", graph: Any = None, component: str = "") -> Iterator[Non
         yield
 
 
-def note_jobs(module: ModuleType) -> None:
+async def note_job(call: Call, job_id: object, run_coro_func: Any) -> Any:
     """This covers the work between the components."""
-    execute = module.JobService.execute_with_status
 
-    async def execute_job(
-        self: Any, job_id: object, run_coro_func: Any, *arguments: Any, **options: Any
-    ) -> Any:
-        async def noted_work(*arguments: Any, **options: Any) -> Any:
-            with noted(job=str(job_id)):
-                return await run_coro_func(*arguments, **options)
+    async def work(*arguments: Any, **options: Any) -> Any:
+        with noted(job=str(job_id)):
+            return await run_coro_func(*arguments, **options)
 
-        return await execute(self, job_id, noted_work, *arguments, **options)
-
-    module.JobService.execute_with_status = wraps(execute)(execute_job)
+    return await call(run_coro_func=work)
 
 
-def note_components(module: ModuleType) -> None:
+async def note_component(call: Call, self: Any, vertex_id: str) -> Any:
     """Every kind of run builds its components through this method."""
-    build = module.Graph.build_vertex
-
-    async def build_vertex(self: Any, vertex_id: str, **options: Any) -> Any:
-        with noted(graph=self, component=str(self.get_vertex(vertex_id).display_name)):
-            return await build(self, vertex_id, **options)
-
-    module.Graph.build_vertex = wraps(build)(build_vertex)
+    with noted(graph=self, component=str(self.get_vertex(vertex_id).display_name)):
+        return await call()
 
 
-def add_relay(module: ModuleType) -> None:
+def add_relay(call: Call) -> Any:
     """Wrap the application that gunicorn serves."""
     from langflow_ha.runtime.workers.relay import Relay
 
-    load = module.LangflowApplication.load
-    module.LangflowApplication.load = lambda self: Relay(load(self))
+    return Relay(call())
 
 
-def route_when_authorized(module: ModuleType) -> None:
-    """Every route that runs a flow asks one of these two functions first."""
+async def route_for_user(call: Call, act: object, flow_id: object) -> Any:
+    """Every route that runs a flow asks this function or the next one first."""
     from langflow_ha.runtime.workers.relay import authorized
 
-    authorize = getattr(module, name := AUTHORIZERS[module.__name__])
-
-    async def authorize_and_route(*arguments: Any, **options: Any) -> Any:
-        result = await authorize(*arguments, **options)
-        action = arguments[1] if len(arguments) > 1 else options.get("act") or options.get("action")
-        flow = options["flow"].id if "flow" in options else options.get("flow_id")
-        if flow and getattr(action, "value", action) == "execute":
-            authorized(str(flow))
-        return result
-
-    setattr(module, name, wraps(authorize)(authorize_and_route))
+    result = await call()
+    if flow_id and getattr(act, "value", act) == "execute":
+        authorized(str(flow_id))
+    return result
 
 
-def relay_builds(module: ModuleType) -> None:
+async def route_for_visitor(call: Call, action: object, flow: Any) -> Any:
+    """A public flow has its own check."""
+    return await route_for_user(call, action, flow.id)
+
+
+async def relay_builds(call: Call, *, event_manager: Any) -> Any:
     """A v1 build is answered first, and then runs in a task."""
     from langflow_ha.runtime.workers.relay import REQUEST, relay_build
 
-    generate = module.generate_flow_events
-
-    async def generate_or_relay(**options: Any) -> Any:
-        if (request := REQUEST.get()) and request.target:
-            return await relay_build(request, options["event_manager"])
-        return await generate(**options)
-
-    vars(module)["generate_flow_events"] = wraps(generate)(generate_or_relay)
+    if (request := REQUEST.get()) and request.target:
+        return await relay_build(request, event_manager)
+    return await call()
 
 
-def _patch(target: str, apply: Any, *needs: str) -> Patch:
-    return Patch(target=target, needs=needs, kind="correctness", reason=REASON, apply=apply)
-
-
+_patch = partial(Patch, kind="correctness", reason=REASON)
 PATCHES = [
     _patch(
-        "langflow.services.jobs.service",
-        note_jobs,
-        "JobService.execute_with_status(job_id, run_coro_func)",
+        target="langflow.services.jobs.service", wraps={"JobService.execute_with_status": note_job}
     ),
     _patch(
-        "lfx.graph.graph.base", note_components, "Graph.build_vertex(vertex_id)", "Graph._run_id"
+        target="lfx.graph.graph.base",
+        wraps={"Graph.build_vertex": note_component},
+        needs=("Graph._run_id", "Graph.flow_id", "Graph.get_vertex"),
     ),
-    _patch("langflow.server", add_relay, "LangflowApplication.load"),
+    _patch(target="langflow.server", wraps={"LangflowApplication.load": add_relay}, needs=ROUTES),
     _patch(
-        "langflow.api.build",
-        relay_builds,
-        "generate_flow_events",
-        "start_flow_build",
-        "lfx.schema.message:ErrorMessage",
+        target="langflow.api.build",
+        wraps={"generate_flow_events": relay_builds},
+        needs=(
+            "_generate_flow_events(event_manager)",
+            "start_flow_build",
+            "lfx.schema.message:ErrorMessage",
+        ),
     ),
-    *(_patch(target, route_when_authorized, name) for target, name in AUTHORIZERS.items()),
+    _patch(
+        target="langflow.services.authorization.guards",
+        wraps={"ensure_flow_permission": route_for_user},
+    ),
+    _patch(
+        target="langflow.services.authorization.public_access",
+        wraps={"authorize_public_flow_access": route_for_visitor},
+    ),
 ]

@@ -1,122 +1,99 @@
 """Repeat the database calls of an executing run when a failover interrupts them."""
 
+from functools import partial
 from types import ModuleType
 from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call, wrap
 
 REASON = (
     "A database switchover would fail executing runs, and lose the results of those that end in it."
 )
-# None of these has an effect outside the database.
-CALLS = {
-    "langflow.services.jobs.service": (
-        "JobService.get_job_by_job_id",
-        "JobService.update_job_status",
-        "JobService.append_event",
-        "JobService.unconsumed_signals",
-        "JobService.consume_signals",
-        "JobService.load_checkpoint",
-        "JobService.save_checkpoint",
-        "JobService.set_result",
-        "JobService.set_error",
-    ),
-    "langflow.memory": ("aget_messages", "astore_message", "aupdate_messages"),
-    "langflow.api.build": ("build_graph_from_db",),
-    "langflow.services.variable.service": ("DatabaseVariableService.get_default_field_bindings",),
-    "langflow.api.v2.workflow": ("resolve_flow_for_execution",),
-}
+JOB_CALLS = (
+    *("get_job_by_job_id", "update_job_status", "append_event", "unconsumed_signals"),
+    *("consume_signals", "load_checkpoint", "save_checkpoint", "set_result", "set_error"),
+)
 
 
-def repeat_calls(module: ModuleType) -> None:
-    """Wrap the module's functions that CALLS lists."""
+async def repeat(call: Call) -> Any:
+    """Only for a function that has no effect outside the database."""
     from langflow_ha.runtime.runs.outages import repeated
 
-    for path in CALLS[module.__name__]:
-        holder, _, name = path.rpartition(".")
-        owner = getattr(module, holder) if holder else module
-        setattr(owner, name, repeated(getattr(owner, name)))
+    return await repeated(call)()
+
+
+async def repeat_in_new_session(call: Call, session: Any) -> Any:
+    """The same for a function that gets its caller's session."""
+    from langflow_ha.runtime.runs.outages import repeated
+
+    return await repeated(call)(session=session)
 
 
 def repeat_folder_check(module: ModuleType) -> None:
     """This query precedes each build. A release without it has nothing to repeat, and must not be refused."""
-    from langflow_ha.runtime.runs.outages import repeated
-
-    if check := vars(module).get("get_authorized_legacy_flow_ids"):
-        vars(module)["get_authorized_legacy_flow_ids"] = repeated(check)
+    if "get_authorized_legacy_flow_ids" in vars(module):
+        wrap(module, "get_authorized_legacy_flow_ids", repeat)
 
 
-def repeat_variables(module: ModuleType) -> None:
+async def repeat_variables(call: Call, params: dict[str, Any]) -> Any:
     """The function replaces variables' names by their values, so each attempt gets a copy."""
     from langflow_ha.runtime.runs.outages import repeated
 
-    load = module.update_params_with_load_from_db_fields
-
-    async def on_copy(custom_component: Any, params: Any, *arguments: Any, **options: Any) -> Any:
-        params.update(await load(custom_component, dict(params), *arguments, **options))
-        return params
-
-    vars(module)["update_params_with_load_from_db_fields"] = repeated(on_copy)
+    params.update(await repeated(lambda: call(params=dict(params)))())
+    return params
 
 
-def repeat_connects(module: ModuleType) -> None:
+def repeat_connects(call: Call) -> Any:
     """This covers every other use of the database that begins during the outage."""
     from langflow_ha.runtime.runs.outages import wait_for_connections
 
-    create = module.create_async_engine
-
-    def create_engine(*arguments: Any, **options: Any) -> Any:
-        engine = create(*arguments, **options)
-        wait_for_connections(engine.sync_engine)
-        return engine
-
-    vars(module)["create_async_engine"] = create_engine
+    engine = call()
+    wait_for_connections(engine.sync_engine)
+    return engine
 
 
-def keep_events(module: ModuleType) -> None:
+def keep_events(call: Call, maxsize: int) -> None:
     """A flow goes on producing events while their reader waits for the database."""
     from langflow_ha.runtime.runs.model import CURRENT
 
-    initialize = module._WorkflowEventQueue.__init__
-
-    def unlimited_if_claimed(self: Any, maxsize: int) -> None:
-        initialize(self, 0 if (run := CURRENT.get()) and run.claim else maxsize)
-
-    module._WorkflowEventQueue.__init__ = unlimited_if_claimed
+    call(maxsize=0 if (run := CURRENT.get()) and run.claim else maxsize)
 
 
+_patch = partial(Patch, kind="correctness", reason=REASON)
 PATCHES = [
-    Patch(
+    _patch(
         target="langflow.api.v2.workflow_execution",
-        needs=("_WorkflowEventQueue.__init__(maxsize)",),
-        kind="correctness",
-        reason=REASON,
-        apply=keep_events,
+        wraps={"_WorkflowEventQueue.__init__": keep_events},
     ),
-    *(
-        Patch(target=target, needs=calls, kind="correctness", reason=REASON, apply=repeat_calls)
-        for target, calls in CALLS.items()
+    _patch(
+        target="langflow.services.jobs.service",
+        wraps={f"JobService.{name}": repeat for name in JOB_CALLS},
+        needs=("lfx.services.deps:session_scope",),
     ),
-    Patch(
+    _patch(
+        target="langflow.memory",
+        wraps=dict.fromkeys(("aget_messages", "astore_message", "aupdate_messages"), repeat),
+    ),
+    _patch(target="langflow.api.build", wraps={"build_graph_from_db": repeat_in_new_session}),
+    _patch(
+        target="langflow.services.variable.service",
+        wraps={"DatabaseVariableService.get_default_field_bindings": repeat_in_new_session},
+    ),
+    _patch(target="langflow.api.v2.workflow", wraps={"resolve_flow_for_execution": repeat}),
+    _patch(
         target="langflow.api.utils.flow_utils",
         needs=("build_graph_from_data",),
-        kind="correctness",
-        reason=REASON,
         apply=repeat_folder_check,
         since="1.13.1",
     ),
-    Patch(
+    _patch(
         target="lfx.interface.initialize.loading",
-        needs=("update_params_with_load_from_db_fields(custom_component, params)",),
-        kind="correctness",
-        reason=REASON,
-        apply=repeat_variables,
+        wraps={"update_params_with_load_from_db_fields": repeat_variables},
     ),
-    Patch(
+    _patch(
         target="langflow.services.database.service",
-        needs=("create_async_engine", "sqlalchemy.engine.base:Engine.raw_connection"),
-        kind="correctness",
-        reason=REASON,
-        apply=repeat_connects,
+        wraps={"create_async_engine": repeat_connects},
+        needs=("sqlalchemy.engine.base:Engine.raw_connection",),
     ),
 ]

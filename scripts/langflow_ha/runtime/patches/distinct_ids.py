@@ -26,5 +26,6 @@ PATCHES = [
         kind="security",
         reason="A user could read and delete another user's files through a flow with that user's ID.",
         apply=apply,
+        until=("1.13.1",),
     )
 ]

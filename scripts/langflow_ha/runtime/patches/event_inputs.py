@@ -1,31 +1,25 @@
 """Let a webhook's body and a trigger's event into a flow that limits which fields a caller may set."""
 
-from types import ModuleType
 from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 
-def apply(module: ModuleType) -> None:
+def exempt_event(call: Call, exempt_keys: frozenset[str]) -> Any:
     """LangFlow passes both as tweaks, and takes them for a caller's."""
     from langflow_ha.runtime.runs.model import CURRENT
 
-    check = module._refused_tweak_reasons
-
-    def refused(*arguments: Any, exempt_keys: frozenset[str] = frozenset(), **options: Any) -> Any:
-        if (run := CURRENT.get()) and run.event_field:
-            exempt_keys |= {run.event_field}
-        return check(*arguments, exempt_keys=exempt_keys, **options)
-
-    vars(module)["_refused_tweak_reasons"] = refused
+    if (run := CURRENT.get()) and run.event_field:
+        exempt_keys |= {run.event_field}
+    return call(exempt_keys=exempt_keys)
 
 
 PATCHES = [
     Patch(
         target="lfx.processing.process",
-        needs=("_refused_tweak_reasons(exempt_keys)",),
+        wraps={"_refused_tweak_reasons": exempt_event},
         kind="correctness",
         reason="One field with its API toggle on would fail every webhook and trigger of its flow.",
-        apply=apply,
     )
 ]

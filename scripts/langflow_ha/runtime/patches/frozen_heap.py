@@ -1,29 +1,22 @@
 """Exempt what a worker has loaded at its start from garbage collection."""
 
 import gc
-from types import ModuleType
-from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 
-def apply(module: ModuleType) -> None:
+async def freeze(call: Call) -> None:
     """Freeze the heap when the worker begins to serve."""
-    serve = module.Server.main_loop
-
-    async def main_loop(self: Any) -> None:
-        gc.freeze()
-        await serve(self)
-
-    module.Server.main_loop = main_loop
+    gc.freeze()
+    await call()
 
 
 PATCHES = [
     Patch(
         target="uvicorn.server",
-        needs=("Server.main_loop",),
+        wraps={"Server.main_loop": freeze},
         kind="speed",
         reason="Each full collection would block all requests.",
-        apply=apply,
     )
 ]

@@ -1,74 +1,63 @@
 """Consume the run queue while the server runs, and finish the executing runs before it stops."""
 
 import sys
-from types import ModuleType
 from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 
-def apply(module: ModuleType) -> None:
+async def consume_queue(call: Call, self: Any) -> None:
     """The main loop begins after LangFlow's start, and ends at SIGTERM."""
     import asyncio
 
     from langflow_ha.runtime.runs.model import BACKGROUND, WEBHOOK
     from langflow_ha.runtime.runs.worker import worker
 
-    serve = module.Server.main_loop
+    # A flow or a child process can run a server of its own.
+    if "langflow.server" not in sys.modules or worker().started:
+        await call()
+        return
+    from langflow_ha.runtime.runs import background, webhooks
 
-    async def main_loop(self: Any) -> None:
-        # A flow or a child process can run a server of its own.
-        if "langflow.server" not in sys.modules or worker().started:
-            await serve(self)
-            return
-        from langflow_ha.runtime.runs import background, webhooks
+    worker().start({BACKGROUND: background.execute, WEBHOOK: webhooks.execute})
+    await call()
+    stopping, tear_down = asyncio.create_task(worker().stop()), self.lifespan.shutdown
 
-        worker().start({BACKGROUND: background.execute, WEBHOOK: webhooks.execute})
-        await serve(self)
-        stopping, tear_down = asyncio.create_task(worker().stop()), self.lifespan.shutdown
+    async def shutdown() -> None:
+        # The connections are closed now, and their last requests may have started further jobs.
+        stopping.cancel()
+        await worker().stop()
+        await tear_down()
 
-        async def shutdown() -> None:
-            # The connections are closed now, and their last requests may have started further jobs.
-            stopping.cancel()
-            await worker().stop()
-            await tear_down()
-
-        self.lifespan.shutdown = shutdown
-
-    module.Server.main_loop = main_loop
+    self.lifespan.shutdown = shutdown
 
 
-def wait_for_gunicorn(module: ModuleType) -> None:
+def wait_for_gunicorn(call: Call, self: Any) -> None:
     """Leave the time limit to gunicorn and systemd."""
-    shut_down = module.ProcessManager.shutdown
-
-    def shutdown(self: Any) -> None:
-        if (gunicorn := self.webapp_process) and gunicorn.is_alive():
-            gunicorn.terminate()
-            gunicorn.join()
-        shut_down(self)
-
-    module.ProcessManager.shutdown = shutdown
+    if (gunicorn := self.webapp_process) and gunicorn.is_alive():
+        gunicorn.terminate()
+        gunicorn.join()
+    call()
 
 
 PATCHES = [
     Patch(
         target="langflow.__main__",
-        needs=("ProcessManager.shutdown", "ProcessManager.webapp_process"),
+        wraps={"ProcessManager.shutdown": wait_for_gunicorn},
+        needs=("ProcessManager.webapp_process",),
         kind="correctness",
         reason="The launcher would kill the server 30 s after SIGTERM.",
-        apply=wait_for_gunicorn,
     ),
     Patch(
         target="uvicorn.server",
+        wraps={"Server.main_loop": consume_queue},
         needs=(
-            "Server.main_loop",
             "Server.lifespan",
             "uvicorn.lifespan.on:LifespanOn.shutdown",
             "langflow.server:LangflowUvicornWorker",
         ),
         kind="correctness",
         reason="A stop would cancel the runs that have no client attached.",
-        apply=apply,
     ),
 ]

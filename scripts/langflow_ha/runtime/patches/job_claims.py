@@ -1,90 +1,85 @@
 """Let only a run's owner write its status, and only langflow-ha-runs declare it lost."""
 
-from functools import wraps
-from types import ModuleType
+import asyncio
 from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 
-async def nothing(*_arguments: Any, **_options: Any) -> list[object]:
+async def nothing(_call: Call) -> list[object]:
     """Replace LangFlow's heartbeats, which a blocking component stops, and its search for lost runs."""
     return []
 
 
-def apply(module: ModuleType) -> None:
-    """Route the status of claimed runs through the queue, and report all other jobs to the worker."""
-    import asyncio
+async def create_job(call: Call, self: Any, job_id: object, end_user_id: str | None) -> Any:
+    """A stored webhook has its row already. Earlier releases stored no end user in it."""
+    from langflow_ha.runtime.runs.model import claimed
 
+    if not claimed(job_id):
+        return await call()
+    if end_user_id:
+        await self.update_job_metadata(job_id, {"end_user_id": end_user_id})
+    return None
+
+
+async def update_status(call: Call, job_id: object, status: Any) -> Any:
+    """Route the status of a claimed run through the queue."""
     from langflow_ha.runtime.runs.model import claimed
     from langflow_ha.runtime.runs.worker import worker
 
-    jobs = module.JobService
-    create, update, execute = jobs.create_job, jobs.update_job_status, jobs.execute_with_status
-
-    async def create_job(self: Any, job_id: object, *arguments: Any, **options: Any) -> Any:
-        if not claimed(job_id):
-            return await create(self, job_id, *arguments, **options)
-        # A stored webhook has its row already. Earlier releases stored no end user in it.
-        if end_user := options.get("end_user_id"):
-            await self.update_job_metadata(job_id, {"end_user_id": end_user})
-        return None
-
-    async def update_status(self: Any, job_id: object, status: Any, **options: Any) -> Any:
-        if not (run := claimed(job_id)):
-            write = update(self, job_id, status, **options)
-            # A client that leaves cancels its run. Without its last status, the job would be declared lost.
-            return await (write if status == "in_progress" else asyncio.shield(write))
-        if status != "in_progress":
-            await worker().store.finish(run, status.value)
-        return None
-
-    async def execute_job(self: Any, job_id: object, *arguments: Any, **options: Any) -> Any:
-        if claimed(job_id):
-            return await execute(self, job_id, *arguments, **options)
-        with worker().attached(str(job_id), str(options.get("flow_id", ""))):
-            return await execute(self, job_id, *arguments, **options)
-
-    jobs.create_job = wraps(create)(create_job)
-    jobs.update_job_status = wraps(update)(update_status)
-    jobs.execute_with_status = wraps(execute)(execute_job)
-    jobs.heartbeat = jobs.sweep_orphans = nothing
+    if not (run := claimed(job_id)):
+        # A client that leaves cancels its run. Without its last status, the job would be declared lost.
+        return await (call() if status == "in_progress" else asyncio.shield(call()))
+    if status != "in_progress":
+        await worker().store.finish(run, status.value)
+    return None
 
 
-def keep_alive(module: ModuleType) -> None:
+async def execute_job(call: Call, job_id: object, kwargs: dict[str, Any]) -> Any:
+    """Report each job that does not come from the queue to the worker."""
+    from langflow_ha.runtime.runs.model import claimed
+    from langflow_ha.runtime.runs.worker import worker
+
+    if claimed(job_id):
+        return await call()
+    with worker().attached(str(job_id), str(kwargs.get("flow_id", ""))):
+        return await call()
+
+
+async def keep_alive(_call: Call, job_id: object) -> None:
     """The Knowledge component makes its own job, and asks only for heartbeats."""
     from langflow_ha.runtime.runs.worker import worker
 
-    async def start(_self: Any, job_id: object, **_options: Any) -> None:
-        worker().keep_alive(str(job_id))
+    worker().keep_alive(str(job_id))
 
-    async def stop(_self: Any, job_id: object) -> None:
-        worker().let_go(str(job_id))
 
-    module.JobService.start_keep_alive, module.JobService.stop_keep_alive = start, stop
+async def let_go(_call: Call, job_id: object) -> None:
+    """End those heartbeats."""
+    from langflow_ha.runtime.runs.worker import worker
+
+    worker().let_go(str(job_id))
 
 
 PATCHES = [
     Patch(
         target="langflow.services.jobs.service",
-        needs=(
-            "JobService.create_job(job_id, end_user_id)",
-            "JobService.update_job_status(job_id, status)",
-            "JobService.update_job_metadata(job_id, patch)",
-            "JobService.execute_with_status(job_id)",
-            "JobService.heartbeat",
-            "JobService.sweep_orphans",
-        ),
+        wraps={
+            "JobService.create_job": create_job,
+            "JobService.update_job_status": update_status,
+            "JobService.execute_with_status": execute_job,
+            "JobService.heartbeat": nothing,
+            "JobService.sweep_orphans": nothing,
+        },
+        needs=("JobService.update_job_metadata(job_id, patch)",),
         kind="correctness",
         reason="After a slow database failover, runs that go on would be reported as failed.",
-        apply=apply,
     ),
     Patch(
         target="langflow.services.jobs.service",
-        needs=("JobService.start_keep_alive(job_id)", "JobService.stop_keep_alive(job_id)"),
+        wraps={"JobService.start_keep_alive": keep_alive, "JobService.stop_keep_alive": let_go},
         kind="correctness",
         reason="A flow's knowledge ingestion would be declared lost while it goes on.",
-        apply=keep_alive,
         since="1.13",
     ),
 ]

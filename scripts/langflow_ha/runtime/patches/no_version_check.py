@@ -1,21 +1,18 @@
 """Turn off the check for a newer LangFlow."""
 
-from types import ModuleType
-
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 
-def apply(module: ModuleType) -> None:
+def unknown(_call: Call) -> None:
     """Report that the latest version is unknown."""
-    vars(module)["fetch_latest_version"] = lambda *_, **__: None
 
 
 PATCHES = [
     Patch(
         target="langflow.utils.version",
-        needs=("fetch_latest_version",),
+        wraps={"fetch_latest_version": unknown},
         kind="security",
         reason="The check for a newer version contacts the internet at every start.",
-        apply=apply,
     )
 ]

@@ -1,10 +1,11 @@
 """Run an ordinary user's outdated stock components with the server's current code."""
 
-from functools import wraps
-from types import ModuleType
+from collections.abc import Callable
+from copy import deepcopy
 from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 BLANK = ("CustomComponent", "Custom Component", "Custom")
 """Names of the component from which users write their own. Its stock code is only an example."""
@@ -18,7 +19,9 @@ def is_edited(component: dict[str, Any], code_hash: str) -> bool:
     return bool(component.get("edited"))
 
 
-def outdated(graph: object, lfx: ModuleType, stock: Any) -> list[tuple[str, dict[str, Any], str]]:
+def outdated(
+    graph: object, hash_of: Callable[[str], str], stock: Any
+) -> list[tuple[str, dict[str, Any], str]]:
     """Return the node ID, the field and the current code for each field to update. Skips malformed nodes."""
     found = []
     nodes = graph.get("nodes") if isinstance(graph, dict) else None
@@ -28,7 +31,7 @@ def outdated(graph: object, lfx: ModuleType, stock: Any) -> list[tuple[str, dict
                 "id": str(id_),
                 "data": {"node": {"flow": {"data": inner}, "template": dict(fields)}},
             }:
-                members = outdated(inner, lfx, stock)
+                members = outdated(inner, hash_of, stock)
                 # A group has copies of its members' fields, which overwrite them in the build.
                 found += members + [
                     (id_, copy, code)
@@ -44,7 +47,7 @@ def outdated(graph: object, lfx: ModuleType, stock: Any) -> list[tuple[str, dict
                 if kind in BLANK or kind not in stock or not saved or not isinstance(saved, str):
                     continue
                 code = stock.type_to_code[kind]
-                if saved != code and not is_edited(component, lfx._compute_code_hash(saved)):
+                if saved != code and not is_edited(component, hash_of(saved)):
                     found.append((id_, field, code))
     return found
 
@@ -57,37 +60,33 @@ def is_copy(field: object, member: str, code: str) -> bool:
     return False
 
 
-def apply(module: ModuleType) -> None:
+def update_first(call: Call, target: Any, type_to_current_hash: Any) -> Any:
     """Update a copy of the flow before LangFlow's check, which still decides alone what may run."""
-    from copy import deepcopy
+    from lfx.services.deps import get_settings_service
+    from lfx.utils import flow_validation
 
-    sanitize = module._sanitize_admin_only_flow_build
-
-    def updated_first(target: Any, *, type_to_current_hash: Any) -> Any:
-        from lfx.services.deps import get_settings_service
-
-        if get_settings_service().settings.substitute_outdated_component_code:
-            codes = module.get_component_code_lookups_for_validation()
-            stock = module.SubstitutableComponentTypes(type_to_current_hash or {}, codes or {})
-            graph = module._extract_flow_data(target)
-            if outdated(graph, module, stock):
-                target = deepcopy(graph)
-                found = outdated(target, module, stock)
-                for _, field, code in found:
-                    field["value"] = code
-                module._log_outdated_component_code_substitution(
-                    sorted({id_ for id_, _, _ in found})
-                )
-        return sanitize(target, type_to_current_hash=type_to_current_hash)
-
-    vars(module)["_sanitize_admin_only_flow_build"] = wraps(sanitize)(updated_first)
+    if get_settings_service().settings.substitute_outdated_component_code:
+        codes = flow_validation.get_component_code_lookups_for_validation()
+        stock = flow_validation.SubstitutableComponentTypes(type_to_current_hash or {}, codes or {})
+        graph, hash_of = (
+            flow_validation._extract_flow_data(target),
+            flow_validation._compute_code_hash,
+        )
+        if outdated(graph, hash_of, stock):
+            target = deepcopy(graph)
+            found = outdated(target, hash_of, stock)
+            for _, field, code in found:
+                field["value"] = code
+            ids = sorted({id_ for id_, _, _ in found})
+            flow_validation._log_outdated_component_code_substitution(ids)
+    return call(target=target)
 
 
 PATCHES = [
     Patch(
         target="lfx.utils.flow_validation",
+        wraps={"_sanitize_admin_only_flow_build": update_first},
         needs=(
-            "_sanitize_admin_only_flow_build(target, type_to_current_hash)",
             "_compute_code_hash(code)",
             "_extract_flow_data(target)",
             "_log_outdated_component_code_substitution(swapped)",
@@ -97,8 +96,7 @@ PATCHES = [
             "lfx.services.deps:get_settings_service",
             "lfx.services.settings.groups.security:SecuritySettings.substitute_outdated_component_code",
         ),
-        kind="correctness",
+        kind="convenience",
         reason="After an upgrade, ordinary users' flows would be refused if one of their components has changed.",
-        apply=apply,
     )
 ]

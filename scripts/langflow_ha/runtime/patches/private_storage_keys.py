@@ -1,11 +1,12 @@
 """Give the object store's keys and endpoint to LangFlow's file storage only."""
 
 import os
-from functools import partial, wraps
+from functools import partial
 from types import ModuleType
 from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 STORAGE_VARIABLES = (
     "AWS_ACCESS_KEY_ID",
@@ -15,40 +16,42 @@ STORAGE_VARIABLES = (
 )
 # Flows cannot read variables that start with LANGFLOW_. Child processes, such as the listeners, inherit them.
 HIDDEN = "LANGFLOW_HA_STORAGE_"
+FLOWS_ENDPOINT = "LANGFLOW_HA_FLOWS_S3_ENDPOINT"
 
 
-def apply(module: ModuleType) -> None:
+def is_private() -> bool:
+    """Tell whether files are in object storage whose keys the flows must not have."""
+    shared = os.environ.get("LANGFLOW_HA_SHARE_STORAGE_KEYS") == "true"
+    return os.environ.get("LANGFLOW_STORAGE_TYPE") == "s3" and not shared
+
+
+def hide(_module: ModuleType) -> None:
+    """The AWS names come from langflow-admin, or from an earlier kit's environment file after a rollback."""
+    if is_private():
+        for name in STORAGE_VARIABLES:
+            os.environ.setdefault(HIDDEN + name, os.environ.pop(name, ""))
+        if for_flows := os.environ.get(FLOWS_ENDPOINT):
+            os.environ["AWS_ENDPOINT_URL_S3"] = for_flows
+
+
+def with_keys(call: Call, self: Any) -> None:
     """Pass the hidden variables to the storage service's session."""
-    environment = os.environ
-    if (
-        environment.get("LANGFLOW_STORAGE_TYPE") != "s3"
-        or environment.get("LANGFLOW_HA_SHARE_STORAGE_KEYS") == "true"
-    ):
-        return
-    # The AWS names come from langflow-admin, or from an earlier kit's environment file after a rollback.
-    for name in STORAGE_VARIABLES:
-        environment.setdefault(HIDDEN + name, environment.pop(name, ""))
-    if for_flows := environment.get("LANGFLOW_HA_FLOWS_S3_ENDPOINT"):
-        environment["AWS_ENDPOINT_URL_S3"] = for_flows
-    key, secret, token, endpoint = (environment[HIDDEN + n] or None for n in STORAGE_VARIABLES)
-    initialize = module.S3StorageService.__init__
-
-    def with_keys(self: Any, *arguments: Any, **options: Any) -> None:
-        initialize(self, *arguments, **options)
-        session = self.session
+    call()
+    if is_private():
+        key, secret, token, endpoint = (os.environ[HIDDEN + n] or None for n in STORAGE_VARIABLES)
+        session, for_flows = self.session, os.environ.get(FLOWS_ENDPOINT)
         session.set_credentials(key, secret, token)
         session.set_config_variable("ignore_configured_endpoint_urls", bool(for_flows))
         session.create_client = partial(session.create_client, endpoint_url=endpoint)
-
-    module.S3StorageService.__init__ = wraps(initialize)(with_keys)
 
 
 PATCHES = [
     Patch(
         target="langflow.services.storage.s3",
-        needs=("S3StorageService.__init__", "S3StorageService.session"),
+        wraps={"S3StorageService.__init__": with_keys},
+        needs=("S3StorageService.session",),
         kind="security",
         reason="Under their AWS names, every AWS client of every flow would use the keys.",
-        apply=apply,
+        apply=hide,
     )
 ]

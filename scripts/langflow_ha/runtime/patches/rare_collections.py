@@ -14,7 +14,6 @@ def apply(_module: ModuleType) -> None:
 PATCHES = [
     Patch(
         target="lfx",
-        needs=(),
         kind="speed",
         reason="LangFlow's imports create millions of objects, which the garbage collector scans again and again.",
         apply=apply,

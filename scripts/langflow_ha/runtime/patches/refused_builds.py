@@ -1,17 +1,13 @@
 """Start a build only once Valkey has accepted it, so that a 503 means that it did not run."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Coroutine
+from collections.abc import Coroutine
 from contextlib import closing
-from functools import wraps
-from importlib import import_module
-from types import ModuleType
 from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
-QUEUE = "langflow.services.job_queue.service"
-REGISTRATIONS = ("register_job_owner", "register_public_job")
 # By job ID, from the creation of a build's task until its registration ends.
 gates: dict[str, asyncio.Future[None]] = {}
 
@@ -37,50 +33,44 @@ class GatedQueue:
         gates[job_id] = gate
 
 
-def opening_gate(register: Callable[..., Awaitable[None]]) -> Callable[..., Awaitable[None]]:
+async def open_gate(call: Call, job_id: str) -> None:
     """Make a registration start its build if it succeeds, and cancel it otherwise."""
-
-    @wraps(register)
-    async def registered(self: Any, job_id: str, *arguments: Any, **options: Any) -> None:
-        gate = gates.pop(job_id, None)
-        try:
-            await register(self, job_id, *arguments, **options)
-            if gate and not gate.done():
-                gate.set_result(None)
-        finally:
-            if gate:
-                gate.cancel()
-
-    return registered
+    gate = gates.pop(job_id, None)
+    try:
+        await call()
+        if gate and not gate.done():
+            gate.set_result(None)
+    finally:
+        if gate:
+            gate.cancel()
 
 
-def apply(module: ModuleType) -> None:
+async def start_gated(call: Call, queue_service: Any) -> Any:
     """Hold the builds of the v1 routes. The queue in memory refuses none."""
-    start, shared = module.start_flow_build, import_module(QUEUE).RedisJobQueueService
-    for name in REGISTRATIONS:
-        setattr(shared, name, opening_gate(getattr(shared, name)))
+    from langflow.services.job_queue.service import RedisJobQueueService
 
-    async def start_gated(*, queue_service: Any, **options: Any) -> Any:
-        queue = GatedQueue(queue_service) if isinstance(queue_service, shared) else queue_service
-        return await start(queue_service=queue, **options)
-
-    vars(module)["start_flow_build"] = wraps(start)(start_gated)
+    if isinstance(queue_service, RedisJobQueueService):
+        return await call(queue_service=GatedQueue(queue_service))
+    return await call()
 
 
+REASON = "LangFlow starts a build before it registers it in Valkey, so a retry after 503 would run it twice."
 PATCHES = [
     Patch(
         target="langflow.api.v1.chat",
-        needs=(
-            "start_flow_build",
-            "_register_job_owner_or_cancel",
-            "langflow.api.build:start_flow_build(queue_service)",
-            *(
-                f"{QUEUE}:RedisJobQueueService.{name}(job_id)"
-                for name in ("start_job", *REGISTRATIONS)
-            ),
-        ),
+        wraps={"start_flow_build": start_gated},
+        needs=("_register_job_owner_or_cancel",),
         kind="correctness",
-        reason="LangFlow starts a build before it registers it in Valkey, so a retry after 503 would run it twice.",
-        apply=apply,
+        reason=REASON,
+    ),
+    Patch(
+        target="langflow.services.job_queue.service",
+        wraps={
+            "RedisJobQueueService.register_job_owner": open_gate,
+            "RedisJobQueueService.register_public_job": open_gate,
+        },
+        needs=("RedisJobQueueService.start_job(job_id)",),
+        kind="correctness",
+        reason=REASON,
     ),
 ]

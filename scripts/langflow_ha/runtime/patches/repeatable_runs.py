@@ -1,38 +1,36 @@
 """Record that a claimed run may have side effects, before its first component. Otherwise it is repeated if it is lost."""
 
-from functools import wraps
-from importlib import import_module
-from types import ModuleType
 from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 
-def apply(module: ModuleType) -> None:
+async def note_effects(call: Call, self: Any) -> Any:
     """Judge the graph that executes, because the saved flow can change at any time."""
     from langflow_ha.runtime.runs import effects
     from langflow_ha.runtime.runs.model import CURRENT
     from langflow_ha.runtime.runs.worker import worker
 
-    build = module.Graph.build_vertex
+    if (run := CURRENT.get()) and run.harmless:
+        from lfx.interface.components import component_cache
 
-    async def build_vertex(self: Any, *arguments: Any, **options: Any) -> Any:
-        if (run := CURRENT.get()) and run.harmless:
-            groups = import_module("lfx.interface.components").component_cache.all_types_dict or {}
-            stock = {k: g[k] for g in groups.values() for k in effects.REVIEWED if k in g}
-            if not effects.has_none((vertex.data for vertex in self.vertices), stock):
-                await worker().store.note_effects(run)
-        return await build(self, *arguments, **options)
-
-    module.Graph.build_vertex = wraps(build)(build_vertex)
+        groups = component_cache.all_types_dict or {}
+        stock = {k: g[k] for g in groups.values() for k in effects.REVIEWED if k in g}
+        if not effects.has_none((vertex.data for vertex in self.vertices), stock):
+            await worker().store.note_effects(run)
+    return await call()
 
 
 PATCHES = [
     Patch(
         target="lfx.graph.graph.base",
-        needs=("Graph.build_vertex", "lfx.interface.components:ComponentCache.all_types_dict"),
+        wraps={"Graph.build_vertex": note_effects},
+        needs=(
+            "lfx.interface.components:component_cache",
+            "lfx.interface.components:ComponentCache.all_types_dict",
+        ),
         kind="correctness",
         reason="With langflow_repeat_policy: without_side_effects, every lost run would be repeated.",
-        apply=apply,
     )
 ]

@@ -1,49 +1,55 @@
 """Show a webhook's run in the editor's live feed, whichever worker of the node executes it."""
 
-from types import ModuleType
+from functools import cache, partial
+from inspect import unwrap
 from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 
-def apply(module: ModuleType) -> None:
+@cache
+def feeds(manager: Any) -> Any:
     """LangFlow's manager keeps serving this worker's own feeds."""
     from langflow_ha.runtime.workers.feeds import Feeds
 
-    manager = module.webhook_event_manager
-    subscribe, unsubscribe = manager.subscribe, manager.unsubscribe
-    emit, has_listeners = manager.emit, manager.has_listeners
-    feeds = Feeds(emit)
+    return Feeds(partial(unwrap(type(manager).emit), manager))
 
-    async def open_feed(flow_id: str) -> Any:
-        await feeds.open(flow_id)
-        return await subscribe(flow_id)
 
-    async def close_feed(flow_id: str, queue: Any) -> None:
-        await unsubscribe(flow_id, queue)
-        if not has_listeners(flow_id):
-            feeds.close(flow_id)
+async def open_feed(call: Call, self: Any, flow_id: str) -> Any:
+    """Let the other workers find the feed."""
+    await feeds(self).open(flow_id)
+    return await call()
 
-    async def emit_everywhere(flow_id: str, event_type: str, data: Any) -> None:
-        await emit(flow_id, event_type, data)
-        await feeds.send(flow_id, event_type, data)
 
-    manager.subscribe, manager.unsubscribe, manager.emit = open_feed, close_feed, emit_everywhere
-    manager.has_listeners = lambda flow_id: has_listeners(flow_id) or bool(feeds.elsewhere(flow_id))
+async def close_feed(call: Call, self: Any, flow_id: str) -> None:
+    """Withdraw it when this worker's last reader has left."""
+    await call()
+    if not unwrap(type(self).has_listeners)(self, flow_id):
+        feeds(self).close(flow_id)
+
+
+async def emit_everywhere(call: Call, self: Any, flow_id: str, event_type: str, data: Any) -> None:
+    """Send the event to the other workers' feeds too."""
+    await call()
+    await feeds(self).send(flow_id, event_type, data)
+
+
+def has_listeners(call: Call, self: Any, flow_id: str) -> bool:
+    """Count the other workers' feeds too."""
+    return call() or bool(feeds(self).elsewhere(flow_id))
 
 
 PATCHES = [
     Patch(
         target="langflow.services.event_manager",
-        needs=(
-            "webhook_event_manager",
-            "WebhookEventManager.subscribe(flow_id)",
-            "WebhookEventManager.unsubscribe(flow_id, queue)",
-            "WebhookEventManager.emit(flow_id, event_type, data)",
-            "WebhookEventManager.has_listeners(flow_id)",
-        ),
-        kind="correctness",
+        wraps={
+            "WebhookEventManager.subscribe": open_feed,
+            "WebhookEventManager.unsubscribe": close_feed,
+            "WebhookEventManager.emit": emit_everywhere,
+            "WebhookEventManager.has_listeners": has_listeners,
+        },
+        kind="convenience",
         reason="A live feed would show only the runs of its own worker.",
-        apply=apply,
     )
 ]

@@ -2,10 +2,10 @@
 
 from collections.abc import Callable
 from threading import Thread
-from types import ModuleType
 from typing import Any
 
-from langflow_ha.runtime.core.patch import Patch, wrap
+from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call, parameters, wrap
 from langflow_ha.runtime.storage import folders, workspaces, write_file
 
 # LangFlow builds a new class from each flow's source text, so a component is recognized by its methods.
@@ -17,7 +17,7 @@ COMPONENTS: dict[str, dict[str, Callable[..., Any]]] = {
     },
     "filesystem:FileSystemToolComponent": {
         "_isolation_config": workspaces.configuration,
-        **dict.fromkeys(workspaces.OPERATIONS, workspaces.operate),
+        **{name: workspaces.operation(name) for name in workspaces.OPERATIONS},
     },
 }
 # These open an upload's storage key as a path, without LangFlow's path check.
@@ -41,78 +41,73 @@ CALLED = (
 )
 
 
-def wrap_components(module: ModuleType) -> None:
+def wrap_component(call: Call, cls: type) -> None:
     """Wrap the methods of each new component class."""
-    original = module.Component.__init_subclass__.__func__
-
-    def initialize(cls: type, /, **options: Any) -> None:
-        original(cls, **options)
-        for methods in COMPONENTS.values():
-            if methods.keys() <= vars(cls).keys():
-                for name, wrapper in methods.items():
-                    wrap(cls, name, wrapper)
-        if {"load_directory", "_resolve_directory_path"} <= vars(cls).keys():
-            wrap(cls, "load_directory", folders.load_directory)
-        if (method := OPENS_UPLOADS.get(cls.__name__, "")) in vars(cls):
-            wrap(cls, method, folders.require_on_disk)
-
-    module.Component.__init_subclass__ = classmethod(initialize)
+    call()
+    for methods in COMPONENTS.values():
+        if methods.keys() <= vars(cls).keys():
+            for name, wrapper in methods.items():
+                wrap(cls, name, wrapper)
+    if {"load_directory", "_resolve_directory_path"} <= vars(cls).keys():
+        wrap(cls, "load_directory", folders.load_directory)
+    if (method := OPENS_UPLOADS.get(cls.__name__, "")) in vars(cls):
+        wrap(cls, method, folders.require_on_disk)
 
 
-def serve(original: Callable[..., Any], server: Any) -> Any:
+async def serve(call: Call) -> None:
     """Start the migration beside the server."""
     Thread(target=workspaces.migrate_all, name="migrate-workspaces", daemon=True).start()
-    return original(server)
+    await call()
 
 
 PATCHES = [
     Patch(
         target="lfx.custom.custom_component.component",
+        wraps={"Component.__init_subclass__": wrap_component},
         needs=(
-            "Component.__init_subclass__",
-            *(f"{workspaces.PACKAGE}.{c}.{m}" for c, names in COMPONENTS.items() for m in names),
+            *(
+                f"{workspaces.PACKAGE}.{component}.{name}({', '.join(p.name for p in parameters(wrapper))})"
+                for component, methods in COMPONENTS.items()
+                for name, wrapper in methods.items()
+            ),
             *(f"{workspaces.PACKAGE}.{name}" for name in CALLED),
             "langflow.api.v2.files:upload_user_file(file, session, current_user, storage_service, settings_service)",
             "langflow.services.database.models.user.crud:get_user_by_id",
             "langflow.services.storage.s3:S3StorageService.bucket_name",
             "langflow.services.storage.s3:S3StorageService.prefix",
+            "lfx.services.deps:get_storage_service",
             "lfx.utils.async_helpers:run_until_complete",
         ),
         kind="correctness",
         reason="Write File would lose appended lines, and the File System tool would have other files on each node.",
-        apply=wrap_components,
     ),
     Patch(
         target="lfx.base.data.utils",
-        needs=("retrieve_file_paths(path, load_hidden, types)",),
+        wraps={"retrieve_file_paths": folders.list_files},
         kind="correctness",
         reason="Directory would list one node's disk instead of the uploads.",
-        apply=lambda module: wrap(module, "retrieve_file_paths", folders.list_files),
     ),
     Patch(
         target="lfx.utils.file_path_security",
+        wraps={"enforce_local_file_access": folders.check_path},
         needs=(
-            "enforce_local_file_access(resolved_path, scope_ids)",
             "LocalFileAccessError",
             "component_file_access_scopes",
         ),
         kind="correctness",
         reason="Components with a path on disk would answer differently on each node.",
-        apply=lambda module: wrap(module, "enforce_local_file_access", folders.check_path),
     ),
     Patch(
         target="uvicorn.server",
-        needs=("Server.main_loop",),
+        wraps={"Server.main_loop": serve},
         kind="correctness",
         reason="Workspaces that are on one node would stay there until their users reach it.",
-        apply=lambda module: wrap(module.Server, "main_loop", serve),
     ),
     Patch(
         target="langflow.services.data_subjects.storage_steps",
-        needs=("_remove_fs_sandbox(identity)",),
+        wraps={"_remove_fs_sandbox": workspaces.erase},
         kind="correctness",
         reason="Erasing a person's data would leave their workspace in the bucket.",
-        apply=lambda module: wrap(module, "_remove_fs_sandbox", workspaces.erase),
         since="1.13",
     ),
 ]

@@ -1,25 +1,24 @@
 """Answer admission control's probe, and share health check results."""
 
-from types import ModuleType
+from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 
-def apply(module: ModuleType) -> None:
+def share(call: Call) -> Any:
     """Wrap the application that gunicorn serves."""
     from langflow_ha.runtime.support.health_checks import SharedHealthChecks
 
-    load = module.LangflowApplication.load
-    module.LangflowApplication.load = lambda self: SharedHealthChecks(load(self))
+    return SharedHealthChecks(call())
 
 
 PATCHES = [
     Patch(
         target="langflow.server",
-        needs=("LangflowApplication.load",),
+        wraps={"LangflowApplication.load": share},
         kind="correctness",
         reason="Admission control needs a probe for lag, and the checks that pile up in a database failover would "
         "take the users' connections.",
-        apply=apply,
     )
 ]

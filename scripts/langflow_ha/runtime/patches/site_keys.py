@@ -2,11 +2,13 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
 
 from langflow_ha.runtime.core.patch import Patch
-from langflow_ha.runtime.support.provided import PLACEHOLDER, PROVIDERS, provided
+from langflow_ha.runtime.core.wrapping import Call
+from langflow_ha.runtime.support.provided import PLACEHOLDER, PROVIDERS, SETTING, provided
 
 PORTS = {"http": 80, "https": 443}
 
@@ -39,86 +41,61 @@ def with_keys(client: Any, request: Any) -> Iterator[None]:
         request.headers = original
 
 
-def apply_to_requests(module: Any) -> None:
-    """Change httpx, which the model clients and LangFlow's own requests use."""
-    if not provided().keys:
-        return
-    send, send_async = module.Client._send_single_request, module.AsyncClient._send_single_request
-
-    def send_with_keys(self: Any, request: Any) -> Any:
-        with with_keys(self, request):
-            return send(self, request)
-
-    async def send_async_with_keys(self: Any, request: Any) -> Any:
-        with with_keys(self, request):
-            return await send_async(self, request)
-
-    module.Client._send_single_request = send_with_keys
-    module.AsyncClient._send_single_request = send_async_with_keys
+def send(call: Call, self: Any, request: Any) -> Any:
+    """The model clients and LangFlow's own requests use httpx."""
+    with with_keys(self, request):
+        return call()
 
 
-def apply_to_models(module: Any) -> None:
+async def send_async(call: Call, self: Any, request: Any) -> Any:
+    """The same for the asynchronous client."""
+    with with_keys(self, request):
+        return await call()
+
+
+def check_model(call: Call, kwargs: dict[str, Any], url_param: str | None) -> None:
     """Refuse early too, because a model client reports any failed request as "Connection error"."""
-    protect = module._protect_model_connection
-
-    def protect_with_key(kwargs: dict[str, Any], *, url_param: str | None, **more: Any) -> None:
-        if key := provided().keys.get(kwargs.get("api_key") or ""):
-            if key.name == PROVIDERS["Anthropic"].key_variable and not url_param:
-                # LangFlow has no variable for this provider's address.
-                kwargs[url_param := "base_url"] = key.url
-            # LangFlow adds /v1 to some addresses, so this may be longer than the key's.
-            if url_param and not key.covers(kwargs[url_param]):
-                raise key.refusal()
-        protect(kwargs, url_param=url_param, **more)
-
-    module._protect_model_connection = protect_with_key
+    if key := provided().keys.get(kwargs.get("api_key") or ""):
+        if key.name == PROVIDERS["Anthropic"].key_variable and not url_param:
+            # LangFlow has no variable for this provider's address.
+            kwargs[url_param := "base_url"] = key.url
+        # LangFlow adds /v1 to some addresses, so this may be longer than the key's.
+        if url_param and not key.covers(kwargs[url_param]):
+            raise key.refusal()
+    call(url_param=url_param)
 
 
-def apply_to_validation(module: Any) -> None:
+def validate_own(call: Call, provider: str, variables: dict[str, str]) -> None:
     """Try an address that a user is about to save without the site's key, which it will replace."""
-    validate = module.validate_model_provider_key
-
-    def validate_own(provider: str, variables: dict[str, str], *rest: Any, **more: Any) -> None:
-        if names := PROVIDERS.get(provider):
-            key = provided().keys.get(variables.get(names.key_variable, ""))
-            # Without an address, the trial would go to the provider's default one.
-            if key and not key.covers(variables.get(names.url_variable) or names.default_url):
-                variables = {n: value for n, value in variables.items() if n != names.key_variable}
-        validate(provider, variables, *rest, **more)
-
-    module.validate_model_provider_key = validate_own
+    if names := PROVIDERS.get(provider):
+        key = provided().keys.get(variables.get(names.key_variable, ""))
+        # Without an address, the trial would go to the provider's default one.
+        if key and not key.covers(variables.get(names.url_variable) or names.default_url):
+            variables = {n: value for n, value in variables.items() if n != names.key_variable}
+    call(variables=variables)
 
 
 REASON = "Flows would need the site's keys themselves, and any user could send them elsewhere."
+_patch = partial(Patch, kind="convenience", reason=REASON, setting=SETTING)
 PATCHES = [
-    Patch(
+    _patch(
         target="httpx._client",
+        wraps={"Client._send_single_request": send, "AsyncClient._send_single_request": send_async},
         needs=(
-            "Client._send_single_request(request)",
             "Client._transport_for_url(url)",
-            "AsyncClient._send_single_request(request)",
             "AsyncClient._transport_for_url(url)",
             "httpx._transports.default:HTTPTransport._pool",
             "httpx._transports.default:AsyncHTTPTransport._pool",
             "httpcore._sync.http_proxy:HTTPProxy._proxy_url",
             "httpcore._async.http_proxy:AsyncHTTPProxy._proxy_url",
         ),
-        kind="security",
-        reason=REASON,
-        apply=apply_to_requests,
     ),
-    Patch(
+    _patch(
         target="lfx.base.models.unified_models.instantiation",
-        needs=("_protect_model_connection(kwargs, url_param)",),
-        kind="security",
-        reason=REASON,
-        apply=apply_to_models,
+        wraps={"_protect_model_connection": check_model},
     ),
-    Patch(
+    _patch(
         target="lfx.base.models.unified_models.credentials",
-        needs=("validate_model_provider_key(provider, variables)",),
-        kind="security",
-        reason=REASON,
-        apply=apply_to_validation,
+        wraps={"validate_model_provider_key": validate_own},
     ),
 ]

@@ -1,14 +1,14 @@
 """Let the SQL components reach the usual databases by their plain URLs."""
 
 import sys
-from collections.abc import Callable
 from functools import partial
 from importlib.machinery import ModuleSpec, PathFinder
 from importlib.util import find_spec
 from types import ModuleType
 from typing import Any
 
-from langflow_ha.runtime.core.patch import Patch, wrap
+from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 # Scheme -> the driver that SQLAlchemy expects for it, and the dialect to use without that one.
 SCHEMES = {
@@ -34,13 +34,13 @@ class DebianDrivers:
         return PathFinder.find_spec(name, ["/usr/lib/python3/dist-packages"]) if ours else None
 
 
-def load_driver(original: Callable[[str], None], url: str) -> None:
+def load_driver(call: Call, url: str) -> None:
     """Each SQL component has its URL checked before it connects."""
     from sqlalchemy import make_url
     from sqlalchemy.dialects import registry
     from sqlalchemy.exc import NoSuchModuleError
 
-    original(url)
+    call()
     parsed = make_url(url)
     expected, dialect = SCHEMES.get(parsed.drivername, ("", ""))
     if dialect and not (expected and find_spec(expected)):
@@ -54,21 +54,18 @@ def load_driver(original: Callable[[str], None], url: str) -> None:
         raise ValueError(NO_DRIVER.format(scheme=parsed.drivername, error=error)) from error
 
 
-def add_drivers(module: ModuleType) -> None:
+def add_drivers(_module: ModuleType) -> None:
     """The finder is last, so a driver in the site's own packages wins."""
     sys.meta_path.append(DebianDrivers)
-    wrap(module, "validate_connector_database_url_for_ssrf", load_driver)
 
 
-def fetch_first(
-    original: Callable[..., Any], database: Any, command: Any, fetch: str = "all", **options: Any
-) -> Any:
+def fetch_first(call: Call, fetch: str) -> Any:
     """Fetch a cursor's rows before the commit, which discards them with SQL Server's drivers."""
     from sqlalchemy.engine.result import IteratorResult, SimpleResultMetaData
 
     if fetch != "cursor":
-        return original(database, command, fetch, **options)
-    rows = original(database, command, "all", **options)
+        return call()
+    rows = call(fetch="all")
     columns = SimpleResultMetaData(list(rows[0]) if rows else [])
     return IteratorResult(columns, (tuple(row.values()) for row in rows))
 
@@ -76,23 +73,20 @@ def fetch_first(
 PATCHES = [
     Patch(
         target="lfx.utils.ssrf_protection",
-        needs=(
-            "validate_connector_database_url_for_ssrf(url)",
-            "sqlalchemy.util.langhelpers:PluginLoader.impls",
-        ),
-        kind="correctness",
+        wraps={"validate_connector_database_url_for_ssrf": load_driver},
+        needs=("sqlalchemy.util.langhelpers:PluginLoader.impls",),
+        kind="convenience",
         reason="The SQL components would find no driver for mysql://, mssql://, oracle:// or postgres://.",
         apply=add_drivers,
     ),
     Patch(
         target="langchain_community.utilities.sql_database",
+        wraps={"SQLDatabase._execute": fetch_first},
         needs=(
-            "SQLDatabase._execute(command, fetch)",
             "sqlalchemy.engine.result:IteratorResult",
             "sqlalchemy.engine.result:SimpleResultMetaData",
         ),
-        kind="correctness",
+        kind="convenience",
         reason="SQL Database would read its rows after the commit, and fail an INSERT that it has committed.",
-        apply=lambda module: wrap(module.SQLDatabase, "_execute", fetch_first),
     ),
 ]

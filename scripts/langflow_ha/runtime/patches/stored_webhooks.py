@@ -1,57 +1,52 @@
 """Store a webhook before its 202. LangFlow's own handler still checks it and gives the answer."""
 
+import asyncio
 from contextvars import ContextVar
-from functools import wraps
-from types import ModuleType
 from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 ACCEPTED: ContextVar[dict[str, Any] | None] = ContextVar("langflow_ha_webhook", default=None)
 
 
-async def nothing() -> None:
-    """Fill the task in which the handler would run the flow."""
+async def store(call: Call, request: Any) -> Any:
+    """Put the run that the handler would start into the queue."""
+    from langflow_ha.runtime.runs.webhooks import accept
+
+    task: dict[str, Any] = {}
+
+    async def check() -> dict[str, Any]:
+        token = ACCEPTED.set(task)
+        try:
+            task["answer"] = await call()
+            # The handler has started the run's task last, so `catch` gets its turn now.
+            await asyncio.sleep(0)
+        finally:
+            ACCEPTED.reset(token)
+        return task
+
+    await accept(request, check)
+    return task["answer"]
 
 
-def apply(module: ModuleType) -> None:
-    """Catch the run that the handler starts, and put it into the queue."""
-    handle, run = module.webhook_run_flow, module.simple_run_flow_task
-
-    def catch(*arguments: Any, **options: Any) -> Any:
-        if (task := ACCEPTED.get()) is None:
-            return run(*arguments, **options)
-        task.update(options)
-        return nothing()
-
-    @wraps(handle)
-    async def handle_and_store(*arguments: Any, **options: Any) -> Any:
-        from langflow_ha.runtime.runs.webhooks import accept
-
-        task: dict[str, Any] = {}
-
-        async def check() -> dict[str, Any]:
-            token = ACCEPTED.set(task)
-            try:
-                task["answer"] = await handle(*arguments, **options)
-            finally:
-                ACCEPTED.reset(token)
-            return task
-
-        await accept(options["request"], check)
-        return task["answer"]
-
-    (route,) = (r for r in module.router.routes if getattr(r, "endpoint", None) is handle)
-    route.endpoint = route.dependant.call = handle_and_store
-    vars(module)["simple_run_flow_task"] = catch
+async def catch(
+    call: Call, flow: Any, api_key_user: Any, run_id: str, emit_events: bool, http_request: Any
+) -> Any:
+    """Take the arguments of the run that the handler starts, instead of executing it."""
+    if (task := ACCEPTED.get()) is None:
+        return await call()
+    task.update(flow=flow, api_key_user=api_key_user, run_id=run_id)
+    task.update(emit_events=emit_events, http_request=http_request)
+    return None
 
 
 PATCHES = [
     Patch(
         target="langflow.api.v1.endpoints",
+        wraps={"webhook_run_flow": store, "simple_run_flow_task": catch},
         needs=(
             "router",
-            "webhook_run_flow(request)",
             "simple_run_flow_task(flow, input_request, api_key_user, run_id, emit_events, flow_id, http_request)",
             "get_flow_by_id_or_endpoint_name",
             "get_all_webhook_components_in_flow",
@@ -66,6 +61,5 @@ PATCHES = [
         ),
         kind="correctness",
         reason="An accepted webhook would exist only in one process's memory, and a burst would start all at once.",
-        apply=apply,
     )
 ]

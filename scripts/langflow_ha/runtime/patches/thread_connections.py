@@ -6,13 +6,13 @@ loop meanwhile. No connection can return to the pool then. The pool's queue also
 
 import sys
 import threading
-from types import ModuleType
 from typing import Any
 
-from langflow_ha.runtime.core.patch import Patch, wrap
+from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 
-def apply(module: ModuleType) -> None:
+def with_pool(call: Call, kw: dict[str, Any]) -> Any:
     """Replace the default pool. Behind PgBouncer, the settings ask for none."""
     from sqlalchemy.pool import AsyncAdaptedQueuePool
 
@@ -36,22 +36,19 @@ def apply(module: ModuleType) -> None:
             self._dec_overflow()
             record.close()
 
-    def create_engine(create: Any, *arguments: Any, **options: Any) -> Any:
-        return create(*arguments, **{"poolclass": Pool} | options)
-
-    wrap(module, "create_async_engine", create_engine)
+    return call(kw={"poolclass": Pool} | kw)
 
 
 PATCHES = [
     Patch(
         target="langflow.services.database.service",
+        wraps={"create_async_engine": with_pool},
         needs=(
-            "create_async_engine",
+            "sqlalchemy.pool.impl:QueuePool._max_overflow",
             "sqlalchemy.pool.impl:QueuePool._do_return_conn(record)",
             "sqlalchemy.pool.impl:QueuePool._dec_overflow",
         ),
         kind="correctness",
         reason="A model run that finds the pool full would fail, or stop its worker.",
-        apply=apply,
     )
 ]

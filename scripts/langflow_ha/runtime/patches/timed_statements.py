@@ -1,31 +1,25 @@
 """Time the statements of LangFlow's database engine."""
 
-from types import ModuleType
 from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.runtime.core.wrapping import Call
 
 
-def apply(module: ModuleType) -> None:
+def watch(call: Call) -> Any:
     """Watch each new engine."""
     from langflow_ha.runtime.support.health_checks import DATABASE_DELAY
 
-    create = module.create_async_engine
-
-    def watched(*arguments: Any, **options: Any) -> Any:
-        engine = create(*arguments, **options)
-        DATABASE_DELAY.watch(engine.dialect)
-        return engine
-
-    vars(module)["create_async_engine"] = watched
+    engine = call()
+    DATABASE_DELAY.watch(engine.dialect)
+    return engine
 
 
 PATCHES = [
     Patch(
         target="langflow.services.database.service",
-        needs=("create_async_engine",),
+        wraps={"create_async_engine": watch},
         kind="correctness",
         reason="Admission control would not see a busy database.",
-        apply=apply,
     )
 ]

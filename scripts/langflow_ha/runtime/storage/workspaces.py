@@ -12,12 +12,12 @@ from contextlib import closing, contextmanager, nullcontext
 from contextvars import ContextVar
 from hashlib import sha256
 from importlib import import_module
-from inspect import signature
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
 from langflow_ha.runtime.core.hook import report
+from langflow_ha.runtime.core.wrapping import Call
 from langflow_ha.runtime.storage import services
 from langflow_ha.runtime.storage.bucket import Bucket
 
@@ -91,30 +91,33 @@ def opened(user: str) -> Iterator[tuple[Path, Bucket | None]]:
             _base.reset(token)
 
 
-def configuration(original: Callable[..., Any], component: Any) -> Any:
+def configuration(call: Call) -> Any:
     """Point the tool at the temporary copy, if there is one."""
-    return layout(base) if (base := _base.get()) else original(component)
+    return layout(base) if (base := _base.get()) else call()
 
 
-def operate(original: Callable[..., Any], component: Any, *arguments: Any, **options: Any) -> Any:
-    """Run one tool call on the shared workspace."""
-    user = component._resolve_user_id()
-    if not user or component._resolve_auto_login() or not is_shared():
-        return original(component, *arguments, **options)
-    migrate(user)
-    path = signature(original).bind(component, *arguments, **options).arguments.get("path")
-    writes = original.__name__ in WRITERS
-    with locked(user) if writes else nullcontext(), opened(user) as (root, bucket):
-        if bucket:
-            try:
-                target = component._validate_path(path or ".")
-            except PermissionError as error:
-                return {"error": str(error), "path": path}
-            services.wait(bucket.download(root, target if original.__name__ in READERS else None))
-        result = original(component, *arguments, **options)
-        if bucket and writes and "error" not in result:
-            services.wait(bucket.upload(root, [target]))
-        return result
+def operation(name: str) -> Callable[..., Any]:
+    """Return the wrapper that runs the tool's method `name` on the shared workspace."""
+    reads, writes = name in READERS, name in WRITERS
+
+    def operate(call: Call, self: Any, path: str | None) -> Any:
+        user = self._resolve_user_id()
+        if not user or self._resolve_auto_login() or not is_shared():
+            return call()
+        migrate(user)
+        with locked(user) if writes else nullcontext(), opened(user) as (root, bucket):
+            if bucket:
+                try:
+                    target = self._validate_path(path or ".")
+                except PermissionError as error:
+                    return {"error": str(error), "path": path}
+                services.wait(bucket.download(root, target if reads else None))
+            result = call()
+            if bucket and writes and "error" not in result:
+                services.wait(bucket.upload(root, [target]))
+            return result
+
+    return operate
 
 
 def merge(source: Path, root: Path) -> Iterator[Path]:
@@ -166,8 +169,8 @@ def migrate_all() -> None:
             report(f"the workspace of user {user} stays on this node until its next use: {error!r}")
 
 
-def erase(original: Callable[[str], None], identity: str) -> None:
+def erase(call: Call, identity: str) -> None:
     """Delete a person's workspace, also from the bucket."""
-    original(identity)
+    call()
     if in_bucket():
         services.wait(Bucket(identity).delete())

@@ -7,7 +7,7 @@ lock in a failover records nothing.
 
 import asyncio
 import re
-from collections.abc import AsyncIterator, Callable, Iterable
+from collections.abc import AsyncIterator, Iterable
 from contextlib import AsyncExitStack, asynccontextmanager
 from contextvars import ContextVar
 from importlib import import_module
@@ -17,6 +17,7 @@ from typing import Any
 from uuid import UUID
 from weakref import WeakValueDictionary
 
+from langflow_ha.runtime.core.wrapping import Call
 from langflow_ha.runtime.storage import folders, services
 
 POLL_SECONDS = 0.05
@@ -73,17 +74,17 @@ async def finish_stream(component: Any) -> None:
             component.input = type(component.input)(text=file.read_bytes().decode())
 
 
-async def save(original: Callable[..., Any], component: Any) -> Any:
+async def save(call: Call, self: Any) -> Any:
     """Write under the lock. With object storage, use a temporary directory."""
-    user = str(component.user_id)
-    file = component._adjust_file_path_with_format(
-        Path(str(component.file_name).strip()), component._get_file_format_for_location("Local")
+    user = str(self.user_id)
+    file = self._adjust_file_path_with_format(
+        Path(str(self.file_name).strip()), self._get_file_format_for_location("Local")
     )
-    continues = services.uses_bucket() and getattr(component, "append_mode", False)
-    if continues and getattr(component.graph, "end_user_id", None):
+    continues = services.uses_bucket() and getattr(self, "append_mode", False)
+    if continues and getattr(self.graph, "end_user_id", None):
         # All end users' uploads belong to one account, so the newest may be another person's.
         raise ValueError(f"Appending for an end user {folders.NEEDS_NFS}")
-    await finish_stream(component)
+    await finish_stream(self)
     async with locked(user, file) as session, AsyncExitStack() as stack:
         stack.callback(_session.reset, _session.set(session))
         if services.uses_bucket():
@@ -91,29 +92,29 @@ async def save(original: Callable[..., Any], component: Any) -> Any:
             folder.mkdir(exist_ok=True)
             staging = Path(stack.enter_context(TemporaryDirectory(dir=folder)))
             stack.callback(_staging.reset, _staging.set(staging))
-            stack.enter_context(folders.allowed(component))
+            stack.enter_context(folders.allowed(self))
             if continues:
                 await download(session, user, staging / file.name)
-        return await original(component)
+        return await call()
 
 
-def staged_path(original: Callable[..., Path], *arguments: Any, **options: Any) -> Path:
+def staged_path(call: Call) -> Any:
     """Redirect the file to the temporary directory, if there is one."""
-    path, staging = original(*arguments, **options), _staging.get()
+    path, staging = call(), _staging.get()
     return staging / path.name if staging else path
 
 
-async def upload(original: Callable[..., Any], component: Any, file_path: Path) -> Any:
+async def upload(call: Call, self: Any, file_path: Path) -> Any:
     """Upload in the transaction that holds the lock."""
     if (session := _session.get()) is None:
-        return await original(component, file_path)
+        return await call()
     users = import_module("langflow.services.database.models.user.crud")
     with await asyncio.to_thread(file_path.open, "rb") as content:
         size = (await asyncio.to_thread(file_path.stat)).st_size
         return await import_module("langflow.api.v2.files").upload_user_file(
             file=import_module("fastapi").UploadFile(content, filename=file_path.name, size=size),
             session=session,
-            current_user=await users.get_user_by_id(session, component.user_id),
+            current_user=await users.get_user_by_id(session, self.user_id),
             storage_service=services.storage(),
             settings_service=import_module("lfx.services.deps").get_settings_service(),
         )

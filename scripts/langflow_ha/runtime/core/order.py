@@ -1,0 +1,44 @@
+"""The functions that several patches wrap. Each lists them from the outermost, which a call reaches first."""
+
+ORDER = {
+    # A worker has its role before it consumes the queue, and the heap is frozen when all else has been loaded.
+    "uvicorn.server:Server.main_loop": (
+        "supervised_workers",
+        "shared_files",
+        "graceful_stop",
+        "frozen_heap",
+    ),
+    # A health check is answered without the relay.
+    "langflow.server:LangflowApplication.load": ("shared_health_checks", "contained_runs"),
+    # A job's note is taken from the run that job_claims sets.
+    "langflow.services.jobs.service:JobService.execute_with_status": (
+        "job_claims",
+        "contained_runs",
+    ),
+    # A claimed run's status is written by the queue, which repeats its own statements.
+    "langflow.services.jobs.service:JobService.update_job_status": (
+        "job_claims",
+        "database_outages",
+    ),
+    # The wait for the database is not charged to a component.
+    "lfx.graph.graph.base:Graph.build_vertex": ("repeatable_runs", "contained_runs"),
+    "langflow.services.database.service:create_async_engine": (
+        "timed_statements",
+        "thread_connections",
+        "database_outages",
+    ),
+    # site_keys may add the address that the other two check.
+    "lfx.base.models.unified_models.instantiation:_protect_model_connection": (
+        "site_keys",
+        "required_addresses",
+        "environment_keys",
+    ),
+    "lfx.base.models.unified_models.credentials:validate_model_provider_key": (
+        "site_keys",
+        "environment_keys",
+    ),
+    "lfx.custom.custom_component.component:Component.__init_subclass__": (
+        "office_files",
+        "shared_files",
+    ),
+}
