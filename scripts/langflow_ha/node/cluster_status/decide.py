@@ -293,6 +293,10 @@ def warnings(nodes: Sequence[NodeStatus]) -> list[str]:
             for name, effect in WITHOUT_CORRECTION.items()
             if name in (node.patroni_corrections_off or ())
         ]
+        found += [
+            f"{node.name}: LangFlow runs without the patch {name}, which does not fit its release (docs/patches.md)"
+            for name in node.skipped_patches
+        ]
         if node.etcd is False:
             found.append(f"{node.name}: etcd is unhealthy")
         if node.valkey == "replica" and node.valkey_link is False:

@@ -180,6 +180,8 @@ class NodeStatus:
     """This node reports that Patroni is paused, which applies to the whole cluster."""
     patroni_corrections_off: tuple[str, ...] | None = None
     """The kit's corrections that do not fit the running Patroni. None if the node does not say."""
+    skipped_patches: tuple[str, ...] = ()
+    """The kit's optional patches that do not fit the running LangFlow."""
     pooler: bool | None = None
     """PgBouncer is running. None if the site does not use it."""
     etcd: bool | None = None

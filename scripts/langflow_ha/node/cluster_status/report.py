@@ -280,6 +280,7 @@ def node_status(
         traffic=traffic_state,
         declined=str(agent.get("agent_check", "")).startswith("down"),
         langflow=bool(langflow.get("ready")) if "langflow" in groups else None,
+        skipped_patches=tuple(map(str, _section(report, "skipped_patches").get("names", ()))),
         langflow_release=str(
             _section(report, "langflow_release").get("version") or langflow.get("version") or ""
         ),

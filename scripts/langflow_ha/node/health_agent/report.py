@@ -37,6 +37,7 @@ _TENANT_HOSTS = Path("/etc/langflow-ha/tenant-hosts.json")
 """Each tenant's host name (role status_page). It is not in the agent's configuration, where a new tenant would restart the agent."""
 _PATRONI_CORRECTIONS = Path("/run/patroni/corrections.json")
 """Written by Patroni's start script (role postgresql). Missing while Patroni is stopped, or was started by an older kit."""
+_RUN = Path("/run")
 _VALKEY_UNITS = ("valkey-server.service", "redis-server.service")
 _REJECTED = re.compile("password authentication failed|WRONGPASS|invalid username-password pair")
 """How PostgreSQL, Valkey and Valkey's Python client report a wrong password."""
@@ -94,6 +95,7 @@ def _sections(config: Config) -> Iterator[tuple[str, Section]]:
         yield "langflow", lambda: _langflow(ready_url, report.langflow_version_url)
         yield "lost_runs", lost_runs.gather
         yield "contained_flows", lambda: lost_runs.published("contained_flows")
+        yield "skipped_patches", _skipped_patches
         yield "langflow_release", lambda: {"version": _RELEASE.readlink().name.rpartition("-")[0]}
     if report.patroni_url:
         yield "patroni", lambda: _https_json(report, f"{report.patroni_url}/cluster")
@@ -192,6 +194,12 @@ def _https(report: Report, url: str, timeout: float = _TIMEOUT) -> tuple[int, by
 
 def _https_json(report: Report, url: str) -> Any:
     return json.loads(_https(report, url)[1])
+
+
+def _skipped_patches() -> dict[str, list[str]]:
+    """Each LangFlow, also a tenant's, leaves a file for a patch that it runs without."""
+    files = _RUN.glob("langflow*/skipped-*")
+    return {"names": sorted({file.name.removeprefix("skipped-") for file in files})}
 
 
 def _patroni_corrections() -> dict[str, Any]:
