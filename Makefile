@@ -19,7 +19,7 @@ REPEAT ?= 0
 # A multiple of the drills' default load. auto is a third of the measured capacity, and at most 1.
 LOAD ?= auto
 
-.PHONY: help setup setup-lab setup-python setup-engine setup-browser setup-promtool setup-haproxy setup-sandbox setup-postgresql setup-databases setup-linters lint test-unit test-rig test-patroni digests test-playbooks test-browser molecule test demo demo-sites demo-down drills bench soak compare bundle docs lock
+.PHONY: help setup setup-lab setup-python setup-engine setup-browser setup-promtool setup-haproxy setup-sandbox setup-postgresql setup-databases setup-linters lint test-unit test-rig test-patches test-patroni digests test-playbooks test-browser molecule test demo demo-sites demo-down drills bench soak compare bundle docs lock
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 14
@@ -64,6 +64,9 @@ test-unit: setup-python setup-promtool setup-haproxy setup-sandbox setup-postgre
 
 test-rig: setup-python setup-sandbox setup-postgresql setup-databases ## test the patches on real LangFlow, without containers: make test-rig RELEASE=1.12.8
 	@RIG_RELEASE=$(RELEASE) scripts/run-checks rig
+
+test-patches: setup-python setup-haproxy setup-sandbox setup-postgresql setup-databases ## check that each patch's test fails without it: make test-patches PATCHES="run_deadline"
+	@python -m langflow_ha.dev.rig.without $(PATCHES)
 
 test-patroni: setup-python setup-postgresql ## test the corrections of Patroni on its real releases, without containers
 	@scripts/bootstrap etcd
