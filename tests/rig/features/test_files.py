@@ -97,7 +97,10 @@ def test_a_chats_picture_is_shown_by_the_other_node_to_its_owner(site, rig, alic
     assert content not in site.bucket.objects.values()
 
 
-@pytest.mark.parametrize("route", ["files/upload"])
+@pytest.mark.parametrize(
+    "route",
+    ["files/upload", pytest.param("upload", marks=pytest.mark.patch(name="distinct_uploads"))],
+)
 def test_a_flow_reads_its_upload_on_each_node(site, rig, alice, route):
     flow, text = alice.save(echo(rig)), uuid.uuid4().hex
     sent = alice.call("POST", f"/api/v1/{route}/{flow}", files={"file": ("note.txt", text)})

@@ -1,11 +1,13 @@
 """Access to LangFlow's services, which are imported late."""
 
+import asyncio
 from collections.abc import Coroutine
 from hashlib import sha256
 from importlib import import_module
 from typing import Any
 
 LOCK_SECONDS = 60
+POLL_SECONDS = 0.05
 
 
 def settings() -> Any:
@@ -31,3 +33,17 @@ def wait(work: Coroutine[Any, Any, Any]) -> Any:
 def lock_key(name: str) -> int:
     """Return the number of a PostgreSQL advisory lock."""
     return int.from_bytes(sha256(name.encode()).digest()[:8], signed=True)
+
+
+async def query(session: Any, statement: str, **values: object) -> Any:
+    """Execute SQL with bound values."""
+    return await session.exec(import_module("sqlalchemy").text(statement), params=values)
+
+
+async def lock(session: Any, key: int, file: str) -> None:
+    """Lock a file until the transaction ends. This polls, because admission control counts slow statements."""
+    for _ in range(int(LOCK_SECONDS / POLL_SECONDS)):
+        if (await query(session, "SELECT pg_try_advisory_xact_lock(:key)", key=key)).scalar():
+            return
+        await asyncio.sleep(POLL_SECONDS)
+    raise TimeoutError(f"Others are still writing {file!r}. Try again.")

@@ -20,7 +20,6 @@ from weakref import WeakValueDictionary
 from langflow_ha.runtime.core.wrapping import Call
 from langflow_ha.runtime.storage import folders, services
 
-POLL_SECONDS = 0.05
 _session: ContextVar[Any] = ContextVar("write_file_session", default=None)
 _staging: ContextVar[Path | None] = ContextVar("write_file_staging", default=None)
 _queues: WeakValueDictionary[object, asyncio.Lock] = WeakValueDictionary()
@@ -37,30 +36,23 @@ def newest(file: Path, uploads: Iterable[tuple[str, str]]) -> str | None:
     return max(versions)[1] if versions else None
 
 
-async def query(session: Any, statement: str, **values: object) -> Any:
-    """Execute SQL with bound values."""
-    return await session.exec(import_module("sqlalchemy").text(statement), params=values)
-
-
 @asynccontextmanager
 async def locked(user: str, file: Path) -> AsyncIterator[Any]:
     """Yield a database session that holds the file's lock."""
     key = services.lock_key(f"write-file/{user}/{file.stem}")
-    # Only the first in this queue takes a connection. It polls, because admission control counts slow statements.
+    # Only the first in this queue takes a connection.
     queue = _queues.setdefault((asyncio.get_running_loop(), key), asyncio.Lock())
     async with queue, import_module("lfx.services.deps").session_scope() as session:
-        for _ in range(int(services.LOCK_SECONDS / POLL_SECONDS)):
-            if (await query(session, "SELECT pg_try_advisory_xact_lock(:key)", key=key)).scalar():
-                yield session
-                return
-            await asyncio.sleep(POLL_SECONDS)
-        raise TimeoutError(f"Other runs are still writing {file.name!r}. Try again.")
+        await services.lock(session, key, file.name)
+        yield session
 
 
 async def download(session: Any, user: str, file: Path) -> None:
     """Fetch the file's newest version, if it has one."""
     statement = "SELECT name, path FROM file WHERE user_id = :user AND starts_with(name, :stem)"
-    if key := newest(file, await query(session, statement, user=UUID(user), stem=file.stem)):
+    if key := newest(
+        file, await services.query(session, statement, user=UUID(user), stem=file.stem)
+    ):
         content = await services.storage().get_file(*Path(key).parts[-2:])
         await asyncio.to_thread(file.write_bytes, content)
 
