@@ -78,7 +78,7 @@ def test_a_key_for_the_store_is_sent_by_the_other_node(site, bob, n1, n2):
     site.store.answer = lambda *_: ("application/json", json.dumps({"data": tags}))
     assert user.call("GET", "/api/v1/store/check/")["enabled"]
     assert user.call("GET", "/api/v1/store/tags") == tags
-    user.call("POST", "/api/v1/api_key/store", json={"api_key": key}, via=n1)
+    user.call("POST", "/api/v1/api_key/store", json={"api_key": key}, headers=user.bearer, via=n1)
     assert user.call("GET", "/api/v1/store/check/api_key", via=n2)["has_api_key"]
     assert site.store.headers[-1]["authorization"] == f"Bearer {key}"
     assert not bob.call("GET", "/api/v1/store/check/api_key")["has_api_key"]
@@ -101,3 +101,9 @@ def test_the_assistant_is_off(since_1_13, alice):
 )
 def test_what_is_off_by_default_is_refused_even_to_an_administrator(admin, method, path, status):
     assert admin.send(method, path).status_code == status
+
+
+@pytest.mark.patch(name="no_registration")
+def test_no_user_reads_the_address_that_another_registered(alice, bob, n1):
+    alice.send("POST", "/api/v2/registration/", json={"email": "alice@example.org"}, via=n1)
+    assert "alice" not in str(bob.call("GET", "/api/v2/registration/", via=n1))

@@ -48,3 +48,5 @@ Swagger UI uses it only for an OAuth server, and LangFlow's login is a password:
 Answers 404 for all that no other route has:
   - GET /api/{_path:path}
   - HEAD /api/{_path:path}
+Only for LangFlow Desktop, so the patch no_registration refuses it:
+  - POST /api/v2/registration
