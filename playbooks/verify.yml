@@ -1,6 +1,18 @@
 ---
 # Verifies that the cluster answers through the virtual IP. Changes nothing, except that it sets up the kit's LangFlow account.
-- name: "Verify: the cluster answers, a flow runs, the virtual IP has exactly one owner"
+# Playbooks that install no release set __verify_providers to false: the full checks take longer, and a release of an earlier kit fails them.
+- name: "Verify: choose the nodes for a user's steps"
+  hosts: langflow
+  tags: [langflow]
+  gather_facts: false
+  tasks:
+    - name: Group the nodes that get the full checks
+      ansible.builtin.group_by:
+        key: verified_in_full
+      changed_when: false
+      when: __verify_providers | default(true)
+
+- name: "Verify: the cluster answers, flows run, the virtual IP has exactly one owner"
   hosts: balancer
   tags: [always]
   become: true
@@ -8,7 +20,6 @@
   roles:
     - role: verify
 
-# Playbooks that install no release set __verify_providers to false: the check is slow, and a release of an earlier kit fails it.
 - name: "Verify: LangFlow can import its model providers"
   hosts: langflow
   tags: [langflow]

@@ -1,6 +1,7 @@
 ---
 verify_active_file: ""
 verify_balancers: []
+verify_nodes: []
 verify_ca_file: /etc/ssl/certs/ca-certificates.crt
 verify_tenant_hosts: []
 verify_kit_password: ""

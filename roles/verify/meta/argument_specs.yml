@@ -3,7 +3,7 @@ argument_specs:
   main:
     short_description: Verifies that the deployed cluster serves requests
     description:
-      - Runs on the balancers. It sets up the kit's LangFlow account if its login fails. The flow that it runs is removed again.
+      - Runs on the balancers. It sets up the kit's LangFlow account if its login fails. What else it creates is removed again.
     options:
       verify_url:
         description: Where users reach the cluster, through the virtual IP.
@@ -22,12 +22,17 @@ argument_specs:
         type: list
         elements: str
         default: []
+      verify_nodes:
+        description: HAProxy's names of the LangFlow nodes on which a temporary user saves, uploads and runs. If none serves, one flow is run.
+        type: list
+        elements: str
+        default: []
       verify_ca_file:
         description: CA bundle on the node that verifies the edge certificate.
         type: path
         default: /etc/ssl/certs/ca-certificates.crt
       verify_kit_password:
-        description: Password of the kit's LangFlow account, which runs the flow.
+        description: Password of the kit's LangFlow account, which creates that user.
         type: str
         default: ""
         no_log: true
@@ -41,7 +46,7 @@ argument_specs:
         type: path
         default: /usr/local/lib/langflow-ha/langflow-admin
       verify_superuser:
-        description: LangFlow user that runs the flow if the kit's account cannot be set up.
+        description: LangFlow user that stands in if the kit's account cannot be set up.
         type: str
         default: admin
       verify_superuser_password:

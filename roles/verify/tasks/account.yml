@@ -17,16 +17,16 @@
   no_log: "{{ verify_no_log }}"
 
 # A standby site cannot write the account, so the administrator stands in.
-- name: Log in to LangFlow again
-  ansible.builtin.import_tasks: login.yml
+- name: Use LangFlow again
+  ansible.builtin.import_tasks: use.yml
   vars:
     __verify_as_kit: "{{ __verify_repair is changed }}"
 
 - name: Check that LangFlow accepted a login
   ansible.builtin.assert:
-    that: __verify_login.status == 200
+    that: not __verify_outcome.refused | default(false)
     fail_msg: >-
-      LangFlow refused the login (HTTP {{ __verify_login.status }}).
+      {{ __verify_outcome.failure | default('') }}.
       {% if __verify_repair is changed %}The account {{ __verify_kit_name }} was just written to this site's database:
       check that {{ verify_url }} leads to this site.
       {% else %}{{ verify_superuser }} does not have the vault's password, and no node could set up the account {{ __verify_kit_name }}:

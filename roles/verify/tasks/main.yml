@@ -17,14 +17,13 @@
   ansible.builtin.import_tasks: owner.yml
   when: not ansible_check_mode
 
-# Behind an external load balancer, the active balancer does this: a former one may still be a target, and cannot reach itself.
-- name: Check a flow run through the VIP
+# The owner does this, because its HAProxy knows which nodes serve. Behind an external load balancer, a former owner may also still be
+# a target, and cannot reach itself.
+- name: Use LangFlow through the VIP
   ansible.builtin.import_tasks: flow.yml
   run_once: true
   delegate_to: "{{ __verify_runner }}"
-  module_defaults:
-    ansible.builtin.uri:
-      validate_certs: "{{ verify_url != __verify_own_url }}"
   vars:
     verify_url: "{{ hostvars[__verify_runner].__verify_url }}"
+    __verify_nodes: "{{ verify_nodes }}"
   when: not ansible_check_mode

@@ -16,9 +16,5 @@
     quiet: true
   run_once: true
   vars:
-    __verify_owners: >-
-      {{ ansible_play_hosts
-         | zip(ansible_play_hosts | map('extract', hostvars, ['__verify_address', 'stdout']))
-         | selectattr(1) | map('first') | list }}
     # With --limit, the owner may be an excluded balancer.
     __verify_not_asked: "{{ verify_balancers | difference(ansible_play_hosts) | length > 0 }}"

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import json
+import re
 import sys
+import time
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Thread
@@ -19,9 +21,9 @@ from tests.support.playbooks import run_playbook, said
 pytestmark = pytest.mark.playbooks
 KEY = "0b8f5c6e-2d5e-4f0c-9a57-5d8b6a3f1c11"
 ANSWERS = {
-    "login": {"access_token": "t"},
-    "api_key": {"id": KEY, "api_key": "k"},
-    "run": {"text": "are you there?"},
+    "login": {"access_token": "the-token"},
+    "api_key": {"id": KEY, "api_key": "the-key"},
+    "run": {"outputs": [{"outputs": [{"results": {"message": {"text": "are you there?"}}}]}]},
 }
 
 
@@ -31,7 +33,7 @@ class LangFlow(ThreadingHTTPServer):
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), Answer)
         self.errors: dict[str, list[int]] = {}
-        self.kept: set[str] = set()
+        self.kept: dict[str, dict[str, str]] = {"flows": {}, "api_key": {}, "files": {}}
         self.logins: list[str] = []
 
 
@@ -41,17 +43,23 @@ class Answer(BaseHTTPRequestHandler):
     def answer(self) -> None:
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         self.server.logins += parse_qs(body.decode()).get("username", [])
-        what, _, name = self.path.removeprefix("/api/v1/").partition("?")[0].partition("/")
-        call, thing = f"{self.command} {what}", f"{what}/{name or KEY}"
-        code = (self.server.errors.get(call) or [200]).pop(0)
-        if code != 503 and what in ("flows", "api_key"):
-            (self.server.kept.discard if self.command == "DELETE" else self.server.kept.add)(thing)
+        what, _, id_ = re.sub(r"^/api/v./|\?.*", "", self.path).partition("/")
+        code = (self.server.errors.get(f"{self.command} {what}") or [200]).pop(0)
+        answer = ANSWERS.get(what, {}) if code == 200 else {"headers": dict(self.headers)}
+        if code != 503 and (kept := self.server.kept.get(what)) is not None:
+            if self.command == "GET":
+                answer = [{"id": id_, "name": name} for id_, name in kept.items()]
+                answer = {"api_keys": answer} if what == "api_key" else answer
+            elif self.command == "DELETE":
+                del kept[id_]
+            else:
+                kept[id_ or KEY] = json.loads(body)["name"]
         self.send_response(code)
         self.send_header("Content-Type", "application/json")
         self.end_headers()
-        self.wfile.write(json.dumps(ANSWERS.get(what, {})).encode())
+        self.wfile.write(json.dumps(answer).encode())
 
-    do_POST = do_PUT = do_DELETE = answer  # noqa: N815
+    do_GET = do_POST = do_PUT = do_DELETE = answer  # noqa: N815
 
     def log_request(self, *_: object) -> None:
         """Log nothing."""
@@ -69,7 +77,7 @@ def verify(langflow, tmp_path, **more):
     variables = {
         "ansible_python_interpreter": sys.executable,
         "verify_url": f"http://127.0.0.1:{langflow.server_port}",
-        "verify_superuser_password": "p",
+        "verify_superuser_password": "the-password",
         "verify_flow_file": str(ROOT / "scripts/langflow_ha/controller/drill/data/echo_flow.json"),
         "verify_delay_seconds": 0,
         "verify_retries": 6,
@@ -120,7 +128,7 @@ def test_flow_check_is_retried_after_a_gateway_timeout_and_cleaned_up(langflow, 
     langflow.errors = {"PUT flows": [504], "POST run": [504]}
     done = verify(langflow, tmp_path)
     assert done.returncode == 0 and not any(langflow.errors.values()), said(done)
-    assert langflow.kept == set(), "the check must delete everything that it created"
+    assert not any(langflow.kept.values()), "the check must delete everything that it created"
 
 
 def test_flow_check_waits_while_a_busy_site_sheds_its_requests(langflow, tmp_path):
@@ -128,7 +136,7 @@ def test_flow_check_waits_while_a_busy_site_sheds_its_requests(langflow, tmp_pat
     langflow.errors = {call: [503] * 5 for call in calls}
     done = verify(langflow, tmp_path)
     assert done.returncode == 0 and not any(langflow.errors.values()), said(done)
-    assert langflow.kept == set()
+    assert not any(langflow.kept.values())
 
 
 @pytest.mark.parametrize(("status", "attempts"), [(500, 3), (503, 7)])
@@ -136,4 +144,13 @@ def test_flow_check_gives_up_on_a_flow_that_never_runs(langflow, tmp_path, statu
     langflow.errors = {"POST run": [status] * 10}
     done = verify(langflow, tmp_path)
     assert done.returncode != 0 and len(langflow.errors["POST run"]) == 10 - attempts, said(done)
-    assert langflow.kept == set()
+    assert re.search(f"'v1 run' failed at http.* answered {status}: ..?headers", said(done))
+    assert "the-key" not in said(done)
+    assert not any(langflow.kept.values())
+
+
+def test_flow_check_deletes_what_a_killed_check_left_and_nothing_else(langflow, tmp_path):
+    others = {"a": "verify invoices", "b": f"verify-{int(time.time())}-{'0' * 12}"}
+    langflow.kept["flows"] = others | {"c": f"verify-1700000000-{'0' * 12}"}
+    assert verify(langflow, tmp_path).returncode == 0
+    assert langflow.kept["flows"] == others

@@ -22,8 +22,6 @@ pytestmark = pytest.mark.playbooks
 
 
 class Recorded(Answer):
-    do_GET = Answer.answer  # noqa: N815
-
     def log_request(self, *_: object) -> None:
         self.server.errors.setdefault(f"seen {self.path}", [])
 
@@ -50,7 +48,7 @@ def verify(directory: Path, *options: str, **urls: str) -> subprocess.CompletedP
         "verify_balancers": ["n1", "n2"],
         "verify_vip": "192.0.2.1",
         "verify_ca_file": str(directory / "crt"),
-        "verify_superuser_password": "p",
+        "verify_superuser_password": "the-password",
         "verify_flow_file": str(ROOT / "scripts/langflow_ha/controller/drill/data/echo_flow.json"),
         "verify_tenant_hosts": ["tenant.example.org"],
         "verify_delay_seconds": 0,
