@@ -14,12 +14,13 @@ LEFT_OUT = pytest.StashKey[list]()
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items):
-    """Every feature test is a core test of the rig. The test of the routes comes last."""
+    """Every feature test but the slow ones is a core test of the rig. The test of the routes comes last."""
     items.sort(key=lambda test: test.path == HERE / "test_routes.py")
     for test in items:
         if test.path.is_relative_to(HERE):
             test.add_marker("rig")
-            test.add_marker("core")
+            if not test.get_closest_marker("slow"):
+                test.add_marker("core")
             if KIT == STOCK and (
                 test.get_closest_marker("kit") or test.get_closest_marker("patch")
             ):
@@ -40,13 +41,14 @@ def pytest_runtest_makereport(item):
 
 
 def _leave_out(test):
-    if test.path.is_relative_to(HERE) and test.path.name != "test_routes.py":
+    needed = test.path.name != "test_routes.py" and not test.get_closest_marker("slow")
+    if needed and test.path.is_relative_to(HERE):
         test.config.stash.setdefault(LEFT_OUT, []).append(test.name)
 
 
 @pytest.fixture
 def after_all_tests(request):
-    """Skip unless each feature test was chosen and has passed."""
+    """Skip unless each feature test but the slow ones was chosen and has passed."""
     files = set(HERE.glob("test_*.py")) - {test.path for test in request.session.items}
     single = [name for name in request.config.args if "::" in name]
     if missing := [*(f.name for f in files), *single, *request.config.stash.get(LEFT_OUT, [])]:
