@@ -1,6 +1,7 @@
 """A user's files and a flow's files, in the object store."""
 
 import io
+import json
 import os
 import uuid
 import zipfile
@@ -106,3 +107,25 @@ def test_a_flow_reads_its_upload_on_each_node(site, rig, alice, route):
     sent = alice.call("POST", f"/api/v1/{route}/{flow}", files={"file": ("note.txt", text)})
     for node in site.nodes:
         assert text in read_by_a_flow(rig, alice, flow, sent["file_path"], node)
+
+
+@pytest.mark.patch(name="former_owners")
+def test_a_deleted_flows_files_come_back_only_to_its_owner(rig, alice, bob):
+    def imports(user, flow):
+        export = {
+            "file": ("flow.json", json.dumps({"id": flow, "name": flow, "data": echo(rig).data}))
+        }
+        return user.send("POST", "/api/v1/flows/upload/", files=export)
+
+    with_file, without = alice.save(echo(rig)), alice.save(echo(rig))
+    sent = alice.call(
+        "POST", f"/api/v1/files/upload/{with_file}", files={"file": ("a.txt", "hers")}
+    )
+    download = f"/api/v1/files/download/{sent['file_path']}"
+    alice.call("DELETE", "/api/v1/flows/", json=[with_file, without])
+    refusal = imports(bob, with_file)
+    assert bob.send("GET", download).status_code == 404
+    assert "Leave out the flow's id" in refusal.text
+    assert imports(bob, without).json()[0]["id"] == without
+    imports(alice, with_file).raise_for_status()
+    assert alice.send("GET", download).text == "hers"

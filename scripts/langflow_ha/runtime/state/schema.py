@@ -39,7 +39,11 @@ CREATE TABLE IF NOT EXISTS langflow_ha_flow (
   clean_runs int NOT NULL DEFAULT 0, quiet_seconds int NOT NULL DEFAULT 0
 );
 """
-MIGRATIONS = {4: _RUNS + _FLOWS, 5: ""}
+# Who owned each deleted flow, and so the files that it has left.
+_FORMER_OWNERS = """
+CREATE TABLE IF NOT EXISTS langflow_ha_former_owner (flow_id uuid PRIMARY KEY, user_id uuid NOT NULL);
+"""
+MIGRATIONS = {4: _RUNS + _FLOWS, 5: "", 6: _FORMER_OWNERS}
 """The changes of the tables, by version. Versions 1 to 3 had only a trigger.
 
 Never edit a released one. Each must be safe to repeat, and must leave what the processes of earlier releases use. A
@@ -152,7 +156,8 @@ COMMENT ON TRIGGER {NAME} ON job IS '1';
 
 FUNCTIONS = _COPY + _OWNER
 _HAS_TABLES = " AND ".join(
-    f"to_regclass('langflow_ha_{name}') IS NOT NULL" for name in ("schema", "run", "flow")
+    f"to_regclass('langflow_ha_{name}') IS NOT NULL"
+    for name in ("schema", "run", "flow", "former_owner")
 )
 # Concurrent CREATE OR REPLACE statements fail. Every writer locks `job` before the kit's tables, and so does this.
 _PREPARE = f"""
