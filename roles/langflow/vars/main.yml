@@ -71,6 +71,8 @@ __langflow_environment_common:
   LANGFLOW_OPEN_BROWSER: "false"
   LANGFLOW_LOG_ENV: container
   LANGFLOW_LOG_LEVEL: "{{ langflow_log_level }}"
+  # Otherwise each request of a flow gets a line.
+  LANGFLOW_LOG_LEVELS: httpx=WARNING,httpx2=WARNING
   LANGFLOW_SERVICE_NAME: langflow
   LANGFLOW_PROMETHEUS_ENABLED: "true"
   LANGFLOW_PROMETHEUS_PORT: "{{ langflow_metrics_port }}"

@@ -39,6 +39,8 @@ JOURNAL = f"""the database is starting
 {AWKWARD} {quote(AWKWARD, safe="")} {json.dumps(AWKWARD)} {AWKWARD!r} {ENCODED}
 PLANTEDvault PLANTED2 PLANTEDlookup https://localhost/PLANTEDhook PLANTED@proxy PLANTEDcrm PLANTEDinline
 PLANTEDstale Bearer PLANTEDbearer sk-PLANTED0123456789 PLANTED@example.org
+GET https://localhost/a?key=PLANTED&q=PLANTED {{"event": "POST http://localhost/b?v=1\\u0026sig=PLANTED \\"HTTP/1.1"}}
+https://localhost/bot1:PLANTED0123456789/send https://localhost/api/v1/run/5066979c-d954-4be2-8425-ca0c855af82d
 """
 FILES = {
     "journal": JOURNAL,
@@ -96,6 +98,7 @@ def test_the_archive_has_no_secret_and_names_the_dead_node(site):
         files = {e.name.partition("/")[2]: tar.extractfile(e).read().decode() for e in tar}
     lines = "\n".join(files.values()).splitlines()
     assert [line for line in lines if "PLANTED" in line or ENCODED[:16] in line] == []
+    assert any("/[masked]/send" in line and line.endswith("-ca0c855af82d") for line in lines)
 
     assert files["missing.txt"] == "n2: unreachable: No route to host\n"
     assert [not n["error"] for n in json.loads(files["status.json"])["nodes"]] == [True, False]

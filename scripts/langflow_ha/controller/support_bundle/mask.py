@@ -21,6 +21,10 @@ _URL_LOGIN = re.compile(r"://(?:[^\s:/@]*:([^\s/]+)|([^\s:/@]{16,}))@")
 _DIRECTIVE = re.compile(
     r"((?:requirepass|masterauth|auth[-_]pass|insecure-password|stats auth) |(?:cipher-pass|s3-key) ?=).+"
 )
+_WEB_URL = re.compile(r"""(https?://[^\s/?"'<>\\]+)([^\s?"'<>\\]*)(\?(?:\\u0026|[^\s"'<>\\])+)?""")
+_UUID = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
+_PATH_TOKEN = re.compile(rf"(?<=/)(?!{_UUID}(?![^/]))(?=[^/]*[0-9A-Z])[\w:%=~-]{{20,}}")
+"""A long part of a path with a digit or a capital. A UUID stays, because it names a flow or a run."""
 _ASSIGNMENT = re.compile(r'^(\w+)=(?:"((?:[^"\\]|\\.)*)"|([^\n]*))', re.M | re.S)
 _KNOWN_PROGRAMS = ("LANGFLOW_", "ETCD_", "MINIO_")
 _MIN_LENGTH = 6
@@ -64,6 +68,11 @@ def environment(text: str) -> dict[str, str]:
     }
 
 
+def _masked_url(url: re.Match[str]) -> str:
+    """Services put keys into a URL's path, and into its query under any name."""
+    return url[1] + _PATH_TOKEN.sub(MASK, url[2]) + (f"?{MASK}" if url[3] else "")
+
+
 def _spellings(secret: str) -> set[str]:
     return {
         secret,
@@ -89,7 +98,7 @@ class Mask:
     def text(self, text: str) -> str:
         for secret in self._known:
             text = text.replace(secret, MASK)
-        return self._patterns(_DIRECTIVE.sub(rf"\1{MASK}", text))
+        return self._patterns(_WEB_URL.sub(_masked_url, _DIRECTIVE.sub(rf"\1{MASK}", text)))
 
     def data(self, value: Any, parent: str = "") -> Any:
         """Return masked data that JSON can hold."""
