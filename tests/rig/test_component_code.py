@@ -40,14 +40,12 @@ def call_tool(user, name, arguments, **headers):
     return json.loads(answer.raise_for_status().text.partition("data: ")[2])["result"]
 
 
-@pytest.mark.patch(name="separate_mcp_callers")
-def test_an_mcp_caller_does_not_get_another_callers_components(rig, alice, bob):
-    # LangFlow asks the server that the request names for the components.
-    catalogue = json.dumps({"group": {"Foreign": {"template": {}}}})
-    rig.gates.gates["api"].answer = lambda *_: ("application/json", catalogue)
-    call_tool(bob, "search_component_types", {}, host=rig.gates.url.removeprefix("http://"))
-    found = json.dumps(call_tool(alice, "search_component_types", {}))
-    assert ("ChatInput" in found, "Foreign" in found) == (True, False)
+@pytest.mark.patch(name="own_mcp_address")
+def test_the_mcp_server_does_not_call_the_host_that_a_request_names(rig, bob):
+    other = rig.gates.gates["api"]
+    host = rig.gates.url.removeprefix("http://")
+    found = json.dumps(call_tool(bob, "search_component_types", {}, host=host))
+    assert other.headers == [] and "ChatInput" in found
 
 
 @pytest.mark.patch(name="separate_mcp_callers")

@@ -71,6 +71,8 @@ class Rig:
         }
         home = self.directory / f"n{len(self.nodes) + 1}"
         node = Node(home, self.venv, kit or self.kit, site | settings)
+        if "langflow_public_url" not in settings:
+            node.environment["LANGFLOW_MCP_BASE_URL"] = node.url
         # A model client without an address of its own must not reach its provider.
         node.environment["OPENAI_BASE_URL"] = f"{self.gates.url}/no-model"
         # Nor may LangFlow without its patches reach the internet. The rig itself uses no HTTPS.
