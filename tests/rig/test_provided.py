@@ -230,6 +230,30 @@ def test_a_shared_key_goes_only_to_its_own_url(special, own_server):
     assert own_server.headers == crm.headers == []
 
 
+@pytest.mark.core
+@pytest.mark.patch(name="site_keys")
+def test_the_models_key_does_not_reach_the_providers_files(special):
+    model, key = special.offer.model, {"Authorization": "Bearer site-key:OPENAI_COMPATIBLE_API_KEY"}
+    events = as_user(special.user, requesting(special.rig, f"{model.url}/v1/files", key))
+    assert model.headers == [] and "only for inference" in events
+    assert CHAT_MODEL in as_user(
+        special.user, requesting(special.rig, f"{model.url}/v1/models", key)
+    )
+    assert sent(model) == {f"Bearer {site.MODEL_KEY}"}
+
+
+@pytest.mark.core
+@pytest.mark.patch(name="site_ports")
+def test_only_the_provided_port_of_a_host_is_open(special):
+    with Gates(site.HOST) as gates:
+        other = gates.new().open()
+        events = as_user(special.user, requesting(special.rig, other.url, {}))
+        gates.shutdown()
+    assert other.headers == [] and "SSRF" in events
+    as_user(special.user, requesting(special.rig, special.offer.crm.url, {}))
+    assert len(special.offer.crm.headers) == 1
+
+
 @pytest.mark.slow
 def test_a_secret_without_a_url_goes_wherever_a_flow_sends_it(special, own_server):
     as_user(special.user, embedding(special.rig, api_base=f"{own_server.url}/v1", api_key="MASKED"))

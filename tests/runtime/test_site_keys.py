@@ -1,6 +1,7 @@
 """Real httpx sends the site's key only to the key's own URL. The rig tests the same through flows."""
 
 import json
+from contextlib import nullcontext
 from types import SimpleNamespace
 
 import httpx
@@ -18,7 +19,8 @@ PLACEHOLDER = {"authorization": "Bearer site-key:CRM"}
 def client_for(monkeypatch):
     def patched(url, **more):
         entry = {"name": "CRM", "value": "real\n", "url": url, **more}
-        site = parse(json.dumps({"shared_variables": [entry]}))
+        model = {"provider": "vLLM", "url": url, "api_key": "real"}
+        site = parse(json.dumps({"shared_variables": [entry], "models": [model]}))
         monkeypatch.setattr(site_keys, "provided", lambda: site)
         names = ("Client", "AsyncClient")
         module = SimpleNamespace(**{n: type(n, (getattr(httpx, n),), {}) for n in names})
@@ -60,6 +62,31 @@ def test_another_url_gets_no_request(client_for, url):
     with pytest.raises(ValueError, match="CRM works only at"):
         recording(client_for(URL), seen).get(url, headers={"x-api-key": "site-key:CRM"})
     assert seen == []
+
+
+@pytest.mark.parametrize(
+    ("request_line", "sent"),
+    [
+        ("POST /chat/completions?api-version=1", True),
+        ("POST /v1/messages", True),
+        ("POST /embeddings/", True),
+        ("GET /v1/models", True),
+        ("GET /models/org/llama-3.1:8b", True),
+        ("GET /files", False),
+        ("POST /files?/embeddings", False),
+        ("GET /chat/completions", False),
+        ("POST /responses/1/cancel", False),
+        ("POST /v1/messages/batches", False),
+        ("DELETE /models/tuned", False),
+        ("GET /models/%252e%252e/files", False),
+    ],
+)
+def test_a_models_key_is_only_for_inference_and_the_list(client_for, request_line, sent):
+    seen, (method, path) = [], request_line.split()
+    client = recording(client_for(URL), seen)
+    with nullcontext() if sent else pytest.raises(ValueError, match="only for inference"):
+        client.request(method, URL + path, headers={"api-key": "site-key:VLLM_API_KEY"})
+    assert [headers["api-key"] for headers in seen] == ["real"] * sent
 
 
 def test_a_redirect_does_not_take_the_key_along(client_for):

@@ -6,6 +6,8 @@ import sys
 
 MODEL_KEY, ANTHROPIC_KEY, MASKED_KEY = "hidden-model-key", "hidden-claude-key", "hidden-masked-key"
 CRM_KEY, WIKI_KEY, ENVIRONMENT_KEY = "hidden-crm-key", "hidden-wiki-key", "hidden-environment-key"
+# No list of allowed hosts has it.
+HOST = "127.0.0.3"
 GREETING = 'Grüße "$HOME" \\ 報告\nsecond line'
 CLAUDE = {
     "id": "1",
@@ -50,9 +52,9 @@ for request in map(json.loads, sys.stdin):
 
 
 class Offer:
-    def __init__(self, rig):
-        self.model = rig.model_gate()
-        self.anthropic, ollama, self.crm, self.wiki = (rig.gates.new().open() for _ in range(4))
+    def __init__(self, rig, gates):
+        self.model = rig.model_gate(gates)
+        self.anthropic, ollama, self.crm, self.wiki = (gates.new().open() for _ in range(4))
         ollama.answer = lambda *_: ("application/json", json.dumps(LLAMA))
         self.anthropic.answer = lambda *_: ("application/json", json.dumps(CLAUDE))
         self.wiki.answer = lambda _, sent: ("application/json", mcp_answer(sent or {}, "a page"))
@@ -61,8 +63,6 @@ class Offer:
         launcher.write_text(LOCAL_SERVER)
         launcher.chmod(0o700)
         self.settings = {
-            # The hosts below are allowed without it.
-            "langflow_ssrf_allowed_hosts": [],
             "langflow_provider_credential_allowed_hosts": [],
             "langflow_models": [
                 {

@@ -3,13 +3,13 @@
 import subprocess
 
 from langflow_ha import ROOT
-from langflow_ha.dev.rig.gates import ADDRESS
+from langflow_ha.dev.rig.gates import ADDRESS, Gates
 from langflow_ha.dev.rig.kit import Kit
 from langflow_ha.dev.rig.mocks import Bucket
 from langflow_ha.dev.rig.processes import wait_for
 
 from tests.support.rig_flows import gated
-from tests.support.rig_provided import ENVIRONMENT_KEY, Offer
+from tests.support.rig_provided import ENVIRONMENT_KEY, HOST, Offer
 
 EARLIER_KIT = "b7c52819"
 DEADLINE_SECONDS = 8
@@ -24,13 +24,15 @@ BODY = {"text": "Grüße 報告 😀 \\ \u0001"}
 class SpecialSite:
     def __init__(self, rig, cleanup):
         self.rig, self.bucket, self.old = rig, cleanup.enter_context(Bucket()), None
+        self.gates = cleanup.enter_context(Gates(HOST))
+        cleanup.callback(self.gates.shutdown)
 
     def start(self, after_earlier_kit):
         rig = self.rig
         known = ["git", "-C", ROOT, "cat-file", "-e", EARLIER_KIT]
         if after_earlier_kit and subprocess.run(known, check=False).returncode == 0:
             self._leave_runs_of_the_earlier_kit()
-        self.offer = Offer(rig)
+        self.offer = Offer(rig, self.gates)
         self.node = rig.add_node(
             **ONE_SLOT,
             **self.offer.settings,
@@ -41,7 +43,7 @@ class SpecialSite:
             langflow_s3_access_key=Bucket.KEY,
             langflow_s3_secret_key="secret",
             langflow_proxy_url=rig.proxy.url,
-            langflow_no_proxy_hosts=[ADDRESS],
+            langflow_no_proxy_hosts=[ADDRESS, HOST],
             langflow_v1_timeout_seconds=DEADLINE_SECONDS,
             langflow_database_pooler_port=rig.database.port,
             langflow_extra_environment={
@@ -50,7 +52,8 @@ class SpecialSite:
                 "PGVECTOR_CONNECTION_STRING": "",
                 # Where a client without the storage's endpoint goes instead of AWS.
                 "AWS_ENDPOINT_URL": rig.proxy.url,
-                "OPENAI_API_KEY": ENVIRONMENT_KEY,
+                # As `echo KEY | ansible-vault encrypt_string` stores it.
+                "OPENAI_API_KEY": f"{ENVIRONMENT_KEY}\n",
             },
         ).ready()
         rig.admin.node = self.node

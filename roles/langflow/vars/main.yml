@@ -146,7 +146,7 @@ __langflow_environment_common:
   LANGFLOW_BLOCK_CODE_INTERPRETER_COMPONENTS: "{{ 'false' if langflow_code_interpreters | bool else 'true' }}"
   LANGFLOW_AGENTIC_EXPERIENCE: "false"
   LANGFLOW_SSRF_PROTECTION_ENABLED: "true"
-  LANGFLOW_SSRF_ALLOWED_HOSTS: "{{ (langflow_ssrf_allowed_hosts | as_list + langflow_sandbox_hosts + __langflow_provided_hosts) | join(',') }}"
+  LANGFLOW_SSRF_ALLOWED_HOSTS: "{{ (langflow_ssrf_allowed_hosts | as_list + langflow_sandbox_hosts) | join(',') }}"
   LANGFLOW_CONNECTOR_SSRF_VALIDATION_ENABLED: "true"
   # The backend proxy listens on loopback, and flows must not reach the backends through it.
   LANGFLOW_CONNECTOR_SSRF_ALLOW_LOOPBACK: "false"
@@ -251,13 +251,11 @@ __langflow_environment_tokens:
   LANGFLOW_ALGORITHM: RS256
   LANGFLOW_PRIVATE_KEY: "{{ langflow_token_private_key }}"
 
-# For the patches site_variables, site_keys and site_mcp_servers.
+# For the patches site_variables, site_keys, site_ports and site_mcp_servers.
 __langflow_provided:
   models: "{{ langflow_models }}"
   shared_variables: "{{ langflow_shared_variables }}"
   mcp_servers: "{{ langflow_mcp_servers }}"
-__langflow_provided_hosts: >-
-  {{ __langflow_provided.values() | flatten | selectattr('url', 'defined') | map(attribute='url') | map('urlsplit', 'hostname') | unique | list }}
 
 __langflow_environment: >-
   {{ __langflow_environment_common

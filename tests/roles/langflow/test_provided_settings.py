@@ -20,12 +20,21 @@ ACME = {"name": "acme", "number": 1, "host": "acme.example.org"}
 ACME |= {"models": [{"provider": "OpenAI", "api_key": "hid-5"}]}
 
 
-def test_values_arrive_unchanged_and_their_hosts_are_allowed():
+def test_values_arrive_unchanged_and_only_their_ports_are_opened():
     found = environment(**SITE, langflow_ssrf_allowed_hosts="a.example.org")
     assert (
         parse(found[SETTING]).variables["A"].value == SITE["langflow_shared_variables"][0]["value"]
     )
-    assert found["LANGFLOW_SSRF_ALLOWED_HOSTS"] == "a.example.org,2001:db8::7,wiki.example.org"
+    assert found["LANGFLOW_SSRF_ALLOWED_HOSTS"] == "a.example.org"
+    opens = parse(found[SETTING]).opens
+    assert opens("http://[2001:db8::7]/v1") and opens("https://wiki.example.org:443/other")
+    others = (
+        "http://[2001:db8::7]:22",
+        "http://wiki.example.org",
+        "https://wiki.example.org@a",
+        "http://[",
+    )
+    assert not any(map(opens, others))
     assert SETTING not in environment()
 
 

@@ -53,9 +53,9 @@ class Gates(ThreadingHTTPServer):
 
     request_queue_size = 1024
 
-    def __init__(self) -> None:
-        super().__init__((ADDRESS, 0), _Handler)
-        self.url = f"http://{ADDRESS}:{self.server_port}"
+    def __init__(self, address: str = ADDRESS) -> None:
+        super().__init__((address, 0), _Handler)
+        self.url = f"http://{address}:{self.server_port}"
         self.gates: dict[str, Gate] = defaultdict(lambda: Gate("").open())
         threading.Thread(target=self.serve_forever, daemon=True).start()
 

@@ -88,9 +88,19 @@ def key_of_known(call: Call, provider: str) -> Any:
     return None if unknown and is_env_sourced_credential(key) else key
 
 
+def is_from_environment(call: Call, value: Any) -> bool:
+    """LangFlow strips a key before it uses it, but compares it with the variable as it is."""
+    text = value.get_secret_value() if hasattr(value, "get_secret_value") else value
+    key = text.strip() if isinstance(text, str) else ""
+    return bool(call() or (key and key in map(str.strip, os.environ.values())))
+
+
 REASON = "A user could have a key from the environment sent to a server of their own."
 _patch = partial(Patch, kind="security", reason=REASON)
 PATCHES = [
+    _patch(
+        target=RULE, wraps={"is_env_sourced_credential": is_from_environment}, until=("1.13.1",)
+    ),
     _patch(
         target=f"{MODELS}.instantiation",
         wraps={"_protect_model_connection": check_model},

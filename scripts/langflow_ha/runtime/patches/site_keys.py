@@ -33,7 +33,7 @@ def with_keys(client: Any, request: Any) -> Iterator[None]:
         url = "" if is_diverted(client, request) else str(request.url)
         exchanged = original.copy()
         for name, value in original.items():
-            exchanged[name] = provided().exchange(url, name, value)
+            exchanged[name] = provided().exchange(request.method, url, name, value)
         request.headers = exchanged
     try:
         yield

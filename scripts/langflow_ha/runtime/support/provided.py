@@ -5,6 +5,7 @@ A key that belongs to a URL never enters a flow. Flows get a placeholder, which 
 
 import json
 import os
+import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from functools import cache
@@ -16,6 +17,13 @@ SETTING = "LANGFLOW_HA_PROVIDED"
 PLACEHOLDER = "site-key:"
 # Servers repeat some other headers in their answers, such as X-Request-ID.
 KEY_HEADERS = ("authorization", "x-api-key", "api-key")
+
+# With a model's key, other requests would reach what all users have stored at the provider: files, batches, completions.
+MODEL_REQUESTS = re.compile(
+    r"GET (/v1)?/models(/[\w.:@/-]+)?"
+    r"|POST (/v1)?/((chat/)?completions|responses|messages(/count_tokens)?|embeddings|rerank|moderations"
+    r"|audio/(speech|transcriptions|translations)|images/(generations|edits))"
+)
 
 
 class Provider(NamedTuple):
@@ -43,6 +51,11 @@ def origin(url: str) -> tuple[str, str]:
     )
 
 
+def path(url: str) -> str:
+    """Return a URL's path as a server reads it, without a last slash."""
+    return unquote(urlsplit(url).path).rstrip("/")
+
+
 @dataclass(frozen=True)
 class Key:
     """A secret that may go only to `url` and below, in one of `headers`."""
@@ -51,10 +64,22 @@ class Key:
     value: str = field(repr=False)
     url: str
     headers: tuple[str, ...] = KEY_HEADERS
+    for_model: bool = False
 
     def covers(self, url: str) -> bool:
-        own, other = (unquote(urlsplit(each).path).rstrip("/") + "/" for each in (self.url, url))
+        own, other = f"{path(self.url)}/", f"{path(url)}/"
         return origin(url) == origin(self.url) and other.startswith(own) and ".." not in other
+
+    def check(self, method: str, url: str, header: str) -> None:
+        """Raise ValueError if a request must not have the key."""
+        if header.lower() not in self.headers or not self.covers(url):
+            raise self.refusal()
+        request = f"{method} {path(url).removeprefix(path(self.url))}"
+        if self.for_model and not MODEL_REQUESTS.fullmatch(request):
+            raise ValueError(
+                f"The site's key {self.name} works only for inference, embeddings and the list of models, because all "
+                f"users share its account. Use a key of your own for {request}."
+            )
 
     def refusal(self) -> ValueError:
         return ValueError(
@@ -79,19 +104,26 @@ class Provided:
     variables: dict[str, Shared] = field(default_factory=dict)
     keys: dict[str, Key] = field(default_factory=dict)
     mcp_servers: dict[str, dict[str, Any]] = field(default_factory=dict, repr=False)
+    origins: set[tuple[str, str]] = field(default_factory=set)
+
+    def opens(self, url: str) -> bool:
+        """Tell whether a URL has the scheme, host and port of one that the site provides."""
+        try:
+            return origin(url) in self.origins
+        except ValueError:
+            return False
 
     def beside(self, own: Collection[str]) -> dict[str, Shared]:
         """Return the variables of a user whose own variables have these names."""
         found = self.variables.items()
         return {name: each for name, each in found if not any(n in own for n in each.yields_to)}
 
-    def exchange(self, url: str, header: str, value: str) -> str:
+    def exchange(self, method: str, url: str, header: str, value: str) -> str:
         """Return a header's value with the key for its placeholder. Raise ValueError if the key must not go there."""
         placeholder = value.removeprefix("Bearer ")
         if not (key := self.keys.get(placeholder)):
             return value
-        if header.lower() not in key.headers or not key.covers(url):
-            raise key.refusal()
+        key.check(method, url, header)
         return value.removesuffix(placeholder) + key.value
 
     def _add_key(self, key: Key, yields_to: tuple[str, ...]) -> None:
@@ -105,7 +137,8 @@ class Provided:
         if (url := entry.get("url")) and provider.url_variable:
             self.variables[provider.url_variable] = Shared(url, secret=False, yields_to=names)
         if value := str(entry.get("api_key", "")).strip():
-            self._add_key(Key(provider.key_variable, value, url or provider.default_url), names)
+            key = Key(provider.key_variable, value, url or provider.default_url, for_model=True)
+            self._add_key(key, names)
 
     def add_variable(self, entry: Mapping[str, Any]) -> None:
         name, value = entry["name"], str(entry["value"])
@@ -131,6 +164,7 @@ def parse(text: str) -> Provided:
         found.add_variable(entry)
     for entry in settings.get("mcp_servers", ()):
         found.add_mcp_server(entry)
+    found.origins = {origin(e["url"]) for kind in settings.values() for e in kind if e.get("url")}
     return found
 
 

@@ -161,7 +161,7 @@ def _inside(url: str, site: Site, variables: Entry) -> Iterator[Finding]:
     if host in own and host not in as_list(variables.get("langflow_ssrf_allowed_hosts")):
         yield (
             "url",
-            f"would open all ports of {host} to every flow, and that is a node or a local address",
+            f"would open a port of {host} to every flow, and that is a node or a local address",
             "use another host, or accept that by adding it to langflow_ssrf_allowed_hosts",
         )
 
