@@ -15,6 +15,11 @@
         argv: [flock, --timeout, "3600", "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/scripts/run-checks", "true"]
       changed_when: false
 
+    - name: Upload a document on the Knowledge page, for tests/test_document.py
+      ansible.builtin.command:
+        argv: ["{{ ansible_playbook_python }}", "{{ project }}/molecule/shared/lib/lab_knowledge.py"]
+      changed_when: true
+
     # Two nodes show the handover, and each takes minutes on a slow host. The scenario `runs` restarts all three.
     - name: Restart two LangFlow nodes in turn under runs of 30 s
       ansible.builtin.include_tasks: ../shared/tasks/under_load.yml

@@ -2,21 +2,19 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 
 import pytest
 from langflow_ha.controller.drill.catalogue import chosen
 from langflow_ha.controller.drill.model import Outcome
 from langflow_ha.controller.drill.session import session
-from langflow_ha.controller.models import starters
+from langflow_ha.controller.models import knowledge, starters
 from langflow_ha.controller.models.client import Client, Flow
 from langflow_ha.controller.models.server import ModelServer
 from langflow_ha.controller.site.inventory import Site
 
 pytestmark = pytest.mark.anyio
 Starter = Callable[..., Awaitable[Flow]]
-BASES = "/api/v1/knowledge_bases"
 QUESTION = "What is the gate code?"
 
 
@@ -24,29 +22,11 @@ QUESTION = "What is the gate code?"
 async def base(nodes: list[Client], server: ModelServer, code: str) -> AsyncIterator[str]:
     """A knowledge base, filled on the first node with one relevant and one irrelevant file."""
     name = f"base_{code}"
-    await starters.connect(nodes[0], server)
-    settings = {
-        "name": name,
-        "embedding_provider": server.provider,
-        "embedding_model": server.embedding_model,
-        "model_selection": starters.selection(server, embedding=True),
-    }
-    await nodes[0].call("POST", BASES, json=settings)
-    await ingest(nodes[0], name, lunch="Lunch starts at noon.", gate=f"The gate code is {code}.")
+    await knowledge.create(nodes[0], name, server)
+    files = {"lunch.txt": "Lunch starts at noon.", "gate.txt": f"The gate code is {code}."}
+    await knowledge.ingest(nodes[0], name, files)
     yield name
-    await nodes[0].call("DELETE", f"{BASES}/{name}")
-
-
-async def ingest(client: Client, base: str, **texts: str) -> None:
-    before = (await client.call("GET", f"{BASES}/{base}"))["chunks"]
-    files = [("files", (f"{name}.txt", text.encode())) for name, text in texts.items()]
-    await client.call("POST", f"{BASES}/{base}/ingest", files=files)
-    async with asyncio.timeout(120):
-        while (state := await client.call("GET", f"{BASES}/{base}"))["chunks"] < before + len(
-            texts
-        ):
-            assert state["status"] != "failed", state
-            await asyncio.sleep(0.5)
+    await nodes[0].call("DELETE", f"{knowledge.BASES}/{name}")
 
 
 async def test_basic_prompting_streams_on_every_node(
@@ -78,7 +58,7 @@ async def test_simple_agent_uses_the_calculator(user: Client, starter: Starter) 
 async def test_document_qa_answers_from_a_file_uploaded_on_another_node(
     nodes: list[Client], starter: Starter, base: str, code: str
 ) -> None:
-    flow = await starter("Document Q&A", knowledge_base=base)
+    flow = await starter(starters.DOCUMENT_QA, knowledge_base=base)
     assert f"The gate code is {code}" in await nodes[1].run(flow, QUESTION)
 
 
@@ -121,5 +101,5 @@ async def test_a_knowledge_base_survives_a_database_failover(
     assert primary not in record.targets
     for node in nodes:
         assert code in await node.run(flow, QUESTION)
-    await ingest(nodes[1], base, parking="Visitors park behind the depot.")
+    await knowledge.ingest(nodes[1], base, {"parking.txt": "Visitors park behind the depot."})
     assert "depot" in await nodes[2].run(flow, "Where do visitors park?")

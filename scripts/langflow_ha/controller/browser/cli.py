@@ -8,7 +8,7 @@ from typing import Annotated
 
 import typer
 
-from langflow_ha.controller.browser.visit import QUESTION, BrowserError, visit
+from langflow_ha.controller.browser.visit import QUESTION, BrowserError, opened
 from langflow_ha.controller.drill.session import SessionError, logged_in
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.options import (
@@ -56,8 +56,9 @@ def browser(
     site = site_or_exit(name, inventory, vault_password_file)
     try:
         flow_id, login = asyncio.run(_flow(site, flow))
-        user, password = login["username"], login["password"]
-        visit(site.url, user, password, flow_id, question, screenshot, typer.echo)
+        with opened(site.url, screenshot, typer.echo) as window:
+            window.log_in(login["username"], login["password"])
+            window.ask(flow_id, question)
     except (BrowserError, SessionError) as error:
         typer.secho(f"error: {error}", fg="red", err=True)
         raise typer.Exit(1) from error

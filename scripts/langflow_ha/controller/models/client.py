@@ -64,6 +64,21 @@ class Client:
         await _check(response)
         return _output(response.json())
 
+    async def messages(self, flow_id: str, text: str, session: str) -> dict[str, str]:
+        """Run by `POST /api/v1/run`, and return the text that each type of component passed on."""
+        body = _chat(text, session) | {"output_type": "debug"}
+        response = await self.http.post(
+            f"/api/v1/run/{flow_id}", json=body, **self._options(by_key=True)
+        )
+        await _check(response)
+        (run,) = response.json()["outputs"]
+        return {
+            component["component_id"].partition("-")[0]: output["message"]
+            for component in run["outputs"]
+            for output in component["outputs"].values()
+            if output["type"] == "text"
+        }
+
     async def stream(self, flow: Flow, text: str, session: str = "") -> Streamed:
         """Run by `POST /api/v1/run?stream=true`."""
         tokens, answer = [], None

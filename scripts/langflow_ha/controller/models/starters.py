@@ -18,6 +18,7 @@ from langflow_ha.controller.models.client import Client, Flow
 from langflow_ha.controller.models.server import VARIABLES, ModelError, ModelServer
 
 BASIC_PROMPTING = "Basic Prompting"
+DOCUMENT_QA = "Document Q&A"
 
 
 async def add(
