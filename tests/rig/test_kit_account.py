@@ -54,7 +54,11 @@ def changed(rig, admin_command):
     ((before,),) = rig.database.sql(query, rig.admin.id)
     change = {"current_password": PASSWORD, "password": CHOSEN}
     url = f"{rig.admin.node.url}/api/v1/users/{rig.admin.id}/reset-password"
-    session_only = {"headers": rig.admin.bearer, "timeout": 180, "trust_env": False}
+    session_only = {
+        "headers": User(rig.admin.node, "admin", PASSWORD).bearer,
+        "timeout": 180,
+        "trust_env": False,
+    }
     httpx.patch(url, json=change, **session_only).raise_for_status()
     yield
     update = 'UPDATE "user" SET password = %s WHERE id = %s RETURNING id'

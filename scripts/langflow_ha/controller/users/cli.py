@@ -135,7 +135,7 @@ def reset_password(
     tenant: TenantOption = "",
     as_json: JsonOption = False,
 ) -> None:
-    """Set a new password and print it. The administrator gets the vault's password back. Exit code 1: refused."""
+    """Set a new password, print it, and end the user's logins. The administrator gets the vault's password back. Exit code 1: refused."""
     passwords = {user: _password(password_file)}
     site = site_or_exit(name, inventory, vault_password_file)
     _change(site, "reset-password", passwords, tenant, as_json)

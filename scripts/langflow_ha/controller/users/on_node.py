@@ -146,13 +146,16 @@ def _set_password(cursor: Any, row: Row, password: str) -> Row:
     return _result(row, "reset")
 
 
-def _token(row: Row) -> Row:
+def _token(cursor: Any, row: Row) -> Row:
     """Sign an access token as LangFlow does at a login."""
     import jwt
 
     algorithm = os.environ.get("LANGFLOW_ALGORITHM", "HS256")
     key = os.environ["LANGFLOW_SECRET_KEY" if algorithm == "HS256" else "LANGFLOW_PRIVATE_KEY"]
     claims = {"sub": row["id"], "type": "access", "exp": int(time.time()) + TOKEN_S}
+    # By the database's clock, which also dates a new password.
+    cursor.execute("SELECT extract(epoch FROM now())::float8")
+    claims["began"] = cursor.fetchone()[0]
     return _result(row, "signed", token=jwt.encode(claims, key, algorithm))
 
 
@@ -180,7 +183,7 @@ def _change(cursor: Any, verb: str, user: Row) -> Row:
     if row["id"] == KIT_ID:
         return _result(row, "refused", reason=RESERVED)
     if verb == "token":
-        return _token(row)
+        return _token(cursor, row)
     if verb == "set-password":
         return _set_password(cursor, row, user["password"])
     if verb == "reset-password":

@@ -37,6 +37,11 @@ ORDER = {
         "site_keys",
         "environment_keys",
     ),
+    # Only a request that may run is sent to another worker.
+    "langflow.services.authorization.public_access:authorize_public_flow_access": (
+        "contained_runs",
+        "disabled_owners",
+    ),
     "lfx.custom.custom_component.component:Component.__init_subclass__": (
         "office_files",
         "shared_files",

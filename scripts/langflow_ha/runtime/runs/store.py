@@ -44,7 +44,7 @@ class Store:
         self._heartbeats = Connection(url, port)
         self._large_bodies = Connection(url, port, keep=False)
         self._uncertain: dict[str, float] = {}
-        self._installed = False
+        self._installed = self._ever_installed = False
         self._waiting: dict[str, Counter[str]] = defaultdict(Counter)
         self._counted_at = -math.inf
 
@@ -87,6 +87,12 @@ class Store:
         large = body.size > 8 * schema.LARGE_BYTES
         await (self._large_bodies if large else self._connection).repeat(add, STORE_SECONDS)
 
+    async def install_once(self) -> None:
+        """For work that needs the kit's tables before the queue has looked for them."""
+        if not self._ever_installed:
+            await self._connection.repeat(install, STORE_SECONDS)
+            self._ever_installed = True
+
     async def lanes(self) -> list[Lane]:
         """Return the lanes with queued runs that are for this process's pool, oldest first."""
         installed, self._installed = self._installed, False
@@ -94,7 +100,7 @@ class Store:
             await self._connection.execute(install)
         await self._release_uncertain()
         lanes = map(Lane._make, await self._connection.execute(statement(queue.LANES)))
-        self._installed = True
+        self._installed = self._ever_installed = True
         return [lane for lane in lanes if turns.in_reach(lane, self._settings)]
 
     async def claim(

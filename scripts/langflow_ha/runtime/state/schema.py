@@ -8,6 +8,8 @@ LangFlow refuses to start with a further column or index on its own tables, but 
 from collections.abc import Mapping
 from typing import Any
 
+from langflow_ha.runtime.state import logins
+
 NAME = "langflow_ha_job"
 AUTHORITY = "langflow_ha.sees_heartbeats"
 """A transaction sets this to declare a run lost although it has recent heartbeats."""
@@ -43,7 +45,7 @@ CREATE TABLE IF NOT EXISTS langflow_ha_flow (
 _FORMER_OWNERS = """
 CREATE TABLE IF NOT EXISTS langflow_ha_former_owner (flow_id uuid PRIMARY KEY, user_id uuid NOT NULL);
 """
-MIGRATIONS = {4: _RUNS + _FLOWS, 5: "", 6: _FORMER_OWNERS}
+MIGRATIONS = {4: _RUNS + _FLOWS, 5: "", 6: _FORMER_OWNERS, 7: logins.TABLE}
 """The changes of the tables, by version. Versions 1 to 3 had only a trigger.
 
 Never edit a released one. Each must be safe to repeat, and must leave what the processes of earlier releases use. A
@@ -154,10 +156,10 @@ CREATE OR REPLACE TRIGGER {NAME} BEFORE INSERT OR UPDATE ON job FOR EACH ROW EXE
 COMMENT ON TRIGGER {NAME} ON job IS '1';
 """
 
-FUNCTIONS = _COPY + _OWNER
+FUNCTIONS = _COPY + _OWNER + logins.TRIGGER
 _HAS_TABLES = " AND ".join(
     f"to_regclass('langflow_ha_{name}') IS NOT NULL"
-    for name in ("schema", "run", "flow", "former_owner")
+    for name in ("schema", "run", "flow", "former_owner", "logout")
 )
 # Concurrent CREATE OR REPLACE statements fail. Every writer locks `job` before the kit's tables, and so does this.
 _PREPARE = f"""

@@ -1,0 +1,29 @@
+"""Which logins have ended. Every time in here is the database's, so the nodes' clocks do not matter."""
+
+# A row ends the logins that began before it. Its `id` is a user's, or one login's, which expires with its last token.
+TABLE = """
+CREATE TABLE IF NOT EXISTS langflow_ha_logout (id uuid PRIMARY KEY, ended float8 NOT NULL, expires timestamptz);
+CREATE INDEX IF NOT EXISTS langflow_ha_logout_expiry ON langflow_ha_logout (expires);
+"""
+# A trigger, so that LangFlow's routes, the kit's commands and an operator's SQL all have the same effect.
+TRIGGER = """
+CREATE OR REPLACE FUNCTION langflow_ha_logout() RETURNS trigger LANGUAGE plpgsql AS $body$
+BEGIN
+  IF NEW.password IS DISTINCT FROM OLD.password OR (OLD.is_active AND NOT NEW.is_active) THEN
+    INSERT INTO langflow_ha_logout VALUES (NEW.id, extract(epoch FROM clock_timestamp()))
+      ON CONFLICT (id) DO UPDATE SET ended = excluded.ended;
+  END IF;
+  RETURN NULL;
+END $body$;
+CREATE OR REPLACE TRIGGER langflow_ha_logout AFTER UPDATE ON "user" FOR EACH ROW EXECUTE FUNCTION langflow_ha_logout();
+"""
+END_ONE = """
+WITH expired AS (DELETE FROM langflow_ha_logout WHERE expires < now())
+INSERT INTO langflow_ha_logout VALUES (:login, 'infinity', now() + :seconds * interval '1 s') ON CONFLICT DO NOTHING
+"""
+# The start of the transaction, so a password that changes while it is checked ends the new login too.
+BEGAN = "SELECT extract(epoch FROM now())::float8"
+# A condition for the query of the user that every request makes anyway.
+GOES_ON = """
+NOT EXISTS (SELECT FROM langflow_ha_logout e WHERE e.id IN (:login, "user".id) AND e.ended > :began)
+"""
