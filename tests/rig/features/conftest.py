@@ -9,12 +9,13 @@ from langflow_ha.dev.rig.kit import STOCK
 from tests.support.rig_session import CHOICE, KIT, showing_log
 
 HERE = Path(__file__).parent
-LEFT_OUT = pytest.StashKey[list]()
+COLLECTED, LEFT_OUT = pytest.StashKey[set](), pytest.StashKey[list]()
 
 
 @pytest.hookimpl(tryfirst=True)
-def pytest_collection_modifyitems(items):
+def pytest_collection_modifyitems(config, items):
     """Every feature test but the slow ones is a core test of the rig. The test of the routes comes last."""
+    config.stash[COLLECTED] = {test.path for test in items}
     items.sort(key=lambda test: test.path == HERE / "test_routes.py")
     for test in items:
         if test.path.is_relative_to(HERE):
@@ -49,7 +50,7 @@ def _leave_out(test):
 @pytest.fixture
 def after_all_tests(request):
     """Skip unless each feature test but the slow ones was chosen and has passed."""
-    files = set(HERE.glob("test_*.py")) - {test.path for test in request.session.items}
+    files = set(HERE.glob("test_*.py")) - request.config.stash[COLLECTED]
     single = [name for name in request.config.args if "::" in name]
     if missing := [*(f.name for f in files), *single, *request.config.stash.get(LEFT_OUT, [])]:
         pytest.skip(f"needs all feature tests to pass first, and lacks {missing[:3]}")
