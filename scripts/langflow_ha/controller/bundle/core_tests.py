@@ -17,7 +17,7 @@ def require() -> None:
     if not TESTS.is_dir():
         raise BuildError(
             "--test needs the kit's tests, which an installed kit lacks: run this command from a "
-            "checkout, after `make setup-python setup-sandbox setup-postgresql`"
+            "checkout, after `make setup-python setup-haproxy setup-sandbox setup-postgresql`"
         )
 
 
