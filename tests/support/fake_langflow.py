@@ -37,6 +37,7 @@ class _Handler(BaseHTTPRequestHandler):
             return self._feed()
         if self.headers.get("upgrade"):
             return self._echo_socket()
+        time.sleep(node.reads_after_s.get(path, 0))
         received = self._read_body()
         if path in node.errors:
             return self._answer(*node.errors[path])
@@ -160,6 +161,8 @@ class LangFlow(ThreadingHTTPServer):
         self.seen = Counter()
         self.errors = {}
         """Status, body and headers of the answer, by path."""
+        self.reads_after_s = {}
+        """The wait before a request's body is read, by path."""
         self.model_answers = threading.Event()
         """Runs wait while this is cleared."""
         self.model_answers.set()

@@ -190,7 +190,7 @@ function Body:http_headers(txn, message)
     end
     self.announced, self.logged_in = txn:get_var("txn.body_length"), txn:get_var("txn.logged_in")
     self.sender = not txn:get_var("txn.unlimited") and txn.f:src() or nil
-    self.deadline = now() + MAX_SILENCE
+    self.seconds_left = MAX_SILENCE
     bodies[self] = true
     if self.sender and sum(bodies, function(body) return body.sender == self.sender and 1 or 0 end) > MAX_SENDING then
         return self:stop(txn, 429, "Too many uploads from your address at once. Try again in a few seconds.")
@@ -212,12 +212,16 @@ function Body:http_payload(txn, message)
     if status then
         return self:interrupt(txn, message, status, detail)
     end
-    -- Each byte extends the deadline at the minimum rate, by at most MAX_SILENCE from now.
-    self.deadline = math.min(self.deadline + arrived / MIN_RATE, now() + MAX_SILENCE)
+    -- Each byte earns time at the minimum rate, up to MAX_SILENCE.
+    local waited = self.reading_since and now() - self.reading_since or 0
+    self.seconds_left = math.min(self.seconds_left - waited + arrived / MIN_RATE, MAX_SILENCE)
+    -- HAProxy may stop reading while it has unsent data: in a queue, between attempts to connect, and if LangFlow reads slowly.
+    -- That time is not the sender's. This function is called again as soon as all has been sent.
+    self.reading_since = arrived + message:output() == 0 and now() or nil
     if message:eom() then
         self.sender = nil
-    elseif now() >= self.deadline then
-        return self:interrupt(txn, message, 408, "The request arrived too slowly.")
+    elseif self.seconds_left <= 0 then
+        return self:interrupt(txn, message, 408, "The request did not arrive in time.")
     end
     return arrived
 end

@@ -218,11 +218,11 @@ argument_specs:
       haproxy_body_timeout_seconds:
         type: int
         default: 10
-        description: Time for a body's first 16 KB. After that, the client may be silent for three times as long.
+        description: Time for a body's first 15 KB. After that, the client may be silent for three times as long.
       haproxy_min_body_bytes_per_second:
         type: int
         default: 4096
-        description: A body that arrives more slowly is ended with 408.
+        description: A body that arrives more slowly is ended with 408. Time in a queue does not count.
       haproxy_connections_per_address:
         type: int
         default: 1000

@@ -65,6 +65,8 @@ __langflow_environment_common:
   LANGFLOW_HA_STOP_TIMEOUT: "{{ langflow_graceful_timeout }}"
   # After waiting for its runs, a worker needs time to shut down its services.
   GUNICORN_CMD_ARGS: "--graceful-timeout={{ langflow_graceful_timeout | int + 15 }}"
+  # Otherwise a browser with more than 8 KiB of cookies cannot open a WebSocket. The balancer limits the headers.
+  WEBSOCKETS_MAX_LINE_LENGTH: "65536"
   # Otherwise progress and preflight reach the journal only when the buffer is full.
   PYTHONUNBUFFERED: "1"
   LANGFLOW_MAX_FILE_SIZE_UPLOAD: "{{ langflow_max_upload_megabytes }}"

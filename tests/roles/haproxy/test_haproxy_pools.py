@@ -82,7 +82,7 @@ def test_every_route_of_the_pinned_release_reaches_its_pool(shared):
         ),
         (WORKFLOWS, {"content": b"{not json"}, "runner"),
         (WORKFLOWS, {"json": BACKGROUND | {"input_value": "x" * 50_000}}, "worker"),
-        (WORKFLOWS, {"json": {"input_value": "x" * 50_000} | BACKGROUND}, "runner"),
+        (WORKFLOWS, {"json": {"input_value": "x" * 100_000} | BACKGROUND}, "runner"),
         (WORKFLOWS, {"headers": {"x-langflow-pool": "worker"}}, "worker"),
         (WORKFLOWS, {"headers": {"x-langflow-pool": "nonsense"}}, "runner"),
         (WORKFLOWS, {"headers": BROWSER, "json": {"mode": "stream"}}, "editor"),

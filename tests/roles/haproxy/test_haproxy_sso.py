@@ -61,7 +61,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Edge]:
 
 
 def test_a_site_without_single_sign_on_has_none_of_its_rules() -> None:
-    assert not [word for word in ("sso_", "sso.lua", "tune.bufsize") if word in rendered()]
+    assert not [word for word in ("sso_", "sso.lua") if word in rendered()]
 
 
 @pytest.mark.parametrize("cookie", ["a=1", f"{COOKIE}=expired"])
@@ -109,7 +109,18 @@ def test_session_authorizes_a_large_upload(site: Edge) -> None:
     assert answer.headers["x-received"] == "200000"
 
 
+def test_a_large_session_is_renewed_beside_32_kib_of_other_cookies(site: Edge) -> None:
+    others = "; ".join(f"c{n}={'x' * 4090}" for n in range(8))
+    session = f"{COOKIE}_0=old; " + "; ".join(f"{COOKIE}_{n}={'s' * 4000}" for n in (1, 2, 3))
+    answer = site.client.post(
+        "/api/v2/files", headers={"cookie": f"{session}; {others}"}, content=b"x" * 200_000
+    )
+    assert (answer.json()["authorization"], answer.json()["cookie"]) == (TOKEN, others)
+    assert answer.headers.get_list("set-cookie") == RENEWED
+
+
 def test_concurrent_requests_share_one_renewal_even_with_large_answers(site: Edge) -> None:
+    AUTH_REQUESTS.clear()
     headers = {"cookie": f"{COOKIE}=old", "x-echoed": "x" * 14_000}
     with ThreadPoolExecutor(6) as pool:
         answers = list(pool.map(lambda _: site.client.get("/api/x", headers=headers), range(12)))
