@@ -19,7 +19,7 @@ def contents(user, files):
     return [user.send("GET", f"{FILES}/{file['id']}").text for file in files]
 
 
-@pytest.mark.parametrize(("length", "append"), [(32, False), (251, False)])
+@pytest.mark.parametrize(("length", "append"), [(32, False), (251, False), (32, True)])
 def test_a_renamed_file_outlives_a_new_one_of_its_former_name(alice, length, append):
     name = uuid.uuid4().hex.ljust(length, "x") + ".txt"
     first = upload(alice, name, "first")

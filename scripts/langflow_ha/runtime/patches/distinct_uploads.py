@@ -43,6 +43,11 @@ async def upload_in_turn(
         # No row records these, so nothing tells which names are taken.
         file.filename = distinct(file.filename)
     continues = append and "\0" not in stem and await get_file_by_name(stem, current_user, session)
+    megabytes = services.settings().max_file_size_upload
+    # An append has the whole object in memory.
+    if continues and services.uses_bucket() and continues.size + file.size > megabytes * 2**20:
+        detail = f"The file would be larger than {megabytes} MB, so nothing was appended. Begin a new file."
+        raise HTTPException(413, detail)
     token = _session.set(None if continues else session)
     try:
         return await call()
