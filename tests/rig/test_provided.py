@@ -203,8 +203,8 @@ def test_users_see_shared_variables_without_keys_and_can_only_override_them(spec
     keys = ("CRM_KEY", "MASKED", "OPENAI_COMPATIBLE_API_KEY")
     assert {(listed[name]["value"], listed[name]["is_owner"]) for name in keys} == {(None, False)}
     path = f"/api/v1/variables/{listed['GREETING']['id']}"
-    assert user.send("DELETE", path).status_code == 404
-    store(user, "GREETING", "my own")
+    assert "The site provides GREETING" in user.send("DELETE", path).text
+    user.call("PATCH", path, json={"id": listed["GREETING"]["id"], "value": "my own"})
     assert answer(as_user(user, showing(special.rig, "GREETING"))) == "my own"
     assert special.rig.database.sql("SELECT name FROM variable WHERE user_id = %s", user.id) == [
         ("GREETING",)
@@ -292,6 +292,14 @@ def test_a_key_from_the_environment_still_reaches_the_operators_address(special)
     as_user(special.user, with_provider(asking(special.rig), "OpenAI"))
     assert sent(gate) == {f"Bearer {site.ENVIRONMENT_KEY}"}
     gate.requests.clear()
+
+
+@pytest.mark.patch(name="text_embeddings")
+def test_openais_default_address_gets_text_to_embed(special):
+    gate = special.rig.gates.gates["no-model"]
+    as_user(special.user, with_provider(embedding(special.rig), "OpenAI"))
+    requests = [gate.requests.pop() for _ in list(gate.requests)]
+    assert [request["input"] for request in requests] == [["hello"]]
 
 
 @pytest.mark.core

@@ -27,6 +27,10 @@ ORDER = {
         "thread_connections",
         "database_outages",
     ),
+    "lfx.base.models.unified_models.instantiation:_apply_registered_provider_connection": (
+        "required_addresses",
+        "model_addresses",
+    ),
     # site_keys may add the address that the other two check.
     "lfx.base.models.unified_models.instantiation:_protect_model_connection": (
         "site_keys",

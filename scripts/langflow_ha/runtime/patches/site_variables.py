@@ -21,12 +21,17 @@ async def shared_with(user_id: UUID | str, session: Any) -> dict[str, Shared]:
     return provided().beside(set(await session.exec(own))) if provided().variables else {}
 
 
+def identify(name: str) -> UUID:
+    """Return the ID of a variable of the site."""
+    return uuid5(NAMESPACE_URL, f"urn:langflow-ha:variable:{name}")
+
+
 def fields(name: str, shared: Shared) -> dict[str, Any]:
     """Describe a variable as a row would. Nothing is stored, so a restart is all that a change needs."""
     from langflow.services.variable.service import CREDENTIAL_TYPE, GENERIC_TYPE
 
     return {
-        "id": uuid5(NAMESPACE_URL, f"urn:langflow-ha:variable:{name}"),
+        "id": identify(name),
         "name": name,
         "type": CREDENTIAL_TYPE if shared.secret else GENERIC_TYPE,
         "default_fields": [],
@@ -73,7 +78,83 @@ async def get_available(call: Call, user_id: UUID | str, names: set[str], sessio
     return names.intersection(await shared_with(user_id, session)) | await call()
 
 
+def name_of(variable_id: UUID) -> str | None:
+    """The editor keeps the IDs that it has listed, also of a variable that its last request has hidden."""
+    return next((name for name in provided().variables if identify(name) == variable_id), None)
+
+
+def refusal(name: str) -> Exception:
+    """Not 403, on which the editor renews its login."""
+    from fastapi import HTTPException
+
+    detail = f"The site provides {name} to all users, so you cannot empty or delete it. Enter a value of your own to use instead."
+    return HTTPException(400, detail)
+
+
+async def update(
+    call: Call,
+    session: Any,
+    variable_id: UUID,
+    variable: Any,
+    current_user: Any,
+    provider_policy_attributes: Any,
+) -> Any:
+    """The editor saves a user's own value by changing the site's variable. Store it as the user's own."""
+    from langflow.api.v1.variable import VariableCreate, create_variable
+    from langflow.services.variable.service import Variable, select
+
+    if not (name := name_of(variable_id)):
+        return await call()
+    if not variable.value:
+        raise refusal(name)
+
+    async def store(name: str, shared: Shared, value: str, applies_to: list[str]) -> Any:
+        own = select(Variable.id).where(Variable.user_id == current_user.id, Variable.name == name)
+        if own_id := (await session.exec(own)).first():
+            return await call(variable_id=own_id, variable=type(variable)(id=own_id, value=value))
+        new = VariableCreate(
+            name=name,
+            type=fields(name, shared)["type"],
+            value=value,
+            default_fields=applies_to,
+        )
+        return await create_variable(
+            session=session,
+            variable=new,
+            current_user=current_user,
+            provider_policy_attributes=provider_policy_attributes,
+        )
+
+    shown, own_name = await shared_with(current_user.id, session), variable.name or name
+    stored = await store(
+        own_name, provided().variables[name], variable.value, variable.default_fields or []
+    )
+    # An own key hides the site's address. The editor has shown that address and tried the key there, so it is kept.
+    for other, shared in shown.items():
+        if other != own_name and own_name in shared.yields_to and not shared.secret:
+            await store(other, shared, shared.value, [])
+    return stored
+
+
+async def delete(call: Call, variable_id: UUID) -> Any:
+    """LangFlow would answer that the variable does not exist."""
+    if name := name_of(variable_id):
+        raise refusal(name)
+    return await call()
+
+
 PATCHES = [
+    Patch(
+        target="langflow.api.v1.variable",
+        wraps={"update_variable": update, "delete_variable": delete},
+        needs=(
+            "VariableCreate",
+            "create_variable(session, variable, current_user, provider_policy_attributes)",
+        ),
+        kind="convenience",
+        reason="The editor could not save a user's own key beside the site's.",
+        setting=SETTING,
+    ),
     Patch(
         target="langflow.services.variable.service",
         wraps={
@@ -90,5 +171,5 @@ PATCHES = [
         kind="convenience",
         reason="Each user would have to enter the site's models and variables, and visitors would have none.",
         setting=SETTING,
-    )
+    ),
 ]
