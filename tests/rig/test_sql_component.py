@@ -2,10 +2,13 @@
 
 import socket
 import socketserver
+import subprocess
 import threading
 from contextlib import contextmanager
 
 import pytest
+from langflow_ha import ROOT
+from langflow_ha.dev.rig import release
 from langflow_ha.dev.rig.backends import Database, installation
 from langflow_ha.dev.rig.gates import ADDRESS
 from langflow_ha.dev.rig.processes import LOOPBACK, free_port
@@ -78,6 +81,17 @@ def postgresql_port(tmp_path_factory):
         database.stop()
 
 
+@pytest.fixture(scope="module")
+def pymssql(rig):
+    """Debian builds it only for the system's Python. A rig on another one gets the wheel."""
+    python = rig.venv / "bin/python"
+    debians = "import sys; sys.path.append('/usr/lib/python3/dist-packages'); import pymssql"
+    if subprocess.run([python, "-c", debians], capture_output=True, check=False).returncode:
+        install = [*release.UV, "pip", "install", "--python", python, "--target", rig.kit.startup]
+        pins = ["--require-hashes", "--requirements", ROOT / "requirements/rig.txt"]
+        subprocess.run([*install, *pins], check=True)
+
+
 @patch
 @pytest.mark.slow
 @pytest.mark.parametrize(
@@ -85,13 +99,26 @@ def postgresql_port(tmp_path_factory):
     # The first packet is PRELOGIN in TDS, and CONNECT in TNS.
     [("mssql", 0, 18), ("sqlserver", 0, 18), ("oracle", 4, 1)],
 )
-def test_the_driver_greets_the_server(rig, alice, scheme, offset, packet_type):
+def test_the_driver_greets_the_server(rig, alice, pymssql, scheme, offset, packet_type):
     """Debian has neither SQL Server nor Oracle."""
     packets = []
     with listening(lambda link: packets.append(link.recv(4096))) as port:
         answer = query(rig, alice, f"{scheme}://ann:secret@{ADDRESS}:{port}/shop")
     assert packets, answer.text
     assert packets[0][offset] == packet_type
+
+
+@patch
+@pytest.mark.slow
+def test_sql_server_gets_the_options_of_its_driver(rig, alice, pymssql):
+    """Version 7.0 of the protocol has no PRELOGIN, so the first packet is the login."""
+    packets, options = [], "tds_version=7.0&appname=reports&login_timeout=5"
+    with listening(lambda link: packets.append(link.recv(4096))) as port:
+        answer = query(rig, alice, f"mssql://ann:secret@{ADDRESS}:{port}/shop?{options}")
+        refusal = query(rig, alice, f"mssql://ann:secret@{ADDRESS}:{port}/shop?server={ADDRESS}")
+    assert packets, answer.text
+    assert "reports".encode("utf-16-le") in packets[0]
+    assert "cannot override" in refusal.text
 
 
 @patch

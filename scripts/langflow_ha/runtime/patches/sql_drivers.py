@@ -40,11 +40,15 @@ def load_driver(call: Call, url: str) -> None:
     from sqlalchemy.dialects import registry
     from sqlalchemy.exc import NoSuchModuleError
 
-    call()
-    parsed = make_url(url)
-    expected, dialect = SCHEMES.get(parsed.drivername, ("", ""))
+    scheme = url.partition("://")[0]
+    expected, dialect = SCHEMES.get(scheme, ("", ""))
     if dialect and not (expected and find_spec(expected)):
-        registry.impls[parsed.drivername] = partial(registry.load, dialect)
+        # The check allows the options of the driver that the URL names.
+        call(url=url.replace(scheme, dialect.replace(".", "+"), 1))
+        registry.impls[scheme] = partial(registry.load, dialect)
+    else:
+        call()
+    parsed = make_url(url)
     try:
         found = parsed.get_dialect()
         # Another package's dialect may lack this method.
