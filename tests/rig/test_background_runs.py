@@ -5,10 +5,18 @@ import re
 import time
 
 import pytest
-from langflow_ha.dev.rig.flows import EMBEDDINGS, MODEL
+from langflow_ha.dev.rig.flows import EMBEDDINGS
 from langflow_ha.dev.rig.processes import wait_for
 
-from tests.support.rig_flows import add_trigger, asking, event_of, fire, gated, lose
+from tests.support.rig_flows import (
+    add_trigger,
+    asking,
+    event_of,
+    fire,
+    gated,
+    lose,
+    needing_approval,
+)
 
 pytestmark = pytest.mark.rig
 CALCULATE = 'call evaluate_expression with {"expression": "6*7"}'
@@ -103,26 +111,7 @@ def test_a_lost_trigger_run_is_retried_only_if_its_owner_has_not_acted(
 
 
 def test_a_retried_agent_starts_a_new_conversation(rig, alice, model, gate):
-    canvas = rig.canvas()
-    tool = canvas.add("APIRequest", url_input=gate.url, method="POST", timeout=600)
-    node = tool["data"]["node"]
-    node["tool_mode"] = True
-    toolset = {"name": "component_as_tool", "method": "to_toolkit", "types": ["Tool"]}
-    node["outputs"] = [node["outputs"][0] | toolset | {"selected": "Tool"}]
-    action = {"name": "request", "description": "d", "tags": ["make_api_request"], "status": True}
-    actions = [action | {"approval_actions": ["approve"]}]
-    node["template"]["tools_metadata"] = {
-        "name": "tools_metadata",
-        "type": "tools",
-        "show": True,
-        "value": actions,
-    }
-    node["template"]["body"]["value"] = [{"key": "a", "value": "b"}]
-    agent = canvas.add(
-        "Agent", input_value=canvas.add("ChatInput"), model=MODEL, tools=tool, n_messages=0
-    )
-    canvas.add("ChatOutput", input_value=agent)
-    flow = alice.save(canvas)
+    flow = alice.save(needing_approval(rig, gate))
     job = alice.background(flow, f'call request with {{"url_input": "{gate.url}"}}')
 
     def approve():

@@ -13,6 +13,18 @@ def echo(rig):
     return canvas
 
 
+def saying(rig, text):
+    canvas = rig.canvas()
+    canvas.add("ChatOutput", input_value=canvas.add("TextInput", input_value=text))
+    return canvas
+
+
+def said(answer):
+    """Return the text of a v1 run's answer."""
+    assert answer.is_success, answer.text
+    return answer.json()["outputs"][0]["outputs"][0]["results"]["message"]["text"]
+
+
 def gated(rig, gate, source="Webhook"):
     """A flow that posts its input to a gate."""
     canvas = rig.canvas()
@@ -28,6 +40,30 @@ def asking(rig, kind="LanguageModelComponent", **values):
     return canvas
 
 
+def needing_approval(rig, gate):
+    """An Agent whose tool `request` posts to a gate, once a person has approved."""
+    canvas = rig.canvas()
+    tool = canvas.add("APIRequest", url_input=gate.url, method="POST", timeout=600)
+    node = tool["data"]["node"]
+    node["tool_mode"] = True
+    toolset = {"name": "component_as_tool", "method": "to_toolkit", "types": ["Tool"]}
+    node["outputs"] = [node["outputs"][0] | toolset | {"selected": "Tool"}]
+    action = {"name": "request", "description": "d", "tags": ["make_api_request"], "status": True}
+    actions = [action | {"approval_actions": ["approve", "reject"]}]
+    node["template"]["tools_metadata"] = {
+        "name": "tools_metadata",
+        "type": "tools",
+        "show": True,
+        "value": actions,
+    }
+    node["template"]["body"]["value"] = [{"key": "a", "value": "b"}]
+    agent = canvas.add(
+        "Agent", input_value=canvas.add("ChatInput"), model=MODEL, tools=tool, n_messages=0
+    )
+    canvas.add("ChatOutput", input_value=agent)
+    return canvas
+
+
 def add_trigger(user, canvas):
     """Save a flow whose first node is a trigger, and return the IDs of the flow and the trigger."""
     flow = user.save(canvas)
@@ -35,9 +71,10 @@ def add_trigger(user, canvas):
     return flow, trigger["id"]
 
 
-def fire(user, trigger):
+def fire(user, trigger, payload=None):
     """Send a test event, and return it once it has a job."""
-    event = user.call("POST", f"/api/v1/triggers/{trigger}/test", json={"payload": {"a": 1}})
+    request = {"payload": payload or {"a": 1}}
+    event = user.call("POST", f"/api/v1/triggers/{trigger}/test", json=request)
     return wait_for(
         lambda: (found := event_of(user, trigger, event["id"]))["job_id"] and found, "the dispatch"
     )
