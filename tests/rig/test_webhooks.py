@@ -35,10 +35,40 @@ def test_a_body_reaches_its_flow_unchanged(rig, alice, gate):
     assert (rig.outcomes(flow), gate.requests, bodies(rig, flow)) == (["completed"], [body], 0)
 
 
-@pytest.mark.parametrize(("body", "status"), [(b"", 400), (b"caf\xe9", 500)])
-def test_langflow_still_refuses_a_bad_body(rig, alice, gate, body, status):
+@pytest.mark.core
+@pytest.mark.patch(name="literal_tweaks")
+def test_escapes_in_a_body_keep_their_meaning(rig, alice, gate):
+    variable = {"name": "TICKET", "value": "other", "type": "Generic", "default_fields": []}
+    alice.call("POST", "/api/v1/variables/", json=variable)
+    flow = alice.save(gated(rig, gate.open()))
+    body = {"text": "Hello,\nthe printer is off.", "name": "TICKET", "id": 2**63 + 1}
+    body["more"] = ["\n", r"C:\new\table", "\\\n", '\t"{a}" {{b}}', "😀\0", 0.1, None]
+    assert alice.webhook(flow, content=json.dumps(body, indent=1)).status_code == 202
+    assert (rig.outcomes(flow), gate.requests) == (["completed"], [body])
+
+
+def test_a_body_that_is_no_plain_object_reaches_its_flow(rig, alice, gate):
+    flow = alice.save(gated(rig, gate.open()))
+    for body, charset, wanted in [
+        (rb'[1, {"a": "\n"}]', "", {"payload": [1, {"a": "\n"}]}),
+        (b"5", "", {"payload": 5}),
+        (rb"[INFO] C:\new", "", {"payload": r"[INFO] C:\new"}),
+        (b"TICKET", "", {"payload": "TICKET"}),
+        (rb'{"cut": "\ud83d"}', "", {"cut": "\ufffd"}),
+        ('{"a": "é"}'.encode("utf-8-sig"), "", {"a": "é"}),
+        ('{"a": "é"}'.encode("latin-1"), '; charset="ISO-8859-1"', {"a": "é"}),
+    ]:
+        headers = {"content-type": f"application/json{charset}"}
+        assert alice.webhook(flow, content=body, headers=headers).status_code == 202
+        assert (rig.outcomes(flow)[-1], gate.requests[-1]) == ("completed", wanted)
+
+
+@pytest.mark.parametrize(("body", "cause"), [(b"", "empty"), (b"caf\xe9", "not UTF-8")])
+def test_a_bad_body_is_refused_with_its_cause(rig, alice, gate, body, cause):
     flow = alice.save(gated(rig, gate))
-    assert (alice.webhook(flow, content=body).status_code, rig.statuses(flow)) == (status, [])
+    answer = alice.webhook(flow, content=body)
+    assert (answer.status_code, rig.statuses(flow)) == (400, [])
+    assert cause in answer.text
 
 
 @pytest.mark.core

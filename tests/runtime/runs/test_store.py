@@ -32,6 +32,7 @@ def send(store, content=b"{}", feed=False):
 
     job, body = str(uuid4()), Body(len(content))
     run(body.read(chunks()))
+    run(body.decode(None))
     body.finish({"headers": {}})
     run(store.add_webhook(Run(job, FLOW, user=FLOW), body, {}, feed=feed))
     return job
@@ -177,14 +178,11 @@ def test_a_webhook_is_refused_for_certain_only_if_it_was_never_sent(tmp_path, mo
         send(store_of(f"postgresql:///none?host={tmp_path}"))
 
 
-@pytest.mark.parametrize(
-    "content", ["\"\0 %(job)s '; -- \\ 報告 😀".encode() * 3, b"caf\xe9 \xe5\xa0"]
-)
-def test_a_request_is_stored_as_json_until_its_run_ends(job_database, content):
-    store = store_of(job_database)
+def test_a_request_is_stored_as_json_until_its_run_ends(job_database):
+    store, content = store_of(job_database), "\"\0 %(job)s '; -- \\ 報告 😀".encode() * 3
     send(store, content)
     ((blob,),) = query(job_database, "SELECT blob FROM job_checkpoints")
-    assert json.loads(blob) == {"body": content.decode(errors="replace"), "headers": {}}
+    assert json.loads(blob) == {"body": content.decode(), "headers": {}}
     attempt = run(claim_next(store))
     assert attempt.request_bytes == len(blob.encode())
     run(store.finish(attempt, "failed"))

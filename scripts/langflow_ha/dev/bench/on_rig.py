@@ -240,6 +240,7 @@ class Bench:
         async def add() -> None:
             body, run = Body(MIB), Run(str(uuid.uuid4()), flow, WEBHOOK, user=self.user.id)
             await body.read(chunks())
+            await body.decode(None)
             body.finish({"flow": flow})
             await store.admits(WEBHOOK, run.user)
             await store.add_webhook(run, body, {}, feed=False)

@@ -4,6 +4,7 @@ import json
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import closing
 from dataclasses import asdict
+from email.message import Message
 from typing import Any
 from uuid import UUID
 
@@ -15,7 +16,7 @@ from opentelemetry import context as tracing
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
 from langflow_ha.runtime.runs.background import active_user
-from langflow_ha.runtime.runs.body import Body
+from langflow_ha.runtime.runs.body import Body, RefusedError, as_object
 from langflow_ha.runtime.runs.connection import NotAppliedError, UncertainError
 from langflow_ha.runtime.runs.model import WEBHOOK, Run
 from langflow_ha.runtime.runs.node import log
@@ -29,22 +30,21 @@ async def accept(request: Request, handle: Callable[[], Awaitable[Mapping[str, A
 
     `handle` runs LangFlow's handler, and returns the arguments with which that would start the run.
     """
-    limit = worker().settings.max_body_bytes
-    with closing(Body(limit)) as body:
+    with closing(Body(worker().settings.max_body_bytes)) as body:
 
         async def sample() -> bytes:
-            """The handler only checks that the body is there, and is UTF-8."""
+            """The handler only checks that the body is there."""
             await body.read(request.stream())
-            return (b"x" if body.valid or body.too_large else b"\xff") * bool(body.received)
+            return b"x" * bool(body.received)
 
         vars(request)["body"] = sample
         task = await handle()
-        if body.too_large:
-            detail = (
-                f"The body has {body.received} bytes, but a webhook may have {limit} bytes of text"
-                " (langflow_webhook_max_megabytes). Upload the data as a file."
-            )
-            raise HTTPException(413, detail)
+        header = Message()
+        header["content-type"] = request.headers.get("content-type", "")
+        try:
+            await body.decode(header.get_content_charset())
+        except RefusedError as error:
+            raise HTTPException(error.status, str(error)) from None
         body.finish(_sender(request))
         await _store(task, body)
 
@@ -91,6 +91,12 @@ def _restore_sender(stored: Mapping[str, Any]) -> Request:
     return Request({"type": "http", "headers": headers})
 
 
+def _for_component(node: Mapping[str, Any], text: str) -> str:
+    """A component whose code was edited may read arrays by itself."""
+    text = text.removeprefix("\ufeff")
+    return text if node["data"]["node"].get("edited") else as_object(text)
+
+
 async def execute(run: Run) -> None:
     """Run the flow as it is saved now, by the function that LangFlow uses for a webhook."""
     jobs = deps.get_job_service()
@@ -106,7 +112,7 @@ async def execute(run: Run) -> None:
         return
     inputs = endpoints.get_all_webhook_components_in_flow(flow.data)
     run.event_field = "data"
-    tweaks = {component["id"]: {"data": stored["body"]} for component in inputs}
+    tweaks = {node["id"]: {"data": _for_component(node, stored["body"])} for node in inputs}
     # LangFlow 1.12 has no execution families.
     family = vars(endpoints).get("FAMILY_WEBHOOK")
     await endpoints.simple_run_flow_task(
