@@ -24,11 +24,11 @@ def test_the_stored_digests_are_those_of_the_release(rig):
 @pytest.mark.parametrize("command", ["check-integrity", "migration"])
 def test_langflows_commands_accept_the_kits_tables(rig, node, command, since_1_13):
     tables = "SELECT 1 FROM pg_tables WHERE starts_with(tablename, 'langflow_ha_')"
-    wait_for(lambda: len(rig.database.sql(tables)) == 3, "the kit's tables", 20)
+    wait_for(lambda: len(rig.database.sql(tables)) == 6, "the kit's tables", 20)
     argv = [node.venv / "bin/langflow", command]
     done = subprocess.run(argv, env=node.environment, cwd=node.home, capture_output=True, text=True)
     printed = done.stdout + done.stderr
-    assert done.returncode == 0 and not re.search("langflow_ha_(run|flow|schema)", printed), (
-        printed[-3000:]
-    )
-    assert len(rig.database.sql(tables)) == 3
+    assert done.returncode == 0 and not re.search(
+        "langflow_ha_(run|flow|schema|output)", printed
+    ), printed[-3000:]
+    assert len(rig.database.sql(tables)) == 6

@@ -1,4 +1,4 @@
-"""The editor behaves as on one node, although LangFlow keeps frozen results and webhook listeners in the process."""
+"""The editor behaves as on one node, although LangFlow by itself keeps frozen results and webhook listeners in the process."""
 
 from __future__ import annotations
 

@@ -13,7 +13,7 @@ from langflow_ha.node.background_runs.model import Action, Jobs, Orphan, Run
 from langflow_ha.node.cluster_status.flows import parse
 from langflow_ha.node.runtime.clock import Clock
 from langflow_ha.node.runtime.database import Connection
-from langflow_ha.runtime.state import flows, lost, schema
+from langflow_ha.runtime.state import flows, lost, outputs, schema
 
 BATCH = 100
 """Orphans per poll, so that the update stays within the statement timeout."""
@@ -59,6 +59,7 @@ class Database:
         self._bodies = _Scan(lost.FORGET_BODIES, _MAX_PAUSE)
         self._counts = _Scan(lost.COUNTS, 5.0)
         self._deleted_flows = _Scan(flows.FORGET_DELETED, _MAX_PAUSE)
+        self._outputs = _Scan(outputs.FORGET, _MAX_PAUSE)
         self._flows = _Scan(f"{flows.LISTING} LIMIT {MAX_FLOWS}", 5.0)
         self._ordered: tuple[float, Sequence[Orphan]] = (0.0, ())
         self._results: queue.SimpleQueue[Orphan | OSError] = queue.SimpleQueue()
@@ -89,7 +90,7 @@ class Database:
         with self._connection.cursor() as cursor:
             untracked, untracked_for = self._repair_copies(cursor)
             # Each changes some rows at a time, and goes on at the next poll.
-            for cleanup in (self._bodies, self._deleted_flows):
+            for cleanup in (self._bodies, self._deleted_flows, self._outputs):
                 if cleanup.read(cursor, self._clock):
                     cleanup.due, cleanup.rows = 0.0, []
             counts = self._counts.read(cursor, self._clock)

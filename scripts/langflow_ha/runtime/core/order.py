@@ -21,7 +21,11 @@ ORDER = {
         "database_outages",
     ),
     # The wait for the database is not charged to a component.
-    "lfx.graph.graph.base:Graph.build_vertex": ("repeatable_runs", "contained_runs"),
+    "lfx.graph.graph.base:Graph.build_vertex": (
+        "repeatable_runs",
+        "contained_runs",
+        "frozen_outputs",
+    ),
     "langflow.services.database.service:create_async_engine": (
         "timed_statements",
         "thread_connections",

@@ -48,6 +48,11 @@ class Store:
         self._waiting: dict[str, Counter[str]] = defaultdict(Counter)
         self._counted_at = -math.inf
 
+    @property
+    def connection(self) -> Connection:
+        """For other quick statements, because each further connection counts against the database's limit."""
+        return self._connection
+
     def mark(self, kind: str, head_start: float = HEAD_START_SECONDS) -> dict[str, object]:
         """Return the fields that put a job into the shared queue."""
         settings = self._settings

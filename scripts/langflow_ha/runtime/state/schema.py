@@ -45,7 +45,13 @@ CREATE TABLE IF NOT EXISTS langflow_ha_flow (
 _FORMER_OWNERS = """
 CREATE TABLE IF NOT EXISTS langflow_ha_former_owner (flow_id uuid PRIMARY KEY, user_id uuid NOT NULL);
 """
-MIGRATIONS = {4: _RUNS + _FLOWS, 5: "", 6: _FORMER_OWNERS, 7: logins.TABLE}
+# The last output of each component, for when it is frozen. `key` is a hash of the user and the component's ID.
+_OUTPUTS = """
+CREATE TABLE IF NOT EXISTS langflow_ha_output (
+  flow_id uuid, key bytea, value bytea, built timestamptz NOT NULL, used timestamptz NOT NULL, PRIMARY KEY (flow_id, key)
+) WITH (fillfactor = 70, autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 1000);
+"""
+MIGRATIONS = {4: _RUNS + _FLOWS, 5: "", 6: _FORMER_OWNERS, 7: logins.TABLE, 8: _OUTPUTS}
 """The changes of the tables, by version. Versions 1 to 3 had only a trigger.
 
 Never edit a released one. Each must be safe to repeat, and must leave what the processes of earlier releases use. A
@@ -159,7 +165,7 @@ COMMENT ON TRIGGER {NAME} ON job IS '1';
 FUNCTIONS = _COPY + _OWNER + logins.TRIGGER
 _HAS_TABLES = " AND ".join(
     f"to_regclass('langflow_ha_{name}') IS NOT NULL"
-    for name in ("schema", "run", "flow", "former_owner", "logout")
+    for name in ("schema", "run", "flow", "former_owner", "logout", "output")
 )
 # Concurrent CREATE OR REPLACE statements fail. Every writer locks `job` before the kit's tables, and so does this.
 _PREPARE = f"""
