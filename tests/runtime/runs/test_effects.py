@@ -1,3 +1,5 @@
+from types import SimpleNamespace
+
 import pytest
 from langflow_ha.runtime.runs.effects import has_none
 
@@ -6,17 +8,21 @@ def component(code="stock", mode="Retrieve"):
     return {"template": {"code": {"value": code}, "mode": {"value": mode}}}
 
 
+def vertex(kind, saved, **params):
+    return SimpleNamespace(data={"type": kind, "node": saved}, raw_params=params, params=params)
+
+
 @pytest.mark.parametrize(
-    ("kind", "saved", "expected"),
+    ("second", "expected"),
     [
-        ("Knowledge", component(), True),
-        ("Knowledge", component(mode="Ingest"), False),
-        ("Knowledge", component(code="edited"), False),
-        ("Agent", component(), False),
-        ("ChatOutput", component(), False),
+        (vertex("Knowledge", component()), True),
+        (vertex("Knowledge", component(mode="Ingest")), False),
+        (vertex("Knowledge", component(), mode="Ingest"), False),
+        (vertex("Knowledge", component(code="edited")), False),
+        (vertex("Agent", component()), False),
+        (vertex("ChatOutput", component()), False),
     ],
 )
-def test_every_component_must_be_reviewed_and_unedited(kind, saved, expected):
+def test_every_component_must_be_reviewed_and_unedited(second, expected):
     stock = dict.fromkeys(("ChatInput", "Knowledge", "Agent"), component())
-    nodes = [{"type": "ChatInput", "node": component()}, {"type": kind, "node": saved}]
-    assert has_none(nodes, stock) is expected
+    assert has_none([vertex("ChatInput", component()), second], stock) is expected

@@ -17,7 +17,7 @@ async def note_effects(call: Call, self: Any) -> Any:
 
         groups = component_cache.all_types_dict or {}
         stock = {k: g[k] for g in groups.values() for k in effects.REVIEWED if k in g}
-        if not effects.has_none((vertex.data for vertex in self.vertices), stock):
+        if not effects.has_none(self.vertices, stock):
             await worker().store.note_effects(run)
     return await call()
 
@@ -29,6 +29,8 @@ PATCHES = [
         needs=(
             "lfx.interface.components:component_cache",
             "lfx.interface.components:ComponentCache.all_types_dict",
+            "lfx.graph.vertex.base:Vertex.raw_params",
+            "lfx.graph.vertex.base:Vertex.params",
         ),
         kind="correctness",
         reason="With langflow_repeat_policy: without_side_effects, every lost run would be repeated.",

@@ -25,16 +25,22 @@ REVIEWED: dict[str, dict[str, str]] = {
 """For each type of component, the values that its fields must have."""
 
 
-def has_none(nodes: Iterable[Mapping[str, Any]], stock: Mapping[str, Mapping[str, Any]]) -> bool:
-    """Tell whether each node's `data` is a reviewed component with the code that `stock` has for its type."""
+def has_none(vertices: Iterable[Any], stock: Mapping[str, Mapping[str, Any]]) -> bool:
+    """Tell whether each vertex of a graph is a reviewed component with the code that `stock` has for its type."""
 
-    def value(component: Mapping[str, Any], name: str) -> object:
+    def saved(component: Mapping[str, Any], name: str) -> object:
         return component.get("template", {}).get(name, {}).get("value")
 
-    def reviewed(kind: str, component: Mapping[str, Any]) -> bool:
+    def reviewed(vertex: Any) -> bool:
+        kind, component = vertex.data.get("type", ""), vertex.data.get("node", {})
         if kind not in REVIEWED or kind not in stock:
             return False
-        wanted = REVIEWED[kind] | {"code": value(stock[kind], "code")}
-        return all(value(component, name) == expected for name, expected in wanted.items())
+        # A run's tweaks and an edge change these, and leave the saved value.
+        effective = vertex.raw_params, vertex.params
+        return saved(component, "code") == saved(stock[kind], "code") and all(
+            params.get(name, saved(component, name)) == expected
+            for name, expected in REVIEWED[kind].items()
+            for params in effective
+        )
 
-    return all(reviewed(node.get("type", ""), node.get("node", {})) for node in nodes)
+    return all(map(reviewed, vertices))
