@@ -6,9 +6,11 @@ import signal
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from uuid import uuid4
 
 import pytest
 from langflow_ha.dev.rig.processes import wait_for
+from langflow_ha.runtime.workers.bystanders import FROZEN
 
 from tests.support.rig_flows import (
     add_trigger,
@@ -150,6 +152,93 @@ def test_every_kind_of_run_of_an_isolated_flow_has_a_process_of_its_own(rig, bob
             )
 
 
+def plain(user, flow, text):
+    return user.run(flow, text).text
+
+
+def test_all_who_wait_for_a_frozen_worker_learn_why_and_each_copy_is_marked(rig, alice, bob, gate):
+    """The copies start their regex together, and the first never lets go of the interpreter."""
+    canvas, go = rig.canvas(), rig.gates.new()
+    waiting = canvas.request(go, canvas.add("Webhook"))
+    text = canvas.add("ParserComponent", input_data=waiting, pattern=BAD)
+    regex = {"operator": "regex", "match_text": r"^(\w+\s?)+$"}
+    canvas.add("ChatOutput", input_value=canvas.add("ConditionalRouter", input_text=text, **regex))
+    chat, copies = bob.save(gated(rig, gate)), [alice.save(canvas) for _ in range(5)]
+
+    def queued(user, flow, text):
+        """Without a balancer, a request for the job's state could be caught in the frozen worker."""
+        job = user.background(flow, text)
+        query = "SELECT 1 FROM job WHERE job_id = %s AND status = 'failed' AND error ? 'detail'"
+        wait_for(lambda: rig.database.sql(query, job), "the end of the queued run")
+        return json.dumps(user.job(job))
+
+    kinds = (plain, stream, editor, build, queued)
+    with ThreadPoolExecutor(10) as pool:
+        chats = [pool.submit(start, bob, chat, "hello") for start in kinds]
+        unread = bob.call("POST", f"/api/v1/build/{chat}/flow", json={}, headers=bob.bearer)
+        gate.reached(6)
+        careless = [pool.submit(start, alice, copies[n], "") for n, start in enumerate(kinds)]
+        go.reached(5)
+        go.open()
+        told, own = ([answer.result() for answer in each] for each in (chats, careless))
+    # As a client does whose request for the events goes to another node.
+    events = f"/api/v1/build/{unread['job_id']}/events?event_delivery=streaming"
+    told.append(bob.send("GET", events, headers=bob.bearer).text)
+    assert all(FROZEN in answer and "If-Else" not in answer for answer in told), told
+    blamed = [answer for answer in own if "The run was ended in the component" in answer]
+    assert len(blamed) == 1 and sum(FROZEN in answer for answer in own) == 4, own
+    wait_for(lambda: all(mark(rig, flow) for flow in copies), "a mark on each copy", 20)
+    assert errors(rig, chat) == [FROZEN] * 6 and not mark(rig, chat)
+
+
+@pytest.mark.slow
+def test_a_run_that_blocks_others_for_long_ends_and_can_be_retried(rig, alice, gate):
+    wait = f"import httpx; httpx.post('{(blocker := rig.gates.new()).url}', json=1, timeout=None)"
+    flow = own_code(rig, wait, on_event_loop=True)
+    neighbour = alice.background(alice.save(gated(rig, gate)))
+    gate.reached()
+    job = rig.admin.background(flow)
+    blocker.reached()
+    gate.open()
+    assert alice.outcome(neighbour)["status"] == "completed"
+    assert "other runs had waited for 20 s" in json.dumps(rig.admin.outcome(job))
+    blocker.open()
+    assert rig.runs("retry", job)["done"] == [job]
+    assert rig.admin.outcome(job)["status"] == "completed"
+
+
+def test_a_worker_whose_consumer_fails_is_replaced(rig, node, alice):
+    line = "import langflow_ha.runtime.runs.worker as runs; runs.worker().store.lanes = None"
+    assert rig.admin.run(own_code(rig, line)).is_success
+    assert alice.outcome(alice.background(alice.save(echo(rig))))["status"] == "completed"
+    assert "the task consumer has failed: Traceback" in node.log.read_text()
+
+
+def test_each_worker_has_its_own_random_numbers(rig, node):
+    flow = own_code(rig, "import numpy; text = str(numpy.random.get_state()[1][:4])")
+    shared = rig.admin.run(flow).json()
+    isolate(rig, flow)
+    first, second = (
+        answer["outputs"][0]["outputs"][0]["results"]["message"]["text"]
+        for answer in (shared, rig.admin.run(flow).json())
+    )
+    assert first != second
+
+
+def test_a_visitor_of_an_isolated_flow_has_the_whole_rate_limit(rig, alice):
+    flow = alice.save(echo(rig), access_type="PUBLIC")
+    isolate(rig, flow)
+    visitor = {"x-forwarded-for": "192.0.2.7", "cookie": "client_id=visitor"}
+
+    def ask(id_):
+        request = {"flow_id": id_, "mode": "stream", "input_value": "hello"}
+        return alice.send("POST", "/api/v2/workflows/public", json=request, headers=visitor)
+
+    # LangFlow allows 20 a minute, and counts those for a missing flow too.
+    missing = {ask(str(uuid4())).status_code for _ in range(19)}
+    assert (missing, ask(flow).status_code) == ({404}, 200)
+
+
 def test_a_trigger_of_an_isolated_flow_runs_in_isolation(rig, node, alice, gate, since_1_13):
     flow, trigger = add_trigger(alice, gated(rig, gate, "ScheduleTrigger"))
     isolate(rig, flow)
@@ -179,7 +268,9 @@ def test_a_run_that_spins_in_python_ends_without_its_neighbours(rig, alice, gate
     neighbour = alice.background(alice.save(gated(rig, gate)))
     gate.reached()
     answer = rig.admin.run(own_code(rig, "while True: pass", on_event_loop=on_event_loop))
-    assert answer.status_code == 500 and "langflow_component_cpu_seconds" in answer.text
+    # On a busy machine, the neighbour's wait reaches its limit first.
+    limits = "langflow_component_cpu_seconds", "other runs had waited"
+    assert answer.status_code == 500 and any(limit in answer.text for limit in limits)
     gate.open()
     assert alice.outcome(neighbour)["status"] == "completed"
 
@@ -263,3 +354,21 @@ def test_only_a_lost_run_without_side_effects_starts_again(rig, alice, model, ga
     messages = alice.call("GET", "/api/v1/monitor/messages", params={"flow_id": flow})
     assert sorted(message["text"] for message in messages) == ["You said: a question", "a question"]
     assert (len(model.requests), len(gate.requests)) == (2, 1)
+
+
+def test_a_tweak_that_makes_a_run_store_keeps_it_from_being_repeated(rig, alice, model):
+    canvas = asking(rig)
+    memory = canvas.add("Memory", mode="Retrieve")
+    canvas.add("ChatOutput", input_value=(memory, "messages_text"))
+    flow, repeatable = alice.save(canvas), []
+    for tweaks in ({}, {memory["id"]: {"mode": "Store"}}):
+        model.close()
+        model.requests.clear()
+        request = {"flow_id": flow, "mode": "background", "input_value": "hi", "tweaks": tweaks}
+        job = alice.call("POST", "/api/v2/workflows", json=request)["job_id"]
+        model.reached()
+        query = "SELECT harmless_claim IS NOT NULL FROM langflow_ha_run WHERE job_id = %s"
+        repeatable += rig.database.sql(query, job)[0]
+        model.open()
+        alice.outcome(job)
+    assert repeatable == [True, False]

@@ -10,10 +10,11 @@ import psycopg2
 import pytest
 from langflow_ha.node.background_runs.database import Database
 from langflow_ha.node.background_runs.model import Action, Jobs, Orphan
-from langflow_ha.runtime.state import lost
+from langflow_ha.runtime.state import flows, lost
 
 from tests.support.background_runs import make
 from tests.support.job_table import PROCESS, Table
+from tests.support.real_postgresql import query
 
 
 @pytest.fixture
@@ -197,3 +198,15 @@ def test_a_heartbeat_with_stale_metadata_does_not_erase_the_runs_process(table):
     table.sql("UPDATE job SET status = 'in_progress'")
     table.sql("UPDATE job SET job_metadata = %s", json.dumps(stale))
     assert [(run.owner, run.heartbeat) for run in table.poll().runs] == [(PROCESS, "later")]
+
+
+@pytest.mark.parametrize("settled_first", [False, True])
+def test_a_lost_run_keeps_the_reason_for_its_workers_end(table, settled_first):
+    job = table.claimed()
+    if settled_first:
+        table.settle()
+    query(table.url, flows.EXPLAIN_LOSS, {"jobs": json.dumps({job: "frozen"})})
+    table.settle()
+    error = {"type": "worker_lost", "detail": "frozen"}
+    assert (table.row(job)["error"], table.poll().lost) == (error, 1)
+    assert table.sql("SELECT payload FROM job_events") == [(error,)]

@@ -6,13 +6,14 @@ from functools import wraps
 from uuid import uuid4
 
 import pytest
-from langflow_ha.runtime.runs import outages, worker
+from langflow_ha.runtime.runs import failures, outages, tasks, worker
 from langflow_ha.runtime.runs.model import CURRENT, USER_CANCELLED, Run, Settings, claimed
 from langflow_ha.runtime.runs.node import Orders, read_orders
+from langflow_ha.runtime.state import WEBHOOK_REQUEST, lost
 from langflow_ha.runtime.state.schema import AUTHORITY
 
 from tests.support.real_postgresql import query
-from tests.support.run_queue import Process, add, eventually, read, take_claim
+from tests.support.run_queue import FLOW, Process, add, eventually, read, take_claim
 
 
 @pytest.fixture(autouse=True)
@@ -181,3 +182,70 @@ async def test_a_job_inside_a_claimed_run_waits_as_long_as_that_run():
     with worker.Worker(None, Settings.read({})).attached("inner", "flow"):
         assert outages.may_wait(time.monotonic() - 200)
         assert claimed("outer") is outer
+
+
+@pytest.mark.parametrize(
+    ("method", "task"), [("lanes", "consumer"), ("renew", "heartbeats"), ("statuses", "statuses")]
+)
+@in_loop
+async def test_a_task_that_fails_is_reported_and_goes_on(
+    job_database, tmp_path, capsys, monkeypatch, method, task
+):
+    monkeypatch.setattr(tasks, "failures", set())
+    monkeypatch.setattr(tasks, "RESTART_SECONDS", 0.02)
+    job, process = await executing(job_database, tmp_path)
+    setattr(process.store, method, None)
+    take_claim(job_database, job, "failed")
+    await eventually(lambda: (task, "TypeError") in tasks.failures)
+    delattr(process.store, method)
+    later = add(job_database)
+    await eventually(lambda: later in process.started and job in process.cancelled)
+    assert capsys.readouterr().err.count(f"the task {task} has failed: Traceback") == 1
+
+
+class OperationalError(Exception):
+    __module__ = "sqlalchemy.exc"
+
+
+@pytest.mark.parametrize(
+    ("error", "owns", "status", "stored"),
+    [
+        (
+            ValueError("a\0b"),
+            True,
+            "failed",
+            {"type": "run_failed", "detail": "ValueError: a\ufffdb"},
+        ),
+        (ValueError("the owner's secret"), False, "failed", failures.HIDDEN),
+        (OperationalError(), True, "in_progress", None),
+    ],
+    ids=["own flow", "shared flow", "outage"],
+)
+@in_loop
+async def test_an_executors_error_is_the_jobs_reason(
+    job_database, tmp_path, monkeypatch, error, owns, status, stored
+):
+    async def execute(self, run):
+        self.started.append(run.job)
+        raise error
+
+    monkeypatch.setattr(Process, "execute", execute)
+    user = str(uuid4())
+    owner = user if owns else str(uuid4())
+    query(job_database, "INSERT INTO flow VALUES (%s, '', NULL, %s)", (FLOW, owner))
+    job, process = add(job_database, user=user), Process(job_database, tmp_path)
+    await eventually(lambda: process.started and not process.worker.runs)
+    assert (read(job_database, job), read(job_database, job, "error")) == (status, stored)
+
+
+@in_loop
+async def test_a_run_that_was_ended_for_others_is_lost_with_its_reason(job_database, tmp_path):
+    query(job_database, "INSERT INTO flow VALUES (%s, '')", (FLOW,))
+    job, process = await executing(job_database, tmp_path)
+    body = "INSERT INTO job_checkpoints VALUES (%s, %s, %s, 'body', now(), now())"
+    query(job_database, body, (job, job, WEBHOOK_REQUEST))
+    await eventually(lambda: query(job_database, "SELECT renewed FROM langflow_ha_run")[0][0])
+    process.worker.interrupt(job, "it froze")
+    await process.store.finish(process.worker.runs[0], "failed")
+    assert [run["reason"] for (run,) in query(job_database, lost.listing())] == ["it froze"]
+    assert query(job_database, "SELECT blob FROM job_checkpoints") == [("body",)]

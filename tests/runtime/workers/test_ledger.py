@@ -1,7 +1,7 @@
 """Who is blamed, from samples of a worker whose event loop is thread 1."""
 
 import pytest
-from langflow_ha.runtime.workers.board import Board, Note
+from langflow_ha.runtime.workers.board import IMPORTS, Board, Note
 from langflow_ha.runtime.workers.ledger import (
     Ledger,
     Sample,
@@ -12,13 +12,16 @@ from langflow_ha.runtime.workers.ledger import (
     hung,
     suspects,
 )
+from langflow_ha.runtime.workers.notes import Notes
 from langflow_ha.runtime.workers.settings import MIB, Limits
 
 A, B = Note("a", "flow-a", "", "If-Else"), Note("b", "flow-b", "", "Chat Input")
 LIMITS = Limits(component_cpu=10, run_cpu=30, memory=400 * MIB, blocked=60)
 
 
-def watch(seconds, threads, moving=False, importing=False, growth=0, other_cpu=0, alone=False):
+def watch(
+    seconds, threads, moving=False, importing=False, growth=0, other_cpu=0, alone=False, **facts
+):
     """`threads` has each one's note, share of a CPU and state. `growth` is in MiB a second."""
     ledger = Ledger()
     for tick in range(int(seconds * 5) + 1):
@@ -28,7 +31,7 @@ def watch(seconds, threads, moving=False, importing=False, growth=0, other_cpu=0
         }
         cpu = sum(thread.cpu for thread in seen.values()) + other_cpu * now
         sample = Sample(1, tick * moving, tick * importing, cpu, int(growth * now * MIB), seen)
-        ledger = account(ledger, sample, 0.2, alone=alone)
+        ledger = account(ledger, sample, 0.2, alone=alone, **facts)
     return ledger
 
 
@@ -126,3 +129,58 @@ def test_a_wait_for_a_helper_thread_is_no_block_in_the_moment_after_its_end():
         ledger = account(ledger, Sample(1, 0, 0, 0, 0, {1: Thread(A, 0, "S")}), 0.2, alone=False)
         causes.append([found.cause for found in findings(ledger, LIMITS)])
     assert (causes[0], causes[-1]) == ([], ["blocked"])
+
+
+def ends_for_others(ledger):
+    return [f.note.key for f in findings(ledger, LIMITS, others_wait=True) if not f.final]
+
+
+@pytest.mark.parametrize(
+    "threads",
+    [{1: (B, 0, "S"), 2: (A, 0.1, "R")}, {1: (A, 0.1, "R")}, {1: (A, 0, "S")}],
+    ids=["regex on a busy node", "on the loop", "sleep"],
+)
+def test_a_freeze_ends_by_the_clock_only_if_other_runs_wait(threads):
+    assert [ends_for_others(watch(seconds, threads)) for seconds in (19, 23)] == [[], ["a"]]
+    assert verdicts(40, threads) == [("a", "blocked", "")]
+
+
+@pytest.mark.parametrize(
+    ("threads", "options"),
+    [
+        ({1: (A, 0, "S")}, {"database_up": False}),
+        ({1: (A, 0, "S"), 2: (A, 0, "S")}, {}),
+        ({1: (A, 0, "T")}, {}),
+        ({1: (A, 0, "D")}, {}),
+        ({1: (A, 0.01, "R")}, {}),
+        ({1: (None, 0, "S"), 2: (A, 0.2, "R")}, {"moving": True}),
+    ],
+    ids=["failover", "helper", "suspended", "disk", "starved", "the loop goes on"],
+)
+def test_these_are_no_freeze(threads, options):
+    assert ends_for_others(watch(45, threads, **options)) == []
+
+
+def test_the_next_careless_run_in_a_retired_worker_gets_no_time_of_its_own():
+    ledger = watch(19, {1: (A, 0.4, "R")}, alone=True)
+    for tick in range(12):
+        cpu = 7.6 + tick / 5
+        ledger = account(ledger, Sample(1, 1, 0, cpu, 0, {1: Thread(B, cpu, "R")}), 0.2, alone=True)
+    assert ends_for_others(ledger) == ["b"]
+
+
+def test_an_import_beside_a_computation_does_not_start_its_count_again():
+    ledger = Ledger()
+    for tick in range(60):
+        threads = {1: Thread(None, 0, "S"), 2: Thread(A, tick / 5, "R")}
+        ledger = account(
+            ledger, Sample(1, tick, tick // 10, tick / 5, 0, threads), 0.2, alone=False
+        )
+    assert "langflow_component_cpu_seconds" in next(findings(ledger, LIMITS)).limit
+
+
+def test_an_import_that_fails_again_is_no_progress():
+    notes = Notes(board := Board(), print)
+    for name in ("missing", "missing", "other", "missing"):
+        notes.find_spec(name, None)
+    assert board.numbers[IMPORTS] == 2

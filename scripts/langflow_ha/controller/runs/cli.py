@@ -143,6 +143,8 @@ def _table(runs: Sequence[Mapping[str, Any]]) -> Table:
         history = run["history"]
         last = history[-1] if history else {}
         why = [last["node"], last["why"]] if last.get("event") == "lost" else []
+        # A node of an earlier release sends no reason.
+        why.append(run.get("reason", ""))
         if run["blocked"]:
             why.append(f"no retry, because {run['blocked']}")
         starts = 1 + sum(entry["event"] in ("repeated", "retried") for entry in history)

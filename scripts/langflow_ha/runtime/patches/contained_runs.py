@@ -18,6 +18,9 @@ ROUTES = (
     'langflow.api.v1.endpoints:"/run/advanced/{flow_id_or_name}"',
     'langflow.api.v1.chat:"/build/{flow_id}/flow"',
     'langflow.api.v1.chat:"/build_public_tmp/{flow_id}/flow"',
+    'langflow.api.v1.chat:"/build/{job_id}/events"',
+    'langflow.api.v1.chat:"/build_public_tmp/{job_id}/events"',
+    'langflow.api.v2.workflow:"/{job_id}/events"',
     'langflow.api.v1.openai_responses:"/responses"',
     'langflow.api.v1.mcp:"/mcp"',
     'langflow.api.v1.mcp_projects:"/mcp/project"',
@@ -46,20 +49,41 @@ def noted(job: str = "", graph: Any = None, component: str = "") -> Iterator[Non
         return
     me.flow = flow
     key = outer.graph or str(getattr(graph, "_run_id", None) or id(graph))
-    client = request.client() if request else (-1, 0)
     job = outer.run if outer.flow else job or (run.job if run else "")
-    with me.notes.scope(Note(job, flow, key, component or outer.component, *client)):
+    with me.notes.scope(Note(job, flow, key, component or outer.component)):
         yield
 
 
 async def note_job(call: Call, job_id: object, run_coro_func: Any) -> Any:
     """This covers the work between the components."""
+    from langflow_ha.runtime.runs.model import CURRENT
+    from langflow_ha.runtime.workers import member
 
     async def work(*arguments: Any, **options: Any) -> Any:
         with noted(job=str(job_id)):
             return await run_coro_func(*arguments, **options)
 
-    return await call(run_coro_func=work)
+    if not (me := member.current()):
+        return await call()
+    flow = run.flow if (run := CURRENT.get()) else ""
+    with me.holdings.hold(is_run=True, job=str(job_id), flow=flow):
+        return await call(run_coro_func=work)
+
+
+def note_build(call: Call, job_id: str, task_coro: Any) -> Any:
+    """A v1 build goes on after its request has been answered."""
+    from langflow_ha.runtime.workers import member
+    from langflow_ha.runtime.workers.relay import REQUEST
+
+    request, me = REQUEST.get(), member.current()
+    if not (me and request and request.is_build) or request.holding.entry.build:
+        return call()
+
+    async def build() -> None:
+        with me.holdings.hold(is_run=True, build=job_id, flow=request.flow):
+            await task_coro
+
+    return call(task_coro=build())
 
 
 async def note_component(call: Call, self: Any, vertex_id: str) -> Any:
@@ -99,6 +123,13 @@ async def relay_builds(call: Call, *, event_manager: Any) -> Any:
     return await call()
 
 
+def count_once(call: Call) -> Any:
+    """The worker that has sent a request on has counted it against the rate limit."""
+    from langflow_ha.runtime.workers.relay import sent_on
+
+    return sent_on() or call()
+
+
 _patch = partial(Patch, kind="correctness", reason=REASON)
 PATCHES = [
     _patch(
@@ -108,6 +139,11 @@ PATCHES = [
         target="lfx.graph.graph.base",
         wraps={"Graph.build_vertex": note_component},
         needs=("Graph._run_id", "Graph.flow_id", "Graph.get_vertex"),
+    ),
+    _patch(
+        target="langflow.services.job_queue.service",
+        wraps={"JobQueueService.start_job": note_build},
+        needs=("JobQueueService.create_queue(job_id)", "langflow.services.deps:get_queue_service"),
     ),
     _patch(target="langflow.server", wraps={"LangflowApplication.load": add_relay}, needs=ROUTES),
     _patch(
@@ -119,6 +155,7 @@ PATCHES = [
             "lfx.schema.message:ErrorMessage",
         ),
     ),
+    _patch(target="limits.strategies", wraps={"FixedWindowRateLimiter.hit": count_once}),
     _patch(
         target="langflow.services.authorization.guards",
         wraps={"ensure_flow_permission": route_for_user},

@@ -9,9 +9,8 @@ from langflow_ha.runtime.core.wrapping import Call
 
 async def consume_queue(call: Call, self: Any) -> None:
     """The main loop begins after LangFlow's start, and ends at SIGTERM."""
-    import asyncio
-
     from langflow_ha.runtime.runs.model import BACKGROUND, WEBHOOK
+    from langflow_ha.runtime.runs.tasks import start_task
     from langflow_ha.runtime.runs.worker import worker
 
     # A flow or a child process can run a server of its own.
@@ -22,7 +21,7 @@ async def consume_queue(call: Call, self: Any) -> None:
 
     worker().start({BACKGROUND: background.execute, WEBHOOK: webhooks.execute})
     await call()
-    stopping, tear_down = asyncio.create_task(worker().stop()), self.lifespan.shutdown
+    stopping, tear_down = start_task("stop", worker().stop), self.lifespan.shutdown
 
     async def shutdown() -> None:
         # The connections are closed now, and their last requests may have started further jobs.

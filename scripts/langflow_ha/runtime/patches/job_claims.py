@@ -1,6 +1,8 @@
-"""Let only a run's owner write its status, and only langflow-ha-runs declare it lost."""
+"""Let only a run's owner write its status, with the reason of a failure, and only langflow-ha-runs declare it lost."""
 
 import asyncio
+import sys
+from functools import partial
 from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
@@ -24,16 +26,55 @@ async def create_job(call: Call, self: Any, job_id: object, end_user_id: str | N
 
 
 async def update_status(call: Call, job_id: object, status: Any) -> Any:
-    """Route the status of a claimed run through the queue."""
+    """Route the status of a claimed run through the queue, and store why a job has failed."""
     from langflow_ha.runtime.runs.model import claimed
     from langflow_ha.runtime.runs.worker import worker
 
-    if not (run := claimed(job_id)):
-        # A client that leaves cancels its run. Without its last status, the job would be declared lost.
-        return await (call() if status == "in_progress" else asyncio.shield(call()))
-    if status != "in_progress":
-        await worker().store.finish(run, status.value)
-    return None
+    run, store = claimed(job_id), worker().store
+    if status == "in_progress":
+        return None if run else await call()
+    # LangFlow writes these two while it handles the exception, of which it stores nothing.
+    error = sys.exception() if status in ("failed", "timed_out") else None
+    if run:
+        await (store.fail(run, error, status.value) if error else store.finish(run, status.value))
+        return None
+
+    async def write() -> Any:
+        if error:
+            await store.explain(str(job_id), error)
+        return await call()
+
+    # A client that leaves cancels its run. Without its last status, the job would be declared lost.
+    return await asyncio.shield(write())
+
+
+async def launch_job(call: Call, task_func: Any, kwargs: dict[str, Any]) -> Any:
+    """Fail a job whose task cannot start. It has its row already, and would be declared lost."""
+    from langflow_ha.runtime.runs.worker import worker
+
+    if getattr(task_func, "__name__", "") != "execute_with_status":
+        return await call()
+
+    async def guarded(work: Any, /, *arguments: Any, **options: Any) -> Any:
+        try:
+            return await work(*arguments, **options)
+        except Exception as error:
+            await worker().store.explain(str(kwargs["job_id"]), error, fail=True)
+            raise
+
+    return await guarded(call, task_func=partial(guarded, task_func))
+
+
+async def keep_error(call: Call, run_id: object) -> Any:
+    """LangFlow's task for a webhook only logs an error, also one from before the job's start."""
+    from langflow_ha.runtime.runs.model import claimed
+
+    try:
+        return await call()
+    except Exception as error:
+        if run := claimed(run_id):
+            run.error = error
+        raise
 
 
 async def execute_job(call: Call, job_id: object, kwargs: dict[str, Any]) -> Any:
@@ -81,5 +122,17 @@ PATCHES = [
         kind="correctness",
         reason="A flow's knowledge ingestion would be declared lost while it goes on.",
         since="1.13",
+    ),
+    Patch(
+        target="langflow.services.task.service",
+        wraps={"TaskService.fire_and_forget_task": launch_job},
+        kind="correctness",
+        reason="An upload to a knowledge base that fails before its start would be reported as lost.",
+    ),
+    Patch(
+        target="langflow.api.v1.endpoints",
+        wraps={"simple_run_flow": keep_error},
+        kind="correctness",
+        reason="A webhook whose flow cannot be built would fail without a reason.",
     ),
 ]

@@ -75,6 +75,10 @@ class Run:
     task: asyncio.Task[None] | None = None
     ending: bool = False
     """The run is writing its last status or was told to stop, and must not be cancelled again."""
+    error: Exception | None = None
+    """What LangFlow has caught and only logged."""
+    interrupted: str = ""
+    """Why it was ended for the sake of other runs. It then counts as lost."""
     abandoned: bool = False
     """The process has given the run up, and leaves its row to langflow-ha-runs."""
 

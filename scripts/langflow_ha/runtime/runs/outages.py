@@ -8,6 +8,7 @@ from functools import wraps
 from importlib import import_module
 from typing import Any
 
+from langflow_ha.runtime.runs.failures import causes
 from langflow_ha.runtime.runs.model import CURRENT
 
 Call = Callable[..., Awaitable[Any]]
@@ -26,13 +27,7 @@ def may_wait(began: float) -> bool:
 
 def is_disconnect(error: BaseException | None) -> bool:
     """Tell whether SQLAlchemy reported a broken connection. LangFlow often wraps that error."""
-    seen = set()
-    while error and id(error) not in seen:
-        if getattr(error, "connection_invalidated", False):
-            return True
-        seen.add(id(error))
-        error = error.__cause__ or error.__context__
-    return False
+    return any(getattr(cause, "connection_invalidated", False) for cause in causes(error))
 
 
 def repeated(call: Call) -> Call:

@@ -7,16 +7,23 @@ import time
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any
 from uuid import uuid4
 
-from langflow_ha.runtime.runs import turns
+from langflow_ha.runtime.runs import failures, turns
 from langflow_ha.runtime.runs.body import Body
-from langflow_ha.runtime.runs.connection import Connection, UncertainError, statement
+from langflow_ha.runtime.runs.connection import (
+    Connection,
+    NotAppliedError,
+    UncertainError,
+    statement,
+)
 from langflow_ha.runtime.runs.model import BACKGROUND, WEBHOOK, Run, Settings
+from langflow_ha.runtime.runs.node import log
 from langflow_ha.runtime.runs.turns import Lane
 from langflow_ha.runtime.state import flows, queue, schema
-from langflow_ha.runtime.workers.bulletin import Incident
+from langflow_ha.runtime.workers.bulletin import Incident, Loss
 
 KEY = "langflow_ha"
 HEAD_START_SECONDS = 1
@@ -151,10 +158,28 @@ class Store:
     async def finish(self, run: Run, status: str, error: object = None) -> None:
         """Write a run's last status if its claim still stands, however long the database is away."""
         run.ending = True
+        if run.interrupted and status == "failed":
+            error = {"type": "worker_lost", "detail": run.interrupted}
         if not run.abandoned:
             values = {"job": run.job, "claim": run.claim, "status": status}
             values["error"] = json.dumps(error) if error else None
             await self._connection.repeat(statement(queue.FINISH, values), math.inf)
+
+    async def fail(self, run: Run, error: BaseException, status: str = "failed") -> None:
+        """Do as `finish`, with an exception as the reason, unless LangFlow has stored one."""
+        run.ending = True
+        if not run.abandoned:
+            explain = statement(queue.EXPLAIN, _reason(run.job, run.claim, error))
+            await self._connection.repeat(explain, math.inf)
+        await self.finish(run, status)
+
+    async def explain(self, job: str, error: BaseException, *, fail: bool = False) -> None:
+        """Store why a job without a claim fails. Its client waits, so this is tried once."""
+        text = f"{queue.EXPLAIN}; {queue.FAIL}" if fail else queue.EXPLAIN
+        try:
+            await self._connection.execute(statement(text, _reason(job, None, error)))
+        except OSError as problem:
+            log(f"cannot store the error of the job {job}: {problem}")
 
     async def note_effects(self, run: Run) -> None:
         """Raises RuntimeError if the run was taken from this process, because it may have been repeated since."""
@@ -179,6 +204,17 @@ class Store:
             statement(text, vars(incident) | {"error": json.dumps(error)})
         )
 
+    async def record_loss(self, loss: Loss) -> None:
+        """Give a dead worker's jobs their reason, and isolate the copies of the flow that was to blame."""
+        execute = self._connection.execute
+        await execute(statement(flows.EXPLAIN_LOSS, {"jobs": json.dumps(loss.jobs)}))
+        if incident := loss.incident:
+            # The statement fails for a flow that has a null character.
+            with suppress(NotAppliedError):
+                values = {"flow": incident.flow, "flows": loss.flows}
+                for (flow,) in await execute(statement(flows.COPIES, values)):
+                    await self.record(replace(incident, flow=flow, job="", ended=False))
+
     async def count_clean_run(self, flow: str) -> None:
         await self._connection.execute(statement(flows.CLEAN_RUN, {"flow": flow}))
 
@@ -195,3 +231,8 @@ class Store:
 
 def _keys(runs: Collection[Run]) -> dict[str, object]:
     return {"jobs": [run.job for run in runs], "claims": [run.claim or "" for run in runs]}
+
+
+def _reason(job: str, claim: str | None, error: BaseException) -> dict[str, object]:
+    described, hidden = map(json.dumps, (failures.describe(error), failures.HIDDEN))
+    return {"job": job, "claim": claim, "error": described, "hidden": hidden}

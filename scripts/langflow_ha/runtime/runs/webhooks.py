@@ -126,5 +126,4 @@ async def execute(run: Run) -> None:
         **({"execution_family": family} if family else {}),
     )
     if not run.ending:
-        detail = "The flow could not be built. LangFlow's log has the reason."
-        await worker().store.finish(run, "failed", {"type": "invalid_flow", "detail": detail})
+        raise run.error or RuntimeError("The flow ended before its job had started.")

@@ -4,13 +4,14 @@ import asyncio
 import os
 import threading
 import time
+import traceback
 from collections import deque
 from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from contextvars import Context
 from functools import cache
 
-from langflow_ha.runtime.runs import turns
+from langflow_ha.runtime.runs import failures, tasks, turns
 from langflow_ha.runtime.runs.model import CURRENT, SIDE, USER_CANCELLED, WEBHOOK, Run, Settings
 from langflow_ha.runtime.runs.node import Report, log, read_orders
 from langflow_ha.runtime.runs.pace import Pace
@@ -54,8 +55,11 @@ class Worker:
     def start(self, executors: Mapping[str, Execute]) -> None:
         loop = asyncio.get_running_loop()
         self._executors = executors
-        self._tasks = [loop.create_task(self._consume()), loop.create_task(self._watch())]
-        threading.Thread(target=self._beat, args=(loop,), name="heartbeats", daemon=True).start()
+        self._tasks = [
+            tasks.start_task("consumer", self._consume),
+            tasks.start_task("report", self._watch),
+        ]
+        tasks.start_thread("heartbeats", lambda: self._beat(loop))
 
     def consume(self, select: Select | None) -> None:
         """Claim from the lanes that `select` returns from now on, or nothing."""
@@ -101,6 +105,11 @@ class Worker:
             return False
         run.ending = True
         return run.task.cancel(USER_CANCELLED)
+
+    def interrupt(self, job: str, reason: str) -> None:
+        """Keep a queued run's request for a retry, when that run fails."""
+        if run := self._runs.get(job):
+            run.interrupted = reason
 
     async def stop(self) -> None:
         """Claim nothing more and wait for the runs. The time limit counts from the first call."""
@@ -166,7 +175,13 @@ class Worker:
     def _launch(self, run: Run, execute: Execute) -> None:
         async def work() -> None:
             CURRENT.set(run)
-            await execute(run)
+            try:
+                await execute(run)
+            except Exception as error:
+                if run.ending or failures.is_outage(error):
+                    raise
+                log(f"the run {run.job} has failed: {traceback.format_exc()}")
+                await self.store.fail(run, error)
 
         def ended(task: asyncio.Task[None]) -> None:
             del self._runs[run.job]
@@ -193,9 +208,8 @@ class Worker:
             await asyncio.sleep(TICK_SECONDS)
 
     def _beat(self, loop: asyncio.AbstractEventLoop) -> None:
-        while not loop.is_closed():
-            # RuntimeError: the process is exiting.
-            with suppress(OSError, RuntimeError):
+        while not loop.is_closed() and threading.main_thread().is_alive():
+            with suppress(OSError):
                 runs = [run for run in self.runs if not run.abandoned]
                 if runs and (doubtful := self.store.renew(runs)):
                     asyncio.run_coroutine_threadsafe(self._follow(doubtful), loop)
@@ -204,16 +218,14 @@ class Worker:
 
     async def _follow(self, runs: list[Run]) -> None:
         """Stop the runs that were declared lost, or that a user stopped through another node."""
-        try:
+        # After an error, the next heartbeat asks again.
+        with tasks.reported("statuses"), suppress(OSError):
             statuses = await self.store.statuses(runs)
-        except OSError:
-            # The next heartbeat asks again.
-            return
-        for run in runs:
-            if run.job not in statuses:
-                self._abandon(run, "it was declared lost")
-            elif statuses[run.job] == "cancelled":
-                self.cancel(run.job)
+            for run in runs:
+                if run.job not in statuses:
+                    self._abandon(run, "it was declared lost")
+                elif statuses[run.job] == "cancelled":
+                    self.cancel(run.job)
 
     def _abandon(self, run: Run, reason: str) -> None:
         if run.task and not run.ending and run.task.cancel():

@@ -42,6 +42,24 @@ SELECT gen_random_uuid(), job_id, (SELECT coalesce(max(seq), 0) + 1 FROM job_eve
   'run_failed', error, now()
 FROM ended ON CONFLICT DO NOTHING
 """
+# Says why the jobs of a dead worker are lost. langflow-ha-runs settles them, before or after this.
+EXPLAIN_LOSS = """
+WITH explained AS (
+  UPDATE job j SET error = jsonb_build_object('type', 'worker_lost', 'detail', why.value)
+  FROM jsonb_each_text(%(jobs)s) AS why
+  WHERE j.job_id = why.key::uuid AND (j.error ->> 'type' = 'worker_lost' AND j.status = 'failed'
+    OR j.status = 'in_progress' OR j.status = 'queued' AND NOT j.job_metadata ? 'langflow_ha')
+  RETURNING j.job_id, j.error
+)
+UPDATE job_events e SET payload = x.error FROM explained x WHERE e.job_id = x.job_id AND e.event_type = 'run_failed'
+"""
+# A copy has the same value in each field of each component. What the editor adds to a template has no type.
+_FIELDS = "jsonb_path_query_array({}.data::jsonb, '$.nodes[*].data.node.template.* ? (exists(@.type)).value')"
+COPIES = f"""
+SELECT other.id::text FROM flow other, flow original
+WHERE original.id = %(flow)s AND other.id = ANY (%(flows)s::uuid[]) AND other.id <> original.id
+  AND {_FIELDS.format("other")} = {_FIELDS.format("original")}
+"""
 # The third run in a row without an incident releases a flow, if it was edited since or has been quiet for long enough.
 CLEAN_RUN = """
 UPDATE langflow_ha_flow m SET clean_runs = clean_runs + 1, isolated_by = CASE

@@ -42,7 +42,7 @@ WITH orphan AS (
 ), settled AS (
   UPDATE job j SET
     status = (CASE o.event WHEN 'lost' THEN 'failed' ELSE 'queued' END)::job_status_enum,
-    error = CASE o.event WHEN 'lost' THEN {_ERROR} END,
+    error = CASE o.event WHEN 'lost' THEN CASE j.error::jsonb ->> 'type' WHEN 'worker_lost' THEN j.error::jsonb ELSE {_ERROR} END END,
     finished_timestamp = CASE o.event WHEN 'lost' THEN now() END,
     job_metadata = CASE WHEN NOT o.stored THEN j.job_metadata::jsonb ELSE
       ({_META} - {_ATTEMPT_KEYS}) || jsonb_build_object('langflow_ha', jsonb_strip_nulls(
@@ -54,11 +54,11 @@ WITH orphan AS (
           'history', {_HISTORY} || jsonb_build_object('event', o.event, 'at', now(), 'node', o.node, 'why', o.why))))
       END
   FROM orphan o WHERE j.job_id = o.job
-  RETURNING j.job_id, o.event
+  RETURNING j.job_id, j.error, o.event
 ), announced AS (
   INSERT INTO job_events (id, job_id, seq, event_type, payload, created_at)
   SELECT gen_random_uuid(), s.job_id, (SELECT coalesce(max(seq), 0) + 1 FROM job_events e WHERE e.job_id = s.job_id),
-    'run_failed', {_ERROR}, now()
+    'run_failed', s.error, now()
   FROM settled s WHERE s.event = 'lost'
 )"""
 
@@ -136,7 +136,7 @@ def listing(triggers: bool = False) -> str:
 SELECT json_build_object(
   'job', j.job_id, 'flow', j.flow_id, 'flow_name', (SELECT name FROM flow WHERE id = j.flow_id),
   'kind', {_META} #>> '{{langflow_ha,kind}}', 'accepted_at', j.created_timestamp, 'lost_at', j.finished_timestamp,
-  'blocked', {_blocked(triggers)}, 'history', {_HISTORY})
+  'blocked', {_blocked(triggers)}, 'history', {_HISTORY}, 'reason', coalesce(j.error::jsonb ->> 'detail', ''))
 FROM job j WHERE {_LOST} ORDER BY j.finished_timestamp, j.created_timestamp
 """
 

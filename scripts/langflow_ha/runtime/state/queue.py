@@ -4,10 +4,11 @@
 
 from langflow_ha.runtime.state import WEBHOOK_REQUEST
 from langflow_ha.runtime.state.flows import RESTRICTION
-from langflow_ha.runtime.state.schema import LANE
+from langflow_ha.runtime.state.schema import AUTHORITY, LANE, UNFINISHED
 
 _WAITING = "langflow_ha_run WHERE status = 'queued' AND kind IS NOT NULL"
 _UNCLAIMED = "((job_metadata - 'langflow_ha_pid' - 'langflow_ha_run_by') #- '{langflow_ha,claim}')"
+_IS_LOST = "coalesce(error ->> 'type' = 'worker_lost', false)"
 _TOKEN = "job_metadata #>> '{langflow_ha,claim}'"  # noqa: S105 - not a password
 
 # The recursion jumps through the index from one lane to the next. A pool that executes nothing while its runs wait has
@@ -77,12 +78,25 @@ WHERE {_TOKEN} = claim OR claim = '' AND error ->> 'type' IS DISTINCT FROM 'work
 """
 # A user's stop stands. `failed` does not: with the claim in place, only a process of an older kit can have set it.
 FINISH = f"""
+SET LOCAL {AUTHORITY} = 'on';
 WITH finished AS (
   UPDATE job SET status = CASE status WHEN 'cancelled' THEN status ELSE %(status)s END, finished_timestamp = now(),
-    error = coalesce(%(error)s::jsonb, nullif(error, '{{"type": "worker_lost"}}'))
-  WHERE job_id = %(job)s AND {_TOKEN} = %(claim)s RETURNING job_id)
-DELETE FROM job_checkpoints USING finished WHERE job_checkpoints.job_id = finished.job_id AND kind = '{WEBHOOK_REQUEST}'
+    error = coalesce(%(error)s::jsonb, CASE WHEN NOT {_IS_LOST} THEN error END)
+  WHERE job_id = %(job)s AND {_TOKEN} = %(claim)s RETURNING job_id, {_IS_LOST} AS lost)
+DELETE FROM job_checkpoints c USING finished WHERE c.job_id = finished.job_id AND kind = '{WEBHOOK_REQUEST}' AND NOT lost
 """
+# Gives an unfinished job its first error. LangFlow shows an ingestion's from the metadata.
+EXPLAIN = f"""
+UPDATE job j SET
+  error = CASE WHEN type = 'ingestion' OR user_id = (SELECT user_id FROM flow WHERE id = j.flow_id)
+    THEN %(error)s::jsonb ELSE %(hidden)s::jsonb END,
+  job_metadata = CASE WHEN type = 'ingestion' AND job_metadata ->> 'error_message' IS NULL
+    THEN coalesce(nullif(job_metadata, 'null'), '{{}}') || jsonb_build_object('error_message', %(error)s::jsonb -> 'detail')
+    ELSE job_metadata END
+WHERE job_id = %(job)s AND status IN {UNFINISHED} AND nullif(error, 'null') IS NULL AND {_TOKEN} IS NOT DISTINCT FROM %(claim)s
+"""
+# For a job that has no claim, and whose task has failed before LangFlow could write its status.
+FAIL = f"UPDATE job SET status = 'failed', finished_timestamp = now() WHERE job_id = %(job)s AND status IN {UNFINISHED}"
 SUSPEND = f"""
 UPDATE job SET job_metadata = {_UNCLAIMED} WHERE job_id = %(job)s AND status = 'suspended' AND {_TOKEN} = %(claim)s
 """

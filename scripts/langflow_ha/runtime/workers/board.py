@@ -1,16 +1,19 @@
 """The memory that a worker shares with the master, which can read it while the worker is frozen or dead."""
 
+import json
 import mmap
 import struct
 from collections.abc import Iterator
+from contextlib import suppress
 from enum import IntEnum
 from typing import NamedTuple
 
-SLOTS = 64
-_NOTE = struct.Struct("=36s36s36s128siQ")
+SLOTS, ENTRIES = 64, 1024
+_NOTE = struct.Struct("=36s36s36s128s")
 _SLOT = 16 + _NOTE.size
-_VERDICT = struct.Struct("=36s476s")
+_VERDICT = struct.Struct("=36s475s?")
 _VERDICT_AT, _SLOTS_AT = 128, 640
+_ENTRY, _ENTRIES_AT = 1024, _SLOTS_AT + SLOTS * _SLOT
 
 
 class Role(IntEnum):
@@ -24,6 +27,8 @@ class Role(IntEnum):
 
 # The master writes ROLE and SUSPECT, and the worker the others.
 ROLE, SUSPECT, READY, CALLBACKS, IMPORTS, BUSY, WANTS_ISOLATION, RECORDED = range(8)
+# How often the database has answered the worker, and how many of its background tasks have failed.
+POLLS, FAILURES = range(8, 10)
 
 
 class Note(NamedTuple):
@@ -34,9 +39,6 @@ class Note(NamedTuple):
     flow: str
     graph: str
     component: str = ""
-    client: int = -1
-    """The descriptor of the client's socket, while nothing was sent on it."""
-    inode: int = 0
 
     @property
     def key(self) -> str:
@@ -44,7 +46,30 @@ class Note(NamedTuple):
 
     def packed(self) -> bytes:
         texts = (text.encode(errors="replace") for text in self[:4])
-        return _NOTE.pack(*texts, self.client, self.inode)
+        return _NOTE.pack(*texts)
+
+
+class Entry(NamedTuple):
+    """A request or a run that a worker holds, whether or not a thread works on it now."""
+
+    is_run: bool = False
+    flow: str = ""
+    job: str = ""
+    build: str = ""
+    """The ID under which a v1 build has its events."""
+    reads: str = ""
+    """The job or build whose events the request reads."""
+    client: int = -1
+    """The descriptor of the client's socket, while an error can still be sent on it."""
+    inode: int = 0
+    last_event: str = ""
+    """For a stream that has begun: its form of an error, with `REASON` for the text."""
+    gzip: bool = False
+    has_body: bool = False
+    """A part of the answer's body was sent."""
+
+
+REASON = "<reason>"
 
 
 def _text(raw: bytes) -> str:
@@ -52,10 +77,10 @@ def _text(raw: bytes) -> str:
 
 
 class Board:
-    """Numbers, a verdict, and a slot for each thread that works for a run. Slot 0 is the event loop's."""
+    """Numbers, a verdict, the entries, and a slot for each thread that works for a run. Slot 0 is the event loop's."""
 
     def __init__(self) -> None:
-        self._memory = mmap.mmap(-1, _SLOTS_AT + SLOTS * _SLOT)
+        self._memory = mmap.mmap(-1, _ENTRIES_AT + ENTRIES * _ENTRY)
         self.numbers = memoryview(self._memory)[:_VERDICT_AT].cast("q")
 
     @property
@@ -72,17 +97,31 @@ class Board:
 
     def notes(self) -> Iterator[tuple[int, Note]]:
         """Yield the native ID and the note of each thread that works for a run."""
-        for start in range(_SLOTS_AT, len(self._memory), _SLOT):
+        for start in range(_SLOTS_AT, _ENTRIES_AT, _SLOT):
             if self._memory[start]:
                 raw = self._memory[start + 8 : start + _SLOT]
-                run, flow, graph, component, *client = _NOTE.unpack(raw[8:])
-                texts = _text(run), _text(flow), _text(graph), _text(component)
-                yield int.from_bytes(raw[:8]), Note(*texts, *client)
+                yield int.from_bytes(raw[:8]), Note(*map(_text, _NOTE.unpack(raw[8:])))
 
-    def post_verdict(self, key: str, message: str) -> None:
-        _VERDICT.pack_into(self._memory, _VERDICT_AT, key.encode(), message.encode())
+    def put(self, index: int, entry: Entry | None) -> None:
+        """Write an entry, or remove it. One that does not fit is removed too."""
+        text = json.dumps(entry).encode() if entry else b""
+        text = text * (len(text) < _ENTRY) + b"\0"
+        start = _ENTRIES_AT + index * _ENTRY
+        self._memory[start : start + len(text)] = text
 
-    def verdict(self) -> tuple[str, str]:
-        """Return the key of the run that has to end, and the reason."""
-        key, message = _VERDICT.unpack_from(self._memory, _VERDICT_AT)
-        return _text(key), _text(message)
+    def entries(self) -> list[Entry]:
+        found = []
+        for start in range(_ENTRIES_AT, len(self._memory), _ENTRY):
+            if self._memory[start]:
+                # The worker may be writing it.
+                with suppress(ValueError, TypeError):
+                    found.append(Entry(*json.loads(_text(self._memory[start : start + _ENTRY]))))
+        return found
+
+    def post_verdict(self, key: str, message: str, *, final: bool) -> None:
+        _VERDICT.pack_into(self._memory, _VERDICT_AT, key.encode(), message.encode(), final)
+
+    def verdict(self) -> tuple[str, str, bool]:
+        """Return the key of the run that has to end, the reason, and whether a retry would end so too."""
+        key, message, final = _VERDICT.unpack_from(self._memory, _VERDICT_AT)
+        return _text(key), _text(message), final

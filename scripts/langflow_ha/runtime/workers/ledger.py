@@ -1,7 +1,8 @@
 """Charge a worker's CPU time, memory and stalls to its runs, and decide which are careless. Pure.
 
 The master samples a few times a second, as a profiler does. A thread is charged for an interval only if it worked for
-the same run at both ends. Imports count as progress and are charged to nobody: each process needs them once.
+the same run at both ends. An interval with a first import counts as progress and is charged to nobody: each process
+needs that once.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -19,6 +20,8 @@ HELPER_SECONDS = 30.0
 """LangFlow blocks its loop while a helper thread asks the database. A failover must not isolate every such flow."""
 THREAD_SECONDS = 3.0
 """The CPU time of one call in a thread. Such a thread slows every request, because they share the interpreter."""
+FROZEN_SECONDS = 20.0
+"""How long a worker's other runs wait for those that stop its event loop, by the clock."""
 MEMORY_SHARE = 0.25
 
 
@@ -57,11 +60,14 @@ class Finding(NamedTuple):
     note: Note
     cause: str
     limit: str = ""
+    final: bool = True
+    """It would end in the same way in a process of its own."""
 
     @property
     def message(self) -> str:
         where = f' in the component "{self.note.component}"' if self.note.component else ""
-        return f"The run was ended{where}, because it {self.limit}."
+        hint = "" if self.final else " The flow's next run has a process to itself."
+        return f"The run was ended{where}, because it {self.limit}.{hint}"
 
 
 @dataclass(frozen=True)
@@ -77,6 +83,10 @@ class Ledger:
     stalled_cpu: float = 0.0
     helped: float = 0.0
     """The value of `stalled` when the loop's run was last seen with a helper thread."""
+    frozen: float = 0.0
+    """The length of this stall by the clock, without the time in which it may have waited for the database."""
+    frozen_before: float = 0.0
+    """The same for all earlier stalls that a run has caused since the worker was retired."""
 
     @property
     def waits_briefly(self) -> bool:
@@ -90,7 +100,9 @@ class Ledger:
         return self.stalled >= STALL_SECONDS and not suspended
 
 
-def account(ledger: Ledger, now: Sample, seconds: float, *, alone: bool) -> Ledger:
+def account(
+    ledger: Ledger, now: Sample, seconds: float, *, alone: bool, database_up: bool = True
+) -> Ledger:
     """Add a sample. `alone` says that the worker takes no other work, so its busiest run pays for everything."""
     if not (before := ledger.last):
         return Ledger(now)
@@ -99,22 +111,28 @@ def account(ledger: Ledger, now: Sample, seconds: float, *, alone: bool) -> Ledg
     spent, calls = {}, {}
     for id_, thread in now.threads.items():
         earlier = before.threads.get(id_)
-        if importing or not (earlier and earlier.note and thread.note):
+        if not (earlier and earlier.note and thread.note):
             continue
         if earlier.note.key == thread.note.key:
-            spent[id_] = thread.cpu - earlier.cpu
+            spent[id_] = 0.0 if importing else thread.cpu - earlier.cpu
         if earlier.note == thread.note and not (moving and id_ == now.pid):
             calls[id_] = ledger.calls.get(id_, 0.0) + spent[id_]
     usage = _charge(ledger.usage, before, now, spent, seconds, alone and not importing)
     if moving:
-        return Ledger(now, usage, calls)
+        frozen = ledger.frozen_before + ledger.frozen * bool(stalled_by(ledger))
+        return Ledger(now, usage, calls, frozen_before=frozen * alone)
     cpu = now.cpu - before.cpu
     runnable = any(thread.state == "R" for thread in now.threads.values())
     stalled = ledger.stalled + (min(cpu, seconds) if runnable else seconds)
     loop = now.threads[now.pid].note
     same_run = [t for t in now.threads.values() if loop and t.note and t.note.key == loop.key]
     helped = stalled if len(same_run) > 1 else ledger.helped
-    return Ledger(now, usage, calls, stalled, ledger.stalled_cpu + cpu, helped)
+    # A thread that waits for the interpreter or for a server is runnable now and then, but uses next to no CPU.
+    computing = runnable and ledger.stalled_cpu + cpu >= stalled / 2
+    frozen = ledger.frozen + seconds * (computing or (database_up and bool(stalled_by(ledger))))
+    return Ledger(
+        now, usage, calls, stalled, ledger.stalled_cpu + cpu, helped, frozen, ledger.frozen_before
+    )
 
 
 def _charge(
@@ -174,7 +192,7 @@ def beside(others: Iterable[Ledger], limits: Limits) -> Limits:
     return replace(limits, memory=int(min(limits.memory, room)))
 
 
-def findings(ledger: Ledger, limits: Limits) -> Iterator[Finding]:
+def findings(ledger: Ledger, limits: Limits, *, others_wait: bool = False) -> Iterator[Finding]:
     """Yield the worst finding for each run that is at work now."""
     threads = ledger.last.threads if ledger.last else {}
     stalling, seen = stalled_by(ledger), set()
@@ -199,6 +217,9 @@ def findings(ledger: Ledger, limits: Limits) -> Iterator[Finding]:
         elif stalls and ledger.stalled >= limits.blocked:
             limit = f"blocked its process for over {limits.blocked:g} s (langflow_worker_timeout)"
             yield Finding(note, "blocked", limit)
+        elif stalls and others_wait and ledger.frozen_before + ledger.frozen >= FROZEN_SECONDS:
+            limit = f"froze a process whose other runs had waited for {FROZEN_SECONDS:g} s"
+            yield Finding(note, "blocked", limit, final=False)
         elif stalls:
             yield Finding(note, "blocked")
         elif used.memory >= MEMORY_SHARE * limits.memory:

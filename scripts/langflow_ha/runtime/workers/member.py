@@ -4,18 +4,23 @@ import asyncio
 import os
 import random
 import socket
+import sys
 import time
+import traceback
 from collections.abc import Callable
 from contextlib import suppress
 from inspect import isawaitable
 from typing import Any, NamedTuple
 
+from langflow_ha.runtime.runs import tasks
 from langflow_ha.runtime.runs.node import log
 from langflow_ha.runtime.runs.turns import Lane
 from langflow_ha.runtime.runs.worker import worker
 from langflow_ha.runtime.state.flows import ISOLATED
 from langflow_ha.runtime.workers.board import (
     BUSY,
+    FAILURES,
+    POLLS,
     READY,
     RECORDED,
     ROLE,
@@ -24,7 +29,9 @@ from langflow_ha.runtime.workers.board import (
     Board,
     Role,
 )
-from langflow_ha.runtime.workers.bulletin import Bulletin
+from langflow_ha.runtime.workers.builds import end_builds
+from langflow_ha.runtime.workers.bulletin import Bulletin, Incident, Loss
+from langflow_ha.runtime.workers.holdings import Holdings
 from langflow_ha.runtime.workers.metrics import Metrics
 from langflow_ha.runtime.workers.notes import Notes
 from langflow_ha.runtime.workers.settings import directory
@@ -82,7 +89,8 @@ class Member:
 
     def __init__(self, board: Board, sockets: Sockets, workers: int) -> None:
         self.board, self._sockets, self.several = board, sockets, workers > 1
-        self.notes = Notes(board)
+        self.notes = Notes(board, lambda job, reason: worker().interrupt(job, reason))
+        self.holdings = Holdings(board)
         self.duties: list[Duty] = []
         self.bulletin = Bulletin()
         self.restricted: dict[str, str] = {}
@@ -93,11 +101,15 @@ class Member:
         """The flow of the last run."""
         self._stored: dict[str, str] = {}
         self._polled_at = self._renewed_at = 0.0
+        self._unrecorded = self._ended_builds = 0
         self._metrics = Metrics(sockets.metrics)
 
     async def serve(self, server: Any, listeners: list[socket.socket]) -> None:
         """Follow the worker's role, and end uvicorn's `server` after it."""
         self.notes.install()
+        # Unlike Python's own generator, NumPy's is not seeded again by a fork.
+        if generator := sys.modules.get("numpy.random"):
+            generator.seed()
         self.board.numbers[READY] = 1
 
         def protocol() -> Any:
@@ -112,17 +124,18 @@ class Member:
             else:
                 await self._serve_isolated(server, protocol)
             await self._retire(server)
-        except Exception as error:
-            log(f"the worker {os.getpid()} gives up: {error!r}", "workers")
+        except Exception:
+            log(f"the worker {os.getpid()} gives up: {traceback.format_exc()}", "workers")
         finally:
-            self._metrics.save()
+            with tasks.reported("metrics"):
+                self._metrics.save()
         server.should_exit = True
 
     async def _serve_shared(
         self, server: Any, protocol: Callable[[], Any], listeners: list[socket.socket]
     ) -> None:
         loop = asyncio.get_running_loop()
-        following = asyncio.create_task(self._follow_incidents())
+        following = tasks.start_task("incidents", self._follow_incidents)
         # The database may be away, and pages do not need it.
         deadline = time.monotonic() + 0.5
         while not self._polled_at and time.monotonic() < deadline:
@@ -141,6 +154,7 @@ class Member:
             await duty.start()
         while self.board.role is Role.SHARED:
             self._read_bulletin()
+            self.board.numbers[FAILURES] = len(tasks.failures)
             await asyncio.sleep(2 * TICK_SECONDS)
         following.cancel()
 
@@ -150,6 +164,11 @@ class Member:
         recorded = max(self.bulletin.recorded, self.board.numbers[RECORDED])
         new = {i.flow: ISOLATED for i in self.bulletin.incidents if i.number > recorded}
         self.restricted = new | self._stored
+        for loss in self.bulletin.losses:
+            if loss.number > self._ended_builds:
+                self._ended_builds = loss.number
+                with tasks.reported("builds"):
+                    end_builds(loss.builds)
 
     async def _follow_incidents(self) -> None:
         """Do the master's work in the database, and read what the other nodes have found."""
@@ -157,20 +176,35 @@ class Member:
         self._read_bulletin()
         while True:
             with suppress(OSError):
-                for incident in self.bulletin.incidents:
-                    if incident.number > max(self.bulletin.recorded, numbers[RECORDED]):
-                        await store.record(incident)
-                        self._stored.setdefault(incident.flow, ISOLATED)
-                        numbers[RECORDED] = incident.number
+                news: list[Incident | Loss] = [*self.bulletin.incidents, *self.bulletin.losses]
+                for new in sorted(news, key=lambda new: new.number):
+                    if new.number > max(self.bulletin.recorded, numbers[RECORDED]):
+                        await self._record(new)
+                        numbers[RECORDED] = new.number
+            with suppress(OSError):
                 if self.bulletin.blocked and time.monotonic() >= self._renewed_at + POLL_SECONDS:
                     await store.renew_for(self.bulletin.blocked)
                     self._renewed_at = time.monotonic()
             if time.monotonic() >= self._polled_at + POLL_SECONDS:
                 with suppress(OSError):
                     self._stored = await store.restricted()
+                    numbers[POLLS] += 1
                     self._read_bulletin()
                 self._polled_at = time.monotonic()
             await asyncio.sleep(2 * TICK_SECONDS)
+
+    async def _record(self, new: Incident | Loss) -> None:
+        try:
+            if isinstance(new, Loss):
+                await worker().store.record_loss(new)
+            else:
+                await worker().store.record(new)
+                self._stored.setdefault(new.flow, ISOLATED)
+        except OSError as error:
+            if new.number != self._unrecorded:
+                self._unrecorded = new.number
+                log(f"cannot record an incident yet: {error}", "workers")
+            raise
 
     def _for_shared(self, lanes: list[Lane]) -> list[Lane]:
         isolated = any(lane.restriction == ISOLATED for lane in lanes)
@@ -199,6 +233,7 @@ class Member:
             return False
 
         while self.board.role is Role.ISOLATED and time.monotonic() < idle_since + IDLE_SECONDS:
+            numbers[FAILURES] = len(tasks.failures)
             numbers[SUSPECT], self.flow = 0, ""
             first, second = random.sample([accept, claim], 2)
             if not (await first() or await second()):

@@ -9,11 +9,13 @@ import threading
 import time
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
+from functools import partial
 from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
+from langflow_ha.runtime.runs.tasks import reported, start_thread
 from langflow_ha.runtime.workers.bulletin import Bulletin
 from langflow_ha.runtime.workers.settings import directory
 
@@ -60,10 +62,7 @@ class Metrics:
 
     def start(self, *, server_of_several: bool) -> None:
         if self._listener:
-            arguments = (self._listener, server_of_several)
-            threading.Thread(
-                target=self._serve, args=arguments, name="metrics", daemon=True
-            ).start()
+            start_thread("metrics", partial(self._serve, self._listener, server_of_several))
 
     def stop(self) -> None:
         self._stopped.set()
@@ -83,7 +82,7 @@ class Metrics:
                 saved_at = time.monotonic()
 
     def _answer(self, client: socket.socket, address: object) -> None:
-        with client, suppress(OSError):
+        with client, reported("metrics"), suppress(OSError):
             _Handler(client, address, self)  # type: ignore[arg-type]
 
     def page(self) -> bytes:

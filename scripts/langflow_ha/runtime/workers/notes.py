@@ -38,8 +38,10 @@ class _Place(threading.local):
 class Notes:
     """There is one in each worker."""
 
-    def __init__(self, board: Board) -> None:
-        self._board = board
+    def __init__(self, board: Board, interrupt: Callable[[str, str], None]) -> None:
+        """`interrupt` gets the job and the reason of a run that is ended only for the sake of others."""
+        self._board, self._interrupt = board, interrupt
+        self._imported: set[str] = set()
         self._free = list(range(1, SLOTS))
         self._place = _Place()
         self._ended: dict[str, str] = {}
@@ -52,9 +54,10 @@ class Notes:
         sys.meta_path.insert(0, self)
         signal.signal(signal.SIGUSR2, self._end_run)
 
-    def find_spec(self, *_: object) -> None:
-        """Count an import, and leave it to the other finders."""
-        self._board.numbers[IMPORTS] += 1
+    def find_spec(self, name: str, *_: object) -> None:
+        """Count a first import, and leave it to the other finders. One that fails comes here each time."""
+        self._imported.add(name)
+        self._board.numbers[IMPORTS] = len(self._imported)
 
     @contextmanager
     def scope(self, note: Note) -> Iterator[None]:
@@ -130,7 +133,9 @@ class Notes:
 
     def _end_run(self, _signal: int, frame: FrameType | None) -> None:
         """Raise in each thread of the run. Native code that holds the interpreter in another thread never gets here."""
-        key, message = self._board.verdict()
+        key, message, final = self._board.verdict()
+        if not final:
+            self._interrupt(key, message)
         self._ended[key] = message
         threads = {id_ for id_, note in self._board.notes() if note.key == key}
         # Only a class can be raised in another thread.

@@ -1,18 +1,18 @@
 """What the master reads from a worker's process, and does to it."""
 
 import ctypes
-import json
 import os
 import socket
 from contextlib import suppress
 from pathlib import Path
 
-from langflow_ha.runtime.workers.board import CALLBACKS, IMPORTS, Board, Note
+from langflow_ha.runtime.workers.board import CALLBACKS, IMPORTS, Board, Entry, Note
 from langflow_ha.runtime.workers.ledger import Sample, Thread
 
 NICENESS = 10
 _TICKS, _PAGE = os.sysconf("SC_CLK_TCK"), os.sysconf("SC_PAGE_SIZE")
-_PIDFD_GETFD = 438
+# Not every build of Python has os.pidfd_open.
+_PIDFD_OPEN, _PIDFD_GETFD = 434, 438
 
 
 def _stat(path: str) -> tuple[str, float, int]:
@@ -36,10 +36,14 @@ def sample(pid: int, board: Board) -> Sample:
     return Sample(pid, board.numbers[CALLBACKS], board.numbers[IMPORTS], cpu, memory, threads)
 
 
-def demote(pid: int) -> None:
-    """Make a worker yield the CPU, and be the first that the kernel kills for want of memory."""
+def mark_expendable(pid: int) -> None:
+    """Make a worker the first that the kernel kills for want of memory."""
     with suppress(OSError):
         Path(f"/proc/{pid}/oom_score_adj").write_text("1000")
+
+
+def demote(pid: int) -> None:
+    """Make a worker yield the CPU. That cannot be undone."""
     with suppress(OSError):
         for thread in Path(f"/proc/{pid}/task").iterdir():
             with suppress(OSError):
@@ -57,24 +61,22 @@ def kill(pid: int) -> None:
                 process.kill()
 
 
-def answer(client: socket.socket, status: str, detail: str) -> None:
-    """Send an error in LangFlow's form, and end the connection."""
-    body = json.dumps({"detail": detail})
-    head = f"HTTP/1.1 {status}\r\ncontent-type: application/json\r\nconnection: close"
+def answer(client: socket.socket, text: bytes) -> None:
+    """Send the rest of an answer, and end the connection."""
     with client, suppress(OSError):
-        text = f"{head}\r\ncontent-length: {len(body)}\r\n\r\n{body}"
-        client.send(text.encode(), socket.MSG_DONTWAIT)
+        client.send(text, socket.MSG_DONTWAIT)
         client.shutdown(socket.SHUT_WR)
 
 
-def client_of(pid: int, note: Note) -> socket.socket | None:
-    """Borrow the socket on which a run's client waits, because a frozen worker cannot say why it is killed."""
+def client_of(pid: int, entry: Entry) -> socket.socket | None:
+    """Borrow the socket on which a client waits, because a frozen worker cannot say why it is killed."""
+    syscall = ctypes.CDLL(None).syscall
     with suppress(OSError):
-        process = os.pidfd_open(pid)
-        descriptor = ctypes.CDLL(None).syscall(_PIDFD_GETFD, process, note.client, 0)
+        process = syscall(_PIDFD_OPEN, pid, 0)
+        descriptor = syscall(_PIDFD_GETFD, process, entry.client, 0)
         os.close(process)
         # The client may have left, and another may have its descriptor.
-        if os.fstat(descriptor).st_ino == note.inode:
+        if os.fstat(descriptor).st_ino == entry.inode:
             return socket.socket(fileno=descriptor)
         os.close(descriptor)
     return None

@@ -23,13 +23,21 @@ from fastapi import HTTPException
 from langflow_ha.runtime.state.flows import ISOLATED, PAUSED
 from langflow_ha.runtime.support.health_checks import Application, Message, Receive, Send
 from langflow_ha.runtime.workers import member
+from langflow_ha.runtime.workers.board import REASON
+from langflow_ha.runtime.workers.builds import end_with_error
 from langflow_ha.runtime.workers.bulletin import Bulletin
+from langflow_ha.runtime.workers.bystanders import DIED, last_event
+from langflow_ha.runtime.workers.holdings import Holding
 from langflow_ha.runtime.workers.settings import directory, limits
 
 RUNS = re.compile(
     r"/api/v1/(run|build|build_public_tmp|responses|mcp|a2a)\b|/api/v2/workflows(/public)?/?$"
 )
 BUILD = re.compile(r"/api/v1/build(_public_tmp)?/[^/]+/flow$")
+EVENTS = re.compile(r"/api/(?:v1/build|v1/build_public_tmp|v2/workflows)/([^/]{36})/events$")
+_UUID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
+# Only to find a flow's copies. It is not trusted until LangFlow has authorized the request.
+_NAMED_FLOW = re.compile(rf'(?:/|"flow_id": ?")({_UUID})'.encode())
 MAX_WAITING = 6
 """The requests of one isolated flow that may wait in a worker. Each holds one of the balancer's slots for runs."""
 _HOP_BY_HOP = {
@@ -43,14 +51,14 @@ _HOP_BY_HOP = {
 
 @dataclass
 class Request:
-    """A request that may start a run. It has its `body` only if it may have to be sent on."""
+    """A request that changes something or reads a run's events. It has its `body` only if it may start a run."""
 
     scope: Message
-    transport: Any
-    body: bytes | None = None
+    holding: Holding
+    may_relay: bool = False
+    body: bytes = b""
     flow: str = ""
     target: str = ""
-    answered: bool = False
 
     @property
     def is_build(self) -> bool:
@@ -58,16 +66,34 @@ class Request:
 
     def field(self, name: str) -> object:
         with suppress(ValueError, AttributeError):
-            return json.loads(self.body or b"").get(name)
+            return json.loads(self.body).get(name)
         return None
 
-    def client(self) -> tuple[int, int]:
-        """Return the descriptor and the inode of the client's socket, unless its answer has begun."""
+    def listing_client(self, send: Send) -> Send:
+        """Keep the board informed of how an error could still be sent to the client."""
         with suppress(OSError, AttributeError):
-            if not self.answered:
-                descriptor = self.transport.get_extra_info("socket").fileno()
-                return descriptor, os.fstat(descriptor).st_ino
-        return -1, 0
+            descriptor = send.__self__.transport.get_extra_info("socket").fileno()  # type: ignore[attr-defined]
+            self.holding.change(client=descriptor, inode=os.fstat(descriptor).st_ino)
+
+        async def send_and_list(message: Message) -> None:
+            if message["type"] == "http.response.start":
+                headers = dict(message["headers"])
+                if b"content-length" in headers or not (form := _error_form(self)):
+                    self.holding.change(client=-1)
+                else:
+                    gzip = headers.get(b"content-encoding") == b"gzip"
+                    self.holding.change(last_event=form, gzip=gzip)
+            elif not message.get("more_body"):
+                self.holding.change(client=-1)
+            elif not self.holding.entry.has_body:
+                self.holding.change(has_body=True)
+            await send(message)
+
+        return send_and_list
+
+    def name_flow(self, text: bytes) -> None:
+        if not self.holding.entry.flow and (found := _NAMED_FLOW.search(text)):
+            self.holding.change(flow=found[1].decode())
 
 
 REQUEST: ContextVar[Request | None] = ContextVar("langflow_ha_request", default=None)
@@ -90,7 +116,8 @@ def authorized(flow: str) -> None:
     if not request or not me or request.flow:
         return
     request.flow, path = flow, request.scope["path"]
-    if request.body is None:
+    request.holding.change(flow=flow)
+    if not request.may_relay:
         return
     if path.startswith("/api/v2/") and request.field("mode") == "background":
         return
@@ -114,9 +141,13 @@ def authorized(flow: str) -> None:
     raise HTTPException(421, "Another worker answers this request.")
 
 
+def sent_on() -> bool:
+    """Tell whether another worker has sent the current request on. It then has no port."""
+    return bool((request := REQUEST.get()) and not request.scope["server"][1])
+
+
 def _from_editor(scope: Message) -> bool:
-    # A request that another worker has sent on has no port.
-    if not scope["server"][1]:
+    if sent_on():
         return False
     with_key = b"x-api-key" in dict(scope["headers"])
     return scope["path"].startswith("/api/v1/build/") or (
@@ -131,31 +162,44 @@ class Relay:
         self._application = application
 
     async def __call__(self, scope: Message, receive: Receive, send: Send) -> None:
-        if scope.get("method", "GET") == "GET" or not (me := member.current()):
+        writes = scope.get("method", "GET") != "GET"
+        reads = scope["type"] == "http" and not writes and EVENTS.match(scope["path"])
+        if not (writes or reads) or not (me := member.current()):
             await self._application(scope, receive, send)
             return
-        me.writes += 1
-        try:
-            if scope["method"] == "POST" and RUNS.match(scope["path"]):
-                await self._run(scope, receive, send, may_relay=me.several or bool(me.restricted))
-            else:
-                await self._application(scope, receive, send)
-        finally:
-            me.writes -= 1
+        is_run = scope["method"] == "POST" and bool(RUNS.match(scope["path"]))
+        with me.holdings.hold(new=True, is_run=is_run, reads=reads[1] if reads else "") as holding:
+            request = Request(dict(scope), holding, me.several or bool(me.restricted))
+            me.writes += writes
+            try:
+                if is_run:
+                    await self._run(request, scope, receive, request.listing_client(send))
+                else:
+                    await self._application(scope, receive, request.listing_client(send))
+            finally:
+                me.writes -= writes
+                holding.change(client=-1)
 
-    async def _run(self, scope: Message, receive: Receive, send: Send, *, may_relay: bool) -> None:
-        request = Request(dict(scope), getattr(getattr(send, "__self__", None), "transport", None))
+    async def _run(self, request: Request, scope: Message, receive: Receive, send: Send) -> None:
         REQUEST.set(request)
-        unread, unsent = [], []
+        request.name_flow(scope["raw_path"])
+        may_relay, unread, unsent, chunks = request.may_relay, [], [], []
+
+        async def receive_and_keep() -> Message:
+            message = await receive()
+            if message["type"] == "http.request":
+                chunks.append(message["body"])
+                if not message.get("more_body"):
+                    request.body = b"".join(chunks)
+                    chunks.clear()
+                    request.name_flow(request.body[:1000])
+            return message
+
         if may_relay:
-            chunks = []
             message: Message = {"more_body": True}
             while message.get("more_body"):
-                message = await receive()
-                if message["type"] != "http.request":
+                if (message := await receive_and_keep())["type"] != "http.request":
                     return
-                chunks.append(message["body"])
-            request.body = b"".join(chunks)
             unread.append({"type": "http.request", "body": request.body, "more_body": False})
 
         def relayed() -> bool:
@@ -164,14 +208,13 @@ class Relay:
             )
 
         async def receive_again() -> Message:
-            return unread.pop() if unread else await receive()
+            return unread.pop() if unread else await receive_and_keep()
 
         async def send_unless_relayed(message: Message) -> None:
             # MCP begins its answer before it looks for the flow.
             if may_relay and not request.flow and message["type"] == "http.response.start":
                 unsent.append(message)
             elif not relayed():
-                request.answered = True
                 await send(unsent.pop()) if unsent else None
                 await send(message)
 
@@ -231,7 +274,7 @@ async def _exchange(request: Request, query: bytes) -> AsyncIterator[Any]:
                 if incident.ended and incident.flow == request.flow and incident.at >= began:
                     raise BrokenError(incident.message) from None
             await asyncio.sleep(0.2)
-        raise BrokenError("The process that executed this run has ended.") from None
+        raise BrokenError(DIED) from None
 
 
 async def _relay(request: Request, send: Send) -> None:
@@ -249,7 +292,7 @@ async def _relay(request: Request, send: Send) -> None:
                 await send({"type": "http.response.body", "body": chunk, "more_body": True})
     except BrokenError as error:
         if begun:
-            rest = _last_event(request, str(error))
+            rest = last_event(_error_form(request), str(error))
         else:
             headers = [(b"content-type", b"application/json")]
             await send({"type": "http.response.start", "status": error.status, "headers": headers})
@@ -257,27 +300,29 @@ async def _relay(request: Request, send: Send) -> None:
     await send({"type": "http.response.body", "body": rest})
 
 
-def _last_event(request: Request, text: str) -> bytes:
-    """Return an error in the form of the request's stream."""
+def _error_form(request: Request) -> str:
+    """Return an error in the form of the request's stream, or "" if it has no stream of events."""
     path, prefix = request.scope["path"], "data: "
-    event: Message = {"event": "error", "data": {"error": text}}
+    event: Message = {"event": "error", "data": {"error": REASON}}
+    if not (RUNS.match(path) or EVENTS.match(path)):
+        return ""
     if path.startswith("/api/v1/run"):
         prefix = ""
+    elif path.startswith("/api/v1/build"):
+        prefix, event["data"]["text"] = "", REASON
     elif path.startswith(("/api/v1/mcp", "/api/v1/a2a")):
         event = {
             "jsonrpc": "2.0",
             "id": request.field("id"),
-            "error": {"code": -32603, "message": text},
+            "error": {"code": -32603, "message": REASON},
         }
     elif request.field("stream_protocol") == "agui":
-        event = {"type": "RUN_ERROR", "message": text}
-    return f"\n\n{prefix}{json.dumps(event)}\n\n".encode()
+        event = {"type": "RUN_ERROR", "message": REASON}
+    return f"\n\n{prefix}{json.dumps(event)}\n\n"
 
 
 async def relay_build(request: Request, events: Any) -> None:
     """Run a v1 build in an isolated worker, and put its events into this worker's queue for the build."""
-    from lfx.schema.message import ErrorMessage
-
     kept = [
         p for p in request.scope["query_string"].split(b"&") if not p.startswith(b"event_delivery=")
     ]
@@ -294,5 +339,6 @@ async def relay_build(request: Request, events: Any) -> None:
                 for line in lines:
                     events.queue.put_nowait(("relayed", line + b"\n\n", time.time()))
     except BrokenError as error:
-        events.on_error(data=ErrorMessage(flow_id=request.flow, exception=error).data)
-    await events.queue.put((None, None, time.time()))
+        await end_with_error(events, error, request.flow)
+    else:
+        await events.queue.put((None, None, time.time()))

@@ -5,6 +5,7 @@ import re
 import select
 import signal
 import time
+import traceback
 from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
@@ -14,9 +15,11 @@ from gunicorn.arbiter import Arbiter
 from gunicorn.errors import HaltServer
 
 from langflow_ha.runtime.runs.node import log
-from langflow_ha.runtime.workers import ledger, member, processes, staffing
+from langflow_ha.runtime.workers import bystanders, ledger, member, processes, staffing
 from langflow_ha.runtime.workers.board import (
     BUSY,
+    FAILURES,
+    POLLS,
     READY,
     RECORDED,
     ROLE,
@@ -25,7 +28,7 @@ from langflow_ha.runtime.workers.board import (
     Board,
     Role,
 )
-from langflow_ha.runtime.workers.bulletin import Bulletin, Incident
+from langflow_ha.runtime.workers.bulletin import Bulletin, Incident, Loss
 from langflow_ha.runtime.workers.ledger import Finding, Ledger
 from langflow_ha.runtime.workers.settings import MIB, directory, limits
 from langflow_ha.runtime.workers.warm_up import warm_up
@@ -37,6 +40,8 @@ REPORT_SECONDS = 10.0
 """A run that goes on is reported again, so that other runs of its flow cannot release it meanwhile."""
 SWOLLEN_SECONDS = 30.0
 MAX_BACKOFF_SECONDS = 30.0
+DATABASE_SECONDS = 5.0
+"""The database counts as away if it has answered no worker for this long."""
 _UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
 
@@ -56,6 +61,8 @@ class Watched:
     ledger: Ledger = field(default_factory=Ledger)
     unfit: bool = False
     killed: bool = False
+    demoted: bool = False
+    polls: int = 0
     first_memory: int = 0
     lean_at: float = 0.0
     reported: dict[str, float] = field(default_factory=dict)
@@ -69,9 +76,11 @@ class Supervisor(Arbiter):  # type: ignore[misc]
     def start(self) -> None:
         self._watched: dict[int, Watched] = {}
         self._incidents: list[Incident] = []
+        self._losses: list[Loss] = []
         self._bulletin = Bulletin()
         self._number = self._recorded = 0
         self._ticked_at = self._start_at = self._backoff = 0.0
+        self._database_at = self._replace_at = 0.0
         self._stopping = False
         # The port opens before the load, so that the health agent can tell a start that hangs from a stopped unit.
         super().start()
@@ -116,7 +125,7 @@ class Supervisor(Arbiter):  # type: ignore[misc]
         )
         plan = staffing.plan(workers, self.num_workers, limits().isolated_workers, waiting=waiting)
         for pid in plan.kill:
-            self._kill(pid, "too many workers are stalled")
+            self._kill_stalled(pid)
         # A promoted spare reads the incidents before it takes any work.
         self._publish()
         for pid, role in plan.roles.items():
@@ -134,7 +143,8 @@ class Supervisor(Arbiter):  # type: ignore[misc]
             self._watch()
             with suppress(OSError):
                 waiting = self._sockets.isolated.accept()[0]
-                processes.answer(waiting, "503 Service Unavailable", "This node is stopping.")
+                page = bystanders.error_page("503 Service Unavailable", "This node is stopping.")
+                processes.answer(waiting, page)
 
     def _start_worker(self, role: Role) -> None:
         board = Board()
@@ -148,10 +158,17 @@ class Supervisor(Arbiter):  # type: ignore[misc]
             f"the {watched.board.role.name.lower()} worker {pid} is now {role.name.lower()}",
             "workers",
         )
-        # A worker that is only swollen or waits for the database has ordinary runs, and keeps its priority.
+        # A worker that is only swollen or waits for the database has ordinary runs.
         if role is Role.ISOLATED or watched.reported:
-            processes.demote(pid)
+            processes.mark_expendable(pid)
+        if role is Role.ISOLATED:
+            self._demote(pid)
         watched.board.numbers[ROLE] = role
+
+    def _demote(self, pid: int) -> None:
+        if not self._watched[pid].demoted:
+            self._watched[pid].demoted = True
+            processes.demote(pid)
 
     def _watch(self) -> None:
         now = time.monotonic()
@@ -165,6 +182,9 @@ class Supervisor(Arbiter):  # type: ignore[misc]
             if board.role is Role.SPARE:
                 self._backoff = 0.0
                 continue
+            if board.numbers[POLLS] != watched.polls:
+                watched.polls, self._database_at = board.numbers[POLLS], now
+            self._judge_tasks(pid, watched, now)
             with suppress(OSError):
                 # The cap keeps a frozen unit or host from counting as a stall.
                 watched.ledger = ledger.account(
@@ -173,6 +193,7 @@ class Supervisor(Arbiter):  # type: ignore[misc]
                     min(seconds, 3 * TICK_SECONDS),
                     alone=board.role is Role.ISOLATED
                     or (board.role is Role.RETIRED and bool(watched.reported)),
+                    database_up=now < self._database_at + DATABASE_SECONDS,
                 )
                 self._judge(pid, watched, now)
 
@@ -180,7 +201,14 @@ class Supervisor(Arbiter):  # type: ignore[misc]
         memory = watched.ledger.last.memory if watched.ledger.last else 0
         others = (other.ledger for other in self._watched.values() if other is not watched)
         at_work = set()
-        for finding in ledger.findings(watched.ledger, ledger.beside(others, limits())):
+        allowed = ledger.beside(others, limits())
+        others_wait = bool(watched.reported or watched.ledger.blocked) and (
+            bystanders.waiting_runs(watched.board.entries()) > 1
+        )
+        # At a low priority, the other runs would wait the longer, the busier the node is.
+        if watched.reported and watched.board.role is Role.RETIRED and not others_wait:
+            self._demote(pid)
+        for finding in ledger.findings(watched.ledger, allowed, others_wait=others_wait):
             key = finding.note.key
             watched.board.numbers[SUSPECT] = 1
             # An isolated worker is there for such runs.
@@ -192,7 +220,7 @@ class Supervisor(Arbiter):  # type: ignore[misc]
                 ceiling = memory + ledger.MEMORY_SHARE * limits().memory
                 watched.ending[key] = Ending(finding, now + GRACE_SECONDS, ceiling)
                 watched.reported[key] = now
-                self._report(pid, finding, job=finding.note.run)
+                self._report(pid, finding, job=finding.note.run * finding.final)
             elif finding.cause == "blocked" and watched.ledger.waits_briefly:
                 continue
             elif now >= watched.reported.get(key, 0.0):
@@ -202,16 +230,22 @@ class Supervisor(Arbiter):  # type: ignore[misc]
             # LangFlow's handling of the error can copy the run's data again.
             swelling = memory > ending.ceiling and now < ending.deadline + SWOLLEN_SECONDS
             if swelling or (key in at_work and now >= ending.deadline):
-                self._end_by_force(pid, ending.finding)
+                self._kill(pid, f"it could not end the run {key}", ending.finding)
                 return
             if key in at_work and now >= watched.signalled_at + 1:
                 # The worker's other runs survive if it can end the run itself.
                 watched.signalled_at = now
-                watched.board.post_verdict(key, ending.finding.message)
+                watched.board.post_verdict(key, ending.finding.message, final=ending.finding.final)
                 os.kill(pid, signal.SIGUSR2)
         if ledger.hung(watched.ledger, limits()):
             self._kill(pid, f"it has hung for {watched.ledger.stalled:.0f} s")
         self._judge_growth(pid, watched, memory, now)
+
+    def _judge_tasks(self, pid: int, watched: Watched, now: float) -> None:
+        """Not all the time, because each new worker may fail in the same way."""
+        if watched.board.numbers[FAILURES] and not watched.unfit and now >= self._replace_at:
+            log(f"a background task of the worker {pid} has failed", "workers")
+            watched.unfit, self._replace_at = True, now + MAX_BACKOFF_SECONDS
 
     def _judge_growth(self, pid: int, watched: Watched, memory: int, now: float) -> None:
         watched.first_memory = watched.first_memory or memory
@@ -222,35 +256,68 @@ class Supervisor(Arbiter):  # type: ignore[misc]
             log(f"the worker {pid} has grown to {memory // MIB} MiB", "workers")
             watched.unfit = True
 
-    def _end_by_force(self, pid: int, finding: Finding) -> None:
-        client = processes.client_of(pid, finding.note)
-        self._publish()
-        self._kill(pid, f"it could not end the run {finding.note.key}")
-        if client:
-            processes.answer(client, "500 Internal Server Error", finding.message)
-
     def _report(self, pid: int, finding: Finding, job: str = "") -> None:
-        note, ended = finding.note, bool(finding.limit)
+        note = finding.note
         what = (
             finding.message
-            if ended
+            if finding.limit
             else f'the component "{note.component}" harms other runs ({finding.cause})'
         )
         log(f"the run {note.key} of the flow {note.flow} on the worker {pid}: {what}", "workers")
-        if _UUID.fullmatch(note.flow):
-            self._number += 1
-            job = job if _UUID.fullmatch(job) else ""
-            self._incidents.append(
-                Incident(
-                    *(self._number, time.time(), uuid4().hex, note.flow, job),
-                    *(note.component, finding.cause, ended, finding.message * ended),
-                )
-            )
+        if incident := self._incident(finding, job):
+            self._incidents.append(incident)
 
-    def _kill(self, pid: int, why: str) -> None:
+    def _incident(self, finding: Finding, job: str = "") -> Incident | None:
+        note, ended = finding.note, bool(finding.limit)
+        if not _UUID.fullmatch(note.flow):
+            return None
+        self._number += 1
+        return Incident(
+            *(self._number, time.time(), uuid4().hex, note.flow, job * bool(_UUID.fullmatch(job))),
+            *(note.component, finding.cause, ended, finding.message * ended),
+        )
+
+    def _kill_stalled(self, pid: int) -> None:
+        finding = None
+        if note := ledger.stalled_by(self._watched[pid].ledger):
+            limit = "froze its process while too many others were frozen"
+            self._report(pid, finding := Finding(note, "blocked", limit, final=False))
+        self._kill(pid, "too many workers are stalled", finding)
+
+    def _kill(self, pid: int, why: str, blamed: Finding | None = None) -> None:
+        """Tell each of the worker's clients and jobs the reason first."""
         log(f"killing the worker {pid}: {why}", "workers")
-        self._watched[pid].killed = True
+        watched = self._watched[pid]
+        watched.killed = True
+        # Its board and its answers must not change any more.
+        with suppress(OSError):
+            os.kill(pid, signal.SIGSTOP)
+        try:
+            reason = bystanders.FROZEN if blamed else bystanders.HUNG
+            notices = self._lose(watched, [blamed] if blamed else [], reason)
+            # A client that tries again at once must find its flow isolated.
+            self._publish()
+            for notice in notices:
+                if client := processes.client_of(pid, notice.entry):
+                    processes.answer(client, notice.answer())
+        except Exception:
+            # An error in the master would end all workers.
+            log(f"cannot answer for the worker {pid}: {traceback.format_exc()}", "workers")
         processes.kill(pid)
+
+    def _lose(
+        self, watched: Watched, blamed: list[Finding], reason: str
+    ) -> list[bystanders.Notice]:
+        """Leave it to a healthy worker to end the jobs and builds of one that is gone."""
+        notices = bystanders.notices(watched.board.entries(), blamed, reason)
+        jobs = {entry.job: text for entry, text, _ in notices if _UUID.fullmatch(entry.job)}
+        builds = {entry.build: text for entry, text, _ in notices if entry.build}
+        flows = sorted({entry.flow for entry, *_ in notices if _UUID.fullmatch(entry.flow)})
+        if jobs or builds or flows:
+            incident = self._incident(blamed[0]) if len(blamed) == 1 else None
+            self._number += 1
+            self._losses.append(Loss(self._number, time.time(), jobs, builds, flows, incident))
+        return notices
 
     def _bury(self, pid: int, code: int) -> None:
         watched = self._watched.pop(pid)
@@ -266,6 +333,7 @@ class Supervisor(Arbiter):  # type: ignore[misc]
         found = ledger.suspects(watched.ledger, notes, killed=code == -signal.SIGKILL)
         for finding in found:
             self._report(pid, finding, job=finding.note.run if len(found) == 1 else "")
+        self._lose(watched, found if len(found) == 1 else [], bystanders.DIED)
         if not watched.board.numbers[READY]:
             # While the database is away, no worker can start. That must not stop those that serve.
             if not any(other.board.numbers[READY] for other in self._watched.values()):
@@ -273,19 +341,20 @@ class Supervisor(Arbiter):  # type: ignore[misc]
             self._backoff = min(2 * self._backoff + 2, MAX_BACKOFF_SECONDS)
             self._start_at = time.monotonic() + self._backoff
 
+    def _is_news(self, each: Incident | Loss) -> bool:
+        return each.number > self._recorded or time.time() < each.at + 30
+
     def _publish(self) -> None:
         alive = self._watched.items()
         self._recorded = max([self._recorded, *(w.board.numbers[RECORDED] for _, w in alive)])
         # A relay reads the reason of a recent kill here.
-        self._incidents = [
-            incident
-            for incident in self._incidents[-1000:]
-            if incident.number > self._recorded or time.time() < incident.at + 30
-        ]
+        self._incidents = [each for each in self._incidents[-1000:] if self._is_news(each)]
+        self._losses = [each for each in self._losses[-100:] if self._is_news(each)]
         bulletin = Bulletin(
             shared=[p for p, w in alive if w.board.role is Role.SHARED and w.board.numbers[READY]],
             blocked=[pid for pid, watched in alive if watched.ledger.blocked],
             incidents=list(self._incidents),
+            losses=list(self._losses),
             recorded=self._recorded,
         )
         if bulletin != self._bulletin:
