@@ -91,6 +91,16 @@ def test_a_frozen_value_is_found_whichever_worker_is_asked(rig, two, alice, gate
     assert len(gate.requests) == 1
 
 
+def test_a_stepwise_build_goes_on_whichever_worker_is_asked(rig, two, alice):
+    path = f"/api/v1/build/{alice.save(echo(rig))}/vertices"
+    for _ in range(3):
+        alice.call("POST", path, via=two)
+        steps = [
+            alice.call("POST", f"{path}/{id_}", via=two) for id_ in ("ChatInput-0", "ChatOutput-1")
+        ]
+        assert [step["valid"] for step in steps] == [True, True]
+
+
 def test_a_run_is_stopped_through_either_worker(rig, two, alice, gate, clients):
     flow = alice.save(gated(rig, gate))
     jobs = [alice.background(flow, via=two) for _ in range(2)]

@@ -1,4 +1,4 @@
-"""Hand the request for a run to another worker: an isolated one, or the one that has the flow's frozen values.
+"""Hand the request for a run to another worker: an isolated one, or the one that has a stepwise build's graph.
 
 Only LangFlow knows which flow a request means. So the request starts here, and is sent on unchanged once LangFlow has
 authorized it, which is before anything runs.
@@ -149,10 +149,8 @@ def sent_on() -> bool:
 def _from_editor(scope: Message) -> bool:
     if sent_on():
         return False
-    with_key = b"x-api-key" in dict(scope["headers"])
-    return scope["path"].startswith("/api/v1/build/") or (
-        scope["path"].startswith("/api/v2/") and not with_key
-    )
+    # These deprecated routes build one component for each request, and keep the graph in the process.
+    return bool(re.match(r"/api/v1/build/[^/]+/vertices", scope["path"]))
 
 
 class Relay:
