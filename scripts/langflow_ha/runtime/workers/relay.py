@@ -131,7 +131,7 @@ def authorized(flow: str) -> None:
         # A build's events must be readable here, also after a kill. `relay_build` fetches them.
         if request.is_build:
             return
-    elif len(shared := me.bulletin.shared) > 1 and _from_editor(request.scope):
+    elif len(shared := me.bulletin.shared) > 1 and _is_stepwise(request.scope):
         owner = max(shared, key=lambda pid: zlib.crc32(f"{pid}{flow}".encode()))
         if owner == os.getpid():
             return
@@ -146,7 +146,7 @@ def sent_on() -> bool:
     return bool((request := REQUEST.get()) and not request.scope["server"][1])
 
 
-def _from_editor(scope: Message) -> bool:
+def _is_stepwise(scope: Message) -> bool:
     if sent_on():
         return False
     # These deprecated routes build one component for each request, and keep the graph in the process.
