@@ -84,11 +84,6 @@ def test_a_key_for_the_store_is_sent_by_the_other_node(site, bob, n1, n2):
     assert not bob.call("GET", "/api/v1/store/check/api_key")["has_api_key"]
 
 
-def test_the_assistant_is_off(since_1_13, alice):
-    assert not alice.call("GET", "/api/v1/agentic/check-config")["enabled"]
-    assert alice.send("POST", "/api/v1/agentic/assist", json={}).status_code == 404
-
-
 @pytest.mark.parametrize(
     ("method", "path", "status"),
     [

@@ -39,9 +39,6 @@ Needs an OAuth client at Google, Microsoft or Slack:
   - POST /api/v1/connections/{connection_id}/oauth/start
   - GET /api/v1/connections/oauth/{provider}/browser
   - GET /api/v1/connections/oauth/{provider}/callback
-The MCP server keeps no session that a client could listen to or end:
-  - DELETE /api/v1/agentic/mcp
-  - GET /api/v1/agentic/mcp
 Swagger UI uses it only for an OAuth server, and LangFlow's login is a password:
   - GET /docs/oauth2-redirect
   - HEAD /docs/oauth2-redirect
