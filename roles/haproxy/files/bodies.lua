@@ -185,11 +185,12 @@ function Body:http_headers(txn, message)
         end
         return
     end
-    if message:eom() then
+    -- A body that has arrived whole can still be past a limit that is lower than the buffer's size.
+    if message:eom() and txn:get_var("txn.large_bodies") ~= 1 then
         return
     end
     self.announced, self.logged_in = txn:get_var("txn.body_length"), txn:get_var("txn.logged_in")
-    self.sender = not txn:get_var("txn.unlimited") and txn.f:src() or nil
+    self.sender = not message:eom() and not txn:get_var("txn.unlimited") and txn.f:src() or nil
     self.seconds_left = MAX_SILENCE
     bodies[self] = true
     if self.sender and sum(bodies, function(body) return body.sender == self.sender and 1 or 0 end) > MAX_SENDING then

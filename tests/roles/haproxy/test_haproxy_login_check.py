@@ -51,6 +51,10 @@ def test_long_headers_do_not_hide_a_large_chunked_body(site):
     assert chunked(site, len(LARGE), cookie="a=" + "b" * 8000) == 200
 
 
+def test_a_chunked_body_that_fits_the_buffer_still_needs_a_login(site):
+    assert site.client.post(WEBHOOK, content=iter([LARGE])).status_code == 413
+
+
 def test_checks_are_limited_for_each_tenant_and_further_ones_wait(site, tenant):
     tenant.login_answers.clear()
     with ThreadPoolExecutor(40) as threads:
