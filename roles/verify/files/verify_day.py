@@ -282,7 +282,9 @@ def _run_v2(user: User, flow: Json, text: str) -> None:
 def _run_v2_stream(user: User, flow: Json, text: str) -> None:
     """Send the canvas, as the editor's playground does."""
     body = {"flow_id": flow["id"], "input_value": text, "mode": "stream", "data": flow["data"]}
-    events = user.events("POST /api/v2/workflows", body | {"stream_protocol": "agui"})
+    events = user.events(
+        "POST /api/v2/workflows", body | {"stream_protocol": "agui", "expose_graph_state": True}
+    )
     deltas = [event["delta"] for event in events if event["type"] == "TEXT_MESSAGE_CONTENT"]
     finished = any(event["type"] == "RUN_FINISHED" for event in events)
     _expect(([text], True), (deltas[-1:], finished), events[-2:])
