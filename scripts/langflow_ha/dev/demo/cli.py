@@ -1,6 +1,7 @@
 """`langflow-ha demo`: build a local cluster from scratch and measure a failover.
 
-Exit codes: 0 the model answered before and after a failover that was safe, and the cluster recovered; 1 otherwise.
+Exit codes: 0 the model answered before and after a failover that was safe, also from a document, and the cluster recovered;
+1 otherwise.
 Times are printed and a missed budget is noted, but they depend on the host and decide nothing.
 """
 
@@ -31,6 +32,7 @@ from langflow_ha.controller.status.gather import gather
 from langflow_ha.controller.status.render import show
 from langflow_ha.dev.demo import cold, model, model_runs, stages, two_sites
 from langflow_ha.dev.demo.deployed import digest, is_deployed
+from langflow_ha.dev.demo.document import Document
 from langflow_ha.dev.demo.steps import StepError, Steps, duration
 from langflow_ha.dev.lab import inventory
 from langflow_ha.dev.lab.model import Lab
@@ -92,11 +94,16 @@ def _demo(steps: Steps, name: str, drill: str, own: ModelServer | None, *, deplo
     server = stages.start_model(steps, lab, own, download)
     with steps.step(f"Run the starter flow Basic Prompting at {site.url}/"):
         asyncio.run(stages.ask(steps, site, server, stages.QUESTIONS[0]))
+    handbook = Document(server)
+    with steps.step("Upload a document to a knowledge base"):
+        reader = asyncio.run(stages.upload(steps, site, handbook))
     with steps.step("Power off the node that owns the VIP, while runs execute and wait"):
         result = asyncio.run(_drill(steps, site, drill))
     stages.show_result(steps, result)
     with steps.step("Run the flow again"):
         flow = asyncio.run(stages.ask(steps, site, server, stages.QUESTIONS[1]))
+    with steps.step("Ask the starter flow Document Q&A about the document"):
+        asyncio.run(stages.ask_document(steps, site, handbook, reader))
     if is_cold:
         cold.add(steps.times, passed=result.outcome is Outcome.PASSED)
     _print_summary(steps, site, lab.directory, name, flow)

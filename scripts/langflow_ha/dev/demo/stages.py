@@ -2,21 +2,25 @@
 
 from __future__ import annotations
 
+import contextlib
 import threading
+from collections.abc import AsyncIterator
 from pathlib import Path
 
 import httpx
 from rich.markup import escape
 
 from langflow_ha import DATA, ROOT
-from langflow_ha.controller.drill.clients.http import ApiError
+from langflow_ha.controller.drill.clients.http import Api, ApiError
+from langflow_ha.controller.drill.clients.optional import scripted_server
 from langflow_ha.controller.drill.model import Outcome, Record
 from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.models import starters
 from langflow_ha.controller.models.client import Client, Flow
 from langflow_ha.controller.models.server import ModelServer
 from langflow_ha.controller.site.inventory import Site
-from langflow_ha.dev.demo import model
+from langflow_ha.dev.demo import document, model
+from langflow_ha.dev.demo.document import Document
 from langflow_ha.dev.demo.result import failover_table
 from langflow_ha.dev.demo.steps import StepError, Steps, tool
 from langflow_ha.dev.lab import service
@@ -69,12 +73,27 @@ def start_model(
     return server
 
 
-async def ask(steps: Steps, site: Site, server: ModelServer, question: str) -> str:
-    """Print the answer of Basic Prompting and return the flow's id. The flow stays, for the playground."""
+@contextlib.asynccontextmanager
+async def _administrator(site: Site) -> AsyncIterator[Api]:
     api = await logged_in(site, administrator=True)
     try:
-        client = Client(api.http, api.token, api.key, ANSWER_S)
-        name = f"{starters.BASIC_PROMPTING} ({server.chat_model})"
+        yield api
+    except (httpx.HTTPError, ApiError) as error:
+        raise StepError(
+            f"no answer from {site.url}: {str(error) or type(error).__name__}"
+        ) from error
+    finally:
+        await api.close()
+
+
+def _client(api: Api) -> Client:
+    return Client(api.http, api.token, api.key, ANSWER_S)
+
+
+async def ask(steps: Steps, site: Site, server: ModelServer, question: str) -> str:
+    """Print the answer of Basic Prompting and return the flow's id. The flow stays, for the playground."""
+    async with _administrator(site) as api:
+        client, name = _client(api), f"{starters.BASIC_PROMPTING} ({server.chat_model})"
         if found := (await api.flow_names()).get(name):
             await starters.connect(client, server)
             flow = Flow(found, (await client.call("GET", f"/api/v1/flows/{found}"))["data"])
@@ -83,16 +102,29 @@ async def ask(steps: Steps, site: Site, server: ModelServer, question: str) -> s
         steps.say(f"question: {question}")
         # Use a separate chat session, so that the playground opens empty.
         answer = (await client.stream(flow, question, "demo")).text.strip()
-    except (httpx.HTTPError, ApiError) as error:
-        raise StepError(
-            f"no answer from {site.url}: {str(error) or type(error).__name__}"
-        ) from error
-    finally:
-        await api.close()
     if not answer:
         raise StepError(f"the answer of {server} is empty")
     steps.say(f"answer:   {answer}")
     return flow.id
+
+
+async def upload(steps: Steps, site: Site, handbook: Document) -> str:
+    """Upload the document, and return the id of the flow that answers from it."""
+    async with _administrator(site) as api:
+        # Only the scripted server is sure to have an embedding model.
+        await handbook.upload(_client(api), scripted_server(site))
+        steps.say(f"{document.FILE} says: {handbook.fact}")
+        found = (await api.flow_names()).get(handbook.flow_name)
+        return found or await handbook.add_flow(_client(api))
+
+
+async def ask_document(steps: Steps, site: Site, handbook: Document, flow: str) -> None:
+    """Print the answer from the document."""
+    async with _administrator(site) as api:
+        steps.say(f"question: {document.QUESTION}")
+        answer = await handbook.ask(_client(api), flow)
+    steps.say(f"found:    {handbook.fact}")
+    steps.say(f"answer:   {' '.join(answer.split())}")
 
 
 def show_result(steps: Steps, result: Record) -> None:
