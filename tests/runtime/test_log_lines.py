@@ -37,6 +37,11 @@ def test_an_error_of_the_start_stays_whole():
     assert line["event"].endswith("no such column") and line["exc_info"]
 
 
+def test_a_migrations_line_stays_whole():
+    code, line = compile("", "/venv/langflow/alembic/env.py", "exec"), {"event": "Lock lfha"}
+    assert without_content(line, None, "env_py", code) == line
+
+
 @pytest.mark.parametrize(
     ("module", "error", "shown"),
     [

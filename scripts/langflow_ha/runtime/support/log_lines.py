@@ -21,7 +21,7 @@ OF_THE_SERVER = (
     *("alembic", "gunicorn", "opentelemetry", "sqlalchemy.pool", "langflow_ha"),
     *("uvicorn.lifespan", "uvicorn.server", "uvicorn.workers"),
     *("langflow.__main__", "langflow.main", "langflow.preload", "langflow.server", "langflow.cli"),
-    *("langflow.alembic", "langflow.initial_setup", "langflow.services.utils"),
+    *("langflow.initial_setup", "langflow.services.utils"),
     *("langflow.services.database.service", "langflow.services.triggers.listeners.subprocess_host"),
     *("lfx.extension", "lfx.interface.components", "lfx.services.manager", "lfx.services.settings"),
 )
@@ -92,7 +92,9 @@ def without_content(
 ) -> dict[str, Any]:
     """Return the fields of a line that `code` of `module` logs, with `error` as its exception."""
     errors = chain(error)
-    if module.startswith(OF_THE_SERVER) and not passed(errors, OF_A_REQUEST):
+    # Alembic loads a migration under its file's name.
+    of_the_server = module.startswith(OF_THE_SERVER) or "/langflow/alembic/" in code.co_filename
+    if of_the_server and not passed(errors, OF_A_REQUEST):
         return dict(line)
     kept = {
         name: value if name.endswith(("_type", "_ip")) else reduced(value, code)
