@@ -115,5 +115,5 @@ docs: setup-python ## build the handbook into .cache/handbook
 	@scripts/run-checks docs
 
 lock: setup-python ## regenerate the lock files from requirements/*.in
-	@for set in controller bundle; do uv pip compile --quiet --universal --python-version 3.11 \
+	@for set in controller bundle rig; do uv pip compile --quiet --universal --python-version 3.11 \
 	  --generate-hashes --no-emit-index-url --no-header requirements/$$set.in --output-file requirements/$$set.txt; done

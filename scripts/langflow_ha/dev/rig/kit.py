@@ -38,11 +38,12 @@ class Kit:
         return cls.released(directory, name) if name else cls.current(directory, without)
 
     @classmethod
-    def current(cls, directory: Path, without: Collection[str] = ()) -> Kit:
+    def current(cls, directory: Path, without: Collection[str] = (), root: Path = ROOT) -> Kit:
+        package = root / archive.PACKAGE.relative_to(ROOT)
         directory.mkdir(parents=True)
-        (directory / archive.NAME).write_bytes(archive.pack(without=without))
-        shutil.copy(archive.PACKAGE / "sitecustomize.py", directory)
-        return cls(ROOT, directory)
+        (directory / archive.NAME).write_bytes(archive.pack(package, without))
+        shutil.copy(package / "sitecustomize.py", directory)
+        return cls(root, directory)
 
     @classmethod
     def stock(cls, directory: Path) -> Kit:
@@ -51,10 +52,12 @@ class Kit:
 
     @classmethod
     def released(cls, directory: Path, commit: str) -> Kit:
-        """A release that had its patches in the role. Needs the checkout's history."""
+        """Needs the checkout's history. Releases up to 0.3.0 had their patches in the role."""
         command = ["git", "-C", str(ROOT), "archive", commit, "roles/langflow", "scripts"]
         with tarfile.open(fileobj=io.BytesIO(subprocess.check_output(command))) as files:
             files.extractall(directory)  # noqa: S202 - the checkout's own files
+        if (directory / archive.PACKAGE.relative_to(ROOT)).is_dir():
+            return cls.current(directory / "startup", root=directory)
         return cls(directory, directory / "roles/langflow/files")
 
 
