@@ -1,5 +1,6 @@
 """The import hook that applies each patch when its target is imported."""
 
+import gc
 import os
 import sys
 from collections.abc import Callable, Sequence
@@ -115,7 +116,11 @@ def fitting_patches() -> list[Patch]:
     except metadata.PackageNotFoundError:
         # A child process with its own environment, such as an MCP server.
         return []
+    # Collections would take a third of the check's time, and find nothing in the syntax trees.
+    thresholds = gc.get_threshold()
+    gc.set_threshold(0)
     verdict = check(discover(), version, read_installed, os.environ)
+    gc.set_threshold(*thresholds)
     for name, message in verdict.skipped.items():
         skip(name, message)
     if verdict.errors:
