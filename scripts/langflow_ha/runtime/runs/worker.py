@@ -4,7 +4,6 @@ import asyncio
 import os
 import threading
 import time
-import traceback
 from collections import deque
 from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
@@ -16,6 +15,7 @@ from langflow_ha.runtime.runs.model import CURRENT, SIDE, USER_CANCELLED, WEBHOO
 from langflow_ha.runtime.runs.node import Report, log, read_orders
 from langflow_ha.runtime.runs.pace import Pace
 from langflow_ha.runtime.runs.store import Store
+from langflow_ha.runtime.support.log_lines import chain, described
 
 Execute = Callable[[Run], Awaitable[None]]
 Select = Callable[[list[turns.Lane]], list[turns.Lane]]
@@ -180,7 +180,7 @@ class Worker:
             except Exception as error:
                 if run.ending or failures.is_outage(error):
                     raise
-                log(f"the run {run.job} has failed: {traceback.format_exc()}")
+                log("\n".join([f"the run {run.job} has failed:", *described(chain(error))]))
                 await self.store.fail(run, error)
 
         def ended(task: asyncio.Task[None]) -> None:
@@ -188,7 +188,7 @@ class Worker:
             self._wake.set()
             if not task.cancelled() and (error := task.exception()):
                 # Its heartbeats end, so langflow-ha-runs lists it, and an operator can retry it.
-                log(f"gave up the run {run.job}: {error!r}")
+                log(f"gave up the run {run.job}: {type(error).__name__}")
 
         self._runs[run.job] = run
         # An empty context, so that no run inherits another user's identity.
