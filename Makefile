@@ -62,10 +62,10 @@ lint: setup-python setup-linters ## run the linters and mypy, and check the hand
 test-unit: setup-python setup-promtool setup-haproxy setup-sandbox setup-postgresql ## run the unit tests (no containers)
 	@scripts/run-checks unit
 
-test-rig: setup-python setup-sandbox setup-postgresql setup-databases ## test the patches on real LangFlow, without containers: make test-rig RELEASE=1.12.8
+test-rig: setup-python setup-browser setup-haproxy setup-sandbox setup-postgresql setup-databases ## test the features and the patches on real LangFlow, without containers: make test-rig RELEASE=1.12.8
 	@RIG_RELEASE=$(RELEASE) scripts/run-checks rig
 
-test-patches: setup-python setup-haproxy setup-sandbox setup-postgresql setup-databases ## check that each patch's test fails without it: make test-patches PATCHES="run_deadline"
+test-patches: setup-python setup-browser setup-haproxy setup-sandbox setup-postgresql setup-databases ## check that each patch's test fails without it: make test-patches PATCHES="run_deadline"
 	@python -m langflow_ha.dev.rig.without $(PATCHES)
 
 test-patroni: setup-python setup-postgresql ## test the corrections of Patroni on its real releases, without containers

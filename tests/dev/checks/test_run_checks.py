@@ -91,7 +91,7 @@ def test_lab_checks_run_in_parallel_with_checks_that_need_no_lab(
     checks.stub("molecule", f"touch {tmp_path}/scenario")
     checks.stub("pytest", f"case $* in *browser) {wait_until(tmp_path / 'scenario')} ;; esac")
     code, out = checks.run()
-    assert code == 0 and out.endswith("16 passed, 0 failed\n"), out
+    assert code == 0 and out.endswith("17 passed, 0 failed\n"), out
     assert out.index("=== unit tests") < out.index("=== bundle of LangFlow") < out.index("=== molecule cluster") < out.index("=== yamllint")  # fmt: skip
 
 
