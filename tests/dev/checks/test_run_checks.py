@@ -137,14 +137,14 @@ def test_lint_starts_beside_the_unit_tests_and_delays_only_the_drills(checks, tm
 def test_a_killed_check_does_not_inherit_the_last_runs_result(checks):
     assert checks.run()[0] == 0
     checks.stub("mkdocs", "kill -9 $PPID")
-    assert checks.run()[1].endswith("15 passed, 1 failed\n")
+    assert checks.run()[1].endswith("16 passed, 1 failed\n")
 
 
 def test_a_failure_in_either_lane_is_shown_and_counted_once(checks: Checks) -> None:
     checks.stub("mypy", "echo 'x.py:1: error: wrong'; exit 1")
     checks.stub("langflow-ha", "case $* in *langflow*) echo 'error: no wheel'; exit 1 ;; esac")
     code, out = checks.run()
-    assert code == 1 and out.endswith("14 passed, 2 failed\n"), out
+    assert code == 1 and out.endswith("15 passed, 2 failed\n"), out
     end = after_the_lanes(out)
     assert end.count("error: wrong") == 1 and end.count("error: no wheel") == 1
 
