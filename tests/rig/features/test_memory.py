@@ -47,6 +47,7 @@ def test_memory_chatbot_finds_what_was_said_in_another_chat(rig, alice, model):
     assert (FACT in asked, FACT in answered) == (False, True)
 
 
+@pytest.mark.kit
 def test_a_memory_base_takes_in_a_chat_on_request(rig, alice, model):
     flow, chat = alice.save(echo(rig)), unique("chat")
     memory = create(alice, flow)
@@ -70,6 +71,17 @@ def test_a_memory_base_takes_in_a_chat_on_request(rig, alice, model):
 
     alice.call("DELETE", f"/api/v1/monitor/messages/session/{chat}")
     assert taken_in(alice, memory) == []
+
+
+@pytest.mark.patch(name="memory_locks")
+def test_a_memory_base_takes_in_each_turn_of_a_chat_on_either_node(rig, alice, model):
+    flow = alice.save(echo(rig))
+    memory, said = create(alice, flow, threshold=1), []
+    for node in rig.nodes * 2:
+        said.append(unique("turn"))
+        alice.run(flow, said[-1], via=node).raise_for_status()
+        wait_for(lambda: said[-1] in taken_in(alice, memory), "the turn's ingestion", 30)
+    assert sorted(taken_in(alice, memory)) == sorted(said * 2)
 
 
 def test_only_its_owner_sees_changes_and_deletes_a_memory_base(rig, alice, bob, model):
