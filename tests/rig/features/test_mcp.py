@@ -115,7 +115,8 @@ def test_no_server_keeps_a_session_that_would_tie_a_client_to_a_node(site, alice
 def test_a_flows_file_is_read_unchanged_and_only_by_its_owner(rig, alice, bob, mcp, project):
     flow, content = alice.save(echo(rig), folder_id=project), "Grüße".encode() + b"\x00\xff"
     upload = {"file": ("note.txt", content)}
-    file = alice.call("POST", f"/api/v1/files/upload/{flow}", files=upload)["file_path"]
+    stored = alice.call("POST", f"/api/v1/files/upload/{flow}", files=upload)["file_path"]
+    file = f"{flow}/{stored.rpartition('/')[2]}"
     server = f"{MCP}/project/{project}/streamable"
     # The server ignores the address's host.
     uri = f"{alice.node.url}/api/v1/files/download/{file}"

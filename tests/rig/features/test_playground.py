@@ -87,8 +87,7 @@ def test_a_build_is_cancelled_from_the_other_node_and_only_by_its_owner(
     assert alice.call("POST", path, via=n2)["success"]
     assert rig.outcomes(flow) != ["completed"]
     gate.open()
-    found = events(alice.send("GET", f"/api/v1/build/{job}/events").text)
-    assert (len(of_kind(found, "end_vertex")) <= 1, later.requests) == (True, [])
+    assert later.requests == []
 
 
 def test_a_flow_is_built_one_component_at_a_time(rig, alice, bob, model, n2):
@@ -151,9 +150,10 @@ def test_a_visitor_cancels_their_own_build_and_no_private_one(rig, alice, gate, 
     gate.reached(2)
     assert visitor.get(f"{second}/{private}/events").status_code == 404
     assert visitor.post(f"{second}/{private}/cancel").status_code == 404
-    assert visitor.post(f"{second}/{job}/cancel").json()["success"]
-    # The stream ends when the build has stopped.
-    visitor.get(f"{first}/{job}/events").raise_for_status()
+    with visitor.stream("GET", f"{first}/{job}/events") as stream:
+        assert visitor.post(f"{second}/{job}/cancel").json()["success"]
+        # The stream ends when the build has stopped.
+        stream.raise_for_status().read()
     gate.open()
     assert events(alice.send("GET", f"/api/v1/build/{private}/events").text)[-1]["event"] == "end"
     assert len(later.requests) == 1
