@@ -18,6 +18,12 @@ def upload(user, name, content, **more):
     return user.call("POST", FILES, files={"file": (name, content)}, **more)
 
 
+def attach(user, flow, files, **more):
+    """Return the end of the file's URLs."""
+    sent = user.call("POST", f"/api/v1/files/upload/{flow}", files=files, **more)
+    return f"{flow}/{sent['file_path'].partition('/')[2]}"
+
+
 def read_by_a_flow(rig, user, flow, path, node):
     canvas = rig.canvas()
     file = canvas.add("File")
@@ -86,7 +92,7 @@ def test_only_its_owner_and_her_flows_read_a_file(rig, alice, bob, n1, n2):
 def test_a_chats_picture_is_shown_by_the_other_node_to_its_owner(site, rig, alice, bob, n1, n2):
     flow, content = alice.save(echo(rig)), b"\x89PNG\r\n\x1a\n" + uuid.uuid4().bytes
     picture = {"file": ("Grüße 1.png", content)}
-    path = alice.call("POST", f"/api/v1/files/upload/{flow}", files=picture, via=n1)["file_path"]
+    path = attach(alice, flow, picture, via=n1)
     listed = alice.call("GET", f"/api/v1/files/list/{flow}", via=n2)["files"]
     assert [f"{flow}/{name}" for name in listed] == [path]
     for method, route in (("GET", "download"), ("GET", "images"), ("DELETE", "delete")):
@@ -118,10 +124,7 @@ def test_a_deleted_flows_files_come_back_only_to_its_owner(rig, alice, bob):
         return user.send("POST", "/api/v1/flows/upload/", files=export)
 
     with_file, without = alice.save(echo(rig)), alice.save(echo(rig))
-    sent = alice.call(
-        "POST", f"/api/v1/files/upload/{with_file}", files={"file": ("a.txt", "hers")}
-    )
-    download = f"/api/v1/files/download/{sent['file_path']}"
+    download = "/api/v1/files/download/" + attach(alice, with_file, {"file": ("a.txt", "hers")})
     alice.call("DELETE", "/api/v1/flows/", json=[with_file, without])
     refusal = imports(bob, with_file)
     assert bob.send("GET", download).status_code == 404
