@@ -80,6 +80,7 @@ def test_a_webhook_runs_its_flow_once_and_only_for_its_owner(rig, alice, bob, ga
     assert alice.webhook(flow, json={}, headers={"x-api-key": ""}).status_code in (401, 403)
     for number, node in enumerate(rig.nodes):
         assert alice.webhook(flow, json={"number": number}, via=node).status_code == 202
+    gate.reached(2)
     assert rig.outcomes(flow) == ["completed"] * 2
     assert sorted(request["number"] for request in gate.requests) == [0, 1]
 
