@@ -1,10 +1,12 @@
 """The status of a run that has a client attached."""
 
 import asyncio
+from unittest.mock import Mock
 
 import pytest
 from langflow_ha.runtime.core.wrapping import wrap
 from langflow_ha.runtime.patches import job_claims
+from langflow_ha.runtime.runs import worker
 
 pytestmark = pytest.mark.anyio
 
@@ -12,7 +14,10 @@ pytestmark = pytest.mark.anyio
 @pytest.mark.parametrize(
     ("status", "expected"), [("completed", ["completed"]), ("in_progress", [])]
 )
-async def test_only_the_last_status_is_written_after_the_client_has_left(status, expected):
+async def test_only_the_last_status_is_written_after_the_client_has_left(
+    status, expected, monkeypatch
+):
+    monkeypatch.setattr(worker, "worker", Mock())
     writing, committed, written = asyncio.Event(), asyncio.Event(), []
 
     class JobService:
@@ -23,7 +28,7 @@ async def test_only_the_last_status_is_written_after_the_client_has_left(status,
 
     wrap(JobService, "update_job_status", job_claims.update_status)
     request = asyncio.create_task(JobService().update_job_status("job", status))
-    await writing.wait()
+    await asyncio.wait_for(writing.wait(), 30)
     request.cancel()
     await asyncio.wait([request])
     committed.set()
