@@ -75,6 +75,7 @@ def test_the_editor_builds_unsaved_changes_up_to_one_component(rig, alice, gate)
     assert (len(gate.requests), later.requests) == (1, [])
 
 
+@pytest.mark.kit
 def test_a_build_is_cancelled_from_the_other_node_and_only_by_its_owner(
     rig, alice, bob, gate, n1, n2
 ):
@@ -88,6 +89,17 @@ def test_a_build_is_cancelled_from_the_other_node_and_only_by_its_owner(
     assert rig.outcomes(flow) != ["completed"]
     gate.open()
     assert later.requests == []
+
+
+@pytest.mark.kit
+def test_the_job_of_every_cancelled_build_ends(rig, alice, gate, n1, n2):
+    """About every second one is cancelled again while it handles the first cancellation."""
+    flow = alice.save(two_steps(rig, gate, rig.gates.new()))
+    for count in range(1, 9):
+        job = alice.call("POST", f"/api/v1/build/{flow}/flow", json={}, via=n1)["job_id"]
+        gate.reached(count)
+        alice.call("POST", f"/api/v1/build/{job}/cancel", via=n2)
+    assert rig.outcomes(flow, 30) == ["failed"] * 8
 
 
 def test_a_flow_is_built_one_component_at_a_time(rig, alice, bob, model, n2):

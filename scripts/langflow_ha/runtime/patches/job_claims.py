@@ -44,6 +44,7 @@ async def update_status(call: Call, job_id: object, status: Any) -> Any:
             await store.explain(str(job_id), error)
         return await call()
 
+    worker().ending(str(job_id))
     # A client that leaves cancels its run. Without its last status, the job would be declared lost.
     return await asyncio.shield(write())
 
@@ -84,8 +85,14 @@ async def execute_job(call: Call, job_id: object, kwargs: dict[str, Any]) -> Any
 
     if claimed(job_id):
         return await call()
-    with worker().attached(str(job_id), str(kwargs.get("flow_id", ""))):
-        return await call()
+    with worker().attached(str(job_id), str(kwargs.get("flow_id", ""))) as run:
+        try:
+            return await call()
+        except asyncio.CancelledError as error:
+            # LangFlow cancels a build twice, and the second time can interrupt it before it writes the status.
+            if not run.ending:
+                await asyncio.shield(worker().store.explain(run.job, error, fail=True))
+            raise
 
 
 async def keep_alive(_call: Call, job_id: object) -> None:

@@ -74,7 +74,7 @@ class Worker:
         self._wake.set()
 
     @contextmanager
-    def attached(self, job: str, flow: str) -> Iterator[None]:
+    def attached(self, job: str, flow: str) -> Iterator[Run]:
         """Give heartbeats to a job that does not come from the queue, and make a stop wait for it."""
         run = self._runs[job] = Run(job, flow)
         outer = CURRENT.set(CURRENT.get() or run)
@@ -82,11 +82,16 @@ class Worker:
         if threading.current_thread() is threading.main_thread():
             run.task = asyncio.current_task()
         try:
-            yield
+            yield run
         finally:
             run.ending = True
             self._runs.pop(job, None)
             CURRENT.reset(outer)
+
+    def ending(self, job: str) -> None:
+        """Note that a job without a claim is writing its last status."""
+        if run := self._runs.get(job):
+            run.ending = True
 
     def keep_alive(self, job: str) -> None:
         """Give heartbeats to a job that a run has started on the side, until `let_go` or the end of the current task."""
