@@ -1,3 +1,4 @@
+---
 # The places that test_evaluating_calls.py finds, by the reason why each is safe.
 plain_templates changes the component's code:
   - lfx/components/llm_operations/llm_conditional_router.py format

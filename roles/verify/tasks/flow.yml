@@ -15,7 +15,7 @@
     fail_msg: "{{ __verify_outcome.failure | default('') }}"
     quiet: true
 
-- name: Show what was checked
+- name: Show the nodes on which LangFlow works
   ansible.builtin.debug:
     msg: "{{ __verify_outcome.checked }}"
   when: __verify_nodes | default([]) | length > 0
