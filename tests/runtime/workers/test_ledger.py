@@ -114,6 +114,14 @@ def test_a_kill_blames_only_a_run_that_has_grown_and_a_crash_all_at_work():
     assert [found.note for found in suspects(lean, [A, B, A], killed=False)] == [A, B]
 
 
+def test_a_crash_names_the_component_that_began_last():
+    board, later = Board(), A._replace(component="Own Code", number=7)
+    for slot, note in enumerate((A, later, A._replace(number=6))):
+        board.enter(slot, slot, note.packed())
+    (found,) = suspects(Ledger(), [note for _, note in board.notes()], killed=False)
+    assert found.note == later
+
+
 def test_a_long_name_is_cut_and_stays_text():
     board = Board()
     board.enter(3, 42, A._replace(component="報" * 100).packed())

@@ -9,7 +9,7 @@ from enum import IntEnum
 from typing import NamedTuple
 
 SLOTS, ENTRIES = 64, 1024
-_NOTE = struct.Struct("=36s36s36s128s")
+_NOTE = struct.Struct("=36s36s36s128sQ")
 _SLOT = 16 + _NOTE.size
 _VERDICT = struct.Struct("=36s475s?")
 _VERDICT_AT, _SLOTS_AT = 128, 640
@@ -39,6 +39,8 @@ class Note(NamedTuple):
     flow: str
     graph: str
     component: str = ""
+    number: int = 0
+    """Work that began later has a higher one."""
 
     @property
     def key(self) -> str:
@@ -46,7 +48,7 @@ class Note(NamedTuple):
 
     def packed(self) -> bytes:
         texts = (text.encode(errors="replace") for text in self[:4])
-        return _NOTE.pack(*texts)
+        return _NOTE.pack(*texts, self.number)
 
 
 class Entry(NamedTuple):
@@ -100,7 +102,9 @@ class Board:
         for start in range(_SLOTS_AT, _ENTRIES_AT, _SLOT):
             if self._memory[start]:
                 raw = self._memory[start + 8 : start + _SLOT]
-                yield int.from_bytes(raw[:8]), Note(*map(_text, _NOTE.unpack(raw[8:])))
+                *texts, number = _NOTE.unpack(raw[8:])
+                run, flow, graph, component = map(_text, texts)
+                yield int.from_bytes(raw[:8]), Note(run, flow, graph, component, number)
 
     def put(self, index: int, entry: Entry | None) -> None:
         """Write an entry, or remove it. One that does not fit is removed too."""

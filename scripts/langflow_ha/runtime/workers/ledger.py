@@ -236,7 +236,8 @@ def hung(ledger: Ledger, limits: Limits) -> bool:
 
 def suspects(ledger: Ledger, notes: list[Note], *, killed: bool) -> list[Finding]:
     """Judge a worker that has died with these notes. SIGKILL comes from an operator, or for want of memory."""
-    by_run = {note.key: note for note in notes}
+    # A thread can still be logging for a component that has finished, so the latest one counts.
+    by_run = {note.key: note for note in sorted(notes, key=lambda note: note.number)}
     if not killed:
         return [Finding(note, "crash", "crashed its process") for note in by_run.values()]
     largest = max(ledger.usage.values(), key=lambda used: used.memory, default=None)

@@ -10,6 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass
+from itertools import count
 from types import FrameType
 from typing import Any
 
@@ -44,6 +45,7 @@ class Notes:
         self._imported: set[str] = set()
         self._free = list(range(1, SLOTS))
         self._place = _Place()
+        self._numbers = count()
         self._ended: dict[str, str] = {}
 
     def install(self) -> None:
@@ -63,6 +65,7 @@ class Notes:
     def scope(self, note: Note) -> Iterator[None]:
         """Work for a run. Raises LimitError if it was ended, also if its component caught that."""
         self._check(note)
+        note = note._replace(number=next(self._numbers))
         token = SCOPE.set(scope := Scope(note, note.packed()))
         self._write(scope)
         try:
