@@ -268,9 +268,7 @@ def test_a_run_that_spins_in_python_ends_without_its_neighbours(rig, alice, gate
     neighbour = alice.background(alice.save(gated(rig, gate)))
     gate.reached()
     answer = rig.admin.run(own_code(rig, "while True: pass", on_event_loop=on_event_loop))
-    # On a busy machine, the neighbour's wait reaches its limit first.
-    limits = "langflow_component_cpu_seconds", "other runs had waited"
-    assert answer.status_code == 500 and any(limit in answer.text for limit in limits)
+    assert answer.status_code == 500 and "langflow_component_cpu_seconds" in answer.text
     gate.open()
     assert alice.outcome(neighbour)["status"] == "completed"
 
