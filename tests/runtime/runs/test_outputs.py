@@ -2,7 +2,9 @@
 
 import pickle
 import threading
+import time
 from asyncio import run
+from types import SimpleNamespace
 from uuid import uuid4
 
 import pytest
@@ -63,10 +65,17 @@ def test_a_frozen_output_may_be_larger(url):
     assert keep(url, large, frozen=True) == large
 
 
-def test_an_output_is_stored_after_an_outage_unless_there_is_a_newer_one(url):
+def a_minute_ago():
+    """Only for the test's thread. Outputs are ordered by their age, which is exact only to the delay of a statement."""
+    return time.monotonic() - 60 * (threading.current_thread() is threading.main_thread())
+
+
+def test_an_output_is_stored_after_an_outage_unless_there_is_a_newer_one(url, monkeypatch):
     other, late = Place.of(FLOW, "other"), process(url)
     query(url, "ALTER TABLE langflow_ha_output ADD CONSTRAINT away CHECK (length(value) < 200)")
-    late.keep(PLACE, "older" * 100, frozen=False)
+    with monkeypatch.context() as patch:
+        patch.setattr(outputs, "time", SimpleNamespace(monotonic=a_minute_ago))
+        late.keep(PLACE, "older" * 100, frozen=False)
     late.keep(other, "other" * 100, frozen=False)
     keep(url, "newer")
     query(url, "ALTER TABLE langflow_ha_output DROP CONSTRAINT away")
