@@ -18,6 +18,27 @@
         tasks_from: reload
       when: __pgbouncer
 
+- name: "Reload: Valkey and Sentinel"
+  hosts: certificate_renewed:&valkey
+  become: true
+  serial: 1
+  any_errors_fatal: true
+  tasks:
+    - name: Reload the certificate of Valkey and Sentinel
+      ansible.builtin.include_role:
+        name: valkey
+        tasks_from: reload
+
+- name: "Reload: backend proxies"
+  hosts: certificate_renewed:&langflow
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Reload the backend proxy's certificate
+      ansible.builtin.include_role:
+        name: backend_proxy
+        tasks_from: reload
+
 - name: "Reload: HAProxy"
   hosts: certificate_renewed:&balancer
   become: true

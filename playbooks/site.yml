@@ -379,6 +379,17 @@
       ansible.builtin.include_tasks: tasks/retire_pgbouncer.yml
       when: __pgbouncer_open and not __pgbouncer and ansible_limit is not defined and __all_tags
 
+# Skipped with --limit or tags: a node that was left out may still connect without TLS.
+- name: "Rollout: close the ports without TLS"
+  hosts: cluster
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Close the ports without TLS
+      ansible.builtin.include_tasks: tasks/close_clear_text.yml
+      when: __clear_text_open and ansible_limit is not defined and __all_tags
+
 - name: "Rollout: remove departed members from Sentinel"
   hosts: valkey
   tags: [valkey]

@@ -24,6 +24,7 @@ class _Handler(BaseHTTPRequestHandler):
     def do_GET(self):
         node, path = self.server, urlsplit(self.path).path
         node.seen[path] += 1
+        node.probes += path == "/health" and "cache-control" in self.headers
         if path == "/primary":
             time.sleep(node.role_delay_s)
             role = "primary" if node.primary and not node.in_recovery else "replica"
@@ -150,6 +151,8 @@ class LangFlow(ThreadingHTTPServer):
     """Further delay of /health, by which the edge measures the event loop's lag."""
     loop = None
     """A busy_langflow.EventLoop, which gives requests a cost."""
+    probes = 0
+    """Probes of the lag."""
     received = 0
     """Bytes of request bodies."""
     whole_bodies = 0

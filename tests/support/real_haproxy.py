@@ -83,9 +83,13 @@ def edge(
     nodes: int = 1,
     names: Sequence[str] = (),
     replacements: Mapping[str, str] | None = None,
+    langflow_port: int = 0,
     **changes: Any,
 ) -> Iterator[Edge]:
-    """Run the edge in front of fake LangFlows n1, n2, ... (or `names`) on 127.0.0.1, 127.0.0.2, ..."""
+    """Run the edge in front of fake LangFlows n1, n2, ... (or `names`) on 127.0.0.1, 127.0.0.2, ...
+
+    They listen on `langflow_port` if the test puts backend proxies between them and the edge.
+    """
     port = changes.pop("haproxy_server_port", 0) or free_port()
     ports = {f"haproxy_{name}_port": free_port() for name in ("http", "https", "stats")}
     names = names or [f"n{n}" for n in range(1, nodes + 1)]
@@ -102,7 +106,10 @@ def edge(
         assert theirs in text, theirs
         text = text.replace(theirs, ours)
     with ExitStack() as stack:
-        fakes = [stack.enter_context(LangFlow(s["name"], (s["address"], port))) for s in servers]
+        fakes = [
+            stack.enter_context(LangFlow(s["name"], (s["address"], langflow_port or port)))
+            for s in servers
+        ]
         log = stack.enter_context(running(directory, text))
         client = httpx.Client(
             base_url=f"https://127.0.0.1:{ports['haproxy_https_port']}",
@@ -113,7 +120,9 @@ def edge(
         )
         wait(stack.enter_context(client), log)
         command = servers_command(
-            SOCKET=f"{directory}/admin.sock", STATE_FILE=directory / "servers"
+            SOCKET=f"{directory}/admin.sock",
+            STATE_FILE=directory / "servers",
+            CONFIG_FILE=directory / "haproxy.cfg",
         )
         inner = f"http://127.0.0.1:{ports['haproxy_stats_port']}"
         yield Edge(client, log, fakes, command, ports["haproxy_http_port"], inner)

@@ -45,6 +45,7 @@ tls_shown_at: >-
   {{ ([{'port': 443, 'file': 'edge.pem'}] if __is.balancer else []) + ([{'port': 2379}] if __is.etcd else [])
      + ([{'port': 5432, 'starttls': 'postgres'}, {'port': 8008}] if __is.postgresql else [])
      + ([{'port': 6432, 'starttls': 'postgres'}] if __is.postgresql and __pgbouncer else [])
+     + ([{'port': 6380}, {'port': 26380}] if __is.valkey else [])
      + ([{'port': 9000}] if __is.minio else []) + ([{'port': 9428}] if log_store_enabled else [])
      + ([{'port': 3000}] if __is.monitoring and grafana_package | default('') else [])
      + ([{'port': 4318}] if trace_collector_store_enabled else [])

@@ -13,10 +13,9 @@ __firewall_map:
     at: "{{ '' if __external_balancer else 'balancer' }}"
   - {name: external load balancer, ports: [80, 443, 8407], sources: "{{ __external_balancers }}", at: balancer}
   - {name: counters of the rate limits, ports: [8406], from: balancer, at: "{{ 'balancer' if __rate_limits else '' }}"}
-  - {name: langflow from the balancers, ports: [7860], from: balancer, at: langflow}
-  - {name: langflow from its peers, ports: [7860], from: langflow, at: langflow}
+  - {name: langflow from the balancers, ports: [7868], from: balancer, at: langflow}
+  - {name: langflow from its peers, ports: [7868], from: langflow, at: langflow}
   - {name: tenants from the balancers, ports: ["{{ __tenant_ports }}"], from: balancer, at: "{{ __if_tenants }}"}
-  - {name: tenants from their peers, ports: ["{{ __tenant_ports }}"], from: langflow, at: "{{ __if_tenants }}"}
   - name: metrics of tenants
     ports: ["{{ __tenant_metrics_ports }}"]
     from: cluster
@@ -28,8 +27,11 @@ __firewall_map:
   - {name: postgresql members, ports: [5432, 8008], from: postgresql, at: postgresql}
   - {name: postgresql clients, ports: [5432, 8008], from: langflow, at: postgresql}
   - {name: pgbouncer clients, ports: [6432], from: langflow, at: "{{ 'postgresql' if __pgbouncer_open else '' }}"}
-  - {name: valkey members, ports: [6379, 26379], from: valkey, at: valkey}
-  - {name: valkey clients, ports: [6379], from: langflow, at: valkey}
+  - {name: valkey members, ports: [6380, 26380], from: valkey, at: valkey}
+  - {name: valkey clients, ports: [6380], from: langflow, at: valkey}
+  - {name: langflow without TLS, ports: [7860, "{{ __tenant_clear_ports }}"], from: balancer, at: "{{ 'langflow' if __clear_text_open else '' }}"}
+  - {name: valkey members without TLS, ports: [6379, 26379], from: valkey, at: "{{ 'valkey' if __clear_text_open else '' }}"}
+  - {name: valkey clients without TLS, ports: [6379], from: langflow, at: "{{ 'valkey' if __clear_text_open else '' }}"}
   - {name: minio members, ports: [9000], from: minio, at: minio}
   - {name: minio clients, ports: [9000], from: langflow, at: minio}
   - {name: metrics of minio, ports: [9000], from: monitoring, at: minio}
@@ -59,7 +61,10 @@ __firewall_map:
   - {name: health checks of DNS, ports: [443], sources: "{{ __dns_of_both_sites | map(attribute='address') }}", at: balancer}
   - {name: DNS over TCP, ports: [53], sources: "{{ __anywhere }}", at: "{{ 'dns' if __powerdns else '' }}"}
   - {name: DNS over UDP, protocol: udp, ports: [53], sources: "{{ __anywhere }}", at: "{{ 'dns' if __powerdns else '' }}"}
-__tenant_ports: "{{ __tenants_here | map(attribute='port') | list }}"
+__tenant_clear_ports: "{{ __tenants_here | map(attribute='port') | list }}"
+# Until site.yml has moved every node to TLS.
+__clear_text_open: "{{ 'langflow_ha_tls_only' not in ansible_local | default({}) }}"
+__tenant_ports: "{{ __tenants_here | map(attribute='tls_port') | list }}"
 __tenant_metrics_ports: "{{ __tenants_here | map(attribute='metrics_port') | list + __tenants_here | map(attribute='runs_port') | list }}"
 __if_tenants: "{{ 'langflow' if __tenants_here else '' }}"
 __anywhere: [0.0.0.0/0, "::/0"]

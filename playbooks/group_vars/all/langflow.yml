@@ -1,6 +1,7 @@
 ---
 # --- langflow and the backend proxy ---
 backend_proxy_address: "{{ __address }}"
+backend_proxy_inbound_ports: "{{ [7868] + __tenant_ports }}"
 backend_proxy_postgresql_members: "{{ __members.postgresql }}"
 backend_proxy_valkey_members: "{{ __members.valkey }}"
 backend_proxy_valkey_password: "{{ secret_valkey_password }}"

@@ -71,6 +71,7 @@ shared_settings_values:
   storage: "{{ [__storage, __backup_target] + (['pgbouncer'] if __pgbouncer else []) }}"
   upload limit: "{{ langflow_max_upload_megabytes | default(langflow_default_upload_megabytes) }}"
   fast failover: "{{ __fast_failover }}"
+  TLS between nodes: true
   central logs and traces: "{{ [__central_logs, __traces] }}"
   # The sandbox gives LangFlow a Valkey login of its own.
   sandbox: "{{ __sandboxed }}"

@@ -1,6 +1,6 @@
 ---
 backend_proxy_node_name: "{{ inventory_hostname | member_name }}"
-# This node's address, for the metrics. The proxied services listen only on 127.0.0.1.
+# This node's address, for the metrics and the balancers. The proxied services listen only on 127.0.0.1.
 backend_proxy_address: ""
 backend_proxy_no_log: true
 backend_proxy_platform_version: "3.0"
@@ -19,6 +19,7 @@ backend_proxy_pooler_port: 0
 backend_proxy_database_wait_seconds: 15
 backend_proxy_patroni_port: 8008
 backend_proxy_valkey_port: 6379
+backend_proxy_valkey_tls_port: 6380
 backend_proxy_valkey_password: ""
 # Route only to a master with a connected replica, that is, one that accepts writes (see README). Depends on the
 # number of members in the same way as min-replicas-to-write.
@@ -26,8 +27,12 @@ backend_proxy_valkey_require_replica: "{{ (backend_proxy_valkey_members | length
 backend_proxy_minio_port: 9000
 # Not 9000: MinIO listens on every loopback address at its own port, whatever --address says.
 backend_proxy_minio_listen_port: 9010
-# The CA that signs the certificates of MinIO and Patroni's REST API.
+# The CA that signs the certificates of Valkey, MinIO and Patroni's REST API.
 backend_proxy_ca_file: /etc/langflow-ha/tls/ca.crt
+# Has node.crt and node.key.
+backend_proxy_tls_directory: /etc/langflow-ha/tls
+# Where the balancers connect with TLS. Each is 8 above the port of a LangFlow on this node.
+backend_proxy_inbound_ports: []
 
 # Milliseconds between checks; the fast interval applies during a state change. Two failures mark a server down. The TLS checks (PostgreSQL and MinIO)
 # get twice the time and need three failures.
@@ -38,6 +43,7 @@ backend_proxy_check_timeout_ms: 1000
 # Idle timeout of a pooled connection. It can be long, because the health checks detect a dead peer.
 backend_proxy_idle_timeout: 24h
 backend_proxy_maxconn: 4000
+backend_proxy_inbound_maxconn: 2500
 backend_proxy_stats_port: 8405
 backend_proxy_database_method: patroni
 backend_proxy_external_database: {}

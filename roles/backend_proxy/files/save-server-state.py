@@ -8,11 +8,13 @@ always 0 and never blocks a reload.
 
 from __future__ import annotations
 
+import re
 import socket
 import sys
 from pathlib import Path
 
 RUNTIME = Path("/run/backend-proxy")
+CONFIG = Path("/etc/backend-proxy/haproxy.cfg")
 TIMEOUT_SECONDS = 2.0
 
 
@@ -28,10 +30,17 @@ def read_states(path: Path) -> bytes:
     return bytes(answer)
 
 
+def with_valkey_port(states: bytes, config: bytes) -> bytes:
+    """Put the configured port into Valkey's lines, and cut off their TLS flag. HAProxy prefers both to its configuration."""
+    port = re.search(rb"(?ms)^listen valkey$.*?^ +server \S+ \S+:(\d+)", config)
+    line = rb"(?m)^(\d+ valkey(?: \S+){16}) .*"
+    return re.sub(line, rb"\1 %b -" % port[1], states) if port else states
+
+
 def main() -> int:
     """Replace the state file atomically, so that a reader never sees a partial file."""
     try:
-        states = read_states(RUNTIME / "admin.sock")
+        states = with_valkey_port(read_states(RUNTIME / "admin.sock"), CONFIG.read_bytes())
         new = RUNTIME / "server-state.new"
         new.write_bytes(states)
         new.replace(RUNTIME / "server-state")

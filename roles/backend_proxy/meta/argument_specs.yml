@@ -98,7 +98,24 @@ argument_specs:
       backend_proxy_valkey_port:
         type: int
         default: 6379
-        description: Port of Valkey, on the members and on loopback.
+        description: Port of Valkey on loopback.
+      backend_proxy_valkey_tls_port:
+        type: int
+        default: 6380
+        description: TLS port of Valkey on the members.
+      backend_proxy_tls_directory:
+        type: str
+        default: /etc/langflow-ha/tls
+        description: Directory with node.crt and node.key.
+      backend_proxy_inbound_maxconn:
+        type: int
+        default: 2500
+        description: Most requests and open streams that one node takes from the balancers at once.
+      backend_proxy_inbound_ports:
+        type: list
+        elements: int
+        default: []
+        description: Ports where the balancers connect with TLS. Each is 8 above the port of a LangFlow on this node.
       backend_proxy_valkey_password:
         type: str
         default: ''
@@ -149,6 +166,9 @@ argument_specs:
         type: int
         default: 8405
         description: Port for statistics (on loopback) and metrics (on the node's address).
+  reload:
+    short_description: Serve the node's renewed certificate
+    options: {}
   restart:
     short_description: Restart the proxy of this node
     options: *options

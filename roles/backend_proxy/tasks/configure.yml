@@ -1,11 +1,18 @@
 ---
-- name: Install the backend proxy's Lua script
+- name: Give the backend proxy the node's certificate
+  ansible.builtin.import_tasks: certificate.yml
+
+- name: Check that a proxy without TLS can switch to it
+  ansible.builtin.import_tasks: reach.yml
+
+- name: Install the backend proxy's Lua scripts
   ansible.builtin.copy:
-    src: wait.lua
-    dest: /etc/backend-proxy/wait.lua
+    src: "{{ item }}"
+    dest: /etc/backend-proxy/{{ item }}
     owner: root
     group: haproxy
     mode: "0640"
+  loop: [wait.lua, inbound.lua]
   when: __backend_proxy_haproxy.stat.exists or not ansible_check_mode
   notify: Reload the backend proxy
 

@@ -27,7 +27,7 @@
   ansible.builtin.import_role:
     name: unread
   vars:
-    unread_files: [/etc/backend-proxy/haproxy.cfg, /etc/backend-proxy/wait.lua]
+    unread_files: [/etc/backend-proxy/haproxy.cfg, /etc/backend-proxy/wait.lua, /etc/backend-proxy/inbound.lua]
     unread_since: /run/backend-proxy/haproxy.pid
     unread_notify: Reload the backend proxy
 

@@ -10,8 +10,8 @@ background_runs_fallback_seconds: "{{ [360, 4 * background_runs_lease_seconds | 
 background_runs_listen_addresses: [127.0.0.1]
 background_runs_http_port: 7953
 background_runs_agent_port: 7950
-# Ports probed on an unresponsive node: LangFlow, the health agent, SSH.
-background_runs_ports: [7860, 7950, 22]
+# Ports probed on an unresponsive node: the backend proxy, the health agent, SSH.
+background_runs_ports: [7868, 7950, 22]
 
 background_runs_database_host: 127.0.0.1
 background_runs_database_port: 5432

@@ -81,7 +81,7 @@ argument_specs:
         description: Ports probed on an unresponsive node. Any response, including a refused connection, shows that the host is alive.
         type: list
         elements: int
-        default: [7860, 7950, 22]
+        default: [7868, 7950, 22]
       background_runs_external_database:
         description: The parts of the connection that an external PostgreSQL replaces. Empty for the kit's own.
         type: dict

@@ -3,7 +3,7 @@
 haproxy_node_name: "{{ inventory_hostname | member_name }}"
 # LangFlow's nodes: [{name: n1, address: 192.0.2.11}, ...]
 haproxy_servers: []
-haproxy_server_port: 7860
+haproxy_server_port: 7868
 # Names of haproxy_servers by pool: {editor: [n1, n2], runner: [n3, n4]}, and optionally worker; {} = no pools.
 haproxy_pools: {}
 haproxy_tenants: []

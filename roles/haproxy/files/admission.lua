@@ -97,7 +97,8 @@ end
 local function probe(node)
     local began, socket = now(), core.tcp()
     socket:settimeout(PROBE_TIMEOUT)
-    local connected = socket:connect(node.address)
+    -- This verifies no certificate, but sends no secret either. Port 0 means the port in the address.
+    local connected = socket:connect_ssl(node.address, 0)
     local answered = connected
         and socket:send("GET /health HTTP/1.1\r\nhost: langflow\r\ncache-control: no-cache\r\nconnection: close\r\n\r\n")
         and socket:receive("*l")

@@ -11,6 +11,7 @@ local MIN_RATE = setting("MIN_BODY_RATE")
 local MAX_SILENCE = setting("BODY_SILENCE_SECONDS")
 local MAX_SENDING = setting("BODIES_PER_ADDRESS")
 local MAX_WAIT = setting("BODY_WAIT_SECONDS")
+local INNER_PORT = setting("INNER_PORT")
 local MAX_LOGIN_CHECKS = 32
 local MAX_REFUSAL_BYTES = 4096
 local LOGIN_CHECK_SECONDS = 10
@@ -18,6 +19,7 @@ local TOKEN_HEADERS = { authorization = true, cookie = true }
 local NOT_FORWARDED = {
     connection = true, expect = true, upgrade = true,
     ["accept-encoding"] = true, ["content-length"] = true, ["transfer-encoding"] = true,
+    ["x-langflow-name"] = true, ["x-langflow-address"] = true, ["x-langflow-port"] = true,
 }
 
 -- Weak keys: an entry cannot outlive its request, even if HAProxy never calls end_analyze.
@@ -45,17 +47,18 @@ local function refuse(txn, status, detail)
     return act.INVALID
 end
 
--- A random LangFlow of the request's tenant or pool that is ready, or else one that is alive.
+-- The headers that name a random LangFlow of the request's tenant or pool that is ready, or else one that is alive.
 local function some_langflow(txn)
     local tenant, pool = txn:get_var("txn.tenant"), txn:get_var("txn.pool")
     local suffix = tenant and "." .. tenant or pool and "_" .. pool or ""
     for _, backend in ipairs({ "langflow_runs" .. suffix, "langflow_runs_alive" .. suffix }) do
         local up = {}
-        for _, server in pairs(core.backends[backend].servers) do
+        for name, server in pairs(core.backends[backend].servers) do
             -- Not srv_is_up, which ignores the checks that a server only tracks.
             local status = server:get_stats().status
             if not status:find("^DOWN") and not status:find("^MAINT") then
-                up[#up + 1] = server:get_addr()
+                local address, port = server:get_addr():match("^%[?(.-)%]?:(%d+)$")
+                up[#up + 1] = ("x-langflow-name: %s\r\nx-langflow-address: %s\r\nx-langflow-port: %s\r\n"):format(name, address, port)
             end
         end
         if #up > 0 then
@@ -72,14 +75,17 @@ local function whoami(txn, left_out)
             lines[#lines + 1] = name .. ": " .. value
         end
     end
-    local address, socket = txn:get_var("txn.login_check_address") or some_langflow(txn), core.tcp()
+    -- Without a LangFlow's name, the frontend inner asks the other site. If only the writing site checked, its refusal could be
+    -- lost when it closes the connection during the upload.
+    local target, socket = txn:get_var("txn.forwarded") and "" or some_langflow(txn), core.tcp()
     socket:settimeout(LOGIN_CHECK_SECONDS)
-    local line = address and socket:connect(address) and socket:send(table.concat(lines, "\r\n") .. "\r\n\r\n") and socket:receive("*l")
+    local line = target and socket:connect("127.0.0.1", INNER_PORT) and socket:send(table.concat(lines, "\r\n") .. "\r\n" .. target .. "\r\n")
+        and socket:receive("*l")
     local status = line and tonumber(line:match("^HTTP/1%.%d (%d+)"))
     local refusal = (status == 401 or status == 403) and socket:receive(MAX_REFUSAL_BYTES) or ""
     socket:close()
-    -- These mean that the database has failed.
-    if refusal:find('"Token authentication failed"') or refusal:find('"API key authentication failed"') then
+    -- The balancer answers 503 for a LangFlow that it cannot reach. The texts mean that the database has failed.
+    if status and status >= 502 or refusal:find('"Token authentication failed"') or refusal:find('"API key authentication failed"') then
         return nil
     end
     return status

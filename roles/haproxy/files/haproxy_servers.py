@@ -28,6 +28,7 @@ from collections.abc import Callable, Collection
 from pathlib import Path
 
 SOCKET = "/run/haproxy/admin.sock"
+CONFIG_FILE = Path("/etc/haproxy/haproxy.cfg")
 STATE_FILE = Path("/var/lib/haproxy/state/servers")
 # The state that drains a server in each backend. In state drain, a cookie still routes clients to the
 # server, so backends with a cookie need maint, which also lets running requests finish.
@@ -127,11 +128,21 @@ def admin_states(name: str) -> dict[str, int]:
     }
 
 
+def with_ports(states: str, config: str) -> str:
+    """Put the configured port into LangFlow's lines, and cut off their TLS flag. HAProxy prefers both to its configuration."""
+    for backend, port in re.findall(
+        r"(?m)^backend (langflow\S*)\n(?: .*\n)*? +server \S+ \S+:(\d+)", config
+    ):
+        line = rf"(?m)^(\d+ {re.escape(backend)}(?: \S+){{16}}) .*"
+        states = re.sub(line, rf"\1 {port} -", states)
+    return states
+
+
 def save_state() -> None:
     """Write the state file that the next process starts from."""
     temporary = STATE_FILE.with_suffix(".new")
     with temporary.open("w", encoding="ascii") as file:
-        file.write(ask("show servers state"))
+        file.write(with_ports(ask("show servers state"), CONFIG_FILE.read_text("utf-8")))
         file.flush()
         # HAProxy ignores a file that a power loss has damaged, and would forget the drains.
         os.fsync(file.fileno())

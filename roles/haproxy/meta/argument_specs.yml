@@ -48,8 +48,8 @@ argument_specs:
         description: Whether a rolling restart or upgrade stops before it drains the last ready server of a pool.
       haproxy_server_port:
         type: int
-        default: 7860
-        description: Port of LangFlow.
+        default: 7868
+        description: TLS port of LangFlow, on the node's backend proxy.
       haproxy_backend_policy:
         type: str
         default: balance

@@ -2,6 +2,9 @@
 - name: Install HAProxy
   ansible.builtin.import_tasks: install.yml
 
+- name: Check that a balancer without TLS to LangFlow can switch to it
+  ansible.builtin.import_tasks: reach.yml
+
 - name: Configure HAProxy
   ansible.builtin.import_tasks: configure.yml
 

@@ -12,8 +12,13 @@ valkey_client_former_password: ""
 valkey_no_log: true
 
 valkey_flavour: valkey
+# For the node's own tools. Other nodes use the TLS ports.
 valkey_port: 6379
 valkey_sentinel_port: 26379
+valkey_tls_port: 6380
+valkey_sentinel_tls_port: 26380
+# Has ca.crt, node.crt and node.key.
+valkey_tls_directory: /etc/langflow-ha/tls
 # The name Sentinel (and its clients) know the master by.
 valkey_master_name: langflow
 

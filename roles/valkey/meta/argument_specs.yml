@@ -46,11 +46,23 @@ argument_specs:
       valkey_port:
         type: int
         default: 6379
-        description: TCP port of the server.
+        description: Port of the server for the node's own tools, without TLS.
       valkey_sentinel_port:
         type: int
         default: 26379
-        description: TCP port of Sentinel.
+        description: Port of Sentinel for the node's own tools, without TLS.
+      valkey_tls_port:
+        type: int
+        default: 6380
+        description: Port of the server for other nodes.
+      valkey_sentinel_tls_port:
+        type: int
+        default: 26380
+        description: Port of Sentinel for other nodes.
+      valkey_tls_directory:
+        type: str
+        default: /etc/langflow-ha/tls
+        description: Directory with ca.crt, node.crt and node.key.
       valkey_master_name:
         type: str
         default: langflow
@@ -96,6 +108,9 @@ argument_specs:
         type: str
         default: ""
         description: Task file to run once the new master accepts writes, and also after a failed switchover. Empty for none.
+  reload:
+    short_description: Serve the node's renewed certificate
+    options: {}
   restart:
     short_description: Restart this member, after a switchover if it is the master
     options: *options

@@ -39,7 +39,7 @@
 
         - name: Wait until the new Valkey master accepts writes
           ansible.builtin.command:
-            cmd: "{{ __valkey_ask }} -h {{ __valkey_successor.stdout_lines | first }} -p {{ valkey_port }} info replication"
+            cmd: "{{ __valkey_ask }} -h {{ __valkey_successor.stdout_lines | first }} -p {{ valkey_tls_port }} info replication"
           register: __valkey_info
           changed_when: false
           until: >-

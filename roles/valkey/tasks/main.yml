@@ -3,6 +3,8 @@
   ansible.builtin.import_tasks: validate.yml
 - name: Install Valkey, Sentinel and the unit drop-ins
   ansible.builtin.import_tasks: install.yml
+- name: Prepare Valkey's TLS
+  ansible.builtin.import_tasks: tls.yml
 - name: Write the Valkey configuration files that the role owns
   ansible.builtin.import_tasks: configure.yml
 - name: Join or bootstrap the Valkey cluster

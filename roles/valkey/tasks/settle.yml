@@ -2,7 +2,7 @@
 - name: Ask every member's Sentinel for the Valkey master
   ansible.builtin.command:
     cmd: >-
-      {{ __valkey_ask }} -h {{ item.address }} -p {{ valkey_sentinel_port }}
+      {{ __valkey_ask }} -h {{ item.address }} -p {{ valkey_sentinel_tls_port }}
       sentinel get-master-addr-by-name {{ valkey_master_name }}
   loop: "{{ valkey_members }}"
   loop_control:

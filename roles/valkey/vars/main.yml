@@ -24,7 +24,7 @@ __valkey_starter: /usr/local/lib/langflow-ha/valkey-ask
 __valkey_password_file: "{{ __valkey_config_dir }}/langflow-ha.password"
 __valkey_former_file: "{{ __valkey_config_dir }}/langflow-ha.former-password"
 # A powered-off member drops packets, and the CLI has no connect timeout of its own.
-__valkey_ask: "timeout 3 {{ __valkey_starter }} {{ __valkey_password_file }}"
+__valkey_ask: "timeout 3 {{ __valkey_starter }} {{ __valkey_password_file }} --tls --cacert {{ valkey_tls_directory }}/ca.crt"
 # On a busy node, the CLI alone can take longer than that. Most local commands are not retried.
 __valkey_ask_here: "timeout 15 {{ __valkey_starter }} {{ __valkey_password_file }}"
 __valkey_local: "{{ __valkey_ask_here }} -h {{ valkey_address }} -p {{ valkey_port }}"
@@ -40,9 +40,20 @@ __valkey_formerly_here: >-
 # The server has no syntax check. Without a port, it parses its file, reports that it cannot listen and exits. An invalid file makes it exit earlier,
 # with the faulty line on stderr.
 __valkey_validate: >-
-  sh -c 'timeout 5 {{ __valkey_server_bin }} %s --port 0 --dir /tmp | grep -q "Configured to not listen anywhere"'
+  sh -c 'timeout 5 {{ __valkey_server_bin }} %s --port 0 --tls-port 0 --dir /tmp | grep -q "Configured to not listen anywhere"'
 
 __valkey_quorum: "{{ ((valkey_members | length) // 2 + 1) | string }}"
+
+# A copy, because the daemons' user cannot read the node's key, and a new group would need a restart.
+__valkey_key_file: "{{ __valkey_config_dir }}/langflow-ha.key"
+# Clients log in with the password.
+__valkey_tls:
+  tls-cert-file: "{{ valkey_tls_directory }}/node.crt"
+  tls-key-file: "{{ __valkey_key_file }}"
+  tls-ca-cert-file: "{{ valkey_tls_directory }}/ca.crt"
+  tls-auth-clients: "no"
+__valkey_tls_lines: "{{ __valkey_tls.items() | map('join', ' ') | list }}"
+__valkey_sentinel_tls_lines: "{{ __valkey_tls_lines + ['tls-port ' ~ valkey_sentinel_tls_port, 'tls-replication yes'] }}"
 
 # Settings that a running server takes by CONFIG SET, as CONFIG GET prints them.
 __valkey_live_settings:

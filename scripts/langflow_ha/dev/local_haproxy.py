@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 import socket
 import subprocess
@@ -82,26 +83,30 @@ def free_port() -> int:
         return int(probe.getsockname()[1])
 
 
-def _certificate(directory: Path) -> Path:
-    key, certificate, both = (directory / name for name in ("key", "crt", "edge.pem"))
+def certificate(directory: Path, name: str = "localhost") -> Path:
+    """Write a self-signed certificate as `crt`, and return a file that has its key too."""
+    key, public, both = (directory / name for name in ("key", "crt", "edge.pem"))
     subprocess.run(
         [
             *("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256"),
-            *("-nodes", "-subj", "/CN=localhost", "-days", "1"),
-            *("-keyout", str(key), "-out", str(certificate)),
+            *("-nodes", "-subj", f"/CN={name}", "-days", "1"),
+            *("-keyout", str(key), "-out", str(public)),
         ],
         check=True,
         capture_output=True,
     )
-    both.write_text(certificate.read_text() + key.read_text())
+    both.write_text(public.read_text() + key.read_text())
     return both
 
 
-def configuration(directory: Path, **changes: Any) -> str:
-    """Return what the role writes, with the paths and addresses of a local run."""
+def configuration(directory: Path, *, server_tls: bool = False, **changes: Any) -> str:
+    """Return what the role writes, with the paths and addresses of a local run.
+
+    Without `server_tls`, HAProxy connects to LangFlow itself, and needs no backend proxy in front of it.
+    """
     (directory / "unavailable.map").write_text("person_503 none\nprogram_503 {}\n")
     text = rendered(
-        haproxy_certificate_file=str(_certificate(directory)),
+        haproxy_certificate_file=str(certificate(directory)),
         haproxy_bind_ipv6=False,
         haproxy_address="127.0.0.1",
         haproxy_check_inter_ms=100,
@@ -119,7 +124,14 @@ def configuration(directory: Path, **changes: Any) -> str:
         if theirs not in text:
             raise HaproxyError(f"the template no longer has {theirs!r}")
         text = text.replace(theirs, ours)
-    return text
+    return text if server_tls else _without_server_tls(directory, text)
+
+
+def _without_server_tls(directory: Path, text: str) -> str:
+    script = ROLE / "files/admission.lua"
+    (directory / script.name).write_text(script.read_text().replace("connect_ssl", "connect"))
+    text = text.replace(str(script), str(directory / script.name))
+    return re.sub(r" ssl verify required ca-file '[^']*' (verifyhost|sni) \S+", "", text)
 
 
 def checked(directory: Path, text: str) -> subprocess.CompletedProcess[str]:

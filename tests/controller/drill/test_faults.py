@@ -320,7 +320,7 @@ def test_two_faults_of_one_drill_have_undos_of_their_own(node: Path) -> None:
         (
             "valkey_cut",
             [
-                f"ip {way} {{ 10.0.0.2, 10.0.0.3 }} tcp {port} {{ 6379, 26379 }} drop"
+                f"ip {way} {{ 10.0.0.2, 10.0.0.3 }} tcp {port} {{ 6380, 26380 }} drop"
                 for way in ("saddr", "daddr")
                 for port in ("sport", "dport")
             ],

@@ -10,22 +10,17 @@ from contextlib import contextmanager, suppress
 
 import httpx
 import pytest
-import yaml
-from jinja2 import Environment, FileSystemLoader
-from langflow_ha import ROOT
 
 from tests.support.fake_langflow import LangFlow
+from tests.support.real_backend_proxy import configuration
 from tests.support.real_haproxy import free_port, running, until
-
-ROLE = ROOT / "roles/backend_proxy"
 
 
 @contextmanager
 def proxy(directory, wait_seconds, pooler_port=0, port=0, **settings):
     """The fake on 127.0.0.2 is both Patroni and the database behind the proxy."""
     port, probe_port, stats_port = port or free_port(), free_port(), free_port()
-    values = yaml.safe_load((ROLE / "defaults/main.yml").read_text()) | {
-        "ansible_managed": "managed",
+    values = {
         "backend_proxy_address": "127.0.0.3",
         "backend_proxy_postgresql_members": [{"name": "n1", "address": "127.0.0.2"}],
         "backend_proxy_postgresql_port": port,
@@ -38,12 +33,7 @@ def proxy(directory, wait_seconds, pooler_port=0, port=0, **settings):
         "backend_proxy_check_fast_interval_ms": 50,
         **settings,
     }
-    loader = FileSystemLoader(ROLE / "templates")
-    jinja = Environment(loader=loader, trim_blocks=True, keep_trailing_newline=True)
-    text = jinja.get_template("haproxy.cfg.j2").render(values)
-    text = re.sub(r" check-ssl .*| verifyhost n.", "", text)
-    text = text.replace("/run/backend-proxy", str(directory))
-    text = text.replace("/etc/backend-proxy", str(ROLE / "files"))
+    text = re.sub(r" check-ssl .*| verifyhost n.", "", configuration(directory, **values))
     with LangFlow("n1", ("127.0.0.2", port)) as database, running(directory, text):
         database.primary = False
         client = httpx.Client(transport=httpx.HTTPTransport(retries=6), trust_env=False)

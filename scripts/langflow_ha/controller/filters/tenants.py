@@ -12,7 +12,7 @@ from langflow_ha.controller.filters.values import as_list
 
 FIRST_PORT = 17000
 # LangFlow silently takes the next port if its own is in use, so the next ones stay free.
-PORTS = {"port": 0, "metrics_port": 5, "proxy_port": 6, "runs_port": 7}
+PORTS = {"port": 0, "metrics_port": 5, "proxy_port": 6, "runs_port": 7, "tls_port": 8}
 PORTS_PER_TENANT = 10
 DEFAULTS: dict[str, Any] = {
     "memory_max": "2G",
@@ -140,7 +140,8 @@ def routes(
     """Return `haproxy_tenants`. `public_keys` is empty if the balancers verify no tokens."""
     return [
         {
-            **{key: tenant[key] for key in ("name", "host", "port", "nodes")},
+            **{key: tenant[key] for key in ("name", "host", "nodes")},
+            "port": tenant["tls_port"],
             **{key: int(tenant[key]) for key in ("requests", "requests_per_credential")},
             "token_public_key": public_key,
         }

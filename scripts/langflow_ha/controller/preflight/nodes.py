@@ -50,6 +50,7 @@ PORTS: dict[str, tuple[Port, ...]] = {
     "langflow": (
         Port(7860, OWN, _LANGFLOW),
         Port(9190, OWN, _LANGFLOW),
+        Port(7868, OWN, _PROXY),
         Port(5431, LOOPBACK, _PROXY),
         Port(5432, LOOPBACK, _PROXY),
         Port(6379, LOOPBACK, _PROXY),
@@ -59,7 +60,7 @@ PORTS: dict[str, tuple[Port, ...]] = {
     ),
     "etcd": (Port(2379, OWN, ("etcd.service",)), Port(2380, OWN, ("etcd.service",))),
     "postgresql": (Port(5432, OWN, ("patroni*.service",)), Port(8008, OWN, ("patroni*.service",))),
-    "valkey": (Port(6379, OWN, _VALKEY), Port(26379, OWN, _VALKEY)),
+    "valkey": tuple(Port(port, OWN, _VALKEY) for port in (6379, 6380, 26379, 26380)),
     "minio": (Port(9000, OWN, ("minio.service",)),),
     "monitoring": (
         Port(9090, OWN, ("prometheus.service",)),
@@ -489,6 +490,7 @@ def _required_ports(node: Node) -> Iterator[tuple[Port, set[str]]]:
         for tenant in node.tenants
         for key, where in TENANT_PORTS.items()
     ]
+    ports += [Port(int(tenant["tls_port"]), OWN, _PROXY) for tenant in node.tenants]
     for port in ports:
         if port.where == ANY:
             yield port, {"0.0.0.0", "::"}  # noqa: S104 - compared, not bound

@@ -27,7 +27,8 @@ GUARD = f"/etc/systemd/system/{AGENT}.d/90-compare.conf"
 def haproxy_cfg(langflows: Sequence[Node]) -> str:
     """Return HAProxy's configuration: default checks every 2 s, no retries beyond the default."""
     servers = "\n".join(
-        f"    server {node.name} {node.cluster_address}:7860 check inter 2s" for node in langflows
+        f"    server {node.name} {node.cluster_address}:7868 ssl verify none check inter 2s"
+        for node in langflows
     )
     return f"""\
 global

@@ -37,13 +37,13 @@ nft -f - <<RULES
 table inet {TABLE} {{
   chain input {{
     type filter hook input priority -200;
-    ip saddr {{ $PEERS4 }} tcp dport {{ 6379, 26379 }} drop
-    ip saddr {{ $PEERS4 }} tcp sport {{ 6379, 26379 }} drop
+    ip saddr {{ $PEERS4 }} tcp dport {{ 6380, 26380 }} drop
+    ip saddr {{ $PEERS4 }} tcp sport {{ 6380, 26380 }} drop
   }}
   chain output {{
     type filter hook output priority -200;
-    ip daddr {{ $PEERS4 }} tcp dport {{ 6379, 26379 }} drop
-    ip daddr {{ $PEERS4 }} tcp sport {{ 6379, 26379 }} drop
+    ip daddr {{ $PEERS4 }} tcp dport {{ 6380, 26380 }} drop
+    ip daddr {{ $PEERS4 }} tcp sport {{ 6380, 26380 }} drop
   }}
 }}
 RULES"""
