@@ -41,7 +41,7 @@ argument_specs:
         default: []
       firewall_undo_seconds:
         description: >-
-          A new rule set removes itself after this many seconds unless a fresh connection from the controller
-          confirms it, so that a wrong rule cannot lock the operator out.
+          The node returns to its previous rules after this many seconds unless a fresh connection from the controller
+          confirms the new ones, so that a wrong rule cannot lock the operator out.
         type: int
         default: 60

@@ -1,31 +1,49 @@
 ---
-- name: Create the directory for the firewall rules
+- name: Create the directories for the firewall rules and the nftables.service drop-in
   ansible.builtin.file:
-    path: /etc/langflow-ha
+    path: "{{ item }}"
     state: directory
     owner: root
     group: root
     mode: "0755"
+  loop: [/etc/langflow-ha, /etc/systemd/system/nftables.service.d]
 
 - name: Write the firewall rules
   ansible.builtin.template:
     src: firewall.nft.j2
-    dest: /etc/langflow-ha/firewall.nft
+    dest: "{{ __firewall_wanted }}"
     owner: root
     group: root
     mode: "0600"
     validate: nft --check --file %s
   # Skipped when the firewall is disabled, because some kernels cannot validate nftables rules.
   when: firewall_enabled
-  register: __firewall_rules
 
-- name: Create the drop-in directory for nftables.service
-  ansible.builtin.file:
-    path: /etc/systemd/system/nftables.service.d
-    state: directory
+# sudo would remove the variable.
+- name: Find the port of this SSH session
+  ansible.builtin.command:
+    argv: [printenv, SSH_CONNECTION]
+  become: false
+  register: __firewall_session
+  changed_when: false
+  failed_when: __firewall_session.rc > 1
+  check_mode: false
+
+- name: Install the firewall command
+  ansible.builtin.template:
+    src: langflow-ha-firewall.j2
+    dest: "{{ __firewall_command }}"
     owner: root
     group: root
-    mode: "0755"
+    mode: "0700"
+
+# An earlier kit's rollback disabled the unit and left the rejected rules in this file.
+- name: Forget the rules of a disabled firewall unit
+  ansible.builtin.command:
+    argv: [rm, "{{ __firewall_confirmed }}"]
+    creates: /etc/systemd/system/sysinit.target.wants/langflow-ha-firewall.service
+    removes: "{{ __firewall_confirmed }}"
+  when: firewall_enabled
 
 - name: Install the firewall unit and the nftables.service drop-in
   # The distribution's nftables.service flushes every table, including those of other programs.

@@ -1,10 +1,25 @@
 ---
-# A rollback or an external `flush ruleset` removes the rules without changing the file or the unit.
-- name: Check whether the firewall rules are loaded
+# Before any rules are tried, so that a reboot in the middle of the run loads a firewall too.
+- name: Enable or disable the firewall unit
+  systemd_unit:
+    name: langflow-ha-firewall.service
+    daemon_reload: true
+    enabled: "{{ firewall_enabled }}"
+    state: "{{ omit if firewall_enabled else 'stopped' }}"
+  when: not ansible_check_mode or __firewall_unit is not changed
+
+- name: Remove the firewall rules
   ansible.builtin.command:
-    argv: [nft, list, table, inet, langflow_ha]
-  register: __firewall_loaded
-  changed_when: false
+    argv: ["{{ __firewall_command }}", "off"]
+    removes: /etc/langflow-ha/firewall*.nft
+  when: not firewall_enabled
+
+# The node is asked, because a rollback, an interrupted run or a `flush ruleset` changes nothing that this run writes.
+- name: Check whether the wanted firewall rules are confirmed and loaded
+  ansible.builtin.command:
+    argv: ["{{ __firewall_command }}", current]
+  register: __firewall_current
+  changed_when: ansible_check_mode and __firewall_current.rc != 0
   failed_when: false
   check_mode: false
   when: firewall_enabled
@@ -13,12 +28,13 @@
   ansible.builtin.include_tasks: apply.yml
   when:
     - firewall_enabled
-    - __firewall_rules is changed or __firewall_unit is changed or __firewall_loaded.rc != 0
+    - __firewall_current.rc != 0
     - not ansible_check_mode
 
-- name: Enable or disable the firewall unit
+- name: Start the firewall unit
   ansible.builtin.systemd_service:
     name: langflow-ha-firewall.service
-    enabled: "{{ firewall_enabled }}"
-    state: "{{ 'started' if firewall_enabled else 'stopped' }}"
-  when: not ansible_check_mode or __firewall_unit is not changed
+    state: started
+  when:
+    - firewall_enabled
+    - not ansible_check_mode or __firewall_unit is not changed
