@@ -19,6 +19,7 @@ pytestmark = pytest.mark.playbooks
 MEMBERS = {"same": {}, "memory": {"minio_memory_max": "3G"}, "region": {"minio_region": "eu-1"}}
 MEMBERS |= {"variable": {"minio_console_port": "9001"}, "binary": {"minio_binary_sha256": "0" * 64}}
 MEMBERS |= {"root": {"minio_root_password": "another"}, "absent": {}}
+MEMBERS |= {"compatible": {"minio_binary_sha256": "1" * 64}}
 RUNNING_ENVIRONMENT = {
     "MINIO_VOLUMES": " ".join(f"https://{name}:9000/drive" for name in MEMBERS),
     "MINIO_ROOT_USER": "langflow-ha-root",
@@ -47,6 +48,7 @@ def site(tmp_path: Path) -> Iterator[Path]:
         "minio_root_password": "of before",
         "minio_binary_sha256": hashlib.sha256(binary.read_bytes()).hexdigest(),
     }
+    shared_vars["minio_compatible_binaries"] = [shared_vars["minio_binary_sha256"], "1" * 64]
     hosts = {"all": {"hosts": MEMBERS, "vars": shared_vars}}
     (tmp_path / "hosts.json").write_text(json.dumps(hosts))
     (tmp_path / "play.yml").write_text(PLAY)

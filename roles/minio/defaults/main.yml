@@ -12,6 +12,7 @@ minio_client_available: true
 # The binary on the controller, and its expected checksum.
 minio_binary: ""
 minio_binary_sha256: ""
+minio_compatible_binaries: []
 
 # The same on every member.
 minio_drives: [/var/lib/minio/drive1, /var/lib/minio/drive2]

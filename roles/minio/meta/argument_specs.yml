@@ -47,6 +47,11 @@ argument_specs:
         type: str
         default: ''
         description: SHA-256 of that binary, hexadecimal.
+      minio_compatible_binaries:
+        type: list
+        elements: str
+        default: []
+        description: SHA-256 of binaries that accept each other as peers, so that members change between them one at a time.
       minio_drives:
         type: list
         elements: str

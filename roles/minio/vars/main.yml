@@ -21,8 +21,9 @@ __minio_glue: ":{{ minio_port }}"
 # root user, which members use to authenticate each other. In a rolling restart, the first member would wait forever.
 __minio_all_change: >-
   {{ 'content' in __minio_used and
-     (__minio_used_binary.stdout.split() | first != minio_binary_sha256 or
+     ((__minio_binaries | length > 1 and __minio_binaries is not subset(minio_compatible_binaries)) or
       __minio_used.content | b64decode | regex_findall('MINIO_[^\x00]+') | symmetric_difference(__minio_environment) | length > 0) }}
+__minio_binaries: "{{ [__minio_used_binary.stdout.split() | first, minio_binary_sha256] | unique }}"
 # NAME="value" becomes "NAME=value", which YAML unquotes as systemd does.
 __minio_environment: >-
   {{ lookup('ansible.builtin.template', 'minio.env.j2') | regex_findall('(?m)^MINIO_.+')
@@ -94,7 +95,7 @@ __minio_policy:
       Action: ["s3:PutObject"]
       Resource: ["arn:aws:s3:::{{ __minio_bucket.name }}/*"]
       Condition: {StringLike: {"s3:versionid": ["?*"]}}
-    # An archive that MinIO unpacks can name versions too. Its upload needs the right to write a directory.
+    # An archive that a supplied binary unpacks can name versions too. Its upload needs the right to write a directory.
     - Effect: Deny
       Action: ["s3:PutObject"]
       Resource: ["arn:aws:s3:::{{ __minio_bucket.name }}*/"]

@@ -128,11 +128,22 @@ def test_a_lock_that_cannot_be_resolved_leaves_no_file(
 
 
 def test_minio_pin_gives_the_release_name_and_linker_flags() -> None:
-    pin = minio.Pin("m.example/minio", "v0.0.0-20260212201848-7aac2a2c5b7c", "go1", "")
-    assert pin.release == "DEVELOPMENT.2026-02-12T20-18-48Z"
+    pin = minio.Pin("m.example/minio", "v0.0.0-20260212201848-7aac2a2c5b7c", "go1", "", "ab", "")
+    assert pin.release == "DEVELOPMENT.2026-02-12T20-18-48Z.patch-ab"
     assert "-X m.example/minio/cmd.Version=2026-02-12T20:18:48Z" in pin.ldflags
     assert pin.ldflags.endswith("cmd.ShortCommitID=7aac2a2c5b7c")
     assert minio.pin().version.startswith("v0.0.0-")
+
+
+def test_the_name_of_minios_binary_changes_with_the_patch() -> None:
+    """Otherwise a controller would go on deploying the binary that it has."""
+    (source,) = minio.PATCH.rglob("*.go")
+    assert minio.pin().patch == artefacts.sha256(source)[:8]
+
+
+def test_minios_patch_claims_the_unpatched_checksum_only_for_its_own_commit() -> None:
+    """With another commit, remove `binaryChecksum` from the patch, and the wiring's compatible binaries."""
+    assert minio.pin().version.endswith("-7aac2a2c5b7c")
 
 
 def test_victorialogs_recipe_pins_the_version() -> None:

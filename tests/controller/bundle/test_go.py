@@ -7,20 +7,18 @@ import zipfile
 from dataclasses import replace
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
-from pathlib import Path
 
 import pytest
-from langflow_ha.controller.bundle import artefacts, collector, go_toolchain, golang, steps
+from langflow_ha.controller.bundle import artefacts, collector, go_toolchain, golang, minio, steps
 from langflow_ha.controller.bundle.steps import BuildError
 
 VERSION = "v0.0.1-go1.99.0.darwin-arm64"
-CONSTANTS = "src/internal/buildcfg/zbootstrap.go"
 GO = """\
 #!/bin/sh
 test -f "${0%/*}/../src/go.mod" || exit 1
-[ "$*" != "env GOROOT" ] || { echo "go: downloading"; echo "${0%/bin/go}"; exit; }
+[ "$1" != mod ] || { echo "go: downloading"; printf '{"Dir": "%s"}' "${0%/bin/go}/src"; exit; }
 mkdir -p "$GOPATH/bin/linux_amd64"
-{ env; echo "PLACE=$(pwd)"; echo "ARGUMENTS=$*"; } > "$GOPATH/bin/linux_amd64/program"
+{ env; echo "PLACE=$(pwd)"; echo FILES=$(ls -d * cmd/*); echo "ARGUMENTS=$*"; } > "$GOPATH/bin/linux_amd64/program"
 """
 RECIPE = golang.Recipe("m.example/program", "v1.0.0", "-s", "go1.99.0", "")
 
@@ -42,7 +40,6 @@ def toolchain(tmp_path, monkeypatch):
     with zipfile.ZipFile(file, "w") as made:
         made.writestr(f"golang.org/toolchain@{VERSION}/bin/go", GO)
         made.writestr(f"golang.org/toolchain@{VERSION}/src/_go.mod", "module std")
-        made.writestr(f"golang.org/toolchain@{VERSION}/{CONSTANTS}", "const DefaultGO386 = `sse2`")
     pins = json.loads(go_toolchain.PINS.read_text())
     pins["toolchains"] = {"go1.99.0": {"darwin-arm64": artefacts.sha256(file)}}
     (tmp_path / "pins.json").write_text(json.dumps(pins))
@@ -91,12 +88,30 @@ def test_a_cached_toolchain_fetches_a_compiler_without_a_pin(toolchain):
     assert seen["PLACE"] == str(collector.MODULE) and "-mod=readonly" in seen["ARGUMENTS"]
 
 
-def test_debians_bytes_come_from_an_overlay_of_the_toolchain(toolchain, tmp_path):
-    program = golang.compile_program(replace(RECIPE, as_debian=True), tmp_path, print)
-    assert f" -overlay={tmp_path}/overlay.json " in program.read_text()
-    ((stock, changed),) = json.loads((tmp_path / "overlay.json").read_text())["Replace"].items()
-    assert stock.endswith(CONSTANTS) and "`sse2`" in Path(stock).read_text()
-    assert Path(changed).read_text() == "const DefaultGO386 = `softfloat`"
+def test_additions_are_compiled_in_a_copy_of_the_module(toolchain):
+    seen = build(replace(RECIPE, additions=minio.PATCH))
+    assert {"go.mod", "cmd/refused-features.go"} <= set(seen["FILES"].split())
+    assert seen["ARGUMENTS"].endswith(" -mod=readonly .")
+    assert not list(steps.CACHE.rglob("refused-features.go"))
+
+
+def test_minio_is_built_beside_an_earlier_kits_build_but_not_over_a_supplied_binary(
+    toolchain, monkeypatch
+):
+    earlier = artefacts.DIRECTORY / f"minio-{minio.pin().unpatched_release}-linux-amd64"
+    earlier.parent.mkdir()
+    earlier.write_text("a fork")
+    digest = artefacts.seal(earlier)
+    with pytest.raises(BuildError, match=f"supply --minio-binary {earlier} --sha256 {digest}"):
+        minio.build(print)
+    minio.supply(earlier, digest, print)
+    assert minio.build(print).read_text() == "a fork"
+
+    minio.binary_file().unlink()
+    pin = replace(minio.pin(), sha256="", unpatched_sha256=digest)
+    monkeypatch.setattr(minio, "pin", lambda: pin)
+    assert "refused-features.go" in minio.build(print).read_text()
+    assert artefacts.is_sealed(earlier)
 
 
 def test_a_program_with_another_digest_is_not_kept(toolchain):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 import tempfile
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -25,8 +26,8 @@ class Recipe:
     sha256: str
     module: Path | None = None
     """Directory of a Go module in the kit that contains `package`; None fetches it from the module proxy."""
-    as_debian: bool = False
-    """Whether to give the same bytes as Debian's package of the compiler."""
+    additions: Path | None = None
+    """Directory of files to add to the fetched module, whose root `package` must be."""
 
 
 def pinned(name: str) -> dict[str, Any]:
@@ -67,15 +68,21 @@ def environment(recipe: Recipe, inherited: Mapping[str, str], work: Path) -> dic
     }
 
 
-def _debian_overlay(go: Path, variables: Mapping[str, str], work: Path) -> str:
-    """Return the option that sets the one constant in which Debian's Go differs. Only 32-bit builds use it."""
+def _extended_source(
+    go: Path, recipe: Recipe, additions: Path, variables: Mapping[str, str], work: Path
+) -> Path:
+    """Return a copy of the module with the additions. The module cache must stay as Go verified it."""
+    command: list[str | Path] = [go, "mod", "download", "-json"]
+    said = steps.run([*command, f"{recipe.package}@{recipe.version}"], variables, work, "`go mod`")
     # Go may first report that it downloads a compiler.
-    root = steps.run([go, "env", "GOROOT"], variables, work, "`go env`").splitlines()[-1]
-    stock = Path(root, "src/internal/buildcfg/zbootstrap.go")
-    changed, overlay = work / stock.name, work / "overlay.json"
-    changed.write_text(stock.read_text("utf-8").replace("`sse2`", "`softfloat`"), "utf-8")
-    overlay.write_text(json.dumps({"Replace": {str(stock): str(changed)}}), "utf-8")
-    return f"-overlay={overlay}"
+    fetched, _ = json.JSONDecoder().raw_decode(said, said.index("{"))
+    # Not copytree, which would copy the modes of a read-only installation.
+    for tree in (Path(fetched["Dir"]), additions):
+        for file in filter(Path.is_file, tree.rglob("*")):
+            copy = work / "source" / file.relative_to(tree)
+            copy.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copyfile(file, copy)
+    return work / "source"
 
 
 def compile_program(recipe: Recipe, work: Path, say: Say) -> Path:
@@ -83,17 +90,14 @@ def compile_program(recipe: Recipe, work: Path, say: Say) -> Path:
     settings = go_toolchain.settings()
     go = go_toolchain.ensure(recipe.compiler, settings.get("GOPROXY", ""), say)
     say(f"compiling {recipe.version} with {recipe.compiler}")
-    # The go.sum of a module in the kit pins its dependencies. Go's checksum database verifies the others.
-    source = (
-        ["-mod=readonly", recipe.package]
-        if recipe.module
-        else [f"{recipe.package}@{recipe.version}"]
-    )
     variables = environment(recipe, os.environ, work) | settings
+    module, package = recipe.module, recipe.package
+    if recipe.additions:
+        module, package = _extended_source(go, recipe, recipe.additions, variables, work), "."
+    # The go.sum of a module on disk pins its dependencies. Go's checksum database verifies the others.
+    source = ["-mod=readonly", package] if module else [f"{package}@{recipe.version}"]
     options = ["-trimpath", "-buildvcs=false", "-ldflags", recipe.ldflags]
-    if recipe.as_debian:
-        options.append(_debian_overlay(go, variables, work))
-    steps.run([go, "install", *options, *source], variables, recipe.module or work, "the Go build")
+    steps.run([go, "install", *options, *source], variables, module or work, "the Go build")
     # A cross-compiled program is in a subdirectory.
     return next(file for file in (work / "bin").rglob("*") if file.is_file())
 

@@ -1,4 +1,4 @@
-"""The MinIO server, compiled from its Go module: its project publishes no binaries of this version."""
+"""The MinIO server, compiled from its Go module with a patch that refuses the features with published flaws."""
 
 from __future__ import annotations
 
@@ -8,7 +8,10 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from langflow_ha.controller.bundle import artefacts, golang
-from langflow_ha.controller.bundle.steps import Say
+from langflow_ha.controller.bundle.steps import BuildError, Say
+
+PATCH = Path(__file__).parent / "minio_patch"
+"""Files that the build adds to MinIO's source. They are under MinIO's licence, the AGPL."""
 
 
 @dataclass(frozen=True)
@@ -19,6 +22,10 @@ class Pin:
     version: str
     compiler: str
     sha256: str
+    patch: str
+    """The first digits of the patch's SHA-256, so that each patch gives the binary another name."""
+    unpatched_sha256: str
+    """The digest of earlier kits' build, which can run beside this one in a cluster."""
 
     @property
     def stamp(self) -> datetime:
@@ -26,9 +33,14 @@ class Pin:
         return datetime.strptime(self.version.split("-")[1], "%Y%m%d%H%M%S").replace(tzinfo=UTC)
 
     @property
-    def release(self) -> str:
-        """Return the name that `minio --version` shows; MinIO parses only this date format."""
+    def unpatched_release(self) -> str:
+        """Return MinIO's own name for the commit; MinIO parses only this date format."""
         return f"DEVELOPMENT.{self.stamp:%Y-%m-%dT%H-%M-%SZ}"
+
+    @property
+    def release(self) -> str:
+        """Return the name that `minio --version` shows."""
+        return f"{self.unpatched_release}.patch-{self.patch}"
 
     @property
     def ldflags(self) -> str:
@@ -50,9 +62,13 @@ def pin() -> Pin:
     return Pin(**golang.pinned("minio"))
 
 
-def binary_file(wanted: Pin | None = None) -> Path:
+def _file(release: str) -> Path:
+    return artefacts.DIRECTORY / f"minio-{release}-linux-amd64"
+
+
+def binary_file() -> Path:
     """Return the path of the binary."""
-    return artefacts.DIRECTORY / f"minio-{(wanted or pin()).release}-linux-amd64"
+    return _file(pin().release)
 
 
 def supply(binary: Path, sha256: str, say: Say) -> Path:
@@ -68,16 +84,28 @@ def supply(binary: Path, sha256: str, say: Say) -> Path:
     return target
 
 
+def _refuse_to_replace_a_supplied_binary(pinned: Pin) -> None:
+    """Raise BuildError if an operator gave an earlier kit a binary, which this kit would not use."""
+    earlier = _file(pinned.unpatched_release)
+    if binary_file().exists() or not earlier.exists():
+        return
+    if (digest := artefacts.sha256(earlier)) != pinned.unpatched_sha256:
+        raise BuildError(
+            f"{earlier} is not the kit's own build, and a new build would take its place on the nodes. To keep it, run "
+            f"`langflow-ha bundle supply --minio-binary {earlier} --sha256 {digest}`. Otherwise delete it and build again"
+        )
+
+
 def build(say: Say) -> Path:
     """Compile MinIO unless it exists; return its path."""
     pinned = pin()
-    # Earlier kits used Debian's Go. Other bytes would make a site restart all members at once.
+    _refuse_to_replace_a_supplied_binary(pinned)
     recipe = golang.Recipe(
         pinned.module,
         pinned.version,
         pinned.ldflags,
         pinned.compiler,
         pinned.sha256,
-        as_debian=True,
+        additions=PATCH,
     )
-    return golang.build(recipe, binary_file(pinned), "ten minutes", say)
+    return golang.build(recipe, binary_file(), "ten minutes", say)
