@@ -18,6 +18,7 @@ from ansible.template import Templar, trust_as_template
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 from ansible.vars.manager import VariableManager
 from langflow_ha import ROOT
+from langflow_ha.controller.bundle import minio
 from langflow_ha.controller.preflight.model import convert
 from langflow_ha.controller.preflight.specs import load_specs, wiring
 from langflow_ha.controller.secrets import rotation
@@ -263,4 +264,15 @@ def test_the_public_name_loses_its_final_dot(tmp_path: Path) -> None:
     assert templar.template(found["tls_subject_alt_names"])[-1] == "DNS:x.example.org"
     assert [name for name, value in wiring().items() if "vip_fqdn" in str(value)] == [
         "__public_name"
+    ]
+
+
+def test_minio_is_the_patched_build_and_may_run_beside_the_unpatched_one(tmp_path: Path) -> None:
+    found, templar = next(hosts_of("standard", tmp_path))
+    templar.available_variables = found | {"__project": str(ROOT), "__artefacts": "/a"}
+    assert templar.template(found["minio_binary"]) == f"/a/{minio.binary_file().name}"
+    pin = minio.pin()
+    assert templar.template(found["minio_compatible_binaries"]) == [
+        pin.sha256,
+        pin.unpatched_sha256,
     ]

@@ -21,11 +21,12 @@ nfs_mount_before_units: [langflow.service]
 
 # --- minio ---
 minio_members: "{{ __members.minio }}"
+__minio_pin: "{{ (lookup('ansible.builtin.file', __project ~ '/scripts/langflow_ha/controller/bundle/pins.json') | from_json).minio }}"
 __minio_release: >-
-  {{ (lookup('ansible.builtin.file', __project ~ '/scripts/langflow_ha/controller/bundle/pins.json') | from_json).minio.version
-     | regex_replace('^.*-(....)(..)(..)(..)(..)(..)-.*$', 'DEVELOPMENT.\1-\2-\3T\4-\5-\6Z') }}
+  {{ __minio_pin.version | regex_replace('^.*-(....)(..)(..)(..)(..)(..)-.*$', 'DEVELOPMENT.\1-\2-\3T\4-\5-\6Z') }}.patch-{{ __minio_pin.patch }}
 minio_binary: "{{ __artefacts }}/minio-{{ __minio_release }}-linux-amd64"
 minio_binary_sha256: "{{ lookup('ansible.builtin.file', minio_binary ~ '.sha256').split()[0] }}"
+minio_compatible_binaries: ["{{ __minio_pin.sha256 }}", "{{ __minio_pin.unpatched_sha256 }}"]
 minio_address: "{{ __address }}"
 minio_root_access_key: "{{ secret_minio_root_user | default('') }}"
 minio_root_password: "{{ secret_minio_root_password }}"
