@@ -22,6 +22,8 @@ ENVIRONMENT = {
     "LANGFLOW_FS_FLOWS_POLLING_INTERVAL": "300",
     "LANGFLOW_KNOWLEDGE_BASES_DIR": "knowledge",
     "PGVECTOR_CONNECTION_STRING": "",
+    # In the node's directory, for CAs that a test adds.
+    "SSL_CERT_DIR": "trusted",
 }
 
 

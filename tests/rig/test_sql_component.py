@@ -1,10 +1,11 @@
 """SQL Database with the URLs that people type, as an ordinary user."""
 
+import shutil
 import socket
 import socketserver
 import subprocess
 import threading
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 
 import pytest
 from langflow_ha import ROOT
@@ -63,6 +64,59 @@ def test_mysql_stores_and_returns_rows(rig, alice, mysql_port, scheme):
     text_of(query(rig, alice, url, f"INSERT INTO city VALUES ('Köln 😀', '{scheme}')"))
     rows = text_of(query(rig, alice, url, f"SELECT name FROM city WHERE scheme = '{scheme}'"))
     assert rows.count("Köln 😀") == 1
+
+
+@pytest.fixture(scope="module")
+def mysql_ports(rig, mysql_port, tmp_path_factory):
+    """Servers by their certificates. The node trusts the issuers of two."""
+    ports, trusted = {"none": mysql_port}, rig.nodes[0].home / "trusted"
+    trusted.mkdir()
+    with ExitStack() as servers:
+        for name, address in {"right": ADDRESS, "misnamed": LOOPBACK, "unknown": ADDRESS}.items():
+            directory = tmp_path_factory.mktemp(name)
+            request = (
+                f"openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out crt -subj /CN={name}"
+            )
+            request += f" -addext subjectAltName=IP:{address}"
+            subprocess.run(request.split(), cwd=directory, check=True, capture_output=True)
+            if name != "unknown":
+                shutil.copy(directory / "crt", trusted / f"{name}.pem")
+            files = f"--ssl-cert={directory}/crt", f"--ssl-key={directory}/key"
+            ports[name] = servers.enter_context(mariadb(directory, ADDRESS, SHOP, *files))
+        subprocess.run(["openssl", "rehash", trusted], check=True)
+        yield ports
+
+
+@patch
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("scheme", "certificate", "options", "expected"),
+    [
+        ("mysql", "unknown", "", "over TLS"),
+        ("mariadb", "unknown", "", "over TLS"),
+        ("mysql+pymysql", "unknown", "", "over TLS"),
+        ("mysql", "none", "", "over clear text"),
+        ("mysql", "unknown", "ssl_disabled=true", "over clear text"),
+        ("mysql", "unknown", "ssl_disabled=false", "over TLS"),
+        ("mysql", "unknown", "ssl_verify_cert=false", "over TLS"),
+        ("mysql", "none", "ssl_verify_cert=false", "offers no TLS"),
+        ("mysql", "misnamed", "ssl_verify_cert=true", "over TLS"),
+        ("mysql", "unknown", "ssl_verify_cert=true", "is not trusted"),
+        ("mysql", "right", "ssl_verify_identity=true", "over TLS"),
+        ("mysql", "misnamed", "ssl_verify_identity=true", "is not trusted"),
+        ("mysql", "unknown", "ssl_verify_identity=true", "is not trusted"),
+        ("mysql", "none", "ssl_verify_identity=true", "offers no TLS"),
+        ("mysql", "right", "ssl=true", "Use ssl_verify_identity=true"),
+    ],
+)
+def test_mysql_uses_tls_as_the_server_and_the_url_allow(
+    rig, alice, mysql_ports, scheme, certificate, options, expected
+):
+    url = f"{scheme}://ann:p%40ss%2Fword@{ADDRESS}:{mysql_ports[certificate]}/shop?{options}"
+    statement = """
+        SELECT CONCAT('over ', IF(variable_value = '', 'clear text', 'TLS')) AS link
+        FROM information_schema.session_status WHERE variable_name = 'ssl_version'"""
+    assert expected in query(rig, alice, url, statement).text
 
 
 @patch

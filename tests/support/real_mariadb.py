@@ -12,8 +12,8 @@ UNPACKED = DATA / ".cache/mariadb"
 
 
 @contextmanager
-def mariadb(directory, address, statements):
-    """Yield the port of a new server that has executed the statements."""
+def mariadb(directory, address, statements, *options):
+    """Yield the port of a new server that has executed the statements. `options` are mariadbd's."""
     usr, port = UNPACKED / "usr", free_port()
     assert usr.exists(), "MariaDB is missing: run `make setup-databases`"
     libraries = {"LD_LIBRARY_PATH": ":".join(map(str, UNPACKED.glob("**/lib/*-linux-gnu")))}
@@ -23,7 +23,7 @@ def mariadb(directory, address, statements):
     system = f"CREATE DATABASE mysql;\nUSE mysql;\nSET @auth_root_socket=NULL;\n{tables}"
     subprocess.run([*server, "--bootstrap"], input=system, env=libraries, text=True, check=True)
     (first := directory / "first.sql").write_text(statements, "utf-8")
-    server += [f"--bind-address={address}", f"--port={port}", "--socket=socket"]
+    server += [f"--bind-address={address}", f"--port={port}", "--socket=socket", *options]
     process = Process([*server, f"--init-file={first}"], directory / "log", env=libraries)
 
     def listens():

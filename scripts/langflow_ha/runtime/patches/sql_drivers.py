@@ -63,6 +63,15 @@ def add_drivers(_module: ModuleType) -> None:
     sys.meta_path.append(DebianDrivers)
 
 
+def use_tls(module: ModuleType) -> None:
+    """The event also reaches the dialect of mariadb://, which is a subclass."""
+    from sqlalchemy import event
+
+    from langflow_ha.runtime.support import mysql_tls
+
+    event.listen(module.MySQLDialect_pymysql, "do_connect", mysql_tls.connect)
+
+
 def fetch_first(call: Call, fetch: str) -> Any:
     """Fetch a cursor's rows before the commit, which discards them with SQL Server's drivers."""
     from sqlalchemy.engine.result import IteratorResult, SimpleResultMetaData
@@ -82,6 +91,13 @@ PATCHES = [
         kind="convenience",
         reason="The SQL components would find no driver for mysql://, mssql://, oracle:// or postgres://.",
         apply=add_drivers,
+    ),
+    Patch(
+        target="sqlalchemy.dialects.mysql.pymysql",
+        needs=("MySQLDialect_pymysql", "sqlalchemy.engine.events:DialectEvents.do_connect"),
+        kind="convenience",
+        reason="PyMySQL would use no TLS by default, and clear text instead of a demanded check.",
+        apply=use_tls,
     ),
     Patch(
         target="langchain_community.utilities.sql_database",
