@@ -122,13 +122,14 @@ def printed_by(
 
 
 @pytest.mark.parametrize("prefix", ["LANGFLOW_HA_STORAGE_", ""])
-def test_only_the_file_storage_gets_the_clusters_keys_also_in_a_child(
+def test_only_the_file_storage_gets_the_clusters_keys_also_in_the_listeners(
     tmp_path: Path, prefix: str
 ) -> None:
     program = """
 import os, sys
 print(S3StorageService().session.create_client("s3"), [v for k, v in os.environ.items() if k.startswith("AWS")], flush=True)
-if len(sys.argv) == 1: os.execv(sys.executable, [*sys.orig_argv, "child"])
+from langflow_ha.runtime.support.site_secrets import environment
+if len(sys.argv) == 1: os.execve(sys.executable, [*sys.orig_argv, "child"], environment.copy())
 """
     settings = {name.replace("AWS_", f"{prefix}AWS_"): value for name, value in S3.items()}
     settings |= {"LANGFLOW_HA_FLOWS_S3_ENDPOINT": "own"}

@@ -13,8 +13,9 @@ from lab_tenants import WITNESS_PORT, answers_during, declared
 pytestmark = pytest.mark.anyio
 
 SESSION = """
-import os, psycopg
-with psycopg.connect(os.environ["LANGFLOW_DATABASE_URL"]) as link:
+import psycopg
+from lfx.services.deps import get_settings_service
+with psycopg.connect(get_settings_service().settings.database_url) as link:
     query = "SELECT current_user, ssl, inet_client_port() FROM pg_stat_ssl WHERE pid = pg_backend_pid()"
     message.text = " ".join(map(str, (link.info.port, *link.execute(query).fetchone())))
 """

@@ -47,8 +47,9 @@ except OSError as error:
     message.text = type(error).__name__
 """
 VALKEY = """
-import os, redis
-queue = redis.Redis.from_url(os.environ["LANGFLOW_REDIS_QUEUE_URL"])
+import redis
+from lfx.services.deps import get_settings_service
+queue = redis.Redis.from_url(get_settings_service().settings.redis_queue_url)
 try:
     message.text = str(queue.execute_command(*message.text.split()))
 except redis.RedisError as error:

@@ -10,7 +10,8 @@ import subprocess
 
 from langflow_ha import ROOT
 from langflow_ha.dev.rig.kit import environment, rendered
-from langflow_ha.runtime.patches.private_storage_keys import HIDDEN, STORAGE_VARIABLES
+from langflow_ha.runtime.patches.private_storage_keys import STORAGE_VARIABLES
+from langflow_ha.runtime.support.site_secrets import STORAGE_PREFIX
 
 ROLE = ROOT / "roles/langflow"
 PROXY = "http://user:pa$s@proxy.example.org:3128"
@@ -96,7 +97,7 @@ KEYS = {
 def test_the_storage_keys_have_their_aws_names_only_if_flows_share_them():
     private, shared = environment(**KEYS), environment(**KEYS, langflow_share_storage_keys=True)
     assert shared.keys() - private.keys() == set(STORAGE_VARIABLES)
-    assert all(private[HIDDEN + name] == shared[name] for name in STORAGE_VARIABLES)
+    assert all(private[STORAGE_PREFIX + name] == shared[name] for name in STORAGE_VARIABLES)
     assert environment(**KEYS, langflow_storage="nfs")["AWS_SESSION_TOKEN"] == "token"
 
 
@@ -106,7 +107,7 @@ def test_the_prestart_check_and_admin_commands_find_the_hidden_keys():
     command = ["sh", ROLE / "files/langflow-admin", "--in-unit", "env"]
     seen = subprocess.check_output(command, env=found | {"AWS_ACCESS_KEY_ID": "own"}, text=True)
     assert {"AWS_ACCESS_KEY_ID=own", "AWS_SECRET_ACCESS_KEY=se$c'r et"} < set(seen.splitlines())
-    assert HIDDEN not in seen
+    assert STORAGE_PREFIX not in seen
 
 
 def test_code_interpreters_need_their_own_setting_under_admin_only():

@@ -7,6 +7,7 @@ from typing import Any
 
 from langflow_ha.runtime.core.patch import Patch
 from langflow_ha.runtime.core.wrapping import Call
+from langflow_ha.runtime.support.site_secrets import STORAGE_PREFIX, environment, keep
 
 STORAGE_VARIABLES = (
     "AWS_ACCESS_KEY_ID",
@@ -14,8 +15,6 @@ STORAGE_VARIABLES = (
     "AWS_SESSION_TOKEN",
     "AWS_ENDPOINT_URL_S3",
 )
-# Flows cannot read variables that start with LANGFLOW_. Child processes, such as the listeners, inherit them.
-HIDDEN = "LANGFLOW_HA_STORAGE_"
 FLOWS_ENDPOINT = "LANGFLOW_HA_FLOWS_S3_ENDPOINT"
 
 
@@ -29,7 +28,7 @@ def hide(_module: ModuleType) -> None:
     """The AWS names come from langflow-admin, or from an earlier kit's environment file after a rollback."""
     if is_private():
         for name in STORAGE_VARIABLES:
-            os.environ.setdefault(HIDDEN + name, os.environ.pop(name, ""))
+            keep(name, under=STORAGE_PREFIX + name)
         if for_flows := os.environ.get(FLOWS_ENDPOINT):
             os.environ["AWS_ENDPOINT_URL_S3"] = for_flows
 
@@ -38,7 +37,8 @@ def with_keys(call: Call, self: Any) -> None:
     """Pass the hidden variables to the storage service's session."""
     call()
     if is_private():
-        key, secret, token, endpoint = (os.environ[HIDDEN + n] or None for n in STORAGE_VARIABLES)
+        hidden = (environment.get(STORAGE_PREFIX + name) or None for name in STORAGE_VARIABLES)
+        key, secret, token, endpoint = hidden
         session, for_flows = self.session, os.environ.get(FLOWS_ENDPOINT)
         session.set_credentials(key, secret, token)
         session.set_config_variable("ignore_configured_endpoint_urls", bool(for_flows))

@@ -16,6 +16,7 @@ from langflow_ha.runtime.runs.node import Report, log, read_orders
 from langflow_ha.runtime.runs.pace import Pace
 from langflow_ha.runtime.runs.store import Store
 from langflow_ha.runtime.support.log_lines import chain, described
+from langflow_ha.runtime.support.site_secrets import environment
 
 Execute = Callable[[Run], Awaitable[None]]
 Select = Callable[[list[turns.Lane]], list[turns.Lane]]
@@ -242,7 +243,7 @@ class Worker:
 def worker() -> Worker:
     """Return this process's worker."""
     settings = Settings.read(os.environ)
-    url, port = os.environ["LANGFLOW_DATABASE_URL"], os.environ.get("LANGFLOW_HA_DIRECT_PORT")
+    url, port = environment["LANGFLOW_DATABASE_URL"], os.environ.get("LANGFLOW_HA_DIRECT_PORT")
     return Worker(Store(url, settings, port), settings)
 
 

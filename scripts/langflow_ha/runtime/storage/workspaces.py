@@ -20,6 +20,7 @@ from langflow_ha.runtime.core.hook import report
 from langflow_ha.runtime.core.wrapping import Call
 from langflow_ha.runtime.storage import services
 from langflow_ha.runtime.storage.bucket import Bucket
+from langflow_ha.runtime.support.site_secrets import environment
 
 BASE = "LANGFLOW_FS_TOOL_BASE_DIR"
 PACKAGE = "lfx.components.files_and_knowledge"
@@ -61,7 +62,7 @@ def is_shared() -> bool:
 @contextmanager
 def database() -> Iterator[Any]:
     """Yield a cursor. Tools run in threads, where LangFlow's asynchronous pool cannot be used."""
-    url = os.environ["LANGFLOW_DATABASE_URL"]
+    url = environment["LANGFLOW_DATABASE_URL"]
     with _one_connection, closing(import_module("psycopg2").connect(url)) as link, link:
         yield link.cursor()
 

@@ -4,7 +4,6 @@ A key that belongs to a URL never enters a flow. Flows get a placeholder, which 
 """
 
 import json
-import os
 import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
@@ -12,7 +11,8 @@ from functools import cache
 from typing import Any, NamedTuple
 from urllib.parse import unquote, urlsplit
 
-# Flows cannot read variables that start with LANGFLOW_.
+from langflow_ha.runtime.support.site_secrets import environment
+
 SETTING = "LANGFLOW_HA_PROVIDED"
 PLACEHOLDER = "site-key:"
 # Servers repeat some other headers in their answers, such as X-Request-ID.
@@ -171,4 +171,4 @@ def parse(text: str) -> Provided:
 @cache
 def provided() -> Provided:
     """Return what this LangFlow provides."""
-    return parse(os.environ.get(SETTING, ""))
+    return parse(environment.get(SETTING, ""))
