@@ -49,6 +49,21 @@ def test_all_patches_of_a_target_are_applied(run):
     assert run(SHOW) == (0, "3", "")
 
 
+def test_the_import_that_installs_the_hook_gets_its_patches_too(run, tmp_path):
+    """Python 3.13 asks only the finders that it had when the import began."""
+    patch = tmp_path / "source/runtime/patches/first.py"
+    patch.parent.mkdir(parents=True)
+    patch.write_text(
+        PATCH.format("security").replace('"langflow.late", needs=("value",)', '"langflow"')
+    )
+    program = """
+import sys
+found = (finder.find_spec("langflow", None) for finder in sys.meta_path[:])
+print(type(next(filter(None, found)).loader).__name__)
+"""
+    assert run(program) == (0, "Loader", "")
+
+
 def test_other_programs_load_no_patch(run):
     assert run("import sys, json; print('langflow_ha' in sys.modules)") == (0, "False", "")
 

@@ -8,9 +8,9 @@ from langflow_ha.runtime.support.site_secrets import NAMES, STORAGE_PREFIX
 
 testinfra_hosts = ["ansible://langflow"]
 
-# Prints only names, so that a failure shows no secret. The unit's start scripts are not LangFlow's processes.
+# Prints only names, so that a failure shows no secret.
 VARIABLES = r"""
-for pid in $(pgrep -f '[v]env/bin/(langflow run|python.* -m langflow listeners)'); do
+for pid in $(pgrep -f '[b]in/langflow run'); do
     echo $pid $(cut -z -s -d= -f1 < /proc/$pid/environ | tr '\0' ' ')
 done
 """

@@ -6,6 +6,7 @@ that point, so the work waits for LangFlow's import, where an error stops the pr
 
 import os
 import sys
+from importlib.machinery import ModuleSpec
 
 ARCHIVE = __file__.rpartition("/")[0] + "/langflow_ha_runtime.zip"
 
@@ -15,9 +16,9 @@ class Trigger:
 
     installed = False
 
-    def find_spec(self, name: str, path: object = None, target: object = None) -> None:
+    def find_spec(self, name: str, path: object = None, target: object = None) -> ModuleSpec | None:
         if self.installed or name not in ("langflow", "lfx"):
-            return
+            return None
         before = sys.path[:]
         # A deployment replaces the archive before the restart. Later imports must still read this one.
         sys.path.insert(0, f"/proc/self/fd/{os.open(ARCHIVE, os.O_RDONLY)}")
@@ -27,6 +28,10 @@ class Trigger:
         patches = hook.fitting_patches()
         self.installed = True
         hook.install(patches)
+        # From Python 3.13 on, the import that is under way would not ask the new hook.
+        from importlib.util import find_spec
+
+        return find_spec(name)
 
 
 sys.meta_path.insert(0, Trigger())

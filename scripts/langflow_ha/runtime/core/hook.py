@@ -133,7 +133,6 @@ def install(patches: Sequence[Patch]) -> None:
     """Apply the patches whose targets are loaded already, and the others when theirs are."""
     # A missing order must stop the start, not one import.
     wrappers(patches)
-    # Not first: the import that is under way has passed that place already.
     sys.meta_path.insert(sys.meta_path.index(PathFinder), Finder(patches))
     for target in sys.modules.keys() & {patch.target for patch in patches}:
         change(
