@@ -4,6 +4,7 @@ import signal
 import subprocess
 import time
 from contextlib import closing, contextmanager
+from pathlib import Path
 
 import psycopg2
 import pytest
@@ -19,7 +20,11 @@ CREATE TYPE job_status_enum AS ENUM
   ('queued', 'in_progress', 'completed', 'failed', 'cancelled', 'timed_out', 'suspended');
 CREATE TYPE job_type_enum AS ENUM ('workflow', 'ingestion', 'evaluation');
 CREATE TYPE execution_signal_type_enum AS ENUM ('stop', 'pause', 'resume');
-CREATE TABLE "user" (id uuid PRIMARY KEY, username varchar NOT NULL);
+CREATE TABLE "user" (id uuid PRIMARY KEY, username varchar NOT NULL,
+  password varchar NOT NULL DEFAULT '', is_active boolean NOT NULL DEFAULT true, is_superuser boolean NOT NULL DEFAULT false);
+CREATE TABLE apikey (
+  id uuid PRIMARY KEY, user_id uuid NOT NULL, name varchar, is_active boolean NOT NULL DEFAULT true,
+  created_at timestamptz NOT NULL DEFAULT now(), last_used_at timestamptz, expires_at timestamptz);
 CREATE TABLE flow (id uuid PRIMARY KEY, name varchar NOT NULL, endpoint_name varchar, user_id uuid);
 CREATE TABLE job (
   job_id uuid PRIMARY KEY, flow_id uuid NOT NULL, status job_status_enum NOT NULL,
@@ -43,6 +48,17 @@ def query(url, statement, parameters=None):
     with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
         cursor.execute(statement, parameters)
         return cursor.fetchall() if cursor.description else []
+
+
+def psql_command():
+    usr = UNPACKED if UNPACKED.exists() else Path("/usr")
+    libraries = ":".join(map(str, usr.glob("lib/*-linux-gnu")))
+    program = max(usr.glob("lib/postgresql/*/bin/psql"))
+    return ["env", f"LD_LIBRARY_PATH={libraries}", str(program), "-XqtA", "-vON_ERROR_STOP=1"]
+
+
+def psql(url, script):
+    return subprocess.check_output([*psql_command(), url], input=script, text=True).strip()
 
 
 def wait_for_start(url):

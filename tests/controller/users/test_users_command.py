@@ -122,12 +122,33 @@ def test_a_given_password_is_set_once(site):
     assert outputs == ["ann  reset\n", "ann  unchanged\n"] and stored(site, "ann")[0] == AWKWARD
 
 
+def test_a_reset_names_the_users_keys_and_revokes_them_only_on_request(site):
+    users("add", "ann", "bob")
+    keys = """INSERT INTO apikey (id, user_id, name, last_used_at, expires_at)
+    SELECT gen_random_uuid(), id, k.* FROM "user", (VALUES ('billing' || chr(7), '2026-05-06 07:08Z'::timestamptz, NULL),
+      ('trial', NULL, now())) k"""
+    query(site.url, keys)
+    valid = 'SELECT DISTINCT username FROM apikey k JOIN "user" u ON u.id = user_id WHERE k.is_active ORDER BY 1'
+    *_, billing, trial, hint = users("reset-password", "ann").splitlines()
+    assert billing.split() == ["billing", "valid", "2026-05-06", "07:08"]
+    assert trial.split() == ["trial", "expired", "never"] and "--revoke-keys" in hint
+    users("reset-password", "admin", "--password-file=-", "--revoke-keys", stdin=AWKWARD, code=1)
+    assert len(query(site.url, valid)) == 3
+
+    site.nodes.insert(0, SimpleNamespace(name="lossy", groups={"langflow"}))
+    (ann,) = results("reset-password", "ann", "--revoke-keys", "--tenant", "acme")
+    assert [key["state"] for key in ann["api_keys"]] == ["revoked", "revoked"]
+    assert query(site.url, valid) == [("admin",), ("bob",)]
+    assert site.argv.read_text().endswith("--tenant acme script -\n")
+
+
 def test_the_administrator_gets_only_the_vaults_password(site):
     assert "vault" in users("reset-password", "admin", "--password-file=-", stdin=AWKWARD, code=1)
     shown = users("reset-password", "admin", "--tenant", "acme")
     assert "secrets show tenant-acme-superuser" in shown and "from the vault" not in shown
     assert stored(site, "admin") == ("from the vault", True, True)
-    assert results("reset-password", "admin") == [{"username": "admin", "result": "unchanged"}]
+    (again,) = results("reset-password", "admin")
+    assert again == {"username": "admin", "result": "unchanged", "api_keys": []}
 
 
 def repair(site):

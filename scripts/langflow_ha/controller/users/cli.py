@@ -129,16 +129,19 @@ def switch(
 def reset_password(
     user: Annotated[str, typer.Argument(help="User name.")],
     password_file: PasswordOption = None,
+    revoke_keys: Annotated[
+        bool, typer.Option("--revoke-keys", help="Revoke all of the user's API keys too.")
+    ] = False,
     name: LabOption = "",
     inventory: InventoryOption = None,
     vault_password_file: VaultOption = None,
     tenant: TenantOption = "",
     as_json: JsonOption = False,
 ) -> None:
-    """Set a new password, print it, and end the user's logins. The administrator gets the vault's password back. Exit code 1: refused."""
+    """Set a new password, print it, end the user's logins, and name their API keys. The administrator gets the vault's password back. Exit code 1: refused."""
     passwords = {user: _password(password_file)}
     site = site_or_exit(name, inventory, vault_password_file)
-    _change(site, "reset-password", passwords, tenant, as_json)
+    _change(site, "reset-password", passwords, tenant, as_json, revoke=revoke_keys)
 
 
 @contextmanager
@@ -161,7 +164,7 @@ def _password(file: BinaryIO | None) -> str:
 
 
 def _change(
-    site: Site, verb: str, passwords: Mapping[str, str], tenant: str, as_json: bool
+    site: Site, verb: str, passwords: Mapping[str, str], tenant: str, as_json: bool, **more: bool
 ) -> None:
     requests = [
         {
@@ -169,6 +172,7 @@ def _change(
             "username": user,
             "password": given or "".join(secrets.choice(_ALPHABET) for _ in range(20)),
             "generated": not given,
+            **more,
         }
         for user, given in passwords.items()
     ]
@@ -191,7 +195,7 @@ def _ask(
         raise typer.Exit(2) from None
 
 
-def _report(results: Sequence[Mapping[str, str]], tenant: str, as_json: bool) -> None:
+def _report(results: Sequence[Mapping[str, Any]], tenant: str, as_json: bool) -> None:
     if as_json:
         typer.echo(json.dumps({"users": results}, indent=2))
     else:
@@ -202,16 +206,29 @@ def _report(results: Sequence[Mapping[str, str]], tenant: str, as_json: bool) ->
             detail = user.get("password") or user.get("reason") or hints.get(user["result"], "")
             rows.append((user["username"], user["result"], detail))
         _print(rows)
+        _print_keys([key for user in results for key in user.get("api_keys", ())])
     raise typer.Exit(int(any(user["result"] == "refused" for user in results)))
 
 
+def _print_keys(keys: Sequence[Mapping[str, Any]]) -> None:
+    if keys:
+        rows = [(key["name"] or key["id"], key["state"], _time(key["last_used"])) for key in keys]
+        typer.echo()
+        _print([("API key", "state", "last use (UTC)"), *rows])
+    if any(key["state"] == "valid" for key in keys):
+        typer.echo("The valid keys still work. To revoke them, repeat this with --revoke-keys.")
+
+
+def _time(moment: str | None) -> str:
+    return f"{datetime.fromisoformat(moment).astimezone(UTC):%Y-%m-%d %H:%M}" if moment else "never"
+
+
 def _listed(user: Mapping[str, Any]) -> tuple[str, ...]:
-    login = user["last_login"]
     return (
         user["username"],
         "active" if user["active"] else "disabled",
         "kit" if user["kit"] else "superuser" if user["superuser"] else "user",
-        f"{datetime.fromisoformat(login).astimezone(UTC):%Y-%m-%d %H:%M}" if login else "never",
+        _time(user["last_login"]),
     )
 
 

@@ -34,6 +34,12 @@ WHERE id = %(id)s
 KEEP_DEFAULT_USER = """
 UPDATE "user" SET last_login_at = now() WHERE username = 'langflow' AND last_login_at IS NULL
 """
+REVOKE_KEYS = "UPDATE apikey SET is_active = false WHERE user_id = %s AND is_active"
+KEYS = """
+SELECT json_build_object('id', id, 'name', name, 'last_used', last_used_at::timestamptz,
+  'state', CASE WHEN NOT is_active THEN 'revoked' WHEN expires_at < now() THEN 'expired' ELSE 'valid' END)
+FROM apikey WHERE user_id = %s ORDER BY created_at, name
+"""
 BCRYPT_BYTES = 72
 TOKEN_S = 3600
 
@@ -139,6 +145,16 @@ def _reset(cursor: Any, row: Row, user: Row) -> Row:
     return _result(row, result)
 
 
+def _with_keys(cursor: Any, row: Row, result: Row, *, revoke: bool) -> Row:
+    """This follows the reset, so that none of the ended logins can add a key afterwards."""
+    if result["result"] == "refused":
+        return result
+    if revoke:
+        cursor.execute(REVOKE_KEYS, (row["id"],))
+    cursor.execute(KEYS, (row["id"],))
+    return {**result, "api_keys": [key for (key,) in cursor]}
+
+
 def _set_password(cursor: Any, row: Row, password: str) -> Row:
     if _matches(password, row["password"]):
         return _result(row, "unchanged")
@@ -187,7 +203,7 @@ def _change(cursor: Any, verb: str, user: Row) -> Row:
     if verb == "set-password":
         return _set_password(cursor, row, user["password"])
     if verb == "reset-password":
-        return _reset(cursor, row, user)
+        return _with_keys(cursor, row, _reset(cursor, row, user), revoke=bool(user.get("revoke")))
     return _switch(cursor, row, active=verb == "enable")
 
 
