@@ -10,6 +10,7 @@ from langflow_ha.dev.rig.processes import wait_for
 
 from tests.support.rig_flows import gated
 from tests.support.rig_provided import ENVIRONMENT_KEY, HOST, Offer
+from tests.support.rig_sso import Provider
 
 EARLIER_KIT = "b7c52819"
 DEADLINE_SECONDS = 8
@@ -26,6 +27,7 @@ class SpecialSite:
         self.rig, self.bucket, self.old = rig, cleanup.enter_context(Bucket()), None
         self.gates = cleanup.enter_context(Gates(HOST))
         cleanup.callback(self.gates.shutdown)
+        self.provider = Provider(cleanup)
 
     def start(self, after_earlier_kit):
         rig = self.rig
@@ -44,6 +46,7 @@ class SpecialSite:
             langflow_s3_secret_key="secret",
             langflow_proxy_url=rig.proxy.url,
             langflow_no_proxy_hosts=[ADDRESS, HOST],
+            langflow_sso_environment=self.provider.environment,
             langflow_v1_timeout_seconds=DEADLINE_SECONDS,
             langflow_database_pooler_port=rig.database.port,
             langflow_extra_environment={

@@ -76,10 +76,16 @@ def test_a_user_signs_in_runs_a_flow_and_logs_out(site: Site, browse: Any, code:
         expect(answer).to_contain_text(code, timeout=120_000)
 
         page.goto(f"{site.url}/flows")
+        copy = page.context.cookies()
         page.get_by_test_id("user-profile-settings").click()
         page.get_by_role("menuitem", name="Logout").click()
         page.get_by_placeholder("Username").wait_for()
         assert call(page, WHOAMI)["status"] == 403
+        page.context.clear_cookies(name="__Host-langflow_signed_out")
+        page.context.add_cookies(copy)
+        assert call(page, WHOAMI)["status"] == 401
+        page.goto(site.url)
+        page.get_by_placeholder("Username").wait_for()
         # The provider still knows the user.
         page.goto(site.url)
         page.get_by_test_id("user-profile-settings").wait_for()

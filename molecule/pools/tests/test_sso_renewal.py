@@ -21,6 +21,8 @@ from langflow_ha.controller.bundle.oauth2_proxy import binary_file
 from langflow_ha.controller.models import process
 from langflow_ha.dev.local_haproxy import free_port
 
+from tests.support.real_haproxy import edge
+
 ROLE = ROOT / "roles/oauth2_proxy"
 KEY = rsa.generate_private_key(65537, 2048)
 
@@ -40,6 +42,7 @@ class Provider(BaseHTTPRequestHandler):
     def do_POST(self):
         form = self.rfile.read(int(self.headers["content-length"]))
         claims = {"iss": self.server.url, "aud": "lf", "sub": "ann", "exp": int(time.time()) + 600}
+        claims["groups"] = os.urandom(self.server.groups).hex()
         if b"authorization_code" in form:
             claims["nonce"] = self.server.nonce
         signed = ".".join(encoded(json.dumps(part).encode()) for part in ({"alg": "RS256"}, claims))
@@ -58,6 +61,7 @@ class Provider(BaseHTTPRequestHandler):
 def provider():
     with ThreadingHTTPServer(("127.0.0.1", 0), Provider) as server:
         server.url, server.error = f"http://127.0.0.1:{server.server_port}", None
+        server.groups = 0
         threading.Thread(target=server.serve_forever, daemon=True).start()
         yield server
         server.shutdown()
@@ -114,3 +118,19 @@ def test_a_renewed_session_outlasts_an_outage_but_not_a_revocation(provider, pro
     provider.error = error
     time.sleep(2.1)
     assert get("auth").status_code == status
+
+
+@pytest.mark.parametrize("settings", [{}])
+def test_a_login_keeps_its_name_while_its_session_is_split_and_joined(provider, proxy, tmp_path):
+    sso = {"haproxy_sso_issuer": provider.url, "haproxy_sso_port": httpx.URL(proxy).port}
+    with edge(tmp_path, haproxy_sso_public_url=proxy, **sso) as site:
+        asked = httpx.URL(site.client.get("/oauth2/start").headers["location"]).params
+        provider.nonce = asked.get("nonce", "")
+        site.client.get("/oauth2/callback", params={"code": "c", "state": asked["state"]})
+        names, parts = set(), []
+        for provider.groups in (0, 1500, 900, 0):
+            time.sleep(2.1)
+            for _ in range(2):
+                names.add(site.client.get("/api/x").json()["x-langflow-login"])
+            parts.append(sum("langflow_sso" in name for name in site.client.cookies))
+        assert len(names) == 1 and parts == [1, 3, 2, 1]

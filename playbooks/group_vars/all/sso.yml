@@ -3,7 +3,7 @@
 __sso: "{{ sso_issuer_url | default('') | length > 0 }}"
 __sso_web_services: "{{ [sso_jwks_url] if __sso else [] }}"
 
-# LangFlow verifies each ID token itself, so it trusts no header of the balancers.
+# LangFlow verifies each ID token itself, so no header of the balancers can name a user.
 langflow_sso_environment: "{{ __sso_environment if __sso else {} }}"
 __sso_environment:
   LANGFLOW_EXTERNAL_AUTH_ENABLED: "true"
@@ -15,6 +15,7 @@ __sso_environment:
 haproxy_sso_issuer: "{{ sso_issuer_url | default('') }}"
 haproxy_sso_public_url: "{{ langflow_public_url }}"
 haproxy_sso_port: "{{ oauth2_proxy_port | default(4180) }}"
+haproxy_sso_login_key: "{{ oauth2_proxy_cookie_key }}"
 
 __oauth2_proxy_version: >-
   {{ (lookup('ansible.builtin.file', __project ~ '/scripts/langflow_ha/controller/bundle/pins.json') | from_json).oauth2_proxy.version }}

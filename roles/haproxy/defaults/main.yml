@@ -122,3 +122,4 @@ haproxy_token_public_key: ""
 haproxy_sso_issuer: ""
 haproxy_sso_public_url: ""
 haproxy_sso_port: 4180
+haproxy_sso_login_key: ""

@@ -387,6 +387,11 @@ argument_specs:
         description: Port of oauth2-proxy on 127.0.0.1.
         type: int
         default: 4180
+      haproxy_sso_login_key:
+        description: Secret with which the balancers sign the name of a single sign-on login.
+        type: str
+        default: ""
+        no_log: true
       haproxy_token_public_key:
         type: str
         default: ""

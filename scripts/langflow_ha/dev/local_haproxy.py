@@ -16,6 +16,7 @@ from typing import Any
 
 import httpx
 import yaml
+from ansible.plugins.filter.core import get_hash
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
 from langflow_ha import DATA, ROOT
@@ -45,6 +46,7 @@ def _environment() -> Environment:
     # Imitates Ansible's `match` test as far as the template needs it.
     environment.tests["match"] = lambda text, start: str(text).startswith(start)
     environment.filters["backend_sets"] = backend_sets
+    environment.filters["hash"] = get_hash
     return environment
 
 

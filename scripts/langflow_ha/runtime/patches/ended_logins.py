@@ -1,6 +1,7 @@
 """End a login at its logout, and all of a user's at a new password or a disable.
 
-Both tokens of a login carry its ID and its start, which a refresh passes on.
+Both tokens of a login carry its ID and its start, which a refresh passes on. A provider's ID tokens need not say
+which login they belong to, so with single sign-on the balancer names it in a header (sso.lua).
 """
 
 from collections.abc import Iterator, Mapping
@@ -16,14 +17,15 @@ from langflow_ha.runtime.state import logins
 
 
 class Login(NamedTuple):
-    """`began` is in seconds since 1970."""
+    """`began` is in seconds since 1970. A provider's token does not name LangFlow's `user`."""
 
-    user: str
+    user: str | None
     id: UUID
     began: float
 
 
 _current: ContextVar[Login | None] = ContextVar("langflow_ha_login", default=None)
+_session: ContextVar[Login | None] = ContextVar("langflow_ha_session", default=None)
 
 
 def auth_settings() -> Any:
@@ -77,6 +79,32 @@ async def authenticate(call: Call, token: str) -> Any:
         return await call()
 
 
+async def note_session(call: Call, scope: dict[str, Any]) -> Any:
+    """The name starts with the milliseconds since 1970. The balancer removes a client's own header of this name."""
+    session = None
+    if named := dict(scope.get("headers", ())).get(b"x-langflow-login"):
+        with suppress(ValueError):
+            began = int(named.partition(b"-")[0]) / 1000
+            session = Login(None, uuid5(NAMESPACE_URL, f"session/{named.decode()}"), began)
+    outer = _session.set(session)
+    try:
+        return await call()
+    finally:
+        _session.reset(outer)
+
+
+def bare_login(identity: Any) -> Login:
+    """A user's ID tokens that come without a session share one ID, and each begins when it was issued."""
+    id_ = uuid5(NAMESPACE_URL, f"tokens/{identity.provider}/{identity.subject}")
+    return Login(None, id_, float(identity.claims.get("iat", 0)))
+
+
+async def sign_on(call: Call, identity: Any) -> Any:
+    """Every request with a valid ID token comes here."""
+    with during(_session.get() or bare_login(identity)):
+        return await call()
+
+
 async def refresh(call: Call, refresh_token: str) -> Any:
     """The new tokens belong to the same login."""
     from fastapi import HTTPException
@@ -94,11 +122,11 @@ async def user_of_login(call: Call, db: Any, user_id: UUID | str) -> Any:
     from langflow.services.database.models.user.model import User
     from sqlmodel import select, text
 
-    if not (login := _current.get()) or login.user != str(user_id):
+    if not (login := _current.get()) or login.user not in (None, str(user_id)):
         return await call()
     await installed()
     goes_on = text(logins.GOES_ON).bindparams(login=login.id, began=login.began)
-    if user := (await db.exec(select(User).where(User.id == UUID(login.user), goes_on))).first():
+    if user := (await db.exec(select(User).where(User.id == UUID(str(user_id)), goes_on))).first():
         return user
     raise TokenExpiredError("This login has ended. Log in again.")
 
@@ -121,22 +149,32 @@ def with_login(call: Call, data: dict[str, Any]) -> Any:
 async def log_out(call: Call, request: Any) -> Any:
     """End the login of each token that the request has, also of an expired one. LangFlow only deletes the cookies."""
     import jwt
+    from langflow.services.auth.exceptions import AuthenticationError
+    from langflow.services.auth.external import resolve_external_identity
     from langflow.services.auth.utils import get_jwt_verification_key
     from langflow.services.deps import get_settings_service, session_scope
     from sqlmodel import text
 
     key, settings = get_jwt_verification_key(get_settings_service()), auth_settings()
     tokens = [value for name, value in request.cookies.items() if "_token_lf" in name]
-    ending = set()
-    for token in [*tokens, request.headers.get("authorization", "").rpartition(" ")[2]]:
+    bearer = request.headers.get("authorization", "").rpartition(" ")[2]
+    lifetime = max(settings.ACCESS_TOKEN_EXPIRE_SECONDS, settings.REFRESH_TOKEN_EXPIRE_SECONDS)
+    ending: list[tuple[str, dict[str, Any]]] = []
+    for token in [*tokens, bearer]:
         with suppress(jwt.InvalidTokenError, KeyError):
             claims = jwt.decode(token, key, [settings.ALGORITHM], options={"verify_exp": False})
-            ending.add(login_of(claims).id)
-    seconds = max(settings.ACCESS_TOKEN_EXPIRE_SECONDS, settings.REFRESH_TOKEN_EXPIRE_SECONDS)
+            ending.append((logins.END_ONE, {"login": login_of(claims).id, "seconds": lifetime}))
+    if login := _session.get():
+        # The provider may renew a copy of the session for ever.
+        ending.append((logins.END_ONE, {"login": login.id, "seconds": None}))
+    if bearer and settings.EXTERNAL_AUTH_ENABLED:
+        with suppress(AuthenticationError):
+            login = bare_login(await resolve_external_identity(bearer, settings))
+            ending.append((logins.END_SO_FAR, {"login": login.id, "began": login.began}))
     await installed()
     async with session_scope() as session:
-        for id_ in ending:
-            await session.exec(text(logins.END_ONE), params={"login": id_, "seconds": seconds})
+        for statement, values in ending:
+            await session.exec(text(statement), params=values)
     return await call()
 
 
@@ -150,6 +188,7 @@ PATCHES = [
         target="langflow.services.auth.service",
         wraps={
             "AuthService._authenticate_with_token": authenticate,
+            "AuthService._materialize_external_user": sign_on,
             "AuthService.create_refresh_token": refresh,
             "AuthService.create_user_tokens": begin,
             "AuthService.create_token": with_login,
@@ -157,6 +196,11 @@ PATCHES = [
         },
         needs=(
             "langflow.services.auth.exceptions:TokenExpiredError",
+            "langflow.services.auth.external:ExternalIdentity.claims",
+            "langflow.services.auth.external:ExternalIdentity.provider",
+            "langflow.services.auth.external:ExternalIdentity.subject",
+            "langflow.services.database.models.api_key.model:ApiKeyBase.is_active",
+            "langflow.services.database.models.user.model:User.is_superuser",
             "langflow.services.database.models.user.model:User.password",
             "langflow.services.database.models.user.model:User.is_active",
             "lfx.services.settings.auth:AuthSettings.ACCESS_TOKEN_EXPIRE_SECONDS",
@@ -166,6 +210,17 @@ PATCHES = [
     _patch(
         target="langflow.api.v1.login",
         wraps={"logout": log_out},
-        needs=('"refresh_token_lf"', "langflow.services.auth.utils:get_jwt_verification_key"),
+        needs=(
+            '"refresh_token_lf"',
+            "langflow.services.auth.exceptions:AuthenticationError",
+            "langflow.services.auth.external:resolve_external_identity(token, auth_settings)",
+            "langflow.services.auth.utils:get_jwt_verification_key",
+            "lfx.services.settings.auth:AuthSettings.EXTERNAL_AUTH_ENABLED",
+        ),
+    ),
+    _patch(
+        target="fastapi.applications",
+        wraps={"FastAPI.__call__": note_session},
+        setting="LANGFLOW_EXTERNAL_AUTH_ENABLED",
     ),
 ]

@@ -1,6 +1,10 @@
-"""Which logins have ended. Every time in here is the database's, so the nodes' clocks do not matter."""
+"""Which logins have ended. A password login begins and ends by the database's clock, so the nodes' do not matter."""
 
-# A row ends the logins that began before it. Its `id` is a user's, or one login's, which expires with its last token.
+# ruff: noqa: S608 - only constants are interpolated
+
+_EVERYBODY = "'00000000-0000-0000-0000-000000000000'"
+
+# A row ends the logins that began before it. Its `id` is everybody's, a user's or one login's.
 TABLE = """
 CREATE TABLE IF NOT EXISTS langflow_ha_logout (id uuid PRIMARY KEY, ended float8 NOT NULL, expires timestamptz);
 CREATE INDEX IF NOT EXISTS langflow_ha_logout_expiry ON langflow_ha_logout (expires);
@@ -17,13 +21,23 @@ BEGIN
 END $body$;
 CREATE OR REPLACE TRIGGER langflow_ha_logout AFTER UPDATE ON "user" FOR EACH ROW EXECUTE FUNCTION langflow_ha_logout();
 """
+# The row expires with the login's last token. Without `seconds`, it stays.
 END_ONE = """
 WITH expired AS (DELETE FROM langflow_ha_logout WHERE expires < now())
-INSERT INTO langflow_ha_logout VALUES (:login, 'infinity', now() + :seconds * interval '1 s') ON CONFLICT DO NOTHING
+INSERT INTO langflow_ha_logout VALUES (:login, 'infinity', now() + CAST(:seconds AS float8) * interval '1 s')
+ON CONFLICT DO NOTHING
+"""
+_LATER = "ON CONFLICT (id) DO UPDATE SET ended = greatest(langflow_ha_logout.ended, excluded.ended)"
+# For logins that share an ID. A provider's clock may be ahead of the database's.
+END_SO_FAR = f"""
+INSERT INTO langflow_ha_logout VALUES (:login, greatest(extract(epoch FROM now()), CAST(:began AS float8) + 1)) {_LATER}
+"""
+END_ALL = f"""
+INSERT INTO langflow_ha_logout VALUES ({_EVERYBODY}, extract(epoch FROM clock_timestamp())) {_LATER};
 """
 # The start of the transaction, so a password that changes while it is checked ends the new login too.
 BEGAN = "SELECT extract(epoch FROM now())::float8"
 # A condition for the query of the user that every request makes anyway.
-GOES_ON = """
-NOT EXISTS (SELECT FROM langflow_ha_logout e WHERE e.id IN (:login, "user".id) AND e.ended > :began)
+GOES_ON = f"""
+NOT EXISTS (SELECT FROM langflow_ha_logout e WHERE e.id IN (:login, "user".id, {_EVERYBODY}) AND e.ended > :began)
 """
