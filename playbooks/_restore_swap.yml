@@ -35,6 +35,17 @@
         name: restore
         tasks_from: stop_application
 
+- name: Read what has been revoked
+  hosts: restorer_true:restorer_false
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Read what has been revoked
+      ansible.builtin.include_role:
+        name: restore
+        tasks_from: read_access
+
 # The primary stops last, so that no standby is promoted.
 - name: Stop the standbys
   hosts: restorer_false
@@ -81,6 +92,21 @@
       ansible.builtin.include_role:
         name: restore
         tasks_from: runs
+
+    - name: Keep revoked access from coming back
+      ansible.builtin.include_role:
+        name: restore
+        tasks_from: carry_access
+
+- name: Remove the copies of what was revoked
+  hosts: restorer_true:restorer_false
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Remove the copy of what was revoked
+      ansible.builtin.include_role:
+        name: restore
+        tasks_from: forget_access
 
 # Runs before LangFlow starts, so that the standbys return even if that fails. A standby lost here does not block LangFlow's start.
 - name: Clone the standbys from the restored primary

@@ -65,6 +65,18 @@
     - name: Replace the tenant's data and tolerate a failure
       when: not ansible_check_mode
       block:
+        - name: Read what has been revoked
+          ansible.builtin.include_role:
+            name: restore
+            tasks_from: read_access
+          when: restore_what in ['database', 'all']
+
+        - name: Keep revoked access from coming back
+          ansible.builtin.include_role:
+            name: restore
+            tasks_from: carry_access
+          when: restore_what in ['database', 'all']
+
         - name: Swap in the tenant's databases
           ansible.builtin.include_role:
             name: restore

@@ -1,5 +1,5 @@
 ---
-# Drops a table and recovers it by point-in-time recovery (PITR). Then runs a restore test of the latest backup.
+# Drops a table and recovers it by point-in-time recovery (PITR), while a user who was disabled since stays so. Then runs a restore test of the latest backup.
 - name: Drop a table and restore the database
   hosts: localhost
   gather_facts: false
@@ -29,6 +29,12 @@
       register: cluster
       changed_when: false
 
+    - name: Add a user
+      ansible.builtin.command:
+        argv: [langflow-ha, users, "{{ item }}", leaver, --lab, "{{ lab }}"]
+      loop: [add, enable]
+      changed_when: true
+
     - name: Create and drop a test table
       ansible.builtin.command:
         argv: "{{ on_primary + [item] }}"
@@ -40,6 +46,11 @@
       register: lost
       changed_when: true
 
+    - name: Disable the user
+      ansible.builtin.command:
+        argv: [langflow-ha, users, disable, leaver, --lab, "{{ lab }}"]
+      changed_when: true
+
     - name: Restore the database to a time before the drop
       ansible.builtin.command:
         argv:
@@ -47,6 +58,7 @@
           - "--inventory={{ inventory }}"
           - "--extra-vars={{ {'restore_what': 'database', 'restore_type': 'time', 'restore_target': moment, 'restore_confirm': lab} | to_json }}"
           - "{{ project }}/playbooks/restore.yml"
+      register: restored
       changed_when: true
       vars:
         # PostgreSQL writes +00 for an offset without minutes.
@@ -58,6 +70,18 @@
       register: counted
       changed_when: false
       failed_when: counted.rc != 0 or '1000' not in counted.stdout_lines
+
+    - name: List the users
+      ansible.builtin.command:
+        argv: [langflow-ha, users, list, --lab, "{{ lab }}", --json]
+      register: accounts
+      changed_when: false
+
+    - name: Check that the user stays disabled, and that the restore said so
+      ansible.builtin.assert:
+        that:
+          - (accounts.stdout | from_json).users | rejectattr('active') | map(attribute='username') | select('eq', 'leaver') | list == ['leaver']
+          - "'leaver' in restored.stdout and 'may be back' not in restored.stdout"
 
     - name: Run a restore test of the latest backup
       ansible.builtin.command:

@@ -13,9 +13,9 @@ from ansible import constants
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "scripts"))
 
 from langflow_ha.runtime import archive
-from langflow_ha.runtime.state import restore
+from langflow_ha.runtime.state import access, restore
 
-SCRIPTS = {"after_restore": restore.SCRIPT}
+SCRIPTS = {"after_restore": restore.SCRIPT, "read_access": access.READ}
 
 
 def runtime_file(name: str) -> str:
@@ -30,5 +30,9 @@ def runtime_file(name: str) -> str:
 class FilterModule:
     """Ansible's entry point for filters."""
 
-    def filters(self) -> dict[str, Callable[[str], str]]:
-        return {"runtime_file": runtime_file, "runtime_script": lambda name: SCRIPTS[name]}
+    def filters(self) -> dict[str, Callable[..., str]]:
+        return {
+            "runtime_file": runtime_file,
+            "runtime_script": lambda name: SCRIPTS[name],
+            "carry_access_script": access.carry,
+        }

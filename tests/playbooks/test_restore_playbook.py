@@ -205,6 +205,8 @@ def test_files_are_restored_before_langflow_starts(world: World) -> None:
     out = world.run("restore.yml", *ALL)
     assert world.code == 0, out
     assert world.log.count("n1 restore files") == 1
+    order = "n2 restore stop_application", "n2 restore read_access", "n2 restore stop_database", "n1 restore carry_access", "n2 restore forget_access", "n1 langflow start"  # fmt: skip
+    assert sorted(order, key=world.log.index) == list(order)
     assert world.log.index("n1 restore bootstrap") < world.log.index("n1 restore files")
     assert world.log.index("n1 restore files") < world.log.index("n1 langflow start")
 

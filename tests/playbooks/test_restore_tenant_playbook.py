@@ -21,7 +21,7 @@ TOOL = """#!/bin/sh
 echo "$*" >> {path}/log
 case "$*" in
 {failing}*) echo "as wanted" >&2; exit 1 ;;
-psql*) grep -c worker_lost ;;
+psql*) case $(cat) in *worker_lost*) echo 1 ;; *TEMP*) echo '{{"complete": false}}'; [ {failing} != carry ] ;; esac ;;
 swap*) echo '{{"kept_aside": ["old"]}}' ;;
 *) echo '{{"backup": {{"label": "B1", "size": 1, "at": 0}}, "timeline": 1, "refusals": [], "doubts": [], "seconds": 1, "bytes": 1, "kept_aside": "S0"}}' ;;
 esac
@@ -31,6 +31,8 @@ STEPS = [
     "stage --tenant acme --type default",
     "psql --username=tenant_acme --dbname=tenant_acme_staged_restore",
     "stop acme",
+    "psql --username=tenant_acme --dbname=tenant_acme",
+    "psql --username=tenant_acme --dbname=tenant_acme_staged_restore",
     "swap --tenant acme",
     "files --tenant acme",
     "start acme",
@@ -85,6 +87,12 @@ def run(tmp_path: Path) -> Iterator[Run]:
 def test_the_tenant_stops_only_for_the_swap_and_the_files(run: Run) -> None:
     code, out, log = run()
     assert (code, log) == (0, PLAN + STEPS), out
+    assert "reset-password NAME --revoke-keys --tenant acme" in out
+
+
+def test_a_copy_that_would_revive_revoked_access_is_not_swapped_in(run: Run) -> None:
+    code, out, log = run(failing="carry")
+    assert code != 0 and "revive" in out and log == PLAN + STEPS[:5] + STEPS[-1:], out
 
 
 def test_check_mode_only_plans(run: Run) -> None:

@@ -27,3 +27,4 @@ restore_application_nodes: []
 restore_wait_seconds: 600
 restore_database_port: 5432
 restore_instances: []
+restore_no_log: true

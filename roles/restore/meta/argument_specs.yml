@@ -83,6 +83,10 @@ argument_specs:
         elements: dict
         default: []
         description: Each LangFlow's tenant name (empty for the default instance), database and database role.
+      restore_no_log:
+        type: bool
+        default: true
+        description: Hide the tasks that handle password hashes.
       restore_tenant_names:
         type: list
         elements: str
@@ -116,6 +120,15 @@ argument_specs:
     options: *options
   stop_application:
     short_description: Stop the application that uses the database
+    options: *options
+  read_access:
+    short_description: Read what has been revoked in the databases that are about to be replaced
+    options: *options
+  carry_access:
+    short_description: Revoke the same in the restored databases
+    options: *options
+  forget_access:
+    short_description: Remove the node's copy of what was revoked
     options: *options
   stop_database:
     short_description: Stop Patroni and its server

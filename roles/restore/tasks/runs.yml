@@ -4,8 +4,7 @@
   ansible.builtin.command:
     argv: "{{ __restore_psql + ['--username=' ~ item.role, '--dbname=' ~ item.database ~ __restore_database_suffix] }}"
     stdin: "{{ 'after_restore' | runtime_script }}"
-  loop: >-
-    {{ restore_instances | selectattr('name', 'eq', __restore_tenant) if __restore_tenant else restore_instances }}
+  loop: "{{ __restore_chosen }}"
   loop_control:
     label: "{{ item.database }}"
   register: __restore_runs

@@ -9,7 +9,7 @@ import pytest
 from langflow_ha.node.backup import cli, config, shell
 from langflow_ha.node.backup.external.session import locked
 from langflow_ha.node.backup.snapshots import Snapshots, backups
-from langflow_ha.runtime.state import restore
+from langflow_ha.runtime.state import access, logins, restore
 
 from tests.support.backup import raw
 from tests.support.real_postgresql import SCHEMA, query
@@ -58,8 +58,8 @@ def tool(tmp_path, company, repository, monkeypatch, capsys):
         f"DROP TABLE IF EXISTS chunk; CREATE TABLE chunk AS SELECT '{TEXT}' AS body", "kb"
     )
 
-    def run(line, code=0):
-        monkeypatch.setattr("sys.stdin", io.StringIO(UNFINISHED))
+    def run(line, code=0, script=UNFINISHED):
+        monkeypatch.setattr("sys.stdin", io.StringIO(script))
         ended = cli.main([f"--config={tmp_path}/config", *line.split()])
         output = "".join(capsys.readouterr())
         assert ended == code, output
@@ -89,6 +89,18 @@ def test_a_rollback_removes_the_newer_schema_and_keeps_what_it_replaces(tool, co
     tool(f"stage --label {kept}")
     tool("load")
     assert company.as_login("TABLE newer") == []
+
+
+def test_a_user_who_was_disabled_after_the_dump_stays_disabled(tool, company):
+    company.as_login(access.TABLE + logins.TABLE + access.TRIGGERS)
+    company.as_login("""INSERT INTO "user" VALUES (gen_random_uuid(), 'ann')""")
+    tool("run full")
+    company.as_login('UPDATE "user" SET is_active = false')
+    tool("stage")
+    script = UNFINISHED + access.carry([tool("query", script=access.READ)])
+    report = json.loads(json.loads(tool("load", script=script))["output"].splitlines()[-1])
+    assert (report["complete"], report["disabled"]) == (True, ["ann"])
+    assert company.as_login('SELECT is_active FROM "user"') == [(False,)]
 
 
 def test_a_torn_dump_of_one_database_changes_neither(tool, company, tmp_path):

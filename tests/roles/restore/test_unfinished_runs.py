@@ -1,25 +1,14 @@
 """After a restore, the backup's unfinished runs wait for an operator."""
 
 import json
-import os
-import subprocess
-from pathlib import Path
 
 from langflow_ha.runtime.state import lost, restore
 
-from tests.support.real_postgresql import UNPACKED, query
+from tests.support.real_postgresql import psql, query
 
 
 def mark(url):
-    usr = UNPACKED if UNPACKED.exists() else Path("/usr")
-    argv = [
-        max(usr.glob("lib/postgresql/*/bin/psql")),
-        "-XqtA",
-        "-vON_ERROR_STOP=1",
-        url,
-    ]
-    libraries = {"LD_LIBRARY_PATH": os.pathsep.join(map(str, usr.glob("lib/*-linux-gnu")))}
-    return subprocess.check_output(argv, input=restore.SCRIPT, text=True, env=libraries).strip()
+    return psql(url, restore.SCRIPT)
 
 
 def test_unfinished_runs_are_listed_as_lost(job_database):

@@ -166,6 +166,12 @@ def _load(_catalog: Catalog, _: argparse.Namespace) -> int:
     raise BackupError("`load` is only for an external database: run playbooks/restore.yml")
 
 
+def _query(catalog: Catalog, _: argparse.Namespace) -> int:
+    database = catalog.config.database
+    print(*live(database, catalog.run).lines(sys.stdin.read(), database.application), sep="\n")
+    return OK
+
+
 def _fits(catalog: Catalog, _: argparse.Namespace) -> int:
     restore.refuse_timeline_conflict(catalog)
     return OK
@@ -316,6 +322,7 @@ def _arguments() -> argparse.ArgumentParser:
             help="timeline to follow; default: the one active at the target time, or the current one",
         )
     command("load", _load, "replace an external database's contents with the staged dump")
+    command("query", _query, "run the psql script on standard input in LangFlow's database")
     command("fits", _fits, "check that the staged database can still replace the current one")
     command(
         "swap", _swap, "replace a stopped tenant's databases with the staged ones"

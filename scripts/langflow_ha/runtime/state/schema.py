@@ -8,7 +8,7 @@ LangFlow refuses to start with a further column or index on its own tables, but 
 from collections.abc import Mapping
 from typing import Any
 
-from langflow_ha.runtime.state import logins
+from langflow_ha.runtime.state import access, logins
 
 NAME = "langflow_ha_job"
 AUTHORITY = "langflow_ha.sees_heartbeats"
@@ -51,7 +51,14 @@ CREATE TABLE IF NOT EXISTS langflow_ha_output (
   flow_id uuid, key bytea, value bytea, built timestamptz NOT NULL, used timestamptz NOT NULL, PRIMARY KEY (flow_id, key)
 ) WITH (fillfactor = 70, autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 1000);
 """
-MIGRATIONS = {4: _RUNS + _FLOWS, 5: "", 6: _FORMER_OWNERS, 7: logins.TABLE, 8: _OUTPUTS}
+MIGRATIONS = {
+    4: _RUNS + _FLOWS,
+    5: "",
+    6: _FORMER_OWNERS,
+    7: logins.TABLE,
+    8: _OUTPUTS,
+    9: access.TABLE,
+}
 """The changes of the tables, by version. Versions 1 to 3 had only a trigger.
 
 Never edit a released one. Each must be safe to repeat, and must leave what the processes of earlier releases use. A
@@ -162,10 +169,10 @@ CREATE OR REPLACE TRIGGER {NAME} BEFORE INSERT OR UPDATE ON job FOR EACH ROW EXE
 COMMENT ON TRIGGER {NAME} ON job IS '1';
 """
 
-FUNCTIONS = _COPY + _OWNER + logins.TRIGGER
+FUNCTIONS = _COPY + _OWNER + logins.TRIGGER + access.TRIGGERS
 _HAS_TABLES = " AND ".join(
     f"to_regclass('langflow_ha_{name}') IS NOT NULL"
-    for name in ("schema", "run", "flow", "former_owner", "logout", "output")
+    for name in ("schema", "run", "flow", "former_owner", "logout", "output", "access")
 )
 # Concurrent CREATE OR REPLACE statements fail. Every writer locks `job` before the kit's tables, and so does this.
 _PREPARE = f"""

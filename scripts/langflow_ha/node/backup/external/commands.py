@@ -135,14 +135,15 @@ def _stage(dumps: Dumps, arguments: Namespace) -> int:
 
 
 def _load(dumps: Dumps, _: Namespace) -> int:
-    print(json.dumps({"kept_aside": dumps.load(sys.stdin.read()).label}))
+    kept, output = dumps.load(sys.stdin.read())
+    print(json.dumps({"kept_aside": kept.label, "output": output}))
     return OK
 
 
 def dispatch(config: Config, run: Run, arguments: Namespace) -> int:
     """Run a command and return its exit code."""
     commands: dict[str, Callable[[Dumps, Namespace], int]] = {
-        **dict.fromkeys(("list", "files", "flow"), arguments.act),
+        **dict.fromkeys(("list", "files", "flow", "query"), arguments.act),
         "run": _run,
         "check": _check,
         "verify": _verify,

@@ -116,12 +116,12 @@ class Dumps(Catalog):
                 deque(session.statements(self.config.database, file), maxlen=0)
             incoming.rename(self.staged)
 
-    def load(self, afterwards: str) -> Backup:
-        """Replace the databases' contents with the staged dump, and return the dump of what they held."""
+    def load(self, afterwards: str) -> tuple[Backup, str]:
+        """Replace the databases' contents with the staged dump. Return the dump of what they held, and the output of `afterwards`."""
         with restore.only_one(self), session.locked(self.config.database, Kind.DATABASE):
             if not self.staged.is_dir():
                 raise BackupError(f"{self.staged} does not exist: run the restore again")
             kept = self.take(REPLACED)
-            session.load(self.config.database, self._files(self.staged), afterwards)
+            output = session.load(self.config.database, self._files(self.staged), afterwards)
             shutil.rmtree(self.staged)
-        return kept
+        return kept, output

@@ -120,13 +120,15 @@ def statements(database: Database, dump: Path) -> Iterator[bytes]:
             raise _failure(f"reading {dump}", errors)
 
 
-def load(database: Database, dumps: Mapping[str, Path], afterwards: str) -> None:
-    """Replace each database's contents with its dump and run `afterwards`. None commits until all are loaded."""
+def load(database: Database, dumps: Mapping[str, Path], afterwards: str) -> str:
+    """Replace each database's contents with its dump, run `afterwards` and return its output. None commits until all are loaded."""
+    output = b""
     with ExitStack() as stack:
         sessions = [stack.enter_context(session(database, name)) for name in dumps]
         for one in sessions:
             one.ask(f"BEGIN; {DROP_ALL}")
-            one.ask(f"RESET search_path;\n{afterwards}", statements(database, dumps[one.name]))
+            dump = statements(database, dumps[one.name])
+            output += one.ask(f"RESET search_path;\n{afterwards}", dump)
             one.ask(f"RESET ALL; {NO_TIMEOUTS} {ANALYZE}")
         committed = ""
         for one in sessions:
@@ -135,3 +137,4 @@ def load(database: Database, dumps: Mapping[str, Path], afterwards: str) -> None
             except BackupError as error:
                 raise BackupError(f"{error}; {committed}run the restore again") from error
             committed = f"only {one.name} was replaced, so "
+    return output.decode()
