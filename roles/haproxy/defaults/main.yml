@@ -97,6 +97,7 @@ haproxy_trusted_proxies: []
 haproxy_proxy_protocol_networks: []
 haproxy_cors_origins: []
 haproxy_frame_ancestors: []
+haproxy_content_sources: []
 
 # A second site; meta/argument_specs.yml describes each variable.
 haproxy_peer_address: ""

@@ -256,6 +256,13 @@ argument_specs:
         elements: str
         default: []
         description: Web sites that may show LangFlow in a frame, as https://name, https://name:port or https://*.domain.
+      haproxy_content_sources:
+        type: list
+        elements: str
+        default: []
+        description: >-
+          Web sites from which the editor and the playground may load images, audio and video, as https://name, https://name:port or
+          https://*.domain. `*` allows all. Scripts come only from LangFlow.
       haproxy_maxconn:
         type: int
         default: 4000

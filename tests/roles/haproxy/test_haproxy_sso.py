@@ -244,3 +244,10 @@ def test_the_runs_of_a_session_go_to_the_editor_pool(site: Edge, tmp_path: Path)
             nodes = [pooled.client.post(path, headers=one).headers["x-node"] for one in clients]
         proxy.shutdown()
     assert nodes == ["e1", "e1", "r1", "r1"]
+
+
+def test_no_policy_stops_a_form_of_the_sign_in_on_its_way_to_the_provider(site: Edge) -> None:
+    policy = "content-security-policy"
+    assert policy not in site.client.get("/oauth2/sign_in").headers
+    assert "form-action" in site.client.get("/oauth2/no-such-page").headers[policy]
+    assert "form-action" in site.client.get("/flows", headers=PAGE | SESSION).headers[policy]

@@ -42,7 +42,7 @@ def test_special_characters_in_settings_reach_haproxy_unchanged(tmp_path, seed):
         for origin in origins:
             headers = found.client.get("/api/", headers={"origin": origin}).headers
             assert headers["access-control-allow-origin"] == origin
-        assert headers["content-security-policy"] == f"frame-ancestors 'self' {ancestor}"
+        assert f"frame-ancestors 'self' {ancestor}" in headers.get_list("content-security-policy")
         assert found.client.post("/api/v1/run/-m").json()["traceparent"].endswith("-01")
 
 

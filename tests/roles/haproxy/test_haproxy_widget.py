@@ -43,7 +43,7 @@ def test_cors_allows_only_listed_origins_and_only_the_api(tmp_path):
             refused = found.client.get(path, headers={"origin": origin})
             assert "access-control-allow-origin" not in refused.headers
         page = found.client.get("/").headers
-        assert page["content-security-policy"] == f"frame-ancestors 'self' {SHOP}"
+        assert f"frame-ancestors 'self' {SHOP}" in page.get_list("content-security-policy")
         assert "x-frame-options" not in page
         assert found.client.get("/ha/").headers["x-frame-options"] == "SAMEORIGIN"
 

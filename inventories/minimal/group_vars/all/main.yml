@@ -66,6 +66,8 @@ langflow_repeat_policy: without_side_effects
 # Pages of other web sites that may call the API (a chat widget), or show LangFlow in a frame.
 # haproxy_cors_origins: [https://www.example.org]
 # haproxy_frame_ancestors: [https://intranet.example.org]
+# Web sites whose images, audio and video a chat may show.
+# haproxy_content_sources: [https://images.example.org]
 # Proxies in front of the virtual IP that give the client's address, by X-Forwarded-For or by the PROXY protocol.
 # haproxy_trusted_proxies: [198.51.100.0/28]
 # haproxy_proxy_protocol_networks: [198.51.100.16/28]

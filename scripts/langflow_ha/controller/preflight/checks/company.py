@@ -16,13 +16,13 @@ HOST = r"[\w-]+(\.[\w-]+)*"
 # Browsers leave out a default port, so an origin with one would never match.
 ORIGIN = rf"(?!https://.*:443$|http://.*:80$)https?://({HOST}|\[[0-9a-f:]+\])(:\d+)?"
 NO_PATH = "without a path, a final slash or a default port"
+SITES = rf"{ORIGIN}|https?://\*\.{HOST}(:\d+)?"
+LIKE_SITES = f"write it like https://www.example.org or https://*.example.org, {NO_PATH}"
 ONE_LINE = (r"[^\r\n\x00]*", "remove the line break, which may be at its end")
 FORMS = {
     "haproxy_cors_origins": (rf"\*|{ORIGIN}", f"write it like https://www.example.org, {NO_PATH}"),
-    "haproxy_frame_ancestors": (
-        rf"{ORIGIN}|https?://\*\.{HOST}(:\d+)?",
-        f"write it like https://www.example.org or https://*.example.org, {NO_PATH}",
-    ),
+    "haproxy_frame_ancestors": (SITES, LIKE_SITES),
+    "haproxy_content_sources": (rf"\*|{SITES}", LIKE_SITES),
     "langflow_no_proxy_hosts": (
         rf"\.?{HOST}|[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:]*",
         "give a name, a domain like .example.org or an address; networks, ports and * do not work",

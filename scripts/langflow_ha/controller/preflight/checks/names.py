@@ -73,8 +73,8 @@ SECRET_WORDS = (
 URL_LOGIN = re.compile(r"://[^/\s]*@")
 
 ONE_OR_MORE = (
-    *("haproxy_cors_origins", "haproxy_frame_ancestors", "haproxy_trusted_proxies"),
-    *("haproxy_proxy_protocol_networks", "haproxy_unlimited_networks"),
+    *("haproxy_cors_origins", "haproxy_frame_ancestors", "haproxy_content_sources"),
+    *("haproxy_trusted_proxies", "haproxy_proxy_protocol_networks", "haproxy_unlimited_networks"),
     *("langflow_ssrf_allowed_hosts", "langflow_kb_allowed_hosts", "langflow_no_proxy_hosts"),
     *("langflow_provider_credential_allowed_hosts", "langflow_denied_addresses"),
     *("langflow_mcp_allowed_packages", "langflow_mcp_allowed_variables"),
