@@ -55,6 +55,14 @@ def test_the_editor_of_one_node_loads_its_script_from_the_other(alice, n1, n2):
     assert alice.send("GET", "/favicon.ico").headers["content-type"].startswith("image/")
 
 
+@pytest.mark.patch(name="no_web_fonts")
+def test_the_editors_page_names_no_other_host(alice):
+    for path in ("/", "/flows"):
+        page = alice.send("GET", path).text
+        assert 'rel="stylesheet"' in page
+        assert "//" not in page
+
+
 def test_the_api_describes_itself(alice):
     assert "/api/v1/run/{flow_id_or_name}" in alice.call("GET", "/openapi.json")["paths"]
     for page in ("/docs", "/redoc"):
