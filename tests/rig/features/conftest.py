@@ -9,18 +9,24 @@ from langflow_ha.dev.rig.kit import STOCK
 from tests.support.rig_session import CHOICE, KIT, showing_log
 
 HERE = Path(__file__).parent
+BROWSER = HERE / "test_browser.py"
 COLLECTED, LEFT_OUT = pytest.StashKey[set](), pytest.StashKey[list]()
+
+
+def _is_core(test):
+    """A site that tries a release need not have Chromium, and a renamed button must not stop its upgrade."""
+    return not test.get_closest_marker("slow") and test.path != BROWSER
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config, items):
-    """Every feature test but the slow ones is a core test of the rig. The test of the routes comes last."""
+    """Most feature tests are core tests of the rig. The test of the routes comes last."""
     config.stash[COLLECTED] = {test.path for test in items}
     items.sort(key=lambda test: test.path == HERE / "test_routes.py")
     for test in items:
         if test.path.is_relative_to(HERE):
             test.add_marker("rig")
-            if not test.get_closest_marker("slow"):
+            if _is_core(test):
                 test.add_marker("core")
             if KIT == STOCK and (
                 test.get_closest_marker("kit") or test.get_closest_marker("patch")
@@ -42,15 +48,15 @@ def pytest_runtest_makereport(item):
 
 
 def _leave_out(test):
-    needed = test.path.name != "test_routes.py" and not test.get_closest_marker("slow")
+    needed = test.path.name != "test_routes.py" and _is_core(test)
     if needed and test.path.is_relative_to(HERE):
         test.config.stash.setdefault(LEFT_OUT, []).append(test.name)
 
 
 @pytest.fixture
 def after_all_tests(request):
-    """Skip unless each feature test but the slow ones was chosen and has passed."""
-    files = set(HERE.glob("test_*.py")) - request.config.stash[COLLECTED]
+    """Skip unless each core feature test was chosen and has passed."""
+    files = set(HERE.glob("test_*.py")) - {BROWSER} - request.config.stash[COLLECTED]
     single = [name for name in request.config.args if "::" in name]
     if missing := [*(f.name for f in files), *single, *request.config.stash.get(LEFT_OUT, [])]:
         pytest.skip(f"needs all feature tests to pass first, and lacks {missing[:3]}")
