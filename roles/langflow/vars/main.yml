@@ -147,6 +147,8 @@ __langflow_environment_common:
   LANGFLOW_CUSTOM_COMPONENT_ADMIN_ONLY: "{{ 'false' if langflow_custom_components == 'all' else 'true' }}"
   LANGFLOW_BLOCK_CODE_INTERPRETER_COMPONENTS: "{{ 'false' if langflow_code_interpreters | bool else 'true' }}"
   LANGFLOW_AGENTIC_EXPERIENCE: "false"
+  # The editor has no page for LangFlow's component store, but any request to /api/v1/store/ would make the node call it.
+  LANGFLOW_STORE_URL: ""
   LANGFLOW_SSRF_PROTECTION_ENABLED: "true"
   LANGFLOW_SSRF_ALLOWED_HOSTS: "{{ (langflow_ssrf_allowed_hosts | as_list + langflow_sandbox_hosts) | join(',') }}"
   LANGFLOW_CONNECTOR_SSRF_VALIDATION_ENABLED: "true"
