@@ -129,10 +129,14 @@ def configuration(directory: Path, *, server_tls: bool = False, **changes: Any) 
     return text if server_tls else _without_server_tls(directory, text)
 
 
+def plain_admission() -> str:
+    """Return admission.lua for a LangFlow without a backend proxy in front of it."""
+    return (ROLE / "files/admission.lua").read_text().replace("connect_ssl", "connect")
+
+
 def _without_server_tls(directory: Path, text: str) -> str:
-    script = ROLE / "files/admission.lua"
-    (directory / script.name).write_text(script.read_text().replace("connect_ssl", "connect"))
-    text = text.replace(str(script), str(directory / script.name))
+    (directory / "admission.lua").write_text(plain_admission())
+    text = text.replace(f"{ROLE}/files/admission.lua", f"{directory}/admission.lua")
     return re.sub(r" ssl verify required ca-file '[^']*' (verifyhost|sni) \S+", "", text)
 
 

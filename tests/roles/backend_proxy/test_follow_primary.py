@@ -49,7 +49,7 @@ def proxy(directory, company, monkeypatch):
     ports = ("postgresql", "postgresql_probe", "stats")
     settings = {f"backend_proxy_{name}_port": free_port() for name in ports}
     settings |= {"backend_proxy_address": "127.0.0.3", "backend_proxy_database_wait_seconds": 120}
-    for name in ("wait.lua", "follow_primary.py"):
+    for name in ("wait.lua", "inbound.lua", "follow_primary.py"):
         (directory / name).write_text(local(directory, (PROXY / "files" / name).read_text()))
     company.wrap(directory / "follow-primary", sys.executable, f"-IS {directory}/follow_primary.py")
     (directory / "database.conf").write_text(company.rendered("database.conf.j2", **settings))

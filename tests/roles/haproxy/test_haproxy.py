@@ -46,7 +46,8 @@ def test_servers_have_weight_100_so_percentages_do_not_round_to_zero() -> None:
 def test_servers_have_agent_checks_unless_the_agent_port_is_zero() -> None:
     found = sections()
     agent = "agent-check agent-port 7951 agent-inter 1000ms id 3"
-    assert only(found["langflow"], "server n3") == [f"server n3 192.0.2.13:7860 check {agent}"]
+    server = "server n3 192.0.2.13:7868 ssl verify required ca-file '/etc/langflow-ha/tls/ca.crt' verifyhost n3"
+    assert only(found["langflow"], "server n3") == [f"{server} check {agent}"]
     asking = {name for name in BACKENDS if agent in only(found[name], "server n3")[0]}
     assert asking == {"langflow", "langflow_alive"}
     without = sections(haproxy_agent_port=0)

@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 
 import pytest
-from langflow_ha.dev.local_haproxy import ROLE, configuration, free_port
+from langflow_ha.dev.local_haproxy import configuration, free_port, plain_admission
 
 from tests.support.busy_langflow import EventLoop
 from tests.support.fake_langflow import LangFlow
@@ -30,10 +30,10 @@ def site(directory, layout, **constants):
 
     `constants` override those of admission.lua, so that a test needs neither a fast client nor thousands of requests.
     """
-    script, marker = ROLE / "files/admission.lua", "local pools = {}"
+    script, marker = directory / "overridden.lua", "local pools = {}"
     overrides = "".join(f"{name} = {value}\n" for name, value in constants.items())
-    (directory / script.name).write_text(script.read_text().replace(marker, overrides + marker))
-    settings = {"replacements": {str(script): str(directory / script.name)}}
+    script.write_text(plain_admission().replace(marker, overrides + marker))
+    settings = {"replacements": {f"{directory}/admission.lua": str(script)}}
     if layout != "tenant":
         with edge(directory, 3, haproxy_backend_policy=layout, **settings) as found:
             yield found, found.nodes, ""

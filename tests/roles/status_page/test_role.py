@@ -12,7 +12,7 @@ from typing import Any
 import yaml
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from langflow_ha import ROOT
-from langflow_ha.controller.filters.backends import backend_sets
+from langflow_ha.dev import local_haproxy
 
 from tests.support.node import packed
 from tests.support.status_page import RAW
@@ -57,22 +57,7 @@ def test_packed_daemon_accepts_the_rendered_configuration(tmp_path: Path) -> Non
 
 def edge(**changes: Any) -> list[str]:
     """Return the lines of HAProxy's configuration."""
-    role = ROOT / "roles/haproxy"
-    environment = Environment(
-        loader=FileSystemLoader(role / "templates"), trim_blocks=True, undefined=StrictUndefined
-    )
-    values = {
-        **yaml.safe_load((role / "defaults/main.yml").read_text("utf-8")),
-        "ansible_managed": "managed",
-        "haproxy_node_name": "n2",
-        "haproxy_http2": True,
-        "__haproxy_ipv6": {"stat": {"exists": True}},
-        "haproxy_address": "198.18.79.12",
-        "haproxy_stats_password": "secret",
-        **changes,
-    }
-    environment.filters["backend_sets"] = backend_sets
-    text = environment.get_template("haproxy.cfg.j2").render(values)
+    text = local_haproxy.rendered(haproxy_node_name="n2", **changes)
     return [line.strip() for line in text.splitlines()]
 
 

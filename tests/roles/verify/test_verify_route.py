@@ -13,7 +13,7 @@ from threading import Thread
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.dev.local_haproxy import _certificate, free_port
+from langflow_ha.dev.local_haproxy import certificate, free_port
 
 from tests.roles.verify.test_verify_flow import Answer, LangFlow
 from tests.support.playbooks import run_playbook, said
@@ -75,8 +75,8 @@ def verify(directory: Path, *options: str, **urls: str) -> subprocess.CompletedP
 
 @pytest.mark.parametrize("limit", ["all", pytest.param("n1", marks=pytest.mark.slow)])
 def test_only_standbys_use_the_external_load_balancer(tmp_path: Path, limit: str) -> None:
-    certificate = _certificate(tmp_path)
-    with listener(certificate) as site, listener(certificate) as own:
+    both = certificate(tmp_path)
+    with listener(both) as site, listener(both) as own:
         done = verify(
             tmp_path,
             f"--limit={limit}",
@@ -91,7 +91,7 @@ def test_only_standbys_use_the_external_load_balancer(tmp_path: Path, limit: str
 
 
 def test_a_standby_checks_the_certificate(tmp_path: Path) -> None:
-    with listener(_certificate(tmp_path)) as site:
+    with listener(certificate(tmp_path)) as site:
         url = f"https://127.0.0.1:{site.server_port}"
         done = verify(tmp_path, n1=url, n2=url, own=url + "/own")
     assert done.returncode != 0
