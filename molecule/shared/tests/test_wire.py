@@ -88,11 +88,11 @@ def test_no_secret_and_no_text_crosses_the_network_in_clear(lab, secrets, tmp_pa
         return {min(ports) for (_, *ports), data in streams.items() if value.encode() in data}
 
     assert ports_with(control) == {AGENT_PORT}, "the capture does not see clear text"
+    seen = {name: ports_with(value) for name, value in (secrets | values | {"text": text}).items()}
+    assert {name: ports for name, ports in seen.items() if ports} == {}
     used = {port for (_, *ports), data in streams.items() if data for port in ports}
     assert 7868 in used
     assert {6380, 26380} <= used or not any("valkey" in node.groups for node in lab.nodes)
-    seen = {name: ports_with(value) for name, value in (secrets | values | {"text": text}).items()}
-    assert {name: ports for name, ports in seen.items() if ports} == {}
 
 
 def test_other_nodes_cannot_reach_the_ports_without_tls(lab):
