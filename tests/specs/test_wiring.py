@@ -276,3 +276,19 @@ def test_minio_is_the_patched_build_and_may_run_beside_the_unpatched_one(tmp_pat
         pin.sha256,
         pin.unpatched_sha256,
     ]
+
+
+@pytest.mark.parametrize("moved", [False, True])
+def test_the_balancers_reach_a_tenant_through_its_tls_port(moved: bool, tmp_path: Path) -> None:
+    tenants = [{"name": "acme", "number": 2, "host": "acme.test"}]
+    found, templar = next(hosts_of("standard", tmp_path, tenants=tenants))
+    found["__members"] = {group: [{"address": "192.0.2.1"}] for group in ("balancer", "langflow")}
+    found["__firewall_map"] = [r for r in found["__firewall_map"] if r.get("from") == "balancer"]
+    found["ansible_local"] = {"langflow_ha_tls_only": True} if moved else {}
+    templar.available_variables = found
+    assert [route["port"] for route in templar.template(found["haproxy_tenants"])] == [17028]
+    assert templar.template(found["backend_proxy_inbound_ports"]) == [7868, 17028]
+    opened = {port for rule in templar.template(found["firewall_rules"]) for port in rule["ports"]}
+    assert opened & {7860, 7868, 17020, 17028} == {7868, 17028} | (
+        set() if moved else {7860, 17020}
+    )
