@@ -114,7 +114,7 @@ def test_without_valkey_a_build_of_an_isolated_flow_has_its_events(special):
     assert events.text.count('"event": "end_vertex"') == 3
 
 
-# The last test, because it leaves the node stopped.
+# The last test, because it leaves the node stopped. Other files that use `special` must sort before this one.
 @pytest.mark.core
 @pytest.mark.patch(name="graceful_stop")
 def test_a_stop_waits_for_a_run_without_a_client(special):
