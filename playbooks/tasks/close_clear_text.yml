@@ -13,18 +13,7 @@
     __clear_text_open: false
     __pgbouncer_open: "{{ __pgbouncer }}"
 
-- name: Create the directory of the node's local facts
-  ansible.builtin.file:
-    path: /etc/ansible/facts.d
-    state: directory
-    owner: root
-    group: root
-    mode: "0755"
-
 - name: Record that the node needs only the TLS ports
-  ansible.builtin.copy:
-    content: "true\n"
-    dest: /etc/ansible/facts.d/langflow_ha_tls_only.fact
-    owner: root
-    group: root
-    mode: "0644"
+  ansible.builtin.include_role:
+    name: tls
+    tasks_from: exclusive

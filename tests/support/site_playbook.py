@@ -15,7 +15,7 @@ FURTHER = {
     "backup": ("first",),
     "background_runs": ("await",),
     "etcd": ("forget", "leave"),
-    "haproxy": ("leave",),
+    "haproxy": ("leave", "reload"),
     "keepalived": ("leave", "prove"),
     "langflow": ("superuser", "version"),
     "postgresql": ("retire",),
@@ -27,6 +27,7 @@ FURTHER = {
     "preflight": ("address", "inventory"),
     "status_page": ("summary",),
     "tenant": ("check", "retire"),
+    "tls": ("exclusive",),
 }
 STOPS = {
     "keepalived.service": "keepalived.service",

@@ -100,3 +100,6 @@ argument_specs:
   prove:
     short_description: Wait until every daemon serves the installed certificate
     options: *options
+  exclusive:
+    short_description: Record that the other nodes reach this one only with TLS
+    options: {}

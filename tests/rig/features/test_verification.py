@@ -35,7 +35,7 @@ def balancer(site, directory, rule=""):
         haproxy_database_wait_seconds=0,
         **ports,
     )
-    text = re.sub(r"\b(n\d):7860", lambda found: addresses[found[1]], text)
+    text = re.sub(r"\b(n\d):7868", lambda found: addresses[found[1]], text)
     text = text.replace(" inter 100ms", " inter 1h").replace(
         "\nglobal\n", "\nglobal\n    max-spread-checks 1ms\n"
     )
