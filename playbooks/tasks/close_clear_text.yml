@@ -6,12 +6,15 @@
     tasks_from: reload
   when: __is.balancer and not ansible_check_mode
 
-- name: Remove the ports without TLS from the firewall
-  ansible.builtin.include_role:
-    name: firewall
+- name: Close the way without TLS
   vars:
     __clear_text_open: false
+    # The play before may have closed it.
     __pgbouncer_open: "{{ __pgbouncer }}"
+  block:
+    - name: Remove the ports without TLS from the firewall
+      ansible.builtin.include_role:
+        name: firewall
 
 - name: Record that the node needs only the TLS ports
   ansible.builtin.include_role:
