@@ -130,6 +130,7 @@ def _balancer(directory: Path, backend_port: int, **settings: Any) -> Iterator[h
         directory,
         haproxy_servers=[{"name": "n1", "address": "127.0.0.1"}],
         haproxy_server_port=backend_port,
+        server_tls=False,
         haproxy_database_probe_port=backend_port,
         **ports,
         **settings,
