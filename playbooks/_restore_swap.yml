@@ -35,13 +35,13 @@
         name: restore
         tasks_from: stop_application
 
-- name: Read what has been revoked
+- name: Read the revoked accounts, API keys and logins from the database
   hosts: restorer_true:restorer_false
   become: true
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Read what has been revoked
+    - name: Read the revoked accounts, API keys and logins from the database
       ansible.builtin.include_role:
         name: restore
         tasks_from: read_access
@@ -98,12 +98,12 @@
         name: restore
         tasks_from: carry_access
 
-- name: Remove the copies of what was revoked
+- name: Remove the saved lists of revoked access from the nodes
   hosts: restorer_true:restorer_false
   become: true
   gather_facts: false
   tasks:
-    - name: Remove the copy of what was revoked
+    - name: Remove the saved list of revoked access from the node
       ansible.builtin.include_role:
         name: restore
         tasks_from: forget_access

@@ -65,7 +65,7 @@
     - name: Replace the tenant's data and tolerate a failure
       when: not ansible_check_mode
       block:
-        - name: Read what has been revoked
+        - name: Read the revoked accounts, API keys and logins from the database
           ansible.builtin.include_role:
             name: restore
             tasks_from: read_access

@@ -2,7 +2,7 @@
 - name: Give the backend proxy the node's certificate
   ansible.builtin.import_tasks: certificate.yml
 
-- name: Check that a proxy without TLS can switch to it
+- name: Check that the backend proxy can switch to TLS for Valkey
   ansible.builtin.import_tasks: reach.yml
 
 - name: Install the backend proxy's Lua scripts
