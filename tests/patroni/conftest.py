@@ -16,7 +16,10 @@ def programs():
     """The kit's start script and Patroni's dependencies, where PostgreSQL's user can read them."""
     with tempfile.TemporaryDirectory() as name:
         Path(name).chmod(0o755)
-        shutil.copy(ROOT / "roles/postgresql/files/patroni", Path(name, "start"))
+        files = ROOT / "roles/postgresql/files"
+        shutil.copy(files / "patroni", Path(name, "start"))
+        for module in files.glob("patroni_*.py"):
+            shutil.copy(module, name)
         install((PINS / "requirements.txt").read_text(), Path(name, "dependencies"))
         yield Path(name)
 
@@ -46,8 +49,8 @@ def site(programs, release, corrected):
         stack.callback(relay.shutdown)
         command = [PYTHON, programs / "start"] if corrected else [PYTHON, "-m", "patroni"]
 
-        def start(name):
-            member = Member(name, command, relay.server_address[1], options)
+        def start(name, **settings):
+            member = Member(name, command, relay.server_address[1], options, settings)
             stack.callback(member.kill)
             return member
 

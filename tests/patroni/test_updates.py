@@ -22,6 +22,8 @@ UPDATES = {
     "unused hook": ("ha.py", "self.fetch_node_status,", "self.ask,", ("silent_leader",)),
     "new parameter": ("ha.py", "fetch_node_status(self, ", "fetch_node_status(self, new, ", ("silent_leader",)),
     "renamed helper": ("dcs/__init__.py", "def leader_matches", "def leads", ("silent_leader",)),
+    "other promotion": ("postgresql/__init__.py", "_wait_promote", "_await", ("fixed_pauses",)),
+    "other connection": ("psycopg.py", "search_path=pg_catalog", "", ("open_transactions",)),
 }  # fmt: skip
 
 

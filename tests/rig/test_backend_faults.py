@@ -4,18 +4,22 @@ import subprocess
 import time
 import uuid
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
 
 import httpx
+import psycopg2
 import pytest
 from langflow_ha.dev.rig.backends import PASSWORD
-from langflow_ha.dev.rig.processes import LOOPBACK
+from langflow_ha.dev.rig.processes import LOOPBACK, wait_for
 
+from tests.support.postgresql import load
 from tests.support.rig_flows import asking, echo, gated
 
 pytestmark = pytest.mark.rig
 REFUSE, ACCEPT = (f"CONFIG SET min-replicas-to-write {count}" for count in (1, 0))
+# Twice the longest wait that counts, because the time that a busy host takes from the worker is deducted.
 SLOW_COMMITS = """
-CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(1); RETURN NULL; END';
+CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(2); RETURN NULL; END';
 CREATE CONSTRAINT TRIGGER slow AFTER INSERT ON variable INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION slow()
 """
 FULL_POOL = """
@@ -101,14 +105,49 @@ def test_the_probe_for_lag_waits_while_commits_are_slow(rig, alice):
     def probe():
         return alice.send("GET", "/health", headers={"cache-control": "no-cache"}).elapsed
 
+    def probe_waits():
+        list(pool.map(write, range(48)))
+        # Each probe may reach another worker.
+        return sorted(probe() for _ in range(3))[1].total_seconds() > 0.1
+
     rig.database.sql(SLOW_COMMITS)
     try:
-        with ThreadPoolExecutor(12) as pool:
-            list(pool.map(write, range(36)))
+        with ThreadPoolExecutor(24) as pool:
+            # The delay is a mean of recent commits, so those of earlier tests and background tasks lower it at first.
+            wait_for(probe_waits, "a probe that waits")
     finally:
         rig.database.sql("DROP FUNCTION slow CASCADE")
-    # Each probe may reach another worker.
-    assert sorted(probe() for _ in range(3))[1].total_seconds() > 0.1
+
+
+@pytest.mark.patch(name="planned_switchover")
+def test_a_switchover_ends_no_transaction_of_a_request(rig, alice, bob, monkeypatch):
+    patroni = load("patroni_drain.py")
+    monkeypatch.setattr(patroni, "ATTEMPT_SECONDS", 60)
+    monkeypatch.setattr(patroni, "OLD_SECONDS", 60)
+    name, sessions = uuid.uuid4().hex, "FROM pg_stat_activity WHERE usename = 'langflow'"
+    variable = {"name": name, "value": "a", "type": "Generic", "default_fields": []}
+
+    def connect(dbname):
+        link = psycopg2.connect(rig.database.url, user="admin", dbname=dbname)
+        link.autocommit = True
+        return link
+
+    def wait_for_a_session_at(event):
+        waiting = f"SELECT 1 {sessions} AND wait_event = %s"
+        wait_for(lambda: rig.database.sql(waiting, event), f"a session at a lock ({event})")
+
+    with ThreadPoolExecutor() as pool, ExitStack() as gates:
+        with rig.database.locked("variable"):
+            under_way = pool.submit(alice.send, "POST", "/api/v1/variables/", json=variable)
+            wait_for_a_session_at("relation")
+            drained = pool.submit(patroni.drain, connect, gates)
+            wait_for_a_session_at("advisory")
+            later = pool.submit(bob.send, "POST", "/api/v1/variables/", json=variable)
+        drained.result()
+        assert not later.done()
+        rig.database.sql(f"SELECT pg_terminate_backend(pid) {sessions} AND pid <> pg_backend_pid()")
+    assert (under_way.result().status_code, later.result().status_code) == (201, 201)
+    assert rig.database.sql("SELECT count(*) FROM variable WHERE name = %s", name) == [(2,)]
 
 
 @pytest.mark.slow

@@ -107,8 +107,8 @@ class Relay(socketserver.ThreadingTCPServer):
 class Member:
     """One Patroni. Its timeouts are so long that a busy machine causes no failover."""
 
-    def __init__(self, name, command, etcd_port, options):
-        self.home = Path(options["cwd"])
+    def __init__(self, name, command, etcd_port, options, settings):
+        self.name, self.home = name, Path(options["cwd"])
         self.data, self.log = self.home / name, self.home / f"{name}.log"
         self.rest_port, port = free_port(), free_port()
         self.url = f"postgresql://admin@{LOOPBACK}:{port}/postgres"
@@ -120,7 +120,7 @@ class Member:
             "restapi": {"listen": rest, "connect_address": rest},
             "etcd3": {"use_proxies": True, "hosts": [f"{LOOPBACK}:{etcd_port}"]},
             "bootstrap": {
-                "dcs": timeouts | {"synchronous_mode": True, "failsafe_mode": True},
+                "dcs": timeouts | {"synchronous_mode": True, "failsafe_mode": True} | settings,
                 "initdb": ["no-sync", {"auth": "trust"}],
             },
             "postgresql": {
@@ -160,6 +160,11 @@ class Member:
 
         self.wait_until("primary")
         wait_for(writable, "the promotion", PATIENCE)
+
+    def switch_over(self, candidate):
+        url = f"http://{LOOPBACK}:{self.rest_port}/switchover"
+        body = {"leader": self.name, "candidate": candidate.name}
+        httpx.post(url, json=body, timeout=PATIENCE, trust_env=False).raise_for_status()
 
     def session(self):
         return closing(psycopg2.connect(self.url))

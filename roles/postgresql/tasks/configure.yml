@@ -16,6 +16,16 @@
     mode: "0755"
   loop: [patroni-etcd-order, patroni-check-config, patroni-clock-step, patroni-repair-files, patroni-rewind, patroni-stuck-standby]
 
+- name: Install the modules of Patroni's start script
+  ansible.builtin.copy:
+    src: "{{ item }}"
+    dest: "/usr/local/lib/langflow-ha/{{ item }}"
+    owner: root
+    group: root
+    mode: "0644"
+  loop: [patroni_drain.py, patroni_waits.py]
+  notify: Mark PostgreSQL for a restart of Patroni
+
 - name: Install Patroni's start script
   service_file:
     src: patroni

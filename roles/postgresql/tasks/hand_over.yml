@@ -11,6 +11,12 @@
     - name: Wait until the PostgreSQL cluster is healthy
       ansible.builtin.include_tasks: wait.yml
 
+    - name: Read the active corrections of Patroni
+      ansible.builtin.slurp:
+        src: /run/patroni/corrections.json
+      register: __postgresql_corrections
+      failed_when: false
+
     - name: Switch over if the PostgreSQL cluster has another member
       when: __postgresql_cluster.json.members | length > 1
       block:
@@ -23,7 +29,7 @@
 
         - name: Run the pre-switchover tasks
           ansible.builtin.include_tasks: "{{ postgresql_before_hand_over }}"
-          when: postgresql_before_hand_over | length > 0
+          when: postgresql_before_hand_over | length > 0 and not __postgresql_drains
 
         # Uses the REST API, because patronictl's slow start on a busy node would lengthen the wait for clients.
         - name: Request the switchover from Patroni
@@ -54,7 +60,7 @@
       always:
         - name: Run the post-switchover tasks
           ansible.builtin.include_tasks: "{{ postgresql_after_hand_over }}"
-          when: postgresql_after_hand_over | length > 0
+          when: postgresql_after_hand_over | length > 0 and not __postgresql_drains
 
     - name: Wait until this PostgreSQL member streams from the new leader
       ansible.builtin.include_tasks: wait.yml

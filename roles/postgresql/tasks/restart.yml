@@ -16,7 +16,11 @@
 - name: Read when the Patroni unit and its start script were changed
   ansible.builtin.stat:
     path: "{{ start_file }}"
-  loop: [/etc/systemd/system/patroni.service.d/langflow-ha.conf, /usr/local/lib/langflow-ha/patroni]
+  loop:
+    - /etc/systemd/system/patroni.service.d/langflow-ha.conf
+    - /usr/local/lib/langflow-ha/patroni
+    - /usr/local/lib/langflow-ha/patroni_drain.py
+    - /usr/local/lib/langflow-ha/patroni_waits.py
   loop_control:
     loop_var: start_file
   register: __postgresql_written

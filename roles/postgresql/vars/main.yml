@@ -14,10 +14,12 @@ __postgresql_own_users:
   - {name: "{{ postgresql_rewind_name }}", password: "{{ postgresql_rewind_password }}"}
 __postgresql_owners: "{{ postgresql_roles | rejectattr('acts_as', 'defined') | map(attribute='name') | list }}"
 __postgresql_logins: "{{ postgresql_roles | selectattr('password') | map(attribute='name') | list }}"
+__postgresql_commit: "-c synchronous_commit={{ 'local' if postgresql_standbys_stopped | bool else 'on' }}"
 # Keeps statements with passwords out of the server log, even when they are slow or fail.
 __postgresql_quietly:
   PGOPTIONS: >-
     -c password_encryption=scram-sha-256 -c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic
+    {{ __postgresql_commit }}
 # Only for the bootstrap. As a setting that the role maintains, it would demote a promoted site.
 __postgresql_first_source: >-
   {{ {'standby_cluster': {'host': postgresql_remote_members | map(attribute='address') | join(','), 'port': postgresql_port}}
@@ -25,6 +27,9 @@ __postgresql_first_source: >-
 __postgresql_tries: "{{ postgresql_wait_seconds | int // 2 }}"
 # From the response that role.yml registers.
 __postgresql_leads: "{{ (__postgresql_role.json | default({})).role | default('') in ['primary', 'master', 'standby_leader'] }}"
+# From the file that hand_over.yml reads.
+__postgresql_drains: >-
+  {{ 'open_transactions' in ((__postgresql_corrections.content | default('') | b64decode or '{}') | from_json).get('on', []) }}
 # From the response that dynamic_config.yml registers: the parameters with a pending restart.
 __postgresql_waiting: "{{ (__postgresql_member.json | default({})).pending_restart_reason | default({}) }}"
 # A standby cannot start with lower values than its leader, and the leader switches over before it restarts. A rolling restart cannot lower these.

@@ -52,7 +52,7 @@ def test_an_unknown_patroni_is_left_alone_and_the_start_goes_on(monkeypatch, tmp
     monkeypatch.setattr(script, "import_module", lambda _: SimpleNamespace())
     monkeypatch.setenv("RUNTIME_DIRECTORY", str(tmp_path / "missing"))
     script.announce("9.0", script.apply_corrections())
-    lease, leader, record = capsys.readouterr().err.splitlines()
+    lease, leader, _, _, record = capsys.readouterr().err.splitlines()
     assert "corrections NOT active for Patroni 9.0: lease_renewal" in lease
     assert "corrections NOT active for Patroni 9.0: silent_leader" in leader
     assert "corrections not recorded" in record

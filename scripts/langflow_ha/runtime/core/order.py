@@ -29,6 +29,7 @@ ORDER = {
     "langflow.services.database.service:create_async_engine": (
         "timed_statements",
         "thread_connections",
+        "planned_switchover",
         "database_outages",
     ),
     "lfx.base.models.unified_models.instantiation:_apply_registered_provider_connection": (
