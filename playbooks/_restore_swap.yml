@@ -87,6 +87,7 @@
       ansible.builtin.include_role:
         name: postgresql
         tasks_from: databases
+      vars: {postgresql_standbys_stopped: true}
 
     - name: Keep the backup's unfinished runs from starting again
       ansible.builtin.include_role:
@@ -142,6 +143,18 @@
           ansible.builtin.set_fact:
             __restore_without_files: true
 
+# LangFlow's start writes. One standby is enough, so a node that fails here does not stop the following plays.
+- name: Wait for a second copy of the restored database
+  hosts: restorer_false
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Wait until the PostgreSQL standby can confirm commits
+      ansible.builtin.import_role:
+        name: postgresql
+        tasks_from: wait
+      when: postgresql_two_copies | default(false) | bool
+
 # A node that fails here does not stop the following plays.
 - name: Start LangFlow on all nodes
   hosts: langflow
@@ -162,7 +175,7 @@
         name: restore
         tasks_from: save
 
-# Runs last, because cloning time depends on the database size and no other step needs the clones.
+# Runs last, because cloning time depends on the database size.
 - name: Wait for the standbys
   hosts: restorer_false
   become: true

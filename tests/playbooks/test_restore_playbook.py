@@ -211,6 +211,13 @@ def test_files_are_restored_before_langflow_starts(world: World) -> None:
     assert world.log.index("n1 restore files") < world.log.index("n1 langflow start")
 
 
+def test_only_the_roles_are_written_before_a_standby_can_confirm_commits(world: World) -> None:
+    out = world.run("restore.yml", "-e", "postgresql_two_copies=true", *ALL)
+    assert world.code == 0, out
+    order = "n1 postgresql databases", "n2 restore join", "n2 postgresql wait", "n1 langflow start"
+    assert sorted(order, key=world.log.index) == list(order)
+
+
 def test_langflow_starts_even_if_the_file_restore_fails(world: World) -> None:
     world.fails = "n1 restore files"
     out = world.run("restore.yml", *ALL)

@@ -33,7 +33,7 @@ ENTRIES = {
     "haproxy": ("drain", "undrain", "restart"),
     "health_agent": ("await_others", "restart", "await"),
     "verify": ("main", "flow", "providers"),
-    "postgresql": ("databases", "hand_over", "restart", "await"),
+    "postgresql": ("databases", "hand_over", "restart", "await", "wait"),
     "valkey": ("hand_over", "restart", "wait"),
     "keepalived": ("locate", "restart", "drain", "await"),
     "etcd": ("restart", "await"),

@@ -54,6 +54,8 @@ postgresql_patroni_primary_start_timeout: 60
 # Bytes that an asynchronous replica may lag behind and still be promoted.
 postgresql_maximum_lag_on_failover: 1048576
 postgresql_synchronous_node_count: 1
+# Commits wait while no standby streams. With two members, the loss of either one would then stop all writes.
+postgresql_two_copies: "{{ postgresql_members | length > 2 }}"
 # automatic (use the watchdog if the device exists), off or required.
 postgresql_watchdog_mode: automatic
 postgresql_watchdog_device: /dev/watchdog
@@ -102,6 +104,8 @@ postgresql_parameters:
   # These timeouts detect a silently lost peer sooner than the kernel's 15 minutes.
   wal_sender_timeout: 10s
   wal_receiver_timeout: 10s
+  # A new primary's commits wait for a standby, which by default tries to connect only every 5 s.
+  wal_retrieve_retry_interval: 1s
   tcp_keepalives_idle: 10
   tcp_keepalives_interval: 5
   tcp_keepalives_count: 3
@@ -125,7 +129,7 @@ postgresql_dynamic_config:
   primary_start_timeout: "{{ postgresql_patroni_primary_start_timeout }}"
   maximum_lag_on_failover: "{{ postgresql_maximum_lag_on_failover }}"
   synchronous_mode: true
-  synchronous_mode_strict: false
+  synchronous_mode_strict: "{{ postgresql_two_copies | bool }}"
   synchronous_node_count: "{{ postgresql_synchronous_node_count }}"
   failsafe_mode: true
   member_slots_ttl: "{{ postgresql_member_slots_ttl }}"
@@ -158,6 +162,9 @@ postgresql_wait_seconds: 300
 postgresql_behind_bytes: 16777216
 # Switchover candidate; empty: the synchronous standby.
 postgresql_successor: ""
+# Task files around a switchover, if the running Patroni does not wait for open transactions itself.
 postgresql_before_hand_over: ""
 postgresql_after_hand_over: ""
 postgresql_no_log: true
+# For tasks_from databases. After a restore, no standby can connect until the passwords are set, so these commits must not wait for one.
+postgresql_standbys_stopped: false

@@ -182,6 +182,16 @@ argument_specs:
         type: int
         default: 1
         description: Number of synchronous standbys.
+      postgresql_two_copies:
+        type: bool
+        default: "{{ postgresql_members | length > 2 }}"
+        description: >-
+          Acknowledge a commit only when a standby has it too, so writes wait while none streams. With two members, the loss of either one
+          then stops all writes.
+      postgresql_standbys_stopped:
+        type: bool
+        default: false
+        description: Change roles and databases without waiting for a standby. A restore sets it.
       postgresql_watchdog_mode:
         type: str
         default: automatic
@@ -274,6 +284,7 @@ argument_specs:
           archive_timeout: '{{ postgresql_archive_timeout }}'
           wal_sender_timeout: 10s
           wal_receiver_timeout: 10s
+          wal_retrieve_retry_interval: 1s
           tcp_keepalives_idle: 10
           tcp_keepalives_interval: 5
           tcp_keepalives_count: 3
@@ -295,7 +306,7 @@ argument_specs:
           primary_start_timeout: '{{ postgresql_patroni_primary_start_timeout }}'
           maximum_lag_on_failover: '{{ postgresql_maximum_lag_on_failover }}'
           synchronous_mode: true
-          synchronous_mode_strict: false
+          synchronous_mode_strict: '{{ postgresql_two_copies | bool }}'
           synchronous_node_count: '{{ postgresql_synchronous_node_count }}'
           failsafe_mode: true
           member_slots_ttl: '{{ postgresql_member_slots_ttl }}'
@@ -384,11 +395,11 @@ argument_specs:
       postgresql_before_hand_over:
         type: str
         default: ""
-        description: Task file that runs right before a switchover, for example to queue client requests. Empty means none.
+        description: Task file that runs before a switchover if Patroni lacks the correction open_transactions, to queue requests. Empty means none.
       postgresql_after_hand_over:
         type: str
         default: ""
-        description: Task file that runs after a switchover, even a failed one. Empty means none.
+        description: Task file that runs after such a switchover, even a failed one. Empty means none.
       postgresql_behind_bytes:
         type: int
         default: 16777216
@@ -405,6 +416,10 @@ argument_specs:
 
   await:
     short_description: Wait until this member is the leader or streaming, and no member lags.
+    options: *options
+
+  wait:
+    short_description: Wait until this member is the leader or streaming, and the cluster has a synchronous standby.
     options: *options
 
   hand_over:

@@ -88,8 +88,8 @@
   # In check mode the database may not be there yet.
   when: not ansible_check_mode
 
-# pgvector is not a trusted extension, so the database's owner cannot create it. This is the only place where the superuser works in an
-# application's database. search_path is forced to pg_catalog, whatever the owner has set, so that the superuser never runs functions
+# pgvector is not a trusted extension, so the database's owner cannot create it. So the superuser works in an
+# application's database here. search_path is forced to pg_catalog, whatever the owner has set, so that the superuser never runs functions
 # or operators that the owner created.
 - name: Create the PostgreSQL extensions
   community.postgresql.postgresql_ext:
@@ -99,7 +99,7 @@
     login_unix_socket: /var/run/postgresql
     login_user: "{{ postgresql_superuser_name }}"
   environment:
-    PGOPTIONS: -c search_path=pg_catalog
+    PGOPTIONS: -c search_path=pg_catalog {{ __postgresql_commit }}
   become: true
   become_user: postgres
   loop: "{{ postgresql_databases | subelements('extensions', skip_missing=true) | rejectattr('0.name', 'in', __postgresql_planned) }}"

@@ -118,3 +118,20 @@ def test_accepted_names_and_passwords_stay_text_in_patronis_file(name: str) -> N
     logins = config["postgresql"]["authentication"] | {"rest": config["restapi"]["authentication"]}
     assert (config["scope"], config["name"]) == ("on", name)
     assert {user: login["password"] for user, login in logins.items()} == passwords
+
+
+@pytest.mark.parametrize(
+    ("members", "chosen", "noted", "strict"),
+    [
+        (3, None, False, True),
+        (2, None, True, False),
+        (2, True, False, True),
+        (2, False, False, False),
+    ],
+)
+def test_three_members_keep_two_copies_and_two_members_choose(members, chosen, noted, strict):
+    names = ("n1", "n2", "n3")[:members]
+    choice = {} if chosen is None else {"postgresql_two_copies": chosen}
+    assert bool(list(databases.copies(site(names, **choice)))) is noted
+    setting = "{{ postgresql_dynamic_config.synchronous_mode_strict }}"
+    assert rendered("postgresql", setting, postgresql_members=names, **choice) == str(strict)

@@ -72,6 +72,7 @@ CHECKS: tuple[Check, ...] = (
 
 NOTES = (
     databases.notes,
+    databases.copies,
     external_balancer.notes,
     names.notes,
     storage.notes,

@@ -33,6 +33,7 @@ SHARED_NAME = re.compile(
 """Endings of the variables by which components find each other."""
 ONE_VALUE = re.compile(
     r"postgresql_(version|patroni_\w+|max\w+|synchronous_node_count|shared_buffers|effective_cache_size"
+    r"|two_copies"
     r"|member_slots_ttl|archive_timeout|(extra_)?parameters|dynamic_config|application_configuration"
     r"|replication_name|rewind_name|rest_user)"
     r"|etcd_(heartbeat_interval|election_timeout)_ms|minio_drives|backup_retention_\w+"

@@ -174,6 +174,19 @@ def notes(site: Site) -> Iterator[Note]:
         )
 
 
+def copies(site: Site) -> Iterator[Note]:
+    """Explain the choice of a site with two database members, until it has chosen."""
+    members = site.members("postgresql")
+    if len(members) == 2 and "postgresql_two_copies" not in site.hosts[members[0]]:
+        yield Note(
+            "postgresql_two_copies",
+            "not set",
+            "With two database members, choose what happens while one is away. false, the default: writes go on with one "
+            "copy, and are lost if that node is lost too. true: writes wait until it is back, also in maintenance. "
+            "A third member gives you both.",
+        )
+
+
 def passwords(site: Site) -> Iterator[Problem]:
     """Reject passwords that a daemon would not take as they are."""
     for name, (form, reason) in PASSWORDS.items():
