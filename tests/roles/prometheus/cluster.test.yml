@@ -179,6 +179,23 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="LangflowNoPrimary",severity="critical",alertstate="firing"})
         eval_time: 5m
         exp_samples: []
+  - name: LangflowWritesWait (critical) fires
+    interval: 5s
+    input_series:
+      - {series: 'pg_stat_activity_max_tx_duration{node="n1",wait_event="SyncRep"}', values: "0+5x20"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowWritesWait",severity="critical",alertstate="firing"})
+        eval_time: 45s
+        exp_samples: [{labels: '{severity="critical"}', value: 1}]
+  - name: LangflowWritesWait (critical) does not
+    interval: 5s
+    input_series:
+      - {series: 'pg_stat_activity_max_tx_duration{node="n1",wait_event="SyncRep"}', values: "12x20"}
+      - {series: 'pg_stat_activity_max_tx_duration{node="n1",wait_event="ClientRead"}', values: "0+5x20"}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="LangflowWritesWait",severity="critical",alertstate="firing"})
+        eval_time: 45s
+        exp_samples: []
   - name: LangflowHealthCheckFailing (warning) fires
     interval: 5s
     input_series:

@@ -58,6 +58,15 @@ groups:
           summary: "PostgreSQL has no primary"
           description: "All database writes fail, and users get HTTP 500 from LangFlow. The usual causes are a lost etcd quorum or no remaining synchronous standby."
           runbook_url: docs/runbooks/LangflowNoPrimary.md
+      # Patroni replaces a lost synchronous standby within about 12 s.
+      - alert: LangflowWritesWait
+        expr: max by (node) (pg_stat_activity_max_tx_duration{wait_event="SyncRep"}) > 15
+        for: 15s
+        labels: {severity: critical, level: seconds}
+        annotations:
+          summary: "Writes wait for a standby of PostgreSQL on {{ $labels.node }}"
+          description: "No standby confirms the primary's commits, so users' requests hang. Nothing that was acknowledged is lost."
+          runbook_url: docs/runbooks/LangflowWritesWait.md
       # Excludes the check `whole`, which only says that some LangFlow is drained, and a LangFlow in a graceful restart. A database failover ends
       # before this fires. LangFlow may be down for one minute in five, because every change of its settings restarts it.
       # A standby site has neither LangFlow nor a primary, and LangFlow needs some minutes to start after a promotion.

@@ -9,6 +9,7 @@ must appear under "without NODE:".
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterator, Sequence
 
 from langflow_ha.node.cluster_status.model import (
@@ -35,6 +36,8 @@ LAG_WARNING_BYTES = 64 * 1024 * 1024
 WITHOUT_CORRECTION = {
     "lease_renewal": "an etcd election or restart may demote a healthy primary",
     "silent_leader": "a failover takes 1.5 s longer when the primary's host is off",
+    "open_transactions": "a switchover may fail the requests under way",
+    "fixed_pauses": "a switchover takes seconds longer, and the new primary has no successor for about 6 s",
 }
 
 Nodes = Sequence[NodeStatus]
@@ -148,7 +151,7 @@ def _vetoed(members: Nodes, successors: Nodes) -> Iterator[str]:
 
 
 def _copies(members: Nodes, alive: Nodes, lost: Nodes) -> Iterator[str]:
-    # A primary without a standby still accepts writes, but keeps the only copy. A cluster of three or more is built to avoid that.
+    # With three or more members, a primary without a standby acknowledges no write.
     needed = 2 if len(members) > 2 else 1
     # A standby leader that has lost the other site is still this site's newest copy.
     replicas = [n for n in members if n.reachable and not n.leads]
@@ -249,14 +252,42 @@ def suspended(nodes: Sequence[NodeStatus]) -> list[str]:
     ]
 
 
+def waiting_writes(nodes: Sequence[NodeStatus]) -> list[str]:
+    """Return a message if the primary cannot acknowledge commits."""
+    return [
+        f"writes wait, because no standby streams from {node.name} (docs/runbooks/LangflowWritesWait.md)"
+        for node in nodes
+        if node.writes_wait
+    ]
+
+
+def manual_promotion(nodes: Sequence[NodeStatus]) -> list[str]:
+    """Name the member to promote if Patroni can choose none."""
+    members = _members(nodes, "postgresql")
+    known = [node for node in members if node.wal_position]
+    if not known or is_standby(nodes) or any(n.postgresql == "primary" for n in members):
+        return []
+    best = max(known, key=lambda node: node.wal_position)
+    unknown = [node for node in members if node not in known]
+    # Each acknowledged commit is on two members.
+    risk = f" Writes that only {_names(unknown)} have would be lost." if len(unknown) > 1 else ""
+    command = shlex.join(
+        ("patronictl", "failover", "--candidate", (best.patroni_member or (best.name,))[-1])
+    )
+    return [
+        f"{best.name} has the most WAL of {_names(known)}. If no primary comes back, promote it: `{command}`.{risk}"
+        " See docs/runbooks/LangflowNoPrimary.md"
+    ]
+
+
 def wrong_now(nodes: Sequence[NodeStatus]) -> list[str]:
     """Return the problems that exist before any further node is lost."""
-    return [*silent(nodes).values(), *conflicts(nodes), *suspended(nodes)]
+    return [*silent(nodes).values(), *conflicts(nodes), *suspended(nodes), *waiting_writes(nodes)]
 
 
 def warnings(nodes: Sequence[NodeStatus]) -> list[str]:
     """Return the problems that need attention but do not prevent a failover."""
-    found = []
+    found = manual_promotion(nodes)
     if clients := external_database_clients(nodes):
         found.append("PostgreSQL is external: the kit cannot judge its redundancy")
         found += [

@@ -172,6 +172,10 @@ class NodeStatus:
     streaming: bool | None = None
     """The replica receives WAL from the primary. False while it replays the archive or waits for WAL that is gone."""
     lag_bytes: int | None = None
+    wal_position: tuple[int, ...] = ()
+    """The timeline, and the end of the WAL that a replica has."""
+    writes_wait: bool = False
+    """The primary may not acknowledge a commit alone, and no standby confirms one."""
     patroni: bool | None = None
     """Patroni is running, whether or not PostgreSQL is."""
     patroni_member: tuple[str, ...] = ()

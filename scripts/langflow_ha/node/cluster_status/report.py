@@ -63,6 +63,12 @@ def certificate_days(ends: Mapping[str, Any], now: datetime) -> float | None:
     return min(days, default=None)
 
 
+def _wal_position(member: Mapping[str, Any]) -> tuple[int, ...]:
+    wal = _section(member, "xlog")
+    end = max(wal.get("received_location") or 0, wal.get("replayed_location") or 0)
+    return (member["timeline"], end) if end and member.get("timeline") else ()
+
+
 def _patroni(node: str, report: Mapping[str, Any]) -> dict[str, Any]:
     """Return the PostgreSQL fields from Patroni's `/cluster` (all members), or else from `/patroni` (this one)."""
     own = _section(report, "patroni_member")
@@ -81,7 +87,13 @@ def _patroni(node: str, report: Mapping[str, Any]) -> dict[str, Any]:
     running = state in ("running", "streaming", "in archive recovery")
     primary = role in ("leader", "primary", "master")
     off = _section(report, "patroni_corrections").get("off")
+    confirming = [
+        s for s in own.get("replication", ()) if s.get("sync_state") in ("sync", "quorum")
+    ]
+    strict = _section(report, "patroni_mode").get("strict") is True
     return {
+        "wal_position": _wal_position(own),
+        "writes_wait": strict and own.get("role") == "primary" and running and not confirming,
         "postgresql": ("primary" if primary else "replica") if running and role else "",
         "postgresql_state": state,
         "standby_leader": running and role == "standby_leader",

@@ -101,6 +101,7 @@ def _sections(config: Config) -> Iterator[tuple[str, Section]]:
         yield "patroni", lambda: _https_json(report, f"{report.patroni_url}/cluster")
         # Without etcd, Patroni cannot report the cluster. It still reports its own member, which may be the serving primary.
         yield "patroni_member", lambda: _https_json(report, f"{report.patroni_url}/patroni")
+        yield "patroni_mode", lambda: _patroni_mode(report)
         yield "patroni_corrections", _patroni_corrections
     if report.etcd_url:
         yield "etcd", lambda: _https_json(report, report.etcd_url)
@@ -200,6 +201,11 @@ def _skipped_patches() -> dict[str, list[str]]:
     """Each LangFlow, also a tenant's, leaves a file for a patch that it runs without."""
     files = _RUN.glob("langflow*/skipped-*")
     return {"names": sorted({file.name.removeprefix("skipped-") for file in files})}
+
+
+def _patroni_mode(report: Report) -> dict[str, Any]:
+    settings = _https_json(report, f"{report.patroni_url}/config")
+    return {"strict": settings.get("synchronous_mode_strict")}
 
 
 def _patroni_corrections() -> dict[str, Any]:

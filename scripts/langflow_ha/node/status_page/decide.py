@@ -20,6 +20,7 @@ from langflow_ha.node.cluster_status.decide import (
     silent,
     suspended,
     unmet_requirements,
+    waiting_writes,
 )
 from langflow_ha.node.cluster_status.model import Admission, ClusterView, NodeStatus
 from langflow_ha.node.cluster_status.report import cluster_view, drills, node_status, traffic
@@ -57,7 +58,7 @@ def page(config: Config, answers: Mapping[str, Answer], alerting: Alerting, at: 
     }
     cluster = cluster_view(config.site, config.vips, groups, answers, at)
     nodes = cluster.nodes
-    open_now = unmet_requirements(nodes, nodes)
+    open_now = unmet_requirements(nodes, nodes) + waiting_writes(nodes)
     return Page(
         cluster=cluster,
         served_by=config.node,

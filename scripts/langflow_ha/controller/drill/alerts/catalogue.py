@@ -157,6 +157,14 @@ CAUSES: tuple[Cause, ...] = (
         "store",
     ),
     Cause(
+        "writes",
+        "A commit that waits for a standby",
+        (Expected("LangflowWritesWait", seen_s=60),),
+        "writes_wait",
+        "one of monitoring",
+        made_up=True,
+    ),
+    Cause(
         "standby",
         "A standby that does not stream",
         (Expected("LangflowStandbyNotStreaming"),),

@@ -290,6 +290,7 @@ FAULTS: dict[str, Fault] = faults.FAULTS | {
             f"langflow_ha_gpu_memory_used_bytes{_CARD} 95",
             f"langflow_ha_gpu_memory_total_bytes{_CARD} 100",
         ),
+        _synthetic("writes_wait", 'pg_stat_activity_max_tx_duration{wait_event="SyncRep"} 60'),
         _synthetic("standby_not_streaming", "patroni_primary 0"),
         _synthetic(
             "connections_high",
