@@ -295,6 +295,16 @@ def test_no_failover_is_allowed_while_patroni_is_paused(node: str, at: float, fi
     assert fine or "no failover during the fault: n2" in record.reason
 
 
+@pytest.mark.parametrize(
+    ("members", "alone", "fine"), [(3, False, True), (3, True, False), (2, True, True)]
+)
+def test_a_primary_of_three_members_never_commits_alone(members, alone, fine):
+    samples = [*owners(), *(Sample(f"n{n + 1}", 105, "pg", n == 0) for n in range(members))]
+    samples += [Sample("n1", 105, "pg_alone", True)] * alone
+    reason = judge(evidence("switchover", samples=samples)).reason
+    assert ("every commit waits for a standby: 1 samples on n1" not in reason) is fine
+
+
 @pytest.mark.parametrize(("path", "fine"), [("n1 n2", True), ("n1 n2 n1", False)])
 def test_one_primary_change_is_within_budget_but_two_are_not(path: str, fine: bool) -> None:
     samples = [

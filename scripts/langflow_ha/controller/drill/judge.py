@@ -39,7 +39,8 @@ QUEUED_START_S = 30.0
 """How soon a lost node's queued runs must start, in the drills whose budget is about runs."""
 FATAL_TO_RUNS = frozenset(
     {"langflow_killed", "langflow_frozen", "langflow_lost", "database_cut"}
-    | {"power", "power_while_paused", "host_frozen", "cut_off", "deaf", "mute"}
+    | {"power", "power_while_paused", "power_after_switchover", "power_without_standbys"}
+    | {"host_frozen", "cut_off", "deaf", "mute"}
 )
 """The faults that may end the runs that their targets execute. Any other fault must lose none."""
 
@@ -135,6 +136,10 @@ def checks(evidence: Evidence) -> tuple[Check, ...]:
         early = measure.successors(e.samples, kind, e.targets, e.fault_at, e.undo_at)
         where = ", ".join(sorted({s.node for s in early}))
         found.append(Check("no failover during the fault", not early, where))
+    if e.drill.two_copies and len({s.node for s in e.samples if s.kind == "pg"}) > 2:
+        alone = [s for s in e.samples if s.kind == "pg_alone"]
+        where = f"{len(alone)} samples on {alone[0].node}" if alone else ""
+        found.append(Check("every commit waits for a standby", not alone, where))
     if e.drill.no_restart:
         found.append(
             Check("LangFlow recovered without a restart", not e.restarted, ", ".join(e.restarted))

@@ -92,6 +92,8 @@ class Drill:
     """Whether background runs are executing and queued at the fault (`backlog.py`)."""
     may_linger: bool = False
     """Whether the previous primary may briefly stay writable, provided that it acknowledges no commit."""
+    two_copies: bool = False
+    """Whether the drill fails if a primary of three or more members ever commits without a standby."""
     safety_only: bool = False
     """Check only safety and recovery; ignore timings and failure rates."""
 
@@ -287,7 +289,7 @@ class Sample:
     node: str
     at: float
     kind: str
-    """`vip`, `pg` (open for writes), `pg_ack` (would acknowledge a commit), `valkey` (writable master)."""
+    """`vip`, `pg` (open for writes), `pg_ack` (would acknowledge a commit), `pg_alone` (even without a standby), `valkey` (writable master)."""
     value: bool | None
     """None: the watcher could not tell."""
     by: tuple[str, ...] = ()

@@ -31,6 +31,35 @@ _PAUSED = Fault(
     undo_s=60,
 )
 
+# Runs on the standbys. Only their replication uses this port as the user postgres.
+_REPLICATION_CUT = Fault(
+    "replication_cut",
+    f"""\
+owner=$(id -u postgres)
+port=$(runuser -u postgres -- psql -XAtd postgres -c 'show port' </dev/null)
+nft -f - <<RULES
+table inet {TABLE} {{
+  chain output {{
+    type filter hook output priority -200;
+    meta skuid $owner tcp dport $port drop
+  }}
+}}
+RULES
+sleep 26""",
+    NO_TABLE,
+    inject_s=60,
+)
+# Runs on the other members, and acts on the primary. Patroni chooses the synchronous standby, which is the target.
+_SWITCHED_OVER = Fault(
+    "switched_over",
+    f"""\
+test "$(runuser -u postgres -- psql -XAtd postgres -c 'select pg_is_in_recovery()' </dev/null)" = f || exit 0
+{_PATRONICTL} switchover --force </dev/null >/dev/null
+sleep 4""",
+    "true",
+    inject_s=60,
+)
+
 # Checks again that the disk is dedicated, then fills it, including the blocks reserved for root. fallocate writes no data, so this is fast
 # at any size. PostgreSQL keeps running while its existing files have free space. The checkpoint needs a new file and panics in
 # CheckPointReplicationOrigin; forcing it avoids waiting for checkpoint_timeout (5 min).
@@ -93,5 +122,12 @@ FAULTS: tuple[Fault, ...] = (
         first=_PAUSED,
         first_group="postgresql",
         first_on_targets=False,
+    ),
+    *(
+        Fault(name, power=True, first=first, first_group="postgresql", first_on_targets=False)
+        for name, first in (
+            ("power_after_switchover", _SWITCHED_OVER),
+            ("power_without_standbys", _REPLICATION_CUT),
+        )
     ),
 )

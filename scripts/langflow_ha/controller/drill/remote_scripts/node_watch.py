@@ -131,6 +131,8 @@ def postgres_by_socket(directory: str) -> None:
                 writable, waits_for_nobody, standbys = cursor.fetchone()
                 emit("pg", writable)
                 emit("pg_ack", writable and (waits_for_nobody or bool(standbys)), standbys)
+                if writable and waits_for_nobody:
+                    emit("pg_alone", True)
             last_good = time.monotonic()
         except psycopg2.Error as error:
             if connection is None and "authentication" in str(error) and last_good:
