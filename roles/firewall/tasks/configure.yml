@@ -55,5 +55,7 @@
     mode: "0644"
   loop:
     - {src: langflow-ha-firewall.service.j2, dest: langflow-ha-firewall.service}
+    # Sorts first, so that other drop-ins can add to its commands or replace them.
+    - {src: nftables-commands.conf.j2, dest: nftables.service.d/00-langflow-ha.conf}
     - {src: nftables.service.conf.j2, dest: nftables.service.d/langflow-ha.conf}
   register: __firewall_unit

@@ -204,3 +204,20 @@ def test_nftables_service_loads_the_rules_that_it_flushed(installed: Node, step:
     assert not installed.firewall("current")
     installed.unit(step, "nftables.service.conf.j2")
     assert installed.admitted() == BEFORE
+
+
+@pytest.mark.parametrize("step", ["ExecStart", "ExecReload", "ExecStop"])
+def test_nftables_service_flushes_in_the_transaction_that_loads_the_rules(installed, step):
+    own = installed.root / "nftables.conf"
+    own.write_text("#!/usr/sbin/nft -f\nflush ruleset\ntable ip own { }\n")
+    script = installed.command.read_text()
+    installed.command.write_text(script.replace("/etc/nftables.conf", str(own)))
+    nft("table ip former { }")
+    assert installed.unit(step, "nftables-commands.conf.j2")
+    tables = nft("list tables")
+    assert "former" not in tables and ("own" in tables) == (step != "ExecStop")
+    assert installed.admitted() == BEFORE
+    # A file that does not load changes nothing.
+    own.write_text("flush ruleset\nnonsense\n")
+    assert not installed.unit("ExecReload", "nftables-commands.conf.j2")
+    assert installed.admitted() == BEFORE
