@@ -2,6 +2,9 @@
 # --- langflow and the backend proxy ---
 backend_proxy_address: "{{ __address }}"
 backend_proxy_inbound_ports: "{{ [7868] + __tenant_ports }}"
+# Also without a login, so that a LangFlow that has yet to restart after its removal still gets through.
+backend_proxy_outbound_url: "{{ langflow_proxy_url | default('') }}"
+langflow_proxy_relay: "{{ 'http://127.0.0.1:3130' if '@' in backend_proxy_outbound_url else '' }}"
 backend_proxy_postgresql_members: "{{ __members.postgresql }}"
 backend_proxy_valkey_members: "{{ __members.valkey }}"
 backend_proxy_valkey_password: "{{ secret_valkey_password }}"

@@ -33,6 +33,9 @@ backend_proxy_ca_file: /etc/langflow-ha/tls/ca.crt
 backend_proxy_tls_directory: /etc/langflow-ha/tls
 # Where the balancers connect with TLS. Each is 8 above the port of a LangFlow on this node.
 backend_proxy_inbound_ports: []
+# The company's HTTP proxy, with its login, and the port on loopback that leads to it. Empty means none.
+backend_proxy_outbound_url: ""
+backend_proxy_outbound_port: 3130
 
 # Milliseconds between checks; the fast interval applies during a state change. Two failures mark a server down. The TLS checks (PostgreSQL and MinIO)
 # get twice the time and need three failures.

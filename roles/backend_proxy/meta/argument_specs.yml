@@ -28,6 +28,15 @@ argument_specs:
         description: The external PostgreSQL, as the wiring describes it. Empty for the kit's own.
         type: dict
         default: {}
+      backend_proxy_outbound_url:
+        description: The company's HTTP proxy, with its login. Empty means none.
+        type: str
+        default: ""
+        no_log: true
+      backend_proxy_outbound_port:
+        description: Port on 127.0.0.1 that leads to the company's HTTP proxy, and adds its login.
+        type: int
+        default: 3130
       backend_proxy_login_statements:
         description: SQL that sets the missing timeouts and keepalives of the external PostgreSQL's login.
         type: list

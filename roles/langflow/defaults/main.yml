@@ -132,6 +132,7 @@ langflow_mcp_servers: []
 
 # --- Outbound proxy for flows ------------------------------------------------
 langflow_proxy_url: ""
+langflow_proxy_relay: ""
 # Reached without the proxy, in addition to loopback and the object store.
 langflow_no_proxy_hosts: []
 langflow_cluster_addresses: []

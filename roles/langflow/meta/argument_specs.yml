@@ -396,6 +396,11 @@ argument_specs:
         default: ""
         no_log: true
         description: HTTP proxy for the requests of flows, as http://host:port or http://user:password@host:port. Empty means none.
+      langflow_proxy_relay:
+        type: str
+        default: ""
+        no_log: true
+        description: URL of a local relay that adds the login of langflow_proxy_url. LangFlow then gets this URL instead.
       langflow_no_proxy_hosts:
         type: list
         elements: str

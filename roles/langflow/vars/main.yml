@@ -224,7 +224,7 @@ __langflow_no_proxy: >-
       [] if langflow_sandbox_proxy else __langflow_direct_hosts]
      | flatten | select | unique | join(',') }}
 __langflow_direct_hosts: "{{ [langflow_no_proxy_hosts, langflow_s3_endpoint | urlsplit('hostname') if langflow_storage == 's3' else ''] }}"
-__langflow_proxy: "{{ langflow_sandbox_proxy or langflow_proxy_url }}"
+__langflow_proxy: "{{ langflow_sandbox_proxy or langflow_proxy_relay or langflow_proxy_url }}"
 # Libraries differ in which spelling they read.
 __langflow_environment_proxy:
   HTTP_PROXY: "{{ __langflow_proxy }}"
