@@ -259,3 +259,13 @@ def test_the_overhead_row_judges_the_node_that_uses_most(site, monkeypatch, core
     result, text = bench(site, "--row", "overhead")
     assert result.exit_code == code
     assert line in text
+
+
+@pytest.mark.parametrize(
+    ("gap", "last_failed", "met"),
+    [(1.9, 0, [True, True]), (2.1, 0, [False, True]), (1.9, 101, [True, False])],
+)
+def test_a_switchover_must_be_short_and_fail_nothing(gap, last_failed, met):
+    (row,) = (row for row in failover.FAILOVERS if row.drill == "switchover")
+    targets = failover.judge(row, [record("switchover", gap, last_failed=last_failed)], [])
+    assert [target.met for target in targets[:2]] == met

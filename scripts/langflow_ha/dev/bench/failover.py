@@ -37,6 +37,7 @@ class Failover:
 
 
 FAILOVERS = (
+    Failover("switchover", "a planned switchover of the database", "write", 2.0),
     Failover("haproxy-kill", "HAProxy is killed on the VIP owner", "ui", 0.5, Baseline(PLAIN, "the tutorial setup")),
     Failover("vip-power", "the VIP owner loses power", "ui", 1.0, Baseline(PLAIN, "the tutorial setup", 3)),
     Failover("primary-power", "the primary's node loses power", "write", 7.0, Baseline(STOCK, "stock Patroni", 4)),
@@ -55,6 +56,7 @@ def judge(row: Failover, kit: Sequence[Record], baseline: Sequence[Record]) -> l
     return [
         _gap(row, kit, baseline),
         *([_failed_writes(row, kit)] if row.drill == "node-power" else []),
+        *([_failed_requests(row, kit)] if row.drill == "switchover" else []),
         _safety(row, kit),
     ]
 
@@ -109,6 +111,14 @@ def _failed_writes(row: Failover, records: Sequence[Record]) -> Target:
         f"some did in {late} of {len(records)} runs; "
         f"{sum(w.failed for w in writes)} of all {sum(w.total for w in writes)} writes failed",
         2 * late < len(records),
+    )
+
+
+def _failed_requests(row: Failover, records: Sequence[Record]) -> Target:
+    classes = [stats for record in records for stats in record.classes.values()]
+    failed, total = sum(c.failed for c in classes), sum(c.total for c in classes)
+    return Target(
+        f"{row.event}: no request fails", f"{failed} of {total} failed", failed == 0 < total
     )
 
 

@@ -68,7 +68,7 @@ DRILLS: tuple[Drill, ...] = (
         "switchover",
         "primary",
         Budget(BudgetKind.GAP, 10.0, ("write",)),
-        3,
+        5,
         (*ALL, "update"),
         row="D6",
         two_copies=True,
