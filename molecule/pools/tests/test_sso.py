@@ -76,6 +76,8 @@ def test_a_user_signs_in_runs_a_flow_and_logs_out(site: Site, browse: Any, code:
         expect(answer).to_contain_text(code, timeout=120_000)
 
         page.goto(f"{site.url}/flows")
+        # The editor shows no login form after a logout that meets its first requests.
+        page.get_by_text(code).first.wait_for()
         copy = page.context.cookies()
         page.get_by_test_id("user-profile-settings").click()
         page.get_by_role("menuitem", name="Logout").click()

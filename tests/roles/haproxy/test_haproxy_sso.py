@@ -198,6 +198,18 @@ def test_a_logout_names_its_login_also_while_the_provider_is_down(site: Edge) ->
     assert answer.json()["x-langflow-login"] == LOGIN
 
 
+@pytest.mark.parametrize("ended", [True, False])
+def test_an_editor_that_starts_with_an_ended_login_can_sign_in_again(site, ended):
+    body = b'{"authenticated":%s}' % (b"false" if ended else b"true")
+    site.langflow.errors = {"/api/v1/session": (200, body)}
+    try:
+        answer = site.client.get("/api/v1/session", headers=SESSION)
+    finally:
+        site.langflow.errors = {}
+    cookies = "; ".join([SESSION["cookie"], *cookies_of(answer)])
+    assert site.client.get("/", headers=PAGE | {"cookie": cookies}).is_redirect is ended
+
+
 def test_a_browser_whose_login_has_ended_is_logged_out_and_can_sign_in_again(site: Edge) -> None:
     site.langflow.errors = {"/api/v1/users/whoami": (401,)}
     try:
