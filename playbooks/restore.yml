@@ -47,6 +47,12 @@
         tasks_from: files
       when: restore_what == 'files' and not ansible_check_mode
 
+    - name: Name the rows whose files are missing
+      ansible.builtin.include_role:
+        name: restore
+        tasks_from: missing
+      when: restore_what != 'flow' and not ansible_check_mode and not __restore_without_files | default(false)
+
     - name: Report that the files were not restored
       ansible.builtin.fail:
         msg: >-

@@ -112,8 +112,9 @@
         tenant_name: "{{ __restore_tenant }}"
       when: restore_what in ['database', 'all'] and not ansible_check_mode
 
-- name: "8. Report an incomplete restore"
+- name: "8. Report what the restore lacks"
   hosts: restorer_true
+  become: true
   gather_facts: false
   tasks:
     - name: Report the failed step
@@ -122,3 +123,9 @@
           The tenant's restore is incomplete{{ ': only its databases were restored' if __restore_swapped.rc | default(1) == 0 else '' }}.
           Fix this error and run the playbook again: {{ __restore_failed }}
       when: __restore_failed is defined
+
+    - name: Name the tenant's rows whose files are missing
+      ansible.builtin.include_role:
+        name: restore
+        tasks_from: missing
+      when: restore_what != 'flow' and not ansible_check_mode

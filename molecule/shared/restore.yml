@@ -1,6 +1,7 @@
 ---
-# Drops a table and recovers it by point-in-time recovery (PITR), while a user who was disabled since stays so. Then runs a restore test of the latest backup.
-- name: Drop a table and restore the database
+# Drops a table and recovers it by point-in-time recovery (PITR), while a user who was disabled since stays so, and two users get back the files
+# that they deleted or replaced since. Then runs a restore test of the latest backup.
+- name: Drop a table and restore the database and the files
   hosts: localhost
   gather_facts: false
   # Command output is parsed here, so it must have no colour codes.
@@ -13,6 +14,7 @@
     inventory: "{{ project }}/.lab/{{ lab }}/inventory"
     primary: "{{ (cluster.stdout | from_json).summary.postgresql_primaries | first }}"
     on_primary: [docker, exec, --user=postgres, "lfha-{{ lab }}-{{ primary }}", psql, -d, langflow, -U, langflow, -v, ON_ERROR_STOP=1, -Atc]
+    uploads: ["{{ ansible_playbook_python }}", "{{ project }}/molecule/shared/lib/lab_uploads.py", "{{ lab }}"]
   tasks:
     - name: Wait for the first backup of each kind
       ansible.builtin.command:
@@ -29,10 +31,43 @@
       register: cluster
       changed_when: false
 
+    - name: Note the time before the uploads
+      ansible.builtin.set_fact:
+        before_uploads: "{{ now().timestamp() }}"
+
+    - name: Upload files as the first of two ordinary users
+      ansible.builtin.command:
+        argv: "{{ uploads + ['early'] }}"
+      register: spare
+      changed_when: true
+
+    - name: Leave a row without its file
+      ansible.builtin.command:
+        argv: "{{ on_primary + [statement] }}"
+      vars:
+        statement: UPDATE file SET path = user_id || '/never-stored.txt' WHERE id = '{{ spare.stdout_lines | last }}'
+      changed_when: true
+
     - name: Add a user
       ansible.builtin.command:
         argv: [langflow-ha, users, "{{ item }}", leaver, --lab, "{{ lab }}"]
       loop: [add, enable]
+      changed_when: true
+
+    - name: Wait until the timer has saved uploads
+      ansible.builtin.command:
+        argv: [langflow-ha, backup, list, --lab, "{{ lab }}", --json]
+      register: saved
+      changed_when: false
+      until: >-
+        saved.rc == 0 and (saved.stdout | from_json).backups | selectattr('kind', 'eq', 'uploads')
+        | selectattr('at', 'gt', before_uploads | float) | list | length > 0
+      retries: 30
+      delay: 5
+
+    - name: Upload a file as the second user, just before the target time
+      ansible.builtin.command:
+        argv: "{{ uploads + ['late'] }}"
       changed_when: true
 
     - name: Create and drop a test table
@@ -46,17 +81,22 @@
       register: lost
       changed_when: true
 
+    - name: Delete and replace the users' files
+      ansible.builtin.command:
+        argv: "{{ uploads + ['change'] }}"
+      changed_when: true
+
     - name: Disable the user
       ansible.builtin.command:
         argv: [langflow-ha, users, disable, leaver, --lab, "{{ lab }}"]
       changed_when: true
 
-    - name: Restore the database to a time before the drop
+    - name: Restore the database and the files to a time before the drop
       ansible.builtin.command:
         argv:
           - ansible-playbook
           - "--inventory={{ inventory }}"
-          - "--extra-vars={{ {'restore_what': 'database', 'restore_type': 'time', 'restore_target': moment, 'restore_confirm': lab} | to_json }}"
+          - "--extra-vars={{ {'restore_what': 'all', 'restore_type': 'time', 'restore_target': moment, 'restore_confirm': lab} | to_json }}"
           - "{{ project }}/playbooks/restore.yml"
       register: restored
       changed_when: true
@@ -70,6 +110,24 @@
       register: counted
       changed_when: false
       failed_when: counted.rc != 0 or '1000' not in counted.stdout_lines
+
+    - name: Check that the restore named the row without its file, and none of the second user
+      ansible.builtin.assert:
+        that:
+          - "'never-stored.txt' in restored.stdout"
+          - restored.stdout is not search('User .{1,2}bob-[0-9a-f]{32}')
+
+    - name: Delete the row without its file
+      ansible.builtin.command:
+        argv: "{{ on_primary + [statement] }}"
+      vars:
+        statement: DELETE FROM file WHERE id = '{{ spare.stdout_lines | last }}'
+      changed_when: true
+
+    - name: Check that both users have their files of the target time
+      ansible.builtin.command:
+        argv: "{{ uploads + ['check'] }}"
+      changed_when: true
 
     - name: List the users
       ansible.builtin.command:

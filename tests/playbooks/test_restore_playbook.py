@@ -96,6 +96,28 @@ def test_file_restore_is_planned_for_the_same_time_as_the_database(node: Node) -
     assert node.tool_calls == [f"plan --type time --target {then}", f"files --plan --at {then}"]
 
 
+@pytest.mark.parametrize(
+    ("given", "moment", "selection"),
+    [
+        ({"restore_type": "name", "restore_target": "p"}, "ROWS", "--rows-at ROWS"),
+        ({"restore_type": "name", "restore_target": "p", "restore_at": "AT"}, "ROWS", "--at AT"),
+        ({"restore_type": "time", "restore_target": "THEN"}, "", "--at THEN"),
+    ],
+)
+def test_files_are_restored_to_the_time_of_the_staged_rows(
+    node: Node, given: dict[str, str], moment: str, selection: str
+) -> None:
+    answer = json.dumps({"seconds": 1, "moment": moment, "bytes": 1, "kept_aside": "S0"})
+    tool = Path(node.variables["restore_command"])
+    tool.write_text(f"#!/bin/sh\necho \"$*\" >> {node.log}\necho '{answer}'\n")
+    entries = "stage", "files", "missing"
+    steps = [{"include_role": {"name": "restore", "tasks_from": entry}} for entry in entries]
+    play = node.path / "play.yml"
+    play.write_text(yaml.safe_dump([{"hosts": "n1", "gather_facts": False, "tasks": steps}]))
+    out = node.run(play, restore_what="all", restore_patroni_url="", **given)
+    assert (node.code, node.tool_calls[1:]) == (0, [f"files {selection}", "missing"]), out
+
+
 def test_plan_reports_a_flow_that_is_restored_to_another_project(node: Node) -> None:
     out = node.run(RESTORE, "--check", restore_what="flow", restore_flow_id="7")
     assert node.code == 0 and "it is restored to the project Other." in out, out
@@ -237,7 +259,7 @@ def test_failed_langflow_start_is_retried(world: World) -> None:
     world.gives_up = "n2"
     out = world.run("restore.yml", "-e", "langflow_start_tries=2", *ALL)
     assert world.code == 0, out
-    assert world.log[-2:] == ["n1 restore save", "n2 restore cloned"]
+    assert world.log[-3:] == ["n1 restore save", "n2 restore cloned", "n1 restore missing"]
 
 
 class ThreeMembers(Patroni):

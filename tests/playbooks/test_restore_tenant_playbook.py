@@ -86,7 +86,7 @@ def run(tmp_path: Path) -> Iterator[Run]:
 
 def test_the_tenant_stops_only_for_the_swap_and_the_files(run: Run) -> None:
     code, out, log = run()
-    assert (code, log) == (0, PLAN + STEPS), out
+    assert (code, log) == (0, [*PLAN, *STEPS, "missing --tenant acme"]), out
     assert "reset-password NAME --revoke-keys --tenant acme" in out
 
 

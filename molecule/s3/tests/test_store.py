@@ -92,11 +92,11 @@ def told(lab: Lab) -> dict[str, Any]:
 
 
 def test_every_kind_of_backup_is_in_the_bucket(lab: Lab, backups: Account) -> None:
-    for job in ("full", "files", "flows", "config"):
+    for job in ("full", "files", "uploads", "flows", "config"):
         on_node(lab, "systemctl", "start", f"langflow-ha-backup-run@{job}.service")
     on_node(lab, "langflow-ha-backup", "check")
     kinds = {backup["kind"] for backup in told(lab)["backups"]}
-    assert kinds == {"database", "files", "flows", "config"}
+    assert kinds == {"database", "files", "uploads", "flows", "config"}
     tops = {key.partition("/")[0] for key in listed(lab, backups, "Contents")}
     assert tops == {"pgbackrest", "restic"}
 

@@ -33,6 +33,7 @@ backup_retention_months: 12
 backup_full_calendar: Sun *-*-* 02:00
 backup_diff_calendar: Mon..Sat *-*-* 02:00
 backup_files_calendar: "*-*-* 03:00"
+backup_uploads_calendar: minutely
 backup_flows_calendar: "*-*-* *:05"
 backup_config_calendar: "*-*-* 04:00"
 backup_check_calendar: "*:0/10"
@@ -41,6 +42,7 @@ backup_prove_calendar: Sun *-*-* 05:00
 backup_random_delay_minutes: 10
 
 # An older backup raises an alert. The limits exceed the schedule's interval, so that the next run has time to finish.
+# `files` brings the kind `uploads` with it, whose limit is 0.5 unless it is given here.
 backup_maximum_age_hours:
   database: 30
   files: 30

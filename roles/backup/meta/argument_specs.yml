@@ -179,7 +179,11 @@ argument_specs:
       backup_files_calendar:
         type: str
         default: "*-*-* 03:00"
-        description: When LangFlow's files are saved.
+        description: When all of LangFlow's files are saved.
+      backup_uploads_calendar:
+        type: str
+        default: minutely
+        description: When new, replaced and deleted files are recorded in the target.
       backup_flows_calendar:
         type: str
         default: "*-*-* *:05"
@@ -207,7 +211,9 @@ argument_specs:
       backup_maximum_age_hours:
         type: dict
         default: {database: 30, files: 30, flows: 3, config: 30}
-        description: The kinds of backup to take, and the maximum age of the newest backup of each kind.
+        description: >-
+          The kinds of backup to take, and the maximum age of the newest backup of each kind. C(files) includes the kind C(uploads), whose limit is 0.5
+          unless it is given.
       backup_archive_queue_max:
         type: str
         default: 4GiB

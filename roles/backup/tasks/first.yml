@@ -40,3 +40,14 @@
     # The job for files also saves a new tenant's, whose kind is files.NAME.
     __backup_missing: >-
       {{ (__backup_report.stdout | from_json).states | selectattr('newest', 'none') | map(attribute='kind') | map('split', '.') | map('first') }}
+
+# The listing above has reported them as too old, as after an upgrade from a kit that saved files only daily. A pass corrects that report.
+- name: Start the overdue backup of the uploads
+  ansible.builtin.systemd_service:
+    name: langflow-ha-backup-run@uploads.service
+    state: started
+    no_block: true
+  when:
+    - not ansible_check_mode
+    - not __backup_marker.stat.exists | default(false)
+    - (__backup_report.stdout | from_json).states | selectattr('kind', 'match', 'uploads') | rejectattr('newest', 'none') | rejectattr('young') | list | length > 0

@@ -7,6 +7,7 @@ __backup_scheduled_jobs:
   - {name: full, service: langflow-ha-backup-run@full.service, calendar: "{{ backup_full_calendar }}", delay: "{{ backup_random_delay_minutes }}"}
   - {name: diff, service: langflow-ha-backup-run@diff.service, calendar: "{{ backup_diff_calendar }}", delay: "{{ backup_random_delay_minutes }}"}
   - {name: files, service: langflow-ha-backup-run@files.service, calendar: "{{ backup_files_calendar }}", delay: "{{ backup_random_delay_minutes }}"}
+  - {name: uploads, service: langflow-ha-backup-run@uploads.service, calendar: "{{ backup_uploads_calendar }}", delay: 0}
   - {name: flows, service: langflow-ha-backup-run@flows.service, calendar: "{{ backup_flows_calendar }}", delay: 0}
   - {name: config, service: langflow-ha-backup-run@config.service, calendar: "{{ backup_config_calendar }}", delay: "{{ backup_random_delay_minutes }}"}
   # Nodes that share a hypervisor's CPUs would otherwise all slow down at once.
@@ -21,7 +22,20 @@ __backup_services:
   - {name: langflow-ha-backup-run@.service, command: run %i}
   - {name: langflow-ha-backup@.service, command: "%i"}
 __backup_kind_of_job:
-  {full: database, diff: database, files: files, flows: flows, config: config, check: database, verify: database, prove: database, resume: database}
+  full: database
+  diff: database
+  files: files
+  uploads: files
+  flows: flows
+  config: config
+  check: database
+  verify: database
+  prove: database
+  resume: database
+# The uploads need a snapshot of files to start from. An inventory that sets its own limits gets them too.
+__backup_ages: >-
+  {{ backup_maximum_age_hours | combine({'uploads': backup_maximum_age_hours.uploads | default(0.5)}) if 'files' in backup_maximum_age_hours
+     else backup_maximum_age_hours | dict2items | rejectattr('key', 'eq', 'uploads') | items2dict }}
 __backup_wanted_jobs: >-
   {%- set jobs = [] -%}
   {%- for job in __backup_jobs if __backup_kind_of_job[job.name] in backup_maximum_age_hours
@@ -67,7 +81,7 @@ __backup_methods:
     directory: /etc/pgbackrest
     database: "{{ backup_database_name }}"
     sections: {}
-    ages: "{{ backup_maximum_age_hours }}"
+    ages: "{{ __backup_ages }}"
     omitted_jobs: []
     has_leader: true
     after: patroni
@@ -84,7 +98,7 @@ __backup_methods:
            | combine({} if backup_dumps_enabled else {'dumps': false}) }}
     # Status and alerts expect only the kinds that have an age limit.
     ages: >-
-      {{ backup_maximum_age_hours | dict2items
+      {{ __backup_ages | dict2items
          | rejectattr('key', 'in', [] if backup_dumps_enabled else ['database']) | items2dict }}
     omitted_jobs: "{{ ['prove'] + ([] if backup_dumps_enabled else ['full', 'diff']) }}"
     has_leader: false

@@ -8,7 +8,7 @@ restore_target: ""
 restore_backup: ""
 # A specific database timeline. Empty: the one that was active at the time restore_target, or the newest for the other types.
 restore_timeline: ""
-# For files and flow: use the newest snapshot before this time. Empty: restore_target when restoring all to a time, else the newest snapshot.
+# For files and flow: the time to go back to. Empty: that of the restored database when restoring all, else the newest state.
 restore_at: ""
 restore_flow_id: ""
 # The name of the site, to skip the confirmation prompt.

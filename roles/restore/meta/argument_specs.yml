@@ -32,8 +32,8 @@ argument_specs:
         type: str
         default: ""
         description: >-
-          For files and flow, use the newest snapshot before this time (with its UTC offset). Empty means C(restore_target) if C(restore_what) is all
-          and C(restore_type) is time, and otherwise the newest snapshot.
+          For files and flow, the time to go back to (with its UTC offset). Empty means the time of the restored database if C(restore_what) is all,
+          and otherwise the newest state in the backups.
       restore_flow_id:
         type: str
         default: ""
@@ -159,6 +159,9 @@ argument_specs:
     options: *options
   files:
     short_description: Restore LangFlow's files
+    options: *options
+  missing:
+    short_description: Name the rows whose files are missing
     options: *options
   flow:
     short_description: Restore one flow

@@ -8,7 +8,8 @@
 - name: Report the result of the file restore
   ansible.builtin.debug:
     msg: >-
-      Restored {{ __restore_done.bytes }} bytes in {{ __restore_done.seconds }} s. The previous files are kept in snapshot
+      Restored a snapshot of {{ __restore_done.bytes }} bytes{{ '' if '--label' in __restore_snapshot else ' and the later uploads' }} in
+      {{ __restore_done.seconds }} s. The previous files are kept in snapshot
       {{ __restore_done.kept_aside }}.
       {%- for name, done in (__restore_done.tenants | default({})).items() %}
       Tenant {{ name }}: {{ done.skipped if 'skipped' in done else 'restored, with the previous files in snapshot ' ~ done.kept_aside }}.

@@ -85,7 +85,10 @@
     __restore_files: "{{ __restore_files_plan.stdout | default('{}', true) | from_json }}"
     __restore_files_lines: >-
       {{ ['Files: snapshot ' ~ __restore_files.backup.label ~ ' (' ~ (__restore_files.backup.size / 1048576) | round(1) ~ ' MiB, from '
-          ~ '%Y-%m-%d %H:%M:%S%z' | ansible.builtin.strftime(__restore_files.backup.at) ~ '). The current files are saved as a snapshot first.'] if __restore_files else [] }}
+          ~ '%Y-%m-%d %H:%M:%S%z' | ansible.builtin.strftime(__restore_files.backup.at) ~ ')'
+          ~ ('' if '--label' in __restore_snapshot else ', and the uploads since then up to '
+             ~ (__restore_files_at or ('the time of the restored database' if restore_what == 'all' else 'now')))
+          ~ '. The current files are saved as a snapshot first.'] if __restore_files else [] }}
     __restore_tenant_lines: >-
       {%- set lines = [] -%}
       {%- for name, plan in (__restore_files.tenants | default({})).items() -%}

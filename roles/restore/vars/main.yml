@@ -8,8 +8,11 @@ __restore_selection: >-
      + (['--timeline', restore_timeline | string] if restore_timeline else []) }}
 # Restore the files to the same time as the database, or its rows and the files would not match.
 __restore_files_at: "{{ restore_at or (restore_target if restore_what == 'all' and restore_type == 'time' else '') }}"
+# For a dump, and for a target that is no time, only the staged database tells the time of its rows.
+__restore_rows_at: >-
+  {{ (__restore_stage.stdout | default('{}', true) | from_json).moment | default('') if restore_what == 'all' and not restore_at else '' }}
 __restore_snapshot: >-
-  {{ __restore_only + (['--at', __restore_files_at] if __restore_files_at else [])
+  {{ __restore_only + (['--rows-at', __restore_rows_at] if __restore_rows_at else ['--at', __restore_files_at] if __restore_files_at else [])
      + (['--label', restore_backup] if restore_backup and restore_what in ['files', 'flow'] else []) }}
 __restore_tries: "{{ restore_wait_seconds | int // 2 }}"
 __restore_configuration: /run/patroni-config.before-restore

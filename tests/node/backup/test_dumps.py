@@ -23,7 +23,7 @@ TEXT = "SET transaction_timeout = 0;\n\\.\n\\q é"
 def repository(tmp_path, monkeypatch):
     taken = []
 
-    def save(_, kind, path, *tags):
+    def save(_, kind, path, *tags, began=0.0):
         shutil.copytree(path, tmp_path / str(len(taken)))
         taken.append(
             {"short_id": len(taken), "time": datetime.now(UTC).isoformat(), "tags": [kind, *tags]}

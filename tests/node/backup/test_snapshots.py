@@ -139,12 +139,14 @@ def test_read_only_commands_take_no_lock(tmp_path: Path) -> None:
 
 
 def test_locks_of_dead_nodes_are_removed_before_a_lock_is_taken(tmp_path: Path) -> None:
-    run = FakeRun({"snapshots": Done(0, "[]", "")})
+    run = FakeRun({"snapshots": Done(0, "[]", ""), "check": Done(1, "", "pack is missing")})
     repository = Snapshots(configured(tmp_path), run)
     repository.save(Kind.FILES, tmp_path)
     repository.thin_out(Kind.FILES)
     repository.verify()
     repository.restore("abcd1234", tmp_path, tmp_path)
+    # The first reading takes no lock, so that uploads are saved meanwhile.
+    run.asked.remove(["restic", "--retry-lock=5m", "check", "--read-data", "--quiet", "--no-lock"])
     asked = commands(run)
     assert [asked[n - 1] for n, command in enumerate(asked) if command in LOCKING] == ["unlock"] * 4
     assert not any("--remove-all" in argv for argv in run.asked)
@@ -180,7 +182,7 @@ def test_a_file_restore_without_disk_space_fails_before_any_change(
     place = "/srv/files" if full == "share" else str(tmp_path)
     with pytest.raises(BackupError, match=f"no file .*{place}.* has 100 MiB free.* needs 110 MiB"):
         restore.files(catalog, None, "")
-    assert "backup" not in commands(run)
+    assert not any({"--tag=files,replaced", "copy"} & set(argv) for argv in run.asked)
     if full == "copy":
         with pytest.raises(BackupError, match="needs 110 MiB"):
             restore.planned_files(catalog, None, "")

@@ -107,6 +107,25 @@ OPEN = """\
 """
 
 
+@pytest.mark.parametrize(
+    ("type_", "line", "moment"),
+    [
+        ("xid", "recovery stopping after commit of transaction 7, time {}", "{}"),
+        ("name", 'recovery stopping at restore point "p", time {}', "{}"),
+        ("immediate", "recovery stopping after reaching consistency", "1970-01-01 00:00:01+00:00"),
+        ("time", "recovery stopping before commit of transaction 7, time {}", ""),
+        ("default", "last completed transaction was at log time {}", ""),
+    ],
+)
+def test_staging_reports_the_time_of_the_rows(
+    tmp_path: Path, catalog: Catalog, type_: str, line: str, moment: str
+) -> None:
+    then = "2026-12-22 10:00:42.351297+00"
+    catalog.run.log = f"2026-12-22 10:02:41.018 UTC [1] LOG:  {line.format(then)}\n"
+    chosen = replace(planned(tmp_path / "data.restored"), target=Target(type_, "x"))
+    assert stage(catalog, chosen).moment == moment.format(then)
+
+
 @pytest.mark.parametrize("opens", [True, False])
 def test_an_unreadable_wal_segment_fails_the_restore(
     tmp_path: Path, catalog: Catalog, opens: bool

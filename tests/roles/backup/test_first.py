@@ -29,15 +29,18 @@ def test_first_backups_start_after_the_restarts_that_enable_archiving() -> None:
 
 
 @pytest.mark.playbooks
-@pytest.mark.parametrize("more", [(), ("files",)], ids=["plain", "new tenant"])
+@pytest.mark.parametrize(
+    ("more", "late"), [((), ()), (("files",), ("uploads",))], ids=["plain", "new tenant, upgrade"]
+)
 def test_first_backups_start_only_for_kinds_without_a_backup(
-    tmp_path: Path, more: tuple[str, ...]
+    tmp_path: Path, more: tuple[str, ...], late: tuple[str, ...]
 ) -> None:
     # `flows` could not be read, so its state is unknown.
     states = [
         {"kind": kind, "newest": None}
         for kind in ("database", "config", *(f"{k}.acme" for k in more))
     ]
+    states.append({"kind": "uploads", "newest": {"label": "F1"}, "young": not late})
     listing = json.dumps({"states": [*states, {"kind": "files", "newest": {"label": "F1"}}]})
     tools = {
         "keeper": f"echo '{listing}'",
@@ -56,5 +59,5 @@ def test_first_backups_start_only_for_kinds_without_a_backup(
     assert done.returncode == 0, said(done)
     started = (tmp_path / "log").read_text().split()
     assert [word for word in started if "@" in word] == [
-        f"langflow-ha-backup-run@{job}.service" for job in ("full", *more, "config")
+        f"langflow-ha-backup-run@{job}.service" for job in ("full", *more, "config", *late)
     ]

@@ -58,7 +58,7 @@ class Catalog:
         unreadable: set[Kind] = set()
         sources: list[tuple[set[Kind], Callable[[], list[Backup]]]] = [
             ({Kind.DATABASE}, lambda: backups(self.repository.info())),
-            ({Kind.FILES, Kind.FLOWS, Kind.CONFIG}, self.snapshots.of_site),
+            (set(Kind) - {Kind.DATABASE}, self.snapshots.of_site),
         ]
         for kinds, list_backups in sources:
             if not kinds & self.config.limits.keys():

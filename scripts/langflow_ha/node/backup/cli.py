@@ -4,7 +4,7 @@ Exit codes:
 0 success, or nothing to do because this node is not the primary
 1 refused or failed; the reason is on standard error
 2 usage or configuration error
-3 the backups have a problem (check, verify, prove, rehearse), or the repository was locked (run)
+3 the backups have a problem (check, verify, prove, rehearse), the repository was locked (run), or uploads were not saved (run uploads)
 """
 
 from __future__ import annotations
@@ -23,15 +23,24 @@ from uuid import UUID
 from langflow_ha.node.backup import (
     checksums,
     config,
+    missing,
     promotion,
     restore,
     restore_test,
     tenant_restore,
 )
 from langflow_ha.node.backup.catalog import Catalog
-from langflow_ha.node.backup.create import JOBS, bridge_gap, make
+from langflow_ha.node.backup.create import JOBS, bridge_gap, make, save_uploads
 from langflow_ha.node.backup.external import commands as external
-from langflow_ha.node.backup.model import CHECK_FAILED, FAILED, OK, USAGE, BackupError, LockedError
+from langflow_ha.node.backup.model import (
+    CHECK_FAILED,
+    FAILED,
+    OK,
+    USAGE,
+    BackupError,
+    Kind,
+    LockedError,
+)
 from langflow_ha.node.backup.postgres import is_primary, is_standby, is_standby_leader, live
 from langflow_ha.node.backup.repository import STANZA_MISSING, Target, explained
 from langflow_ha.node.backup.shell import run
@@ -45,6 +54,8 @@ def _make(catalog: Catalog, arguments: argparse.Namespace) -> int:
     if not is_primary(catalog.config.database):
         print(NOT_HERE)
         return OK
+    if arguments.job == Kind.UPLOADS:
+        return save_uploads(catalog)
     # Write the status and metrics even after a failure, so that the backup age stays current.
     try:
         print(make(catalog, arguments.job))
@@ -146,12 +157,10 @@ def _stage(catalog: Catalog, arguments: argparse.Namespace) -> int:
     checksums.catch_up(live(catalog.config.database, catalog.run))
     chosen = _planned(catalog, arguments)
     if arguments.tenant:
-        seconds = tenant_restore.stage(
-            catalog, catalog.config.find_tenant(arguments.tenant), chosen
-        )
+        staged = tenant_restore.stage(catalog, catalog.config.find_tenant(arguments.tenant), chosen)
     else:
-        seconds = restore.stage(catalog, chosen)
-    print(json.dumps(chosen.as_data() | {"seconds": round(seconds, 1)}))
+        staged = restore.stage(catalog, chosen)
+    print(json.dumps(chosen.as_data() | asdict(staged)))
     return OK
 
 
@@ -186,9 +195,10 @@ def _selected_catalog(catalog: Catalog, arguments: argparse.Namespace) -> Catalo
 
 
 def _files(catalog: Catalog, arguments: argparse.Namespace) -> int:
-    at = _moment(arguments.at)
+    rows_at = _moment(arguments.rows_at)
 
     def act(one: Catalog) -> dict[str, Any]:
+        at = restore.within_snapshots(one, rows_at) if rows_at else _moment(arguments.at)
         if arguments.plan:
             return {"backup": asdict(restore.planned_files(one, at, arguments.label))}
         return restore.files(one, at, arguments.label)
@@ -196,6 +206,11 @@ def _files(catalog: Catalog, arguments: argparse.Namespace) -> int:
     catalog = _selected_catalog(catalog, arguments)
     # A label names the snapshot of one LangFlow.
     print(json.dumps(act(catalog) if arguments.label else restore.site_files(catalog, act)))
+    return OK
+
+
+def _missing(catalog: Catalog, arguments: argparse.Namespace) -> int:
+    print(*missing.report(_selected_catalog(catalog, arguments)), sep="\n")
     return OK
 
 
@@ -328,11 +343,17 @@ def _arguments() -> argparse.ArgumentParser:
         "swap", _swap, "replace a stopped tenant's databases with the staged ones"
     ).add_argument("--tenant", required=True)
     files = command("files", _files, "restore LangFlow's missing or changed files")
+    files.add_argument(
+        "--rows-at", default="", help="like --at, but a time before the first snapshot selects that"
+    )
+    command("missing", _missing, "name the rows whose files are not in the storage").add_argument(
+        "--tenant", default="", help="only this tenant's"
+    )
     flow = command("flow", _flow, "restore one flow")
     flow.add_argument("id", type=UUID)
     for subparser in (files, flow):
         subparser.add_argument("--tenant", default="", help="only this tenant's data")
-        subparser.add_argument("--at", default="", help="use the newest backup before this time")
+        subparser.add_argument("--at", default="", help="restore the state of this time")
         subparser.add_argument("--label", default="", help="backup to use")
         subparser.add_argument("--plan", action="store_true", help="only print the plan")
     command(

@@ -85,6 +85,8 @@ class Retention:
     days: int
     weeks: int
     months: int
+    recovery_days: int = 28
+    """How far back the database can be restored, and so must the files."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -165,6 +167,8 @@ def parse(raw: object) -> Config:
         given["database"] = {"external": None, **database}
         if isinstance(external := database.get("external"), dict):
             given["database"]["external"] = {"dumps": True, **external}
+    if isinstance(given, dict) and isinstance(retention := given.get("retention"), dict):
+        given["retention"] = {"recovery_days": 28, **retention}
     config: Config = build(Config, given)
     if (config.target_store is None) == (not config.target_directory):
         raise ConfigError(

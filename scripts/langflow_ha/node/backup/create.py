@@ -2,21 +2,33 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 import sys
+import time
 from pathlib import Path
 
 from langflow_ha.node.backup import checksums, decide
 from langflow_ha.node.backup.catalog import Catalog
-from langflow_ha.node.backup.model import PER_TENANT, BackupError, Kind, LockedError
+from langflow_ha.node.backup.model import (
+    CHECK_FAILED,
+    OK,
+    PER_TENANT,
+    BackupError,
+    Kind,
+    LockedError,
+    NoSpaceError,
+    series,
+)
 from langflow_ha.node.backup.postgres import Server, live
 from langflow_ha.node.backup.repository import backups
 from langflow_ha.node.backup.sources import Files, export_flows, local_copy
+from langflow_ha.node.backup.uploads import Recorder
 
 DATABASE_TYPES = ("full", "diff", "incr")
 FLOOR = 64 * 2**20
 """Minimum free bytes for any backup: a few WAL segments."""
-JOBS = (*DATABASE_TYPES, Kind.FILES, Kind.FLOWS, Kind.CONFIG)
+JOBS = (*DATABASE_TYPES, Kind.FILES, Kind.UPLOADS, Kind.FLOWS, Kind.CONFIG)
 
 
 def make(catalog: Catalog, job: str, *pgbackrest_options: str) -> str:
@@ -44,11 +56,38 @@ def make(catalog: Catalog, job: str, *pgbackrest_options: str) -> str:
     return f"saved {', '.join(saved)}"
 
 
+def save_uploads(catalog: Catalog) -> int:
+    """Save the new files of every LangFlow, and return the exit code.
+
+    A failure is not the unit's: the next run is a minute away, and an alert watches the age of the backup.
+    """
+    code, resumed, too_large = OK, False, False
+    for one in (catalog, *map(catalog.of, catalog.config.tenants)):
+        recorder, name = Recorder(one), series(Kind.UPLOADS, one.config.tenant)
+        try:
+            # systemd sets this variable. A person who runs the command wants a backup now.
+            if count := recorder.record(may_rest="INVOCATION_ID" in os.environ):
+                print(f"{name}: saved {count} files")
+        except (BackupError, OSError) as error:
+            print(f"the {name} were not saved: {error}", file=sys.stderr)
+            code, too_large = CHECK_FAILED, too_large or isinstance(error, NoSpaceError)
+        resumed |= recorder.resumed
+    if too_large:
+        # It needs no second copy of the files, and its unit fails if the disk is too small even so.
+        start(catalog, Kind.FILES)
+    # Otherwise the check does this, which is too much work for every minute.
+    if resumed:
+        catalog.publish()
+    return code
+
+
 def _snapshot(catalog: Catalog, kind: Kind) -> str:
     """Save one LangFlow's data of a kind, and return what was saved."""
     config = catalog.config
     directory = local_copy(config, kind)
+    began = 0.0
     if kind is Kind.FILES:
+        began = time.time()
         Files(config, catalog.run).gather()
         description = "files"
     elif kind is Kind.FLOWS:
@@ -61,16 +100,16 @@ def _snapshot(catalog: Catalog, kind: Kind) -> str:
         description = "the configuration"
         if not directory.is_dir():
             raise BackupError(f"{directory} does not exist: run site.yml to create it")
-    save(catalog, kind, directory)
+    save(catalog, kind, directory, began=began)
     return description
 
 
-def save(catalog: Catalog, kind: Kind, directory: Path, *tags: str) -> None:
+def save(catalog: Catalog, kind: Kind, directory: Path, *tags: str, began: float = 0.0) -> None:
     """Take a snapshot. A daily kind waits for a locked repository, because its next run is a day away."""
     while True:
         try:
             # Each attempt removes stale locks, then waits five minutes for the others.
-            return catalog.snapshots.save(kind, directory, *tags)
+            return catalog.snapshots.save(kind, directory, *tags, began=began)
         except LockedError:
             if kind is Kind.FLOWS:
                 raise

@@ -44,6 +44,11 @@ def states(
             if (b.kind, b.tenant) == (kind, tenant) and b.type != REPLACED
         ]
         newest = max(matching, key=lambda backup: backup.at, default=None)
+        if kind is Kind.UPLOADS:
+            # A snapshot of all files has the uploads too, and a new site has nothing else.
+            whole = (b for b in inventory.backups if (b.kind, b.tenant) == (Kind.FILES, tenant))
+            both = [*matching, *(b for b in whole if b.type != REPLACED)]
+            newest = max(both, key=lambda backup: backup.at, default=None)
         recent = newest is not None and inventory.at - newest.at <= hours * HOUR_S
         oldest_at = min((backup.at for backup in matching), default=0.0)
         found.append(State(kind, newest, len(matching), hours, recent, oldest_at, tenant))
@@ -60,7 +65,7 @@ def age_warnings(states_now: Sequence[State], at: float) -> list[str]:
         elif not state.young:
             age = (at - state.newest.at) / HOUR_S
             found.append(
-                f"the newest backup of the {name} is {age:.0f} hours old, "
+                f"the newest backup of the {name} is {round(age, 1 if age < 2 else 0):g} hours old, "
                 f"{state.limit_hours:g} are allowed"
             )
     return found

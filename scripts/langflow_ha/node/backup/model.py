@@ -14,6 +14,7 @@ class Kind(StrEnum):
 
     DATABASE = "database"
     FILES = "files"
+    UPLOADS = "uploads"
     FLOWS = "flows"
     CONFIG = "config"
 
@@ -33,7 +34,10 @@ def series(kind: Kind, tenant: str) -> str:
     return f"{kind}.{tenant}" if tenant else kind
 
 
-PER_TENANT = (Kind.FILES, Kind.FLOWS)
+PER_TENANT = (Kind.FILES, Kind.UPLOADS, Kind.FLOWS)
+
+Listing = dict[str, tuple[int, float]]
+"""The size and modification time of files, by path."""
 
 
 class BackupError(Exception):
@@ -74,6 +78,17 @@ class Backup:
     """PostgreSQL's major version."""
     notes: dict[str, str] = field(default_factory=dict)
     tenant: str = ""
+    began: float = 0.0
+    """For files: the snapshot has every change from before this time."""
+
+
+@dataclass(frozen=True, slots=True)
+class Staged:
+    """A database that was restored beside the running one."""
+
+    seconds: float
+    moment: str
+    """The time of its rows, for the restore of the files. Empty if that is the target time, or the present."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -46,6 +46,9 @@ RECOVERY = re.compile(
 ARCHIVE_GET_ERROR = re.compile(r" P\d\d +ERROR: (\[\d+\]: .*)")
 """The error that pgBackRest writes to the server log when it cannot read an archived file."""
 LAST = re.compile(r"last completed transaction was at log time (.*)")
+STOPPED = re.compile(
+    r"(?:recovery stopping .*, time|last completed transaction was at log time) (\d{4}-\S+ [\d:.]+[+-][\d:]+)"
+)
 
 
 def cut_short(log: str) -> str:
@@ -267,6 +270,11 @@ class Scratch:
                 )
             time.sleep(POLL_S)
         raise BackupError(f"the restored database does not open: {self._failure_reason(done)}")
+
+    def stopped_at(self) -> str:
+        """Return the time at which the recovery stopped, or "" if it replayed no transaction."""
+        found = STOPPED.search(self._logged())
+        return found[1] if found else ""
 
     def _logged(self) -> str:
         return self.log.read_text("utf-8", "replace") if self.log.exists() else ""

@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-import fcntl
 import shutil
 import tempfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass, replace
-from datetime import datetime
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from langflow_ha.node.backup import decide, disk_space, metrics, timelines
+from langflow_ha.node.backup import decide, disk_space, metrics, timelines, upload_log
 from langflow_ha.node.backup.catalog import Catalog
+from langflow_ha.node.backup.locks import held
 from langflow_ha.node.backup.model import (
     REPLACED,
     Backup,
@@ -21,6 +21,7 @@ from langflow_ha.node.backup.model import (
     Kind,
     NoSnapshotError,
     NoSpaceError,
+    Staged,
 )
 from langflow_ha.node.backup.postgres import Scratch, live
 from langflow_ha.node.backup.repository import Target, backups
@@ -34,6 +35,7 @@ from langflow_ha.node.backup.sources import (
     refuse_newer,
     write_flow,
 )
+from langflow_ha.node.backup.uploads import Recorder
 from langflow_ha.node.runtime.files import write_atomically
 from langflow_ha.node.runtime.json_rows import json_lines
 
@@ -70,6 +72,18 @@ class Plan:
     """Bytes that the backup and the replayed WAL take on disk."""
     gaps: tuple[int, ...] = ()
     """Timelines that the restored database must not start."""
+    timeline_given: bool = False
+
+    def moment(self, recovered: Scratch) -> str:
+        """Return the time of the recovered rows, as `Staged` has it."""
+        if self.target.type == "time" or (
+            self.target.type == "default" and not self.timeline_given
+        ):
+            return ""
+        # pgBackRest cuts off the fraction of the second.
+        end_of_backup = str(datetime.fromtimestamp(self.backup.at + 1, UTC))
+        stopped = "" if self.target.type == "immediate" else recovered.stopped_at()
+        return stopped or end_of_backup
 
     def as_data(self) -> dict[str, Any]:
         """Return the plan as data for Ansible."""
@@ -145,25 +159,24 @@ def plan(catalog: Catalog, target: Target, label: str, timeline: int = 0) -> Pla
         tuple(warnings),
         needed,
         timelines.gaps(backups(info), timeline_starts, recovery_line.timeline),
+        bool(timeline),
     )
 
 
 @contextmanager
 def only_one(catalog: Catalog) -> Iterator[None]:
     """Hold this node's restore lock, which is released when the process exits."""
-    with (catalog.config.work / "stage.lock").open("w") as stream:
-        try:
-            fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
+    with held(catalog.config.work / "stage.lock", wait=False) as free:
+        if not free:
             raise BackupError(
                 "another restore of the database is under way on this node: wait for its end "
                 "(pgrep --full --list-full 'langflow-ha-backup stage')"
-            ) from None
+            )
         yield
 
 
-def stage(catalog: Catalog, chosen: Plan) -> float:
-    """Restore and recover the database beside the running one, and return the seconds taken.
+def stage(catalog: Catalog, chosen: Plan) -> Staged:
+    """Restore and recover the database beside the running one.
 
     A bad backup fails here, while the cluster is still serving.
     """
@@ -178,7 +191,7 @@ def stage(catalog: Catalog, chosen: Plan) -> float:
         return _staged(scratch, chosen)
 
 
-def _staged(scratch: Scratch, chosen: Plan) -> float:
+def _staged(scratch: Scratch, chosen: Plan) -> Staged:
     scratch.prepare()
     try:
         with metrics.stopwatch() as watch:
@@ -188,8 +201,9 @@ def _staged(scratch: Scratch, chosen: Plan) -> float:
     except BaseException:
         scratch.remove()
         raise
+    moment = chosen.moment(scratch)
     scratch.settle()
-    return watch.seconds
+    return Staged(round(watch.seconds, 1), moment)
 
 
 def refuse_timeline_conflict(catalog: Catalog) -> None:
@@ -237,10 +251,43 @@ def _extracted(catalog: Catalog, kind: Kind, label: str, path: Path, name: str) 
         shutil.rmtree(directory)
 
 
-def _refuse_full(catalog: Catalog, chosen: Backup, free: Mapping[str, int]) -> None:
-    """Raise BackupError if a location lacks the space for the snapshot's files that the local copy does not have."""
+def _logs(catalog: Catalog, chosen: Backup, at: float | None, label: str) -> list[Backup]:
+    """Return the logs of uploads to replay. A label asks for that snapshot alone."""
+    return [] if label else upload_log.needed(catalog.snapshots.saved(), chosen, at)
+
+
+def _replay(catalog: Catalog, logs: Sequence[Backup], chosen: Backup, at: float | None) -> None:
+    """Bring the local copy from the snapshot `chosen` to the time `at`."""
+    log, copy = (local_copy(catalog.config, kind) for kind in (Kind.UPLOADS, Kind.FILES))
+    # All in one directory, because the entries of several nodes may alternate.
+    together = log.with_name(f"{log.name}-restored")
+    shutil.rmtree(together, ignore_errors=True)
+    together.mkdir(mode=0o700)
+    try:
+        for one in logs:
+            catalog.snapshots.restore(one.label, log, together)
+        upload_log.replay(together, copy, chosen.began, at)
+    except (BackupError, OSError) as error:
+        raise BackupError(
+            f"no file of LangFlow was changed: {error}. To restore without the uploads since the last snapshot, "
+            f"use restore_what=files and restore_backup={chosen.label}"
+        ) from error
+    finally:
+        shutil.rmtree(together)
+
+
+def within_snapshots(catalog: Catalog, at: float) -> float:
+    """Return `at`, or the time of the first snapshot of files if that is later, as at a new site."""
+    found = (b.at for b in catalog.snapshots.saved() if b.kind is Kind.FILES and b.type != REPLACED)
+    return max(at, min(found, default=at))
+
+
+def _refuse_full(
+    catalog: Catalog, chosen: Backup, logs: Sequence[Backup], free: Mapping[str, int]
+) -> None:
+    """Raise BackupError if a location lacks the space for the logs, and for the snapshot's files that the local copy does not have."""
     copy = Files(catalog.config, catalog.run).directory
-    needed = catalog.snapshots.missing(chosen.label, copy, copy)
+    needed = catalog.snapshots.missing(chosen.label, copy, copy) + sum(log.size for log in logs)
     if lines := [line for place in free for line in decide.lacking(needed, free[place], place)]:
         raise BackupError(f"no file of LangFlow was changed: {'; '.join(lines)}")
 
@@ -249,7 +296,8 @@ def planned_files(catalog: Catalog, at: float | None, label: str) -> Backup:
     """Return the snapshot that `files` would restore, or raise BackupError if this node lacks the disk space."""
     chosen = snapshot_at(catalog.snapshots.saved(), Kind.FILES, at, label)
     source = Files(catalog.config, catalog.run)
-    _refuse_full(catalog, chosen, {str(source.disk): disk_space.spare(source.disk)})
+    logs = _logs(catalog, chosen, at, label)
+    _refuse_full(catalog, chosen, logs, {str(source.disk): disk_space.spare(source.disk)})
     try:
         source.require_space()
     except NoSpaceError:
@@ -261,20 +309,26 @@ def planned_files(catalog: Catalog, at: float | None, label: str) -> Backup:
 
 
 def files(catalog: Catalog, at: float | None, label: str) -> dict[str, Any]:
-    """Snapshot LangFlow's current files, then restore those that were deleted or changed.
+    """Snapshot LangFlow's current files, then put back those of the time `at` (None: the newest) or of the snapshot `label`.
 
     Newer files stay, because the database may refer to them.
     """
     source = Files(catalog.config, catalog.run)
     chosen = snapshot_at(catalog.snapshots.saved(), Kind.FILES, at, label)
     source.gather()
+    # The log must have the last minute's uploads, or the snapshot's older versions would replace them.
+    if not label:
+        with suppress(NoSpaceError):
+            Recorder(catalog).record()
+    logs = _logs(catalog, chosen, at, label)
     # Check the space only now that the local copy matches LangFlow's files.
-    _refuse_full(catalog, chosen, source.free())
+    _refuse_full(catalog, chosen, logs, source.free())
     # Do not apply retention here: it could remove the chosen snapshot.
     catalog.snapshots.save(Kind.FILES, source.directory, REPLACED)
     kept = [backup for backup in catalog.snapshots.saved() if backup.type == REPLACED][-1]
     with metrics.stopwatch() as watch:
         catalog.snapshots.restore(chosen.label, source.directory, source.directory)
+        _replay(catalog, logs, chosen, at)
         source.put_back()
     return {
         "backup": asdict(chosen),

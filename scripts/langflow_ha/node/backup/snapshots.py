@@ -5,18 +5,21 @@ from __future__ import annotations
 import json
 import re
 import time
-from collections.abc import Mapping, Sequence
-from datetime import datetime
+from collections.abc import Callable, Mapping, Sequence
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
+from langflow_ha.node.backup import upload_log
 from langflow_ha.node.backup.config import Config
+from langflow_ha.node.backup.locks import held
 from langflow_ha.node.backup.model import (
     DUMP,
     REPLACED,
     Backup,
     BackupError,
     Kind,
+    Listing,
     LockedError,
     series,
 )
@@ -31,6 +34,9 @@ DAMAGED = re.compile(
 )
 """restic's messages for an altered, truncated or missing file, which has no exit code of its own."""
 DAY_S = 86400.0
+SPARE_DAYS = 8
+"""The oldest full backup of the database can be a week older than the retention, and the snapshot of files before it a day more."""
+VERIFYING = "verify.lock"
 
 
 def explained(done: Done, doing: str) -> BackupError:
@@ -72,7 +78,7 @@ def backups(raw: Sequence[Mapping[str, Any]]) -> list[Backup]:
         kind, _, tenant = kinds[0].partition(".")
         summary = snapshot.get("summary") or {}
         started, ended = summary.get("backup_start"), summary.get("backup_end")
-        at = _seconds(str(ended or snapshot["time"]))
+        at = seconds(str(ended or snapshot["time"]))
         found.append(
             Backup(
                 kind=Kind(kind),
@@ -82,15 +88,16 @@ def backups(raw: Sequence[Mapping[str, Any]]) -> list[Backup]:
                 stored=int(summary.get("data_added_packed", 0)),
                 type=REPLACED if REPLACED in tags else DUMP if DUMP in tags else "",
                 notes=dict(tag.split("=", 1) for tag in tags if "=" in tag),
-                seconds=at - _seconds(str(started)) if started else 0.0,
+                seconds=at - seconds(str(started)) if started else 0.0,
                 tenant=tenant,
+                began=seconds(str(snapshot["time"])),
             )
         )
     return sorted(found, key=lambda backup: backup.at)
 
 
-def _seconds(text: str) -> float:
-    """Return restic's time (RFC 3339, nanoseconds) as seconds since the epoch."""
+def seconds(text: str) -> float:
+    """Return restic's or rclone's time (RFC 3339, nanoseconds) as seconds since the epoch."""
     head, dot, tail = text.partition(".")
     if dot:
         digits = tail[: len(tail) - len(tail.lstrip("0123456789"))]
@@ -109,6 +116,8 @@ class Snapshots:
     def _environment(self) -> dict[str, str]:
         store = self.config.target_store
         values = {
+            # For --time, which takes no offset.
+            "TZ": "UTC",
             "RESTIC_PASSWORD_FILE": self.config.passphrase_file,
             "RESTIC_CACHE_DIR": str(self.config.work / "cache"),
             "RESTIC_REPOSITORY": f"{self.config.target_directory}/restic",
@@ -124,9 +133,10 @@ class Snapshots:
                 values["RESTIC_CACERT"] = store.ca_file
         return values
 
-    def call(self, *arguments: str) -> Done:
+    def call(self, *arguments: str, each_line: Callable[[str], None] | None = None) -> Done:
         """Run a restic command without raising on a non-zero exit code."""
-        return self._run(["restic", "--retry-lock=5m", *arguments], environment=self._environment)
+        command = ["restic", "--retry-lock=5m", *arguments]
+        return self._run(command, environment=self._environment, each_line=each_line)
 
     def demand(self, doing: str, *arguments: str) -> str:
         """Run one command and return its output; raises BackupError with the reason."""
@@ -151,7 +161,26 @@ class Snapshots:
         return [backup for backup in self.of_site() if backup.tenant == self.config.tenant]
 
     def of_site(self) -> list[Backup]:
-        """Return all snapshots of known kinds, including those of tenants."""
+        """Return all snapshots of known kinds, including those of tenants, but only the newest of each log of uploads."""
+        found = self._all()
+        old = upload_log.superseded(found)
+        return [backup for backup in found if backup.label not in old]
+
+    def listing(self, label: str, path: Path) -> Listing:
+        """Return the files in the snapshot of `path`."""
+        found: Listing = {}
+
+        def add(line: str) -> None:
+            if (node := json.loads(line)).get("type") == "file":
+                name = node["path"].removeprefix(f"{path}/")
+                found[name] = node.get("size", 0), seconds(node["mtime"])
+
+        done = self.call("ls", "--json", "--no-lock", label, each_line=add)
+        if done.code:
+            raise explained(done, f"listing snapshot {label}")
+        return found
+
+    def _all(self) -> list[Backup]:
         # No lock: every node lists snapshots every few minutes, and a lock left by a crash would block writers.
         text = self.demand("listing snapshots", "snapshots", "--json", "--no-lock")
         return backups(json.loads(text))
@@ -160,29 +189,42 @@ class Snapshots:
         """Remove the stale locks of dead nodes, which restic would otherwise honour forever."""
         self.demand("removing stale locks", "unlock", "--quiet")
 
-    def save(self, kind: Kind, path: Path, *more_tags: str) -> None:
-        """Take a snapshot of a directory."""
+    def save(self, kind: Kind, path: Path, *more_tags: str, began: float = 0.0) -> None:
+        """Take a snapshot of a directory, whose copying may have started earlier, at `began`."""
         self._unlock()
         tags = ",".join([series(kind, self.config.tenant), *more_tags])
         tag, host = f"--tag={tags}", f"--host={self.config.site}"
-        self.demand(f"saving {path}", "backup", "--quiet", tag, host, str(path))
+        when = [f"--time={datetime.fromtimestamp(began, UTC):%Y-%m-%d %H:%M:%S}"] if began else []
+        self.demand(f"saving {path}", "backup", "--quiet", tag, host, *when, str(path))
 
     def thin_out(self, kind: Kind) -> None:
         """Remove the snapshots that the retention policy does not keep. Those of a removed tenant stay."""
+        with held(self.config.work / VERIFYING, wait=False) as free:
+            if free:
+                self._thin_out(kind)
+
+    def _thin_out(self, kind: Kind) -> None:
         names = ["", *(tenant.name for tenant in self.config.tenants)]
         keep = self.config.retention
         # Expire these by age: restic counts only days that have a snapshot, and there may never be another restore.
         oldest = time.time() - keep.days * DAY_S
-        old = [b.label for b in self.of_site() if b.type == REPLACED and b.at < oldest]
+        found = self._all()
+        old = {b.label for b in found if b.type == REPLACED and b.at < oldest}
+        # A restore of the files to a time needs the last snapshot before it, and the logs since.
+        window = keep.recovery_days + SPARE_DAYS
+        logs = [b for b in found if b.kind is Kind.UPLOADS and b.tenant in names]
+        old |= {log.label for log in logs if log.at < time.time() - window * DAY_S}
+        old |= upload_log.superseded(found)
         self._unlock()
         if old:
-            self.demand("removing the data that restores replaced", "forget", "--quiet", *old)
+            self.demand("removing obsolete snapshots", "forget", "--quiet", *sorted(old))
         self.demand(
             "expiring old snapshots",
             *("forget", "--quiet", "--prune", *(f"--tag={series(kind, name)}" for name in names)),
             "--group-by=tags",
             *(f"--keep-daily={keep.days}", f"--keep-weekly={keep.weeks}"),
-            *(f"--keep-monthly={keep.months}", "--keep-within=2d"),
+            f"--keep-monthly={keep.months}",
+            f"--keep-within={window if kind is Kind.FILES else 2}d",
             f"--keep-tag={REPLACED}",
         )
 
@@ -207,8 +249,13 @@ class Snapshots:
 
     def verify(self) -> list[str]:
         """Read and check the whole repository, which is slow, and return the damage found."""
-        self._unlock()
-        done = self.call("check", "--read-data", "--quiet")
+        command = ("check", "--read-data", "--quiet")
+        with held(self.config.work / VERIFYING):
+            # restic's lock would keep uploads out of the target for hours. Without it, another node's pruning looks like damage.
+            if not self.call(*command, "--no-lock").code:
+                return []
+            self._unlock()
+            done = self.call(*command)
         if done.code == LOCKED:
             raise explained(done, "reading all snapshots")
         if not done.code:

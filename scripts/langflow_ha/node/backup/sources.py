@@ -5,16 +5,18 @@ from __future__ import annotations
 import json
 import os
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 from langflow_ha.node.backup import disk_space
 from langflow_ha.node.backup.config import Config, ObjectStore
 from langflow_ha.node.backup.decide import release
-from langflow_ha.node.backup.model import BackupError, Kind, series
+from langflow_ha.node.backup.model import BackupError, Kind, Listing, series
 from langflow_ha.node.backup.postgres import Server
 from langflow_ha.node.backup.shell import Run
+from langflow_ha.node.backup.snapshots import seconds
 from langflow_ha.node.runtime.files import write_atomically
 from langflow_ha.node.runtime.json_rows import json_lines
 
@@ -83,7 +85,15 @@ class Files:
         store = self.config.files_store
         return f"store:{store.bucket}" if store else self.config.files_directory
 
-    def _rclone(self, verb: str, rights: Sequence[str], *arguments: str) -> str:
+    def _rclone(
+        self,
+        verb: str,
+        rights: Sequence[str],
+        *arguments: str,
+        doing: str = "",
+        stdin: str = "",
+        each_line: Callable[[str], None] | None = None,
+    ) -> str:
         config = self.config
         command = ["rclone", "--quiet", verb, *arguments]
         if config.files_store:
@@ -91,11 +101,48 @@ class Files:
         else:
             command = [*as_owner(config.files_owner_id, *rights), *command]
             environment = {"RCLONE_CONFIG": "/dev/null"}
-        done = self._run(command, environment=environment)
+        done = self._run(command, environment=environment, stdin=stdin, each_line=each_line)
         if done.code:
-            action = {"size": "listing", "sync": "copying", "copy": "writing"}[verb]
+            action = doing or {"sync": "copying", "copy": "writing"}.get(verb, "listing")
             raise BackupError(f"{action} {self._place}: {done.reason}")
         return done.out
+
+    def listing(self, directory: Path | None = None, *options: str) -> Listing:
+        """Return LangFlow's files, or those in a local directory, under the names that rclone gives them."""
+        found: Listing = {}
+
+        def add(line: str) -> None:
+            if line.startswith("{"):
+                file = json.loads(line.rstrip(","))
+                found[file["Path"]] = file["Size"], seconds(file["ModTime"])
+
+        arguments = ("-R", "--files-only", "--no-mimetype", *options, str(directory or self._place))
+        self._rclone("lsjson", ("dac_read_search",), *arguments, each_line=add)
+        return found
+
+    def with_versions(self) -> tuple[Listing, bool]:
+        """Return LangFlow's files, and whether they include the old versions, which a store may not have or not show."""
+        if self.config.files_store:
+            with suppress(BackupError):
+                if found := self.listing(None, "--s3-versions"):
+                    return found, True
+        return self.listing(), False
+
+    def fetch(self, names: Sequence[str], into: Path, *, versions: bool) -> None:
+        """Copy the named files into a new directory. One that is gone by now is left out."""
+        into.mkdir(mode=0o700)
+        # The next pass is the retry.
+        options = ["--retries=1", *(["--s3-versions"] if versions else [])]
+        self._named("copy", names, *options, self._place, str(into))
+
+    def discard(self, names: Sequence[str], directory: Path) -> None:
+        """Delete the named files in a local directory."""
+        if names:
+            self._named("delete", names, str(directory))
+
+    def _named(self, verb: str, names: Sequence[str], *arguments: str) -> None:
+        rights, text = ("dac_override", "dac_read_search"), "".join(f"{name}\n" for name in names)
+        self._rclone(verb, rights, "--files-from-raw=-", *arguments, doing="copying", stdin=text)
 
     @property
     def disk(self) -> Path:

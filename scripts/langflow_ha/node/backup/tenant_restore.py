@@ -19,7 +19,7 @@ from pathlib import Path
 from langflow_ha.node.backup import disk_space, metrics, restore
 from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.config import Tenant
-from langflow_ha.node.backup.model import BackupError
+from langflow_ha.node.backup.model import BackupError, Staged
 from langflow_ha.node.backup.postgres import OWN, QUERY_S, Scratch, Server, cleared, live
 from langflow_ha.node.backup.repository import USER
 
@@ -54,8 +54,8 @@ def unreadable(server: Server, tenants: Sequence[Tenant]) -> list[str]:
     return found
 
 
-def stage(catalog: Catalog, tenant: Tenant, chosen: restore.Plan) -> float:
-    """Copy the tenant's databases from a backup into staged databases, and return the seconds taken. The tenant keeps running."""
+def stage(catalog: Catalog, tenant: Tenant, chosen: restore.Plan) -> Staged:
+    """Copy the tenant's databases from a backup into staged databases. The tenant keeps running."""
     if chosen.refusals:
         raise BackupError("; ".join(chosen.refusals))
     database = catalog.config.database
@@ -69,8 +69,9 @@ def stage(catalog: Catalog, tenant: Tenant, chosen: restore.Plan) -> float:
         scratch.prepare()
         scratch.fill(chosen.target, chosen.backup.label)
         scratch.recover()
+        moment = chosen.moment(scratch)
         copy(scratch.server, server, tenant, directory, database.bin_directory)
-    return watch.seconds
+    return Staged(round(watch.seconds, 1), moment)
 
 
 def copy(source: Server, target: Server, tenant: Tenant, work: Path, programs: str) -> None:

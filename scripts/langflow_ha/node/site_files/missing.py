@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import subprocess
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 
 from langflow_ha.node.site_files.config import Config, Database
@@ -15,7 +15,9 @@ from langflow_ha.node.site_files.rclone import IncompleteError, Rclone
 PSQL = ("/usr/sbin/runuser", "-u", "postgres", "--", "psql")
 ROWS = """SELECT json_build_array(u.username::text, f.user_id::text, f.path::text)
     FROM file f JOIN "user" u ON u.id = f.user_id WHERE u.username IS NOT NULL AND f.path IS NOT NULL"""
+SETTINGS = "SET statement_timeout = '60s'; SET client_encoding = 'UTF8'"
 SHOWN = 10
+REJOIN = "The rejoin of the other site saves those that it has."
 
 
 def location(user_id: str, path: str) -> str:
@@ -24,51 +26,66 @@ def location(user_id: str, path: str) -> str:
     return f"{directory}/{path.rpartition('/')[2]}"
 
 
-def _rows(database: Database) -> set[tuple[str, str]]:
-    """Return each file's user and location."""
+def _rows(database: Database) -> list[bytes]:
+    """Return the output of `ROWS`."""
     # Not as the superuser, who would run any code that a flow has left in the database.
     login = ("-U", database.login, "-d", database.name)
-    settings = "SET statement_timeout = '60s'; SET client_encoding = 'UTF8'"
-    command = [*PSQL, "-XAtq", *login, "-c", settings, "-c", ROWS]
+    command = [*PSQL, "-XAtq", *login, "-c", SETTINGS, "-c", ROWS]
     done = subprocess.run(command, capture_output=True, check=False, cwd="/")
     if done.returncode:
         raise IncompleteError(f"psql: {done.stderr.decode(errors='replace').strip()!r}")
-    rows = map(json.loads, done.stdout.splitlines())
-    return {(user, location(user_id, path)) for user, user_id, path in rows}
+    return done.stdout.splitlines()
 
 
-def _stored(config: Config, tenant: str) -> set[str]:
-    """Return the location of each stored file, without the bucket's prefix."""
+def _stored(config: Config, tenant: str) -> list[str]:
+    """Return the path of each stored file."""
     for own in [""] if config.directory else Endpoints(config).alive(config.own.endpoints):
         rclone = Rclone(config, own, "", lambda: "", tenant)
         with suppress(IncompleteError):
-            listing = rclone("lsf", "-R", "--files-only", *FILTER, rclone.own)
-            return {"/".join(path.split("/")[-2:]) for path in listing.split("\n")}
+            return rclone("lsf", "-R", "--files-only", *FILTER, rclone.own).split("\n")
     raise IncompleteError("this site's storage cannot be listed")
 
 
 def find(config: Config, database: Database) -> dict[str, list[str]]:
     """Return the names of one LangFlow's missing files by user. Raises `IncompleteError`."""
-    before = _rows(database)
-    stored = _stored(config.instances()[database.tenant], database.tenant)
+    own = config.instances()[database.tenant]
+    return without_file(lambda: _rows(database), lambda: _stored(own, database.tenant))
+
+
+def without_file(
+    rows: Callable[[], Iterable[str | bytes]], paths: Callable[[], Iterable[str]]
+) -> dict[str, list[str]]:
+    """Return the names of the missing files by user, given the output of `ROWS` and the storage's listing."""
+
+    def located() -> set[tuple[str, str]]:
+        return {(user, location(id_, path)) for user, id_, path in map(json.loads, rows())}
+
+    before = located()
+    # Without the bucket's prefix.
+    stored = {"/".join(path.split("/")[-2:]) for path in paths()}
     found: dict[str, list[str]] = {}
     # Users upload and delete files during the listing, so a row must exist before and after it.
-    for user, path in sorted(before & _rows(database)):
+    for user, path in sorted(before & located()):
         if path not in stored:
             found.setdefault(user, []).append(path.partition("/")[2])
     return found
 
 
-def lines(files: Mapping[str, Mapping[str, list[str]]], errors: Mapping[str, str]) -> Iterator[str]:
-    """Yield the report for people. Both mappings have the tenant as their key."""
+def lines(
+    files: Mapping[str, Mapping[str, list[str]]],
+    errors: Mapping[str, str],
+    advice: str = REJOIN,
+    shown: int | None = SHOWN,
+) -> Iterator[str]:
+    """Yield the report for people, with up to `shown` names for each user. Both mappings have the tenant as their key."""
     if count := sum(len(names) for users in files.values() for names in users.values()):
-        yield f"Missing files: {count}. The rejoin of the other site saves those that it has."
+        yield f"Missing files: {count}. {advice}"
     elif not errors:
         yield "No file is missing."
     for tenant, users in files.items():
         for user, names in users.items():
-            more = f" and {len(names) - SHOWN} more" if names[SHOWN:] else ""
+            more = f" and {len(names) - shown} more" if shown and names[shown:] else ""
             owner = f"{user!r} of tenant {tenant}" if tenant else repr(user)
-            yield f"User {owner}: {', '.join(map(repr, names[:SHOWN]))}{more}"
+            yield f"User {owner}: {', '.join(map(repr, names[:shown]))}{more}"
     for tenant, error in errors.items():
         yield f"The missing files{f' of tenant {tenant}' if tenant else ''} are unknown: {error}"

@@ -23,6 +23,7 @@ from langflow_ha.node.backup.model import (
     BackupError,
     Kind,
     LockedError,
+    Staged,
 )
 from langflow_ha.node.backup.repository import Target
 from langflow_ha.node.backup.shell import Run
@@ -42,8 +43,19 @@ def _report(problems: Sequence[str]) -> int:
     return CHECK_FAILED if problems else OK
 
 
+def _uploads(dumps: Dumps) -> int:
+    """Each node keeps a log of its own, so it does not matter which of them makes a pass."""
+    try:
+        with locked(dumps.config.database, Kind.UPLOADS, wait=False) as held:
+            return create.save_uploads(dumps) if held else OK
+    except BackupError as error:
+        return _report([str(error)])
+
+
 def _run(dumps: Dumps, arguments: Namespace) -> int:
     kind = Kind.DATABASE if arguments.job in create.DATABASE_TYPES else Kind(arguments.job)
+    if kind is Kind.UPLOADS:
+        return _uploads(dumps)
     since = time.time() - SAME_ROUND_S
     try:
         # The other nodes wait, so that the next one takes over if this one fails.
@@ -130,7 +142,9 @@ def _stage(dumps: Dumps, arguments: Namespace) -> int:
         raise BackupError("; ".join(refusals))
     with metrics.stopwatch() as watch:
         dumps.stage(backup)
-    print(json.dumps({"backup": asdict(backup), "seconds": round(watch.seconds, 1)}))
+    moment = datetime.fromtimestamp(float(backup.notes.get("rows-at", backup.at)), UTC)
+    staged = Staged(round(watch.seconds, 1), str(moment))
+    print(json.dumps({"backup": asdict(backup)} | asdict(staged)))
     return OK
 
 
@@ -143,7 +157,7 @@ def _load(dumps: Dumps, _: Namespace) -> int:
 def dispatch(config: Config, run: Run, arguments: Namespace) -> int:
     """Run a command and return its exit code."""
     commands: dict[str, Callable[[Dumps, Namespace], int]] = {
-        **dict.fromkeys(("list", "files", "flow", "query"), arguments.act),
+        **dict.fromkeys(("list", "files", "flow", "missing", "query"), arguments.act),
         "run": _run,
         "check": _check,
         "verify": _verify,

@@ -82,6 +82,7 @@ class Dumps(Catalog):
         self.outgoing.mkdir(mode=0o700)
         try:
             schema = create.schema_revision(server, self.config.database.application)
+            rows_at = f"rows-at={time.time():.3f}"
             for name, file in self._files(self.outgoing).items():
                 options = ("--format=custom", "--schema=public", "--lock-wait-timeout=10min")
                 done = server.run(["pg_dump", "-w", *options, f"--file={file}", f"--dbname={name}"])
@@ -93,7 +94,7 @@ class Dumps(Catalog):
             earlier = {backup.label for backup in self.saved()}
             # LangFlow may be stopped for a tagged dump, which therefore cannot wait hours for a verification's lock.
             save = self.snapshots.save if tags else partial(create.save, self)
-            save(Kind.DATABASE, self.outgoing, DUMP, *notes, *tags)
+            save(Kind.DATABASE, self.outgoing, DUMP, rows_at, *notes, *tags)
         finally:
             shutil.rmtree(self.outgoing)
         return [backup for backup in self.saved() if backup.label not in earlier][-1]
