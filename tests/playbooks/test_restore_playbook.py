@@ -252,7 +252,7 @@ def test_standbys_rejoin_even_if_langflow_fails_to_start(world: World) -> None:
     world.fails = "n2 langflow start"
     assert "as wanted" in world.run("restore.yml", *ALL) and world.code != 0
     assert world.calls("n2", "restore")[-2:] == ["restore aside", "restore join"]
-    assert world.log[-1] == "n1 restore save"
+    assert world.log[-2:] == ["n1 restore save", "n1 restore missing"]
 
 
 def test_failed_langflow_start_is_retried(world: World) -> None:

@@ -61,7 +61,30 @@ def test_the_url_is_the_released_one(
 def test_turning_off_dumps_keeps_the_other_jobs(tmp_path: Path, dumps: bool) -> None:
     given = EXTERNAL | {"external_database_dumps": dumps}
     jobs = rendered(tmp_path, "backup", "{{ __backup_wanted_jobs | map(attribute='name') }}", given)
-    assert jobs == ["full", "diff"] * dumps + ["files", "flows", "config", "check", "verify"]
+    assert jobs == ["full", "diff"] * dumps + [
+        "files",
+        "uploads",
+        "flows",
+        "config",
+        "check",
+        "verify",
+    ]
     found = config.parse(json.loads(rendered(tmp_path, "backup", "backup.json.j2", given)))
-    assert list(found.limits) == ["database"] * dumps + ["files", "flows", "config"]
+    assert list(found.limits) == ["database"] * dumps + ["files", "flows", "config", "uploads"]
     assert found.database.external and found.database.external.dumps is dumps
+
+
+@pytest.mark.parametrize(
+    ("given", "limits"),
+    [
+        ({"database": 9, "files": 9}, {"database": 9, "files": 9, "uploads": 0.5}),
+        ({"files": 9, "uploads": 2}, {"files": 9, "uploads": 2}),
+        ({"database": 9, "uploads": 2}, {"database": 9}),
+    ],
+)
+def test_uploads_are_saved_wherever_files_are(
+    tmp_path: Path, given: dict[str, int], limits: dict[str, float]
+) -> None:
+    settings = EXTERNAL | {"backup_maximum_age_hours": given, "backup_retention_database_days": 7}
+    found = config.parse(json.loads(rendered(tmp_path, "backup", "backup.json.j2", settings)))
+    assert (found.limits, found.retention.recovery_days) == (limits, 7)

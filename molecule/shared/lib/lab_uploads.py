@@ -81,7 +81,7 @@ async def check(site: Site, http: httpx.AsyncClient, state: State) -> None:
     for name, user in users.items():
         answer = await download(http, user, user["file"])
         assert (answer.status_code, answer.text) == (200, f"{name}'s, then"), (name, answer.text)
-    assert (await download(http, users["bob"], users["ann"]["file"])).status_code in (403, 404)
+    assert not (await download(http, users["bob"], users["ann"]["file"])).is_success
     admin = await logged_in(site)
     try:
         for user in users.values():

@@ -8,6 +8,7 @@ from datetime import UTC, datetime
 import pytest
 from langflow_ha.node.backup import cli, config, shell
 from langflow_ha.node.backup.external.session import locked
+from langflow_ha.node.backup.restore import parsed_time
 from langflow_ha.node.backup.snapshots import Snapshots, backups
 from langflow_ha.runtime.state import access, logins, restore
 
@@ -112,6 +113,13 @@ def test_a_torn_dump_of_one_database_changes_neither(tool, company, tmp_path):
     assert "vector.dump" in tool("load", 1)
     assert company.as_login("TABLE newer") == []
     assert company.as_login("TABLE chunk", "kb") == [(TEXT,)]
+
+
+def test_staging_reports_when_the_dump_began(tool):
+    before = datetime.now(UTC).replace(microsecond=0)
+    tool("run full")
+    staged = json.loads(tool("stage"))
+    assert before.timestamp() <= parsed_time(staged["moment"]) < staged["backup"]["at"]
 
 
 def test_one_node_does_a_scheduled_job(tool, tmp_path, monkeypatch):

@@ -78,6 +78,12 @@ def test_only_differences_are_fetched_and_an_empty_storage_deletes_nothing() -> 
     assert uploads.gone_names(known, {}, []) == []
 
 
+def test_an_old_version_that_no_disk_can_name_does_not_fail_every_pass() -> None:
+    names = old("a", 22), old("é" * 120, 22), "é" * 120
+    assert [uploads.left_out(name, 22, 20) for name in names] == [False, True, False]
+    assert [uploads.left_out(name, 22, 23) for name in names] == [True, True, False]
+
+
 def log_of(start: int, at: float, tenant: str = "") -> Backup:
     notes = {"log": str(start * NANO)}
     return Backup(Kind.UPLOADS, f"{start}-{at}", at, 0, 0, notes=notes, tenant=tenant)

@@ -28,6 +28,7 @@ LOG_BYTES = 256 * 2**20
 SLOW_LISTING_S, REST_FACTOR, LONGEST_REST_S = 12.0, 4, 600.0
 """Listings take at most a fifth of the time, until that would delay uploads by more than ten minutes."""
 SKEW_S = 60.0
+NAME_BYTES = 255
 
 
 @dataclass(slots=True)
@@ -40,6 +41,13 @@ class Progress:
     since: float = 0.0
     """Old versions from before this time are not saved."""
     rest_until: float = 0.0
+
+
+def left_out(name: str, modified: float, since: float) -> bool:
+    """Return whether this is an old version from before `since`, or one whose time makes its name too long for a file system."""
+    if not version_of(name, modified):
+        return False
+    return modified < since or len(name.rpartition("/")[2].encode()) > NAME_BYTES
 
 
 def new_names(known: Listing, listed: Listing) -> list[str]:
@@ -119,7 +127,7 @@ class Recorder:
         if (took := time.monotonic() - began) > SLOW_LISTING_S:
             self._progress.rest_until = time.time() + min(took * REST_FACTOR, LONGEST_REST_S)
         since = self._progress.since
-        for name in [n for n, (_, at) in listed.items() if at < since and version_of(n, at)]:
+        for name in [name for name, (_, at) in listed.items() if left_out(name, at, since)]:
             del listed[name]
         return listed, versions
 
