@@ -66,7 +66,15 @@ def test_a_failed_upgrade_returns_to_the_dump(site):
     out = site.play("upgrade.yml")
     assert "The database was restored" in out and site.versions() == [OLD, OLD], out
     calls = site.calls("tool")
-    assert [call.split()[0] for call in calls] == ["plan", "point", "plan", "stage", "load", "run"]
+    assert [call.split()[0] for call in calls] == [
+        "plan",
+        "point",
+        "plan",
+        "stage",
+        "load",
+        "run",
+        "missing",
+    ]
     assert "stage --type name --target P --label D1" in calls
 
 
