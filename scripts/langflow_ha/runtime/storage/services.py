@@ -47,3 +47,12 @@ async def lock(session: Any, key: int, file: str) -> None:
             return
         await asyncio.sleep(POLL_SECONDS)
     raise TimeoutError(f"Others are still writing {file!r}. Try again.")
+
+
+async def take_turn(session: Any, key: str, subject: str) -> None:
+    """Do as `lock` for a request, which gets 503 if the wait is too long."""
+    try:
+        await lock(session, lock_key(key), subject)
+    except TimeoutError as error:
+        refusal = import_module("fastapi").HTTPException(503, str(error), {"Retry-After": "1"})
+        raise refusal from error
