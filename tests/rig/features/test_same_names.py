@@ -44,3 +44,41 @@ def test_attachments_of_one_name_are_all_kept(site, rig, alice, route):
         files = pool.map(lambda picture: upload(alice, "image.png", picture, route), pictures)
     paths = [file.get("path") or file["file_path"] for file in files]
     assert [site.bucket.objects[f"files/{path}"] for path in paths] == pictures
+
+
+def test_renames_and_uploads_of_one_name_at_the_same_time_change_no_file(alice):
+    name, texts = f"{uuid.uuid4().hex}.txt", [str(number) for number in range(8)]
+
+    def upload_and_rename(text):
+        file = upload(alice, name, text)
+        alice.call("PUT", f"{FILES}/{file['id']}", params={"name": uuid.uuid4().hex})
+        return file
+
+    with ThreadPoolExecutor(4) as pool:
+        files = list(pool.map(upload_and_rename, texts))
+    assert contents(alice, files) == texts
+
+
+def test_an_upload_keeps_an_attachment_that_an_earlier_release_stored_under_its_name(site, alice):
+    name = f"{uuid.uuid4().hex}.txt"
+    site.bucket.objects[key := f"files/{alice.id}/{name}"] = b"attached"
+    assert contents(alice, [upload(alice, name, "new")]) == ["new"]
+    assert site.bucket.objects[key] == b"attached"
+
+
+@pytest.mark.parametrize("action", ["append", "delete", "delete several"])
+def test_two_files_to_which_an_earlier_release_gave_one_object_are_independent(
+    site, rig, alice, action
+):
+    renamed, newer = (upload(alice, f"{uuid.uuid4().hex}.txt", "shared") for _ in range(2))
+    rig.database.sql("UPDATE file SET path = %s WHERE id = %s", newer["path"], renamed["id"])
+    if action == "append":
+        upload(alice, f"{newer['name']}.txt", " and more", params={"append": True})
+        assert contents(alice, [newer]) == ["shared and more"]
+    elif action == "delete":
+        alice.call("DELETE", f"{FILES}/{newer['id']}")
+    else:
+        alice.call("DELETE", f"{FILES}/batch/", json=[newer["id"]])
+    assert contents(alice, [renamed]) == ["shared"]
+    alice.call("DELETE", f"{FILES}/{renamed['id']}")
+    assert (f"files/{newer['path']}" in site.bucket.objects) == (action == "append")

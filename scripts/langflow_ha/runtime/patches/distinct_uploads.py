@@ -10,8 +10,14 @@ from langflow_ha.runtime.core.patch import Patch
 from langflow_ha.runtime.core.wrapping import Call
 from langflow_ha.runtime.storage import services
 
-_session: ContextVar[Any] = ContextVar("new_upload_session", default=None)
-"""Set while an upload creates a file, and not while it continues one."""
+_creating: ContextVar[tuple[Any, bool] | None] = ContextVar("new_upload", default=None)
+"""The session of an upload that continues no file, and whether that upload is ephemeral."""
+# Earlier releases gave an upload the key of a renamed file.
+_SHARING = """
+SELECT other.id, other.path FROM file JOIN file other USING (user_id, path)
+WHERE file.id = :id AND file.user_id = :user AND other.id <> file.id
+"""
+_MOVE = "UPDATE file SET path = :path WHERE id = :id"
 
 
 def distinct(name: str) -> str:
@@ -21,6 +27,44 @@ def distinct(name: str) -> str:
     excess = max(0, len(f"{path.stem}{end}".encode()) - 255)
     stem = path.stem.encode()[: -excess or None].decode(errors="ignore")
     return name.removesuffix(path.name) + stem + end
+
+
+async def _copy_for_others(session: Any, file: Any) -> None:
+    """Give the files that share an object with this one a copy, before it changes."""
+    storage, folder = services.storage(), str(file.user_id)
+    for id_, path in await services.query(session, _SHARING, id=file.id, user=file.user_id):
+        content, own = await storage.get_file(folder, PurePath(path).name), distinct(path)
+        await storage.save_file(folder, PurePath(own).name, content)
+        await services.query(session, _MOVE, id=id_, path=own)
+
+
+async def _leave_to_others(session: Any, user: Any, ids: list[object]) -> None:
+    """Point files that are about to be deleted away from an object that another still needs."""
+    for id_ in ids:
+        if other := (await services.query(session, _SHARING, id=id_, user=user.id)).first():
+            await services.query(session, _MOVE, id=id_, path=distinct(other.path))
+
+
+async def delete_one(call: Call, file_id: object, current_user: Any, session: Any) -> Any:
+    """LangFlow deletes a file's object with its row."""
+    await _leave_to_others(session, current_user, [file_id])
+    return await call()
+
+
+async def delete_several(
+    call: Call, file_ids: list[object], current_user: Any, session: Any
+) -> Any:
+    """The same for a selection."""
+    await _leave_to_others(session, current_user, file_ids)
+    return await call()
+
+
+async def _exists(user: Any, name: str) -> bool:
+    try:
+        await services.storage().get_file_size(str(user.id), name)
+    except FileNotFoundError:
+        return False
+    return True
 
 
 async def upload_in_turn(
@@ -35,10 +79,7 @@ async def upload_in_turn(
     stem = file.filename.rsplit(".", 1)[0]
     # LangFlow numbers the later files of a name.
     series = re.sub(r" \(\d+\)", "", stem)
-    try:
-        await services.lock(session, services.lock_key(f"upload/{current_user.id}/{series}"), stem)
-    except TimeoutError as error:
-        raise HTTPException(503, str(error), {"Retry-After": "1"}) from error
+    await services.take_turn(session, f"upload/{current_user.id}/{series}", stem)
     if ephemeral and not append:
         # No row records these, so nothing tells which names are taken.
         file.filename = distinct(file.filename)
@@ -48,19 +89,22 @@ async def upload_in_turn(
     if continues and services.uses_bucket() and continues.size + file.size > megabytes * 2**20:
         detail = f"The file would be larger than {megabytes} MB, so nothing was appended. Begin a new file."
         raise HTTPException(413, detail)
-    token = _session.set(None if continues else session)
+    if continues:
+        await _copy_for_others(session, continues)
+    token = _creating.set(None if continues else (session, ephemeral))
     try:
         return await call()
     finally:
-        _session.reset(token)
+        _creating.reset(token)
 
 
 async def save_beside(call: Call, current_user: Any, file_name: str | None) -> Any:
-    """A renamed file keeps its key, which LangFlow takes for free."""
+    """A renamed file keeps its key, which LangFlow takes for free. An ephemeral one has only its key."""
     taken = "SELECT 1 FROM file WHERE user_id = :user AND regexp_replace(path, '.*/', '') = :name"
-    if file_name and (session := _session.get()):
+    if file_name and (creating := _creating.get()):
+        session, ephemeral = creating
         rows = await services.query(session, taken, user=current_user.id, name=file_name)
-        if rows.first():
+        if rows.first() or (not ephemeral and await _exists(current_user, file_name)):
             return await call(file_name=distinct(file_name))
     return await call()
 
@@ -90,7 +134,12 @@ async def upload_to_storage(
 PATCHES = [
     Patch(
         target="langflow.api.v2.files",
-        wraps={"upload_user_file": upload_in_turn, "save_file_routine": save_beside},
+        wraps={
+            "upload_user_file": upload_in_turn,
+            "save_file_routine": save_beside,
+            "delete_file": delete_one,
+            "delete_files_batch": delete_several,
+        },
         needs=("get_file_by_name(file_name, current_user, session)",),
         kind="correctness",
         reason="An upload would overwrite a renamed file, and two at once would overwrite or delete each other.",
