@@ -79,6 +79,8 @@ langflow_background_lease_ttl: 14
 langflow_background_heartbeat_interval: 2
 langflow_background_watchdog_interval: 1
 langflow_background_retention_days: 30
+# Saved versions of one flow, above which LangFlow deletes the oldest. 0 keeps all.
+langflow_max_flow_versions: 0
 # Runs that one process executes at a time.
 langflow_background_concurrency: 5
 langflow_webhook_concurrency: 200

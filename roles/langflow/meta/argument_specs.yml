@@ -239,7 +239,11 @@ argument_specs:
       langflow_background_retention_days:
         type: int
         default: 30
-        description: Days that rows of finished background runs are kept; 0 keeps them for ever.
+        description: Days that rows of finished background runs are kept; 0 keeps them for ever. A lost run stays until it is retried or dismissed.
+      langflow_max_flow_versions:
+        type: int
+        default: 0
+        description: Saved versions of one flow, above which the next save deletes the oldest; 0 keeps all.
       langflow_background_concurrency:
         type: int
         default: 5

@@ -74,6 +74,8 @@
       message: >-
         langflow_pool is "{{ langflow_pool }}" and langflow_takes_over_pools is {{ langflow_takes_over_pools }}: use
         only lower-case letters, digits, - and _ in pool names.
+    - that: "{{ langflow_max_flow_versions | int >= 0 }}"
+      message: "langflow_max_flow_versions is {{ langflow_max_flow_versions }}: set it to the number of versions to keep, or to 0 for all."
     - that: "{{ langflow_extra_environment.keys() | reject('match', '^[A-Z_][A-Z0-9_]*$') | list | length == 0 }}"
       message: "langflow_extra_environment has an invalid variable name: check {{ langflow_extra_environment.keys() | join(', ') }}."
     # systemd would ignore an invalid entry and start the service anyway.

@@ -70,6 +70,8 @@ __langflow_environment_common:
   # Otherwise progress and preflight reach the journal only when the buffer is full.
   PYTHONUNBUFFERED: "1"
   LANGFLOW_MAX_FILE_SIZE_UPLOAD: "{{ langflow_max_upload_megabytes }}"
+  # LangFlow has no value for "all", and its editor shows this number.
+  LANGFLOW_MAX_FLOW_VERSION_ENTRIES_PER_FLOW: "{{ langflow_max_flow_versions | int or 1000000 }}"
   LANGFLOW_OPEN_BROWSER: "false"
   LANGFLOW_LOG_ENV: container
   LANGFLOW_LOG_LEVEL: "{{ langflow_log_level }}"

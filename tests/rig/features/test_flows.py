@@ -204,3 +204,11 @@ def test_an_agent_builds_a_flow_through_mcp(since_1_13, site, alice, bob):
     flow = site.client(build, f"{site.url}/api/v1/agentic/mcp", alice.key, uuid.uuid4().hex)
     assert said(alice, flow, text=TEXT) == TEXT
     assert flow not in listed(bob)
+
+
+@pytest.mark.kit
+def test_no_saved_version_is_deleted(rig, alice):
+    versions = f"/api/v1/flows/{alice.save(rig.canvas())}/versions/"
+    saved = {alice.call("POST", versions, json={})["id"] for _ in range(55)}
+    listed = alice.call("GET", versions, params={"limit": 100})["entries"]
+    assert {version["id"] for version in listed} == saved

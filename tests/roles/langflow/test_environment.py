@@ -75,6 +75,12 @@ def test_sql_statements_are_instrumented_only_on_request():
     assert environment(langflow_trace_database="yes")["LANGFLOW_OTEL_DB_SPANS"] == "true"
 
 
+def test_flow_versions_are_limited_only_on_request():
+    name = "LANGFLOW_MAX_FLOW_VERSION_ENTRIES_PER_FLOW"
+    assert int(environment()[name]) >= 10**6
+    assert environment(langflow_max_flow_versions=20)[name] == "20"
+
+
 def test_a_tenant_has_the_run_limits_and_no_pool():
     settings = {
         "langflow_pool": "runner",

@@ -37,7 +37,8 @@ ONE_VALUE = re.compile(
     r"|member_slots_ttl|archive_timeout|(extra_)?parameters|dynamic_config|application_configuration"
     r"|replication_name|rewind_name|rest_user)"
     r"|etcd_(heartbeat_interval|election_timeout)_ms|minio_drives|backup_retention_\w+"
-    r"|langflow_(s3_prefix|background_lease_ttl|background_retention_days)|retention_\w+_days"
+    r"|langflow_(s3_prefix|background_lease_ttl|background_retention_days|max_flow_versions)"
+    r"|retention_\w+_days"
 )
 """Settings of something that a role's hosts share: Patroni's configuration in etcd, a protocol, or stored data."""
 CONTROLLER_ROLES = {
