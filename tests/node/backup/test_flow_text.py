@@ -15,7 +15,7 @@ from tests.support.backup import FakeRun, configured
 from tests.support.real_postgresql import UNPACKED, query
 
 SCHEMA = """
-ALTER TABLE flow ADD data json, ADD tags json, ADD folder_id uuid, ADD updated_at timestamp, ADD version_token uuid;
+ALTER TABLE flow ADD tags json, ADD folder_id uuid, ADD updated_at timestamp, ADD version_token uuid;
 CREATE TABLE folder (id uuid, name varchar, user_id uuid);
 INSERT INTO "user" VALUES (gen_random_uuid(), 'ann');
 INSERT INTO folder SELECT gen_random_uuid(), 'Project', id FROM "user";

@@ -106,7 +106,7 @@ def test_a_dropped_table_comes_back(job_database, table):
 def test_a_changed_definition_has_a_new_version():
     text = "".join(schema.MIGRATIONS.values()) + schema.FUNCTIONS
     found = schema.VERSION, hashlib.sha256(text.encode()).hexdigest()[:12]
-    assert found == (9, "d84f125b4f6b"), "add a version to MIGRATIONS, and then update this pair"
+    assert found == (10, "75e5cb1e995c"), "add a version to MIGRATIONS, and then update this pair"
 
 
 @pytest.mark.parametrize("trigger", ["langflow_ha_copy", "langflow_ha_job"])

@@ -61,17 +61,17 @@ class Database:
     def __init__(self, options: dict[str, Any], log: Path, host: str = LOOPBACK) -> None:
         self._options, self.log, self._host, self.port = options, log, host, free_port()
         self.url = f"postgresql://langflow@{host}:{self.port}/langflow"
-        self._admin = f"postgresql://admin@{host}:{self.port}/postgres"
+        self.admin_url = f"postgresql://admin@{host}:{self.port}/postgres"
         create = ["initdb", "-N", "-Atrust", "-Uadmin", "-EUTF8", "data"]
         subprocess.run(create, check=True, capture_output=True, **options)
         self.start()
-        self.sql("CREATE ROLE langflow LOGIN", url=self._admin)
-        self.sql("CREATE DATABASE langflow OWNER langflow", url=self._admin)
+        self.sql("CREATE ROLE langflow LOGIN", url=self.admin_url)
+        self.sql("CREATE DATABASE langflow OWNER langflow", url=self.admin_url)
 
     def add_vector_database(self) -> None:
         """Create the database of the knowledge bases. Needs an installation with pgvector."""
-        self.sql("CREATE DATABASE langflow_kb OWNER langflow", url=self._admin)
-        self.sql("CREATE EXTENSION vector", url=f"{self._admin.rpartition('/')[0]}/langflow_kb")
+        self.sql("CREATE DATABASE langflow_kb OWNER langflow", url=self.admin_url)
+        self.sql("CREATE EXTENSION vector", url=f"{self.admin_url.rpartition('/')[0]}/langflow_kb")
 
     def start(self) -> None:
         role = yaml.safe_load((ROOT / "roles/postgresql/defaults/main.yml").read_text())
@@ -112,7 +112,7 @@ class Database:
 
     def _answers(self) -> bool:
         try:
-            return bool(self.sql("SELECT 1", url=self._admin))
+            return bool(self.sql("SELECT 1", url=self.admin_url))
         except psycopg2.OperationalError:
             return False
 

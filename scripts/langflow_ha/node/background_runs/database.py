@@ -13,7 +13,7 @@ from langflow_ha.node.background_runs.model import Action, Jobs, Orphan, Run
 from langflow_ha.node.cluster_status.flows import parse
 from langflow_ha.node.runtime.clock import Clock
 from langflow_ha.node.runtime.database import Connection
-from langflow_ha.runtime.state import flows, lost, outputs, schema
+from langflow_ha.runtime.state import accepted, flows, lost, outputs, schema
 
 BATCH = 100
 """Orphans per poll, so that the update stays within the statement timeout."""
@@ -21,6 +21,13 @@ MAX_FLOWS = 50
 """Contained flows in the status and the metrics. `langflow-ha runs list` shows all."""
 _SCAN_SHARE, _MAX_PAUSE = 0.01, 15.0
 _QUERY_CANCELED = "57014"
+_CLEANUPS = (
+    lost.FORGET_BODIES,
+    lost.FORGET_ACCEPTED,
+    accepted.FORGET_GRAPHS,
+    flows.FORGET_DELETED,
+    outputs.FORGET,
+)
 
 
 @dataclass(slots=True)
@@ -56,10 +63,8 @@ class Database:
         self._clock = clock
         self._repair = _Scan(schema.REPAIR, _MAX_PAUSE)
         self._untracked = _Scan(schema.UNTRACKED, _MAX_PAUSE, rows=[(0, 0.0)])
-        self._bodies = _Scan(lost.FORGET_BODIES, _MAX_PAUSE)
         self._counts = _Scan(lost.COUNTS, 5.0)
-        self._deleted_flows = _Scan(flows.FORGET_DELETED, _MAX_PAUSE)
-        self._outputs = _Scan(outputs.FORGET, _MAX_PAUSE)
+        self._cleanups = [_Scan(statement, _MAX_PAUSE) for statement in _CLEANUPS]
         self._flows = _Scan(f"{flows.LISTING} LIMIT {MAX_FLOWS}", 5.0)
         self._ordered: tuple[float, Sequence[Orphan]] = (0.0, ())
         self._results: queue.SimpleQueue[Orphan | OSError] = queue.SimpleQueue()
@@ -90,7 +95,7 @@ class Database:
         with self._connection.cursor() as cursor:
             untracked, untracked_for = self._repair_copies(cursor)
             # Each changes some rows at a time, and goes on at the next poll.
-            for cleanup in (self._bodies, self._deleted_flows, self._outputs):
+            for cleanup in self._cleanups:
                 if cleanup.read(cursor, self._clock):
                     cleanup.due, cleanup.rows = 0.0, []
             counts = self._counts.read(cursor, self._clock)

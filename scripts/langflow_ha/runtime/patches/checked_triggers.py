@@ -9,7 +9,7 @@ from langflow_ha.runtime.core.wrapping import Call
 async def checked(
     call: Call, *, data: Any, current_user: Any, execution_family: str, provider_policy_flow: Any
 ) -> Any:
-    """Check the pinned or saved flow just before its build, where a refusal fails the run with its reason."""
+    """Check the accepted flow just before its build, where a refusal fails the run with its reason."""
     from langflow.api.v1.schemas import FlowDataRequest
     from langflow.helpers.flow import get_user_is_superuser
     from langflow.services.triggers.constants import TRIGGER_FAMILIES

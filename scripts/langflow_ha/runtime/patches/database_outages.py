@@ -1,8 +1,10 @@
 """Repeat the database calls of an executing run when a failover interrupts them."""
 
+from contextvars import ContextVar
 from functools import partial
 from types import ModuleType
 from typing import Any
+from uuid import UUID
 
 from langflow_ha.runtime.core.patch import Patch
 from langflow_ha.runtime.core.wrapping import Call, wrap
@@ -14,6 +16,8 @@ JOB_CALLS = (
     *("get_job_by_job_id", "update_job_status", "append_event", "unconsumed_signals"),
     *("consume_signals", "load_checkpoint", "save_checkpoint", "set_result", "set_error"),
 )
+_SENT: ContextVar[list[object] | None] = ContextVar("langflow_ha_sent_messages", default=None)
+"""The IDs that the first attempt to store a message has sent to the database."""
 
 
 async def repeat(call: Call) -> Any:
@@ -28,6 +32,45 @@ async def repeat_in_new_session(call: Call, session: Any) -> Any:
     from langflow_ha.runtime.runs.outages import repeated
 
     return await repeated(call)(session=session)
+
+
+async def repeat_message(call: Call) -> Any:
+    """The commit of an interrupted attempt may have succeeded."""
+    token = _SENT.set([])
+    try:
+        return await repeat(call)
+    finally:
+        _SENT.reset(token)
+
+
+async def add_once(call: Call, messages: list[Any], session: Any) -> Any:
+    """Replace what an earlier attempt has stored. A new commit is also what waits for the standby."""
+    from sqlalchemy.exc import IntegrityError
+
+    from langflow_ha.runtime.runs.model import CURRENT
+    from langflow_ha.runtime.storage.services import query
+
+    if (run := CURRENT.get()) and run.claim:
+        # A retry deletes the lost attempt's messages by this column, which Message History leaves empty.
+        for message in messages:
+            message.run_id = message.run_id or UUID(run.job)
+    if not (sent := _SENT.get()):
+        if sent is not None:
+            sent.extend(message.id for message in messages)
+        return await call()
+    for message, id_ in zip(messages, sent, strict=True):
+        message.id = id_
+
+    async def replace() -> Any:
+        await query(session, "DELETE FROM message WHERE id = ANY (:ids)", ids=sent)
+        return await call()
+
+    try:
+        return await replace()
+    except IntegrityError:
+        # The earlier commit has become visible only now.
+        await session.rollback()
+        return await replace()
 
 
 def repeat_folder_check(module: ModuleType) -> None:
@@ -73,7 +116,12 @@ PATCHES = [
     ),
     _patch(
         target="langflow.memory",
-        wraps=dict.fromkeys(("aget_messages", "astore_message", "aupdate_messages"), repeat),
+        wraps={
+            "aget_messages": repeat,
+            "aupdate_messages": repeat,
+            "astore_message": repeat_message,
+            "aadd_messagetables": add_once,
+        },
     ),
     _patch(target="langflow.api.build", wraps={"build_graph_from_db": repeat_in_new_session}),
     _patch(

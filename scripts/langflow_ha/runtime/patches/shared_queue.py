@@ -125,6 +125,6 @@ PATCHES = [
             "_apply_execution_gates(parsed, flow, current_user)",
         ),
         kind="correctness",
-        reason="The backlog would have no limit, and a queued run would miss a correction of its flow.",
+        reason="The backlog would have no limit, and a queued run would keep rights that its user has lost.",
     ),
 ]

@@ -134,6 +134,11 @@ class Store:
             raise
         return Run(*rows[0]) if rows else None
 
+    async def release(self, run: Run) -> None:
+        """Put a run that has not begun back into the queue."""
+        run.ending = True
+        await self._connection.repeat(statement(queue.RELEASE, {"claims": [run.claim]}), math.inf)
+
     async def _release_uncertain(self) -> None:
         """Undo claims whose answer was lost. This is repeated, because such a commit may become visible late."""
         if self._uncertain:

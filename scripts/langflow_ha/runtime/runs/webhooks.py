@@ -15,6 +15,7 @@ from langflow.services.auth import context as credentials
 from opentelemetry import context as tracing
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
+from langflow_ha.runtime.runs.accepted import as_accepted
 from langflow_ha.runtime.runs.background import active_user
 from langflow_ha.runtime.runs.body import Body, RefusedError, as_object
 from langflow_ha.runtime.runs.connection import NotAppliedError, UncertainError
@@ -98,7 +99,7 @@ def _for_component(node: Mapping[str, Any], text: str) -> str:
 
 
 async def execute(run: Run) -> None:
-    """Run the flow as it is saved now, by the function that LangFlow uses for a webhook."""
+    """Run the flow as it was accepted, by the function that LangFlow uses for a webhook."""
     jobs = deps.get_job_service()
     job = await jobs.get_job_by_job_id(run.job)
     stored = json.loads(await jobs.load_checkpoint(job.job_id, WEBHOOK_REQUEST))
@@ -110,6 +111,7 @@ async def execute(run: Run) -> None:
     except HTTPException as error:
         await worker().store.finish(run, "failed", {"type": "no_flow", "detail": error.detail})
         return
+    flow = await as_accepted(run, flow)
     inputs = endpoints.get_all_webhook_components_in_flow(flow.data)
     run.event_field = "data"
     tweaks = {node["id"]: {"data": _for_component(node, stored["body"])} for node in inputs}

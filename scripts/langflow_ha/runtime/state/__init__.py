@@ -15,7 +15,7 @@ LangFlow's `job` table is the authority. The kit's fields are in `job_metadata.l
 | unfinished  | lost                                    | a restore                          | restore |
 
 `schema` copies the small fields of unfinished jobs into a table of the kit, so that neither a claim nor a heartbeat
-reads a request. `reencrypt` changes the stored requests in a key rotation.
+reads a request. `accepted` keeps each waiting run's flow. `reencrypt` changes the stored requests in a key rotation.
 """
 
 WEBHOOK_REQUEST = "langflow_ha_webhook"

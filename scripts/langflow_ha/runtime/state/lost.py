@@ -7,6 +7,7 @@ Each change is a single statement, so a client that freezes holds no lock.
 
 from langflow_ha.runtime.state import WEBHOOK_REQUEST
 from langflow_ha.runtime.state.flows import RESTRICTION
+from langflow_ha.runtime.state.queue import DISABLED
 from langflow_ha.runtime.state.schema import AUTHORITY, UNFINISHED
 
 MAX_RUNS = 5000
@@ -25,12 +26,15 @@ _STOPPED = (
     "EXISTS (SELECT FROM execution_signals s WHERE s.job_id = j.job_id AND s.signal_type = 'stop')"
 )
 _ERROR = """'{"type": "worker_lost"}'::jsonb"""
-# The jobs in `restarted` begin anew. An Agent would otherwise continue the lost attempt's conversation.
+# The jobs in `restarted` begin anew. An Agent would otherwise continue the lost attempt's conversation, and the chat
+# would have its messages twice.
 _FORGET_ATTEMPT = f"""
 no_checkpoints AS (
   DELETE FROM job_checkpoints WHERE job_id IN (SELECT job_id FROM restarted) AND kind <> '{WEBHOOK_REQUEST}'
 ), no_decisions AS (
   DELETE FROM execution_signals WHERE job_id IN (SELECT job_id FROM restarted) AND signal_type = 'resume'
+), no_messages AS (
+  DELETE FROM message WHERE run_id IN (SELECT job_id FROM restarted)
 )"""
 
 
@@ -78,7 +82,7 @@ UPDATE job SET status = status WHERE false;
 UPDATE langflow_ha_run SET renewed = renewed WHERE false;
 SELECT pg_logical_emit_message(true, 'langflow-ha-runs', '')
 """
-_UNCHANGED = f"""o.job, o.owner, o.node, o.why, o.backoff, o.harmless,
+_UNCHANGED = f"""o.job, o.owner, o.node, o.why, o.backoff,
     CASE WHEN o.action = 'repeated' AND {_STOPPED} THEN 'lost' ELSE o.action END AS event
   FROM jsonb_to_recordset(%s) AS o(
     job uuid, status text, owner text, heartbeat text, claim text, harmless boolean,
@@ -88,10 +92,7 @@ _UNCHANGED = f"""o.job, o.owner, o.node, o.why, o.backoff, o.harmless,
     AND j.status::text = o.status AND {_OWNED}
   FOR UPDATE OF j, r SKIP LOCKED"""
 SETTLE = f"""{settling(_UNCHANGED)},
-restarted AS (SELECT job_id FROM settled WHERE event = 'repeated'), {_FORGET_ATTEMPT},
-no_messages AS (
-  DELETE FROM message WHERE run_id IN (SELECT job FROM orphan WHERE event = 'repeated' AND harmless)
-)
+restarted AS (SELECT job_id FROM settled WHERE event = 'repeated'), {_FORGET_ATTEMPT}
 SELECT job_id::text, event FROM settled
 """
 
@@ -162,11 +163,12 @@ WITH dismissed AS (
 ), forgotten AS (DELETE FROM job_checkpoints WHERE job_id IN (SELECT job_id FROM dismissed))
 SELECT job_id::text FROM dismissed
 """
-# The runs of isolated and paused flows wait on purpose.
+# The runs of isolated and paused flows wait on purpose, and so do those of disabled users' triggers.
 COUNTS = f"""
 SELECT count(*), (SELECT count(*) FROM job j WHERE {_LOST}),
   greatest(0, extract(epoch FROM now()) - min(coalesce(not_before, extract(epoch FROM created)))
-    FILTER (WHERE flow_id NOT IN (SELECT flow_id FROM langflow_ha_flow m WHERE {RESTRICTION} IS NOT NULL)))
+    FILTER (WHERE flow_id NOT IN (SELECT flow_id FROM langflow_ha_flow m WHERE {RESTRICTION} IS NOT NULL)
+      AND user_id NOT IN ({DISABLED})))
 FROM langflow_ha_run WHERE status = 'queued' AND stored
 """
 # The bodies that nothing can use again: those of runs that were cancelled in the queue, or lost with a flow that was
@@ -177,4 +179,26 @@ DELETE FROM job_checkpoints WHERE id = ANY (ARRAY(
   WHERE c.kind = '{WEBHOOK_REQUEST}' AND j.status NOT IN {UNFINISHED} AND ({_LOST}) IS NOT TRUE
   LIMIT 100 FOR UPDATE OF c SKIP LOCKED))
 RETURNING id
+"""
+# A lost run's flow is kept for its retry, and so is that of a suspended run, which may be lost later.
+FORGET_ACCEPTED = f"""
+DELETE FROM langflow_ha_accepted WHERE id = ANY (ARRAY(
+  SELECT a.id FROM langflow_ha_accepted a
+  WHERE NOT a.event AND NOT EXISTS (SELECT FROM langflow_ha_run r WHERE r.job_id = a.id) AND NOT EXISTS (
+    SELECT FROM job j WHERE j.job_id = a.id
+      AND (j.status IN {UNFINISHED} OR j.status = 'suspended' AND j.flow_id IN (SELECT id FROM flow) OR {_LOST}))
+  LIMIT 1000 FOR UPDATE OF a SKIP LOCKED))
+RETURNING id
+"""
+
+# --- LangFlow's retention ---
+
+# It must leave the lost runs, and also the later job or event that forbids a retry.
+KEPT_JOBS = f"""
+WITH lost AS (SELECT j.job_id, j.dedupe_key, j.user_id FROM job j WHERE {_LOST})
+SELECT job_id FROM lost UNION ALL SELECT d.job_id FROM lost JOIN job d USING (dedupe_key, user_id)
+"""
+KEPT_EVENTS = f"""
+WITH lost AS (SELECT e.id FROM trigger_event e JOIN job j USING (job_id) WHERE {_LOST})
+SELECT id FROM lost UNION ALL SELECT replay.id FROM lost JOIN trigger_event replay ON replay.replay_of_event_id = lost.id
 """

@@ -6,6 +6,7 @@ from langflow_ha.runtime.state import WEBHOOK_REQUEST
 from langflow_ha.runtime.state.flows import RESTRICTION
 from langflow_ha.runtime.state.schema import AUTHORITY, LANE, UNFINISHED
 
+DISABLED = 'SELECT id FROM "user" WHERE NOT is_active'
 _WAITING = "langflow_ha_run WHERE status = 'queued' AND kind IS NOT NULL"
 _UNCLAIMED = "((job_metadata - 'langflow_ha_pid' - 'langflow_ha_run_by') #- '{langflow_ha,claim}')"
 _IS_LOST = "coalesce(error ->> 'type' = 'worker_lost', false)"
@@ -26,14 +27,17 @@ SELECT kind, pool, user_id::text, flow_id::text, large,
 FROM lane ORDER BY created
 """
 # Takes the oldest due run of the first lane that has one. The job's row is locked first, as by every other writer.
-# A run has had no side effects before its first component, unless it resumes.
+# A run has had no side effects before its first component, unless it resumes. A trigger's run waits while its user is
+# disabled, and any other starts only to fail.
 CLAIM = f"""
 WITH next AS MATERIALIZED (
   SELECT oldest.* FROM jsonb_to_recordset(%(lanes)s) AS lane (kind text, pool text, "user" uuid, flow uuid, large boolean),
   LATERAL (
     SELECT r.job_id, r.kind, r.user_id, r.bytes, locked.harmless FROM langflow_ha_run r, LATERAL (
       SELECT %(harmless)s AND NOT job_metadata ? 'pending_request_id' AS harmless
-      FROM job j WHERE j.job_id = r.job_id AND j.status = 'queued' FOR NO KEY UPDATE SKIP LOCKED) AS locked
+      FROM job j WHERE j.job_id = r.job_id AND j.status = 'queued'
+        AND (EXISTS ({DISABLED} AND id = r.user_id) AND job_metadata -> 'request' ? 'execution_family') IS NOT TRUE
+      FOR NO KEY UPDATE SKIP LOCKED) AS locked
     WHERE r.status = 'queued'
       AND (r.kind, r.pool, r.user_id, r.flow_id, r.large) = (lane.kind, lane.pool, lane.user, lane.flow, lane.large)
       AND r.job_id <> ALL (%(held)s::uuid[]) AND (%(job)s::uuid IS NULL OR r.job_id = %(job)s::uuid)

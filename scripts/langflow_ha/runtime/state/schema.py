@@ -8,7 +8,7 @@ LangFlow refuses to start with a further column or index on its own tables, but 
 from collections.abc import Mapping
 from typing import Any
 
-from langflow_ha.runtime.state import access, logins
+from langflow_ha.runtime.state import accepted, access, logins
 
 NAME = "langflow_ha_job"
 AUTHORITY = "langflow_ha.sees_heartbeats"
@@ -58,6 +58,7 @@ MIGRATIONS = {
     7: logins.TABLE,
     8: _OUTPUTS,
     9: access.TABLE,
+    10: accepted.TABLES,
 }
 """The changes of the tables, by version. Versions 1 to 3 had only a trigger.
 
@@ -169,11 +170,9 @@ CREATE OR REPLACE TRIGGER {NAME} BEFORE INSERT OR UPDATE ON job FOR EACH ROW EXE
 COMMENT ON TRIGGER {NAME} ON job IS '1';
 """
 
-FUNCTIONS = _COPY + _OWNER + logins.TRIGGER + access.TRIGGERS
-_HAS_TABLES = " AND ".join(
-    f"to_regclass('langflow_ha_{name}') IS NOT NULL"
-    for name in ("schema", "run", "flow", "former_owner", "logout", "output", "access")
-)
+FUNCTIONS = _COPY + _OWNER + logins.TRIGGER + access.TRIGGERS + accepted.TRIGGERS
+_TABLES = "schema run flow former_owner logout output access graph accepted"
+_HAS_TABLES = " AND ".join(f"to_regclass('langflow_ha_{n}') IS NOT NULL" for n in _TABLES.split())
 # Concurrent CREATE OR REPLACE statements fail. Every writer locks `job` before the kit's tables, and so does this.
 _PREPARE = f"""
 SELECT pg_advisory_xact_lock(hashtext('{NAME}'));
@@ -185,9 +184,10 @@ STATE = "SELECT pg_is_in_recovery(), to_regclass('job') IS NOT NULL"
 """Whether the server is a standby, and whether LangFlow has created its tables."""
 # A process of an earlier release that waited for the lock installs its functions after ours.
 _INTACT = f"""
-SELECT {_HAS_TABLES} AND count(*) = 2 AND max(substring(prosrc FROM '-- version ([0-9]+)')::int) >= {VERSION}
+SELECT {_HAS_TABLES} AND {accepted.INSTALLED}
+  AND count(*) = 3 AND max(substring(prosrc FROM '-- version ([0-9]+)')::int) >= {VERSION}
 FROM pg_trigger JOIN pg_proc p ON p.oid = tgfoid
-WHERE tgrelid = to_regclass('job') AND tgname IN ('{NAME}', 'langflow_ha_copy')
+WHERE tgrelid = to_regclass('job') AND tgname IN ('{NAME}', 'langflow_ha_copy', 'langflow_ha_accept_run')
 """
 
 
