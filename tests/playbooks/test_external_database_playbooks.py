@@ -71,6 +71,7 @@ def test_a_failed_upgrade_returns_to_the_dump(site):
         "point",
         "plan",
         "stage",
+        "query",
         "load",
         "run",
         "missing",
