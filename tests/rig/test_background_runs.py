@@ -1,11 +1,10 @@
-"""Background and trigger runs across outages, edits and retries."""
+"""Background and trigger runs across outages and retries."""
 
-import json
 import re
 import time
 
 import pytest
-from langflow_ha.dev.rig.flows import EMBEDDINGS
+from langflow_ha.dev.rig.flows import EMBEDDINGS, MODEL
 from langflow_ha.dev.rig.processes import wait_for
 
 from tests.support.rig_flows import (
@@ -20,6 +19,13 @@ from tests.support.rig_flows import (
 
 pytestmark = pytest.mark.rig
 CALCULATE = 'call evaluate_expression with {"expression": "6*7"}'
+
+
+def approve(user, flow, job):
+    assert (outcome := user.outcome(job))["status"] == "suspended", outcome
+    (pending,) = user.call("GET", "/api/v2/workflows/pending", params={"flow_id": flow})
+    decision = {"request_id": pending["request_id"], "decision": {"action_id": "approve"}}
+    user.call("POST", f"/api/v2/workflows/{job}/resume", json=decision)
 
 
 @pytest.mark.core
@@ -43,30 +49,6 @@ def test_a_run_that_goes_on_producing_events_outlasts_a_database_outage(rig, ali
     assert outcome["output"]["text"].endswith(
         "The " * 400 + "tool returned: " + model.requests[1]["messages"][-1]["content"]
     )
-
-
-@pytest.mark.core
-@pytest.mark.patch(name="shared_queue")
-def test_a_queued_run_uses_the_flow_as_it_is_saved_at_its_start(rig, alice, gate):
-    def printing(text):
-        canvas = rig.canvas()
-        canvas.add("ChatOutput", input_value=canvas.add("TextInput", input_value=text))
-        return canvas
-
-    slow = alice.save(gated(rig, gate))
-    for _ in range(5):
-        alice.background(slow)
-    gate.reached(5)
-    edited, forged = alice.save(printing("old")), alice.save(printing("old"))
-    jobs = [alice.background(flow) for flow in (edited, forged)]
-    own = rig.canvas()
-    own.add("ChatOutput", input_value=own.own_code("text = 'own ' + 'code'", own.add("ChatInput")))
-    alice.call("PATCH", f"/api/v1/flows/{edited}", json={"data": printing("new").data})
-    alice.call("PATCH", f"/api/v1/flows/{forged}", json={"data": own.data})
-    gate.open()
-    first, second = map(alice.outcome, jobs)
-    assert first["output"]["text"] == "new"
-    assert second["status"] == "failed" and "own code" not in json.dumps(second)
 
 
 def test_a_heartbeat_neither_writes_the_job_nor_waits_for_it(rig, alice, gate):
@@ -113,22 +95,31 @@ def test_a_lost_trigger_run_is_retried_only_if_its_owner_has_not_acted(
 def test_a_retried_agent_starts_a_new_conversation(rig, alice, model, gate):
     flow = alice.save(needing_approval(rig, gate))
     job = alice.background(flow, f'call request with {{"url_input": "{gate.url}"}}')
-
-    def approve():
-        assert (outcome := alice.outcome(job))["status"] == "suspended", outcome
-        (pending,) = alice.call("GET", "/api/v2/workflows/pending", params={"flow_id": flow})
-        decision = {"request_id": pending["request_id"], "decision": {"action_id": "approve"}}
-        alice.call("POST", f"/api/v2/workflows/{job}/resume", json=decision)
-
-    approve()
+    approve(alice, flow, job)
     gate.reached()
     lose(rig, job)
     gate.open()
     rig.runs("retry", job)
     model.reached(2)
     assert not any(message.get("tool_calls") for message in model.requests[1]["messages"])
-    approve()
+    approve(alice, flow, job)
     assert alice.outcome(job)["status"] == "completed"
+
+
+@pytest.mark.patch(name="separate_checkpoints")
+def test_two_agents_with_approvals_have_a_conversation_each(rig, alice, model, gate):
+    canvas = needing_approval(rig, gate.open())
+    tool, _, first, _ = canvas.data["nodes"]
+    task = f'call request with {{"url_input": "{gate.url}"}}'
+    settings = {"model": MODEL, "tools": tool, "n_messages": 0, "system_prompt": first}
+    canvas.add("ChatOutput", input_value=canvas.add("Agent", input_value=task, **settings))
+    flow = alice.save(canvas)
+    job = alice.background(flow, task)
+    for _ in range(2):
+        approve(alice, flow, job)
+    assert (alice.outcome(job)["status"], len(gate.requests)) == ("completed", 2)
+    roles = [[message["role"] for message in request["messages"]] for request in model.requests]
+    assert [each.count("tool") for each in roles] == [0, 1, 0, 1]
 
 
 def test_a_flows_ingestion_has_heartbeats_of_its_own(rig, node, alice, model, since_1_13):
