@@ -403,7 +403,6 @@ argument_specs:
       langflow_proxy_relay:
         type: str
         default: ""
-        no_log: true
         description: URL of a local relay that adds the login of langflow_proxy_url. LangFlow then gets this URL instead.
       langflow_no_proxy_hosts:
         type: list
