@@ -6,7 +6,7 @@ from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.model import BackupError
 from langflow_ha.node.backup.postgres import live
 from langflow_ha.node.backup.sources import Files
-from langflow_ha.node.site_files import missing
+from langflow_ha.node.runtime import missing_files
 
 ADVICE = (
     "These rows have no content. Restore the files from another time (restore_what=files with restore_at or restore_backup), "
@@ -17,8 +17,10 @@ ADVICE = (
 def _find(catalog: Catalog) -> dict[str, list[str]]:
     database = catalog.config.database
     server = live(database, catalog.run)
-    return missing.without_file(
-        lambda: server.lines(f"{missing.SETTINGS}; {missing.ROWS}", database.application),
+    return missing_files.without_file(
+        lambda: server.lines(
+            f"{missing_files.SETTINGS}; {missing_files.ROWS}", database.application
+        ),
         Files(catalog.config, catalog.run).listing,
     )
 
@@ -31,4 +33,4 @@ def report(catalog: Catalog) -> list[str]:
             files[one.config.tenant] = _find(one)
         except (BackupError, ValueError) as error:
             errors[one.config.tenant] = str(error)
-    return list(missing.lines(files, errors, ADVICE, shown=None))
+    return list(missing_files.lines(files, errors, ADVICE, shown=None))

@@ -14,6 +14,7 @@ from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
+from langflow_ha.node.runtime import missing_files
 from langflow_ha.node.runtime.files import write_atomically
 from langflow_ha.node.runtime.strict import ConfigError
 from langflow_ha.node.site_files import decide, held, missing, new_files, passes
@@ -112,7 +113,8 @@ def _missing(config: Config, *, as_json: bool) -> None:
     if not files:
         raise IncompleteError("; ".join(errors.values()))
     report = {"files": files, "errors": errors}
-    print(json.dumps(report) if as_json else "\n".join(missing.lines(files, errors)))
+    text = missing_files.lines(files, errors, missing.REJOIN, missing.SHOWN)
+    print(json.dumps(report) if as_json else "\n".join(text))
 
 
 def _keep(config: Config, directory: Path) -> None:
