@@ -4,7 +4,7 @@ import subprocess
 import time
 import uuid
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 
 import httpx
 import psycopg2
@@ -145,7 +145,14 @@ def test_a_switchover_ends_no_transaction_of_a_request(rig, alice, bob, monkeypa
             later = pool.submit(bob.send, "POST", "/api/v1/variables/", json=variable)
         drained.result()
         assert not later.done()
-        rig.database.sql(f"SELECT pg_terminate_backend(pid) {sessions} AND pid <> pg_backend_pid()")
+        # For a moment, no server takes the reconnects.
+        with closing(connect("postgres")) as link, link.cursor() as admin:
+            admin.execute("ALTER ROLE langflow NOLOGIN")
+            try:
+                admin.execute(f"SELECT pg_terminate_backend(pid) {sessions}")
+                time.sleep(0.5)
+            finally:
+                admin.execute("ALTER ROLE langflow LOGIN")
     assert (under_way.result().status_code, later.result().status_code) == (201, 201)
     assert rig.database.sql("SELECT count(*) FROM variable WHERE name = %s", name) == [(2,)]
 

@@ -37,5 +37,6 @@ async def test_a_logout_ends_one_login_and_a_reset_ends_only_that_users(site, ac
     assert await statuses() == [200, 200, 200]
     (await acme.http.post("/api/v1/logout", headers=logins[0])).raise_for_status()
     assert await statuses() == [401, 200, 200]
+    file.write_text(f"another-{password}")
     users("reset-password", ann)
     assert await statuses() == [401, 401, 200]

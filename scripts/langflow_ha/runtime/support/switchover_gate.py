@@ -18,7 +18,7 @@ PASS = f"SELECT pg_catalog.pg_advisory_xact_lock_shared({GATE})"
 SKIP = f"SELECT {GATE}"
 # A refused connection has no SQLSTATE.
 STOPPING = ("is shutting down", "administrator command")
-STOP_SECONDS, RETRY_SECONDS = 3.0, 0.2
+STOP_SECONDS, RETRY_SECONDS = 4.0, 0.2
 _TAKEN: ContextVar[tuple[dict[str, bool], ...]] = ContextVar("taken", default=())
 """The connections that this task, or the one that started it, has taken."""
 
@@ -36,22 +36,31 @@ def _test(connection: Any) -> None:
     connection.autocommit = autocommit
 
 
-def _outlasting_a_stop(connect: Callable[..., Any], refused: type[Exception]) -> Callable[..., Any]:
-    """The backend proxy makes connections wait only from its next check. Until then they reach the stopping primary."""
-    from sqlalchemy.util import await_only
+class Reconnects:
+    """Repeats the connects that fail just after the primary was told to stop.
 
-    def wrapper(*arguments: Any, **options: Any) -> Any:
-        began, stopping = time.monotonic(), False
+    The backend proxy makes connections wait only from its next check. Until then the stopping primary refuses or cuts them.
+    """
+
+    def __init__(self, connect: Callable[..., Any], refused: type[Exception]) -> None:
+        self._connect, self._refused, self._until = connect, refused, 0.0
+
+    def note(self, error: Exception) -> None:
+        if any(sign in str(error) for sign in STOPPING):
+            self._until = time.monotonic() + STOP_SECONDS
+
+    def __call__(self, *arguments: Any, **options: Any) -> Any:
+        from sqlalchemy.util import await_only
+
+        latest = time.monotonic() + STOP_SECONDS
         while True:
             try:
-                return connect(*arguments, **options)
-            except refused as error:
-                stopping = stopping or any(sign in str(error) for sign in STOPPING)
-                if not stopping or time.monotonic() > began + STOP_SECONDS:
+                return self._connect(*arguments, **options)
+            except self._refused as error:
+                self.note(error)
+                if time.monotonic() > min(latest, self._until):
                     raise
             await_only(asyncio.sleep(RETRY_SECONDS))
-
-    return wrapper
 
 
 def install(engine: Any) -> None:
@@ -60,11 +69,13 @@ def install(engine: Any) -> None:
     from sqlalchemy.exc import InvalidatePoolError
 
     refused = engine.dialect.loaded_dbapi.OperationalError
+    engine.dialect.connect = reconnects = Reconnects(engine.dialect.connect, refused)
 
     def taken(connection: Any, record: Any, _proxy: Any) -> None:
         try:
             _test(connection)
         except refused as error:
+            reconnects.note(error)
             raise InvalidatePoolError(str(error)) from error
         record.info["use"] = use = {"open": True}
         _TAKEN.set((*(earlier for earlier in _TAKEN.get() if earlier["open"]), use))
@@ -72,7 +83,6 @@ def install(engine: Any) -> None:
     def returned(_connection: Any, record: Any, *_error: object) -> None:
         record.info.get("use", {})["open"] = False
 
-    engine.dialect.connect = _outlasting_a_stop(engine.dialect.connect, refused)
     event.listen(engine, "checkout", taken)
     event.listen(engine, "checkin", returned)
     event.listen(engine, "invalidate", returned)
