@@ -384,7 +384,7 @@ argument_specs:
         type: int
         default: 300
         description: Disk weight of the unit.
-      postgresql_wait_seconds:
+      postgresql_wait_seconds: &wait_seconds
         type: int
         default: 300
         description: Seconds to wait for the cluster before failing, excluding the time in which a new member clones the database.
@@ -420,7 +420,8 @@ argument_specs:
 
   wait:
     short_description: Wait until this member is the leader or streaming, and the cluster has a synchronous standby.
-    options: *options
+    options:
+      postgresql_wait_seconds: *wait_seconds
 
   hand_over:
     short_description: Switch over to another member if this one is the leader.
