@@ -112,7 +112,7 @@
         tenant_name: "{{ __restore_tenant }}"
       when: restore_what in ['database', 'all'] and not ansible_check_mode
 
-- name: "8. Report what the restore lacks"
+- name: "8. Report the missing files of the restored tenant"
   hosts: restorer_true
   become: true
   gather_facts: false
