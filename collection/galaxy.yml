@@ -3,7 +3,7 @@
 namespace: langflow_ha
 name: kit
 # The version of pyproject.toml, in Galaxy's notation.
-version: 0.4.0-dev0
+version: 0.5.0-dev0
 description: Playbooks that run LangFlow in high availability on Debian machines
 readme: README.md
 authors: [The langflow-ha project]

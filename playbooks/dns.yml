@@ -22,3 +22,8 @@
   serial: 1
   roles:
     - role: dns_failover
+  tasks:
+    - name: Remove the programs of an earlier release
+      ansible.builtin.include_role:
+        name: node_code
+        tasks_from: retire

@@ -149,8 +149,7 @@
       loop_control:
         loop_var: tenant_name
 
-# In a kit upgrade, clients restart before their servers: release 0.1.0's LangFlow recovers slowly from a switchover, and its
-# Patroni can demote the primary when etcd restarts.
+# In a kit upgrade, clients restart before their servers, so that the new code handles the switchover and etcd's restart.
 - name: "Restart: PostgreSQL, the primary last"
   hosts: postgresql_leader_false:postgresql_leader_true
   become: true

@@ -120,7 +120,7 @@
   become: true
   any_errors_fatal: true
   tasks:
-    - name: Install the kit's node code
+    - name: Install the node's langflow-ha command
       ansible.builtin.include_role:
         name: health_agent
         tasks_from: install
@@ -414,6 +414,18 @@
         tasks_from: retire
       when: ansible_limit is not defined and __all_tags
 
+- name: "Rollout: remove the programs of an earlier release"
+  hosts: cluster
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Remove the programs of an earlier release
+      ansible.builtin.include_role:
+        name: node_code
+        tasks_from: retire
+      when: __all_tags
+
 - name: "Backup: start the initial backups"
   hosts: postgresql:database_clients
   tags: [backup]
@@ -426,13 +438,16 @@
         tasks_from: first
       when: backup_enabled
 
-- name: "Checks: warn of flows that can read a user's files"
+- name: "Checks: warn of flows and shares that need a decision"
   hosts: langflow
   become: true
   gather_facts: false
   tasks:
     - name: Look for flows that have the ID of a user
       ansible.builtin.import_tasks: tasks/find_flow_ids.yml
+
+    - name: Look for shares that have no effect yet
+      ansible.builtin.import_tasks: tasks/find_unconfirmed_shares.yml
 
 - name: "Checks: verify the deployed site"
   ansible.builtin.import_playbook: verify.yml

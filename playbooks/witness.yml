@@ -33,6 +33,16 @@
         state: restarted
         daemon_reload: true
 
+- name: "Witness: remove the programs of an earlier release"
+  hosts: witness
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Remove the programs of an earlier release
+      ansible.builtin.include_role:
+        name: node_code
+        tasks_from: retire
+
 - name: "Witness: arm automatic failover"
   hosts: localhost
   gather_facts: false

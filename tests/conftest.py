@@ -1,6 +1,9 @@
 import gc
+import os
+from functools import cache
 from socketserver import BaseServer
 
+import httpx
 import yaml
 from hypothesis import settings
 
@@ -15,6 +18,21 @@ settings.load_profile("kit")
 BaseServer.serve_forever.__defaults__ = (0.05,)
 
 yaml.load = quick_yaml.load
+
+
+@cache
+def _default_context(trust_env, *_environment):
+    return httpx.create_ssl_context(trust_env=trust_env)
+
+
+def _ssl_context(verify, cert, trust_env):
+    """Each `httpx.get` loads the public CAs. While a test polls for a server, that takes half a core."""
+    if verify is True and not cert:
+        return _default_context(trust_env, *map(os.environ.get, ("SSL_CERT_FILE", "SSL_CERT_DIR")))
+    return httpx.create_ssl_context(verify, cert, trust_env)
+
+
+httpx._transports.default.create_ssl_context = _ssl_context
 
 
 def pytest_collection_finish():

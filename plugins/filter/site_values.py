@@ -23,8 +23,9 @@ from langflow_ha.controller.filters import (
     values,
 )
 from langflow_ha.controller.secrets.token_key import token_public_key
+from langflow_ha.controller.site.secret_forms import kit_password
 from langflow_ha.controller.users import payload
-from langflow_ha.node.runtime.members import url_host
+from langflow_ha.node.lib.members import url_host
 
 
 class FilterModule:
@@ -46,7 +47,7 @@ class FilterModule:
             "host_values": members.host_values,
             "inventory_name": members.inventory_name,
             "is_address": members.is_address,
-            "kit_password": payload.kit_password,
+            "kit_password": kit_password,
             "member_name": members.member_name,
             "member_scrapes": scrapes.member_scrapes,
             "member_urls": members.member_urls,

@@ -1,6 +1,6 @@
 """The kit's Python code: the controller's commands and the programs that run on the nodes.
 
-Of `dev`, `controller`, `node` and `runtime`, each may import only the later ones. The nodes get the last two.
+Of `dev`, `drills`, `controller`, `node` and `inside`, each may import only the later ones. The nodes get the last two.
 """
 
 import os

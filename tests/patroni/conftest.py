@@ -1,25 +1,21 @@
-import shutil
 import tempfile
 from contextlib import ExitStack
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from langflow_ha import ROOT
 from langflow_ha.dev.rig.backends import installation
 
+from tests.support.node import packed
 from tests.support.real_patroni import PINS, PYTHON, RELEASES, Etcd, Member, Relay, install
 
 
 @pytest.fixture(scope="session")
 def programs():
-    """The kit's start script and Patroni's dependencies, where PostgreSQL's user can read them."""
+    """The kit's archive and Patroni's dependencies, where PostgreSQL's user can read them."""
     with tempfile.TemporaryDirectory() as name:
         Path(name).chmod(0o755)
-        files = ROOT / "roles/postgresql/files"
-        shutil.copy(files / "patroni", Path(name, "start"))
-        for module in files.glob("patroni_*.py"):
-            shutil.copy(module, name)
+        packed(Path(name))
         install((PINS / "requirements.txt").read_text(), Path(name, "dependencies"))
         yield Path(name)
 
@@ -47,7 +43,7 @@ def site(programs, release, corrected):
         etcd.wait()
         relay = stack.enter_context(Relay(etcd))
         stack.callback(relay.shutdown)
-        command = [PYTHON, programs / "start"] if corrected else [PYTHON, "-m", "patroni"]
+        command = [PYTHON, programs / "langflow-ha-node" if corrected else "-m", "patroni"]
 
         def start(name, **settings):
             member = Member(name, command, relay.server_address[1], options, settings)

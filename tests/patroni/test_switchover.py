@@ -9,7 +9,7 @@ from itertools import count, cycle, pairwise
 import psycopg2
 import pytest
 from langflow_ha.dev.rig.processes import wait_for
-from langflow_ha.runtime.support.switchover_gate import PASS
+from langflow_ha.inside.database.switchover_gate import PASS
 
 from tests.support.real_patroni import PATIENCE
 from tests.support.real_postgresql import query

@@ -38,7 +38,7 @@ def test_status_names_the_corrections_that_do_not_fit(
         "PYTHONPATH": f"{tmp_path}:{programs}/dependencies",
         "RUNTIME_DIRECTORY": str(tmp_path),
     }
-    argv = [PYTHON, programs / "start", "--version"]
+    argv = [PYTHON, programs / "langflow-ha-node", "patroni", "--version"]
     started = subprocess.run(argv, env=environment, capture_output=True, text=True, check=True)
     assert started.stdout.split()[-1] == release.name
     assert ("corrections active" in started.stderr) == (not off)

@@ -107,8 +107,6 @@ def test_the_old_instance_is_started_again_when_the_move_fails(tmp_path: Path) -
         "adopt_source_start": ["sh", "-c", f"echo started >> {log}"],
         "__adopt_first_look": 0,
         "__adopt_work": str(copy),
-        "__adopt_script": str(tmp_path / "judges"),
-        "__adopt_to_share": str(tmp_path / "relocates"),
     }
     here = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
     (tmp_path / "hosts.yml").write_text(

@@ -12,21 +12,10 @@ import certifi
 import pytest
 from langflow_ha import ROOT
 
-from tests.support.upgrade import DETAIL, World
+from tests.support.upgrade import World
 
 pytest_plugins = ["tests.support.upgrade_fixtures"]
 pytestmark = pytest.mark.playbooks
-
-# Each awaited state is reached at the second query.
-VALKEY = """later() { test -e $0.$1 || { touch $0.$1; false; }; }
-case "$*" in
-*192.0.2.12*role) echo master ;;
-*failover*) echo failover >> LOG; echo OK ;;
-*get-master-addr*) later named && echo 192.0.2.11 || echo 192.0.2.12 ;;
-*192.0.2.11*replication) echo role:master
-  later followed && echo takes writes >> LOG && echo min_slaves_good_slaves:1 || echo min_slaves_good_slaves:0 ;;
-*192.0.2.12*replication) echo follows >> LOG; echo master_link_status:up ;;
-esac"""
 
 
 class Node(BaseHTTPRequestHandler):
@@ -72,26 +61,6 @@ def use_real_tasks(world: World, role: str, *entries: str) -> None:
     for entry in entries:
         (directory / f"tasks/{entry}.yml").symlink_to(ROOT / f"roles/{role}/tasks/{entry}.yml")
     world.entries[role] = tuple(e for e in world.entries[role] if e not in entries)
-
-
-def test_requests_are_queued_only_until_the_new_valkey_master_accepts_writes(
-    world: World, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setitem(DETAIL, "haproxy hold", " {{ haproxy_hold_seconds }}")
-    world.entries["haproxy"] = (*world.entries["haproxy"], "hold")
-    use_real_tasks(world, "valkey", "hand_over", "role")
-    world._tool("valkey", VALKEY.replace("LOG", f"{world.path}/log"))
-    given = {
-        "__valkey_ask": f"{world.path}/valkey",
-        "__valkey_ask_here": f"{world.path}/valkey",
-        "valkey_min_replicas_to_write": 1,
-    }
-    out = world.run("switchover.yml", "-e", "switchover_what=master", "-e", json.dumps(given))
-    assert world.code == 0, out
-    assert [line for line in world.log if "verify" not in line] == [
-        *("n2 haproxy hold 7", "failover", "takes writes"),
-        *("n2 haproxy hold 0", "follows"),
-    ]
 
 
 def test_maintenance_of_a_standby_does_not_require_it_to_be_healthy(

@@ -267,12 +267,12 @@ def test_pull_follows_moved_flows_and_reports_obsolete_files(
 
 
 def test_a_node_cannot_choose_where_a_pull_writes(site: Site) -> None:
-    package = site.directory / "code/langflow_ha/flows"
-    package.mkdir(parents=True)
+    program = site.directory / "program"
     unsafe_paths = ["../../keys/a.json", "/tmp/a.json", ".git/a.json", "a/b/c.json", "a/hook"]
     answer = json.dumps({"written": dict.fromkeys(["support/good.json", *unsafe_paths], "{}")})
-    (package / "__main__.py").write_text(f"print({answer!r})")
-    done = site.run("flows.yml", "-e", "flows_verb=pull", "-e", f"flows_code={package.parents[1]}")
+    program.write_text(f"#!/bin/sh\necho '{answer}'\n")
+    program.chmod(0o755)
+    done = site.run("flows.yml", "-e", "flows_verb=pull", "-e", f"flows_code={program}")
     assert done.returncode != 0
     assert f"The node returned {', '.join(unsafe_paths)}, but" in said(done)
     assert not (site.directory / "repository/flows/support/good.json").exists()

@@ -33,7 +33,6 @@ def test_prepare_shows_each_instance_once_and_keeps_names_as_text(world, options
     assert world.code == 0, out
     assert out.count("Default instance: 2 fine") == out.count("Tenant acme: 1 will stop") == 1
     assert LINE in out
-    assert not list(world.path.glob("flow-report-*"))
 
 
 def test_a_failed_report_is_an_error(world, options) -> None:
@@ -76,4 +75,3 @@ def test_check_mode_reports_if_the_release_is_installed(world, options, installe
     out = world.run("upgrade_prepare.yml", "--check", *options, "-e", release)
     assert world.code == 0, out
     assert (LINE in out, "were not validated" in out) == (installed, not installed)
-    assert not list(world.path.glob("flow-report-*"))

@@ -18,7 +18,7 @@ from tests.support.upgrade import DETAIL, NODES, World
 
 pytest_plugins = ["tests.support.upgrade_fixtures"]
 
-WRAPPER = ROOT / "roles/langflow_key/files/langflow_key.py"
+WRAPPER = ROOT / "scripts/langflow_ha/node/langflow_key/migrate.py"
 OLD_KEY, NEW_KEY = "-former" * 6, "-wanted" * 6
 """A key may begin with a dash."""
 PASSWORD = "pa/ss"
@@ -150,6 +150,8 @@ class Site(World):
         super().make()
         for role in REAL:
             (self.path / "roles" / role).symlink_to(ROOT / "roles" / role)
+        (self.path / "roles/node_code/tasks").mkdir(parents=True)
+        (self.path / "roles/node_code/tasks/main.yml").write_text("[]")
         self.entries = {
             "langflow": ("main", "check", "version", "stop", "start", "retire"),
             **dict.fromkeys(("backup", "verify"), ("main",)),
@@ -162,8 +164,8 @@ class Site(World):
         self._tool(
             "langflow-admin",
             "export LANGFLOW_DATABASE_URL=postgresql://u:p@localhost/langflow\n"
-            f"case $2 in *_runs.py) echo stored runs >> {self.path}/log; grep -c wanted; exit ;; esac\n"
-            f"case $1 in script) shift; exec {sys.executable} -I \"$@\" ;; *) echo '{json.dumps({'checks': checks})}'; exit 1 ;; esac",
+            f"case $3 in *-runs) echo stored runs >> {self.path}/log; grep -c wanted; exit ;; esac\n"
+            f"case $1 in script) shift 2; exec {sys.executable} -I {ROOT}/scripts \"$@\" ;; *) echo '{json.dumps({'checks': checks})}'; exit 1 ;; esac",
         )
 
     def rotate(self, *options: str, **changes: object) -> str:

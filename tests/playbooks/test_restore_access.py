@@ -6,7 +6,7 @@ import sys
 
 import pytest
 import yaml
-from langflow_ha.runtime.state import access
+from langflow_ha.inside.state import access
 
 from tests.support.playbooks import run_playbook, said
 from tests.support.real_postgresql import migrate, psql, psql_command, query

@@ -59,10 +59,8 @@ def test_each_daemon_gets_its_own_settings(tmp_path: Path) -> None:
         "background_runs_members": MEMBERS,
         "background_runs_langflows": MEMBERS,
         "background_runs_database_password": "first-password",
-        "background_runs_secret_key": "first-key",
         "background_runs_repeatable_flows": [FLOW.upper()],
         "background_runs_tenants": [TENANTS[0] | {"repeatable_flows": [FLOW]}, TENANTS[1]],
-        "background_runs_tenant_signing_secret": "token_key",
         **{name: f"value-of-{name}" for tenant in TENANTS for name in tenant["secrets"].values()},
     }
     play = {"hosts": "localhost", "gather_facts": False, "roles": ["background_runs"]}

@@ -24,6 +24,7 @@ ENVIRONMENT = {
     "PGVECTOR_CONNECTION_STRING": "",
     # In the node's directory, for CAs that a test adds.
     "SSL_CERT_DIR": "trusted",
+    "LANGFLOW_HA_MEMORY_MARKER": "memory-high",
 }
 
 

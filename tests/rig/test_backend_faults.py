@@ -44,6 +44,14 @@ async def main():
 
 asyncio.run(main())
 """
+FIVE_LOGINS = """
+import sys
+import langflow
+from limits import parse, storage, strategies
+
+limiter = strategies.FixedWindowRateLimiter(storage.storage_from_string(sys.argv[1]))
+print(*(limiter.hit(parse("3/hour"), client) for client in "aaaab"))
+"""
 
 
 @pytest.fixture
@@ -57,14 +65,40 @@ def build(user, flow):
     return user.send("POST", f"/api/v1/build/{flow}/flow", json={})
 
 
-@pytest.mark.patch(name="refused_writes")
-@pytest.mark.parametrize("demoted", [False, True])
-def test_a_refused_build_or_login_gets_503(rig, alice, valkey, demoted):
-    flow = alice.save(echo(rig))
+def refuse_writes(valkey, demoted):
     # As its own replica, it stays read-only and keeps its data.
     valkey.command(f"REPLICAOF {LOOPBACK} {valkey.port}" if demoted else REFUSE)
-    login = alice.send("POST", "/api/v1/login", data={"username": alice.name, "password": PASSWORD})
-    assert (build(alice, flow).status_code, login.status_code) == (503, 503)
+
+
+@pytest.mark.patch(name="valkey_outages")
+def test_builds_and_logins_outlast_a_change_of_the_master(rig, alice, bob, valkey, gate):
+    flow = alice.save(gated(rig, gate.open()))
+    refuse_writes(valkey, demoted=True)
+    with ThreadPoolExecutor() as pool:
+        waiting = pool.submit(build, alice, flow)
+        login = bob.send("POST", "/api/v1/login", data={"username": bob.name, "password": PASSWORD})
+        time.sleep(0.5)
+        valkey.command("REPLICAOF NO ONE")
+    assert (waiting.result().status_code, login.status_code) == (200, 200)
+    gate.reached()
+    assert (rig.outcomes(flow), len(gate.requests)) == (["completed"], 1)
+
+
+@pytest.mark.patch(name="valkey_outages")
+@pytest.mark.parametrize("demoted", [False, True])
+def test_a_build_gets_503_in_a_longer_outage(rig, alice, valkey, demoted):
+    flow = alice.save(echo(rig))
+    refuse_writes(valkey, demoted)
+    assert build(alice, flow).status_code == 503
+
+
+@pytest.mark.patch(name="valkey_outages")
+def test_a_rate_limit_holds_while_valkey_refuses_writes(node, valkey):
+    refuse_writes(valkey, demoted=True)
+    url = f"redis://:{PASSWORD}@{LOOPBACK}:{valkey.port}/2"
+    argv = [node.venv / "bin/python", "-c", FIVE_LOGINS, url]
+    done = subprocess.run(argv, env=node.environment, cwd=node.home, capture_output=True, text=True)
+    assert done.stdout.split() == ["True", "True", "True", "False", "True"], done.stderr[-3000:]
 
 
 @pytest.mark.patch(name="refused_builds")
@@ -121,7 +155,7 @@ def test_the_probe_for_lag_waits_while_commits_are_slow(rig, alice):
 
 @pytest.mark.patch(name="planned_switchover")
 def test_a_switchover_ends_no_transaction_of_a_request(rig, alice, bob, monkeypatch):
-    patroni = load("patroni_drain.py")
+    patroni = load("patroni/patroni_drain")
     monkeypatch.setattr(patroni, "ATTEMPT_SECONDS", 60)
     monkeypatch.setattr(patroni, "OLD_SECONDS", 60)
     name, sessions = uuid.uuid4().hex, "FROM pg_stat_activity WHERE usename = 'langflow'"

@@ -2,15 +2,17 @@
 
 import json
 import os
+import re
 import signal
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from pathlib import Path
 from uuid import uuid4
 
 import pytest
 from langflow_ha.dev.rig.processes import wait_for
-from langflow_ha.runtime.workers.bystanders import FROZEN
+from langflow_ha.inside.supervisor.bystanders import FROZEN
 
 from tests.support.rig_flows import (
     add_trigger,
@@ -60,6 +62,8 @@ def errors(rig, flow):
 def served(rig, user, caught=0):
     """Ask for the page and a run once a second. `caught` requests may be in a worker when it freezes for good."""
     flow, done, answers = user.save(echo(rig)), threading.Event(), []
+    # A worker's first run takes seconds on a busy host, and the next ones would pile up in it before the flow does anything.
+    assert user.run(flow).is_success
 
     def ask(pool):
         while not done.wait(1):
@@ -208,10 +212,24 @@ def test_a_run_that_blocks_others_for_long_ends_and_can_be_retried(rig, alice, g
 
 
 def test_a_worker_whose_consumer_fails_is_replaced(rig, node, alice):
-    line = "import langflow_ha.runtime.runs.worker as runs; runs.worker().store.lanes = None"
+    line = "import langflow_ha.inside.queue.consumer as runs; runs.consumer().store.lanes = None"
     assert rig.admin.run(own_code(rig, line)).is_success
     assert alice.outcome(alice.background(alice.save(echo(rig))))["status"] == "completed"
     assert "the task consumer has failed: Traceback" in node.log.read_text()
+
+
+@pytest.mark.slow
+def test_a_worker_that_leaks_is_replaced_before_the_agent_restarts_the_unit(rig, node, bob):
+    keep = "import lfx, os; vars(lfx).setdefault('kept', []).append(b'x' * 2**25); text = f'<{os.getpid()}>'"
+    flow, marker = own_code(rig, keep), node.home / "memory-high"
+    (pid,) = {re.search(r"<(\d+)>", rig.admin.run(flow).text)[1] for _ in range(6)}
+    marker.touch()
+    try:
+        with served(rig, bob):
+            wait_for(lambda: not Path("/proc", pid).exists(), "the end of the worker", 120)
+    finally:
+        marker.unlink()
+    assert f"the worker {pid} has grown" in node.log.read_text() and not mark(rig, flow)
 
 
 def test_each_worker_has_its_own_random_numbers(rig, node):
@@ -254,7 +272,9 @@ def test_a_run_that_eats_memory_ends_at_its_limit(rig, alice, bob):
     canvas = rig.canvas()
     file = canvas.add("File", delete_server_file_after_processing=False)
     file["data"]["node"]["template"]["path"] |= {"file_path": [path], "value": ["big.txt"]}
-    canvas.add("ChatOutput", input_value=canvas.add("SplitText", data_inputs=file))
+    # Each line is in a hundred chunks, so the memory ends long before the CPU time, also on a slow host.
+    chunks = canvas.add("SplitText", data_inputs=file, chunk_size=100_000, chunk_overlap=99_000)
+    canvas.add("ChatOutput", input_value=chunks)
     flow = alice.save(canvas)
     for caught in (2, 0):
         with served(rig, bob, caught):

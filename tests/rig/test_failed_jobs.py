@@ -6,7 +6,7 @@ import pytest
 from langflow_ha.dev.rig.flows import EMBEDDINGS
 from langflow_ha.dev.rig.processes import wait_for
 
-from tests.support.rig_flows import add_trigger, fire, gated
+from tests.support.rig_flows import add_trigger, fire, gated, with_variable
 
 pytestmark = pytest.mark.rig
 
@@ -73,3 +73,9 @@ def test_an_upload_that_fails_before_its_start_has_the_reason(rig, alice, model,
     assert "no_start" in detail
     shown = "SELECT job_metadata ->> 'error_message' FROM job WHERE job_id = %s"
     assert rig.database.sql(shown, job) == [(detail,)]
+
+
+@pytest.mark.patch(name="reported_failures")
+def test_a_background_run_whose_variable_is_missing_fails(rig, alice, since_1_13):
+    alice.background(flow := alice.save(with_variable(rig, "MISSING")))
+    assert "MISSING variable not found" in json.dumps(reason(rig, alice, flow))

@@ -11,7 +11,6 @@ import pytest
 import yaml
 from langflow_ha import ROOT
 from langflow_ha.cli import app
-from langflow_ha.controller.drill import session
 from langflow_ha.controller.site.inventory import build_site
 from langflow_ha.controller.site.remote import execute
 from langflow_ha.controller.users import cli, remote
@@ -19,6 +18,7 @@ from langflow_ha.controller.users.on_node import KIT_ID, KIT_NAME
 from langflow_ha.controller.users.payload import program
 from langflow_ha.dev.rig.backends import PASSWORD
 from langflow_ha.dev.rig.user import User
+from langflow_ha.drills import session
 from langflow_ha.node.flows.api import Langflow
 from typer.testing import CliRunner
 
@@ -131,7 +131,7 @@ def test_verification_sets_up_the_account_once_and_drills_share_it(
             verify_superuser_password=PASSWORD,
             verify_account_nodes=["localhost"],
             verify_admin=str(admin_command),
-            verify_flow_file=str(ROOT / "scripts/langflow_ha/controller/drill/data/echo_flow.json"),
+            verify_flow_file=str(ROOT / "scripts/langflow_ha/drills/data/echo_flow.json"),
         )
 
     assert (verify(), verify()) == (True, False)

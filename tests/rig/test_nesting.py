@@ -5,7 +5,7 @@ import json
 import zipfile
 
 import pytest
-from langflow_ha.runtime.support.nesting import LIMIT, REFUSAL
+from langflow_ha.inside.web.nesting import LIMIT, REFUSAL
 
 from tests.support.rig_flows import add_trigger, echo, gated
 

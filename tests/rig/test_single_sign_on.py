@@ -1,4 +1,4 @@
-"""Logins end with single sign-on too, and on a node that has no Valkey queue, as a tenant's."""
+"""Single sign-on: logins end, groups become teams, and accounts are linked. The node has no Valkey queue, as a tenant's."""
 
 import subprocess
 import time
@@ -7,10 +7,12 @@ from uuid import uuid4
 import httpx
 import pytest
 from langflow_ha.controller.users.payload import program
-from langflow_ha.runtime.state import access
+from langflow_ha.inside.state import access
+from langflow_ha.node.sharing.cli import execute
 
 from tests.support.real_postgresql import psql
 from tests.support.rig_flows import echo
+from tests.support.rig_sharing import operator
 
 pytestmark = [pytest.mark.rig, pytest.mark.patch(name="ended_logins")]
 # The second has LangFlow's other way to find a request's user.
@@ -81,3 +83,41 @@ def test_a_reset_ends_a_password_login_and_on_request_the_keys_also_for_a_restor
     assert user.send("GET", f"/api/v1/flows/{flow}").is_success
     assert f"rig of {user.name}" in psql(database.url, access.carry([reading]))
     assert user.run(flow).status_code == 403
+
+
+def signed_in(special, name, path=PATHS[0], **claims):
+    return Client(special, name, special.provider.token(name, **claims)).send("GET", path)
+
+
+def test_a_logins_groups_are_its_teams_and_one_makes_administrators(special, since_1_13):
+    rig, ann, group, own = special.rig, uuid4().hex, f"/Sales & {uuid4().hex}", uuid4().hex
+    path = f"/api/v1/flows/{(flow := special.user.save(echo(rig)))}"
+    assert signed_in(special, ann, groups=[group, "operators"]).json()["is_superuser"]
+    operator(
+        rig, "share", kind="flow", name=flow, owner="", scope="team", target=group, level="view"
+    )
+    operator(rig, "fill-teams", members=[(own, ann)])
+    assert signed_in(special, ann, path, groups=[group]).is_success
+    assert not signed_in(special, ann, groups=[group]).json()["is_superuser"]
+    # A provider leaves the claim out when no group is left.
+    assert signed_in(special, ann, path).status_code == 404
+    assert [row["team"] for row in operator(rig, "list-teams") if row["user"] == ann] == [own]
+    rig.database.sql('UPDATE "user" SET is_superuser = true WHERE username = %s', ann)
+    assert signed_in(special, ann, groups=["operators"]).json()["is_superuser"]
+    assert signed_in(special, ann, groups=[]).json()["is_superuser"]
+
+
+def test_only_an_operator_links_an_identity_to_an_existing_account(special, since_1_13):
+    rig, user, identity = special.rig, special.rig.add_user(), uuid4().hex
+
+    def account():
+        return signed_in(special, user.name, sub=identity).json()["id"]
+
+    assert (second := account()) != user.id
+    (preview,) = operator(rig, "link", pairs=[(user.name, identity)], preview=True)
+    assert "the empty account" in preview["result"] and account() == second
+    assert operator(rig, "link", pairs=[(user.name, identity)]) == [preview]
+    assert account() == user.id
+    taken = execute(rig.database.url, "link", pairs=[(rig.add_user().name, identity)])
+    assert f"signs in as {user.name}" in taken["refused"]
+    assert account() == user.id

@@ -18,7 +18,11 @@ pytestmark = pytest.mark.rig
 def two(rig):
     short_lease = {"langflow_background_lease_ttl": 3, "langflow_background_heartbeat_interval": 1}
     node = rig.add_node(
-        langflow_workers=2, langflow_dispatches_triggers=False, **short_lease
+        langflow_workers=2,
+        langflow_dispatches_triggers=False,
+        # Gunicorn's own timeout. It must not end the run that holds the interpreter.
+        langflow_extra_environment={"LANGFLOW_WORKER_TIMEOUT": "4"},
+        **short_lease,
     ).ready()
     wait_for(lambda: len(list(node.runtime.glob("worker-*.sock"))) == 2, "both workers")
     yield node
@@ -125,6 +129,11 @@ def test_the_metrics_count_the_runs_of_every_worker_also_after_its_end(
     wait_for(lambda: all(counted() == 6 for _ in range(4)), "six runs in the metrics", 20)
     two.kill_worker_of(alice.background(alice.save(gated(rig, gate)), via=two))
     assert {counted() for _ in range(4)} == {6}
+
+
+def test_the_health_agents_probe_of_the_metrics_port_collects_nothing(two):
+    answer = httpx.get(httpx.URL(two.metrics_url).join("/favicon.ico"), trust_env=False)
+    assert (answer.status_code, answer.text) == (200, "")
 
 
 def test_a_run_that_holds_the_interpreter_past_its_lease_finishes_with_its_neighbour(

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 from langflow_ha import ROOT
-from langflow_ha.controller.preflight.platforms import default_platform, platforms
+from langflow_ha.controller.platforms import default_platform, platforms
 from langflow_ha.controller.preflight.specs import load_specs
 from langflow_ha.node.cluster_status.model import SHOWN_VERSIONS
 

@@ -37,6 +37,7 @@ WITHOUT_SERVICE = {
         "flows_schedule",
         "langflow_key",
         "maintenance",
+        "node_code",
         "preflight",
         "removal",
         "replacement",

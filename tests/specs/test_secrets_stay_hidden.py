@@ -137,7 +137,7 @@ def templates_of(directory: Path, task: Task) -> list[Path]:
     """Return the templates that a task may write: the one that it names, or those in its loop."""
     text = yaml.safe_dump(dict(task), width=1 << 16)
     source = str(module_of(task)[1].get("src", ""))
-    if "_archive" in source or "runtime_file" in source:
+    if "node_file" in source or "runtime_file" in source:
         return []
     if "{{" not in source:
         return [directory / source]

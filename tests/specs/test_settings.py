@@ -20,7 +20,7 @@ from langflow_ha import ROOT
 from langflow_ha.controller.preflight.checks import internals
 from langflow_ha.controller.preflight.gather import places
 from langflow_ha.controller.preflight.specs import load_specs, read_yaml, wiring
-from langflow_ha.controller.preflight.variables import RETIRED, Kind, Variables
+from langflow_ha.controller.preflight.variables import Kind, Variables
 
 KIT = Variables(load_specs(), wiring())
 PLACES = ["group_vars/all", "group_vars/langflow", "host_vars/app"]
@@ -61,8 +61,8 @@ class Inventory:
         templar = Templar(self.loader, variables | self.hosts[host])
         return templar.evaluate_expression(trust_as_template(expression))
 
-    def warnings(self, *skip: str) -> dict[str, str]:
-        notes = internals.notes(KIT, self.given, self.hosts, GROUPS, skip)
+    def warnings(self) -> dict[str, str]:
+        notes = internals.notes(KIT, self.given, self.hosts, GROUPS)
         return {note.variable.split()[0]: note.text for note in notes}
 
 
@@ -70,7 +70,7 @@ class Inventory:
 def test_each_variable_takes_effect_or_gets_a_warning(
     place: str, settings: set[str], tmp_path: Path
 ) -> None:
-    names = {*KIT.options, *RETIRED}
+    names = set(KIT.options)
     inventory = Inventory(tmp_path, place, dict.fromkeys(names, "mine"))
     ignored = {name for name in names if inventory.hosts["app"][name] != "mine"}
     warned = {n.variable.split()[0]: n.text for n in internals.internal(KIT, inventory.given)}
@@ -81,7 +81,6 @@ def test_each_variable_takes_effect_or_gets_a_warning(
         "keepalived_timing": "vip_timing",
         "backup_site_name": "site_name",
         "etcd_members": "group etcd",
-        **RETIRED,
     }.items():
         assert f"Use instead: {instead}." in warned[name]
 
@@ -136,8 +135,7 @@ def test_dependents_follow_the_settings_that_were_ignored(place: str, tmp_path: 
     assert inventory.value("edge", "haproxy_max_body_bytes") == 7 * 2**20
     assert inventory.value("app", "health_agent_report_backup_file") == "/srv/other/status.json"
     assert inventory.value("app", "__fast_failover_fences") is False
-    assert set(inventory.warnings()) == (set(values) if place == "group_vars/all" else set())
-    assert inventory.warnings("newly_effective") == {}
+    assert inventory.warnings() == {}
 
 
 @pytest.mark.parametrize(("values", "mib"), [({}, 256), ({"haproxy_max_body_bytes": 2**30}, 1024)])
@@ -177,8 +175,7 @@ def test_other_hosts_follow_a_setting(place: str, owner: str, other: str, tmp_pa
     inventory.hosts[other]["external_database_host"] = "db.test"
     for name, _, follower, expected in FOLLOWERS[owner]:
         assert inventory.value(other, follower) == expected, name
-    assert set(inventory.warnings()) == values.keys() & internals.NEWLY_FOLLOWED.keys()
-    assert inventory.warnings("newly_effective") == {}
+    assert inventory.warnings() == {}
 
 
 @pytest.mark.parametrize(

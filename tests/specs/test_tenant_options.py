@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from langflow_ha import ROOT
-from langflow_ha.controller.preflight.specs import read_yaml
+from langflow_ha.controller.kit_files import read_yaml
 
 from tests.specs.test_secrets_stay_hidden import SECRET, SPECS
 
@@ -21,7 +21,7 @@ standby_marker start_timeout start_tries state storage takes_over_pools tasks_ma
 trace_endpoint trace_ids trace_sample_ratio turn_over user_id v1_timeout_seconds valkey_host valkey_port valkey_user
 version webhook_backlog webhook_concurrency worker_timeout external_database
 background_backlog component_cpu_seconds isolated_workers repeat_policy run_cpu_seconds run_memory_megabytes
-max_flow_versions webhook_max_megabytes python_tag system systemd_version uncompiled_packages
+sharing max_flow_versions webhook_max_megabytes python_tag system systemd_version uncompiled_packages
 """
 UNUSED = "superuser_former_password valkey_password"
 """Secrets that a tenant's files omit: it has no Valkey, and no rotation of its superuser's password."""

@@ -10,14 +10,13 @@ from langflow_ha.node.background_runs import config
 from langflow_ha.node.background_runs.config import Config
 from langflow_ha.node.background_runs.decide import QUEUE, decide, noted
 from langflow_ha.node.background_runs.model import Decision, Jobs, Local, Run, State
-from langflow_ha.node.probing.model import Observation, Outcome, PeerView, Reach
-from langflow_ha.node.probing.witnesses import AGENT, REACH
+from langflow_ha.node.lib.probing.model import Observation, Outcome, PeerView, Reach
+from langflow_ha.node.lib.probing.witnesses import AGENT, REACH
 
 from tests.support.node import view
 
 NAMES = ("n1", "n2", "n3")
 REPEATABLE = "0a0a0a0a-0000-4000-8000-000000000001"
-# As the previous release wrote it.
 RAW: dict[str, Any] = {
     "node": "n2",
     "listen_addresses": ["127.0.0.1"],
@@ -25,18 +24,19 @@ RAW: dict[str, Any] = {
     "members": [{"name": n, "address": f"192.0.2.{n[1:]}"} for n in NAMES],
     "agent_port": 7950,
     "langflows": [{"name": n, "addresses": [f"192.0.2.{n[1:]}"], "ports": [7860]} for n in NAMES],
-    "langflow_port": 7860,
+    "tenant": "",
+    "lease": 14,
+    "fallback": 360,
+    "repeatable_flows": [],
     "invocation": "/nonexistent/invocation",
     "secrets": "/nonexistent/secrets",
     "limits": {
         "tick": 0.2,
         "poll": 0.7,
         "timeout": 1.0,
-        "call": 3.0,
         "fresh": 2.5,
         "silent_for": 8.0,
         "stagger": 2.0,
-        "retry": 3.0,
         "stall": 2.0,
     },
     "journal": "/nonexistent/events.jsonl",

@@ -12,8 +12,8 @@ from langflow_ha.node.fast_failover import config
 from langflow_ha.node.fast_failover.config import Config
 from langflow_ha.node.fast_failover.decide import ETCD, decide
 from langflow_ha.node.fast_failover.model import ClusterState, Decision, Lease, State
-from langflow_ha.node.probing.model import Observation, Outcome, PeerView, Reach
-from langflow_ha.node.probing.witnesses import AGENT, REACH
+from langflow_ha.node.lib.probing.model import Observation, Outcome, PeerView, Reach
+from langflow_ha.node.lib.probing.witnesses import AGENT, REACH
 
 from tests.support.node import view
 

@@ -9,7 +9,7 @@ from langflow_ha.node.health_agent import config
 from langflow_ha.node.health_agent.config import Config
 from langflow_ha.node.health_agent.decide import Decision, decide
 from langflow_ha.node.health_agent.model import LocalFacts, Stage, State
-from langflow_ha.node.probing.model import Observation, Outcome, PeerView
+from langflow_ha.node.lib.probing.model import Observation, Outcome, PeerView
 
 OK, FAILED, TIMED_OUT = Outcome.OK, Outcome.FAILED, Outcome.TIMED_OUT
 
@@ -98,6 +98,7 @@ RAW: dict[str, Any] = {
         "canary_file": "/nonexistent/canary",
         "restart_request": "/nonexistent/restart",
         "recycle_request": "/nonexistent/recycle",
+        "memory_marker": "/nonexistent/memory",
         "keepalived_request": "/nonexistent/keepalived",
         "handover_file": "/nonexistent/handover",
         "journal": "/nonexistent/events.jsonl",

@@ -4,10 +4,10 @@ import json
 from dataclasses import replace
 from uuid import uuid4
 
+from langflow_ha.inside.state import flows
 from langflow_ha.node.background_runs.database import Database
 from langflow_ha.node.background_runs.decide import noted
 from langflow_ha.node.background_runs.model import Action, Orphan
-from langflow_ha.runtime.state import flows
 
 from tests.support.background_runs import REPEATABLE, make, start
 from tests.support.real_postgresql import query

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import copy
-import os
-import runpy
 import subprocess
 import sys
 from collections.abc import Iterable, Mapping
@@ -12,16 +10,17 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha import ROOT
-from langflow_ha.node.probing.model import PeerView
+from langflow_ha.node import archive
+from langflow_ha.node.lib.probing.model import PeerView
 
 SOURCE = ROOT / "scripts/langflow_ha/node"
-PACKER = runpy.run_path(str(ROOT / "roles/health_agent/filter_plugins/health_agent_archive.py"))
 
 
 def packed(directory: Path) -> str:
     """Write the archive that the nodes get into the directory, and return its path."""
-    file = directory / "langflow-ha.pyz"
-    file.write_bytes(PACKER["archive"]([str(SOURCE), str(SOURCE.with_name("runtime"))]))
+    file = directory / "langflow-ha-node"
+    file.write_bytes(archive.pack())
+    file.chmod(0o755)
     return str(file)
 
 
@@ -52,13 +51,10 @@ def view(name: str, sees: Iterable[str], **changes: Any) -> PeerView:
     return PeerView(**{**fields, **changes})
 
 
-def check_by_command(package: str, directory: Path, text: str) -> int:
+def check_by_command(program: str, directory: Path, text: str) -> int:
     """Exit code of a daemon that checks a configuration with the standard library alone."""
     (directory / "file.json").write_text(text)
-    command = [sys.executable, "-S", "-m", f"langflow_ha.{package}", "--check-config"]
+    command = [sys.executable, "-IS", packed(directory), program, "--check-config"]
     return subprocess.run(
-        [*command, "--config", "file.json"],
-        cwd=directory,
-        env={**os.environ, "PYTHONPATH": packed(directory)},
-        check=False,
+        [*command, "--config", "file.json"], cwd=directory, check=False
     ).returncode

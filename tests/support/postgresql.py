@@ -13,9 +13,10 @@ from ansible.template import Templar, trust_as_template
 from langflow_ha import ROOT
 
 
-def load(name: str, role: str = "postgresql") -> ModuleType:
-    """Import one of a role's files, whose names have no suffix."""
-    loader = SourceFileLoader(name.replace("-", "_"), str(ROOT / "roles" / role / "files" / name))
+def load(name: str, directory: str = "scripts/langflow_ha/node") -> ModuleType:
+    """Import a private copy of a node program, such as `etcd/rebuild`, whose constants a test may change."""
+    file = ROOT / directory / f"{name}.py"
+    loader = SourceFileLoader(file.stem, str(file))
     spec = spec_from_loader(loader.name, loader)
     assert spec is not None and spec.loader is not None
     module = module_from_spec(spec)

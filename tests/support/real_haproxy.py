@@ -13,10 +13,10 @@ from types import ModuleType
 from typing import Any
 
 import httpx
+from langflow_ha import ROOT
 from langflow_ha.dev.local_haproxy import (
     ENVIRONMENT,
     HAPROXY,
-    ROLE,
     checked,
     configuration,
     free_port,
@@ -36,7 +36,9 @@ BURST_SECONDS = 3.1
 
 def servers_command(**settings: Any) -> ModuleType:
     """Return the role's command for servers as a module, with other values for some of its constants."""
-    spec = importlib.util.spec_from_file_location("servers", ROLE / "files/haproxy_servers.py")
+    spec = importlib.util.spec_from_file_location(
+        "servers", ROOT / "scripts/langflow_ha/node/haproxy/servers.py"
+    )
     assert spec is not None and spec.loader is not None
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)

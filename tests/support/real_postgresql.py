@@ -10,7 +10,7 @@ import psycopg2
 import pytest
 from langflow_ha import ROOT
 from langflow_ha.dev.rig.backends import installation
-from langflow_ha.runtime.state import schema
+from langflow_ha.inside.state import schema
 
 UNPACKED = ROOT / ".cache/postgresql/usr"
 SCHEMA = """

@@ -19,6 +19,13 @@ def saying(rig, text):
     return canvas
 
 
+def with_variable(rig, name):
+    """A flow that says the value of a variable."""
+    canvas = saying(rig, name)
+    canvas.data["nodes"][0]["data"]["node"]["template"]["input_value"]["load_from_db"] = True
+    return canvas
+
+
 def said(answer):
     """Return the text of a v1 run's answer."""
     assert answer.is_success, answer.text
@@ -92,7 +99,7 @@ def isolate(rig, flow, via=None):
 
 def in_isolation(node):
     """Return the jobs that execute outside the node's shared workers."""
-    shared = json.loads((node.runtime / "bulletin.json").read_text())["shared"]
+    shared = json.loads((node.runtime / "status.json").read_text())["shared"]
     return [job for job, pid in node.executing().items() if pid not in shared]
 
 

@@ -12,7 +12,7 @@ from tests.support.rig_flows import gated
 from tests.support.rig_provided import ENVIRONMENT_KEY, HOST, Offer
 from tests.support.rig_sso import Provider
 
-EARLIER_KIT = "b7c52819"
+EARLIER_KIT = "95301390"
 DEADLINE_SECONDS = 8
 ONE_SLOT = {
     "langflow_workers": 1,

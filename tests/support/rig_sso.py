@@ -31,12 +31,14 @@ class Provider:
             "LANGFLOW_EXTERNAL_AUTH_ISSUER": self.url,
             "LANGFLOW_EXTERNAL_AUTH_JWKS_URL": f"{self.url}/keys",
             "LANGFLOW_EXTERNAL_AUTH_AUDIENCE": CLIENT,
+            "LANGFLOW_HA_GROUPS_CLAIM": "groups",
+            "LANGFLOW_HA_ADMIN_GROUP": "operators",
         }
 
-    def token(self, name, age=0):
+    def token(self, name, age=0, **claims):
         """Like many providers' tokens, this has neither `sid` nor `auth_time`."""
         now = int(time.time())
-        claims = {"iss": self.url, "aud": CLIENT, "sub": name, "preferred_username": name}
+        claims = {"iss": self.url, "aud": CLIENT, "sub": name, "preferred_username": name} | claims
         parts = {"alg": "RS256"}, claims | {"iat": now - age, "exp": now + 3600}
         signed = ".".join(_encoded(json.dumps(part).encode()) for part in parts)
         signature = self.key.sign(signed.encode(), padding.PKCS1v15(), hashes.SHA256())

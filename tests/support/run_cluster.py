@@ -12,13 +12,13 @@ from pathlib import Path
 from typing import Any
 
 import httpx
-from langflow_ha.controller.drill import tasks
-from langflow_ha.controller.drill.clients.http import Api
-from langflow_ha.controller.drill.model import DEFINITE
-from langflow_ha.controller.drill.runs.client import Runs
-from langflow_ha.controller.drill.runs.witness import Witness
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Completed
+from langflow_ha.drills import tasks
+from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.model import DEFINITE
+from langflow_ha.drills.runs.client import Runs
+from langflow_ha.drills.runs.witness import Witness
 
 NODES = tuple(
     Node(f"n{i}", f"127.0.0.{i}", f"127.0.0.{i}", frozenset({"langflow"}), (), sudo=False)

@@ -1,4 +1,4 @@
-"""The run queue's real store and worker on a real PostgreSQL, with flows that end when a test says so."""
+"""The run queue's real store and consumer on a real PostgreSQL, with flows that end when a test says so."""
 
 import asyncio
 import json
@@ -6,9 +6,9 @@ import time
 from dataclasses import replace
 from uuid import uuid4
 
-from langflow_ha.runtime.runs.model import Settings
-from langflow_ha.runtime.runs.store import Store
-from langflow_ha.runtime.runs.worker import Worker
+from langflow_ha.inside.config.settings import Settings
+from langflow_ha.inside.queue.consumer import Consumer
+from langflow_ha.inside.queue.store import Store
 
 from tests.support.real_postgresql import query
 
@@ -51,14 +51,14 @@ class Process:
             Settings.read({"LANGFLOW_BACKGROUND_MAX_CONCURRENCY": "2"}),
             heartbeat_seconds=0.05,
             drain_markers=(directory / "drained",),
-            orders=directory / "orders.json",
-            report_directory=directory,
+            control=directory / "orders.json",
+            runtime_directory=directory,
             **changes,
         )
         self.started, self.cancelled, self.go = [], {}, asyncio.Event()
         self.store = Store(url, self.settings)
-        self.worker = Worker(self.store, self.settings)
-        self.worker.start(dict.fromkeys(KINDS, self.execute))
+        self.consumer = Consumer(self.store, self.settings)
+        self.consumer.start(dict.fromkeys(KINDS, self.execute))
 
     async def execute(self, run):
         self.started.append(run.job)
@@ -71,5 +71,5 @@ class Process:
         await self.store.finish(run, "completed")
 
     def report(self):
-        (path,) = self.settings.report_directory.glob("runs-*.json")
+        (path,) = self.settings.runtime_directory.glob("runs-*.json")
         return json.loads(path.read_text())

@@ -24,6 +24,7 @@ from tests.support.real_haproxy import until
 # If the programs are missing, the tests fail and name the path that `make setup-sandbox` creates.
 UNPACKED = ROOT / ".cache/sandbox"
 LIBRARIES = f"{UNPACKED}/usr/lib/x86_64-linux-gnu:{UNPACKED}/lib/x86_64-linux-gnu"
+VALKEY = f"{UNPACKED}/usr/bin/{'valkey' if (UNPACKED / 'usr/bin/valkey-cli').exists() else 'redis'}"
 ENVIRONMENT = {**os.environ, "LD_LIBRARY_PATH": LIBRARIES}
 NAMESPACE = Path("/proc/thread-self/ns/net")
 _OUTSIDE = NAMESPACE.readlink()

@@ -18,9 +18,9 @@ from langflow_ha.node.fast_failover.config import Config
 from langflow_ha.node.fast_failover.decide import ETCD, decide
 from langflow_ha.node.fast_failover.etcd import cluster_state
 from langflow_ha.node.fast_failover.model import Decision, State
-from langflow_ha.node.probing.model import Observation, Outcome, Reach
-from langflow_ha.node.probing.witnesses import AGENT, REACH
-from langflow_ha.node.runtime.etcd import EtcdError
+from langflow_ha.node.lib.etcd import EtcdError
+from langflow_ha.node.lib.probing.model import Observation, Outcome, Reach
+from langflow_ha.node.lib.probing.witnesses import AGENT, REACH
 
 from tests.support.fast_failover import make, time_to_live, transaction
 from tests.support.node import view

@@ -22,6 +22,7 @@ FURTHER = {
     "rotate_secrets": ("forget",),
     "valkey": ("forget", "remove_client", "retire"),
     "minio": ("healed", "retire", "running"),
+    "node_code": ("retire",),
     "node_exporter": ("duration",),
     "pgbouncer": ("reload", "retire"),
     "preflight": ("address", "inventory"),

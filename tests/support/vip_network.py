@@ -91,10 +91,13 @@ class Host:
 
     def install(self, seconds: int = 330, **constants: float) -> None:
         """Install the role's scripts, with stubs for systemd."""
-        text = (ROOT / "roles/keepalived/files/vip_handover.py").read_text()
+        text = (ROOT / "scripts/langflow_ha/node/keepalived/vip_handover.py").read_text()
         for name, value in ({"SETTLE_SECONDS": 0} | constants).items():
             text = re.sub(f"(?m)^{name} = .*", f"{name} = {value}", text)
-        self.program("handover", text)
+        # This copy starts itself, and not the archive's program with the real paths.
+        text = text.replace('launch.command("vip-handover",', "(__file__,")
+        text = re.sub("(?m)^from langflow_ha.*", "", text)
+        self.program("handover", f"#!/usr/bin/python3 -I\n{text}")
         self.program("vip-leave", rendered("keepalived", "vip-leave.sh.j2"))
         self.program("systemd-run", SYSTEMD_RUN)
         self.program("systemctl", '#!/bin/sh\necho "$@" >> log\n')

@@ -9,7 +9,6 @@ __is:
   minio: "{{ __name in __members.minio | map(attribute='name') }}"
   nfs_server: "{{ __name in __members.nfs_server | map(attribute='name') }}"
   monitoring: "{{ 'monitoring' in group_names }}"
-health_agent_sources: ["{{ __project }}/scripts/langflow_ha/node", "{{ __project }}/scripts/langflow_ha/runtime"]
 health_agent_node_name: "{{ __name }}"
 health_agent_address: "{{ __address }}"
 health_agent_members: "{{ __members.cluster }}"

@@ -15,7 +15,7 @@ verify_vip: "{{ __vip_addresses[0] }}"
 verify_balancers: "{{ groups['balancer'] }}"
 # verify.yml fills this group, so it has no node that --limit leaves out.
 verify_nodes: "{{ groups['verified_in_full'] | default([]) | map('member_name') | list }}"
-verify_flow_file: "{{ __project }}/scripts/langflow_ha/controller/drill/data/echo_flow.json"
+verify_flow_file: "{{ __project }}/scripts/langflow_ha/drills/data/echo_flow.json"
 verify_kit_password: "{{ secret_langflow_secret_key | kit_password }}"
 verify_account_nodes: "{{ groups['langflow'] | default([]) }}"
 verify_superuser: "{{ __langflow_superuser }}"

@@ -11,6 +11,9 @@ __sso_environment:
   LANGFLOW_EXTERNAL_AUTH_JWKS_URL: "{{ sso_jwks_url | default('') }}"
   LANGFLOW_EXTERNAL_AUTH_AUDIENCE: "{{ sso_client_id | default('') }}"
   LANGFLOW_EXTERNAL_AUTH_ALGORITHMS: RS256,ES256
+  LANGFLOW_EXTERNAL_AUTH_SUBJECT_CLAIM: "{{ sso_subject_claim | default('sub') }}"
+  LANGFLOW_HA_GROUPS_CLAIM: "{{ sso_groups_claim | default('groups') }}"
+  LANGFLOW_HA_ADMIN_GROUP: "{{ sso_admin_group | default('') }}"
 
 haproxy_sso_issuer: "{{ sso_issuer_url | default('') }}"
 haproxy_sso_public_url: "{{ langflow_public_url }}"

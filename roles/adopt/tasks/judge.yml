@@ -1,15 +1,4 @@
 ---
-- name: Install the validation and file relocation scripts
-  ansible.builtin.copy:
-    src: "{{ item | basename }}"
-    dest: "{{ item }}"
-    owner: root
-    group: root
-    mode: "0755"
-  loop: ["{{ __adopt_script }}", "{{ __adopt_to_share }}"]
-  changed_when: false
-  check_mode: false
-
 - name: Write the site's environment file
   ansible.builtin.template:
     src: site.env.j2
@@ -40,7 +29,7 @@
   ansible.builtin.command:
     argv: >-
       {{ [__adopt_admin] + __adopt_at_site
-         + ['script', __adopt_script, 'settings'] + __adopt_copy_options
+         + ['script', '/usr/local/bin/langflow-ha-node', 'adopt', 'settings'] + __adopt_copy_options
          + ['--secret-key', __adopt_key, '--database', adopt_database] }}
   register: __adopt_settings
   no_log: "{{ adopt_no_log }}"

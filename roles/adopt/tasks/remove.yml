@@ -1,9 +1,8 @@
 ---
-- name: Remove the adoption copies and scripts from this node
+- name: Remove the adoption copies from this node
   ansible.builtin.file:
-    path: "{{ item }}"
+    path: "{{ __adopt_work }}"
     state: absent
-  loop: ["{{ __adopt_work }}", "{{ __adopt_script }}", "{{ __adopt_to_share }}"]
   check_mode: false
   changed_when: false
 

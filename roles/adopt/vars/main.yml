@@ -1,7 +1,5 @@
 ---
 __adopt_admin: /usr/local/lib/langflow-ha/langflow-admin
-__adopt_script: /usr/local/lib/langflow-ha/langflow_adopt.py
-__adopt_to_share: /usr/local/lib/langflow-ha/langflow_relocate.py
 # Owned by root: flows also run as user langflow, and must not control what root reads and writes here.
 __adopt_work: /var/lib/langflow-adopt
 # Writable by LangFlow's commands, so root never works inside it.
@@ -21,11 +19,11 @@ __adopt_at_target: "{{ __adopt_at_site + ['--environment', __adopt_work ~ '/targ
 __adopt_judgement: "{{ __adopt_judged.stdout_lines | last | from_json }}"
 __adopt_judge: >-
   {{ [__adopt_admin] + __adopt_at_site
-     + ['script', __adopt_script, 'judge'] + __adopt_copy_options
+     + ['script', '/usr/local/bin/langflow-ha-node', 'adopt', 'judge'] + __adopt_copy_options
      + ['--database', adopt_database, '--aside', adopt_aside_database, '--mark', adopt_mark]
      + (['--replace'] if adopt_replace else []) + ['--accept'] + adopt_accept }}
 __adopt_relocate: >-
-  {{ (['script', __adopt_to_share] if adopt_shared_directory else [])
+  {{ (['script', '/usr/local/bin/langflow-ha-node', 'adopt-relocate'] if adopt_shared_directory else [])
      + ['relocate-files', '--json', '--bucket', adopt_shared_directory or adopt_bucket, '--prefix', adopt_prefix] }}
 # For rescue blocks: the failure message, plus the last line of stderr if a command failed.
 __adopt_reason: >-

@@ -11,13 +11,10 @@
     __alertmanager_packages: [prometheus-alertmanager, prometheus]
   when: __alertmanager_packages is not subset(ansible_facts['packages'] | default({}))
 
-- name: Install the repair script for Alertmanager's snapshots
-  ansible.builtin.copy:
-    src: langflow_ha_alertmanager_repair.py
-    dest: "{{ __alertmanager_repair }}"
-    owner: root
-    group: root
-    mode: "0755"
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
 
 # In check mode on a new node, the package's user and validator do not exist.
 - name: Check whether Alertmanager is installed

@@ -3,7 +3,6 @@ __alertmanager_host: "{{ alertmanager_address | url_host }}"
 # The salt must differ between passwords and stay the same between runs. It is not secret.
 __alertmanager_salt: "$2b$10${{ ((alertmanager_site ~ alertmanager_node_name ~ 'alertmanager') | hash('sha256'))[:21] }}u"
 __alertmanager_config: /etc/prometheus/alertmanager.yml
-__alertmanager_repair: /usr/local/sbin/langflow-ha-alertmanager-repair
 __alertmanager_amtool:
   - amtool
   - --alertmanager.url=https://{{ __alertmanager_host }}:{{ alertmanager_port }}

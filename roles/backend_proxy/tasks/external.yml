@@ -35,9 +35,12 @@
         mode: "0640"
       no_log: "{{ backend_proxy_no_log }}"
 
+    # HAProxy takes only a path.
     - name: Install the check that follows the external primary
       ansible.builtin.copy:
-        src: follow_primary.py
+        content: |
+          #!/bin/sh
+          exec /usr/local/bin/langflow-ha-node follow-primary "$@"
         dest: /etc/backend-proxy/follow-primary
         owner: root
         group: haproxy

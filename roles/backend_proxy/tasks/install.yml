@@ -45,28 +45,19 @@
     lock_timeout: 600
   when: ansible_check_mode and not __backend_proxy_haproxy.stat.exists
 
-- name: Create the backend proxy's directories
+- name: Create the backend proxy's directory
   ansible.builtin.file:
-    path: "{{ item.path }}"
+    path: /etc/backend-proxy
     state: directory
     owner: root
-    group: "{{ item.group }}"
-    mode: "{{ item.mode }}"
-  loop:
-    - {path: /etc/backend-proxy, group: haproxy, mode: "0750"}
-    - {path: /usr/local/libexec, group: root, mode: "0755"}
-  loop_control:
-    label: "{{ item.path }}"
+    group: haproxy
+    mode: "0750"
   when: __backend_proxy_haproxy.stat.exists or not ansible_check_mode
 
-- name: Install the script that preserves server states across reloads
-  ansible.builtin.copy:
-    src: save-server-state.py
-    dest: /usr/local/libexec/backend-proxy-save-state
-    owner: root
-    group: root
-    mode: "0755"
-  when: __backend_proxy_haproxy.stat.exists or not ansible_check_mode
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
 
 - name: Write the backend proxy's unit
   service_file:

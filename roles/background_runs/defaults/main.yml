@@ -32,13 +32,7 @@ background_runs_limits:
 
 # This link exists while the unit is active and holds its invocation ID.
 background_runs_invocation: /run/systemd/units/invocation:langflow.service
-background_runs_code: /opt/langflow-ha/lib/langflow-ha.pyz
 background_runs_python: /opt/langflow/current/venv/bin/python
 background_runs_journal_bytes: 1048576
 background_runs_no_log: true
-
-# Without effect; inventories may still set them.
-background_runs_secret_key: ""
-background_runs_tenant_signing_secret: key
-background_runs_langflow_port: 7860
 background_runs_external_database: {}

@@ -30,11 +30,6 @@ argument_specs:
         type: str
         required: true
         no_log: true
-      background_runs_secret_key:
-        description: No longer used.
-        type: str
-        default: ""
-        no_log: true
       background_runs_repeatable_flows:
         description: >-
           IDs of the flows that are safe to run twice. Their lost runs start again, at most three times.
@@ -55,11 +50,6 @@ argument_specs:
         type: list
         elements: dict
         default: []
-      background_runs_tenant_signing_secret:
-        description: No longer used.
-        type: str
-        choices: [key, token_key]
-        default: key
       background_runs_listen_addresses:
         description: Addresses of /status and /metrics.
         type: list
@@ -73,10 +63,6 @@ argument_specs:
         description: Port of the health agents.
         type: int
         default: 7950
-      background_runs_langflow_port:
-        description: No longer used.
-        type: int
-        default: 7860
       background_runs_ports:
         description: Ports probed on an unresponsive node. Any response, including a refused connection, shows that the host is alive.
         type: list
@@ -125,10 +111,6 @@ argument_specs:
         description: The systemd link that holds the invocation ID of the running LangFlow.
         type: path
         default: /run/systemd/units/invocation:langflow.service
-      background_runs_code:
-        description: Archive on the node with the daemon's code.
-        type: path
-        default: /opt/langflow-ha/lib/langflow-ha.pyz
       background_runs_python:
         description: Interpreter with LangFlow's database driver.
         type: path

@@ -5,8 +5,7 @@
   vars:
     node_daemon_name: langflow-ha-runs
     node_daemon_home: /var/lib/langflow-ha-runs
-    node_daemon_code: "{{ background_runs_code }}"
-    node_daemon_module: langflow_ha.runs
+    node_daemon_program: runs
     node_daemon_config: /etc/langflow-ha/runs.json
     node_daemon_secrets: /etc/langflow-ha/runs.secrets
     node_daemon_no_log: "{{ background_runs_no_log }}"

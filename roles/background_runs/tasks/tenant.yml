@@ -17,8 +17,7 @@
         node_daemon_name: "{{ __background_runs_name }}"
         node_daemon_user: "{{ __background_runs_user }}"
         node_daemon_home: "{{ __background_runs_home }}"
-        node_daemon_code: "{{ background_runs_code }}"
-        node_daemon_module: langflow_ha.runs
+        node_daemon_program: runs
         node_daemon_config: "{{ __background_runs_config }}"
         node_daemon_secrets: "{{ __background_runs_secrets }}"
         node_daemon_no_log: "{{ background_runs_no_log }}"

@@ -56,7 +56,6 @@ backup_archive_queue_max: 4GiB
 backup_process_max: 2
 
 backup_textfile_directory: /var/lib/prometheus/node-exporter
-backup_code: /opt/langflow-ha/lib/langflow-ha.pyz
 backup_work_directory: /var/lib/langflow-ha-backup
 backup_scratch_port: 5499
 backup_memory_max: 1G

@@ -226,10 +226,6 @@ argument_specs:
         type: str
         default: /var/lib/prometheus/node-exporter
         description: Where the node exporter reads metrics. Empty for none.
-      backup_code:
-        type: str
-        default: /opt/langflow-ha/lib/langflow-ha.pyz
-        description: The kit's node-side code.
       backup_work_directory:
         type: str
         default: /var/lib/langflow-ha-backup

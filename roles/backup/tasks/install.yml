@@ -27,9 +27,14 @@
     lock_timeout: 600
   when: __backup_method.packages is not subset(ansible_facts['packages'] | default({}))
 
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
+
 - name: Check whether the kit's code is installed
   ansible.builtin.stat:
-    path: "{{ backup_code }}"
+    path: /usr/local/bin/langflow-ha-node
   register: __backup_code
   when: ansible_check_mode
 

@@ -72,7 +72,6 @@ __backup_texts:
     backup_textfile_directory: "{{ backup_textfile_directory }}"
   shell path:
     backup_database_directory: "{{ backup_database_directory }}"
-    backup_code: "{{ backup_code }}"
 # What differs between pgBackRest on Patroni's nodes and dumps of an external database. Each has a task file too.
 __backup_method: "{{ __backup_methods[backup_database_method] }}"
 __backup_methods:

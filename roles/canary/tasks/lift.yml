@@ -1,10 +1,8 @@
 ---
-# An agent from an older kit has no canary support, so its node already has a full share.
 - name: Query the health agent for the canary state
   ansible.builtin.command:
     argv: ["{{ canary_agent }}", canary, show]
   register: __canary_shown
-  failed_when: false
   changed_when: false
 
 - name: Restore the node's full traffic share

@@ -72,19 +72,15 @@
         create_home: false
         shell: /usr/sbin/nologin
 
-    - name: Create the directories of the DNS updater
+    - name: Create the directory of the DNS updater
       ansible.builtin.file:
-        path: "{{ item }}"
+        path: /etc/langflow-ha-dns
         state: directory
         owner: root
         group: root
         mode: "0755"
-      loop: [/etc/langflow-ha-dns, /usr/local/libexec]
 
-    - name: Install the script of the DNS updater
-      ansible.builtin.copy:
-        src: dns_update.py
-        dest: /usr/local/libexec/langflow-ha-dns-update
-        owner: root
-        group: root
-        mode: "0644"
+    - name: Install the kit's programs
+      ansible.builtin.import_role:
+        name: node_code
+        rolespec_validate: false

@@ -5,7 +5,7 @@ __dns_failover_servers: "{{ dns_failover_servers | unique | sort(attribute='name
 __dns_failover_zone: "{{ dns_failover_name | lower | trim('.') }}"
 __dns_failover_networks: "{{ dns_failover_near | map(attribute='networks') | flatten }}"
 __dns_failover_domain: '^[\w-]{1,63}(\.[\w-]{1,63})*\.?\Z'
-__dns_failover_update: [/usr/bin/python3, -I, /usr/local/libexec/langflow-ha-dns-update, /etc/langflow-ha-dns/update.json]
+__dns_failover_update: [/usr/local/bin/langflow-ha-node, dns-update, /etc/langflow-ha-dns/update.json]
 # The last file shows that the mode is installed.
 __dns_failover_modes:
   - mode: powerdns

@@ -26,6 +26,6 @@
       ansible.builtin.debug:
         msg: >-
           {{ ['Not finished after ' ~ drain_seconds ~ ' s:'] + __drain_after.stdout_lines | select | list
-             + ['A stop of LangFlow waits as long again, unless kit 0.1.0 or 0.2.0 started it.',
+             + ['A stop of LangFlow waits as long again.',
                 '`langflow-ha runs list` then shows the lost runs.'] }}
       when: __drain_after.stdout | trim | length > 0

@@ -31,13 +31,10 @@
     lock_timeout: 600
   when: etcd_packages is not subset(ansible_facts['packages'] | default({}))
 
-- name: Install the script that rebuilds a damaged etcd member
-  ansible.builtin.copy:
-    src: etcd_rebuild.py
-    dest: "{{ __etcd_rebuild }}"
-    owner: root
-    group: root
-    mode: "0755"
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
 
 - name: Check whether etcd is installed
   ansible.builtin.stat:

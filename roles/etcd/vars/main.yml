@@ -1,5 +1,4 @@
 ---
-__etcd_rebuild: /usr/local/sbin/langflow-ha-etcd-rebuild
 __etcd_peer_url: "https://{{ etcd_address | url_host }}:{{ etcd_peer_port }}"
 __etcd_client_url: "https://{{ etcd_address | url_host }}:{{ etcd_client_port }}"
 __etcd_all_peers: >-

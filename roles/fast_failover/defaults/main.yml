@@ -29,7 +29,6 @@ fast_failover_limits:
   stall: 1.0
   fence_after: 0.3
 
-fast_failover_code: /opt/langflow-ha/lib/langflow-ha.pyz
 fast_failover_tls_ca_file: /etc/langflow-ha/tls/ca.crt
 fast_failover_tls_certificate_file: /etc/langflow-ha/tls/node.crt
 fast_failover_tls_key_file: /etc/langflow-ha/tls/node.key

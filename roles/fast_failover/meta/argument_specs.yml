@@ -84,10 +84,6 @@ argument_specs:
           rest: 60.0
           stall: 1.0
           fence_after: 0.3
-      fast_failover_code:
-        description: Archive on the node with the daemon's code.
-        type: path
-        default: /opt/langflow-ha/lib/langflow-ha.pyz
       fast_failover_tls_ca_file:
         description: The site's CA.
         type: path

@@ -10,8 +10,7 @@
   vars:
     node_daemon_name: langflow-ha-failover
     node_daemon_home: /var/lib/langflow-ha-failover
-    node_daemon_code: "{{ fast_failover_code }}"
-    node_daemon_module: langflow_ha.failover
+    node_daemon_program: failover
     node_daemon_config: /etc/langflow-ha/failover.json
     node_daemon_notify: Restart the failover daemon
 

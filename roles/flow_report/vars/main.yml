@@ -1,5 +1,4 @@
 ---
-__flow_report_program: "{{ __flow_report_file.path }}"
 __flow_report_running: "{{ flow_report_running_release ~ '/venv/bin/python' if flow_report_running_release else '' }}"
 # The results of all nodes. They hold users' text, so they must never become part of a template or a condition's source.
 __flow_report_results: >-

@@ -20,7 +20,7 @@ flows_signs_token: false
 flows_admin: /usr/local/lib/langflow-ha/langflow-admin
 flows_ca_file: ""
 flows_lfx: /opt/langflow/current/venv/bin/lfx
-flows_code: /opt/langflow-ha/lib/langflow-ha.pyz
+flows_code: /usr/local/bin/langflow-ha-node
 flows_run_as: langflow
 # Export the number of differing flows through the node exporter.
 flows_watched: false

@@ -77,9 +77,9 @@ argument_specs:
         type: path
         default: /opt/langflow/current/venv/bin/lfx
       flows_code:
-        description: Archive on the node with the kit's code.
+        description: The kit's programs on the node.
         type: path
-        default: /opt/langflow-ha/lib/langflow-ha.pyz
+        default: /usr/local/bin/langflow-ha-node
       flows_run_as:
         description: User on the node that validates the flows.
         type: str

@@ -1,10 +1,9 @@
 ---
 # A dry run of a push is a plan.
 __flows_will: "{{ 'plan' if flows_verb == 'push' and ansible_check_mode else flows_verb }}"
-# -s: flows can write to this user's home, and Python would run a usercustomize.py from there.
 __flows_command: >-
-  {{ ['runuser', '-u', flows_run_as, '--', 'env', 'PYTHONPATH=' ~ flows_code,
-      '/usr/bin/python3', '-s', '-m', 'langflow_ha.flows', __flows_will, '--tree=' ~ __flows_tree.path, '--lfx=' ~ flows_lfx,
+  {{ ['runuser', '-u', flows_run_as, '--', flows_code,
+      'flows', __flows_will, '--tree=' ~ __flows_tree.path, '--lfx=' ~ flows_lfx,
       '--url=' ~ flows_url, '--user=' ~ flows_user, '--ca-file=' ~ flows_ca_file, '--canary-project=' ~ flows_canary_project]
      + (['--prune'] if flows_prune else [])
      + (flows_pull_projects | as_list | map('regex_replace', '^', '--project=') | list) }}

@@ -5,4 +5,3 @@ gpu_metrics_command: /usr/bin/nvidia-smi
 # Seconds between GPU polls.
 gpu_metrics_interval: 15
 gpu_metrics_textfile_directory: /var/lib/prometheus/node-exporter
-gpu_metrics_code: /opt/langflow-ha/lib/langflow-ha.pyz

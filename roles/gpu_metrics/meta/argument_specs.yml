@@ -19,7 +19,3 @@ argument_specs:
         description: Directory of the node exporter's textfile collector.
         type: path
         default: /var/lib/prometheus/node-exporter
-      gpu_metrics_code:
-        description: Archive on the node with the daemon's code.
-        type: path
-        default: /opt/langflow-ha/lib/langflow-ha.pyz

@@ -23,10 +23,8 @@
   check_mode: false
   when: gpu_metrics_enabled and __gpu_metrics_program.stat.exists and not __gpu_metrics_unit.stat.exists
 
-- name: Read the checksum of the GPU exporter's code
-  ansible.builtin.stat:
-    path: "{{ gpu_metrics_code }}"
-    checksum_algorithm: sha256
-    get_mime: false
-  register: __gpu_metrics_code
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
   when: __gpu_metrics_wanted

@@ -43,13 +43,10 @@
     lock_timeout: 600
   when: not ansible_check_mode
 
-- name: Install the script that sets aside a damaged Grafana database
-  ansible.builtin.copy:
-    src: grafana_repair.py
-    dest: /usr/local/sbin/langflow-ha-grafana-repair
-    owner: root
-    group: root
-    mode: "0755"
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
 
 - name: Check whether Grafana is installed
   ansible.builtin.stat:

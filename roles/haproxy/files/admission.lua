@@ -1,5 +1,5 @@
 -- Admission control: sets each server's maxconn from the lag of its LangFlow's event loop or database, and bounds the queues.
--- The lag is the latency of a probe of /health (langflow_ha/runtime/support/health_checks.py).
+-- The lag is the latency of a probe of /health (langflow_ha/inside/web/health_checks.py).
 -- Unlike the latency of runs, it does not depend on how long a flow waits for a model.
 -- A busy node is probed less often, because each probe costs LangFlow some milliseconds of CPU time.
 local STEP_MS, BUSY_STEP_MS = 250, 750

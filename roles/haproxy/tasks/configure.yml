@@ -77,7 +77,9 @@
 
     - name: Install the langflow-ha-haproxy command
       ansible.builtin.copy:
-        src: haproxy_servers.py
+        content: |
+          #!/bin/sh
+          exec /usr/local/bin/langflow-ha-node haproxy "$@"
         dest: /usr/local/libexec/langflow-ha-haproxy
         owner: root
         group: root

@@ -3,11 +3,6 @@ argument_specs:
   main:
     short_description: Install and run the health agent.
     options: &options
-      health_agent_sources:
-        description: Python package directories on the controller that are packed into one archive on the node. The kit's is C(scripts/langflow_ha/node).
-        type: list
-        elements: path
-        required: true
       health_agent_node_name:
         description: This node's name, one of the members.
         type: str
@@ -78,7 +73,7 @@ argument_specs:
         type: str
         default: ""
       health_agent_langflow_worker_timeout:
-        description: Seconds that a LangFlow with a blocked event loop may stay busy before the agent has it killed.
+        description: Seconds for which the agent leaves a busy LangFlow with a blocked event loop to its supervisor.
         type: int
         default: 300
       health_agent_langflow_unit:

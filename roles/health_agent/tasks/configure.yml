@@ -8,7 +8,7 @@
     mode: "0600"
   when:
     - health_agent_report_valkey_password | length > 0
-    - not ansible_check_mode or __health_agent_lib.stat.exists
+    - not ansible_check_mode or __health_agent_bin.stat.exists
   no_log: "{{ health_agent_no_log }}"
 
 - name: Write the health agent's configuration
@@ -19,7 +19,7 @@
     group: root
     mode: "0644"
     validate: /usr/local/bin/langflow-ha --config %s agent --check-config
-  when: not ansible_check_mode or __health_agent_lib.stat.exists
+  when: not ansible_check_mode or __health_agent_bin.stat.exists
   notify: Mark health agent for restart
 
 - name: Write the health agent's units

@@ -38,23 +38,17 @@
   loop:
     - /etc/langflow-ha
     - /opt/langflow-ha/bin
-    - /opt/langflow-ha/lib
 
 - name: Check whether the health agent's directories exist
   ansible.builtin.stat:
-    path: /opt/langflow-ha/lib
-  register: __health_agent_lib
+    path: /opt/langflow-ha/bin
+  register: __health_agent_bin
   when: ansible_check_mode
 
-- name: Install the kit's node-side code
-  service_file:
-    src: "{{ health_agent_sources | health_agent_archive }}"
-    dest: /opt/langflow-ha/lib/langflow-ha.pyz
-    owner: root
-    group: root
-    mode: "0644"
-  when: not ansible_check_mode or __health_agent_lib.stat.exists
-  notify: Mark health agent for restart
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
 
 - name: Install the health agent's systemd helper scripts
   ansible.builtin.template:
@@ -67,7 +61,7 @@
     - agent-stopped
     - kill-requested
     - recycle-requested
-  when: not ansible_check_mode or __health_agent_lib.stat.exists
+  when: not ansible_check_mode or __health_agent_bin.stat.exists
 
 - name: Install the langflow-ha command
   ansible.builtin.copy:

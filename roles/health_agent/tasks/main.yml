@@ -14,7 +14,6 @@
   vars:
     unread_files:
       - /etc/langflow-ha/agent.json
-      - /opt/langflow-ha/lib/langflow-ha.pyz
       - /etc/systemd/system/langflow-ha-agent.service
       - /etc/systemd/system/langflow-ha-restart.path
       - /etc/systemd/system/langflow-ha-restart.service

@@ -8,4 +8,4 @@
   loop:
     - langflow-ha-agent.service
     - langflow-ha-restart.path
-  when: not ansible_check_mode or __health_agent_lib.stat.exists
+  when: not ansible_check_mode or __health_agent_bin.stat.exists

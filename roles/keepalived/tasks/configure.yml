@@ -46,14 +46,6 @@
         group: root
         mode: "0755"
 
-    - name: Install the VIP guard
-      ansible.builtin.copy:
-        src: vip_guard.py
-        dest: /usr/local/libexec/langflow-ha-vip-guard
-        owner: root
-        group: root
-        mode: "0755"
-
     - name: Install the script that drains the VIP before a planned move
       ansible.builtin.template:
         src: vip-leave.sh.j2
@@ -73,7 +65,9 @@
 
     - name: Install the VIP handover command
       ansible.builtin.copy:
-        src: vip_handover.py
+        content: |
+          #!/bin/sh
+          exec /usr/local/bin/langflow-ha-node vip-handover "$@"
         dest: "{{ __keepalived_handover }}"
         owner: root
         group: root

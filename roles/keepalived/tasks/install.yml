@@ -1,4 +1,9 @@
 ---
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
+
 - name: Check whether Keepalived is already running
   ansible.builtin.command:
     argv: [systemctl, is-active, keepalived.service]

@@ -15,7 +15,7 @@
 
     - name: Connect to the VIP on {{ __keepalived_holder }}
       ansible.builtin.script:
-        cmd: vip_answers.py {{ __keepalived_vip_address | quote }}
+        cmd: "{{ 'piped/vip_answers.py' | node_file | quote }} {{ __keepalived_vip_address | quote }}"
         executable: python3
       register: __keepalived_answer
       changed_when: false

@@ -12,7 +12,7 @@ from ansible.plugins.action import ActionBase
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "scripts"))
 
 from langflow_ha.controller.bundle import langflow, site_packages, versions
-from langflow_ha.controller.preflight.gather import plain
+from langflow_ha.controller.filters.values import plain
 
 
 class ActionModule(ActionBase):  # type: ignore[misc]

@@ -116,6 +116,8 @@ langflow_shared_directory: ""
 langflow_custom_components: admin_only
 # Whether those users may also run Python Interpreter and the other components that execute their input.
 langflow_code_interpreters: "{{ langflow_custom_components == 'all' }}"
+# Whether shares of projects and flows take effect (docs/sharing.md).
+langflow_sharing: true
 # Controller directory with custom components, as <category>/<file>.py. Copied to every node. Empty: none.
 langflow_components_directory: ""
 # Private hosts that flows may reach (an in-house model server, for example).

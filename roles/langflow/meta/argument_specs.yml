@@ -344,6 +344,10 @@ argument_specs:
         description: >-
           Whether the users whom langflow_custom_components allows may also run Python Interpreter, Smart Transform and
           the other components that execute code from an input or a model.
+      langflow_sharing:
+        type: bool
+        default: true
+        description: Whether shares of projects and flows take effect, also in tenants. See docs/sharing.md.
       langflow_components_directory:
         type: path
         default: ""

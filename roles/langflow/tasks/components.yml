@@ -3,7 +3,7 @@
 # change the environment and cause a rolling restart, like any other change.
 - name: Validate and hash the custom components on the controller
   ansible.builtin.command:
-    argv: ["{{ ansible_playbook_python }}", "{{ role_path }}/files/langflow_components.py", "{{ langflow_components_directory }}"]
+    argv: ["{{ ansible_playbook_python }}", "{{ 'langflow/components.py' | node_file }}", "{{ langflow_components_directory }}"]
   register: __langflow_components_here
   changed_when: false
   check_mode: false
@@ -30,9 +30,8 @@
     directory_mode: "0755"
 
 - name: Hash the custom components on the node
-  ansible.builtin.script:
-    cmd: "langflow_components.py {{ __langflow_components_path | quote }}"
-    executable: /usr/bin/python3
+  ansible.builtin.command:
+    argv: [/usr/local/bin/langflow-ha-node, langflow-components, "{{ __langflow_components_path }}"]
   register: __langflow_components_there
   changed_when: false
   when: not ansible_check_mode

@@ -1,4 +1,15 @@
 ---
+# A process may start at any moment, and only the new hook loads both the previous patches and the new ones. The tasks
+# between the two give a process that has just read the previous hook the time to open its archive.
+- name: Install LangFlow's startup hook
+  service_file:
+    src: "{{ 'sitecustomize.py' | runtime_file }}"
+    dest: "{{ __langflow_lib }}/startup/sitecustomize.py"
+    owner: root
+    group: root
+    mode: "0644"
+  notify: Mark langflow for a restart
+
 # Flows can write to the parent directory. If root followed a symlink there, it would change the link's target.
 - name: Create the LangFlow state directories
   ansible.builtin.file:
@@ -26,15 +37,13 @@
   ansible.builtin.include_tasks: components.yml
   when: langflow_components_directory | length > 0
 
-# A process may start at any moment, so the patches come before the hook that loads them.
-- name: Install LangFlow's patches and startup hook
+- name: Install LangFlow's patches
   service_file:
-    src: "{{ item | runtime_file }}"
-    dest: "{{ __langflow_lib }}/startup/{{ item }}"
+    src: "{{ 'langflow_ha_runtime.zip' | runtime_file }}"
+    dest: "{{ __langflow_lib }}/startup/langflow_ha_runtime.zip"
     owner: root
     group: root
     mode: "0644"
-  loop: [langflow_ha_runtime.zip, sitecustomize.py]
   notify: Mark langflow for a restart
 
 # A running LangFlow imported or opened these at its start.

@@ -58,19 +58,18 @@
     - "{{ __langflow_lib }}"
     - "{{ __langflow_lib }}/startup"
 
-- name: Install the LangFlow helper scripts
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
+
+- name: Install the langflow-admin command
   ansible.builtin.copy:
-    src: "{{ item }}"
-    dest: "{{ __langflow_lib }}/{{ item }}"
+    src: langflow-admin
+    dest: "{{ __langflow_lib }}/langflow-admin"
     owner: root
     group: root
     mode: "0755"
-  loop:
-    - langflow_prestart.py
-    - langflow_wait_ready.py
-    - langflow_known_rows.py
-    - langflow_preflight.py
-    - langflow-admin
 
 # The copy and the installation take minutes of CPU time and disk I/O, so serving nodes take turns: Ansible runs includes with
 # different items one after the other. With `throttle`, the controller would poll for a free worker 10,000 times a second.

@@ -16,14 +16,6 @@
     group: root
     mode: "0600"
 
-- name: Install the LangFlow release installer
-  ansible.builtin.copy:
-    src: langflow_install_release.py
-    dest: "{{ __langflow_lib }}/langflow_install_release.py"
-    owner: root
-    group: root
-    mode: "0755"
-
 # In a unit with low weights. In the SSH session it would take almost as much CPU as the LangFlow that serves.
 - name: Install the LangFlow wheels
   ansible.builtin.command:
@@ -37,8 +29,8 @@
       - --property=CPUWeight=5
       - --nice=19  # for hosts without the cpu controller, such as some containers
       - --property=IOWeight=10
-      - /usr/bin/python3
-      - "{{ __langflow_lib }}/langflow_install_release.py"
+      - /usr/local/bin/langflow-ha-node
+      - langflow-install-release
       - --bundle=/opt/langflow/bundle.tar
       - "--bundle-sha256={{ langflow_bundle_sha256
         or lookup('ansible.builtin.file', __langflow_bundle ~ '.sha256').split()[0] }}"

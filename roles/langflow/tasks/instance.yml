@@ -29,15 +29,11 @@
   loop: ["", /config, /cache, /outbox, /tmp]
   when: not ansible_check_mode or __langflow_account is not changed
 
-# In a run for tenants only, the node may have an earlier kit's scripts, which do not know the hidden storage keys.
-- name: Install the LangFlow scripts that read the environment file
-  ansible.builtin.copy:
-    src: "{{ item }}"
-    dest: "{{ __langflow_lib }}/{{ item }}"
-    owner: root
-    group: root
-    mode: "0755"
-  loop: [langflow_prestart.py, langflow-admin]
+# A run for tenants only has not installed them.
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
 
 - name: Write the environment file of the tenant {{ langflow_instance }}
   service_file:

@@ -51,12 +51,12 @@ __langflow_environment_common:
   LANGFLOW_HOST: "{{ langflow_address }}"
   LANGFLOW_PORT: "{{ langflow_port }}"
   LANGFLOW_WORKERS: "{{ langflow_workers }}"
-  # Gunicorn may kill a blocked worker after half of this. The kit's limit must come first, because it names the run.
-  LANGFLOW_WORKER_TIMEOUT: "{{ 4 * langflow_worker_timeout | int }}"
   LANGFLOW_HA_BLOCKED_SECONDS: "{{ langflow_worker_timeout | int }}"
   LANGFLOW_HA_COMPONENT_CPU_SECONDS: "{{ langflow_component_cpu_seconds | int }}"
   LANGFLOW_HA_RUN_CPU_SECONDS: "{{ langflow_run_cpu_seconds | int }}"
   LANGFLOW_HA_RUN_MEMORY_MEGABYTES: "{{ langflow_run_memory_megabytes | int }}"
+  # The health agent watches the memory of the default instance only.
+  LANGFLOW_HA_MEMORY_MARKER: "{{ '' if langflow_instance else '/run/langflow-ha/langflow-memory-high' }}"
   LANGFLOW_HA_ISOLATED_WORKERS: "{{ langflow_isolated_workers | int }}"
   LANGFLOW_HA_REPEAT_POLICY: "{{ langflow_repeat_policy }}"
   LANGFLOW_WORKFLOW_EXECUTION_TIMEOUT: "{{ langflow_run_timeout_seconds }}"
@@ -103,11 +103,12 @@ __langflow_environment_common:
   LANGFLOW_DATABASE_CONNECTION_RETRY: "true"
   LANGFLOW_MIGRATION_LOCK_NAMESPACE: lfha
   # Replaces all of LangFlow's defaults, so pool_pre_ping (needed to survive a failover) is repeated here.
+  # With pool_use_lifo, only the connections that are needed open again after a failover.
   # Without hide_parameters, the log of a failed statement would have users' requests.
   LANGFLOW_DB_CONNECTION_SETTINGS: >-
     {{ {'pool_size': langflow_database_pool_size | int, 'max_overflow': langflow_database_max_overflow | int,
         'pool_timeout': langflow_database_pool_timeout | int, 'pool_pre_ping': true, 'pool_recycle': 600, 'echo': false,
-        'hide_parameters': true} | to_json }}
+        'pool_use_lifo': true, 'hide_parameters': true} | to_json }}
   PGVECTOR_CONNECTION_STRING: >-
     {{ __langflow_database | database_url('vector_name', __langflow_database_timeouts,
                                           fallback_application_name='langflow-' ~ langflow_node_name) }}
@@ -148,6 +149,7 @@ __langflow_environment_common:
   LANGFLOW_ALLOW_CUSTOM_COMPONENTS: "{{ 'false' if langflow_custom_components == 'forbidden' else 'true' }}"
   LANGFLOW_CUSTOM_COMPONENT_ADMIN_ONLY: "{{ 'false' if langflow_custom_components == 'all' else 'true' }}"
   LANGFLOW_BLOCK_CODE_INTERPRETER_COMPONENTS: "{{ 'false' if langflow_code_interpreters | bool else 'true' }}"
+  LANGFLOW_HA_SHARING: "{{ langflow_sharing | bool | lower }}"
   LANGFLOW_AGENTIC_EXPERIENCE: "false"
   # The editor has no page for LangFlow's component store, but any request to /api/v1/store/ would make the node call it.
   LANGFLOW_STORE_URL: ""

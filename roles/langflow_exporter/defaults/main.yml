@@ -22,7 +22,6 @@ langflow_exporter_limits:
   runs: 5000
   flows: 100
 
-langflow_exporter_code: /opt/langflow-ha/lib/langflow-ha.pyz
 langflow_exporter_python: /opt/langflow/current/venv/bin/python
 langflow_exporter_no_log: true
 langflow_exporter_external_database: {}

@@ -60,10 +60,6 @@ argument_specs:
           window: 300.0
           runs: 5000
           flows: 100
-      langflow_exporter_code:
-        description: Archive on the node with the daemon's code.
-        type: path
-        default: /opt/langflow-ha/lib/langflow-ha.pyz
       langflow_exporter_python:
         description: Interpreter with LangFlow's database driver.
         type: path

@@ -5,8 +5,7 @@
   when: langflow_exporter_enabled
   vars:
     node_daemon_name: langflow-ha-exporter
-    node_daemon_code: "{{ langflow_exporter_code }}"
-    node_daemon_module: langflow_ha.exporter
+    node_daemon_program: exporter
     node_daemon_config: /etc/langflow-ha/exporter.json
     node_daemon_secrets: /etc/langflow-ha/exporter.secrets
     node_daemon_no_log: "{{ langflow_exporter_no_log }}"

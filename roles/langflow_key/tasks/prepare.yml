@@ -7,18 +7,18 @@
       scripts/migrate_secret_key.py from LangFlow's repository, at the tag of your version.
     quiet: true
 
-- name: Install the key migration script and wrapper
+# site.yml refuses to run before the rotation has ended.
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
+
+- name: Install the key migration script
   ansible.builtin.copy:
-    src: "{{ item.src }}"
-    dest: "{{ __langflow_key_lib }}/{{ item.dest }}"
+    src: "{{ langflow_key_script }}"
+    dest: "{{ __langflow_key_lib }}/migrate_secret_key.py"
     owner: root
     group: root
     mode: "0644"
-  loop:
-    - {src: langflow_key.py, dest: langflow_key.py}
-    - {src: "{{ 'state/reencrypt.py' | runtime_file }}", dest: langflow_key_runs.py}
-    - {src: "{{ langflow_key_script }}", dest: migrate_secret_key.py}
-  loop_control:
-    label: "{{ item.dest }}"
   changed_when: false
   check_mode: false

@@ -1,7 +1,7 @@
 ---
 - name: Re-encrypt the requests of LangFlow's stored runs
   ansible.builtin.command:
-    argv: ["{{ __langflow_key_lib }}/langflow-admin", script, "{{ __langflow_key_lib }}/langflow_key_runs.py"]
+    argv: "{{ __langflow_key_node + ['langflow-key-runs'] }}"
     stdin: "{{ __langflow_key_both }}"
   register: __langflow_key_runs
   # This task hides its output because its input has the keys. The next task reports errors.

@@ -2,7 +2,7 @@
 # Parameter: __langflow_key_verb, look or change. Runs on one node, because all nodes share the database.
 - name: Run LangFlow's key migration script
   ansible.builtin.command:
-    argv: "{{ __langflow_key_command + [__langflow_key_verb, __langflow_key_lib ~ '/migrate_secret_key.py'] }}"
+    argv: "{{ __langflow_key_node + ['langflow-key', __langflow_key_verb, __langflow_key_lib ~ '/migrate_secret_key.py'] }}"
     stdin: "{{ __langflow_key_both }}"
   register: __langflow_key_ran
   # This task hides its output because its input has the keys. The next task reports errors.

@@ -26,4 +26,3 @@ log_shipper_journal_size: 1G
 log_shipper_cpu_quota: 20%
 log_shipper_tls_directory: /etc/langflow-ha/tls
 log_shipper_tls_group: langflow-ha-tls
-log_shipper_code: /opt/langflow-ha/lib/langflow-ha.pyz

@@ -60,7 +60,3 @@ argument_specs:
         description: Group that may read the node's key.
         type: str
         default: langflow-ha-tls
-      log_shipper_code:
-        description: Archive on the node with the daemon's code.
-        type: path
-        default: /opt/langflow-ha/lib/langflow-ha.pyz

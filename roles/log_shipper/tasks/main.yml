@@ -9,7 +9,6 @@
   when: log_shipper_enabled
   vars:
     node_daemon_name: langflow-ha-ship
-    node_daemon_code: "{{ log_shipper_code }}"
-    node_daemon_module: langflow_ha.ship
+    node_daemon_program: ship
     node_daemon_config: /etc/langflow-ha/ship.json
     node_daemon_notify: Restart the log shipper

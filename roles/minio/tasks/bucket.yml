@@ -60,7 +60,7 @@
 
     - name: Enable object lock on the MinIO bucket
       ansible.builtin.command:
-        cmd: /usr/bin/python3 -BS {{ __minio_library }}/store_lock.py {{ __minio_bucket.name }} {{ __minio_client }}
+        cmd: /usr/local/bin/langflow-ha-node store-lock {{ __minio_bucket.name }} {{ __minio_client }}
       changed_when: true
       when: __minio_bucket.versioned and not __minio_has_lock
 

@@ -3,10 +3,6 @@
 - name: Wait until MinIO accepts writes
   ansible.builtin.import_tasks: wait.yml
 
-# A site that an older release deployed does not have them yet.
-- name: Install the MinIO heal and scrub
-  ansible.builtin.import_tasks: repair.yml
-
 # Exit code 1 is an error that may pass. A stall has another code, and is not retried.
 - name: Wait until all MinIO drives are online and healed
   ansible.builtin.command:

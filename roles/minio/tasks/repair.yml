@@ -6,16 +6,12 @@
     owner: root
     group: root
     mode: "0755"
-  loop: ["{{ __minio_library }}", "{{ __minio_state_dir }}", /etc/systemd/system/minio.service.d]
+  loop: ["{{ __minio_state_dir }}", /etc/systemd/system/minio.service.d]
 
-- name: Install the MinIO maintenance scripts
-  ansible.builtin.copy:
-    src: "{{ item }}"
-    dest: "{{ __minio_library }}/{{ item }}"
-    owner: root
-    group: root
-    mode: "0644"
-  loop: [store_format.py, store_heal.py, store_lock.py, store_retain.py, store_watch.py]
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
 
 - name: Write the MinIO scrub command and the maintenance units
   ansible.builtin.template:

@@ -2,14 +2,13 @@
 __minio_binary_path: /usr/local/bin/minio
 __minio_config_dir: /etc/minio
 __minio_scrub_command: /usr/local/sbin/langflow-ha-store-scrub
-__minio_library: /usr/local/lib/langflow-ha-store
 __minio_state_dir: /var/lib/langflow-ha-store
 # With fewer members, nothing can be written while one is away.
 __minio_heals: "{{ minio_members | length > 2 }}"
 __minio_watched: >-
   {{ [minio_tls_dir ~ '/ca.crt']
      + ([minio_address] + minio_members | map(attribute='address') | list) | unique | product([__minio_glue]) | map('join') | list }}
-__minio_heal_command: [/usr/bin/python3, -BS, "{{ __minio_library }}/store_heal.py", "--stall-seconds={{ minio_heal_wait_seconds }}"]
+__minio_heal_command: [/usr/local/bin/langflow-ha-node, store-heal, "--stall-seconds={{ minio_heal_wait_seconds }}"]
 __minio_root_user: "{{ minio_root_access_key or minio_root_user }}"
 # Drive by drive across the members (not member by member), so that a set of drives spans all members.
 # Listed one by one: MinIO's {1...3} notation would need addresses in sequence.

@@ -68,11 +68,14 @@
     group: root
     mode: "0755"
 
-- name: Install the share check script
-  ansible.builtin.copy:
-    src: prove_share.py
-    dest: "{{ __nfs_mount_lib }}/prove_share.py"
-    owner: root
-    group: root
-    mode: "0755"
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
+
+- name: Look for the program that tests the share
+  ansible.builtin.stat:
+    path: /usr/local/bin/langflow-ha-node
+    get_checksum: false
   register: __nfs_mount_tool
+  when: ansible_check_mode

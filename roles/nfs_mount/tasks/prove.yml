@@ -4,7 +4,7 @@
   ansible.builtin.command:
     argv: >-
       {{ ['timeout', '--kill-after=5', nfs_mount_proof_timeout | string,
-          'python3', '-I', __nfs_mount_lib ~ '/prove_share.py',
+          '/usr/local/bin/langflow-ha-node', 'prove-share',
           '--directory=' ~ nfs_mount_directory, '--owner=' ~ nfs_mount_owner_id]
          + (['--check'] if ansible_check_mode else []) }}
   register: __nfs_mount_proof
@@ -12,7 +12,7 @@
   changed_when: __nfs_mount_proof.rc == 0 and (__nfs_mount_proof.stdout | from_json).changed
   failed_when: __nfs_mount_proof.rc != 0
   # In check mode, a new node has neither the script nor a mount.
-  when: not ansible_check_mode or (__nfs_mount_tool is not changed and (not nfs_mount_managed or __nfs_mount_active.rc == 0))
+  when: not ansible_check_mode or (__nfs_mount_tool.stat.exists and (not nfs_mount_managed or __nfs_mount_active.rc == 0))
 
 - name: Check that all nodes see the same NFS share
   ansible.builtin.assert:

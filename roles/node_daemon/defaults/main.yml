@@ -1,5 +1,5 @@
 ---
-# Required, with no default: node_daemon_name, node_daemon_code, node_daemon_module, node_daemon_config, node_daemon_notify.
+# Required, with no default: node_daemon_name, node_daemon_program, node_daemon_config, node_daemon_notify.
 
 node_daemon_user: ""
 node_daemon_home: /nonexistent

@@ -17,12 +17,8 @@ argument_specs:
         description: Home directory of the user. The role does not create it.
         type: path
         default: /nonexistent
-      node_daemon_code:
-        description: Archive on the node with the daemon's code.
-        type: path
-        required: true
-      node_daemon_module:
-        description: Python module that validates the configuration with --check-config.
+      node_daemon_program:
+        description: Program of langflow-ha-node that validates the configuration with --check-config.
         type: str
         required: true
       node_daemon_config:

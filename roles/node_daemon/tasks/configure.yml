@@ -7,8 +7,7 @@
     owner: root
     group: root
     mode: "0644"
-    validate: >-
-      /usr/bin/env PYTHONPATH={{ node_daemon_code }} /usr/bin/python3 -m {{ node_daemon_module }} --check-config --config %s
+    validate: /usr/local/bin/langflow-ha-node {{ node_daemon_program }} --check-config --config %s
   when: not ansible_check_mode or __node_daemon_code.stat.exists
   notify: "{{ node_daemon_notify }}"
 

@@ -1,4 +1,9 @@
 ---
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
+
 - name: Create the group of {{ node_daemon_name }}
   ansible.builtin.group:
     name: "{{ node_daemon_user or node_daemon_name }}"
@@ -14,8 +19,9 @@
     create_home: false
     shell: /usr/sbin/nologin
 
-- name: Read the code checksum of {{ node_daemon_name }}
+- name: Look for the code of {{ node_daemon_name }}
   ansible.builtin.stat:
-    path: "{{ node_daemon_code }}"
-    checksum_algorithm: sha256
+    path: /usr/local/bin/langflow-ha-node
+    get_checksum: false
   register: __node_daemon_code
+  when: ansible_check_mode

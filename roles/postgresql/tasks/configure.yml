@@ -7,33 +7,29 @@
     group: root
     mode: "0755"
 
-- name: Install the Patroni helper scripts
+- name: Install the check of Patroni's configuration
   ansible.builtin.copy:
-    src: "{{ item }}"
-    dest: "/usr/local/lib/langflow-ha/{{ item }}"
+    src: patroni-check-config
+    dest: /usr/local/lib/langflow-ha/patroni-check-config
     owner: root
     group: root
     mode: "0755"
-  loop: [patroni-etcd-order, patroni-check-config, patroni-clock-step, patroni-repair-files, patroni-rewind, patroni-stuck-standby]
 
-- name: Install the modules of Patroni's start script
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
+
+# Patroni takes only a path.
+- name: Install Patroni's pg_rewind
   ansible.builtin.copy:
-    src: "{{ item }}"
-    dest: "/usr/local/lib/langflow-ha/{{ item }}"
-    owner: root
-    group: root
-    mode: "0644"
-  loop: [patroni_drain.py, patroni_waits.py]
-  notify: Mark PostgreSQL for a restart of Patroni
-
-- name: Install Patroni's start script
-  service_file:
-    src: patroni
-    dest: /usr/local/lib/langflow-ha/patroni
+    content: |
+      #!/bin/sh
+      exec /usr/local/bin/langflow-ha-node patroni-rewind "$@"
+    dest: /usr/local/lib/langflow-ha/patroni-rewind
     owner: root
     group: root
     mode: "0755"
-  notify: Mark PostgreSQL for a restart of Patroni
 
 - name: Prepare the parent of a custom PostgreSQL data directory
   ansible.builtin.import_tasks: data_parent.yml

@@ -38,8 +38,5 @@
   vars:
     unread_files:
       - /etc/systemd/system/patroni.service.d/langflow-ha.conf
-      - /usr/local/lib/langflow-ha/patroni
-      - /usr/local/lib/langflow-ha/patroni_drain.py
-      - /usr/local/lib/langflow-ha/patroni_waits.py
     unread_since: /run/systemd/units/invocation:patroni.service
     unread_notify: Mark PostgreSQL for a restart of Patroni

@@ -13,16 +13,9 @@
     path: /run/patroni/etcd.env
   register: __postgresql_started
 
-- name: Read when the Patroni unit and its start script were changed
+- name: Read when the Patroni unit was changed
   ansible.builtin.stat:
-    path: "{{ start_file }}"
-  loop:
-    - /etc/systemd/system/patroni.service.d/langflow-ha.conf
-    - /usr/local/lib/langflow-ha/patroni
-    - /usr/local/lib/langflow-ha/patroni_drain.py
-    - /usr/local/lib/langflow-ha/patroni_waits.py
-  loop_control:
-    loop_var: start_file
+    path: /etc/systemd/system/patroni.service.d/langflow-ha.conf
   register: __postgresql_written
 
 # If only a PostgreSQL restart is pending, Patroni performs it and keeps running. In every other case Patroni

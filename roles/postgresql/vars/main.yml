@@ -42,7 +42,7 @@ __postgresql_lowered: >-
   {{ lowered }}
 # Both are Unix times. Only restart.yml registers and uses them.
 __postgresql_unit_is_newer: >-
-  {{ __postgresql_written.results | map(attribute='stat.mtime', default=0) | max > __postgresql_started.stat.mtime | default(0) }}
+  {{ __postgresql_written.stat.mtime | default(0) > __postgresql_started.stat.mtime | default(0) }}
 __postgresql_own_etcd: >-
   {{ postgresql_etcd_hosts | select('match', '^' ~ (__postgresql_host | regex_escape) ~ ':') | list }}
 # This node's own member first, the others in the given order.

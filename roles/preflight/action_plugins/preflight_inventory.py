@@ -26,7 +26,7 @@ from langflow_ha.controller.preflight.inventory import notes, problems
 from langflow_ha.controller.preflight.model import Problem, World
 from langflow_ha.controller.preflight.report import count, lines, note_lines
 from langflow_ha.controller.preflight.specs import load_specs, wiring
-from langflow_ha.controller.preflight.variables import RETIRED, Variables
+from langflow_ha.controller.preflight.variables import Variables
 
 
 class ActionModule(ActionBase):  # type: ignore[misc]
@@ -46,7 +46,7 @@ class ActionModule(ActionBase):  # type: ignore[misc]
             return {**result, **_refuse(unsupported, "the controller")}
         hostvars, groups = task_vars["hostvars"], task_vars["groups"]
         specs, wired = load_specs(), wiring()
-        ignored = {*wired, *RETIRED, *foreign}
+        ignored = {*wired, *foreign}
         hosts = {
             host: host_variables(hostvars.raw_get(host), hostvars[host].__getitem__, specs, ignored)
             for host in site_hosts(groups)
@@ -68,7 +68,7 @@ class ActionModule(ActionBase):  # type: ignore[misc]
             nodes = [inventory.get_host(host) for host in hosts]
             given = places(nodes, self._loader, task_vars["ansible_inventory_sources"])
             given = {name: where for name, where in given.items() if name not in foreign}
-            warnings = internals.notes(Variables(specs, wired), given, hosts, groups, skip)
+            warnings = internals.notes(Variables(specs, wired), given, hosts, groups)
             for text, colour in note_lines([*notes(*site), *warnings]):
                 Display().display(text, color=colour)
             return {

@@ -12,9 +12,9 @@ from ansible.utils.display import Display
 # Works from a bare checkout too, where the package is not installed.
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "scripts"))
 
+from langflow_ha.controller.filters.values import plain
 from langflow_ha.controller.preflight import daemons, external_database, members
 from langflow_ha.controller.preflight.artefacts import bundle_problems, manifest_problems
-from langflow_ha.controller.preflight.gather import plain
 from langflow_ha.controller.preflight.model import Problem
 from langflow_ha.controller.preflight.nodes import from_result, notes, problems
 from langflow_ha.controller.preflight.report import count, lines, note_lines
@@ -54,10 +54,11 @@ class ActionModule(ActionBase):  # type: ignore[misc]
         complete = balancers <= set(hosts) and not self._task.args["leaving"]
         skip = self._task.args.get("skip") or []
         take_over = plain(self._task.args["take_over"])
-        foreign = {
-            host: plain(hostvars[host].get(self._task.args["daemons"], {})).get("foreign", [])
-            for host in hosts
+        installed = {
+            host: plain(hostvars[host].get(self._task.args["daemons"], {})) for host in hosts
         }
+        foreign = {host: seen.get("foreign", []) for host, seen in installed.items()}
+        releases = {host: seen.get("old_release", "") for host, seen in installed.items()}
         leaving = {
             host: [unit for d in found if d["name"] in take_over for unit in d["units"]]
             for host, found in foreign.items()
@@ -71,7 +72,8 @@ class ActionModule(ActionBase):  # type: ignore[misc]
             plain(self._task.args[name]) for name in ("members", "removed", "leaving", "site_name")
         )
         found += members.problems(members.from_results(reported, *known), skip)
-        found += [p for p in daemons.problems(foreign, take_over) if p.check not in skip]
+        refused = [*daemons.problems(foreign, take_over), *daemons.too_old(releases)]
+        found += [p for p in refused if p.check not in skip]
         database = plain(self._task.args.get("database", {}))
         faults = list(external_database.switched(database, reported.values()))
         faults += self._database_problems(database, task_vars)

@@ -1,5 +1,8 @@
 #!/usr/bin/python
-"""Ansible module: find daemons that the kit would configure, but that someone else has set up. Reads only."""
+"""Ansible module: find daemons that the kit would configure, but that someone else has set up, and a kit that is too old.
+
+Reads only.
+"""
 
 from __future__ import annotations
 
@@ -12,6 +15,9 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 UNITS = Path("/etc/systemd/system")
+LIBRARY = Path("/usr/local/lib/langflow-ha")
+OLD_PATCHES = {"langflow_patches.zip": "0.3.0", "langflow_requests.py": "0.2.0"}
+"""Files in LangFlow's startup directory that release 0.4.0 removes. Release 0.1.0 had no such directory."""
 
 
 def output(*command: str) -> str:
@@ -41,6 +47,14 @@ def evidence(daemon: Mapping[str, Any], claimed: list[str]) -> str:
     return ""
 
 
+def old_release(library: Path) -> str:
+    """Return the release before 0.4.0 that deployed this node's LangFlow, or ""."""
+    startup = library / "startup"
+    if not startup.is_dir():
+        return "0.1.0" if (library / "langflow_prestart.py").exists() else ""
+    return next((release for name, release in OLD_PATCHES.items() if (startup / name).exists()), "")
+
+
 def main() -> None:
     """Report each foreign daemon with the evidence."""
     module = AnsibleModule(
@@ -55,7 +69,8 @@ def main() -> None:
     found = [
         daemon | {"evidence": evidence(daemon, claimed)} for daemon in module.params["daemons"]
     ]
-    module.exit_json(changed=False, foreign=[daemon for daemon in found if daemon["evidence"]])
+    foreign = [daemon for daemon in found if daemon["evidence"]]
+    module.exit_json(changed=False, foreign=foreign, old_release=old_release(LIBRARY))
 
 
 if __name__ == "__main__":

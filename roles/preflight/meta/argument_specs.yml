@@ -720,6 +720,20 @@ argument_specs:
         description: The site's client secret at the provider. Encrypt it with ansible-vault.
         type: str
         default: ""
+      sso_subject_claim:
+        description: >-
+          The claim that identifies a user. Entra ID needs `oid` to link accounts.
+          After a change, every user needs a new link, or gets a new account.
+        type: str
+        default: sub
+      sso_groups_claim:
+        description: The claim whose groups become a user's teams. Empty leaves teams to the operator.
+        type: str
+        default: groups
+      sso_admin_group:
+        description: The group whose members are LangFlow's administrators, as that claim spells it.
+        type: str
+        default: ""
       tenants:
         description: Further LangFlows behind the virtual IP, each with its own users and data. See docs/tenants.md.
         type: list

@@ -49,7 +49,7 @@
   failed_when: false
   ignore_unreachable: true
 
-- name: Find daemons that someone else has set up
+- name: Find daemons that someone else or an old kit has set up
   preflight_daemons:
     daemons: "{{ preflight_daemons }}"
     claims: /etc/langflow-ha-daemons

@@ -30,7 +30,7 @@ __restore_psql: [runuser, --user=postgres, --, psql, -XqtA, --set=ON_ERROR_STOP=
 # A tenant's copy has this suffix until the swap (tenant_restore.py).
 __restore_database_suffix: "{{ '_staged_restore' if __restore_tenant else '' }}"
 __restore_chosen: "{{ restore_instances | selectattr('name', 'eq', __restore_tenant) if __restore_tenant else restore_instances }}"
-# Pairs of a database and a reading (runtime/state/access.py) that no restored database has received yet.
+# Pairs of a database and a reading (inside/state/access.py) that no restored database has received yet.
 __restore_access_file: "{{ restore_data_dir }}.revoked.json"
 __restore_readings: >-
   {%- set found = [] -%}
@@ -53,13 +53,14 @@ __restore_access_lines: >-
   {%- set lines = [] -%}
   {%- for kind, title in [('disabled', 'Disabled or deleted since the restore point, and now disabled (`langflow-ha users enable NAME' ~ option ~ '`)'),
                           ('demoted', 'Still without superuser rights'), ('passwords', 'These keep their newest password'),
-                          ('keys', 'These API keys stay revoked')] if report.get(kind) -%}
+                          ('keys', 'These API keys stay revoked'), ('members', 'These stay out of their teams'),
+                          ('shares', 'Shares of these were changed or withdrawn, and need `langflow-ha shares confirm' ~ option ~ '`')] if report.get(kind) -%}
   {{- lines.append(title ~ ': ' ~ report[kind] | map('to_json', ensure_ascii=false) | join(', ')) -}}
   {%- endfor -%}
   {%- if not report.complete | default(true) -%}
   {{- lines.append('WARNING: revoked access may be back, because the replaced database was lost or its record does not reach back to the backup. '
                    ~ 'All logins have ended. But users who were disabled or deleted after the restore point may log in again, and the passwords, '
-                   ~ 'API keys and superuser rights of that time may work again. Check `langflow-ha users list' ~ option ~ '`, and repeat those changes with '
+                   ~ 'API keys, shares and superuser rights of that time may work again. Check `langflow-ha users list' ~ option ~ '`, and repeat those changes with '
                    ~ '`langflow-ha users disable NAME' ~ option ~ '` and `langflow-ha users reset-password NAME --revoke-keys' ~ option
                    ~ '` (docs/backup.md, "Revoked access").') -}}
   {%- endif -%}

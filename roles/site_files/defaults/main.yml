@@ -16,5 +16,4 @@ site_files_address: 127.0.0.1
 site_files_port: 7958
 site_files_deleted_days: 7
 site_files_memory_max: 1G
-site_files_code: /opt/langflow-ha/lib/langflow-ha.pyz
 site_files_no_log: true

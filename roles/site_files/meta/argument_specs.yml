@@ -102,10 +102,6 @@ argument_specs:
         description: Memory limit of a pass and of the file server. Their memory use grows with the largest directory.
         type: str
         default: 1G
-      site_files_code:
-        description: The archive with the kit's node code.
-        type: str
-        default: /opt/langflow-ha/lib/langflow-ha.pyz
       site_files_no_log:
         description: Whether to hide the task that handles the S3 keys.
         type: bool

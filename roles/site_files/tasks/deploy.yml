@@ -12,7 +12,7 @@
   ansible.builtin.include_role:
     name: unread
   vars:
-    unread_files: ["{{ __site_files_config }}", "{{ site_files_code }}", "/etc/systemd/system/{{ __site_files_server }}"]
+    unread_files: ["{{ __site_files_config }}", "/etc/systemd/system/{{ __site_files_server }}"]
     unread_since: /run/systemd/units/invocation:{{ __site_files_server }}
     unread_notify: Restart the file server
   when: site_files_directory | length > 0

@@ -1,4 +1,9 @@
 ---
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
+
 - name: Install the langflow-ha-site-files command
   ansible.builtin.template:
     src: langflow-ha-site-files.j2

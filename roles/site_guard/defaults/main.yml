@@ -10,4 +10,3 @@ site_guard_switchover_database_lag_seconds: 15
 site_guard_switchover_files_lag_seconds: 600
 site_guard_tls_directory: /etc/langflow-ha/tls
 site_guard_metrics_file: /var/lib/prometheus/node-exporter/langflow_ha_site.prom
-site_guard_code: /opt/langflow-ha/lib/langflow-ha.pyz

@@ -68,10 +68,6 @@ argument_specs:
         description: File in node_exporter's textfile directory.
         type: str
         default: /var/lib/prometheus/node-exporter/langflow_ha_site.prom
-      site_guard_code:
-        description: The kit's node code.
-        type: str
-        default: /opt/langflow-ha/lib/langflow-ha.pyz
   detach:
     short_description: Stop the standby site before a restore
     options: *options

@@ -7,8 +7,7 @@
     name: node_daemon
   vars:
     node_daemon_name: langflow-ha-site
-    node_daemon_code: "{{ site_guard_code }}"
-    node_daemon_module: langflow_ha.node.site_guard
+    node_daemon_program: site
     node_daemon_config: /etc/langflow-ha/site.json
     node_daemon_notify: Restart the site guard
 

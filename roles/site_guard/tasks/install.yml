@@ -1,4 +1,9 @@
 ---
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
+
 - name: Create the site guard's directories
   ansible.builtin.file:
     path: "{{ item }}"

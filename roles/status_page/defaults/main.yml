@@ -24,6 +24,5 @@ status_page_limits:
   report: 5.0
   answer: 6.0
 
-status_page_code: /opt/langflow-ha/lib/langflow-ha.pyz
 status_page_no_log: true
 status_page_tenant_hosts: {}

@@ -83,10 +83,6 @@ argument_specs:
           connect: 1.0
           report: 5.0
           answer: 6.0
-      status_page_code:
-        description: Archive on the node with the daemon's code.
-        type: path
-        default: /opt/langflow-ha/lib/langflow-ha.pyz
       status_page_no_log:
         description: Whether to hide the output of tasks that handle secrets.
         type: bool

@@ -6,8 +6,7 @@
     owner: root
     group: root
     mode: "0644"
-    validate: >-
-      /usr/bin/env PYTHONPATH={{ status_page_code }} /usr/bin/python3 -m langflow_ha.page --check-config --config %s
+    validate: /usr/local/bin/langflow-ha-node page --check-config --config %s
   when: not ansible_check_mode or __node_daemon_code.stat.exists
   notify: Restart the status page
 

@@ -6,7 +6,6 @@
     tasks_from: install
   vars:
     node_daemon_name: langflow-ha-page
-    node_daemon_code: "{{ status_page_code }}"
 
 - name: Configure the status page
   ansible.builtin.import_tasks: configure.yml

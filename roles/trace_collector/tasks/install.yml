@@ -46,9 +46,16 @@
   register: __trace_collector_installed
   notify: Restart the trace collector
 
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
+
 - name: Install the langflow-ha-trace command
   ansible.builtin.copy:
-    src: langflow_ha_trace.py
+    content: |
+      #!/bin/sh
+      exec /usr/local/bin/langflow-ha-node trace "$@"
     dest: /usr/local/sbin/langflow-ha-trace
     owner: root
     group: root

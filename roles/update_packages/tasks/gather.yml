@@ -3,7 +3,7 @@
 - name: Query pending package updates and services that use outdated files
   ansible.builtin.script:
     cmd: >-
-      packages_look.py {{ '--refresh' if __update_packages_refresh | default(false) else '' }}
+      {{ 'piped/packages_look.py' | node_file | quote }} {{ '--refresh' if __update_packages_refresh | default(false) else '' }}
       --scope {{ update_packages_scope }} {{ update_packages_only | as_list | join(' ') }}
     executable: /usr/bin/python3
   register: __update_packages_looked

@@ -41,5 +41,3 @@ valkey_maxmemory_policy: noeviction
 valkey_memory_max: 1G
 # Pause before systemd starts a server that died.
 valkey_restart_delay: 100ms
-valkey_before_hand_over: ""
-valkey_after_hand_over: ""

@@ -100,14 +100,6 @@ argument_specs:
         type: str
         default: 100ms
         description: Pause before systemd starts a server that died.
-      valkey_before_hand_over:
-        type: str
-        default: ""
-        description: Task file to run just before a master switchover, for example to queue client requests. Empty for none.
-      valkey_after_hand_over:
-        type: str
-        default: ""
-        description: Task file to run once the new master accepts writes, and also after a failed switchover. Empty for none.
   reload:
     short_description: Serve the node's renewed certificate
     options: {}

@@ -44,21 +44,21 @@
     group: root
     mode: "0755"
 
-- name: Install the Valkey CLI wrapper
+- name: Install the Valkey CLI wrapper and the switchover command
   ansible.builtin.template:
-    src: valkey-ask.j2
-    dest: "{{ __valkey_starter }}"
+    src: "{{ item.key }}.j2"
+    dest: "{{ item.value }}"
     owner: root
     group: root
     mode: "0755"
+  loop:
+    - {key: valkey-ask, value: "{{ __valkey_starter }}"}
+    - {key: valkey-switchover, value: "{{ __valkey_switchover }}"}
 
-- name: Install the script that repairs torn Valkey files
-  ansible.builtin.copy:
-    src: valkey-repair
-    dest: "{{ __valkey_repair }}"
-    owner: root
-    group: root
-    mode: "0755"
+- name: Install the kit's programs
+  ansible.builtin.import_role:
+    name: node_code
+    rolespec_validate: false
 
 # Separate drop-ins, because a change here needs no restart.
 - name: Write the drop-ins that repair torn Valkey files before each start

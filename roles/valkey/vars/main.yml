@@ -17,7 +17,7 @@ __valkey_live_file: "{{ __valkey_config_dir }}/langflow-ha-live.conf"
 __valkey_runtime_file: "{{ __valkey_state_dir }}/langflow-ha-runtime.conf"
 __valkey_sentinel_file: "{{ __valkey_state_dir }}/langflow-ha-sentinel.conf"
 
-__valkey_repair: /usr/local/lib/langflow-ha/valkey-repair
+__valkey_switchover: /usr/local/sbin/valkey-switchover
 
 # A task's environment would appear on the shell's command line, so the CLI wrapper reads the password from a file.
 __valkey_starter: /usr/local/lib/langflow-ha/valkey-ask

@@ -25,7 +25,7 @@
       - "{{ __verify_release }}/venv/bin/python"
       - -I
       - "-"
-    stdin: "{{ lookup('ansible.builtin.file', 'verify_providers.py') }}"
+    stdin: "{{ lookup('ansible.builtin.file', 'piped/verify_providers.py' | node_file) }}"
   register: __verify_imports
   changed_when: false
   failed_when: false

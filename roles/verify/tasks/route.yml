@@ -3,7 +3,7 @@
 - name: Wait until the balancer is active or reaches the site through the external load balancer
   ansible.builtin.command:
     argv: [/usr/bin/python3, -I, "-", "{{ verify_active_file }}", "{{ verify_url }}", "{{ verify_ca_file }}"]
-    stdin: "{{ lookup('ansible.builtin.file', 'verify_route.py') }}"
+    stdin: "{{ lookup('ansible.builtin.file', 'piped/verify_route.py' | node_file) }}"
   register: __verify_route
   changed_when: false
   until: __verify_route.rc == 0

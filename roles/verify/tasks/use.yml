@@ -5,7 +5,7 @@
   ansible.builtin.command:
     argv: [/usr/bin/python3, -I, "-"]
     stdin: |
-      {{ lookup('ansible.builtin.file', 'verify_day.py') }}
+      {{ lookup('ansible.builtin.file', 'piped/verify_day.py' | node_file) }}
       main({{ __verify_settings | to_json | to_json }})
   vars:
     __verify_settings:

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import os
+import sys
+from collections.abc import Sequence
 
+import typer
 from rich.console import Console
 
 # A pipe or a log has no width, so rich would assume 80 columns and truncate the tables.
@@ -17,3 +20,18 @@ def console(fewest_columns: int = 0) -> Console:
         found.width = LOG_COLUMNS
     found.width = max(found.width, fewest_columns)
     return found
+
+
+def printable(text: str) -> str:
+    """Users choose names, so no escape sequence in one may take effect."""
+    return "".join(filter(str.isprintable, text))
+
+
+def print_columns(rows: Sequence[Sequence[str]]) -> None:
+    """Align the columns. Unlike a rich table, this never wraps or truncates a password or an ID."""
+    rows = [list(map(printable, row)) for row in rows]
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    for row in rows:
+        line = "  ".join(map(str.ljust, row, widths)).rstrip()
+        # A name that the terminal cannot encode must not lose the passwords.
+        typer.echo(line.encode(sys.stdout.encoding, "backslashreplace").decode(sys.stdout.encoding))

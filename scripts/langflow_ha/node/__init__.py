@@ -1,5 +1,5 @@
-"""Code that runs on the nodes, from one zip archive and with the standard library alone.
+"""Code that runs on the nodes, as `langflow-ha-node PROGRAM`. `programs` lists the programs, and `archive` packs them.
 
-`runtime`, `probing` and `cluster_status` are libraries. Every other package is the program of the role of that name.
-The role health_agent packs the archive and adds the `python3 -m` entry points.
+`lib` and `cluster_status` are libraries, and `piped` is not packed. Every other package is named after its role.
+A deployment replaces the archive under running programs, so each imports its modules at its start.
 """

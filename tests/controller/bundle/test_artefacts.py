@@ -104,7 +104,7 @@ def test_lock_header_records_the_command_that_generated_it(
     monkeypatch.setattr(sys, "executable", str(tmp_path / "python"))
     fake_uv(
         tmp_path,
-        f"""echo "$(cat) --hash=sha256:{"a" * 64}" | sed 's/\\[.*\\]/-base/'; echo "# $*" """,
+        f"""echo "$(head -n 1) --hash=sha256:{"a" * 64}" | sed 's/\\[.*\\]/-base/'; echo "# $*" """,
     )
     path = langflow.make_lock("debian12", "1.2.3", "2026-11-01", lambda _: None)
     head, command, pin, ran = path.read_text().splitlines()

@@ -3,7 +3,7 @@
 import pytest
 from langflow_ha.controller.bundle import digests
 from langflow_ha.dev.rig.digests import TESTED
-from langflow_ha.runtime.core.patch import Patch, discover
+from langflow_ha.inside.core.patch import Patch, discover
 
 SOURCE = "class A:\n  def run(self, n=0):\n    return f'{n:>{n}} é'\n"
 PATCH = Patch(target="lfx.a", needs=("A.run(n)", "helper"), kind="security", reason="")

@@ -6,7 +6,7 @@ import zipfile
 
 import pytest
 from langflow_ha.controller.bundle import artefacts, langflow, steps
-from langflow_ha.runtime.core import patch
+from langflow_ha.inside.core import patch
 
 
 @pytest.fixture

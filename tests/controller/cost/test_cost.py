@@ -16,7 +16,7 @@ from langflow_ha.controller.cost import cli
 from langflow_ha.controller.cost.decide import JOBS, Cost, Sample, costs, group_of, parsed, watching
 from langflow_ha.controller.cost.look import AGENT
 from langflow_ha.controller.site.remote import Completed, RemoteError
-from langflow_ha.node.runtime.threads import start
+from langflow_ha.node.lib.threads import start
 
 BEFORE = Sample(
     100.0,

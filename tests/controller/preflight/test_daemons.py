@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from langflow_ha import ROOT
-from langflow_ha.controller.preflight.daemons import problems
+from langflow_ha.controller.preflight.daemons import problems, too_old
 
 
 @pytest.fixture
@@ -51,3 +51,25 @@ def test_a_daemon_claimed_by_the_kit_or_with_its_drop_in_is_not_foreign(
 def test_a_foreign_daemon_passes_only_if_listed_for_takeover() -> None:
     found = {"n1": [{"name": name, "evidence": "runs"} for name in ("haproxy", "redis")]}
     assert [problem.variable for problem in problems(found, ["haproxy"])] == ["redis of n1"]
+
+
+@pytest.mark.parametrize(
+    ("files", "release"),
+    [
+        ("", ""),
+        ("langflow_prestart.py", "0.1.0"),
+        ("langflow_prestart.py startup/sitecustomize.py startup/langflow_requests.py", "0.2.0"),
+        ("langflow_prestart.py startup/sitecustomize.py startup/langflow_patches.zip", "0.3.0"),
+        ("langflow_prestart.py startup/sitecustomize.py startup/langflow_ha_runtime.zip", ""),
+    ],
+)
+def test_a_site_from_before_the_previous_release_is_refused_with_the_step(
+    files: str, release: str, tmp_path: Path
+) -> None:
+    module = runpy.run_path(str(ROOT / "roles/preflight/library/preflight_daemons.py"))
+    for name in files.split():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).touch()
+    found = list(too_old({"n1": "", "n2": module["old_release"](tmp_path)}))
+    assert [(p.variable, p.value) for p in found] == [("the kit on n2", release)] * bool(release)
+    assert all("commit 95301390" in problem.fix for problem in found)

@@ -53,11 +53,10 @@ def test_a_filled_in_example_inventory_passes(name: str, tmp_path: Path) -> None
     assert "warning: " not in result.stdout
 
 
-def test_internal_retired_and_newly_effective_variables_get_warnings(tmp_path: Path) -> None:
+def test_only_internal_variables_get_warnings(tmp_path: Path) -> None:
     options = filled_in("standard", tmp_path / "inventory")
     values = {
         "valkey_password": "hunter2",
-        "update_packages_site": "x",
         "fast_failover_fence": False,
         "firewall_rules": [],
         "preflight_foreign_variables": ["firewall_rules"],
@@ -65,11 +64,7 @@ def test_internal_retired_and_newly_effective_variables_get_warnings(tmp_path: P
     (tmp_path / "inventory/group_vars/all/more.yml").write_text(yaml.safe_dump(values))
     result = preflight(tmp_path / "inventory", *options, "-e", '{"minio_accept": ["pause"]}')
     assert result.returncode == 0, result.stdout + result.stderr
-    assert re.findall(r"^warning: (.*)", result.stdout, re.M) == [
-        "update_packages_site (set for all)",
-        "valkey_password (set for all)",
-        "fast_failover_fence = false",
-    ]
+    assert re.findall(r"^warning: (.*)", result.stdout, re.M) == ["valkey_password (set for all)"]
     assert "hunter2" not in result.stdout
 
 

@@ -380,9 +380,15 @@ def test_the_vip_owner_must_stay_a_balancer_until_another_one_serves(records: Re
     assert judge(records) == []
 
 
-@pytest.mark.parametrize(("leaving", "failed"), [([], True), (["n4"], False)])
-def test_a_vip_in_use_is_accepted_while_a_node_is_being_removed(
-    leaving: list[str], failed: bool, records: Records, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize(
+    ("leaving", "release", "failed"), [([], "", True), (["n4"], "", False), (["n4"], "0.3.0", True)]
+)
+def test_a_vip_in_use_is_accepted_while_a_node_is_being_removed_unless_the_kit_is_too_old(
+    leaving: list[str],
+    release: str,
+    failed: bool,
+    records: Records,
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     for result in records.values():
         result["observation"]["answering"]["198.18.10.100"] = True
@@ -404,7 +410,10 @@ def test_a_vip_in_use_is_accepted_while_a_node_is_being_removed(
         task_vars={
             "ansible_play_hosts_all": list(records),
             "groups": {"balancer": list(records)},
-            "hostvars": {host: {"observed": result} for host, result in records.items()},
+            "hostvars": {
+                host: {"observed": result, "daemons": {"old_release": release}}
+                for host, result in records.items()
+            },
         }
     )
     assert result.get("failed", False) is failed

@@ -11,9 +11,9 @@ import pytest
 from langflow_ha.cli import app
 from langflow_ha.controller.runs import cli, gather
 from langflow_ha.controller.site.remote import Completed, RemoteError
+from langflow_ha.inside.state import flows
 from langflow_ha.node.background_runs import contained, lost
 from langflow_ha.node.langflow_exporter.database import PENDING
-from langflow_ha.runtime.state import flows
 from typer.testing import CliRunner
 
 from tests.support.background_runs import REPEATABLE as FLOW
@@ -25,7 +25,7 @@ class LocalRemote:
         if node.name == "down":
             raise RemoteError("no answer")
         with redirect_stdout(io.StringIO()) as out, redirect_stderr(io.StringIO()) as error:
-            code = lost.main(shlex.split(script.partition(f"-m {lost.__name__} ")[2]))
+            code = lost.main(shlex.split(script.partition("langflow-ha-node lost-runs ")[2]))
         return Completed(code, out.getvalue(), error.getvalue())
 
 
@@ -51,6 +51,15 @@ def runs(*arguments, code=0):
     result = CliRunner().invoke(app, ["runs", *arguments], catch_exceptions=False)
     assert result.exit_code == code, result.output
     return result.output
+
+
+def test_a_node_of_an_earlier_kit_is_told_from_a_broken_one(table, monkeypatch):
+    async def run(*_, timeout):
+        missing = "python: can't open file '/usr/local/bin/langflow-ha-node': [Errno 2]"
+        return Completed(2, "", missing)
+
+    monkeypatch.setattr(LocalRemote, "run", run)
+    assert "run site.yml" in " ".join(runs("list", code=2).split())
 
 
 def test_the_list_shows_a_flows_name_as_text(table, job):

@@ -2,7 +2,7 @@
 
 import pytest
 from langflow_ha.controller.users.accounts import BadInput
-from langflow_ha.controller.users.files import read
+from langflow_ha.controller.users.files import identities, read
 
 PLAIN = 'username,password\nzoë,"a,b;""c"" d1"\nbob,\n'
 
@@ -50,3 +50,20 @@ def test_a_bad_file_is_refused_without_showing_a_password(data, message):
     with pytest.raises(BadInput, match=message) as refusal:
         read(data)
     assert "PLANTED" not in str(refusal.value)
+
+
+def test_a_user_has_the_teams_of_all_their_rows():
+    sheet = read('Login;Teams\r\nann;"Sales; Süd|Desk"\r\nbob;\r\nann;HR\r\n'.encode("cp1252"))
+    assert sheet.members == [(team, "ann") for team in ("Desk", "HR", "Sales", "Süd")]
+
+
+@pytest.mark.parametrize(
+    ("text", "why"),
+    [
+        ("username,id\nann,1", "--identity-column"),
+        ("username,identity\nann,1\nbob, 1", "line 2 has"),
+    ],
+)
+def test_a_link_needs_an_identity_of_its_own(text, why):
+    with pytest.raises(BadInput, match=why):
+        identities(text.encode(), "", "identity")

@@ -12,14 +12,14 @@ from types import SimpleNamespace
 import pytest
 from langflow_ha import ROOT
 from langflow_ha.controller.cost.decide import Cost
-from langflow_ha.controller.drill.model import Check, ClassStats, Outcome, Record
-from langflow_ha.controller.drill.record import Journal
 from langflow_ha.controller.site.remote import RemoteError
 from langflow_ha.dev.bench import cli, deployment, failover, page, rows
 from langflow_ha.dev.bench.targets import Target
 from langflow_ha.dev.compare import runs, stock_patroni
 from langflow_ha.dev.demo import cold
 from langflow_ha.dev.demo.steps import StepError
+from langflow_ha.drills.model import Check, ClassStats, Outcome, Record
+from langflow_ha.drills.record import Journal
 from typer.testing import CliRunner
 
 CHECKS = tuple(Check(name, True) for name in ("drill execution", *failover.SAFETY_CHECKS))

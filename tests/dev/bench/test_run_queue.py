@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 from langflow_ha.controller.cost.decide import Sample, costs
-from langflow_ha.controller.drill.model import Outcome, Queued, Record, Run
 from langflow_ha.dev.bench import idle, run_queue
 from langflow_ha.dev.bench.run_queue import Memory
+from langflow_ha.drills.model import Outcome, Queued, Record, Run
 
 RUN = Run("webhook", "t", 100, 8, 202, replied=101, starts=[102], ran_on=["n1"], ends=[120])
 

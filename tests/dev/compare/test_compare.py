@@ -6,7 +6,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from langflow_ha.controller.drill.model import ClassStats, Outcome, Record
 from langflow_ha.controller.site.inventory import Node
 from langflow_ha.dev.compare.plain import (
     haproxy_cfg,
@@ -16,6 +15,7 @@ from langflow_ha.dev.compare.plain import (
 )
 from langflow_ha.dev.compare.result import ratio, rows
 from langflow_ha.dev.compare.runs import without_agent
+from langflow_ha.drills.model import ClassStats, Outcome, Record
 from langflow_ha.node.cluster_status.decide import decide
 from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus
 

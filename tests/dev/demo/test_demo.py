@@ -11,13 +11,13 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from langflow_ha.controller.drill.model import Check, ClassStats, Outcome, Queued, Record, Rpo
-from langflow_ha.controller.drill.terminal import outcome_line
 from langflow_ha.dev.demo import cli
 from langflow_ha.dev.demo.deployed import digest, is_deployed
 from langflow_ha.dev.demo.result import failover_table, timeline
 from langflow_ha.dev.demo.steps import Progress, StepError, Steps, duration
-from langflow_ha.node.runtime.drills import PREFIX, last_runs
+from langflow_ha.drills.model import Check, ClassStats, Outcome, Queued, Record, Rpo
+from langflow_ha.drills.terminal import outcome_line
+from langflow_ha.node.lib.drills import PREFIX, last_runs
 from rich.console import Console
 
 

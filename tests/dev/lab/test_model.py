@@ -32,6 +32,13 @@ def test_tiers_keep_the_database_on_debian_13() -> None:
     assert lab.mode == "active_standby"
 
 
+def test_the_small_topology_has_two_langflows_on_one_data_node() -> None:
+    lab = plan("s", "small")
+    assert [node.name for node in lab.nodes if "langflow" in node.groups] == ["n2", "n3"]
+    assert [node.name for node in lab.nodes if "valkey" in node.groups] == ["n1"]
+    assert lab.mode == "active_active"
+
+
 def test_the_os_can_be_set_for_all_nodes_or_per_node() -> None:
     assert {node.os for node in plan("x", systems=["debian12"]).nodes} == {"debian12"}
     systems = ["debian13", "debian12", "debian13"]

@@ -67,7 +67,7 @@ def test_the_committed_metrics_page_is_up_to_date() -> None:
     assert page.endswith(two_sites())
     written = dict(re.findall(r"^## (\w+)\n\nFrom (.+)\.$", page, re.M))
     assert written == SOURCES, (
-        "generate the page from a site with every component, such as the scenario outagealerts"
+        "generate the page from a site with every component, such as the scenario alerts"
     )
 
 

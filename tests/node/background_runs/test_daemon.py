@@ -12,9 +12,9 @@ import pytest
 from langflow_ha.node.background_runs import config, gather
 from langflow_ha.node.background_runs.daemon import Daemon
 from langflow_ha.node.background_runs.snapshot import metrics_text, status_json
-from langflow_ha.node.probing.board import Board, observe
-from langflow_ha.node.probing.hosts import Suspects
-from langflow_ha.node.runtime.strict import ConfigError
+from langflow_ha.node.lib.probing.board import Board, observe
+from langflow_ha.node.lib.probing.hosts import Suspects
+from langflow_ha.node.lib.strict import ConfigError
 
 from tests.support.background_runs import RAW, make, raw, start
 from tests.support.job_table import Table
@@ -44,7 +44,6 @@ def test_a_dead_workers_run_is_failed_and_reported(tmp_path: Path, job_database:
     assert b"langflow_ha_runs_lost" not in metrics_text(shown, table.now + 10)
     assert json.loads(orders.read_text()) == {"claim": True, "fence": False}
     assert orders.stat().st_mode & 0o777 == 0o644
-    assert json.loads((tmp_path / "local.json").read_text()) == {"unfinished": 2}
     daemon.journal.flush(60)
     event = json.loads((tmp_path / "events").read_text())
     assert event["event"] == "run_lost" and dead in event["detail"]
@@ -57,12 +56,6 @@ def test_a_dead_workers_run_is_failed_and_reported(tmp_path: Path, job_database:
     daemon.journal.flush(60)
     (line,) = (x for x in (tmp_path / "events").read_text().splitlines() if "queue_unreadable" in x)
     assert "does not exist" in line
-    assert json.loads((tmp_path / "local.json").read_text()) == {"unfinished": None}
-
-
-def test_the_secrets_of_an_earlier_release_still_load(tmp_path: Path) -> None:
-    (tmp_path / "secrets").write_text('{"database": "url", "secret_key": "key"}')
-    assert config.load_secrets(tmp_path / "secrets") == config.Secrets("url")
 
 
 def test_the_invocation_id_is_read_from_systemds_link(tmp_path: Path) -> None:

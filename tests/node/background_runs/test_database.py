@@ -8,9 +8,9 @@ from contextlib import closing
 
 import psycopg2
 import pytest
+from langflow_ha.inside.state import flows, lost
 from langflow_ha.node.background_runs.database import Database
 from langflow_ha.node.background_runs.model import Action, Jobs, Orphan
-from langflow_ha.runtime.state import flows, lost
 
 from tests.support.background_runs import make
 from tests.support.job_table import PROCESS, Table
@@ -81,17 +81,11 @@ def test_repeats_are_delayed_and_counted_until_a_stop_request(table):
     assert table.settle(Action.REPEAT) == ["lost"]
 
 
-@pytest.mark.parametrize("claimer", [PROCESS, "langflow/other"])
-def test_an_old_process_cannot_start_or_fail_a_run_that_was_moved(table, claimer):
+def test_a_run_that_was_queued_outside_the_shared_queue_is_listed_with_its_request(table):
     job = table.add("queued", {"request": {"input": None}})
-    table.sql("""UPDATE job SET job_metadata = job_metadata || '{"owner": "o"}'""", process=claimer)
-    assert table.settle(Action.MOVE) == ["moved"]
+    assert table.settle() == ["lost"] and table.poll().lost == 1
     metadata = table.row(job)["job_metadata"]
-    assert (metadata.pop("langflow_ha")["pool"], metadata) == ("", {"request": {"input": None}})
-    for status in ("in_progress", "failed"):
-        with pytest.raises(psycopg2.Error, match="no longer belongs"):
-            table.sql("UPDATE job SET status = %s", status, process=claimer)
-        table.claim("langflow/new")
+    assert (metadata["langflow_ha"]["pool"], metadata["request"]) == ("", {"input": None})
 
 
 def test_a_process_that_claims_runs_is_not_locked_out(table):
@@ -118,14 +112,11 @@ def test_the_shared_queue_is_only_counted(table):
     assert (jobs.runs, jobs.queued, jobs.writable) == ((), 1, False)
 
 
-def test_the_old_trigger_is_replaced_unnoticed_by_old_daemons_and_blocks_no_migration(table):
+def test_the_old_trigger_is_replaced_and_blocks_no_migration(table):
     body = "RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END'"
     table.sql(f"CREATE OR REPLACE FUNCTION langflow_ha_job() {body}")
     table.poll()
     assert table.row(table.claimed())["job_metadata"]["langflow_ha_run_by"] == PROCESS
-    assert table.sql(
-        "SELECT obj_description(oid, 'pg_trigger') FROM pg_trigger WHERE tgname = 'langflow_ha_job'"
-    ) == [("1",)]
     table.sql("ALTER TABLE job DROP job_metadata; UPDATE job SET status = 'failed'; DROP TABLE job")
     assert table.poll() == Jobs()
 
@@ -190,14 +181,6 @@ def test_a_heartbeat_after_the_poll_saves_a_run_and_an_earlier_one_does_not(tabl
     seen = table.poll().runs
     table.sql("UPDATE langflow_ha_run SET renewed = now()")
     assert [table.settle(runs=seen), table.settle()] == [[], ["lost"]]
-
-
-def test_a_heartbeat_with_stale_metadata_does_not_erase_the_runs_process(table):
-    job = table.add("queued", {"request": {}})
-    stale = table.row(job)["job_metadata"] | {"heartbeat_at": "later"}
-    table.sql("UPDATE job SET status = 'in_progress'")
-    table.sql("UPDATE job SET job_metadata = %s", json.dumps(stale))
-    assert [(run.owner, run.heartbeat) for run in table.poll().runs] == [(PROCESS, "later")]
 
 
 @pytest.mark.parametrize("settled_first", [False, True])

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 import pytest
-from langflow_ha.node.probing.model import Reach
+from langflow_ha.node.lib.probing.model import Reach
 
 from tests.support.background_runs import NAMES, Node, make, raw
 from tests.support.node import view

@@ -6,7 +6,7 @@ import hashlib
 
 import pytest
 from langflow_ha.node.background_runs.decide import noted
-from langflow_ha.node.probing.model import Reach
+from langflow_ha.node.lib.probing.model import Reach
 
 from tests.support.background_runs import (
     NAMES,
@@ -161,7 +161,7 @@ def test_a_missing_pid_counts_only_for_this_nodes_runs():
 @pytest.mark.parametrize(
     ("run", "action", "backoff"),
     [
-        (queued("j", "n2"), "moved", 0),
+        (queued("j", "n2"), "lost", 0),
         (queued("attached", "n2", stored=False), "lost", 0),
         (executing("j", "n2"), "lost", 0),
         (executing("attached", "n2", flow=REPEATABLE, stored=False), "lost", 0),

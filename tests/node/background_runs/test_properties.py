@@ -10,8 +10,8 @@ from dataclasses import dataclass, field, replace
 
 from langflow_ha.node.background_runs.decide import QUEUE, decide
 from langflow_ha.node.background_runs.model import Action, Jobs, Local, Orders, State
-from langflow_ha.node.probing.model import Observation, Outcome, Reach
-from langflow_ha.node.probing.witnesses import AGENT, REACH
+from langflow_ha.node.lib.probing.model import Observation, Outcome, Reach
+from langflow_ha.node.lib.probing.witnesses import AGENT, REACH
 
 from tests.support.background_runs import NAMES, REPEATABLE, executing, make, start
 from tests.support.node import view

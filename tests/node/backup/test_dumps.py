@@ -6,11 +6,11 @@ import shutil
 from datetime import UTC, datetime
 
 import pytest
+from langflow_ha.inside.state import access, logins, restore
 from langflow_ha.node.backup import cli, config, shell
 from langflow_ha.node.backup.external.session import locked
 from langflow_ha.node.backup.restore import parsed_time
 from langflow_ha.node.backup.snapshots import Snapshots, backups
-from langflow_ha.runtime.state import access, logins, restore
 
 from tests.support.backup import raw
 from tests.support.real_postgresql import SCHEMA, query

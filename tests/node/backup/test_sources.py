@@ -17,7 +17,7 @@ from langflow_ha.node.backup.model import BackupError
 from langflow_ha.node.backup.postgres import Server
 from langflow_ha.node.backup.shell import Done
 from langflow_ha.node.backup.sources import Files
-from langflow_ha.node.runtime.strict import ConfigError
+from langflow_ha.node.lib.strict import ConfigError
 
 from tests.support.backup import FakeRun, configured, raw
 

@@ -68,6 +68,22 @@ def test_a_replay_gives_each_file_as_it_was(
     assert (tmp_path / "outside").exists()
 
 
+@pytest.mark.parametrize("at", [None, 25, 35])
+@pytest.mark.parametrize("replaced", [22, 23])
+@pytest.mark.parametrize("name", ["a", "z/z"])
+def test_an_old_version_never_replaces_the_one_that_followed_it(tmp_path, name, replaced, at):
+    """Stores count in seconds, and some give an old version the time at which it was replaced."""
+    log, copy = tmp_path / "log", tmp_path / "copy"
+    put(copy, f"{name}.txt", 5)
+    directory = log / str(30 * NANO)
+    put(directory, old(name, replaced), replaced)
+    (directory / f"{name}.txt").write_text("current")
+    os.utime(directory / f"{name}.txt", (22, 22))
+    Entry(30 * NANO, 30, []).write(log)
+    upload_log.replay(log, copy, 10, at)
+    assert (copy / f"{name}.txt").read_text() == "current"
+
+
 def test_only_differences_are_fetched_and_an_empty_storage_deletes_nothing() -> None:
     known = {"a.txt": (1, 11.0), "b.txt": (1, 12.0), "same": (1, 1.0), old("c", 10): (1, 10.0)}
     # The last name only looks like an old version.

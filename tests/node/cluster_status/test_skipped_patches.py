@@ -1,9 +1,9 @@
 from datetime import UTC, datetime
 
+from langflow_ha.inside.core import hook
 from langflow_ha.node.cluster_status.decide import warnings
 from langflow_ha.node.cluster_status.report import node_status
 from langflow_ha.node.health_agent import report
-from langflow_ha.runtime.core import hook
 
 
 def test_a_patch_that_langflow_skips_is_a_warning(tmp_path, monkeypatch):

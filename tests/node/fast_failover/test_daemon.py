@@ -11,12 +11,12 @@ import pytest
 from langflow_ha.node.fast_failover import config, daemon, gather
 from langflow_ha.node.fast_failover.decide import ETCD
 from langflow_ha.node.fast_failover.snapshot import metrics_text, status_json
-from langflow_ha.node.probing.board import Board
-from langflow_ha.node.probing.hosts import Suspects
-from langflow_ha.node.probing.model import Observation, Outcome, Reach
-from langflow_ha.node.probing.witnesses import AGENT, REACH
-from langflow_ha.node.runtime.etcd import Gateway
-from langflow_ha.node.runtime.strict import ConfigError
+from langflow_ha.node.lib.etcd import Gateway
+from langflow_ha.node.lib.probing.board import Board
+from langflow_ha.node.lib.probing.hosts import Suspects
+from langflow_ha.node.lib.probing.model import Observation, Outcome, Reach
+from langflow_ha.node.lib.probing.witnesses import AGENT, REACH
+from langflow_ha.node.lib.strict import ConfigError
 
 from tests.support.fast_failover import RAW, cluster, lease, make, raw, time_to_live, transaction
 from tests.support.node import check_by_command, view, with_value

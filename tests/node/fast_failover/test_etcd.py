@@ -14,7 +14,7 @@ import pytest
 from langflow_ha.node.fast_failover import act
 from langflow_ha.node.fast_failover.etcd import cluster_state
 from langflow_ha.node.fast_failover.model import ClusterState, Ended, Lease
-from langflow_ha.node.runtime.etcd import EtcdError, Gateway
+from langflow_ha.node.lib.etcd import EtcdError, Gateway
 
 from tests.support.fast_failover import PREFIX, b64, lease, make, time_to_live, transaction
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from langflow_ha.node.fast_failover.etcd_leader import Mover
-from langflow_ha.node.runtime.etcd import EtcdError, Gateway
+from langflow_ha.node.lib.etcd import EtcdError, Gateway
 
 from tests.support.fast_failover import HEADER, make, time_to_live, transaction
 

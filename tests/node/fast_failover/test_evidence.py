@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 from langflow_ha.node.fast_failover.decide import END
 from langflow_ha.node.fast_failover.model import Ended
-from langflow_ha.node.probing.model import Observation, Outcome, Reach
-from langflow_ha.node.probing.witnesses import REACH
+from langflow_ha.node.lib.probing.model import Observation, Outcome, Reach
+from langflow_ha.node.lib.probing.witnesses import REACH
 
 from tests.support.fast_failover import Node, cluster, lease, make
 from tests.support.node import view

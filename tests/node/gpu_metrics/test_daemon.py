@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import signal
 import subprocess
 import sys
@@ -67,9 +66,8 @@ def test_the_daemon_writes_valid_metrics_and_exits_on_sigterm(tmp_path: Path) ->
     program = fake_smi(tmp_path, said(T4, CONSUMER))
     options = {"command": program, "textfile": textfile, "memory": tmp_path / "cards.json"}
     daemon = subprocess.Popen(
-        [sys.executable, "-m", "langflow_ha.gpu", "--interval=0.1"]
+        [sys.executable, "-IS", packed(tmp_path), "gpu", "--interval=0.1"]
         + [f"--{name}={value}" for name, value in options.items()],
-        env={**os.environ, "PYTHONPATH": packed(tmp_path)},
     )
     try:
         end = time.monotonic() + 20

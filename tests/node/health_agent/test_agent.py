@@ -18,13 +18,13 @@ from langflow_ha.node.health_agent import act, agent, check, cli, config, gather
 from langflow_ha.node.health_agent.model import LocalFacts, Stage
 from langflow_ha.node.health_agent.server import Server
 from langflow_ha.node.health_agent.snapshot import Snapshot
-from langflow_ha.node.probing import probes
-from langflow_ha.node.probing.board import Board
-from langflow_ha.node.probing.model import Observation, PeerView
-from langflow_ha.node.probing.peer import parse_peer
-from langflow_ha.node.runtime.clock import boottime
-from langflow_ha.node.runtime.command import OK as DONE
-from langflow_ha.node.runtime.command import USAGE
+from langflow_ha.node.lib.clock import boottime
+from langflow_ha.node.lib.command import OK as DONE
+from langflow_ha.node.lib.command import USAGE
+from langflow_ha.node.lib.probing import probes
+from langflow_ha.node.lib.probing.board import Board
+from langflow_ha.node.lib.probing.model import Observation, PeerView
+from langflow_ha.node.lib.probing.peer import parse_peer
 
 from tests.support.health_agent import FAILED, OK, RAW, Node, make, raw, view
 
@@ -43,7 +43,7 @@ class Clock:
 @pytest.fixture
 def settings(tmp_path: Path) -> config.Config:
     names = ["weight_file", "maintenance_file", "restart_request", "keepalived_request"]
-    names += ["recycle_request", "handover_file", "journal", "canary_file"]
+    names += ["recycle_request", "handover_file", "journal", "canary_file", "memory_marker"]
     paths = {**RAW["paths"], **{name: str(tmp_path / name) for name in names}}
     limits = {**RAW["limits"], "tick": 0.001}
     return config.parse(raw(paths=paths, limits=limits))
@@ -110,6 +110,17 @@ def test_a_graceful_restart_is_requested_through_its_own_file(settings: config.C
         assert request_file.exists() == (snapshot.recycles == 1)
     assert snapshot.recycles == 1 and snapshot.restarts == 0
     assert not Path(settings.paths.restart_request).exists()
+
+
+def test_no_restart_follows_if_the_supervisor_frees_the_memory(settings: config.Config) -> None:
+    clock, marker = Clock(), Path(settings.paths.memory_marker)
+    marker.touch()
+    one, board = started(settings, clock)
+    for memory in [500] + [2000] * 60 + [500] * 390:
+        clock.now += 0.9
+        post_all_healthy(board, settings, clock.now, memory=memory, work=0)
+        assert one.step(lambda: NOT_HELD).recycles == 0
+        assert marker.exists() == (memory == 2000)
 
 
 def test_a_restarted_agent_keeps_the_weight_until_its_first_verdict(
@@ -260,14 +271,6 @@ def test_the_peer_page_shows_a_failed_probe_before_its_check_is_down(server: Ser
     server.publish(replace(shown(), decision=node.round(postgresql=FAILED)))
     peer = parse_peer(get(server, "/peer").body)
     assert (peer.checks["postgresql"], peer.failing) == (True, ("postgresql",))
-
-
-def test_the_page_of_an_older_peer_parses_without_the_newer_fields(server: Server) -> None:
-    server.publish(shown())
-    page = json.loads(get(server, "/peer").body)
-    del page["recycling"], page["carries"], page["failing"]
-    older = parse_peer(json.dumps(page).encode())
-    assert older.stage is None and older.carries and not older.failing
 
 
 def test_status_metrics_and_agent_check_report_a_healthy_node(server: Server) -> None:

@@ -1,4 +1,4 @@
-"""A LangFlow with a blocked event loop gets the time limit of a flow; a frozen one does not."""
+"""A LangFlow with a blocked event loop is left to its supervisor for the time limit of a flow; a frozen one is not."""
 
 from collections.abc import Callable
 from contextlib import suppress
@@ -8,8 +8,8 @@ import pytest
 from langflow_ha.node.health_agent.events import transitions
 from langflow_ha.node.health_agent.gather import Network, probes_for
 from langflow_ha.node.health_agent.model import Activity
-from langflow_ha.node.probing.model import Observation
-from langflow_ha.node.probing.probes import Reply
+from langflow_ha.node.lib.probing.model import Observation
+from langflow_ha.node.lib.probing.probes import Reply
 
 from tests.support.health_agent import FAILED, OK, TIMED_OUT, Node, make, two_members, view
 
@@ -36,8 +36,8 @@ def node():
 @pytest.mark.parametrize(
     ("activity", "killed_at"),
     [
-        pytest.param(lambda s: Activity(True), 300, id="sleeps"),
-        pytest.param(lambda s: Activity(False, 50 + 0.5 * s), 300, id="holds the GIL"),
+        pytest.param(lambda s: Activity(True), 320, id="sleeps"),
+        pytest.param(lambda s: Activity(False, 50 + 0.5 * s), 320, id="holds the GIL"),
         pytest.param(lambda s: Activity(False, 50.0), 20, id="frozen"),
         pytest.param(lambda s: Activity(False, 50 + 0.002 * s), 20, id="only the master runs"),
         pytest.param(lambda s: Activity(False, None), 20, id="no CPU accounting"),

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from langflow_ha.node.health_agent import config
-from langflow_ha.node.runtime.strict import ConfigError
+from langflow_ha.node.lib.strict import ConfigError
 
 from tests.support.health_agent import RAW, raw
 from tests.support.node import with_value

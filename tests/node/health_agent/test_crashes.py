@@ -10,8 +10,8 @@ import pytest
 from langflow_ha.node.health_agent import resource_usage
 from langflow_ha.node.health_agent.decide import Decision
 from langflow_ha.node.health_agent.events import transitions
-from langflow_ha.node.probing.model import PeerView
-from langflow_ha.node.runtime.journal import PAGE, WARNING
+from langflow_ha.node.lib.journal import PAGE, WARNING
+from langflow_ha.node.lib.probing.model import PeerView
 
 from tests.support.health_agent import FAILED, OK, TIMED_OUT, Node, make, view
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from langflow_ha.node.health_agent.model import WEIGHT_FAULT, VipEligibility
-from langflow_ha.node.probing.model import Observation, Outcome, Owner
+from langflow_ha.node.lib.probing.model import Observation, Outcome, Owner
 
 from tests.support.health_agent import FAILED, TIMED_OUT, Node, make, two_members, view
 

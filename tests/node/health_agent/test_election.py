@@ -10,8 +10,8 @@ import pytest
 from langflow_ha.node.health_agent.agent import Agent
 from langflow_ha.node.health_agent.gather import read_local_facts
 from langflow_ha.node.health_agent.snapshot import peer_json
-from langflow_ha.node.probing.model import Observation
-from langflow_ha.node.probing.peer import parse_peer
+from langflow_ha.node.lib.probing.model import Observation
+from langflow_ha.node.lib.probing.peer import parse_peer
 
 from tests.support.health_agent import FAILED, OK, RAW, TIMED_OUT, make
 

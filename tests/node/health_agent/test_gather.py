@@ -13,10 +13,10 @@ from pathlib import Path
 
 import pytest
 from langflow_ha.node.health_agent import config, gather
-from langflow_ha.node.probing import probes
-from langflow_ha.node.probing.board import Board, Probe, next_after, observe, start
-from langflow_ha.node.probing.model import Observation, Outcome, Pace, PeerView
-from langflow_ha.node.runtime.clock import boottime
+from langflow_ha.node.lib.clock import boottime
+from langflow_ha.node.lib.probing import probes
+from langflow_ha.node.lib.probing.board import Board, Probe, next_after, observe, start
+from langflow_ha.node.lib.probing.model import Observation, Outcome, Pace, PeerView
 
 from tests.support.health_agent import FAILED, OK, RAW, TIMED_OUT, make, raw, view
 
@@ -51,7 +51,7 @@ class Fake:
 
 
 def body(peer: PeerView) -> bytes:
-    return json.dumps(asdict(peer)).encode()
+    return json.dumps(asdict(peer) | {"recycling": peer.stage}).encode()
 
 
 def observed(check: str, transport: gather.Transport) -> Observation:

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from itertools import pairwise
 
 import pytest
-from langflow_ha.node.probing.model import Observation, Outcome
+from langflow_ha.node.lib.probing.model import Observation, Outcome
 
 from tests.support.health_agent import FAILED, TIMED_OUT, Node, make, two_members, view
 

@@ -8,7 +8,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from langflow_ha.node.health_agent.decide import Decision
 from langflow_ha.node.health_agent.model import VipEligibility
-from langflow_ha.node.probing.model import Outcome
+from langflow_ha.node.lib.probing.model import Outcome
 
 from tests.support.health_agent import Node, make, view
 

@@ -14,8 +14,8 @@ from langflow_ha.node.health_agent.config import Config
 from langflow_ha.node.health_agent.decide import Decision
 from langflow_ha.node.health_agent.events import transitions
 from langflow_ha.node.health_agent.model import OUT, Stage
-from langflow_ha.node.probing.model import PeerView
-from langflow_ha.node.runtime.journal import PAGE, WARNING
+from langflow_ha.node.lib.journal import PAGE, WARNING
+from langflow_ha.node.lib.probing.model import PeerView
 
 from tests.support.health_agent import FAILED, OK, RAW, TIMED_OUT, Node, make, view
 

@@ -6,7 +6,7 @@ import pytest
 import yaml
 from jinja2.nativetypes import NativeEnvironment
 from langflow_ha import ROOT
-from langflow_ha.controller.preflight.platforms import platforms
+from langflow_ha.controller.platforms import platforms
 from langflow_ha.node.cluster_status.report import POOLER_UNIT, SSO_UNIT
 from langflow_ha.node.health_agent.config import parse
 from langflow_ha.node.health_agent.report import collect

@@ -14,9 +14,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from langflow_ha.node.health_agent import gather, share
-from langflow_ha.node.probing.board import observe
-from langflow_ha.node.probing.model import Outcome
-from langflow_ha.node.runtime.clock import boottime
+from langflow_ha.node.lib.clock import boottime
+from langflow_ha.node.lib.probing.board import observe
+from langflow_ha.node.lib.probing.model import Outcome
 
 from tests.support.health_agent import make
 

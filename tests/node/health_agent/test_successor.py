@@ -10,8 +10,8 @@ from langflow_ha.node.health_agent import gather, report
 from langflow_ha.node.health_agent.decide import decide
 from langflow_ha.node.health_agent.model import LocalFacts, VipEligibility
 from langflow_ha.node.health_agent.snapshot import Snapshot, metrics_text, peer_json
-from langflow_ha.node.probing import probes
-from langflow_ha.node.probing.peer import parse_peer
+from langflow_ha.node.lib.probing import probes
+from langflow_ha.node.lib.probing.peer import parse_peer
 
 from tests.support.health_agent import FAILED, RAW, Node, make, view
 

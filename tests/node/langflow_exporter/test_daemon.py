@@ -16,7 +16,7 @@ from langflow_ha.node.langflow_exporter.daemon import Reader
 from langflow_ha.node.langflow_exporter.database import Database
 from langflow_ha.node.langflow_exporter.model import Pending, Poll, Question
 from langflow_ha.node.langflow_exporter.snapshot import Snapshot, metrics_text, status_json
-from langflow_ha.node.runtime.strict import ConfigError
+from langflow_ha.node.lib.strict import ConfigError
 
 from tests.support.langflow_exporter import Server, make, raw, run
 from tests.support.promtool import PROMTOOL

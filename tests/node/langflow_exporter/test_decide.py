@@ -6,7 +6,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from langflow_ha.node.langflow_exporter.decide import decide
 from langflow_ha.node.langflow_exporter.model import BUCKETS, Pending
-from langflow_ha.node.runtime.prometheus import OTHER
+from langflow_ha.node.lib.prometheus import OTHER
 
 from tests.support.langflow_exporter import EPOCH, Server, make, run
 

@@ -9,6 +9,7 @@ from functools import partial
 from pathlib import Path
 
 import pytest
+from langflow_ha.node.lib.strict import ConfigError
 from langflow_ha.node.log_shipper import sender as sender_module
 from langflow_ha.node.log_shipper.config import parse
 from langflow_ha.node.log_shipper.entry import entry
@@ -16,7 +17,6 @@ from langflow_ha.node.log_shipper.mask import masker
 from langflow_ha.node.log_shipper.sender import Sender
 from langflow_ha.node.log_shipper.snapshot import lag, metrics_text, status_json
 from langflow_ha.node.log_shipper.store import RejectedError
-from langflow_ha.node.runtime.strict import ConfigError
 
 from tests.support.log_shipper import LIMITS, FakeJournal, FakeStore
 

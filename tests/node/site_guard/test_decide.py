@@ -4,7 +4,7 @@ import json
 from dataclasses import asdict, replace
 
 import pytest
-from langflow_ha.node.runtime.strict import ConfigError
+from langflow_ha.node.lib.strict import ConfigError
 from langflow_ha.node.site_guard import config as settings
 from langflow_ha.node.site_guard import status
 from langflow_ha.node.site_guard.commands import Refused, first_record

@@ -3,7 +3,7 @@
 import json
 from dataclasses import replace
 
-from langflow_ha.node.runtime.etcd import encode
+from langflow_ha.node.lib.etcd import encode
 from langflow_ha.node.site_guard import database
 from langflow_ha.node.site_guard.model import FAILOVER, WRITING, Record
 from langflow_ha.node.site_guard.registers import Store

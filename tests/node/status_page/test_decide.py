@@ -292,7 +292,7 @@ def test_no_directory_of_a_report_reaches_the_page() -> None:
 
 
 def test_an_invalid_configuration_is_rejected() -> None:
-    from langflow_ha.node.runtime.strict import ConfigError
+    from langflow_ha.node.lib.strict import ConfigError
 
     bad: list[tuple[dict[str, Any], str]] = [
         ({"node": "n9"}, "must be one of the nodes"),

@@ -2,7 +2,7 @@
 
 import json
 
-from langflow_ha.node.runtime import lost_runs
+from langflow_ha.node.lib import lost_runs
 from langflow_ha.node.status_page.model import Chip, Level
 
 from tests.support.status_page import made, report

@@ -21,7 +21,7 @@ def emitted() -> set[str]:
     return {
         kind.value
         for source in sources
-        if "from langflow_ha.node.runtime.journal import" in source
+        if "from langflow_ha.node.lib.journal import" in source
         for call in ast.walk(ast.parse(source))
         if isinstance(call, ast.Call) and getattr(call.func, "id", "") == "Event"
         for kind in ast.walk(call.args[1])

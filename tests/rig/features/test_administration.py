@@ -1,4 +1,4 @@
-"""Roles, teams, shares and policies. Open-source LangFlow stores the first three, but grants nothing by them."""
+"""The routes for roles, teams, shares and policies. test_shares.py has the effect of a share; a role has none."""
 
 import uuid
 

@@ -3,13 +3,15 @@
 import base64
 
 import pytest
-from langflow_ha.controller.browser import knowledge
+from langflow_ha.controller.browser import knowledge, projects
 from langflow_ha.controller.models.script import EMBEDDING_MODEL
 from langflow_ha.dev.rig.backends import PASSWORD
 
-from tests.support import rig_browser
+from tests.support import rig_browser, rig_knowledge
 from tests.support.rig_browser import HOST
 from tests.support.rig_flows import asking, echo
+from tests.support.rig_running import starter
+from tests.support.rig_sharing import EDIT, operator, project_of, share
 
 INTRANET, STRANGER = "intranet.example.test", "other.example.test"
 LISTED, UNLISTED = "images.example.org", "tracker.example.org"
@@ -159,3 +161,24 @@ def test_the_apis_page_gets_its_viewer_and_nothing_else(rig, window):
     window.page.get_by_text("/api/v1/version", exact=True).wait_for()
     assert window.requested == {HOST, CDN}
     assert window.blocked <= {("img-src", "fastapi.tiangolo.com")}
+
+
+@pytest.mark.slow
+@pytest.mark.patch(name="shared_flows")
+def test_a_colleague_opens_edits_and_runs_a_shared_project(site, rig, window, model):
+    owner, colleague = site.add_user(), site.add_user()
+    base, project = rig_knowledge.create(owner), project_of(owner)
+    assert rig_knowledge.ingested(rig, rig_knowledge.upload(owner, base))
+    flow = starter(owner, "Knowledge Retrieval", knowledge_base=base)
+    owner.call("PATCH", f"/api/v1/flows/{flow}", json={"folder_id": project})
+    window.log_in(colleague.name, PASSWORD)
+    assert not projects.shows(window, project, flow)
+    share(owner, project, colleague, EDIT)
+    window.page.goto(window.url)
+    projects.open_flow(window, project, "Knowledge Retrieval")
+    with window.page.expect_response(lambda answer: answer.request.method == "PATCH"):
+        box = window.page.get_by_test_id("title-Chat Output")
+        box.drag_to(box, target_position={"x": 5, "y": 90}, force=True, steps=4)
+    assert operator(rig, "approve", name=flow, owner="")[0]["result"] == "unchanged"
+    projects.fill(window, "pattern", "Found: {content}")
+    assert f"Found: {rig_knowledge.LINES[0]}" in window.ask(flow, "Where is the key?")

@@ -5,13 +5,13 @@ import asyncio
 import httpx
 import lab_knowledge
 import pytest
-from langflow_ha.controller.drill.clients.http import Api
 from langflow_ha.controller.models import knowledge
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.models.script import CHAT_MODEL, EMBEDDING_MODEL
 from langflow_ha.controller.models.server import OPENAI_COMPATIBLE, VLLM, ModelServer
 from langflow_ha.dev.demo import document
 from langflow_ha.dev.demo.steps import StepError
+from langflow_ha.drills.clients.http import Api
 
 pytestmark = [pytest.mark.slow, pytest.mark.kit]
 

@@ -3,49 +3,21 @@
 import json
 
 import pytest
-from langflow_ha.dev.rig.flows import EMBEDDINGS
-from langflow_ha.dev.rig.processes import wait_for
 
+from tests.support.rig_knowledge import (
+    BASES,
+    BY_LINE,
+    HANDBOOK,
+    LINES,
+    chunks,
+    create,
+    ingested,
+    last_run,
+    upload,
+)
 from tests.support.rig_running import ask, prompts, starter, unique
 
-BASES, STORAGE = "/api/v1/knowledge_bases", "/api/v1/knowledge-base-storage"
-LINES = [
-    "The canteen opens at noon.",
-    "The spare key hangs behind the blue door.",
-    "Parking is free on Sundays.",
-]
-HANDBOOK = {"files": ("handbook.txt", "\n".join(LINES).encode())}
-BY_LINE = {"chunk_size": 100, "chunk_overlap": 0, "separator": "\n"}
-
-
-def create(user, name=None):
-    (model,) = EMBEDDINGS
-    request = {"embedding_provider": model["provider"], "embedding_model": model["name"]}
-    request |= {"name": name or unique("handbook"), "model_selection": model}
-    return user.call("POST", BASES, json=request)["dir_name"]
-
-
-def upload(user, base, files=HANDBOOK, via=None, **form):
-    path = f"{BASES}/{base}/ingest"
-    return user.call("POST", path, files=files, data=form, via=via)["id"]
-
-
-def ingested(rig, job):
-    """An ingestion's job has its own ID as its flow's."""
-    return rig.outcomes(job) == ["completed"]
-
-
-def last_run(user, base):
-    def ended():
-        runs = user.call("GET", f"{BASES}/{base}/runs")["runs"]
-        return runs and runs[0]["finished_at"] and runs[0]
-
-    return wait_for(ended, "the end of the ingestion")
-
-
-def chunks(user, base, **filters):
-    found = user.call("GET", f"{BASES}/{base}/chunks", params=filters)["chunks"]
-    return sorted(chunk["content"] for chunk in found)
+STORAGE = "/api/v1/knowledge-base-storage"
 
 
 def names(user):
@@ -114,7 +86,7 @@ def test_another_user_neither_sees_nor_changes_a_knowledge_base(alice, bob, hand
     assert len(chunks(alice, handbook)) == 1
 
 
-@pytest.mark.patch(name="cancelled_uploads")
+@pytest.mark.patch(name="whole_uploads")
 def test_a_cancelled_upload_leaves_nothing_and_keeps_earlier_ones(
     rig, alice, model, handbook, n1, n2
 ):

@@ -5,6 +5,9 @@ from pathlib import Path
 import pytest
 import yaml
 from langflow_ha.controller.bundle.langflow import VERSION
+from langflow_ha.inside.supervisor.relay import RUNS
+
+from tests.support.run_routes import BUILDS, NOT_RELAYED, RELAYED
 
 AT_LEAST = 226
 
@@ -24,6 +27,12 @@ def test_each_route_is_used_or_excluded(after_all_tests, site):
     print(f"{len(served)} of {len(routes)} routes were used")
     assert sorted(routes - served - excluded()) == [], "test these routes, or exclude them"
     assert len(served) >= AT_LEAST
+
+
+def test_the_relay_is_tested_for_each_route_of_a_run(site):
+    posts = {route.removeprefix("POST ") for route in site.routes.all()}
+    runs = {route for route in posts if RUNS.match(route)}
+    assert runs == {*RELAYED, *BUILDS, *NOT_RELAYED}, "update tests/support/run_routes.py"
 
 
 @pytest.mark.kit

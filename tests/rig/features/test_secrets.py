@@ -14,8 +14,8 @@ from langflow_ha.dev.rig.backends import PASSWORD
 from langflow_ha.dev.rig.mocks import Bucket
 from langflow_ha.dev.rig.processes import wait_for
 from langflow_ha.dev.rig.user import User
-from langflow_ha.runtime.core.patch import discover
-from langflow_ha.runtime.support.site_secrets import NAMES
+from langflow_ha.inside.config.site_secrets import NAMES
+from langflow_ha.inside.core.patch import discover
 
 from tests.support.rig_flows import said
 from tests.support.rig_session import showing_log

@@ -11,16 +11,16 @@ from contextlib import contextmanager
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.controller.drill.clients.flows import echo
 from langflow_ha.dev import local_haproxy
 from langflow_ha.dev.rig.backends import PASSWORD
 from langflow_ha.dev.rig.processes import LOOPBACK, free_port, listens, wait_for
+from langflow_ha.drills.clients.flows import echo
 
 from tests.support.playbooks import run_playbook, said
 from tests.support.real_haproxy import servers_command
 
 pytestmark = pytest.mark.kit
-PROGRAM = ROOT / "roles/verify/files/verify_day.py"
+PROGRAM = ROOT / "scripts/langflow_ha/node/piped/verify_day.py"
 
 
 @contextmanager

@@ -28,7 +28,7 @@ def load(path: Path) -> ModuleType:
     return module
 
 
-adopt = load(ROLE / "files" / "langflow_adopt.py")
+adopt = load(ROOT / "scripts/langflow_ha/node/adopt/judge.py")
 
 MARK = "adopt: unfinished"
 WANTED = adopt.Wanted("langflow_adopted", "langflow_before_adoption", MARK)

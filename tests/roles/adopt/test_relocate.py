@@ -14,7 +14,7 @@ import anyio
 import pytest
 from langflow_ha import ROOT
 
-SCRIPT = ROOT / "roles/adopt/files/langflow_relocate.py"
+SCRIPT = ROOT / "scripts/langflow_ha/node/adopt/relocate.py"
 FLOW = "0f8fad5b-d9cb-469f-a165-70867728950e"
 
 

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.controller.drill.alerts.alertmanager import paces, with_drill_receivers
+from langflow_ha.drills.alerts.alertmanager import paces, with_drill_receivers
 
 from tests.support.monitoring import rendered
 from tests.support.playbooks import run_playbook, said

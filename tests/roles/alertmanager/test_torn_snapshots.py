@@ -17,7 +17,7 @@ from tests.support.postgresql import load
 from tests.support.promtool import ALERTMANAGER
 from tests.support.real_haproxy import free_port
 
-REPAIR = ROOT / "roles/alertmanager/files/langflow_ha_alertmanager_repair.py"
+REPAIR = ROOT / "scripts/langflow_ha/node/alertmanager/repair.py"
 
 
 @contextmanager
@@ -95,5 +95,5 @@ def test_a_snapshot_stays_until_its_copy_is_on_disk(
     (tmp_path / "silences").write_bytes(torn := b"\x01a\x09b")
     monkeypatch.setattr("os.fsync", sys.exit)
     with pytest.raises(SystemExit):
-        load(REPAIR.name, role="alertmanager").repair(tmp_path / "silences")
+        load("alertmanager/repair").repair(tmp_path / "silences")
     assert (tmp_path / "silences").read_bytes() == torn

@@ -8,12 +8,14 @@ from contextlib import closing, contextmanager
 
 import psycopg2
 import pytest
+from langflow_ha import ROOT
 
 from tests.support.company_database import PROXY
 from tests.support.real_haproxy import free_port, running, until
 from tests.support.real_postgresql import query
 
 pytest_plugins = ["tests.support.company_database"]
+CHECK = ROOT / "scripts/langflow_ha/node/backend_proxy/follow_primary.py"
 WHO = "SELECT host(inet_server_addr()), pg_is_in_recovery()"
 
 
@@ -33,7 +35,7 @@ def local(directory, text):
 
 def check(directory, company, address, patience=60):
     """Run one check as HAProxy does while it uses `address`, and return the exit code."""
-    script = local(directory, (PROXY / "files/follow_primary.py").read_text())
+    script = local(directory, CHECK.read_text())
     script = script.replace("PATIENCE_SECONDS = 60", f"PATIENCE_SECONDS = {patience}")
     current = {"HAPROXY_SERVER_ADDR": address, "HAPROXY_SERVER_PORT": str(company.port)}
     environment = company.options["env"] | current
@@ -49,8 +51,8 @@ def proxy(directory, company, monkeypatch):
     ports = ("postgresql", "postgresql_probe", "stats")
     settings = {f"backend_proxy_{name}_port": free_port() for name in ports}
     settings |= {"backend_proxy_address": "127.0.0.3", "backend_proxy_database_wait_seconds": 120}
-    for name in ("wait.lua", "inbound.lua", "follow_primary.py"):
-        (directory / name).write_text(local(directory, (PROXY / "files" / name).read_text()))
+    for file in (PROXY / "files/wait.lua", PROXY / "files/inbound.lua", CHECK):
+        (directory / file.name).write_text(local(directory, file.read_text()))
     company.wrap(directory / "follow-primary", sys.executable, f"-IS {directory}/follow_primary.py")
     (directory / "database.conf").write_text(company.rendered("database.conf.j2", **settings))
     monkeypatch.setenv("PGSERVICEFILE", f"{directory}/database.conf")

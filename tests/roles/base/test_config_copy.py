@@ -10,7 +10,7 @@ from langflow_ha import ROOT
 
 from tests.support.postgresql import load
 
-script = load("config_copy.py", role="base")
+script = load("config_copy", "roles/base/files")
 TEXT = b"first line\nsecond line\n"
 
 
@@ -120,7 +120,7 @@ def test_every_literal_destination_of_the_roles_has_a_copy(tmp_path):
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).touch()
     copied = {str(file.relative_to(tmp_path)) for file, _ in script.files(tmp_path)}
-    binaries = {"opt/langflow-ha/lib/langflow-ha.pyz", "usr/local/bin/oauth2-proxy"}
+    binaries = {"usr/local/bin/oauth2-proxy"}
     assert set(names) - copied == {"etc/etcd/bootstrap.env", *binaries}
 
 

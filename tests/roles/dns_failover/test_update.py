@@ -12,7 +12,7 @@ import pytest
 from langflow_ha import ROOT
 
 SPEC = importlib.util.spec_from_file_location(
-    "dns_update", ROOT / "roles/dns_failover/files/dns_update.py"
+    "dns_update", ROOT / "scripts/langflow_ha/node/dns_failover/update.py"
 )
 assert SPEC and SPEC.loader
 update: Any = importlib.util.module_from_spec(SPEC)

@@ -16,10 +16,9 @@ from langflow_ha import ROOT
 
 from tests.support.playbooks import run_playbook, said
 
-SCRIPT = runpy.run_path(str(ROOT / "roles/drain/files/wait_for_runs.py"))
-wait, pending = SCRIPT["wait"], SCRIPT["pending"]
+SCRIPT = runpy.run_path(str(ROOT / "scripts/langflow_ha/node/piped/wait_for_runs.py"))
+wait = SCRIPT["wait"]
 RUN = {"job": "j1", "flow": "f1", "kind": "webhook", "since": time.time()}
-HALF_PAST = 630
 
 
 def start(runtime: Path, instance: str = "langflow") -> Path:
@@ -60,30 +59,9 @@ def test_idle_worker_counts_until_it_has_seen_the_marker_or_died(tmp_path: Path)
     assert wait(tmp_path, "", 0) == []
 
 
-def test_process_of_an_earlier_release_gets_a_minimum_time(tmp_path: Path) -> None:
+def test_a_unit_that_has_just_stopped_is_not_waited_for(tmp_path: Path) -> None:
     start(tmp_path).parent.rmdir()
-    assert "too old" in next(pending(tmp_path, "", 59, HALF_PAST))
-    assert list(pending(tmp_path, "", 60, HALF_PAST)) == []
-
-
-@pytest.mark.parametrize("suffix", ["", "@acme"])
-@pytest.mark.parametrize(
-    ("unfinished", "reasons"),
-    [(2, ["unfinished runs: 2"]), (None, ["its runs cannot be counted now"]), (0, [])],
-)
-def test_process_of_an_earlier_release_finishes_its_jobs(tmp_path, suffix, unfinished, reasons):
-    start(tmp_path, f"langflow{suffix}").parent.rmdir()
-    daemon = tmp_path / f"langflow-ha-runs{suffix}"
-    daemon.mkdir()
-    (daemon / "local.json").write_text(json.dumps({"unfinished": unfinished}))
-    found = list(pending(tmp_path, "", 200, HALF_PAST))
-    assert found == [f"langflow{suffix}: {reason}" for reason in reasons]
-
-
-@pytest.mark.parametrize("second", [55, 0, 7])
-def test_process_of_an_earlier_release_is_not_stopped_when_schedules_are_due(tmp_path, second):
-    start(tmp_path).parent.rmdir()
-    assert list(pending(tmp_path, "", 200, 600 + second)) == ["langflow: a schedule may be due"]
+    assert wait(tmp_path, "", 0) == []
 
 
 @pytest.mark.parametrize("kind", ["link", "fifo", "directory", "deep", "large", "shape"])
@@ -115,7 +93,7 @@ def test_role_names_the_runs_and_keeps_the_marker_only_in_maintenance(tmp_path: 
     given = {
         "ansible_python_interpreter": sys.executable,
         "__drain_marker": str(marker),
-        "__drain_command": f"wait_for_runs.py --runtime={tmp_path}",
+        "__drain_command": f"{ROOT}/scripts/langflow_ha/node/piped/wait_for_runs.py --runtime={tmp_path}",
         "drain_maintenance_marker": str(maintenance),
         "drain_seconds": 0,
     }

@@ -9,7 +9,7 @@ import pytest
 
 from tests.support.postgresql import load
 
-script = load("etcd_rebuild.py", role="etcd")
+script = load("etcd/rebuild")
 
 PEER = "https://198.18.10.13:2380"
 CLIENTS = [f"https://198.18.10.{number}:2379" for number in (11, 12, 13)]

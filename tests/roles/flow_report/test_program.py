@@ -1,19 +1,14 @@
 """Reading, comparing and listing flows. molecule/tenants tests the validation with the real LangFlow."""
 
 import sqlite3
-import sys
 from contextlib import closing
 from uuid import UUID
 
 import pytest
-from langflow_ha import ROOT
+from langflow_ha.node.flow_report import cli, render, store
+from langflow_ha.node.flow_report.model import Flow, ReportError, Verdict
 
 from tests.support.real_postgresql import query
-
-sys.path.append(str(ROOT / "roles/flow_report/files"))
-
-from flow_report import cli, render, store
-from flow_report.model import Flow, ReportError, Verdict
 
 OWNER = f"'{UUID(int=1)}'"
 GRAPHS = {

@@ -20,7 +20,9 @@ def planned(tmp_path: Path, program: Path, enabled: bool = True) -> str:
         "vars": {"gpu_metrics_enabled": enabled, "gpu_metrics_command": str(program)},
     }
     (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
-    done = run_playbook("--check", "--diff", tmp_path / "play.yml")
+    done = run_playbook(
+        "--check", "--diff", f"-e__node_code_staged={tmp_path}/lib/a.pyz", tmp_path / "play.yml"
+    )
     assert done.returncode == 0, said(done)
     return said(done)
 
@@ -48,4 +50,5 @@ def test_check_mode_shows_the_unit_if_a_gpu_is_present(tmp_path: Path) -> None:
     program = stand_in(tmp_path, "echo 'GPU 0: Tesla T4 (UUID: GPU-aaaa)'")
     answer = planned(tmp_path, program)
     assert f"--command {program}" in answer
-    assert "changed=2" in answer
+    # Two of them install langflow-ha-node.
+    assert "changed=4" in answer

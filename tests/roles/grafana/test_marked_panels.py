@@ -46,6 +46,8 @@ SERIES = (
     ),
     *(f'langflow_backup_{name}{{kind="full"}}' for name in ("last_size_bytes", "problems")),
     'langflow_backup_last_success_timestamp_seconds{kind="full"}',
+    "patroni_xlog_location",
+    'patroni_xlog_replayed_location{node="n2"}',
     "minio_cluster_drive_offline_total",
     "minio_cluster_nodes_offline_total",
     "minio_cluster_capacity_usable_free_bytes",
@@ -56,6 +58,7 @@ SERIES = (
 )
 """Each of these rises by one per minute. Those in CONSTANT are constant."""
 CONSTANT = {
+    'patroni_replica{node="n2"}': 1,
     f"langflow_ha_gpu_up{{{CARD}}}": 0,
     'node_systemd_unit_state{job="units",node="n1",name="x.service",state="failed"}': 1,
 }

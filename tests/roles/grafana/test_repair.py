@@ -9,7 +9,7 @@ import pytest
 
 from tests.support.postgresql import load
 
-script = load("grafana_repair.py", role="grafana")
+script = load("grafana/repair")
 
 
 @pytest.mark.parametrize(

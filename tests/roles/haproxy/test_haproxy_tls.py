@@ -5,6 +5,7 @@ import socket
 from contextlib import ExitStack, contextmanager
 
 import pytest
+from langflow_ha import ROOT
 from langflow_ha.dev.local_haproxy import certificate, configuration
 
 from tests.support import real_backend_proxy
@@ -163,7 +164,7 @@ def test_the_backend_proxy_does_not_keep_valkeys_port_without_tls(tmp_path):
     before = after.replace(f":{new} ", f":{old} ").replace(" ssl check-ssl", " check-ssl")
 
     def save(config):
-        script = real_backend_proxy.ROLE / "files/save-server-state.py"
+        script = ROOT / "scripts/langflow_ha/node/backend_proxy/save_state.py"
         spec = importlib.util.spec_from_file_location("save", script)
         spec.loader.exec_module(module := importlib.util.module_from_spec(spec))
         module.RUNTIME, module.CONFIG = tmp_path, config

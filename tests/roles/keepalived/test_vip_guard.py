@@ -14,7 +14,7 @@ from jinja2 import Template
 from langflow_ha import ROOT
 
 ROLES = ROOT / "roles"
-GUARD = ROLES / "keepalived/files/vip_guard.py"
+GUARD = ROOT / "scripts/langflow_ha/node/keepalived/vip_guard.py"
 STOPPED = ROLES / "health_agent/templates/agent-stopped.j2"
 
 

@@ -14,7 +14,7 @@ COMPONENT = "x = 1\n"
 
 @pytest.fixture
 def tool() -> ModuleType:
-    file = ROOT / "roles/langflow/files/langflow_components.py"
+    file = ROOT / "scripts/langflow_ha/node/langflow/components.py"
     spec = importlib.util.spec_from_file_location("langflow_components", file)
     assert spec and spec.loader
     module = importlib.util.module_from_spec(spec)

@@ -10,8 +10,8 @@ import subprocess
 
 from langflow_ha import ROOT
 from langflow_ha.dev.rig.kit import environment, rendered
-from langflow_ha.runtime.patches.private_storage_keys import STORAGE_VARIABLES
-from langflow_ha.runtime.support.site_secrets import STORAGE_PREFIX
+from langflow_ha.inside.config.site_secrets import STORAGE_PREFIX
+from langflow_ha.inside.patches.private_storage_keys import STORAGE_VARIABLES
 
 ROLE = ROOT / "roles/langflow"
 PROXY = "http://user:pa$s@proxy.example.org:3128"
@@ -31,7 +31,10 @@ def test_by_default_there_is_no_proxy_and_mcp_is_locked():
     assert found["LANGFLOW_MCP_SERVERS_LOCKED"] == "true"
     assert found["LANGFLOW_MCP_SSE_ENABLED"] == found["LANGFLOW_HA_SHARE_STORAGE_KEYS"] == "false"
     assert found["LANGFLOW_LISTENERS_MODE"] == "off"
-    assert (found["LANGFLOW_WORKER_TIMEOUT"], found["LANGFLOW_REDIS_QUEUE_TTL"]) == ("1200", "900")
+    assert (found["LANGFLOW_HA_BLOCKED_SECONDS"], found["LANGFLOW_REDIS_QUEUE_TTL"]) == (
+        "300",
+        "900",
+    )
 
 
 def test_behind_pgbouncer_langflow_keeps_no_pool():
@@ -60,11 +63,17 @@ def test_the_cluster_and_its_object_store_are_reached_without_the_proxy():
     ]
 
 
+def test_the_supervisor_reads_the_memory_marker_that_the_agent_writes():
+    agent = (ROOT / "roles/health_agent/templates/agent.json.j2").read_text()
+    assert f'"memory_marker": "{environment()["LANGFLOW_HA_MEMORY_MARKER"]}"' in agent
+    assert not environment(langflow_instance="sales")["LANGFLOW_HA_MEMORY_MARKER"]
+
+
 def test_the_timeouts_follow_the_longest_run():
     found = environment(langflow_run_timeout_seconds=1800)
     assert found["LANGFLOW_WORKFLOW_EXECUTION_TIMEOUT"] == "1800"
     assert found["LANGFLOW_MCP_TOOL_EXECUTION_TIMEOUT"] == "1680"
-    assert found["LANGFLOW_WORKER_TIMEOUT"] == "7200"
+    assert found["LANGFLOW_HA_BLOCKED_SECONDS"] == "1800"
     assert found["LANGFLOW_REDIS_QUEUE_TTL"] == "2400"
     assert found["GUNICORN_CMD_ARGS"] == "--graceful-timeout=1815"
     assert found["LANGFLOW_HA_STOP_TIMEOUT"] == "1800"
@@ -109,7 +118,12 @@ def test_the_storage_keys_have_their_aws_names_only_if_flows_share_them():
 
 def test_the_prestart_check_and_admin_commands_find_the_hidden_keys():
     found = environment(**KEYS)
-    assert runpy.run_path(str(ROLE / "files/langflow_prestart.py"))["missing_keys"](found) == []
+    assert (
+        runpy.run_path(str(ROOT / "scripts/langflow_ha/node/langflow/prestart.py"))["missing_keys"](
+            found
+        )
+        == []
+    )
     command = ["sh", ROLE / "files/langflow-admin", "--in-unit", "env"]
     seen = subprocess.check_output(command, env=found | {"AWS_ACCESS_KEY_ID": "own"}, text=True)
     assert {"AWS_ACCESS_KEY_ID=own", "AWS_SECRET_ACCESS_KEY=se$c'r et"} < set(seen.splitlines())

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from langflow_ha import ROOT
 
-SCRIPT = ROOT / "roles/langflow/files/langflow_install_release.py"
+SCRIPT = ROOT / "scripts/langflow_ha/node/langflow/install_release.py"
 spec = importlib.util.spec_from_file_location("langflow_install_release", SCRIPT)
 assert spec
 assert spec.loader
@@ -70,18 +70,11 @@ echo 'not Python!' > a/template.py
 """
 
 
-@pytest.mark.parametrize("compiled", [True, False])
-def test_bytecode_is_made_on_the_node_only_when_the_bundle_has_none(
-    tmp_path: Path, compiled: bool
-) -> None:
+def test_bytecode_is_made_on_the_node(tmp_path: Path) -> None:
     release = tmp_path / "release"
     directory = tmp_path / "b"
     directory.mkdir()
     (directory / "uv").write_text(UV.format(release=release))
-    if compiled:
-        (tmp_path / "a.pyc").write_bytes(b"code")
-        with tarfile.open(directory / "bytecode.tar.gz", "w:gz") as tar:
-            tar.add(tmp_path / "a.pyc", arcname="./a/__pycache__/a.pyc")
     files = {file.name: installer.sha256(file) for file in directory.iterdir()}
     path = bundle(tmp_path, directory, files=files)
     digest = installer.sha256(path)
@@ -90,12 +83,9 @@ def test_bytecode_is_made_on_the_node_only_when_the_bundle_has_none(
     found = {
         str(f.parents[1].relative_to(packages)): f.read_bytes() for f in release.rglob("*.pyc")
     }
-    if compiled:
-        assert found == {"a": b"code"}
-    else:
-        unchecked_hash = importlib.util.MAGIC_NUMBER + b"\1\0\0\0"
-        heads = {package: code[:8] for package, code in found.items()}
-        assert heads == dict.fromkeys(["a", "a/big", "bigger"], unchecked_hash)
+    unchecked_hash = importlib.util.MAGIC_NUMBER + b"\1\0\0\0"
+    heads = {package: code[:8] for package, code in found.items()}
+    assert heads == dict.fromkeys(["a", "a/big", "bigger"], unchecked_hash)
 
 
 def test_bytecode_that_cannot_be_written_fails_the_installation(tmp_path: Path) -> None:

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from langflow_ha import ROOT
 
-SCRIPT = ROOT / "roles/langflow/files/langflow_known_rows.py"
+SCRIPT = ROOT / "scripts/langflow_ha/node/langflow/known_rows.py"
 
 
 class DatabaseError(Exception):

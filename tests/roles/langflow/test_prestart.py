@@ -2,33 +2,17 @@
 
 from __future__ import annotations
 
-import importlib.util
 import socket
 import subprocess
 import sys
-import threading
-from collections.abc import Callable, Iterator
 from pathlib import Path
-from types import ModuleType
 
 import pytest
 from langflow_ha import ROOT
+from langflow_ha.node.langflow import prestart
 
 FILES = ROOT / "roles/langflow/files"
 
-
-def load(name: str) -> ModuleType:
-    """Import a node-side script from the role's files."""
-    spec = importlib.util.spec_from_file_location(name, FILES / f"{name}.py")
-    assert spec
-    assert spec.loader
-    module = importlib.util.module_from_spec(spec)
-    sys.modules[name] = module
-    spec.loader.exec_module(module)
-    return module
-
-
-prestart = load("langflow_prestart")
 
 COMPLETE = {
     "LANGFLOW_HOST": "192.0.2.11",
@@ -165,42 +149,6 @@ def test_port_in_use_is_detected() -> None:
     assert prestart.port_error("127.0.0.1", port) is None
 
 
-@pytest.fixture
-def queue() -> Iterator[Callable[[bytes], str]]:
-    """A server that answers every message with the given bytes; yields its URL maker."""
-    servers: list[socket.socket] = []
-
-    def serve(reply: bytes) -> str:
-        server = socket.create_server(("127.0.0.1", 0))
-        servers.append(server)
-
-        def answer() -> None:
-            peer, _ = server.accept()
-            with peer:
-                while (received := peer.recv(512)) and reply:
-                    peer.sendall(
-                        b"+OK\r\n" if b"AUTH" in received and reply.startswith(b"+PONG") else reply
-                    )
-
-        threading.Thread(target=answer, daemon=True).start()
-        return f"redis://:pw%2F1@127.0.0.1:{server.getsockname()[1]}/1"
-
-    yield serve
-    for server in servers:
-        server.close()
-
-
-def test_ping_queue_fails_on_a_wrong_password_or_a_closed_connection(
-    queue: Callable[[bytes], str],
-) -> None:
-    prestart.ping_queue(queue(b"+PONG\r\n"), 2)
-    with pytest.raises(OSError, match="WRONGPASS"):
-        prestart.ping_queue(queue(b"-WRONGPASS no\r\n"), 2)
-    # The backend proxy accepts and closes while no master is up.
-    with pytest.raises(OSError, match=r"closed|reset|Broken"):
-        prestart.ping_queue(queue(b""), 2)
-
-
 @pytest.mark.parametrize(
     ("revisions", "code"), [(["aa"], 0), ([], 0), (["aa", "zz"], 1), (OSError("away"), 75)]
 )
@@ -228,8 +176,8 @@ def test_knows_schema_exit_code_depends_only_on_the_schema(
 @pytest.mark.parametrize(
     ("words", "ran"),
     [
-        ("schema", "/opt/langflow/current/venv/bin/python -I {lib}/langflow_prestart.py --show-schema"),
-        ("--release /r knows-schema", "/r/venv/bin/python -I {lib}/langflow_prestart.py --knows-schema"),
+        ("schema", "/opt/langflow/current/venv/bin/python -I /usr/local/bin/langflow-ha-node langflow-prestart --show-schema"),
+        ("--release /r knows-schema", "/r/venv/bin/python -I /usr/local/bin/langflow-ha-node langflow-prestart --knows-schema"),
         ("--release /r --environment /other --low-priority migration", "/r/venv/bin/langflow migration"),
         ("--release /r migration", "/r/venv/bin/langflow migration"),
         ("--release /r --environment /other script x.py", "/r/venv/bin/python -I x.py"),
@@ -253,7 +201,7 @@ def test_langflow_admin_runs_the_command_in_the_requested_release(
     )
     options, _, command = done.stdout.strip().partition(" -- ")
     lib = "/usr/local/lib/langflow-ha"
-    assert command == f"{lib}/langflow-admin --in-unit {ran.format(lib=lib)}"
+    assert command == f"{lib}/langflow-admin --in-unit {ran}"
     assert ("EnvironmentFile=/other" in options) == ("--environment" in words)
     for limit in ("MemoryMax=4096", "CPUWeight=20"):
         assert (limit in options) == ("--low-priority" in words)

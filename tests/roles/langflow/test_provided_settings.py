@@ -4,7 +4,7 @@ from ansible.parsing.dataloader import DataLoader
 from langflow_ha import ROOT
 from langflow_ha.controller.support_bundle.mask import Mask, secrets_in
 from langflow_ha.dev.rig.kit import environment, rendered
-from langflow_ha.runtime.support.provided import SETTING, parse
+from langflow_ha.inside.config.provided import SETTING, parse
 
 from tests.specs.test_wiring import hosts_of
 

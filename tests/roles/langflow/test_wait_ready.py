@@ -10,7 +10,7 @@ from types import ModuleType
 import pytest
 from langflow_ha import ROOT
 
-SCRIPT = ROOT / "roles/langflow/files/langflow_wait_ready.py"
+SCRIPT = ROOT / "scripts/langflow_ha/node/langflow/wait_ready.py"
 
 
 @pytest.fixture(scope="module")
@@ -64,7 +64,7 @@ def test_script_watches_the_process_in_mainpid(ends: bool, words: str) -> None:
         service.communicate(b"\n")
     environment = {"LANGFLOW_HOST": "127.0.0.1", "LANGFLOW_PORT": "1", "MAINPID": str(service.pid)}
     done = subprocess.run(
-        [sys.executable, SCRIPT, "--wait=1"], env=environment, capture_output=True, text=True, check=False
+        [sys.executable, ROOT / "scripts", "langflow-wait-ready", "--wait=1"], env=environment, capture_output=True, text=True, check=False
     )  # fmt: skip
     service.kill()
     service.wait()

@@ -3,7 +3,7 @@
 import json
 
 from cryptography.fernet import Fernet
-from langflow_ha.runtime.state.reencrypt import reencrypt
+from langflow_ha.inside.state.reencrypt import reencrypt
 
 from tests.support.real_postgresql import query
 

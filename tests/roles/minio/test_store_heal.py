@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import importlib
 import json
 import sys
 from collections.abc import Iterator
@@ -13,12 +12,9 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from langflow_ha import ROOT
-
-sys.path.append(str(ROOT / "roles" / "minio" / "files"))
-store_format, heal, watch = map(
-    importlib.import_module, ("store_format", "store_heal", "store_watch")
-)
+from langflow_ha.node.minio import store_format
+from langflow_ha.node.minio import store_heal as heal
+from langflow_ha.node.minio import store_watch as watch
 
 ERRORS = b"minio_system_network_internode_errors_total{} %d\n"
 

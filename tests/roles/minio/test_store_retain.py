@@ -1,13 +1,7 @@
 """The renewal of the retention fails for the errors that the client's exit code misses, and only for those."""
 
-import importlib
-import sys
-
 import pytest
-from langflow_ha import ROOT
-
-sys.path.append(str(ROOT / "roles" / "minio" / "files"))
-retain = importlib.import_module("store_retain")
+from langflow_ha.node.minio import store_retain as retain
 
 
 @pytest.mark.parametrize(("error", "code"), [("MethodNotAllowed", 0), ("SlowDownWrite", 1)])

@@ -13,7 +13,7 @@ from types import ModuleType
 import pytest
 from langflow_ha import ROOT
 
-FILE = ROOT / "roles/nfs_mount/files/prove_share.py"
+FILE = ROOT / "scripts/langflow_ha/node/nfs_mount/prove_share.py"
 
 
 def load() -> ModuleType:

@@ -12,7 +12,7 @@ from tests.support.postgresql import load
 RESTART = ("restart", "patroni.service")
 
 
-script = load("patroni-clock-step")
+script = load("postgresql/clock_step")
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ import pytest
 
 from tests.support.postgresql import load
 
-script = load("patroni")
+script = load("patroni/start")
 
 
 def test_a_listener_that_never_accepts_and_a_closed_port_are_not_silent():

@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.postgresql import load
 
-script = load("patroni")
+script = load("patroni/start")
 
 
 @pytest.mark.parametrize(

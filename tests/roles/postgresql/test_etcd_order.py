@@ -11,7 +11,7 @@ from langflow_ha import ROOT
 
 from tests.support.postgresql import load, rendered
 
-script = load("patroni-etcd-order")
+script = load("postgresql/etcd_order")
 TLS = {f"postgresql_tls_{part}": part for part in ("ca_file", "certificate_file", "key_file")}
 
 

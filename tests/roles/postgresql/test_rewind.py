@@ -1,17 +1,16 @@
 """A rewind keeps the WAL that only the former primary has."""
 
 import os
-import shutil
 import subprocess
 from pathlib import Path
 
 import pytest
-from langflow_ha import ROOT
 
+from tests.support.node import packed
 from tests.support.postgresql import load
 from tests.support.real_postgresql import installation, query, running
 
-rewind = load("patroni-rewind")
+rewind = load("postgresql/rewind")
 
 
 def holds(directory, text):
@@ -21,12 +20,12 @@ def holds(directory, text):
 def test_a_real_rewind_keeps_the_rows_that_it_removes():
     with installation() as options:
         home = Path(options["cwd"])
-        script = shutil.copy(ROOT / "roles/postgresql/files/patroni-rewind", home)
+        script = packed(home), "patroni-rewind"
 
         def run(*command):
             subprocess.run(command, check=True, **options)
 
-        run(script, "--help")
+        run(*script, "--help")
         run("initdb", "-N", "-Atrust", "-Utest", "--data-checksums", "--wal-segsize=1", "old")
         (home / "old/postgresql.auto.conf").write_text("wal_keep_size = 100MB\n")
         run("cp", "-a", "old", "new")
@@ -38,7 +37,7 @@ def test_a_real_rewind_keeps_the_rows_that_it_removes():
         with running("new", options) as url:
             query(url, "SELECT pg_promote()")
             query(url, "CHECKPOINT")
-            run(script, "--no-sync", "-D", "old", "--source-server", url)
+            run(*script, "--no-sync", "-D", "old", "--source-server", url)
 
         for row in (b"first lost row", b"last lost row"):
             assert not holds(home / "old", row)

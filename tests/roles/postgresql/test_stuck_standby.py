@@ -19,7 +19,7 @@ REMOVED = "ERROR:  requested WAL segment 000000010000000000000003 has already be
 FORKED = "LOG:  new timeline 9 forked off current database system timeline 8 before current recovery point 0/1B277560"
 
 
-script = load("patroni-stuck-standby")
+script = load("postgresql/stuck_standby")
 
 
 def journal(said: str, ago: range) -> str:

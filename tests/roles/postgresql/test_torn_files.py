@@ -8,8 +8,8 @@ import pytest
 
 from tests.support.postgresql import load
 
-patroni = load("patroni-repair-files")
-valkey = load("valkey-repair", role="valkey")
+patroni = load("postgresql/repair_files")
+valkey = load("valkey/repair")
 
 ZEROS = b"\0" * 512
 HERE, OTHER = "198.18.10.11", "198.18.10.12"

@@ -5,7 +5,7 @@ import time
 from uuid import uuid4
 
 import pytest
-from langflow_ha.runtime.state import access, logins
+from langflow_ha.inside.state import access, logins
 
 from tests.support.real_postgresql import migrate, psql, query
 

@@ -2,7 +2,7 @@
 
 import json
 
-from langflow_ha.runtime.state import lost, restore
+from langflow_ha.inside.state import lost, restore
 
 from tests.support.real_postgresql import psql, query
 

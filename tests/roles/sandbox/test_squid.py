@@ -135,7 +135,7 @@ def test_allowed_requests_go_to_the_company_proxy(tmp_path: Path, seen: list[str
 def test_the_start_check_reaches_an_external_store_through_squid(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    ask_store = runpy.run_path(f"{ROOT}/roles/langflow/files/langflow_prestart.py")["ask_store"]
+    ask_store = runpy.run_path(f"{ROOT}/scripts/langflow_ha/node/langflow/prestart.py")["ask_store"]
     monkeypatch.setenv("no_proxy", "127.0.0.1")
     with squid(tmp_path, HOSTS, **SITE):
         ask_store("http://store.test:8000", None, 30, PROXY)

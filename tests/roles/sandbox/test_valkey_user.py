@@ -14,15 +14,12 @@ import pytest
 
 from tests.support.playbooks import run_playbook, said
 from tests.support.real_haproxy import free_port, until
-from tests.support.sandbox import ENVIRONMENT, LIBRARIES, UNPACKED
+from tests.support.sandbox import ENVIRONMENT, LIBRARIES, VALKEY
 
 pytestmark = [
     pytest.mark.playbooks,
     pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files to root"),
 ]
-PROGRAM = (
-    f"{UNPACKED}/usr/bin/{'valkey' if (UNPACKED / 'usr/bin/valkey-cli').exists() else 'redis'}"
-)
 
 
 class Member:
@@ -33,7 +30,7 @@ class Member:
 
     @contextmanager
     def running(self) -> Iterator[None]:
-        command = [f"{PROGRAM}-server", str(self.file), "--port", self.port, "--bind", "127.0.0.1"]
+        command = [f"{VALKEY}-server", str(self.file), "--port", self.port, "--bind", "127.0.0.1"]
         with subprocess.Popen(command, env=ENVIRONMENT, cwd=self.directory) as server:
             try:
                 until(lambda: "PONG" in self.cli("ping"), "the server answers")
@@ -42,7 +39,7 @@ class Member:
                 server.kill()
 
     def cli(self, *lines: str) -> str:
-        command = [f"{PROGRAM}-cli", "-p", self.port]
+        command = [f"{VALKEY}-cli", "-p", self.port]
         text = "\n".join(lines)
         return subprocess.run(
             command, input=text, env=ENVIRONMENT, capture_output=True, text=True, check=False
@@ -59,7 +56,7 @@ class Member:
         given = variables | {
             "__valkey_config_dir": str(self.directory),
             "__valkey_user": "root",
-            "__valkey_local": f"env LD_LIBRARY_PATH={LIBRARIES} {PROGRAM}-cli -p {self.port}",
+            "__valkey_local": f"env LD_LIBRARY_PATH={LIBRARIES} {VALKEY}-cli -p {self.port}",
         }
         done = run_playbook(self.directory / "play.yml", "-e", json.dumps(given), *options)
         assert done.returncode == 0, said(done)

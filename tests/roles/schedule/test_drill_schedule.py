@@ -12,10 +12,10 @@ from typing import Any
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.controller.drill import cli, window
-from langflow_ha.controller.drill.catalogue import CATALOGUE
-from langflow_ha.controller.drill.faults import FAULTS
-from langflow_ha.controller.drill.window import WindowError, first_opening, parsed, remaining
+from langflow_ha.drills import cli, window
+from langflow_ha.drills.catalogue import CATALOGUE
+from langflow_ha.drills.faults import FAULTS
+from langflow_ha.drills.window import WindowError, first_opening, parsed, remaining
 from typer.main import get_command
 from typer.testing import CliRunner
 

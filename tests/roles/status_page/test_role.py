@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 import subprocess
 import sys
 from pathlib import Path
@@ -42,12 +41,10 @@ def rendered() -> str:
 def test_packed_daemon_accepts_the_rendered_configuration(tmp_path: Path) -> None:
     """The daemon runs from the archive, without site-packages."""
     (tmp_path / "page.json").write_text(rendered(), "utf-8")
-    command = [sys.executable, "-S", "-m", "langflow_ha.page", "--check-config"]
-    environment = {**os.environ, "PYTHONPATH": packed(tmp_path)}
+    command = [sys.executable, "-IS", packed(tmp_path), "page", "--check-config"]
     done = subprocess.run(
         [*command, "--config", "page.json"],
         cwd=tmp_path,
-        env=environment,
         check=False,
         capture_output=True,
         text=True,

@@ -19,7 +19,7 @@ START = 1_780_000_000_000_000_000
 
 @pytest.fixture(scope="module")
 def reader() -> ModuleType:
-    file = ROOT / "roles/trace_collector/files/langflow_ha_trace.py"
+    file = ROOT / "scripts/langflow_ha/node/trace_collector/reader.py"
     spec = importlib.util.spec_from_file_location("langflow_ha_trace", file)
     assert spec is not None and spec.loader is not None
     module = importlib.util.module_from_spec(spec)

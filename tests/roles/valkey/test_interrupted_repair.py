@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.postgresql import load
 
-script = load("valkey-repair", role="valkey")
+script = load("valkey/repair")
 
 
 def test_incomplete_copies_do_not_displace_a_complete_one(tmp_path, monkeypatch):

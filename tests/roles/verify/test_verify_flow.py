@@ -78,7 +78,7 @@ def verify(langflow, tmp_path, **more):
         "ansible_python_interpreter": sys.executable,
         "verify_url": f"http://127.0.0.1:{langflow.server_port}",
         "verify_superuser_password": "the-password",
-        "verify_flow_file": str(ROOT / "scripts/langflow_ha/controller/drill/data/echo_flow.json"),
+        "verify_flow_file": str(ROOT / "scripts/langflow_ha/drills/data/echo_flow.json"),
         "verify_delay_seconds": 0,
         "verify_retries": 6,
         **more,

@@ -49,7 +49,7 @@ def verify(directory: Path, *options: str, **urls: str) -> subprocess.CompletedP
         "verify_vip": "192.0.2.1",
         "verify_ca_file": str(directory / "crt"),
         "verify_superuser_password": "the-password",
-        "verify_flow_file": str(ROOT / "scripts/langflow_ha/controller/drill/data/echo_flow.json"),
+        "verify_flow_file": str(ROOT / "scripts/langflow_ha/drills/data/echo_flow.json"),
         "verify_tenant_hosts": ["tenant.example.org"],
         "verify_delay_seconds": 0,
         "verify_retries": 1,

@@ -8,6 +8,7 @@ rows:
       - {title: Synchronous standby, max: 1, queries: {"{{node}}": patroni_sync_standby}}
       - title: Replication lag
         unit: bytes
+        empty: no standby
         queries: {"{{node}}": 'scalar(max(patroni_xlog_location)) - (patroni_xlog_replayed_location and on (node) patroni_replica == 1)'}
   - title: PostgreSQL load
     panels:

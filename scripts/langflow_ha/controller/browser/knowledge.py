@@ -24,6 +24,8 @@ def add(browser: Browser, name: str, embedding_model: str, file: str, text: str)
             page.get_by_role("button", name="Create", exact=True).click()
         accepted(upload.value)
     with browser.step("wait until the knowledge base is ready"):
+        # The page lists the bases while the upload is still under way, and refreshes only one that it has seen ingesting.
+        page.reload()
         cells = page.get_by_role("row").filter(has_text=name).get_by_role("gridcell")
         status = cells.get_by_text("Ready", exact=True).or_(cells.get_by_text("Failed", exact=True))
         if status.inner_text() != "Ready":

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from langflow_ha.controller.preflight.platforms import default_platform, platforms
+from langflow_ha.controller.platforms import default_platform, platforms
 
 CONTROLLER = "controller"
 BY_CHOICE = ("logs", "traces", "dns", "sandbox", "sso", "pgbouncer", "external_database")

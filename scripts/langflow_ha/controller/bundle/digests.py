@@ -8,8 +8,8 @@ import json
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
-from langflow_ha.runtime.core import targets
-from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.inside.core import targets
+from langflow_ha.inside.core.patch import Patch
 
 FILE = Path(__file__).with_suffix(".json")
 PACKAGES = ("langflow", "lfx")

@@ -35,7 +35,7 @@ def _host_settings(inventory: Path, defaults: dict[str, Any]) -> list[dict[str, 
     from ansible.utils.collection_loader import AnsibleCollectionConfig
     from ansible.vars.manager import VariableManager
 
-    from langflow_ha.controller.preflight.gather import plain
+    from langflow_ha.controller.filters.values import plain
 
     # Needed for lookup plugins from collections, such as a password lookup in HashiCorp Vault.
     if AnsibleCollectionConfig.collection_finder is None:

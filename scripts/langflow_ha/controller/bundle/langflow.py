@@ -23,6 +23,8 @@ PYTHON = {system: platform.python_tag for system, platform in platforms.SYSTEMS.
 ARCHITECTURE = platforms.ARCHITECTURE
 LOCKS = ROOT / "roles" / "langflow" / "files"
 EXTRAS = "postgresql,pgvector"
+READERS = ("clevercsv", "firecrawl-anydoc", "pypdfium2", "python-calamine", "xlrd")
+"""The libraries of the kit's document reader, which every lock has beside LangFlow."""
 PLATFORM = f"{ARCHITECTURE}-manylinux_2_36"
 UV_S = 900
 
@@ -114,7 +116,7 @@ def make_lock(system: str, version: str, before: str, say: Say) -> Path:
     target = lock_file(system, version)
     say(f"resolving {target.name} as of {before}")
     langflow_requirement = requirement(version)
-    pins = run_resolver(command, [langflow_requirement], target.name, {})
+    pins = run_resolver(command, [langflow_requirement, *READERS], target.name, {})
     head = f"# {langflow_requirement} for CPython {command[4]} on {ARCHITECTURE} Linux (glibc 2.36 or newer).\n"
     target.write_text(lock.checked(f"{head}# {' '.join(command)}\n{pins}", version), "utf-8")
     say(f"{target.name}: sha256 {artefacts.sha256(target)}")

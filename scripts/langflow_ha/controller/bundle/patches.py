@@ -9,7 +9,7 @@ from pathlib import Path
 
 from langflow_ha.controller.bundle import digests
 from langflow_ha.controller.bundle.steps import BuildError, Say
-from langflow_ha.runtime.core import patch, targets
+from langflow_ha.inside.core import patch, targets
 
 
 class Wheels:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from packaging.markers import Marker
 
-from langflow_ha.controller.preflight.platforms import platforms
+from langflow_ha.controller.platforms import platforms
 
 ARCHITECTURE = "x86_64"
 _ALIASES = {17: "manylinux2014", 12: "manylinux2010", 5: "manylinux1"}

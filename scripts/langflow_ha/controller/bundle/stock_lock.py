@@ -25,8 +25,9 @@ def _resolve(system: str, version: str, before: str, known: Sequence[lock.Pin]) 
         # LangFlow also accepts these two from its later releases.
         limits.write_text(f"langflow-base=={version}\nlfx<={version}\n", "utf-8")
         files = [f"--output-file={output}", f"--constraints={limits}"]
+        wanted = [requirement, *langflow.READERS]
         try:
-            langflow.run_resolver([*command, *files], [requirement], f"LangFlow {version}", {})
+            langflow.run_resolver([*command, *files], wanted, f"LangFlow {version}", {})
         except BuildError as error:
             raise BuildError(
                 f"{error}\nNo lock was changed. Check --version, --before and --os ({system}) against this reason."

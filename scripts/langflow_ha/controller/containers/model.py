@@ -5,7 +5,7 @@ from __future__ import annotations
 import ipaddress
 
 from langflow_ha import DATA, INSTALLED
-from langflow_ha.controller.preflight.platforms import platforms
+from langflow_ha.controller.platforms import platforms
 
 LABS = DATA / ".lab"
 SETUP = "install and start Docker, and install mmdebstrap" if INSTALLED else "run `make setup`"

@@ -8,7 +8,7 @@ from fnmatch import fnmatch
 
 from langflow_ha.controller.cost.look import AGENT
 from langflow_ha.node.health_agent.server import AGENT_CHECK
-from langflow_ha.node.probing.checks import HAPROXY, PEER, TIE_BREAKER, USABLE
+from langflow_ha.node.lib.probing.checks import HAPROXY, PEER, TIE_BREAKER, USABLE
 
 ROUTING = "(threads of the health agent)"
 ROUTING_THREADS = (HAPROXY, USABLE, PEER, TIE_BREAKER, AGENT_CHECK)

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha.controller.filters import addresses
-from langflow_ha.node.runtime.members import url_host
+from langflow_ha.node.lib.members import url_host
 
 IPV4 = re.compile(r"\d+(\.\d+){3}")
 MEMBER_NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}")

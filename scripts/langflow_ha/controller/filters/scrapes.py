@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from langflow_ha.node.runtime.members import url_host
+from langflow_ha.node.lib.members import url_host
 
 JOBS = {"tenant": "metrics_port", "tenant_runs": "runs_port"}
 

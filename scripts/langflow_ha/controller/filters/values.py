@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any
 
 
@@ -10,3 +11,17 @@ def as_list(value: Any) -> list[Any]:
     if not value:
         return []
     return [value] if isinstance(value, str) else list(value)
+
+
+def plain(value: Any) -> Any:
+    """Return a deep copy made of Python's own types; Ansible's containers evaluate lazily."""
+    if isinstance(value, Mapping):
+        return {str(key): plain(item) for key, item in value.items()}
+    if isinstance(value, list | tuple):
+        return [plain(item) for item in value]
+    if isinstance(value, bool) or value is None:
+        return value
+    for kind in (str, int, float):
+        if isinstance(value, kind):
+            return kind(value)
+    return str(value)

@@ -10,8 +10,8 @@ import typer
 from langflow_ha.controller.overload.config import DEFAULT_PATH, Config, read
 from langflow_ha.controller.overload.receiver import Hook
 from langflow_ha.controller.overload.receiver import serve as listen
-from langflow_ha.node.runtime.command import USAGE
-from langflow_ha.node.runtime.strict import ConfigError
+from langflow_ha.node.lib.command import USAGE
+from langflow_ha.node.lib.strict import ConfigError
 
 app = typer.Typer(
     help="Add a prepared spare node when Alertmanager reports an overload.", no_args_is_help=True

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
-from langflow_ha.node.runtime.strict import ConfigError, build, read_json
+from langflow_ha.node.lib.strict import ConfigError, build, read_json
 
 DEFAULT_PATH = Path("/etc/langflow-ha/overload.json")
 SHORTEST_TOKEN = 24

@@ -24,7 +24,7 @@ from langflow_ha.controller.overload.state import (
     write_run,
 )
 from langflow_ha.node.cluster_status.model import POOLS
-from langflow_ha.node.runtime.journal import INFO, PAGE, WARNING, Event, Journal
+from langflow_ha.node.lib.journal import INFO, PAGE, WARNING, Event, Journal
 
 PATH = "/overload"
 _LONGEST_MESSAGE = 1024 * 1024

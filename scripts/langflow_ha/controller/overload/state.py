@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from langflow_ha.controller.overload.decide import Outcome, Run
-from langflow_ha.node.runtime.files import read_state, write_atomically
+from langflow_ha.node.lib.files import read_state, write_atomically
 
 NOTE = "Written by the overload hook: spares that it added. The operator's own groups may take them over."
 

@@ -8,9 +8,9 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from langflow_ha.controller.bundle import artefacts, langflow, site_packages
+from langflow_ha.controller.platforms import platforms
 from langflow_ha.controller.preflight.model import Problem, listing
-from langflow_ha.controller.preflight.nodes import Node
-from langflow_ha.controller.preflight.platforms import platforms
+from langflow_ha.controller.preflight.observed import Node
 
 LINE = re.compile(r"(?P<digest>[0-9a-f]{64}) [ *](?P<path>.+)")
 ARCHIVE = "or unpack the kit's archive again (docs/airgap.md)"

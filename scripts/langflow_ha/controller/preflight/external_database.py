@@ -6,10 +6,10 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from langflow_ha.controller.filters.connections import RUN_QUEUE
 from langflow_ha.controller.filters.database import SESSION
+from langflow_ha.controller.platforms import default_platform, platforms
 from langflow_ha.controller.preflight.checks.databases import KIT_PER_NODE, KIT_PER_SITE
 from langflow_ha.controller.preflight.checks.external_database import HOST
 from langflow_ha.controller.preflight.model import Note, Problem, Vars, listing, whole
-from langflow_ha.controller.preflight.platforms import default_platform, platforms
 from langflow_ha.controller.preflight.specs import Specs
 
 OLDEST = 15

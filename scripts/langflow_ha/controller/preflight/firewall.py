@@ -5,12 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from fnmatch import fnmatch
 from ipaddress import IPv6Address, ip_address, ip_network
-from typing import TYPE_CHECKING
 
 from langflow_ha.controller.preflight.model import Address, Note, Problem, listing
-
-if TYPE_CHECKING:
-    from langflow_ha.controller.preflight.nodes import Node
+from langflow_ha.controller.preflight.observed import Node
 
 LISTENERS = "listeners"
 OWN_UNITS = (

@@ -12,6 +12,7 @@ from ansible.vars.plugins import get_vars_from_inventory_sources
 
 from langflow_ha.controller.filters.members import MemberError, member_address
 from langflow_ha.controller.filters.tenants import secret_kind
+from langflow_ha.controller.filters.values import plain
 from langflow_ha.controller.preflight.checks import pools
 from langflow_ha.controller.preflight.checks.names import MAGIC
 from langflow_ha.controller.preflight.checks.shape import GROUPS, REMOVED
@@ -20,20 +21,6 @@ from langflow_ha.controller.preflight.specs import Specs
 from langflow_ha.controller.site import peer
 from langflow_ha.controller.site.pem import LockedError
 from langflow_ha.controller.site.secret_forms import FORMER, PREVIOUS
-
-
-def plain(value: Any) -> Any:
-    """Return a deep copy made of Python's own types; Ansible's containers evaluate lazily."""
-    if isinstance(value, Mapping):
-        return {str(key): plain(item) for key, item in value.items()}
-    if isinstance(value, list | tuple):
-        return [plain(item) for item in value]
-    if isinstance(value, bool) or value is None:
-        return value
-    for kind in (str, int, float):
-        if isinstance(value, kind):
-            return kind(value)
-    return str(value)
 
 
 def site_hosts(groups: Mapping[str, Sequence[str]]) -> list[str]:

@@ -7,9 +7,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-import yaml
-
 from langflow_ha import ROOT
+from langflow_ha.controller.kit_files import read_yaml
 
 """Top directory of the checkout."""
 
@@ -77,13 +76,6 @@ def _option(name: str, raw: Mapping[str, Any]) -> Option:
         elements=str(raw.get("elements", "")),
         choices=tuple(raw.get("choices", ())),
     )
-
-
-def read_yaml(path: Path) -> Any:
-    """Parse one of the kit's YAML files."""
-    # The pure Python loader needs a second for the specs, in every run of a playbook.
-    loader = yaml.CSafeLoader if yaml.__with_libyaml__ else yaml.SafeLoader
-    return yaml.load(path.read_text("utf-8"), loader)  # noqa: S506 - both loaders are safe
 
 
 def load_specs(root: Path = ROOT) -> Specs:

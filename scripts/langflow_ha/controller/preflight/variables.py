@@ -11,12 +11,9 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha import ROOT
-from langflow_ha.controller.preflight.specs import Option, Specs, read_yaml
+from langflow_ha.controller.kit_files import read_yaml
+from langflow_ha.controller.preflight.specs import Option, Specs
 
-RETIRED = dict.fromkeys(
-    ("removal_site", "replacement_site", "update_packages_site", "upgrade_site"), "site_name"
-)
-"""Released names that no role has any more, and the setting that replaces each."""
 FREE_PORTS = {
     "dns_failover_rfc2136_port",
     "backup_scratch_port",
@@ -60,7 +57,6 @@ class Kind(Enum):
     """A playbook or role passes it to the role that it calls."""
     FIXED = auto()
     """Other components rely on its default."""
-    UNUSED = auto()
 
 
 def _passes(node: Any, name: str) -> bool:
@@ -156,13 +152,11 @@ class Variables:
         )
 
     def kind(self, name: str) -> Kind:
-        """Return the class of a variable of `options` or RETIRED."""
+        """Return the class of a variable of `options`."""
         if name in self.wiring:
             return Kind.DERIVED
         if name in self.specs.site or name in self.specs.host or name in self.specs.secrets:
             return Kind.SETTING
-        if name in RETIRED or self.options[name][1].description == "No longer used.":
-            return Kind.UNUSED
         role, option = self.options[name]
         if option.required or self._is_argument(role, name):
             return Kind.ARGUMENT
@@ -170,7 +164,7 @@ class Variables:
 
     def sources(self, name: str) -> Iterator[str]:
         """Yield the settings and groups from which a variable is derived, the most direct first."""
-        queue = [RETIRED.get(name, name)]
+        queue = [name]
         for word in queue:
             if word in self.wiring:
                 queue += [each for each in dict.fromkeys(self._reads[word]) if each not in queue]

@@ -17,13 +17,15 @@ from rich.table import Column, Table
 from rich.text import Text
 
 from langflow_ha.controller import terminal
-from langflow_ha.controller.filters.tenants import NAME_RULE, is_name
 from langflow_ha.controller.runs.gather import NoAnswer, ask
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.options import (
     InventoryOption,
+    JsonOption,
     LabOption,
+    TenantOption,
     VaultOption,
+    check_tenant,
     site_or_exit,
 )
 from langflow_ha.controller.site.remote import SshRemote
@@ -32,8 +34,6 @@ from langflow_ha.node.cluster_status.flows import parse
 app = typer.Typer(
     help="Retry or dismiss lost runs, and isolate, pause or release flows.", no_args_is_help=True
 )
-TenantOption = Annotated[str, typer.Option(help="A tenant, instead of the default instance.")]
-JsonOption = Annotated[bool, typer.Option("--json", help="Print JSON.")]
 _DONE = {"retry": "queued again", "dismiss": "dismissed"}
 _STATES = {
     "": "neither isolated nor paused",
@@ -59,8 +59,7 @@ def list_(
         terminal.console(terminal.LOG_COLUMNS).print(_table(answer["lost"]))
     else:
         typer.echo("No lost runs.")
-    # A node with an earlier release lists no flows.
-    for flow in map(parse, answer.get("contained_flows", ())):
+    for flow in map(parse, answer["contained_flows"]):
         typer.echo(f"{flow.state} flow {flow}")
 
 
@@ -127,8 +126,7 @@ def change_flow(
 
 
 def _ask(site: Site, arguments: Sequence[str], tenant: str) -> dict[str, Any]:
-    if tenant and not is_name(tenant):
-        raise typer.BadParameter(f"{tenant!r} is not {NAME_RULE}", param_hint="--tenant")
+    check_tenant(tenant)
     try:
         return asyncio.run(ask(site, SshRemote(), arguments, tenant))
     except NoAnswer as error:
@@ -143,8 +141,7 @@ def _table(runs: Sequence[Mapping[str, Any]]) -> Table:
         history = run["history"]
         last = history[-1] if history else {}
         why = [last["node"], last["why"]] if last.get("event") == "lost" else []
-        # A node of an earlier release sends no reason.
-        why.append(run.get("reason", ""))
+        why.append(run["reason"])
         if run["blocked"]:
             why.append(f"no retry, because {run['blocked']}")
         starts = 1 + sum(entry["event"] in ("repeated", "retried") for entry in history)
@@ -158,5 +155,5 @@ def _table(runs: Sequence[Mapping[str, Any]]) -> Table:
             ": ".join(filter(None, why)),
         )
         # A flow's name is a user's text: neither markup nor escape sequences may take effect.
-        table.add_row(*(Text("".join(filter(str.isprintable, str(cell)))) for cell in cells))
+        table.add_row(*(Text(terminal.printable(str(cell))) for cell in cells))
     return table

@@ -1,4 +1,4 @@
-"""Run `node/background_runs/lost.py` on the first LangFlow node that reaches the database."""
+"""Run a program of `langflow-ha-node` on the first LangFlow node that reaches the database."""
 
 from __future__ import annotations
 
@@ -10,10 +10,7 @@ from typing import Any
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote, RemoteError
 
-COMMAND = (
-    "PYTHONPATH=/opt/langflow-ha/lib/langflow-ha.pyz /opt/langflow/current/venv/bin/python -BP"
-    " -m langflow_ha.node.background_runs.lost"
-)
+COMMAND = "/opt/langflow/current/venv/bin/python -I /usr/local/bin/langflow-ha-node lost-runs"
 CONFIGS = "/etc/langflow-ha"
 TIMEOUT_S = 75.0
 
@@ -25,9 +22,18 @@ class NoAnswer(Exception):  # noqa: N818 - an expected result, not an error
 async def ask(
     site: Site, remote: Remote, arguments: Sequence[str], tenant: str = ""
 ) -> dict[str, Any]:
-    """Return the command's result, or raise NoAnswer. Changes are conditional, so trying another node is safe."""
+    """Return the result of `node/background_runs/lost.py`, or raise NoAnswer."""
+    return await run(site, remote, COMMAND, arguments, tenant)
+
+
+async def run(
+    site: Site, remote: Remote, command: str, arguments: Sequence[str], tenant: str, stdin: str = ""
+) -> dict[str, Any]:
+    """Return a program's JSON, or raise NoAnswer. Its changes must be safe to repeat on another node."""
     secrets = f"{CONFIGS}/runs{'@' + tenant if tenant else ''}.secrets"
-    script = f"{COMMAND} {shlex.join([secrets, *arguments])}"
+    script = f"{command} {shlex.join([secrets, *arguments])}"
+    if stdin:
+        script = f"printf %s {shlex.quote(stdin)} | {script}"
     reasons = []
     for node in site.nodes:
         if "langflow" not in node.groups:
@@ -39,9 +45,11 @@ async def ask(
             reason = done.stderr.strip().rpartition("\n")[2] or f"exit code {done.code}"
         except (RemoteError, OSError, ValueError) as error:
             reason = str(error)
-        if "No module named" in reason or "invalid choice" in reason:
-            reason = "has an older release of the kit; run site.yml"
-        elif tenant and "No such file" in reason and secrets in reason:
+        if tenant and "No such file" in reason and secrets in reason:
             reason = f"has no tenant {tenant}"
+        elif "can't open file" in reason or "PROGRAM is one of" in reason:
+            reason = (
+                "has the programs of an earlier kit: run site.yml, or use that kit's langflow-ha"
+            )
         reasons.append(f"{node.name}: {reason}")
     raise NoAnswer("; ".join(reasons) or "the inventory has no LangFlow node")

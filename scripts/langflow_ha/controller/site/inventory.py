@@ -19,8 +19,7 @@ from langflow_ha import DATA
 from langflow_ha.controller.containers.model import LABS
 from langflow_ha.controller.filters.members import MemberError, member_address, member_name
 from langflow_ha.controller.site import peer, sudo
-from langflow_ha.controller.site.secret_forms import FORMER
-from langflow_ha.controller.users.payload import kit_password
+from langflow_ha.controller.site.secret_forms import FORMER, kit_password
 from langflow_ha.node.cluster_status.model import POOLS
 
 SECRET_KEY = "secret_langflow_secret_key"  # noqa: S105

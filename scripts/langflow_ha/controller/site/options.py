@@ -7,6 +7,7 @@ from typing import Annotated
 
 import typer
 
+from langflow_ha.controller.filters.tenants import NAME_RULE, is_name
 from langflow_ha.controller.site.inventory import Site, SiteError, load_site
 
 LabOption = Annotated[
@@ -21,6 +22,14 @@ InventoryOption = Annotated[
 VaultOption = Annotated[
     Path | None, typer.Option("--vault-password-file", envvar="ANSIBLE_VAULT_PASSWORD_FILE")
 ]
+TenantOption = Annotated[str, typer.Option(help="A tenant, instead of the default instance.")]
+JsonOption = Annotated[bool, typer.Option("--json", help="Print JSON.")]
+
+
+def check_tenant(tenant: str) -> None:
+    """A tenant's name becomes part of a path on the nodes."""
+    if tenant and not is_name(tenant):
+        raise typer.BadParameter(f"{tenant!r} is not {NAME_RULE}", param_hint="--tenant")
 
 
 def site_or_exit(lab: str, inventory: Path | None, vault: Path | None) -> Site:

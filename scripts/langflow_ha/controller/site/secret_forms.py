@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import binascii
+import hmac
 
 PREVIOUS = "previous_"
 """Prefix of the variable that keeps a secret's previous value after it was replaced."""
@@ -58,3 +59,11 @@ def weakness(value: str) -> str:
     if len(set(value)) < FEWEST_KINDS:
         return f"uses fewer than {FEWEST_KINDS} different characters"
     return ""
+
+
+def kit_password(secret_key: str) -> str:
+    """Derive the password of the kit's account, so that an existing vault needs no new secret.
+
+    Not from the administrator's password: whoever once knew that one could compute it.
+    """
+    return hmac.new(str(secret_key).encode(), b"the kit's account", "sha256").hexdigest()

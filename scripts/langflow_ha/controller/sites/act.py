@@ -13,7 +13,6 @@ from langflow_ha.controller.sites import plan
 from langflow_ha.controller.sites.pair import (
     COMMAND,
     UNBOUNDED,
-    OutdatedError,
     Side,
     StepError,
     wait,
@@ -26,7 +25,6 @@ from langflow_ha.node.site_guard.model import (
     DRAINING,
     FAILOVER,
     FOLLOWING,
-    MANUAL,
     STOPPED,
     SWITCHOVER,
     WRITING,
@@ -249,10 +247,6 @@ class Steps:
         try:
             for node in here.view.databases:
                 await here.run(node, COMMAND, "check-source")
-        except OutdatedError:
-            view = await here.look(beyond=True)
-            if view.errors or not all(r.peer_primary for r in view.database_reports.values()):
-                raise self._cannot_stream() from None
         except StepError as error:
             raise StepError(
                 f"{here.name} keeps its database, because it cannot log in to {self._there.name} for replication."
@@ -357,12 +351,7 @@ class Steps:
         """Turn automatic failover off, and return the writer."""
         here, there = self._here, self._there
         writer = here if plan.known_writer(here.view, there.view) is here.view else there
-        try:
-            await writer.run(writer.database_node, COMMAND, "end-lease")
-        except OutdatedError:
-            if not any(report.peer_record for report in writer.view.reports.values()):
-                raise
-            await self._rename_epoch(MANUAL)
+        await writer.run(writer.database_node, COMMAND, "end-lease")
 
         def known() -> bool:
             epochs = {report.guard_epoch for report in writer.view.database_reports.values()}

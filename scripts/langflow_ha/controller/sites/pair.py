@@ -12,7 +12,7 @@ from dataclasses import asdict, replace
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Remote, RemoteError
 from langflow_ha.controller.sites.view import SiteView
-from langflow_ha.node.runtime import strict
+from langflow_ha.node.lib import strict
 from langflow_ha.node.site_guard.model import Record
 from langflow_ha.node.site_guard.report import Report
 
@@ -23,10 +23,6 @@ UNBOUNDED = 7 * 86400.0
 
 class StepError(Exception):
     """A step failed. Running the command again resumes it."""
-
-
-class OutdatedError(StepError):
-    """The node runs an earlier release of the kit, which lacks the command."""
 
 
 class Side:
@@ -69,10 +65,6 @@ class Side:
             done = await self._remote.run(self._nodes[node], line, timeout=timeout)
         except (RemoteError, OSError) as error:
             raise StepError(f"{node}: {error}") from error
-        if done.code == 2 and "invalid choice" in done.stderr:
-            raise OutdatedError(
-                f"{node} has an earlier release of the kit: run site.yml for {self.name}"
-            )
         if done.code:
             raise StepError(f"{node}: {done.stderr.strip() or f'exit code {done.code}'}")
         return done.stdout

@@ -29,6 +29,14 @@ def username(text: str) -> str:
     return name
 
 
+def team(text: str) -> str:
+    """Return a team's name, or raise BadInput. It can be that of any group in a directory."""
+    name = unicodedata.normalize("NFC", text.strip())
+    if not (name.isprintable() and 0 < len(name) <= LONGEST_NAME):
+        raise BadInput(f"a team's name needs 1 to {LONGEST_NAME} characters, all of them visible")
+    return name
+
+
 def password(text: str) -> str:
     """Return the password unchanged, or raise BadInput."""
     if text != text.strip() or not text.isprintable():

@@ -8,9 +8,7 @@ from __future__ import annotations
 import asyncio
 import json
 import secrets
-import sys
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
 from getpass import getpass
 from typing import Annotated, Any, BinaryIO
@@ -18,26 +16,28 @@ from uuid import uuid4
 
 import typer
 
-from langflow_ha.controller.filters.tenants import NAME_RULE, is_name
+from langflow_ha.controller.sharing.target import Target
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.options import (
     InventoryOption,
+    JsonOption,
     LabOption,
+    TenantOption,
     VaultOption,
+    check_tenant,
     site_or_exit,
 )
 from langflow_ha.controller.site.remote import SshRemote
-from langflow_ha.controller.users import accounts, files
-from langflow_ha.controller.users.accounts import BadInput
+from langflow_ha.controller.terminal import print_columns
+from langflow_ha.controller.users import accounts, files, identities
 from langflow_ha.controller.users.remote import NoAnswer, ask
 
 app = typer.Typer(
-    help="Add, list, disable or enable LangFlow's accounts, and reset passwords.",
+    help="Add, list, disable or enable LangFlow's accounts, reset passwords, and link accounts to single sign-on.",
     no_args_is_help=True,
 )
+app.add_typer(identities.app)
 Names = Annotated[list[str], typer.Argument(help="User names.")]
-TenantOption = Annotated[str, typer.Option(help="A tenant, instead of the default instance.")]
-JsonOption = Annotated[bool, typer.Option("--json", help="Print JSON.")]
 PasswordOption = Annotated[
     typer.FileBinaryRead | None,
     typer.Option(help="Read the password from this file (- for stdin) instead of generating one."),
@@ -59,7 +59,7 @@ def list_(
     if as_json:
         typer.echo(json.dumps({"users": users}, indent=2))
     else:
-        _print([("user", "state", "role", "last login (UTC)"), *map(_listed, users)])
+        print_columns([("user", "state", "role", "last login (UTC)"), *map(_listed, users)])
 
 
 @app.command()
@@ -79,30 +79,37 @@ def add(
         )
     passwords: dict[str, str] = {}
     for user in users:
-        with _reading(repr(user)):
+        with files.reading(repr(user)):
             passwords[accounts.username(user)] = _password(password_file)
-    _change(site_or_exit(name, inventory, vault_password_file), "add", passwords, tenant, as_json)
+    results = _change(site_or_exit(name, inventory, vault_password_file), "add", passwords, tenant)
+    raise typer.Exit(_report(results, tenant, as_json))
 
 
 @app.command("import")
 def import_(
     file: Annotated[typer.FileBinaryRead, typer.Argument(help="A CSV file, or - for stdin.")],
-    column: Annotated[
-        str, typer.Option(help="Title of the column with the user names, if it is not found.")
-    ] = "",
+    column: files.ColumnOption = "",
     name: LabOption = "",
     inventory: InventoryOption = None,
     vault_password_file: VaultOption = None,
     tenant: TenantOption = "",
     as_json: JsonOption = False,
 ) -> None:
-    """Add the accounts of a CSV file with the columns username and, optionally, password. A bad line stops it all."""
-    with _reading(getattr(file, "name", "stdin")):
+    """Add the accounts of a CSV file with the columns username and, optionally, password and teams. A bad line stops it all."""
+    with files.reading(getattr(file, "name", "stdin")):
         sheet = files.read(file.read(), column)
     ignored = f"; ignoring {', '.join(map(repr, sheet.ignored))}" if sheet.ignored else ""
     typer.echo(f"Reading {' and '.join(map(repr, sheet.used))}{ignored}.", err=True)
     site = site_or_exit(name, inventory, vault_password_file)
-    _change(site, "add", sheet.passwords, tenant, as_json)
+    results = _change(site, "add", sheet.passwords, tenant)
+    # The passwords come first, because they are printed only once.
+    code = _report(results, tenant, as_json)
+    refused = {user["username"] for user in results if user["result"] == "refused"}
+    if members := [(team, user) for team, user in sheet.members if user not in refused]:
+        target = Target(name, inventory, vault_password_file, tenant, as_json)
+        added = sum(row["result"] == "added" for row in target.ask("fill-teams", members=members))
+        typer.echo(f"Teams: {added} of {len(members)} memberships are new.", err=True)
+    raise typer.Exit(code)
 
 
 @app.command("enable", help="Enable accounts again. Exit code 1: a change was refused.")
@@ -122,7 +129,7 @@ def switch(
     """Disable or enable accounts, depending on the command's name."""
     site = site_or_exit(name, inventory, vault_password_file)
     requests = [{"username": user} for user in users]
-    _report(_ask(site, str(context.info_name), requests, tenant), tenant, as_json)
+    raise typer.Exit(_report(_ask(site, str(context.info_name), requests, tenant), tenant, as_json))
 
 
 @app.command("reset-password")
@@ -141,31 +148,21 @@ def reset_password(
     """Set a new password, print it, end the user's logins, and name their API keys. The administrator gets the vault's password back. Exit code 1: refused."""
     passwords = {user: _password(password_file)}
     site = site_or_exit(name, inventory, vault_password_file)
-    _change(site, "reset-password", passwords, tenant, as_json, revoke=revoke_keys)
-
-
-@contextmanager
-def _reading(source: str) -> Iterator[None]:
-    try:
-        yield
-    except BadInput as error:
-        for line in str(error).splitlines():
-            typer.secho(f"error: {source}: {line}", fg="red", err=True)
-        typer.echo("Nothing was changed.", err=True)
-        raise typer.Exit(2) from None
+    results = _change(site, "reset-password", passwords, tenant, revoke=revoke_keys)
+    raise typer.Exit(_report(results, tenant, as_json))
 
 
 def _password(file: BinaryIO | None) -> str:
     if not file:
         return ""
-    with _reading("--password-file"):
+    with files.reading("--password-file"):
         text = getpass() if file.isatty() else files.decode(file.read())
         return accounts.password(text.rstrip("\r\n"))
 
 
 def _change(
-    site: Site, verb: str, passwords: Mapping[str, str], tenant: str, as_json: bool, **more: bool
-) -> None:
+    site: Site, verb: str, passwords: Mapping[str, str], tenant: str, **more: bool
+) -> list[dict[str, Any]]:
     requests = [
         {
             "id": str(uuid4()),
@@ -180,14 +177,13 @@ def _change(
     for request, result in zip(requests, results, strict=True):
         if request["generated"] and result["result"] in ("added", "reset"):
             result["password"] = request["password"]
-    _report(results, tenant, as_json)
+    return results
 
 
 def _ask(
     site: Site, verb: str, users: Sequence[Mapping[str, Any]], tenant: str
 ) -> list[dict[str, Any]]:
-    if tenant and not is_name(tenant):
-        raise typer.BadParameter(f"{tenant!r} is not {NAME_RULE}", param_hint="--tenant")
+    check_tenant(tenant)
     try:
         return asyncio.run(ask(site, SshRemote(), verb, users, tenant))
     except NoAnswer as error:
@@ -195,7 +191,8 @@ def _ask(
         raise typer.Exit(2) from None
 
 
-def _report(results: Sequence[Mapping[str, Any]], tenant: str, as_json: bool) -> None:
+def _report(results: Sequence[Mapping[str, Any]], tenant: str, as_json: bool) -> int:
+    """Print the results, and return the exit code."""
     if as_json:
         typer.echo(json.dumps({"users": results}, indent=2))
     else:
@@ -205,16 +202,16 @@ def _report(results: Sequence[Mapping[str, Any]], tenant: str, as_json: bool) ->
         for user in results:
             detail = user.get("password") or user.get("reason") or hints.get(user["result"], "")
             rows.append((user["username"], user["result"], detail))
-        _print(rows)
+        print_columns(rows)
         _print_keys([key for user in results for key in user.get("api_keys", ())])
-    raise typer.Exit(int(any(user["result"] == "refused" for user in results)))
+    return int(any(user["result"] == "refused" for user in results))
 
 
 def _print_keys(keys: Sequence[Mapping[str, Any]]) -> None:
     if keys:
         rows = [(key["name"] or key["id"], key["state"], _time(key["last_used"])) for key in keys]
         typer.echo()
-        _print([("API key", "state", "last use (UTC)"), *rows])
+        print_columns([("API key", "state", "last use (UTC)"), *rows])
     if any(key["state"] == "valid" for key in keys):
         typer.echo("The valid keys still work. To revoke them, repeat this with --revoke-keys.")
 
@@ -230,14 +227,3 @@ def _listed(user: Mapping[str, Any]) -> tuple[str, ...]:
         "kit" if user["kit"] else "superuser" if user["superuser"] else "user",
         _time(user["last_login"]),
     )
-
-
-def _print(rows: Sequence[Sequence[str]]) -> None:
-    """Align the columns. Unlike a rich table, this never wraps or truncates a password."""
-    # Users can rename themselves: no escape sequence may take effect.
-    rows = [["".join(filter(str.isprintable, cell)) for cell in row] for row in rows]
-    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    for row in rows:
-        line = "  ".join(map(str.ljust, row, widths)).rstrip()
-        # A name that the terminal cannot encode must not lose the passwords.
-        typer.echo(line.encode(sys.stdout.encoding, "backslashreplace").decode(sys.stdout.encoding))

@@ -1,4 +1,4 @@
-"""Read accounts from a CSV file as spreadsheets and directory exports write it. Pure."""
+"""Read accounts from a CSV file as spreadsheets and directory exports write it."""
 
 from __future__ import annotations
 
@@ -7,8 +7,12 @@ import csv
 import io
 import re
 import unicodedata
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
+from typing import Annotated
+
+import typer
 
 from langflow_ha.controller.users import accounts
 from langflow_ha.controller.users.accounts import BadInput
@@ -16,6 +20,9 @@ from langflow_ha.controller.users.accounts import BadInput
 NAME_COLUMNS = ("username", "login", "email", "emailaddress", "mail")
 """In order of preference. Not "user", which is also a value of role columns."""
 DELIMITERS = ",;\t|"
+ColumnOption = Annotated[
+    str, typer.Option(help="Title of the column with the user names, if it is not found.")
+]
 
 
 @dataclass(frozen=True)
@@ -27,6 +34,20 @@ class Sheet:
     used: list[str]
     ignored: list[str]
     """Column titles."""
+    members: list[tuple[str, str]]
+    """Each is a team and a user."""
+
+
+@contextmanager
+def reading(source: str) -> Iterator[None]:
+    """Print what is wrong with an input, and exit with code 2."""
+    try:
+        yield
+    except BadInput as error:
+        for line in str(error).splitlines():
+            typer.secho(f"error: {source}: {line}", fg="red", err=True)
+        typer.echo("Nothing was changed.", err=True)
+        raise typer.Exit(2) from None
 
 
 def decode(data: bytes) -> str:
@@ -85,33 +106,62 @@ def _column(titles: Sequence[str], wanted: Sequence[str]) -> int | None:
     return None
 
 
-def read(data: bytes, column: str = "") -> Sheet:
-    """Return the file's accounts, or raise BadInput with every bad line."""
+def _scan(
+    data: bytes, column: str, more: Sequence[Sequence[str]], take: Callable[..., None]
+) -> tuple[list[str], list[str]]:
+    """Call `take` with each row's line, user name and `more` cells. Return the used and the other titles."""
     text, wanted = decode(data), (_key(column),) if column else NAME_COLUMNS
     start, delimiter, titles = _header(text, wanted)
-    columns = _column(titles, wanted), _column(titles, ("password",))
+    columns = [_column(titles, keys) for keys in (wanted, *more)]
     width = max(index for index, title in enumerate(titles, 1) if title)
-    found: dict[str, tuple[int, str, str]] = {}
-    errors = []
+    errors, empty = [], True
     for line, row in _rows(text, delimiter, strict=True):
         if line <= start or [cell.strip() for cell in row] == titles:
             continue
-        name, password = (row[i] if i is not None and i < len(row) else "" for i in columns)
+        name, *cells = (row[i] if i is not None and i < len(row) else "" for i in columns)
+        empty = False
         try:
             if any(cell.strip() for cell in row[width:]):
                 raise BadInput(
                     f"it has more cells than the header; quote a value with {delimiter!r}"
                 )
-            account = accounts.username(name), password.strip() and accounts.password(password)
-            first = found.setdefault(account[0].lower(), (line, *account))
-            if first[1:] != account:
-                raise BadInput(f"{account[0]} differs from line {first[0]}; remove one of them")
+            take(line, accounts.username(name), *cells)
         except BadInput as error:
             errors.append(f"line {line}: {error}")
-    if errors or not found:
+    if errors or empty:
         raise BadInput("\n".join(errors) or "it has no row below the header")
-    return Sheet(
-        {name: password for _, name, password in found.values()},
-        [titles[index] for index in columns if index is not None],
-        [title for index, title in enumerate(titles) if title and index not in columns],
-    )
+    used = [titles[index] for index in columns if index is not None]
+    return used, [title for index, title in enumerate(titles) if title and index not in columns]
+
+
+def read(data: bytes, column: str = "") -> Sheet:
+    """Return the file's accounts, or raise BadInput with every bad line."""
+    found: dict[str, tuple[int, str, str]] = {}
+    members: set[tuple[str, str]] = set()
+
+    def take(line: int, name: str, password: str, teams: str) -> None:
+        account = name, password.strip() and accounts.password(password)
+        first = found.setdefault(name.lower(), (line, *account))
+        if first[1:] != account:
+            raise BadInput(f"{name} differs from line {first[0]}; remove one of them")
+        named = filter(str.strip, re.split(r"[,;|\r\n]", teams))
+        members.update((accounts.team(team), name) for team in named)
+
+    titles = _scan(data, column, [("password",), ("teams", "team")], take)
+    return Sheet({name: password for _, name, password in found.values()}, *titles, sorted(members))
+
+
+def identities(data: bytes, column: str, identity_column: str) -> list[tuple[str, str]]:
+    """Return each user with the provider's ID, or raise BadInput with every bad line."""
+    found: dict[str, tuple[int, str]] = {}
+
+    def take(line: int, name: str, identity: str) -> None:
+        if not (identity := identity.strip()):
+            raise BadInput(
+                f"nothing is in a column {identity_column!r}; fill it in, or give --identity-column"
+            )
+        if (first := found.setdefault(identity, (line, name)))[1] != name:
+            raise BadInput(f"line {first[0]} has the same identity; remove one of them")
+
+    _scan(data, column, [(_key(identity_column),)], take)
+    return [(name, identity) for identity, (_, name) in found.items()]

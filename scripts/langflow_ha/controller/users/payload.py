@@ -2,17 +2,8 @@
 
 from __future__ import annotations
 
-import hmac
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-
-
-def kit_password(secret_key: str) -> str:
-    """Derive the password of the kit's account, so that an existing vault needs no new secret.
-
-    Not from the administrator's password: whoever once knew that one could compute it.
-    """
-    return hmac.new(str(secret_key).encode(), b"the kit's account", "sha256").hexdigest()
 
 
 def program(users: Sequence[Mapping[str, object]], verb: str) -> str:

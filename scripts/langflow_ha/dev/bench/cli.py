@@ -22,10 +22,6 @@ from rich.text import Text
 from langflow_ha import ROOT, version
 from langflow_ha.controller import terminal
 from langflow_ha.controller.containers.model import LabError
-from langflow_ha.controller.drill.clients.http import ApiError
-from langflow_ha.controller.drill.runs.client import RunsError
-from langflow_ha.controller.drill.session import SessionError
-from langflow_ha.controller.drill.terminal import LoadOption
 from langflow_ha.controller.models.server import ModelError
 from langflow_ha.controller.site.inventory import SiteError
 from langflow_ha.controller.site.options import LabOption
@@ -35,6 +31,10 @@ from langflow_ha.dev.bench.rows import ROWS, WITH_DETAILS, NotMeasuredError, Opt
 from langflow_ha.dev.bench.targets import Target
 from langflow_ha.dev.demo.steps import StepError
 from langflow_ha.dev.local_haproxy import HaproxyError
+from langflow_ha.drills.clients.http import ApiError
+from langflow_ha.drills.runs.client import RunsError
+from langflow_ha.drills.session import SessionError
+from langflow_ha.drills.terminal import LoadOption
 
 app = typer.Typer(help="Measure a lab's cluster and compare the results with the targets.")
 CANNOT_MEASURE = (

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 import httpx
 
-from langflow_ha.controller.drill.clients import fresh
+from langflow_ha.drills.clients import fresh
 
 Send = Callable[[], Awaitable[httpx.Response | fresh.Response]]
 

@@ -7,9 +7,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from statistics import median
 
-from langflow_ha.controller.drill.model import Outcome, Record
 from langflow_ha.dev.bench.targets import Target
 from langflow_ha.dev.compare.runs import PLAIN, STOCK
+from langflow_ha.drills.model import Outcome, Record
 
 SAFETY_CHECKS = ("acknowledged writes are intact", "never two writable databases")
 
@@ -38,6 +38,7 @@ class Failover:
 
 FAILOVERS = (
     Failover("switchover", "a planned switchover of the database", "write", 2.0),
+    Failover("valkey-switchover", "a planned switchover of Valkey", "build", 2.0),
     Failover("haproxy-kill", "HAProxy is killed on the VIP owner", "ui", 0.5, Baseline(PLAIN, "the tutorial setup")),
     Failover("vip-power", "the VIP owner loses power", "ui", 1.0, Baseline(PLAIN, "the tutorial setup", 3)),
     Failover("primary-power", "the primary's node loses power", "write", 7.0, Baseline(STOCK, "stock Patroni", 4)),
@@ -56,7 +57,7 @@ def judge(row: Failover, kit: Sequence[Record], baseline: Sequence[Record]) -> l
     return [
         _gap(row, kit, baseline),
         *([_failed_writes(row, kit)] if row.drill == "node-power" else []),
-        *([_failed_requests(row, kit)] if row.drill == "switchover" else []),
+        *([_failed_requests(row, kit)] if row.drill.endswith("switchover") else []),
         _safety(row, kit),
     ]
 

@@ -9,7 +9,6 @@ import tarfile
 from pathlib import Path
 from typing import NamedTuple
 
-from langflow_ha import ROOT
 from langflow_ha.controller.site.inventory import Node
 from langflow_ha.controller.site.remote import Remote, RemoteError
 from langflow_ha.dev.bench.targets import Target
@@ -17,18 +16,16 @@ from langflow_ha.dev.bench.targets import Target
 SIZES = (1_000, 10_000)
 MAX_MEMORY_GROWTH = 1.1
 FILES = (
-    ROOT / "roles/flow_report/files/flow_report",
-    Path(__file__).parents[2] / "controller/drill/data/echo_flow.json",
+    Path(__file__).parents[2] / "drills/data/echo_flow.json",
     Path(__file__).with_name("flow_report_node.py"),
 )
-RUNTIME = (ROOT / "scripts/langflow_ha/runtime", "langflow_ha/runtime")
 SCRIPT = """set -e
 work=$(mktemp -d -p /run)
 trap 'rm -r "$work"' EXIT
 echo {archive} | base64 -d | tar -xzo -C "$work"
 chmod -R a+rX "$work"
 /usr/local/lib/langflow-ha/langflow-admin --low-priority script \
-    "$work/flow_report_node.py" "$work" "$work/echo_flow.json" {count} </dev/null
+    "$work/flow_report_node.py" "$work/echo_flow.json" {count} </dev/null
 """
 
 
@@ -45,8 +42,8 @@ async def measure(node: Node, remote: Remote, count: int) -> Cost:
     """Run the report on a LangFlow node, without the site's database."""
     packed = io.BytesIO()
     with tarfile.open(fileobj=packed, mode="w:gz") as archive:
-        for path, name in [*((path, path.name) for path in FILES), RUNTIME]:
-            archive.add(path, name, filter=lambda f: None if "__pycache__" in f.name else f)
+        for path in FILES:
+            archive.add(path, path.name)
     script = SCRIPT.format(archive=base64.b64encode(packed.getvalue()).decode(), count=count)
     done = await remote.run(node, script, timeout=3600)
     if done.code:

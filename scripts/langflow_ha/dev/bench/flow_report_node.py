@@ -1,6 +1,6 @@
 """Time the flow report on a scratch SQLite database. Runs alone, with LangFlow's interpreter and settings.
 
-usage: flow_report_node.py PACKAGES FLOW.json COUNT
+usage: flow_report_node.py FLOW.json COUNT
 """
 
 from __future__ import annotations
@@ -19,7 +19,6 @@ SCHEMA = """
 CREATE TABLE user (id text PRIMARY KEY, username, is_superuser);
 CREATE TABLE flow (id text PRIMARY KEY, name, user_id text, is_component, data);
 """
-START = "import sys; sys.path.append(sys.argv.pop()); from flow_report.cli import main; main()"
 
 
 def graph(document: str, number: int) -> str:
@@ -34,7 +33,7 @@ def graph(document: str, number: int) -> str:
     return json.dumps(data)
 
 
-def main(packages: str, flow: str, count: str) -> None:
+def main(flow: str, count: str) -> None:
     """Print the CPU time of all processes and the peak memory of the largest."""
     document = Path(flow).read_text("utf-8")
     with tempfile.NamedTemporaryFile() as file:
@@ -45,7 +44,7 @@ def main(packages: str, flow: str, count: str) -> None:
             database.executemany("INSERT INTO user VALUES (?, ?, 0)", users)
             database.executemany("INSERT INTO flow VALUES (?, ?, ?, 0, ?)", flows)
         output = subprocess.check_output(
-            [sys.executable, "-I", "-c", START, packages],
+            [sys.executable, "-I", "/usr/local/bin/langflow-ha-node", "flow-report"],
             env=os.environ | {"LANGFLOW_DATABASE_URL": f"sqlite:///{file.name}"},
         )
     used = resource.getrusage(resource.RUSAGE_CHILDREN)

@@ -8,15 +8,15 @@ import time
 from collections.abc import Sequence
 from contextlib import AsyncExitStack
 
-from langflow_ha.controller.drill.careless import users
-from langflow_ha.controller.drill.clients.http import client
-from langflow_ha.controller.drill.model import Outcome, Record
-from langflow_ha.controller.drill.session import logged_in, only_one
 from langflow_ha.controller.runs.gather import ask
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote
 from langflow_ha.dev.bench.run_queue import SENDERS, WEBHOOKS
 from langflow_ha.dev.bench.targets import Target
+from langflow_ha.drills.careless import users
+from langflow_ha.drills.clients.http import client
+from langflow_ha.drills.model import Outcome, Record
+from langflow_ha.drills.session import logged_in, only_one
 
 GAP_S, TURN_S = 5.0, 10.0
 

@@ -22,9 +22,10 @@ from langflow_ha.dev.rig.kit import Kit
 from langflow_ha.dev.rig.node import Node
 from langflow_ha.dev.rig.processes import wait_for
 from langflow_ha.dev.rig.site import Rig
-from langflow_ha.runtime.runs.body import Body
-from langflow_ha.runtime.runs.model import WEBHOOK, Run, Settings
-from langflow_ha.runtime.runs.store import Store
+from langflow_ha.inside.config.settings import WEBHOOK, Settings
+from langflow_ha.inside.queue.body import Body
+from langflow_ha.inside.queue.model import Run
+from langflow_ha.inside.queue.store import Store
 
 T = TypeVar("T")
 MIB = 2**20
@@ -46,7 +47,8 @@ def _processes(node: Node) -> Iterator[list[str]]:
                 yield fields
 
 
-def _cpu_seconds(node: Node) -> float:
+def cpu_seconds(node: Node) -> float:
+    """Include the child processes that have ended."""
     ticks = sum(int(value) for fields in _processes(node) for value in fields[11:15])
     return ticks / os.sysconf("SC_CLK_TCK")
 
@@ -55,7 +57,8 @@ def _resident_bytes(node: Node) -> int:
     return sum(int(fields[21]) for fields in _processes(node)) * os.sysconf("SC_PAGE_SIZE")
 
 
-def _timed(work: Callable[[], T]) -> tuple[float, T]:
+def timed(work: Callable[[], T]) -> tuple[float, T]:
+    """Return the seconds and the result."""
     began = time.monotonic()
     result = work()
     return time.monotonic() - began, result
@@ -68,7 +71,7 @@ class Bench:
         self.rig = rig
         self.node = rig.add_node(langflow_workers=1, langflow_webhook_concurrency=1).ready()
         self.user = rig.add_user()
-        rig.add_model(self.user)
+        self.model = rig.add_model(self.user)
         canvas = rig.canvas()
         canvas.add("ChatOutput", input_value=canvas.add("ChatInput"))
         self.echo = self.user.save(canvas)
@@ -78,7 +81,7 @@ class Bench:
         self.user.send("POST", f"/api/v1/run/{flow}", node, json=request).raise_for_status()
 
     @contextmanager
-    def _beside(self, kit: Kit | None, workers: int) -> Iterator[Node]:
+    def beside(self, kit: Kit | None, workers: int) -> Iterator[Node]:
         node = self.rig.add_node(kit, langflow_workers=workers)
         try:
             yield node.ready()
@@ -92,14 +95,14 @@ class Bench:
         canvas.add("ChatOutput", input_value=agent)
         found = []
         flows = ("two components", self.echo, 15), ("an agent", self.user.save(canvas), 3)
-        with self._beside(Kit.stock(self.rig.directory / "stock"), 1) as stock:
+        with self.beside(Kit.stock(self.rig.directory / "stock"), 1) as stock:
             for name, flow, runs in flows:
                 costs: dict[Node, list[float]] = {self.node: [], stock: []}
                 for node in (self.node, stock, stock, self.node) * 3:
-                    before = _cpu_seconds(node)
+                    before = cpu_seconds(node)
                     for _ in range(runs):
                         self._run(flow, node)
-                    costs[node].append((_cpu_seconds(node) - before) / runs)
+                    costs[node].append((cpu_seconds(node) - before) / runs)
                 # The first round imports the components.
                 ours, theirs = (median(each[1:]) for each in costs.values())
                 target = f"a run of {name} takes no more CPU time than on stock LangFlow"
@@ -118,12 +121,12 @@ class Bench:
             return count
 
         with ThreadPoolExecutor(CLIENTS) as pool:
-            taken, runs = _timed(lambda: sum(pool.map(client, range(CLIENTS))))
+            taken, runs = timed(lambda: sum(pool.map(client, range(CLIENTS))))
         return runs / taken
 
     def two_workers(self) -> list[Target]:
         """The clients and PostgreSQL need CPU time too, so a machine with two cores in all falls short."""
-        with self._beside(None, 2) as double:
+        with self.beside(None, 2) as double:
             wait_for(lambda: len(double.workers()) >= 2, "the second worker")
             for node in (self.node, double):
                 self._rate(node, 3)
@@ -142,13 +145,13 @@ class Bench:
             return False
 
         self.node.kill()
-        start, _ = _timed(lambda: self._run(self.echo, self.node.start().ready()))
+        start, _ = timed(lambda: self._run(self.echo, self.node.start().ready()))
         gate, canvas = self.rig.gates.new(), self.rig.canvas()
         canvas.request(gate, canvas.add("Webhook"))
         job = self.user.background(self.user.save(canvas))
         gate.reached()
         self.node.kill_worker_of(job)
-        again, _ = _timed(lambda: wait_for(serves, "the next worker"))
+        again, _ = timed(lambda: wait_for(serves, "the next worker"))
         gate.open()
         target = "a killed worker serves again in at most 0.12 of the unit's start time"
         measured = f"{again:.1f} s; ratio {again / start:.3f}"
@@ -164,10 +167,10 @@ class Bench:
         limit = Settings.read(self.node.environment).max_body_bytes
         body = json.dumps({"text": "報" * (limit // 3 - 10)}, ensure_ascii=False).encode()
         huge = "報告".encode() * 18_000_000
-        refusal, refused = _timed(lambda: self.user.webhook(flow, content=huge))
+        refusal, refused = timed(lambda: self.user.webhook(flow, content=huge))
         before = peak = _resident_bytes(self.node)
         with ThreadPoolExecutor() as pool:
-            sending = pool.submit(_timed, lambda: self.user.webhook(flow, content=body))
+            sending = pool.submit(timed, lambda: self.user.webhook(flow, content=body))
             while not sending.done():
                 peak = max(peak, _resident_bytes(self.node))
                 time.sleep(0.02)

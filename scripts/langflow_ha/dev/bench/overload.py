@@ -9,9 +9,6 @@ from collections.abc import Awaitable, Callable
 
 import httpx
 
-from langflow_ha.controller.drill.clients import fresh, http, leftovers
-from langflow_ha.controller.drill.clients.http import Api, tls_context
-from langflow_ha.controller.drill.session import logged_in, only_one
 from langflow_ha.controller.models import starters
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.models.server import ModelServer
@@ -19,6 +16,9 @@ from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote
 from langflow_ha.dev.bench.clients import Result, Send, closed_loop, open_loop
 from langflow_ha.dev.bench.targets import Measurement, Step
+from langflow_ha.drills.clients import fresh, http, leftovers
+from langflow_ha.drills.clients.http import Api, tls_context
+from langflow_ha.drills.session import logged_in, only_one
 
 TIMEOUT_S = 10.0
 """Clients give up after this long."""

@@ -1,4 +1,4 @@
-"""Measure what each speed-up in langflow_ha.runtime saves, in CPU time. See docs/patches.md.
+"""Measure what each speed-up in langflow_ha.inside saves, in CPU time. See docs/patches.md.
 
 This file runs alone, with the interpreter of a LangFlow release and LANGFLOW_DATABASE_URL set to a scratch database.
 """
@@ -30,8 +30,8 @@ import httpx
 
 sys.path.append(str(Path(__file__).resolve().parents[3]))
 
-from langflow_ha.runtime.core import hook
-from langflow_ha.runtime.core.patch import Patch
+from langflow_ha.inside.core import hook
+from langflow_ha.inside.core.patch import Patch
 
 Work = Callable[[], Awaitable[httpx.Response]]
 AT_START = ("deferred_litellm", "rare_collections")

@@ -8,15 +8,9 @@ from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, field
 from functools import cached_property, partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from langflow_ha.controller.cost import cli as cost
-from langflow_ha.controller.drill.capacity import Size
-from langflow_ha.controller.drill.catalogue import chosen
-from langflow_ha.controller.drill.model import Record
-from langflow_ha.controller.drill.record import Journal
-from langflow_ha.controller.drill.session import only_one, session
-from langflow_ha.controller.drill.terminal import console, progress_printer
 from langflow_ha.controller.models import lab_servers
 from langflow_ha.controller.site.inventory import Site, load_site
 from langflow_ha.controller.site.remote import SshRemote
@@ -42,6 +36,12 @@ from langflow_ha.dev.compare import runs
 from langflow_ha.dev.demo import cold
 from langflow_ha.dev.demo.steps import Steps
 from langflow_ha.dev.lab import service
+from langflow_ha.drills.capacity import Size
+from langflow_ha.drills.catalogue import chosen
+from langflow_ha.drills.model import Record
+from langflow_ha.drills.record import Journal
+from langflow_ha.drills.session import only_one, session
+from langflow_ha.drills.terminal import console, progress_printer
 
 if TYPE_CHECKING:
     from langflow_ha.dev.bench.on_rig import Bench
@@ -162,6 +162,21 @@ def _gateway(_options: Options) -> Report:
 def _on_rig(measure: Callable[[Bench], list[Target]], options: Options) -> Report:
     try:
         return Report(measure(options.bench))
+    except (ImportError, OSError, RuntimeError) as error:
+        raise NotMeasuredError(str(error)) from error
+
+
+def _shared_list(bench: Bench) -> list[Target]:
+    from langflow_ha.dev.bench import sharing
+
+    return sharing.measure(bench)
+
+
+def _documents(measure: Callable[[Any, Options], list[Target]], options: Options) -> Report:
+    try:
+        from langflow_ha.dev.bench import documents
+
+        return Report(measure(documents, options))
     except (ImportError, OSError, RuntimeError) as error:
         raise NotMeasuredError(str(error)) from error
 
@@ -291,6 +306,10 @@ ROWS: dict[str, Callable[[Options], Report]] = {
     "workers": partial(_on_rig, lambda bench: bench.two_workers()),
     "killed-worker": partial(_on_rig, lambda bench: bench.killed_worker()),
     "large-webhook": partial(_on_rig, lambda bench: bench.large_webhook()),
+    "long-pdf": partial(_documents, lambda rows, options: rows.long_pdf(options.bench)),
+    "workbook": partial(_documents, lambda rows, options: rows.workbook(options.bench)),
+    "document-growth": partial(_documents, lambda rows, _: rows.growth()),
+    "shared-list": partial(_on_rig, _shared_list),
     "backlog": partial(_on_rig, lambda bench: bench.backlog()),
 }
 """In execution order: a node that has just booted would disturb the rows without a fault."""

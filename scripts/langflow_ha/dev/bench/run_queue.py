@@ -9,13 +9,13 @@ from collections import Counter
 from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass
 
-from langflow_ha.controller.drill.model import Outcome, Record, Run
-from langflow_ha.controller.drill.runs import count
-from langflow_ha.controller.drill.runs.client import Runs, witnessed
-from langflow_ha.controller.drill.session import logged_in, only_one
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote, RemoteError
 from langflow_ha.dev.bench.targets import Target
+from langflow_ha.drills.model import Outcome, Record, Run
+from langflow_ha.drills.runs import count
+from langflow_ha.drills.runs.client import Runs, witnessed
+from langflow_ha.drills.session import logged_in, only_one
 
 WEBHOOKS, SENDERS = 1000, 100
 BATCH, BATCH_RUN_S = 30, 8

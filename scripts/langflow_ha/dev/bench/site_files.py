@@ -13,13 +13,13 @@ from collections.abc import Sequence
 from datetime import datetime
 from statistics import median
 
-from langflow_ha.controller.drill.clients import leftovers
-from langflow_ha.controller.drill.sites import state
-from langflow_ha.controller.drill.sites.clients import public_api
 from langflow_ha.controller.site.inventory import Node, Site, load_site
 from langflow_ha.controller.site.remote import RemoteError, SshRemote
 from langflow_ha.dev.bench.targets import Target
 from langflow_ha.dev.demo.steps import StepError
+from langflow_ha.drills.clients import leftovers
+from langflow_ha.drills.sites import state
+from langflow_ha.drills.sites.clients import public_api
 
 WITHIN_S = 5.0
 UPLOADS, SIZE = 60, 64 << 10

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from langflow_ha.controller.drill.measure import quantile
 from langflow_ha.dev.bench.clients import Result
+from langflow_ha.drills.measure import quantile
 
 GOODPUT_SHARE = 0.85
 SHED_WITHIN_S = 2.0

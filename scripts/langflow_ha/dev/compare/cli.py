@@ -11,11 +11,6 @@ from typing import Annotated
 import typer
 
 from langflow_ha.controller import terminal
-from langflow_ha.controller.drill.catalogue import chosen
-from langflow_ha.controller.drill.guard import ProductionOption, confirm_production
-from langflow_ha.controller.drill.model import Outcome, Record
-from langflow_ha.controller.drill.session import SessionError, session
-from langflow_ha.controller.drill.terminal import progress_printer
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.options import (
     InventoryOption,
@@ -33,6 +28,11 @@ from langflow_ha.dev.compare.runs import (
     repeated,
     restore_patroni,
 )
+from langflow_ha.drills.catalogue import chosen
+from langflow_ha.drills.guard import ProductionOption, confirm_production
+from langflow_ha.drills.model import Outcome, Record
+from langflow_ha.drills.session import SessionError, session
+from langflow_ha.drills.terminal import progress_printer
 
 app = typer.Typer(
     help="Run the same fault drills against a typical tutorial setup and against the kit."

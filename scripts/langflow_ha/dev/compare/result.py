@@ -8,8 +8,8 @@ from dataclasses import dataclass
 
 from rich.table import Table
 
-from langflow_ha.controller.drill.measure import IDEMPOTENT, quantile
-from langflow_ha.controller.drill.model import Outcome, Record
+from langflow_ha.drills.measure import IDEMPOTENT, quantile
+from langflow_ha.drills.model import Outcome, Record
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,14 +8,14 @@ import time
 from collections.abc import AsyncIterator, Iterable, Sequence
 from dataclasses import replace
 
-from langflow_ha.controller.drill.engine import Engine
-from langflow_ha.controller.drill.model import Drill, Record
-from langflow_ha.controller.drill.record import Journal
-from langflow_ha.controller.drill.terminal import outcome_line
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Remote, RemoteError
 from langflow_ha.dev.compare import stock_patroni
 from langflow_ha.dev.compare.plain import install_script, restore_script
+from langflow_ha.drills.engine import Engine
+from langflow_ha.drills.model import Drill, Record
+from langflow_ha.drills.record import Journal
+from langflow_ha.drills.terminal import outcome_line
 from langflow_ha.node.cluster_status.decide import decide
 from langflow_ha.node.cluster_status.model import ClusterView
 

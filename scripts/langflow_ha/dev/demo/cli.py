@@ -17,14 +17,6 @@ import typer
 from rich.markup import escape
 
 from langflow_ha.controller import terminal
-from langflow_ha.controller.drill import capacity, record
-from langflow_ha.controller.drill.catalogue import chosen
-from langflow_ha.controller.drill.clients.optional import scripted_server
-from langflow_ha.controller.drill.engine import Engine, for_safety_only
-from langflow_ha.controller.drill.model import Drill, Outcome, Record
-from langflow_ha.controller.drill.report.publish import send_metrics
-from langflow_ha.controller.drill.runs.client import FAILURES
-from langflow_ha.controller.drill.session import SessionError, session
 from langflow_ha.controller.models.server import ModelError, ModelServer
 from langflow_ha.controller.site.inventory import Site, SiteError, load_site
 from langflow_ha.controller.site.remote import SshRemote
@@ -36,6 +28,14 @@ from langflow_ha.dev.demo.document import Document
 from langflow_ha.dev.demo.steps import StepError, Steps, duration
 from langflow_ha.dev.lab import inventory
 from langflow_ha.dev.lab.model import Lab
+from langflow_ha.drills import capacity, record
+from langflow_ha.drills.catalogue import chosen
+from langflow_ha.drills.clients.optional import scripted_server
+from langflow_ha.drills.engine import Engine, for_safety_only
+from langflow_ha.drills.model import Drill, Outcome, Record
+from langflow_ha.drills.report.publish import send_metrics
+from langflow_ha.drills.runs.client import FAILURES
+from langflow_ha.drills.session import SessionError, session
 
 DRILL = "vip-power"
 app = typer.Typer(

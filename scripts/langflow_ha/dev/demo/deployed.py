@@ -13,8 +13,9 @@ SOURCES = (
     "roles",
     "plugins",
     "requirements",
+    "scripts/__main__.py",
     "scripts/langflow_ha/node",
-    "scripts/langflow_ha/runtime",
+    "scripts/langflow_ha/inside",
     "ansible.cfg",
 )
 

@@ -9,18 +9,18 @@ import uuid
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from langflow_ha.controller.drill import tasks
-from langflow_ha.controller.drill.clients.backlog import BacklogError
-from langflow_ha.controller.drill.clients.heavy import follow
-from langflow_ha.controller.drill.clients.http import FLOW_PREFIX, Api
-from langflow_ha.controller.drill.engine import SLOW_MACHINE
-from langflow_ha.controller.drill.model import BackgroundRun, Check, Outcome, Record
-from langflow_ha.controller.drill.runs import user
-from langflow_ha.controller.drill.runs.client import FAILURES
-from langflow_ha.controller.drill.runs.flow import Json, edge, node
 from langflow_ha.controller.models import starters
 from langflow_ha.controller.models.client import NODE_HEADER, Client
 from langflow_ha.controller.models.server import ModelServer
+from langflow_ha.drills import tasks
+from langflow_ha.drills.clients.backlog import BacklogError
+from langflow_ha.drills.clients.heavy import follow
+from langflow_ha.drills.clients.http import FLOW_PREFIX, Api
+from langflow_ha.drills.engine import SLOW_MACHINE
+from langflow_ha.drills.model import BackgroundRun, Check, Outcome, Record
+from langflow_ha.drills.runs import user
+from langflow_ha.drills.runs.client import FAILURES
+from langflow_ha.drills.runs.flow import Json, edge, node
 
 CHECK = "model runs"
 SECONDS = 90

@@ -6,10 +6,10 @@ from collections.abc import Iterator
 
 from rich.table import Table
 
-from langflow_ha.controller.drill.capacity import Size
-from langflow_ha.controller.drill.catalogue import KNOWN
-from langflow_ha.controller.drill.model import BudgetKind, Outcome, Record
 from langflow_ha.dev.demo import model_runs
+from langflow_ha.drills.capacity import Size
+from langflow_ha.drills.catalogue import KNOWN
+from langflow_ha.drills.model import BudgetKind, Outcome, Record
 
 SHOWN_CHANGES = 8
 HEADLINE = {"pages": ("ui",), "writes": ("write", "upload"), "runs": ("run", "editor", "model")}

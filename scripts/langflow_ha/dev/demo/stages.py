@@ -11,10 +11,6 @@ import httpx
 from rich.markup import escape
 
 from langflow_ha import DATA, ROOT
-from langflow_ha.controller.drill.clients.http import Api, ApiError
-from langflow_ha.controller.drill.clients.optional import scripted_server
-from langflow_ha.controller.drill.model import Outcome, Record
-from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.models import starters
 from langflow_ha.controller.models.client import Client, Flow
 from langflow_ha.controller.models.server import ModelServer
@@ -25,6 +21,10 @@ from langflow_ha.dev.demo.result import failover_table
 from langflow_ha.dev.demo.steps import StepError, Steps, tool
 from langflow_ha.dev.lab import service
 from langflow_ha.dev.lab.model import Lab
+from langflow_ha.drills.clients.http import Api, ApiError
+from langflow_ha.drills.clients.optional import scripted_server
+from langflow_ha.drills.model import Outcome, Record
+from langflow_ha.drills.session import logged_in
 
 QUESTIONS = (
     "What is a large language model? Answer in one sentence.",

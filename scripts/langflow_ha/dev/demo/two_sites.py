@@ -8,13 +8,6 @@ from collections.abc import Sequence
 from urllib.parse import urlsplit
 
 from langflow_ha import DATA
-from langflow_ha.controller.drill import capacity
-from langflow_ha.controller.drill.catalogue.two_sites import LOSS
-from langflow_ha.controller.drill.engine import for_safety_only
-from langflow_ha.controller.drill.model import Record
-from langflow_ha.controller.drill.record import Journal
-from langflow_ha.controller.drill.report.publish import send_metrics
-from langflow_ha.controller.drill.sites import command, runner, state
 from langflow_ha.controller.models.server import ModelServer
 from langflow_ha.controller.site.inventory import Site, load_site
 from langflow_ha.controller.site.remote import SshRemote
@@ -23,6 +16,13 @@ from langflow_ha.dev.demo.deployed import digest, is_deployed
 from langflow_ha.dev.demo.steps import StepError, Steps, duration
 from langflow_ha.dev.lab import inventory, service
 from langflow_ha.dev.lab.model import Lab
+from langflow_ha.drills import capacity
+from langflow_ha.drills.catalogue.two_sites import LOSS
+from langflow_ha.drills.engine import for_safety_only
+from langflow_ha.drills.model import Record
+from langflow_ha.drills.record import Journal
+from langflow_ha.drills.report.publish import send_metrics
+from langflow_ha.drills.sites import command, runner, state
 
 SUBNET = "198.18.11.0/24"
 """Not the network of the single-site demo, which may be running."""

@@ -46,6 +46,7 @@ def up(
         str,
         typer.Option(
             help="standard: every node in every group; unwatched: the same without monitoring; tiers: db1, app1, app2; "
+            "small: the data and monitoring on n1 alone, balancers and LangFlow on n2 and n3; "
             "shared: as standard, with files in a directory of this machine instead of MinIO; "
             "vms: virtual machines, with a kernel and a clock of their own; "
             "nfs: three of them, two clients and a server; "

@@ -12,7 +12,7 @@ import yaml
 
 from langflow_ha.controller.containers import host
 from langflow_ha.controller.containers.model import RELEASES
-from langflow_ha.controller.preflight.platforms import platforms
+from langflow_ha.controller.platforms import platforms
 from langflow_ha.controller.secrets.init import create_password_file, init_secrets, link, paths
 from langflow_ha.controller.secrets.tenants import tenant_names
 from langflow_ha.controller.secrets.vault import Vault, write_private

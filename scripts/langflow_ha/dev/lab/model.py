@@ -17,6 +17,7 @@ GROUPS = ("balancer", "langflow", "etcd", "postgresql", "valkey", "minio")
 # System calls are slow in user-mode Linux, so LangFlow would take minutes to start. Without LangFlow,
 # balancers are not needed either.
 VM_GROUPS = ("etcd", "postgresql")
+FRONT_GROUPS = ("balancer", "langflow")
 MONITORS = 2
 """Number of monitoring nodes in a standard lab."""
 SHARED_GROUPS = tuple(group for group in GROUPS if group != "minio")
@@ -25,7 +26,7 @@ SHARED_OWNER = 860
 GROWING = ("standard", "unwatched")
 """Topologies that nodes can be added to."""
 PAIRS = ("sites", "fullsites")
-TOPOLOGIES = (*GROWING, "tiers", "shared", "vms", "nfs", "s3", "external", *PAIRS)
+TOPOLOGIES = (*GROWING, "small", "tiers", "shared", "vms", "nfs", "s3", "external", *PAIRS)
 NORTH, SOUTH = "north", "south"
 """The sites of topology sites. Whatever takes a lab for one site means the first."""
 PUBLIC_NAME = "langflow.sites.test"
@@ -286,11 +287,19 @@ def _layout(topology: str, nodes: int, systems: Sequence[str]) -> list[_Place]:
             raise LabError("topology 'tiers' fixes the operating systems; leave --os out")
         # No Valkey: a single active LangFlow needs no shared queue.
         state = ("etcd", "postgresql", "minio")
-        front = ("balancer", "langflow")
         return [
             _Place("db1", "debian13", state),
-            _Place("app1", "debian12", front),
-            _Place("app2", "debian12", front),
+            _Place("app1", "debian12", FRONT_GROUPS),
+            _Place("app2", "debian12", FRONT_GROUPS),
+        ]
+    if topology == "small":
+        if len(systems) > 1:
+            raise LabError("topology 'small' has one operating system; give --os once")
+        system = systems[0] if systems else "debian13"
+        return [
+            _Place("n1", system, ("etcd", "postgresql", "valkey", "minio", "monitoring")),
+            _Place("n2", system, FRONT_GROUPS),
+            _Place("n3", system, FRONT_GROUPS),
         ]
     if topology == "nfs":
         system = systems[0] if systems else "debian13"

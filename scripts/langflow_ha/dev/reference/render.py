@@ -5,26 +5,18 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Iterator
-from itertools import islice
 from typing import Any
 
-from langflow_ha.controller.preflight.checks.internals import MAX_SOURCES
 from langflow_ha.controller.preflight.specs import Option
-from langflow_ha.controller.preflight.variables import (
-    CONTROLLER_ROLES,
-    ONE_VALUE,
-    RETIRED,
-    Kind,
-    Variables,
-)
+from langflow_ha.controller.preflight.variables import CONTROLLER_ROLES, ONE_VALUE, Kind, Variables
 
 HEAD = """\
 # Reference of all variables
 
 Generated from `roles/*/meta/argument_specs.yml` by `langflow-ha reference write`; do not edit by hand.
 
-Put settings into `inventories/<site>/group_vars/all/main.yml` and run `site.yml`. The variables in the
-[appendix](#appendix-internal-variables) are not settings.
+Put settings into `inventories/<site>/group_vars/all/main.yml` and run `site.yml`. The roles' other variables are
+internal: preflight warns if an inventory sets one, and names the setting to use.
 
 ## Common settings
 
@@ -69,22 +61,6 @@ A setting marked **One value per site** must be the same on all hosts of its rol
 if a setting is made only for hosts that do not run its role.
 
 """
-
-APPENDIX = """\
-## Appendix: internal variables
-
-Preflight warns if an inventory sets one of these, and names the setting to use. It refuses a changed port.
-Where the manual passes one with `-e`, that holds for the run.
-
-| class | meaning | a value in the inventory |
-|---|---|---|
-| derived | Computed in `playbooks/group_vars/all` | Is ignored in `group_vars/all`; elsewhere it overrides the result |
-| argument | Passed to the role by its caller | Is ignored wherever the caller passes one |
-| fixed | A port, path or name that components share | Changes one component only |
-| unused | From an earlier release | Is ignored |
-
-| variable | class | use instead | meaning |
-|---|---|---|---|"""
 
 
 def _literal(value: Any) -> str:
@@ -146,14 +122,6 @@ def _role(name: str, variables: Variables, kinds: dict[str, Kind]) -> Iterator[s
     yield from _table(merged.values(), variables) if merged else ["No settings.", ""]
 
 
-def _internal(name: str, kind: Kind, variables: Variables) -> str:
-    sources = ", ".join(islice(variables.sources(name), MAX_SOURCES))
-    sources = re.sub(r"\w+(?=,|$)", r"`\g<0>`", sources)
-    meaning = "No longer used." if name in RETIRED else variables.options[name][1].description
-    value = f": {_literal(variables.options[name][1].default)}" if kind is Kind.FIXED else ""
-    return f"| `{name}` | {kind.name.lower()}{_cell(value)} | {sources} | {_cell(meaning)} |"
-
-
 def _lines(variables: Variables) -> Iterator[str]:
     specs = variables.specs
     for task, names in TASKS.items():
@@ -169,13 +137,9 @@ def _lines(variables: Variables) -> Iterator[str]:
         yield from _table(specs.roles["preflight"][entry].values(), variables)
     yield ROLES.rstrip("\n")
     yield ""
-    kinds = {name: variables.kind(name) for name in sorted({*variables.options, *RETIRED})}
+    kinds = {name: variables.kind(name) for name in variables.options}
     for name in specs.roles:
         yield from _role(name, variables, kinds)
-    yield APPENDIX
-    for name, kind in kinds.items():
-        if kind is not Kind.SETTING:
-            yield _internal(name, kind, variables)
 
 
 def reference(variables: Variables) -> str:

@@ -9,8 +9,8 @@ import tempfile
 from pathlib import Path
 
 from langflow_ha.controller.bundle import digests
-from langflow_ha.runtime.core.patch import discover
-from langflow_ha.runtime.core.targets import Reader
+from langflow_ha.inside.core.patch import discover
+from langflow_ha.inside.core.targets import Reader
 
 TESTED = ("1.12.8", "1.13.0", "1.13.1rc0", "1.14.0.dev7")
 

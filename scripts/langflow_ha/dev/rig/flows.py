@@ -6,10 +6,10 @@ import copy
 from collections.abc import Mapping
 from typing import Any
 
-from langflow_ha.controller.drill.runs.flow import edge
 from langflow_ha.controller.models.script import CHAT_MODEL, EMBEDDING_MODEL
 from langflow_ha.controller.models.server import OPENAI_COMPATIBLE
 from langflow_ha.dev.rig.gates import HOLD_SECONDS, Gate
+from langflow_ha.drills.runs.flow import edge
 
 Json = dict[str, Any]
 MODEL = [{"name": CHAT_MODEL, "provider": OPENAI_COMPATIBLE, "metadata": {}}]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import runpy
 import shutil
 import subprocess
 import tarfile
@@ -17,7 +18,7 @@ from ansible.template import Templar, trust_as_template
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 
 from langflow_ha import ROOT
-from langflow_ha.runtime import archive
+from langflow_ha.inside import archive
 
 STOCK = "stock"
 
@@ -38,12 +39,11 @@ class Kit:
         return cls.released(directory, name) if name else cls.current(directory, without)
 
     @classmethod
-    def current(cls, directory: Path, without: Collection[str] = (), root: Path = ROOT) -> Kit:
-        package = root / archive.PACKAGE.relative_to(ROOT)
+    def current(cls, directory: Path, without: Collection[str] = ()) -> Kit:
         directory.mkdir(parents=True)
-        (directory / archive.NAME).write_bytes(archive.pack(package, without))
-        shutil.copy(package / "sitecustomize.py", directory)
-        return cls(root, directory)
+        (directory / archive.NAME).write_bytes(archive.pack(without=without))
+        shutil.copy(archive.PACKAGE / "sitecustomize.py", directory)
+        return cls(ROOT, directory)
 
     @classmethod
     def stock(cls, directory: Path) -> Kit:
@@ -52,13 +52,17 @@ class Kit:
 
     @classmethod
     def released(cls, directory: Path, commit: str) -> Kit:
-        """Needs the checkout's history. Releases up to 0.3.0 had their patches in the role."""
+        """Needs the checkout's history. The release packs its patches with its own code."""
         command = ["git", "-C", str(ROOT), "archive", commit, "roles/langflow", "scripts"]
         with tarfile.open(fileobj=io.BytesIO(subprocess.check_output(command))) as files:
             files.extractall(directory)  # noqa: S202 - the checkout's own files
-        if (directory / archive.PACKAGE.relative_to(ROOT)).is_dir():
-            return cls.current(directory / "startup", root=directory)
-        return cls(directory, directory / "roles/langflow/files")
+        (hook,) = directory.glob("scripts/langflow_ha/*/sitecustomize.py")
+        packer = runpy.run_path(str(hook.with_name("archive.py")))
+        startup = directory / "startup"
+        startup.mkdir()
+        (startup / packer["NAME"]).write_bytes(packer["pack"]())
+        shutil.copy(hook, startup)
+        return cls(directory, startup)
 
 
 def rendered(file: str, root: Path = ROOT, **settings: object) -> str:

@@ -84,6 +84,9 @@ class Node:
             "members": [{"name": self.name, "address": LOOPBACK}],
             "agent_port": free_port(),
             "langflows": [{"name": self.name, "addresses": [LOOPBACK], "ports": [free_port()]}],
+            "tenant": "",
+            "fallback": 360,
+            "repeatable_flows": [],
             "lease": float(self.environment["LANGFLOW_BACKGROUND_LEASE_TTL_S"]),
             "invocation": str(self._invocation),
             "secrets": str(secrets),
@@ -94,7 +97,10 @@ class Node:
         config.write_text(json.dumps(settings))
         program = "from langflow_ha.node.background_runs.cli import main; raise SystemExit(main())"
         argv = [sys.executable, "-c", program, "--config", str(config)]
-        self.daemon = Process(argv, self.log, env={"PYTHONPATH": str(self.kit.root / "scripts")})
+        orders = self.home / "daemon"
+        orders.mkdir(exist_ok=True)
+        env = {"PYTHONPATH": str(self.kit.root / "scripts"), "RUNTIME_DIRECTORY": str(orders)}
+        self.daemon = Process(argv, self.log, env=env)
 
     @property
     def secrets(self) -> Path:

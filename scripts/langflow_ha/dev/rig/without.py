@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from langflow_ha import DATA, ROOT
 from langflow_ha.controller.bundle.langflow import VERSION
-from langflow_ha.runtime.core.patch import discover
+from langflow_ha.inside.core.patch import discover
 
 LOGS = DATA / ".cache/checks/without"
 # A failing test mostly waits for what does not happen.

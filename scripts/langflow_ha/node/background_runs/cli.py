@@ -7,7 +7,7 @@ from functools import partial
 from pathlib import Path
 
 from langflow_ha.node.background_runs import config, daemon
-from langflow_ha.node.runtime import command
+from langflow_ha.node.lib import command
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -19,3 +19,7 @@ def _prepare(settings: config.Config) -> Callable[[], None]:
     # Not part of the configuration check, which runs before the secrets are on the node.
     secrets = config.load_secrets(Path(settings.secrets))
     return partial(daemon.run, settings, secrets)
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())

@@ -9,14 +9,12 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
-from langflow_ha.node.probing.config import Host, Times, check_hosts, check_times
-from langflow_ha.node.runtime.members import Member, addresses, majority, unique
-from langflow_ha.node.runtime.strict import ConfigError, build, literal_addresses, read_json
+from langflow_ha.node.lib.members import Member, addresses, majority, unique
+from langflow_ha.node.lib.probing.config import Host, Times, check_hosts, check_times
+from langflow_ha.node.lib.strict import ConfigError, build, literal_addresses, read_json
 
 DEFAULT_PATH = Path("/etc/langflow-ha/runs.json")
 FLOW_ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-_ADDED = {"lease": 14, "fallback": 360, "repeatable_flows": [], "tenant": ""}
-"""Values for the file of an earlier release: an upgrade replaces the code before the configuration."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,19 +73,13 @@ def load(path: Path) -> Config:
 
 def load_secrets(path: Path) -> Secrets:
     """Read the secrets. Raises `ConfigError`, or `OSError` when the file cannot be read."""
-    secrets: Secrets = build(Secrets, _without(read_json(path), "secret_key"))
+    secrets: Secrets = build(Secrets, read_json(path))
     return secrets
-
-
-def _without(raw: object, *obsolete: str) -> object:
-    return {k: v for k, v in raw.items() if k not in obsolete} if isinstance(raw, dict) else raw
 
 
 def parse(raw: object) -> Config:
     """Build a `Config` from decoded JSON, or raise `ConfigError`."""
-    if isinstance(raw, dict):
-        raw = {**_ADDED, **raw, "limits": _without(raw.get("limits"), "call", "retry")}
-    config: Config = build(Config, _without(raw, "langflow_port"))
+    config: Config = build(Config, raw)
     unique(config.members)
     if config.node not in [host.name for host in config.langflows]:
         raise ConfigError("node", config.node, "must be one of the LangFlow nodes")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from langflow_ha.runtime.state import flows as sql
+from langflow_ha.inside.state import flows as sql
 
 BATCH = 500
 """Runs per transaction, so that a cancellation holds its locks only briefly."""

@@ -13,21 +13,16 @@ from langflow_ha.node.background_runs.config import Config, Secrets
 from langflow_ha.node.background_runs.database import Database
 from langflow_ha.node.background_runs.decide import QUEUE, decide, fresh_jobs
 from langflow_ha.node.background_runs.gather import local_facts, probes_for
-from langflow_ha.node.background_runs.model import Decision, Jobs, Orders, Orphan, Run, State
-from langflow_ha.node.background_runs.snapshot import (
-    Snapshot,
-    local_runs,
-    metrics_text,
-    status_json,
-)
-from langflow_ha.node.probing.board import Board, start
-from langflow_ha.node.probing.hosts import Suspects
-from langflow_ha.node.probing.model import Observation
-from langflow_ha.node.runtime.clock import Clock, boottime
-from langflow_ha.node.runtime.files import write_atomically
-from langflow_ha.node.runtime.journal import INFO, WARNING, Event, Journal
-from langflow_ha.node.runtime.loop import Loop
-from langflow_ha.node.runtime.pages import JSON, TEXT, PageServer
+from langflow_ha.node.background_runs.model import Decision, Jobs, Orders, Orphan, State
+from langflow_ha.node.background_runs.snapshot import Snapshot, metrics_text, status_json
+from langflow_ha.node.lib.clock import Clock, boottime
+from langflow_ha.node.lib.files import write_atomically
+from langflow_ha.node.lib.journal import INFO, WARNING, Event, Journal
+from langflow_ha.node.lib.loop import Loop
+from langflow_ha.node.lib.pages import JSON, TEXT, PageServer
+from langflow_ha.node.lib.probing.board import Board, start
+from langflow_ha.node.lib.probing.hosts import Suspects
+from langflow_ha.node.lib.probing.model import Observation
 
 _PULSE = 0.5
 """Seconds between watchdog notifications to systemd, a fraction of WatchdogSec."""
@@ -46,7 +41,7 @@ class Daemon:
         board: Board,
         suspects: Suspects,
         database: Database,
-        orders: Path | None,
+        orders: Path,
     ) -> None:
         self._config = config
         self._board = board
@@ -55,7 +50,6 @@ class Daemon:
         self._orders = orders
         self._written: Orders | None = None
         self._written_at = 0.0
-        self._counted = ""
         self._last: Decision | None = None
         self.journal = Journal(Path(config.journal), config.journal_bytes, config.node)
         self._closed = self._failed = 0
@@ -82,11 +76,9 @@ class Daemon:
             self._failed += isinstance(result, OSError)
             self.journal.record(events.attempt(result))
         self._database.order(new.verdict.orphans, now)
-        snapshot = Snapshot(
+        return Snapshot(
             self._config, new, local.start, self._closed, self._failed, self.journal.dropped
         )
-        self._write_count(local_runs(snapshot, now))
-        return snapshot
 
     def _report_polls(self, observations: Sequence[Observation], jobs: Jobs | None) -> None:
         errors = [seen.detail for seen in observations if seen.check == QUEUE and seen.detail]
@@ -98,16 +90,9 @@ class Daemon:
             self.journal.record(Event(INFO, "queue_readable", ""))
 
     def _write(self, orders: Orders, now: float) -> None:
-        if self._orders and (orders != self._written or now - self._written_at >= _ORDERS_INTERVAL):
+        if orders != self._written or now - self._written_at >= _ORDERS_INTERVAL:
             write_atomically(self._orders, json.dumps(asdict(orders)))
             self._written, self._written_at = orders, now
-
-    def _write_count(self, runs: Sequence[Run] | None) -> None:
-        """The drain reads this for a LangFlow of an earlier release, which does not list its runs."""
-        text = json.dumps({"unfinished": None if runs is None else len(runs)})
-        if self._orders and text != self._counted:
-            write_atomically(self._orders.with_name("local.json"), text)
-            self._counted = text
 
 
 def run(config: Config, secrets: Secrets) -> None:
@@ -116,9 +101,7 @@ def run(config: Config, secrets: Secrets) -> None:
     database = Database(secrets.database, config.limits, boottime)
     all_probes = probes_for(config, database.poll, suspects)
     board = Board(all_probes, boottime)
-    # The unit of an earlier release has no runtime directory.
-    directory = os.environ.get("RUNTIME_DIRECTORY")
-    orders = Path(directory, "orders.json") if directory else None
+    orders = Path(os.environ["RUNTIME_DIRECTORY"], "orders.json")
     daemon = Daemon(config, board, suspects, database, orders)
     pages = {b"/status": (JSON, status_json), b"/metrics": (TEXT, metrics_text)}
     server: PageServer[Snapshot] = PageServer(pages, boottime)

@@ -8,12 +8,12 @@ from collections.abc import Sequence
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
+from langflow_ha.inside.state import accepted, documents, flows, lost, outputs, schema
 from langflow_ha.node.background_runs.config import Limits
 from langflow_ha.node.background_runs.model import Action, Jobs, Orphan, Run
 from langflow_ha.node.cluster_status.flows import parse
-from langflow_ha.node.runtime.clock import Clock
-from langflow_ha.node.runtime.database import Connection
-from langflow_ha.runtime.state import accepted, flows, lost, outputs, schema
+from langflow_ha.node.lib.clock import Clock
+from langflow_ha.node.lib.database import Connection
 
 BATCH = 100
 """Orphans per poll, so that the update stays within the statement timeout."""
@@ -27,6 +27,7 @@ _CLEANUPS = (
     accepted.FORGET_GRAPHS,
     flows.FORGET_DELETED,
     outputs.FORGET,
+    documents.FORGET,
 )
 
 

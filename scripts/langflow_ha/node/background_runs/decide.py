@@ -33,8 +33,8 @@ from langflow_ha.node.background_runs.model import (
     State,
     Verdict,
 )
-from langflow_ha.node.probing.model import Observation
-from langflow_ha.node.probing.witnesses import fresh_views, note, signs_of_life
+from langflow_ha.node.lib.probing.model import Observation
+from langflow_ha.node.lib.probing.witnesses import fresh_views, note, signs_of_life
 
 QUEUE = "queue"
 BACKOFF = (5.0, 20.0, 80.0)
@@ -157,8 +157,6 @@ def _why_elsewhere(config: Config, state: State, node: str, stopped: float, now:
 
 
 def _action(config: Config, run: Run) -> tuple[Action, float]:
-    if run.waiting:
-        return Action.MOVE, 0.0
     repeatable = run.harmless or run.flow in config.repeatable_flows
     if run.stored and repeatable and run.repeats < len(BACKOFF):
         return Action.REPEAT, BACKOFF[run.repeats]
@@ -183,7 +181,7 @@ def noted(start: str, node: str) -> str:
 def names_of(start: str, node: str) -> tuple[str, str]:
     """Return the application_names that a LangFlow invocation may have.
 
-    Truncated names can collide, so LangFlow's unit has a hash in place of a long name. Older units have the name.
+    Truncated names can collide, so LangFlow's unit has a hash in place of a long name.
     """
     return noted(start, node), noted(start, hashlib.sha256(node.encode()).hexdigest()[:20])
 

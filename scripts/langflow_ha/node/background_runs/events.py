@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterator
 
 from langflow_ha.node.background_runs.model import Action, Decision, Orders, Orphan
-from langflow_ha.node.runtime.journal import INFO, WARNING, Event
+from langflow_ha.node.lib.journal import INFO, WARNING, Event
 
 
 def transitions(old: Decision | None, new: Decision) -> Iterator[Event]:
@@ -34,8 +34,6 @@ def attempt(result: Orphan | OSError) -> Event:
         return Event(WARNING, "run_not_closed", str(result))
     run = result.run
     detail = json.dumps({"job": run.job, "flow": run.flow, "node": result.node, "why": result.why})
-    if result.action is Action.MOVE:
-        return Event(INFO, "run_moved", detail)
     if result.action is Action.REPEAT:
         return Event(WARNING, "run_repeated", detail)
     return Event(WARNING, "run_lost", detail)

@@ -13,9 +13,9 @@ from pathlib import Path
 from langflow_ha.node.background_runs.config import Config
 from langflow_ha.node.background_runs.decide import QUEUE
 from langflow_ha.node.background_runs.model import Local, Run
-from langflow_ha.node.probing.board import Probe
-from langflow_ha.node.probing.config import Host
-from langflow_ha.node.probing.hosts import Question, Suspects, ask_agents, evenly, try_hosts
+from langflow_ha.node.lib.probing.board import Probe
+from langflow_ha.node.lib.probing.config import Host
+from langflow_ha.node.lib.probing.hosts import Question, Suspects, ask_agents, evenly, try_hosts
 
 _STANDBY = "/var/lib/langflow-ha-site/standby"
 _START = re.compile(r"[0-9a-f]{32}")

@@ -9,10 +9,10 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
+from langflow_ha.inside.state import lost as sql
 from langflow_ha.node.background_runs import config, contained
-from langflow_ha.node.runtime.database import Connection
-from langflow_ha.node.runtime.strict import ConfigError
-from langflow_ha.runtime.state import lost as sql
+from langflow_ha.node.lib.database import Connection
+from langflow_ha.node.lib.strict import ConfigError
 
 _TIMEOUT = 30.0
 _CHANGES = {"retry": "retried", "dismiss": "dismissed"}

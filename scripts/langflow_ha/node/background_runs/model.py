@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 
 from langflow_ha.node.cluster_status.flows import ContainedFlow
-from langflow_ha.node.probing.model import Hosts
+from langflow_ha.node.lib.probing.model import Hosts
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,7 +34,7 @@ class Run:
 
     @property
     def waiting(self) -> bool:
-        """Whether the run waits in the memory of a process that predates the shared queue."""
+        """Whether the run is queued outside the shared queue, as in an adopted database."""
         return self.stored and self.status == "queued"
 
 
@@ -70,7 +70,6 @@ class Action(StrEnum):
 
     FAIL = "lost"
     REPEAT = "repeated"
-    MOVE = "moved"
 
 
 @dataclass(frozen=True, slots=True)

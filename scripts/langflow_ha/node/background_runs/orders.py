@@ -9,9 +9,9 @@ from __future__ import annotations
 
 from langflow_ha.node.background_runs.config import Config
 from langflow_ha.node.background_runs.model import Local, Orders, State
-from langflow_ha.node.probing.checks import LANGFLOW
-from langflow_ha.node.probing.model import Reach
-from langflow_ha.node.probing.witnesses import fresh_views, members_not_seeing
+from langflow_ha.node.lib.probing.checks import LANGFLOW
+from langflow_ha.node.lib.probing.model import Reach
+from langflow_ha.node.lib.probing.witnesses import fresh_views, members_not_seeing
 
 _RESTARTING = ("drain", "restart")
 """The stages of the health agent's restart for memory."""

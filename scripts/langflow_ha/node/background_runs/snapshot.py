@@ -9,8 +9,8 @@ from langflow_ha.node.background_runs.config import Config
 from langflow_ha.node.background_runs.decide import fresh_jobs, names_of
 from langflow_ha.node.background_runs.model import Decision, Run
 from langflow_ha.node.cluster_status.flows import ContainedFlow
-from langflow_ha.node.runtime.pages import as_json
-from langflow_ha.node.runtime.prometheus import Sample, counter, gauge, metric, page
+from langflow_ha.node.lib.pages import as_json
+from langflow_ha.node.lib.prometheus import Sample, counter, gauge, metric, page
 
 _NO_MARKUP = str.maketrans("<>[]", "()()")
 """Labels end up in chat messages, where these brackets make mentions and links."""
@@ -31,7 +31,7 @@ class Snapshot:
 def status_json(snap: Snapshot, now: float) -> bytes:
     """Render the full status for operators."""
     state, verdict = snap.decision.state, snap.decision.verdict
-    jobs, local = fresh_jobs(snap.config, state, now), local_runs(snap, now)
+    jobs, local = fresh_jobs(snap.config, state, now), _local_runs(snap, now)
     status = {
         "node": snap.config.node,
         "start": snap.start,
@@ -104,7 +104,7 @@ def _flow_metrics(flows: Sequence[ContainedFlow]) -> Iterator[str]:
     yield from metric("langflow_ha_flow_incident_timestamp_seconds", "gauge", text, incidents)
 
 
-def local_runs(snap: Snapshot, now: float) -> list[Run] | None:
+def _local_runs(snap: Snapshot, now: float) -> list[Run] | None:
     """Return the runs that depend on this node's running LangFlow, or None if unknown."""
     jobs = fresh_jobs(snap.config, snap.decision.state, now)
     if snap.start is None or jobs is None:

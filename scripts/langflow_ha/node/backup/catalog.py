@@ -17,7 +17,7 @@ from langflow_ha.node.backup.postgres import is_primary, live
 from langflow_ha.node.backup.repository import Repository, backups
 from langflow_ha.node.backup.shell import Run
 from langflow_ha.node.backup.snapshots import Snapshots
-from langflow_ha.node.runtime.files import write_atomically
+from langflow_ha.node.lib.files import write_atomically
 
 STATUS = "status.json"
 LAST_TEST = "proof.json"

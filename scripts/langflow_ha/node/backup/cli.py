@@ -44,7 +44,7 @@ from langflow_ha.node.backup.model import (
 from langflow_ha.node.backup.postgres import is_primary, is_standby, is_standby_leader, live
 from langflow_ha.node.backup.repository import STANZA_MISSING, Target, explained
 from langflow_ha.node.backup.shell import run
-from langflow_ha.node.runtime.strict import ConfigError
+from langflow_ha.node.lib.strict import ConfigError
 
 NOT_HERE = "this node is not the primary: nothing to do here"
 TARGETS = ("default", "immediate", "time", "xid", "name")
@@ -396,3 +396,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         print(f"langflow-ha-backup: {error}", file=sys.stderr)
         return FAILED
     return code
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from langflow_ha.node.backup.model import BackupError, Kind
-from langflow_ha.node.runtime.strict import ConfigError, build, read_json
+from langflow_ha.node.lib.strict import ConfigError, build, read_json
 
 DEFAULT_PATH = Path("/etc/langflow-ha/backup.json")
 

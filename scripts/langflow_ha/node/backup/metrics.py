@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 
 from langflow_ha.node.backup.model import State, series
-from langflow_ha.node.runtime.prometheus import Sample, metric, page
+from langflow_ha.node.lib.prometheus import Sample, metric, page
 
 PREFIX = "langflow_backup"
 HELP = {

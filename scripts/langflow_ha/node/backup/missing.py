@@ -6,7 +6,7 @@ from langflow_ha.node.backup.catalog import Catalog
 from langflow_ha.node.backup.model import BackupError
 from langflow_ha.node.backup.postgres import live
 from langflow_ha.node.backup.sources import Files
-from langflow_ha.node.runtime import missing_files
+from langflow_ha.node.lib import missing_files
 
 ADVICE = (
     "These rows have no content. Restore the files from another time (restore_what=files with restore_at or restore_backup), "

@@ -15,7 +15,7 @@ from langflow_ha.node.backup.config import Database
 from langflow_ha.node.backup.model import BackupError
 from langflow_ha.node.backup.repository import USER, Repository, Target
 from langflow_ha.node.backup.shell import Done, Run
-from langflow_ha.node.runtime.http_client import mutual_tls, request
+from langflow_ha.node.lib.http_client import mutual_tls, request
 
 PATRONI_S = 5
 STALLED_S = 3600.0

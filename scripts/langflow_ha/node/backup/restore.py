@@ -36,8 +36,8 @@ from langflow_ha.node.backup.sources import (
     write_flow,
 )
 from langflow_ha.node.backup.uploads import Recorder
-from langflow_ha.node.runtime.files import write_atomically
-from langflow_ha.node.runtime.json_rows import json_lines
+from langflow_ha.node.lib.files import write_atomically
+from langflow_ha.node.lib.json_rows import json_lines
 
 STAGED = ".restored"
 
@@ -170,7 +170,7 @@ def only_one(catalog: Catalog) -> Iterator[None]:
         if not free:
             raise BackupError(
                 "another restore of the database is under way on this node: wait for its end "
-                "(pgrep --full --list-full 'langflow-ha-backup stage')"
+                "(pgrep --full --list-full 'langflow-ha-node backup stage')"
             )
         yield
 

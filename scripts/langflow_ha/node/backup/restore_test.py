@@ -14,7 +14,7 @@ from langflow_ha.node.backup.model import BackupError
 from langflow_ha.node.backup.postgres import Scratch, cleared
 from langflow_ha.node.backup.repository import Target
 from langflow_ha.node.backup.restore import plan
-from langflow_ha.node.runtime.files import write_atomically
+from langflow_ha.node.lib.files import write_atomically
 
 ADMIN = "/usr/local/lib/langflow-ha/langflow-admin"
 ENVIRONMENT = Path("/etc/langflow/langflow.env")

@@ -17,8 +17,8 @@ from langflow_ha.node.backup.model import BackupError, Kind, Listing, series
 from langflow_ha.node.backup.postgres import Server
 from langflow_ha.node.backup.shell import Run
 from langflow_ha.node.backup.snapshots import seconds
-from langflow_ha.node.runtime.files import write_atomically
-from langflow_ha.node.runtime.json_rows import json_lines
+from langflow_ha.node.lib.files import write_atomically
+from langflow_ha.node.lib.json_rows import json_lines
 
 FLOWS = json_lines("""
 SELECT f.id, f.*, p.name AS project, u.username AS "user"

@@ -13,13 +13,13 @@ import math
 import os
 import re
 import shutil
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 
 from langflow_ha.node.backup.model import Backup, Kind
-from langflow_ha.node.runtime.files import write_atomically
+from langflow_ha.node.lib.files import write_atomically
 
 NANO = 10**9
 STAMP = re.compile(r"(.*)-v(\d{4}-\d\d-\d\d-\d{6}-\d{3})(\.[^./]*|)", re.DOTALL)
@@ -94,18 +94,7 @@ def replay(log: Path, copy: Path, since: float, at: float | None) -> None:
         entry = Entry(start, **json.loads((log / f"{start}.json").read_text("utf-8")))
         if entry.end < since:
             continue
-        directory, present = log / str(start), set()
-        for file in list(files_below(directory)):
-            name, modified = str(file.relative_to(directory)), file.stat().st_mtime
-            old = version_of(name, modified)
-            if old:
-                wanted = deleted.get(old, 0) < modified and _newer(modified, copy / old, until)
-            else:
-                present.add(name)
-                # A file on a share can be replaced by one with an earlier time.
-                wanted = entry.end <= until or _newer(modified, copy / name, until)
-            if wanted and min(modified, entry.end) <= until:
-                _move(file, copy / (old or name))
+        present = _apply(entry, log / str(start), copy, until, deleted)
         if at is not None and entry.end <= at:
             for name in set(entry.gone) - present:
                 deleted[name] = start / NANO
@@ -114,6 +103,27 @@ def replay(log: Path, copy: Path, since: float, at: float | None) -> None:
                     copy.resolve()
                 ) and file.is_file():
                     file.unlink()
+
+
+def _apply(
+    entry: Entry, directory: Path, copy: Path, until: float, deleted: Mapping[str, float]
+) -> set[str]:
+    """Move an entry's versions that are nearest to `until` into the copy, and return the names of its current files."""
+    found = [(str(f.relative_to(directory)), f.stat().st_mtime) for f in files_below(directory)]
+    current = {name: modified for name, modified in found if not version_of(name, modified)}
+    for name, modified in found:
+        old = version_of(name, modified)
+        if not old:
+            # A file on a share can be replaced by one with an earlier time.
+            wanted = entry.end <= until or _newer(modified, copy / name, until)
+        elif old in current and min(current[old], entry.end) <= until:
+            # Times cannot order these: stores count in seconds, and some give an old version the time of its replacement.
+            wanted = False
+        else:
+            wanted = deleted.get(old, 0) < modified and _newer(modified, copy / old, until)
+        if wanted and min(modified, entry.end) <= until:
+            _move(directory / name, copy / (old or name))
+    return set(current)
 
 
 def _newer(modified: float, file: Path, until: float) -> bool:

@@ -17,7 +17,7 @@ from langflow_ha.node.backup.model import REPLACED, BackupError, Kind, Listing, 
 from langflow_ha.node.backup.snapshots import DAY_S
 from langflow_ha.node.backup.sources import BLOCK, Files, local_copy
 from langflow_ha.node.backup.upload_log import NANO, Entry, version_of
-from langflow_ha.node.runtime.files import write_atomically
+from langflow_ha.node.lib.files import write_atomically
 
 HEARTBEAT_S = 300.0
 """A snapshot is taken this often without any change, so that the target itself shows that it is up to date."""

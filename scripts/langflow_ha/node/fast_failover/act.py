@@ -5,9 +5,9 @@ from __future__ import annotations
 from langflow_ha.node.fast_failover.decide import END
 from langflow_ha.node.fast_failover.etcd import cluster_state, revoke
 from langflow_ha.node.fast_failover.model import ClusterState, Ended, Lease
-from langflow_ha.node.probing.model import Observation, Outcome
-from langflow_ha.node.runtime.clock import Clock
-from langflow_ha.node.runtime.etcd import Post
+from langflow_ha.node.lib.clock import Clock
+from langflow_ha.node.lib.etcd import Post
+from langflow_ha.node.lib.probing.model import Observation, Outcome
 
 
 def end_lease(

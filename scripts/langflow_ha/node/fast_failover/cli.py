@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from functools import partial
 
 from langflow_ha.node.fast_failover import config, daemon
-from langflow_ha.node.runtime import command
+from langflow_ha.node.lib import command
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -18,3 +18,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         lambda settings: partial(daemon.run, settings),
         argv,
     )
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())

@@ -8,10 +8,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
-from langflow_ha.node.probing.config import Host, Times, check_hosts, check_times
-from langflow_ha.node.runtime.etcd import Etcd
-from langflow_ha.node.runtime.members import Member, addresses, majority, unique
-from langflow_ha.node.runtime.strict import (
+from langflow_ha.node.lib.etcd import Etcd
+from langflow_ha.node.lib.members import Member, addresses, majority, unique
+from langflow_ha.node.lib.probing.config import Host, Times, check_hosts, check_times
+from langflow_ha.node.lib.strict import (
     ConfigError,
     build,
     literal_addresses,

@@ -15,16 +15,16 @@ from langflow_ha.node.fast_failover.etcd_leader import Mover
 from langflow_ha.node.fast_failover.gather import probes_for
 from langflow_ha.node.fast_failover.model import Decision, Lease, State
 from langflow_ha.node.fast_failover.snapshot import Snapshot, metrics_text, status_json
-from langflow_ha.node.probing.board import Board, start
-from langflow_ha.node.probing.hosts import Suspects
-from langflow_ha.node.probing.model import Observation
-from langflow_ha.node.runtime import threads
-from langflow_ha.node.runtime.clock import Clock, boottime
-from langflow_ha.node.runtime.etcd import Gateway
-from langflow_ha.node.runtime.files import ask_systemd
-from langflow_ha.node.runtime.journal import Journal
-from langflow_ha.node.runtime.loop import Loop
-from langflow_ha.node.runtime.pages import JSON, TEXT, PageServer
+from langflow_ha.node.lib import threads
+from langflow_ha.node.lib.clock import Clock, boottime
+from langflow_ha.node.lib.etcd import Gateway
+from langflow_ha.node.lib.files import ask_systemd
+from langflow_ha.node.lib.journal import Journal
+from langflow_ha.node.lib.loop import Loop
+from langflow_ha.node.lib.pages import JSON, TEXT, PageServer
+from langflow_ha.node.lib.probing.board import Board, start
+from langflow_ha.node.lib.probing.hosts import Suspects
+from langflow_ha.node.lib.probing.model import Observation
 
 _PULSE = 0.5
 """Seconds between watchdog notifications to systemd, a fraction of WatchdogSec."""

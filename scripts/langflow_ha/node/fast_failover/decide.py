@@ -20,8 +20,13 @@ from langflow_ha.node.fast_failover.model import (
     State,
     Verdict,
 )
-from langflow_ha.node.probing.model import Observation, Reach, Seen
-from langflow_ha.node.probing.witnesses import fresh_views, members_not_seeing, note, signs_of_life
+from langflow_ha.node.lib.probing.model import Observation, Reach, Seen
+from langflow_ha.node.lib.probing.witnesses import (
+    fresh_views,
+    members_not_seeing,
+    note,
+    signs_of_life,
+)
 
 ETCD, END = "etcd", "end"
 

@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from langflow_ha.node.fast_failover.model import ClusterState, Lease
-from langflow_ha.node.runtime.etcd import EtcdError, Post, encode
+from langflow_ha.node.lib.etcd import EtcdError, Post, encode
 
 _NOT_FOUND = 5
 """gRPC's code for a lease that does not exist."""

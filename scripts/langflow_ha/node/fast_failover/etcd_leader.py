@@ -14,8 +14,8 @@ from urllib.parse import urlsplit
 from langflow_ha.node.fast_failover.config import Config
 from langflow_ha.node.fast_failover.etcd import cluster_state
 from langflow_ha.node.fast_failover.model import ClusterState
-from langflow_ha.node.runtime.etcd import Etcd, Gateway
-from langflow_ha.node.runtime.journal import INFO, WARNING, Event, Journal
+from langflow_ha.node.lib.etcd import Etcd, Gateway
+from langflow_ha.node.lib.journal import INFO, WARNING, Event, Journal
 
 CHECK_SECONDS = 30.0
 TIMEOUT_SECONDS = 3.0

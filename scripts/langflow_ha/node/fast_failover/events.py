@@ -6,8 +6,8 @@ import json
 from collections.abc import Iterator
 
 from langflow_ha.node.fast_failover.model import Decision
-from langflow_ha.node.probing.model import Observation
-from langflow_ha.node.runtime.journal import INFO, PAGE, WARNING, Event
+from langflow_ha.node.lib.journal import INFO, PAGE, WARNING, Event
+from langflow_ha.node.lib.probing.model import Observation
 
 
 def transitions(old: Decision | None, new: Decision) -> Iterator[Event]:

@@ -5,15 +5,15 @@ from __future__ import annotations
 from langflow_ha.node.fast_failover.config import Config
 from langflow_ha.node.fast_failover.decide import ETCD
 from langflow_ha.node.fast_failover.etcd import cluster_state
-from langflow_ha.node.probing.board import Probe
-from langflow_ha.node.probing.hosts import (
+from langflow_ha.node.lib.etcd import Gateway
+from langflow_ha.node.lib.probing.board import Probe
+from langflow_ha.node.lib.probing.hosts import (
     Question,
     Suspects,
     ask_agents,
     evenly,
     try_hosts,
 )
-from langflow_ha.node.runtime.etcd import Gateway
 
 
 def probes_for(config: Config, gateway: Gateway, suspects: Suspects) -> tuple[Probe, ...]:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from langflow_ha.node.probing.model import Hosts, Seen
+from langflow_ha.node.lib.probing.model import Hosts, Seen
 
 
 @dataclass(frozen=True, slots=True)

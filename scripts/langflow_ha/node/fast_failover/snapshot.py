@@ -7,8 +7,8 @@ from dataclasses import dataclass
 
 from langflow_ha.node.fast_failover.config import Config
 from langflow_ha.node.fast_failover.model import Decision
-from langflow_ha.node.runtime.pages import as_json
-from langflow_ha.node.runtime.prometheus import counter, gauge, page
+from langflow_ha.node.lib.pages import as_json
+from langflow_ha.node.lib.prometheus import counter, gauge, page
 
 
 @dataclass(frozen=True, slots=True)

@@ -54,7 +54,7 @@ def afterwards(action: Callable[[], None]) -> Iterator[None]:
 
 
 class Langflow:
-    """A client for one LangFlow and one user, because LangFlow 1.13 shows each user only their own flows."""
+    """A client for one LangFlow and one user, who sees no other user's flows unless they are shared."""
 
     def __init__(self, url: str, user: str, ca_file: str = "") -> None:
         self.user = user
@@ -136,8 +136,9 @@ class Langflow:
             ) from error
 
     def projects(self) -> dict[str, str]:
-        """Return the user's projects, id → name."""
-        return {str(found["id"]): str(found["name"]) for found in self._call("GET", "projects/")}
+        """Return the user's own projects, id → name."""
+        own = (found for found in self._call("GET", "projects/") if found.get("is_owner", True))
+        return {str(found["id"]): str(found["name"]) for found in own}
 
     def make_project(self, name: str) -> str:
         """Create a project and return its id."""
@@ -148,13 +149,15 @@ class Langflow:
         self._call("DELETE", f"projects/{project}")
 
     def flows(self) -> dict[str, Flow]:
-        """Return the user's flows by id, without saved components."""
-        projects = self.projects()
+        """Return the user's flows by id, without saved components and what others have shared."""
+        listed = self._call("GET", "projects/")
+        projects = {str(project["id"]): str(project["name"]) for project in listed}
+        shared = {project["id"] for project in listed if not project.get("is_owner", True)}
         found = self._call("GET", "flows/?get_all=true&remove_example_flows=true")
         return {
             str(flow["id"]): Flow("", projects.get(str(flow["folder_id"]), ""), flow)
             for flow in found
-            if not flow.get("is_component")
+            if not flow.get("is_component") and flow["folder_id"] not in shared
         }
 
     def variables(self) -> set[str]:

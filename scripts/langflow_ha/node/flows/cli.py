@@ -1,4 +1,4 @@
-"""`python3 -m langflow_ha.flows VERB`. Exit codes: 0 success, 1 refused or failed, 2 usage error.
+"""`langflow-ha-node flows VERB`. Exit codes: 0 success, 1 refused or failed, 2 usage error.
 
 The output is one JSON object. After a comparison, `different` is the number of flows that a push would change. The password, and optionally a token, are
 lines of standard input, because the arguments and environment of a remote command would show in the process list.
@@ -20,7 +20,7 @@ from langflow_ha.node.flows.model import Flow, FlowsError, State, Step, Tree
 from langflow_ha.node.flows.plan import different, refusals, steps
 from langflow_ha.node.flows.push import push
 from langflow_ha.node.flows.tree import read
-from langflow_ha.node.runtime.strict import ConfigError
+from langflow_ha.node.lib.strict import ConfigError
 
 OK, FAILED, USAGE = 0, 1, 2
 VERBS = ("check", "plan", "drift", "push", "pull")
@@ -28,7 +28,7 @@ VERBS = ("check", "plan", "drift", "push", "pull")
 
 
 def _arguments(argv: Sequence[str] | None) -> argparse.Namespace:
-    parser = argparse.ArgumentParser(prog="langflow_ha.flows", description=__doc__)
+    parser = argparse.ArgumentParser(prog="langflow-ha-node flows", description=__doc__)
     parser.add_argument("verb", choices=VERBS)
     parser.add_argument(
         "--tree", type=Path, required=True, help="directory of <project>/<file>.json"
@@ -160,3 +160,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         return FAILED
     print(json.dumps(result | {"lines": lines}))
     return OK
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())

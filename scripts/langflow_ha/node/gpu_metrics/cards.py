@@ -6,7 +6,7 @@ import csv
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from langflow_ha.node.runtime.prometheus import gauge, metric
+from langflow_ha.node.lib.prometheus import gauge, metric
 
 PREFIX = "langflow_ha_gpu"
 

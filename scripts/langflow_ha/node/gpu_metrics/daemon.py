@@ -11,11 +11,11 @@ from pathlib import Path
 
 from langflow_ha.node.gpu_metrics.cards import Answer, Card, learn, lines
 from langflow_ha.node.gpu_metrics.smi import Smi, UnansweredError
-from langflow_ha.node.runtime import strict
-from langflow_ha.node.runtime.clock import boottime
-from langflow_ha.node.runtime.files import write_atomically
-from langflow_ha.node.runtime.loop import Loop
-from langflow_ha.node.runtime.prometheus import page
+from langflow_ha.node.lib import strict
+from langflow_ha.node.lib.clock import boottime
+from langflow_ha.node.lib.files import write_atomically
+from langflow_ha.node.lib.loop import Loop
+from langflow_ha.node.lib.prometheus import page
 
 _TIMEOUT = 10.0
 """Timeout in seconds. The driver needs several seconds to wake an idle card."""
@@ -87,3 +87,7 @@ def main(argv: Sequence[str] | None = None) -> int:
 
     loop.run(step, _PULSE)
     return 0
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())

@@ -6,7 +6,7 @@ import json
 from contextlib import suppress
 from pathlib import Path
 
-from langflow_ha.node.runtime.files import write_atomically
+from langflow_ha.node.lib.files import write_atomically
 
 
 class WeightFile:
@@ -26,7 +26,7 @@ class WeightFile:
 
 
 def mark_active(path: Path, *, active: bool) -> None:
-    """Create or remove the elected balancer's marker. Like a VIP, it outlasts a restart of the agent."""
+    """Create or remove a marker, such as the elected balancer's. Like a VIP, it outlasts a restart of the agent."""
     if active:
         path.touch()
     else:

@@ -24,11 +24,11 @@ from langflow_ha.node.health_agent.events import transitions
 from langflow_ha.node.health_agent.model import WEIGHT_UNFIT, LocalFacts, State, VipEligibility
 from langflow_ha.node.health_agent.server import Server
 from langflow_ha.node.health_agent.snapshot import Snapshot
-from langflow_ha.node.probing.board import Board, start
-from langflow_ha.node.runtime.clock import Clock, boottime
-from langflow_ha.node.runtime.files import ask_systemd, write_atomically
-from langflow_ha.node.runtime.journal import INFO, Event, Journal
-from langflow_ha.node.runtime.loop import Loop
+from langflow_ha.node.lib.clock import Clock, boottime
+from langflow_ha.node.lib.files import ask_systemd, write_atomically
+from langflow_ha.node.lib.journal import INFO, Event, Journal
+from langflow_ha.node.lib.loop import Loop
+from langflow_ha.node.lib.probing.board import Board, start
 
 EXIT_STALLED = 70
 _PULSE = 0.25
@@ -70,6 +70,9 @@ class Agent:
         if new.verdict.restart_langflow:
             ask_systemd(Path(self._config.paths.restart_request))
             self._restarts += 1
+        over = new.state.recycling.over_since is not None
+        if not before or over != (state.recycling.over_since is not None):
+            act.mark_active(Path(self._config.paths.memory_marker), active=over)
         if new.verdict.recycle_langflow:
             ask_systemd(Path(self._config.paths.recycle_request))
             self._recycles += 1

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from langflow_ha.node.runtime.files import read_small, write_atomically
+from langflow_ha.node.lib.files import read_small, write_atomically
 
 LEAST, MOST = 1, 99
 """At 0 a canary could not take over when the other nodes fail. 100 is the weight of a normal node."""

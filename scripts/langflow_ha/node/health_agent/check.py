@@ -8,11 +8,11 @@ from dataclasses import dataclass
 from langflow_ha.node.health_agent import gather
 from langflow_ha.node.health_agent.config import Config
 from langflow_ha.node.health_agent.model import LocalFacts
-from langflow_ha.node.probing.board import observe
-from langflow_ha.node.probing.checks import HAPROXY, LANGFLOW, PEER, SHARE, USABLE
-from langflow_ha.node.probing.model import Observation
-from langflow_ha.node.runtime.clock import boottime
-from langflow_ha.node.runtime.command import OK
+from langflow_ha.node.lib.clock import boottime
+from langflow_ha.node.lib.command import OK
+from langflow_ha.node.lib.probing.board import observe
+from langflow_ha.node.lib.probing.checks import HAPROXY, LANGFLOW, PEER, SHARE, USABLE
+from langflow_ha.node.lib.probing.model import Observation
 
 FAILED, ABSENT = 1, 3
 """Additional exit codes: the check failed; the component is not on this node."""

@@ -14,8 +14,8 @@ from dataclasses import asdict
 from pathlib import Path
 
 from langflow_ha.node.health_agent import canary, check, config, gather, report, reporter
-from langflow_ha.node.runtime.command import OK, USAGE
-from langflow_ha.node.runtime.strict import ConfigError
+from langflow_ha.node.lib.command import OK, USAGE
+from langflow_ha.node.lib.strict import ConfigError
 
 _BOOT_ID = Path("/proc/sys/kernel/random/boot_id")
 
@@ -113,3 +113,7 @@ def _maintenance(settings: config.Config, state: str) -> int:
         file.unlink(missing_ok=True)
     print(f"maintenance is {'on' if file.exists() else 'off'}")
     return OK
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())

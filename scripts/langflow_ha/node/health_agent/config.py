@@ -11,9 +11,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from langflow_ha.node.probing.model import Pace
-from langflow_ha.node.runtime.members import Member, addresses, unique
-from langflow_ha.node.runtime.strict import (
+from langflow_ha.node.lib.members import Member, addresses, unique
+from langflow_ha.node.lib.probing.model import Pace
+from langflow_ha.node.lib.strict import (
     ConfigError,
     above_zero,
     build,
@@ -120,7 +120,7 @@ class HealingRules:
 
     hung_after: float
     busy_limit: float
-    """Replaces `hung_after` while the process is active: the time limit of a flow."""
+    """Is added to `hung_after` while the process is active: after this time, LangFlow's supervisor ends a flow that blocks."""
     start_grace: float
     backoff: float
     tries: int
@@ -154,6 +154,7 @@ class Paths:
     canary_file: str
     restart_request: str
     recycle_request: str
+    memory_marker: str
     keepalived_request: str
     handover_file: str
     journal: str

@@ -41,8 +41,8 @@ from langflow_ha.node.health_agent.state_queries import (
     pace_of,
     up,
 )
-from langflow_ha.node.probing.checks import HAPROXY, LANGFLOW, PEER, SHARE, TIE_BREAKER, USABLE
-from langflow_ha.node.probing.model import Observation, Outcome, Owner, Pace, PeerView
+from langflow_ha.node.lib.probing.checks import HAPROXY, LANGFLOW, PEER, SHARE, TIE_BREAKER, USABLE
+from langflow_ha.node.lib.probing.model import Observation, Outcome, Owner, Pace, PeerView
 
 _SAME_AGE = 0.5
 """VIP ownership ages that differ by at most this many seconds (a polling round) count as equal."""

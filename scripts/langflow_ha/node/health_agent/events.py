@@ -9,8 +9,8 @@ from langflow_ha.node.health_agent.decide import Decision
 from langflow_ha.node.health_agent.healing import in_crash_loop
 from langflow_ha.node.health_agent.model import OUT, Recycling, Stage
 from langflow_ha.node.health_agent.state_queries import fresh_views
-from langflow_ha.node.probing.checks import PEER
-from langflow_ha.node.runtime.journal import INFO, PAGE, WARNING, Event
+from langflow_ha.node.lib.journal import INFO, PAGE, WARNING, Event
+from langflow_ha.node.lib.probing.checks import PEER
 
 
 def transitions(config: Config, old: Decision | None, new: Decision) -> Iterator[Event]:
@@ -77,7 +77,7 @@ def _of_langflow(config: Config, old: Decision | None, new: Decision) -> Iterato
         level = WARNING if bad else INFO
         yield Event(level, "agent_word", word)
     if new.state.healing.busy and not (old and old.state.healing.busy):
-        limit = config.healing.busy_limit
+        limit = config.healing.busy_limit + config.healing.hung_after
         detail = f"its event loop is blocked, but the process is active; no restart for up to {limit:g} s"
         yield Event(WARNING, "langflow_busy", detail)
     if new.verdict.restart_langflow:

@@ -13,12 +13,12 @@ from langflow_ha.node.health_agent.config import Backend, Config, Langflow, Shar
 from langflow_ha.node.health_agent.model import Activity, LocalFacts
 from langflow_ha.node.health_agent.share import Writer
 from langflow_ha.node.health_agent.state_queries import pace_of
-from langflow_ha.node.probing import probes
-from langflow_ha.node.probing.board import (
+from langflow_ha.node.lib.probing import probes
+from langflow_ha.node.lib.probing.board import (
     HttpError,
     Probe,
 )
-from langflow_ha.node.probing.checks import (
+from langflow_ha.node.lib.probing.checks import (
     ACTIVITY,
     HAPROXY,
     LANGFLOW,
@@ -31,7 +31,7 @@ from langflow_ha.node.probing.checks import (
     WHOLE,
     WORK,
 )
-from langflow_ha.node.probing.peer import ask_peer
+from langflow_ha.node.lib.probing.peer import ask_peer
 
 _KEEPALIVED = "/run/systemd/units/invocation:keepalived.service"
 """A dangling link that systemd keeps while the unit is running."""

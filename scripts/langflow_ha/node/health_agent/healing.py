@@ -5,7 +5,7 @@ process is dead, starting or alive. The agent does not restart it then: systemd 
 has a known reason. This module counts systemd's restarts.
 
 A flow that blocks the event loop looks like a hang, but the process stays active: another thread answers, or it uses CPU. Such a LangFlow
-is busy and gets the time limit of a flow, because a kill would end every run on it.
+is busy. Its supervisor ends that flow at its time limit, and only then does the wait for a hang begin: a kill would end every run.
 
 A LangFlow that is silent on both ports and uses no CPU is frozen. Neither load nor a flow explains that, so it is restarted even if it is
 the last one, or if all nodes hang.
@@ -18,8 +18,8 @@ from dataclasses import replace
 
 from langflow_ha.node.health_agent.config import HealingRules
 from langflow_ha.node.health_agent.model import Activity, Healing
-from langflow_ha.node.probing.checks import ACTIVITY, LANGFLOW, RESTARTS
-from langflow_ha.node.probing.model import Observation, Outcome
+from langflow_ha.node.lib.probing.checks import ACTIVITY, LANGFLOW, RESTARTS
+from langflow_ha.node.lib.probing.model import Observation, Outcome
 
 _STARVED_GRACES = 4
 """After this many start grace periods without a response, LangFlow counts as hung even on a CPU-starved machine."""
@@ -145,7 +145,7 @@ def _busy(rules: HealingRules, healing: Healing, now: float) -> bool:
     if since is None or not healing.ready_before:
         return False
     return (
-        rules.hung_after <= now - since < rules.busy_limit
+        rules.hung_after <= now - since < rules.busy_limit + rules.hung_after
         and now - healing.active_at < rules.hung_after
     )
 

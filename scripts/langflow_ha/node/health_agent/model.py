@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from enum import StrEnum
 
-from langflow_ha.node.probing.model import PeerView
+from langflow_ha.node.lib.probing.model import PeerView
 
 WEIGHT_FIT = 0
 WEIGHT_BONUS = 40

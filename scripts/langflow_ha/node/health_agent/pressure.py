@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from langflow_ha.node.runtime.files import read_small
+from langflow_ha.node.lib.files import read_small
 
 STARVED_PERCENT = 80.0
 """A runaway LangFlow occupies only its own CPUs. Other tasks still run, so the pressure stays below this value."""

@@ -1,6 +1,8 @@
 """Decide when to gracefully restart a LangFlow that leaks memory: drain, restart, return to service. Pure.
 
-A LangFlow that stays above its memory threshold is restarted while it still works, before its unit's limits throttle or kill it.
+Workers belong to LangFlow's supervisor. While the unit is above its memory threshold, the agent only sets a marker, and the supervisor
+replaces the workers that have grown. What is still there after `after` is held elsewhere, by the master or a flow's child process. Then the
+unit is restarted while it still works, before its limits throttle or kill it.
 
 Only one node restarts at a time, and no coordinator is needed. A node first *claims* the restart for long enough that every peer sees the
 claim. It proceeds only while it sees all peers, none is restarting, and no node earlier in the member list also claims. Two nodes that
@@ -14,8 +16,8 @@ from dataclasses import replace
 
 from langflow_ha.node.health_agent.config import RecyclingRules
 from langflow_ha.node.health_agent.model import Recycling, Stage
-from langflow_ha.node.probing.checks import MEMORY, WORK
-from langflow_ha.node.probing.model import Observation
+from langflow_ha.node.lib.probing.checks import MEMORY, WORK
+from langflow_ha.node.lib.probing.model import Observation
 
 _DRAIN_PROPAGATION = 5.0
 """Seconds after which every balancer has polled the agent and its last requests to this node have started."""

@@ -19,11 +19,11 @@ from typing import Any
 
 from langflow_ha.node.health_agent import gather, site
 from langflow_ha.node.health_agent.config import Config, Report
-from langflow_ha.node.probing import probes
-from langflow_ha.node.runtime import drills, lost_runs
-from langflow_ha.node.runtime.files import read_state
-from langflow_ha.node.runtime.http_client import mutual_tls, request
-from langflow_ha.node.runtime.members import url_host
+from langflow_ha.node.lib import drills, lost_runs
+from langflow_ha.node.lib.files import read_state
+from langflow_ha.node.lib.http_client import mutual_tls, request
+from langflow_ha.node.lib.members import url_host
+from langflow_ha.node.lib.probing import probes
 
 _TIMEOUT = 3.0
 _SPARE_TIMEOUT = 2.0

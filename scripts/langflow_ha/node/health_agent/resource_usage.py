@@ -12,7 +12,7 @@ import subprocess
 from contextlib import suppress
 from pathlib import Path
 
-from langflow_ha.node.probing.probes import http_get
+from langflow_ha.node.lib.probing.probes import http_get
 
 _KEYS = {"cgroup": ("total_rss", "total_shmem", "total_swap"), "cgroup2": ("anon", "shmem")}
 """The fields of memory.stat to sum. In cgroup v2, swap has a separate file."""

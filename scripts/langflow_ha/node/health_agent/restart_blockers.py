@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from langflow_ha.node.health_agent.config import Config
 from langflow_ha.node.health_agent.model import OUT, LocalFacts, Stage, State
 from langflow_ha.node.health_agent.state_queries import fresh_views, own_backends_work, up
-from langflow_ha.node.probing.checks import HAPROXY, LANGFLOW, WHOLE
-from langflow_ha.node.probing.model import PeerView
+from langflow_ha.node.lib.probing.checks import HAPROXY, LANGFLOW, WHOLE
+from langflow_ha.node.lib.probing.model import PeerView
 
 
 def restart_blockers(

@@ -7,11 +7,11 @@ import time
 
 from langflow_ha.node.health_agent.model import VipEligibility
 from langflow_ha.node.health_agent.snapshot import Snapshot, metrics_text, peer_json, status_json
-from langflow_ha.node.runtime import threads
-from langflow_ha.node.runtime.clock import Clock
-from langflow_ha.node.runtime.http import answer
-from langflow_ha.node.runtime.listener import bound
-from langflow_ha.node.runtime.pages import JSON, TEXT, PageServer
+from langflow_ha.node.lib import threads
+from langflow_ha.node.lib.clock import Clock
+from langflow_ha.node.lib.http import answer
+from langflow_ha.node.lib.listener import bound
+from langflow_ha.node.lib.pages import JSON, TEXT, PageServer
 
 AGENT_CHECK = "agent-check"
 """Name of the thread that answers the balancers."""

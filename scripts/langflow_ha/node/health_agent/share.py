@@ -19,6 +19,8 @@ import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 
+from langflow_ha.node.lib import launch
+
 _REPLACE_AFTER = 30.0
 """Seconds without an answer after which a worker is replaced."""
 _MOST_WORKERS = 3
@@ -71,7 +73,7 @@ class Writer:
         start: Callable[[Sequence[str]], Worker] = Worker,
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
-        self._command = (sys.executable, "-m", __name__, path)
+        self._command = launch.command("share-writer", path)
         self._start = start
         self._clock = clock
         self._worker: Worker | None = None

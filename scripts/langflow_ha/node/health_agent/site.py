@@ -7,7 +7,7 @@ import os
 from pathlib import Path
 from typing import Any
 
-from langflow_ha.node.runtime.files import read_state
+from langflow_ha.node.lib.files import read_state
 
 STATUS = Path("/run/langflow-ha-site/status.json")
 STANDBY = Path("/var/lib/langflow-ha-site/standby")

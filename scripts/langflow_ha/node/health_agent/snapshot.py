@@ -11,9 +11,9 @@ from langflow_ha.node.health_agent.decide import Decision
 from langflow_ha.node.health_agent.healing import in_crash_loop
 from langflow_ha.node.health_agent.model import OUT, LocalFacts, VipEligibility
 from langflow_ha.node.health_agent.state_queries import owners_in_reach
-from langflow_ha.node.probing.checks import PEER, TIE_BREAKER
-from langflow_ha.node.runtime.pages import as_json
-from langflow_ha.node.runtime.prometheus import counter, family, gauge, page
+from langflow_ha.node.lib.pages import as_json
+from langflow_ha.node.lib.probing.checks import PEER, TIE_BREAKER
+from langflow_ha.node.lib.prometheus import counter, family, gauge, page
 
 
 @dataclass(frozen=True)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from langflow_ha.node.health_agent.config import Config
 from langflow_ha.node.health_agent.model import State
-from langflow_ha.node.probing.checks import (
+from langflow_ha.node.lib.probing.checks import (
     ACTIVITY,
     HAPROXY,
     LANGFLOW,
@@ -17,7 +17,7 @@ from langflow_ha.node.probing.checks import (
     WHOLE,
     WORK,
 )
-from langflow_ha.node.probing.model import Owner, Pace, PeerView
+from langflow_ha.node.lib.probing.model import Owner, Pace, PeerView
 
 
 def fresh_views(config: Config, state: State) -> dict[str, PeerView]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
-from langflow_ha.node.runtime.strict import (
+from langflow_ha.node.lib.strict import (
     ConfigError,
     above_zero,
     build,

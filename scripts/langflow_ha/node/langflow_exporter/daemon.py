@@ -11,9 +11,9 @@ from langflow_ha.node.langflow_exporter.database import Database
 from langflow_ha.node.langflow_exporter.decide import decide
 from langflow_ha.node.langflow_exporter.model import Poll, Question, State
 from langflow_ha.node.langflow_exporter.snapshot import Snapshot, metrics_text, status_json
-from langflow_ha.node.runtime.clock import boottime
-from langflow_ha.node.runtime.loop import Loop
-from langflow_ha.node.runtime.pages import JSON, TEXT, PageServer
+from langflow_ha.node.lib.clock import boottime
+from langflow_ha.node.lib.loop import Loop
+from langflow_ha.node.lib.pages import JSON, TEXT, PageServer
 
 _PULSE = 3.0
 """Seconds between watchdog notifications to systemd, a fraction of WatchdogSec."""

@@ -10,8 +10,8 @@ from __future__ import annotations
 from datetime import UTC, datetime
 
 from langflow_ha.node.langflow_exporter.model import Pending, Poll, Question, Run
-from langflow_ha.node.runtime.clock import Clock
-from langflow_ha.node.runtime.database import Connection
+from langflow_ha.node.lib.clock import Clock
+from langflow_ha.node.lib.database import Connection
 
 MOST_PENDING = 20_000
 """Two states for each of 10,000 flows."""

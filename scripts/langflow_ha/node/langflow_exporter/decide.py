@@ -27,7 +27,7 @@ from langflow_ha.node.langflow_exporter.model import (
     Run,
     State,
 )
-from langflow_ha.node.runtime.prometheus import OTHER
+from langflow_ha.node.lib.prometheus import OTHER
 
 IDLE = 3600.0
 """Seconds without a run after which a flow may lose its own metrics."""

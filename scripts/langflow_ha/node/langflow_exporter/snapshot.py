@@ -12,8 +12,8 @@ from itertools import accumulate
 
 from langflow_ha.node.langflow_exporter.config import Config
 from langflow_ha.node.langflow_exporter.model import BUCKETS, Flow, State
-from langflow_ha.node.runtime.pages import as_json
-from langflow_ha.node.runtime.prometheus import Sample, metric, page
+from langflow_ha.node.lib.pages import as_json
+from langflow_ha.node.lib.prometheus import Sample, metric, page
 
 
 @dataclass(frozen=True, slots=True)

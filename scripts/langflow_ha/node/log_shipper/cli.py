@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from functools import partial
 
+from langflow_ha.node.lib import command
 from langflow_ha.node.log_shipper import config, daemon
-from langflow_ha.node.runtime import command
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -16,3 +16,7 @@ def main(argv: Sequence[str] | None = None) -> int:
 
 def _prepare(settings: config.Config) -> Callable[[], None]:
     return partial(daemon.run, settings)
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())

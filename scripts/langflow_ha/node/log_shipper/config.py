@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from langflow_ha.node.runtime.strict import (
+from langflow_ha.node.lib.strict import (
     ConfigError,
     above_zero,
     build,

@@ -8,15 +8,15 @@ from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
+from langflow_ha.node.lib.clock import boottime
+from langflow_ha.node.lib.loop import Loop
+from langflow_ha.node.lib.pages import JSON, TEXT, PageServer
 from langflow_ha.node.log_shipper.config import Config, Store
 from langflow_ha.node.log_shipper.entry import entry
 from langflow_ha.node.log_shipper.mask import masker
 from langflow_ha.node.log_shipper.sender import Sender
 from langflow_ha.node.log_shipper.snapshot import Snapshot, metrics_text, status_json
 from langflow_ha.node.log_shipper.store import Store as Connection
-from langflow_ha.node.runtime.clock import boottime
-from langflow_ha.node.runtime.loop import Loop
-from langflow_ha.node.runtime.pages import JSON, TEXT, PageServer
 
 _PULSE = 5.0
 """Seconds between watchdog notifications to systemd, a fraction of WatchdogSec."""

@@ -9,13 +9,13 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Protocol
 
+from langflow_ha.node.lib.clock import Clock
+from langflow_ha.node.lib.files import read_state, write_atomically
 from langflow_ha.node.log_shipper.config import Limits
 from langflow_ha.node.log_shipper.entry import Entry
 from langflow_ha.node.log_shipper.journal import Journal, command
 from langflow_ha.node.log_shipper.progress import Progress, acknowledged, failed, lived, waits
 from langflow_ha.node.log_shipper.store import RejectedError
-from langflow_ha.node.runtime.clock import Clock
-from langflow_ha.node.runtime.files import read_state, write_atomically
 
 _ENTRY_TIMEOUT = 1.0
 """Seconds that a step waits for an entry."""

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
+from langflow_ha.node.lib.pages import as_json
+from langflow_ha.node.lib.prometheus import Sample, metric, page
 from langflow_ha.node.log_shipper.sender import Shown
-from langflow_ha.node.runtime.pages import as_json
-from langflow_ha.node.runtime.prometheus import Sample, metric, page
 
 Snapshot = Mapping[str, Shown]
 """Keyed by the log store's name."""

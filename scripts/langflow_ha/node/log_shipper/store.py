@@ -6,9 +6,9 @@ import http.client
 import ssl
 from urllib.parse import urlsplit
 
+from langflow_ha.node.lib.clock import Clock
+from langflow_ha.node.lib.http_client import mutual_tls
 from langflow_ha.node.log_shipper.config import Tls
-from langflow_ha.node.runtime.clock import Clock
-from langflow_ha.node.runtime.http_client import mutual_tls
 
 _METRICS = "/metrics"
 _BEGAN = b"\nprocess_start_time_seconds "

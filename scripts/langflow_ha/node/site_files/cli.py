@@ -14,9 +14,9 @@ from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
-from langflow_ha.node.runtime import missing_files
-from langflow_ha.node.runtime.files import write_atomically
-from langflow_ha.node.runtime.strict import ConfigError
+from langflow_ha.node.lib import missing_files
+from langflow_ha.node.lib.files import write_atomically
+from langflow_ha.node.lib.strict import ConfigError
 from langflow_ha.node.site_files import decide, held, missing, new_files, passes
 from langflow_ha.node.site_files.config import DEFAULT_PATH, Config, load
 from langflow_ha.node.site_files.rclone import IncompleteError
@@ -177,3 +177,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         print(f"langflow-ha-site-files: {error}", file=sys.stderr)
         return INCOMPLETE if isinstance(error, IncompleteError) else USAGE
     return OK
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from langflow_ha.node.runtime import strict
+from langflow_ha.node.lib import strict
 
 DEFAULT_PATH = Path("/etc/langflow-ha/site-files.json")
 KEY_FILES = ("secret_key", "cache_secret_key", "private_key.pem", "public_key.pem")
@@ -103,8 +103,8 @@ def keys(config: Config, tenant: str) -> Keys:
 def load(path: Path) -> Config:
     """Read and validate the file. Raises `ConfigError` or `OSError`."""
     raw = strict.read_json(path)
-    # The file of a site without tenants lacks the first key, and that of an older release the second.
-    optional: dict[str, object] = {"tenants": [], "databases": []}
+    # The file of a site without tenants lacks the key.
+    optional: dict[str, object] = {"tenants": []}
     config: Config = strict.build(Config, optional | raw if isinstance(raw, dict) else raw)
     if config.tenants and config.directory:
         names = [tenant.name for tenant in config.tenants]

@@ -6,7 +6,8 @@ import json
 from collections.abc import Mapping
 from pathlib import Path
 
-from langflow_ha.node.runtime.files import write_atomically
+from langflow_ha.node.lib.files import write_atomically
+from langflow_ha.node.lib.prometheus import metric, page
 from langflow_ha.node.site_files.config import Config
 
 TEXTFILE = Path("/var/lib/prometheus/node-exporter/langflow_ha_site_files.prom")
@@ -27,5 +28,5 @@ def write(config: Config, counts: Mapping[str, int]) -> None:
     """Save the counts, and publish them if the node has a node exporter."""
     write_atomically(Path(config.state_directory, "held.json"), json.dumps(counts))
     if TEXTFILE.parent.is_dir():
-        samples = "".join(f'{METRIC}{{tenant="{name}"}} {n}\n' for name, n in counts.items())
-        write_atomically(TEXTFILE, f"# HELP {METRIC} {HELP}\n# TYPE {METRIC} gauge\n{samples}")
+        samples = [("", {"tenant": name}, count) for name, count in counts.items()]
+        write_atomically(TEXTFILE, page(metric(METRIC, "gauge", HELP, samples)).decode())

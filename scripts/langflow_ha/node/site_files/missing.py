@@ -5,7 +5,7 @@ from __future__ import annotations
 import subprocess
 from contextlib import suppress
 
-from langflow_ha.node.runtime.missing_files import ROWS, SETTINGS, without_file
+from langflow_ha.node.lib.missing_files import ROWS, SETTINGS, without_file
 from langflow_ha.node.site_files.config import Config, Database
 from langflow_ha.node.site_files.endpoints import Endpoints
 from langflow_ha.node.site_files.passes import FILTER

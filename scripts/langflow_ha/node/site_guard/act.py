@@ -7,7 +7,7 @@ import subprocess
 from dataclasses import asdict
 from pathlib import Path
 
-from langflow_ha.node.runtime.files import write_atomically
+from langflow_ha.node.lib.files import write_atomically
 from langflow_ha.node.site_guard import gather
 from langflow_ha.node.site_guard.config import RUNTIME, STATE, Config
 from langflow_ha.node.site_guard.decide import KILL, Decision

@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from pathlib import Path
 
-from langflow_ha.node.runtime import strict
+from langflow_ha.node.lib import strict
 from langflow_ha.node.site_guard import commands, config, daemon, database, report
 from langflow_ha.node.site_guard.model import Record
 
@@ -104,3 +104,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         print(error, output.decode(errors="replace").strip(), file=sys.stderr)
         return 1
     return 0
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())

@@ -9,7 +9,7 @@ import time
 from contextlib import suppress
 from dataclasses import replace
 
-from langflow_ha.node.runtime import strict
+from langflow_ha.node.lib import strict
 from langflow_ha.node.site_guard import act, database, gather, keep
 from langflow_ha.node.site_guard.config import RUNTIME, Config
 from langflow_ha.node.site_guard.decide import adopted

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
-from langflow_ha.node.runtime import strict
-from langflow_ha.node.runtime.strict import ConfigError
+from langflow_ha.node.lib import strict
+from langflow_ha.node.lib.strict import ConfigError
 
 DEFAULT_PATH = Path("/etc/langflow-ha/site.json")
 STATE = Path("/var/lib/langflow-ha-site")

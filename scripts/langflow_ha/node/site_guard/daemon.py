@@ -11,10 +11,10 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
-from langflow_ha.node.runtime.clock import boottime
-from langflow_ha.node.runtime.files import write_atomically
-from langflow_ha.node.runtime.loop import Loop
-from langflow_ha.node.runtime.prometheus import page
+from langflow_ha.node.lib.clock import boottime
+from langflow_ha.node.lib.files import write_atomically
+from langflow_ha.node.lib.loop import Loop
+from langflow_ha.node.lib.prometheus import page
 from langflow_ha.node.site_guard import act, database, gather, status
 from langflow_ha.node.site_guard.config import RUNTIME, Config
 from langflow_ha.node.site_guard.decide import Decision, Memory, acknowledged, decide

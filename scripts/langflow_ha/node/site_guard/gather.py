@@ -9,9 +9,9 @@ import ssl
 import subprocess
 from pathlib import Path
 
-from langflow_ha.node.runtime import strict
-from langflow_ha.node.runtime.files import read_state
-from langflow_ha.node.runtime.http_client import request
+from langflow_ha.node.lib import strict
+from langflow_ha.node.lib.files import read_state
+from langflow_ha.node.lib.http_client import request
 from langflow_ha.node.site_guard.config import STATE, Cluster, Config
 from langflow_ha.node.site_guard.model import Member, Record, Release
 from langflow_ha.node.site_guard.registers import TIMEOUT

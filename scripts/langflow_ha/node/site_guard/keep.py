@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
-from langflow_ha.node.runtime.files import write_atomically
-from langflow_ha.node.runtime.json_rows import json_lines
+from langflow_ha.node.lib.files import write_atomically
+from langflow_ha.node.lib.json_rows import json_lines
 from langflow_ha.node.site_guard.config import Config
 from langflow_ha.node.site_guard.database import RESERVE_BYTES, program, size
 

@@ -8,8 +8,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from typing import Any
 
-from langflow_ha.node.runtime import strict
-from langflow_ha.node.runtime.etcd import Etcd, EtcdError, Gateway, encode
+from langflow_ha.node.lib import strict
+from langflow_ha.node.lib.etcd import Etcd, EtcdError, Gateway, encode
 from langflow_ha.node.site_guard.config import SLOT, Config
 from langflow_ha.node.site_guard.model import (
     FOLLOWING,

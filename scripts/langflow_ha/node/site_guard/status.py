@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from langflow_ha.node.runtime.prometheus import family, gauge
+from langflow_ha.node.lib.prometheus import family, gauge
 from langflow_ha.node.site_guard.config import Cluster, Config
 from langflow_ha.node.site_guard.decide import Decision
 from langflow_ha.node.site_guard.model import (

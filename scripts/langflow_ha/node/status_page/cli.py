@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import partial
 
-from langflow_ha.node.runtime import command
+from langflow_ha.node.lib import command
 from langflow_ha.node.status_page import config, daemon
 
 
@@ -18,3 +18,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         lambda settings: partial(daemon.run, settings),
         argv,
     )
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())

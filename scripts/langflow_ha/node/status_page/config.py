@@ -10,7 +10,7 @@ from dataclasses import dataclass, fields
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from langflow_ha.node.runtime.strict import ConfigError, build, read_json
+from langflow_ha.node.lib.strict import ConfigError, build, read_json
 
 DEFAULT_PATH = Path("/etc/langflow-ha/status-page.json")
 

@@ -6,7 +6,7 @@ import signal
 import threading
 from types import FrameType
 
-from langflow_ha.node.runtime.notify import Notifier
+from langflow_ha.node.lib.notify import Notifier
 from langflow_ha.node.status_page.config import Config
 from langflow_ha.node.status_page.server import Server
 

@@ -26,8 +26,8 @@ from langflow_ha.node.cluster_status.model import Admission, ClusterView, NodeSt
 from langflow_ha.node.cluster_status.report import cluster_view, drills, node_status, traffic
 from langflow_ha.node.cluster_status.sites import is_standby
 from langflow_ha.node.cluster_status.words import age, slots, tenant_facts
-from langflow_ha.node.probing.checks import PEER
-from langflow_ha.node.runtime import lost_runs
+from langflow_ha.node.lib import lost_runs
+from langflow_ha.node.lib.probing.checks import PEER
 from langflow_ha.node.status_page.config import Config
 from langflow_ha.node.status_page.model import (
     Alert,

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any, Generic, TypeVar
 from urllib.parse import urlsplit
 
-from langflow_ha.node.runtime.members import url_host
+from langflow_ha.node.lib.members import url_host
 from langflow_ha.node.status_page.config import Config, Member
 from langflow_ha.node.status_page.decide import firing, page
 from langflow_ha.node.status_page.model import Alerting, Answer, Page

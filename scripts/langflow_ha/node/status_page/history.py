@@ -10,7 +10,7 @@ import math
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from langflow_ha.node.runtime.prometheus import OTHER
+from langflow_ha.node.lib.prometheus import OTHER
 from langflow_ha.node.status_page.model import Failover, FlowCount, History, Points, Window
 
 HOUR = Window("hour", "Last hour", seconds=3600, step=60, tick=900, fresh=30)

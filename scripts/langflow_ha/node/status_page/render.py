@@ -12,8 +12,8 @@ from urllib.parse import quote
 
 from langflow_ha.node.cluster_status.model import DrillStatus, SiteStatus, as_data
 from langflow_ha.node.cluster_status.words import figure, site_facts
-from langflow_ha.node.runtime.prometheus import gauge
-from langflow_ha.node.runtime.prometheus import page as as_page
+from langflow_ha.node.lib.prometheus import gauge
+from langflow_ha.node.lib.prometheus import page as as_page
 from langflow_ha.node.status_page import plots
 from langflow_ha.node.status_page.assets import SCRIPT, STYLE
 from langflow_ha.node.status_page.model import Chip, Event, Layer, Level, Page, Plots

@@ -11,7 +11,7 @@ import re
 from collections.abc import Collection
 from contextlib import suppress
 
-from langflow_ha.node.probing.checks import (
+from langflow_ha.node.lib.probing.checks import (
     ACTIVITY,
     HAPROXY,
     LANGFLOW,
@@ -59,7 +59,6 @@ KINDS = {
     "runs_of_nobody": "{node} found unfinished runs whose node is unknown",
     "run_lost": "{node} marked the run {job} as lost, because its process is gone",
     "run_repeated": "{node} queued the lost run {job} again, because its flow is repeatable",
-    "run_moved": "{node} moved the run {job} to the shared queue",
     "run_not_closed": "{node} could not update an orphaned run {job}{why}",
     "runs_fenced": "{node} is cut off, and gives up its runs unless it reaches the database",
     "claims_paused": "{node} takes no queued runs",

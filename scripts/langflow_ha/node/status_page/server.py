@@ -7,15 +7,15 @@ import json
 import threading
 import traceback
 
-from langflow_ha.node.runtime.http import (
+from langflow_ha.node.lib.http import (
     END_OF_HEAD,
     LONGEST_REQUEST,
     MOST_CONNECTIONS,
     answer,
     parse_request,
 )
-from langflow_ha.node.runtime.listener import bound
-from langflow_ha.node.runtime.pages import JSON, TEXT
+from langflow_ha.node.lib.listener import bound
+from langflow_ha.node.lib.pages import JSON, TEXT
 from langflow_ha.node.status_page import render, runbooks
 from langflow_ha.node.status_page.assets import POLICY
 from langflow_ha.node.status_page.config import Config

@@ -21,14 +21,11 @@ from langflow_ha.controller.preflight.model import (
 )
 from langflow_ha.controller.site.secret_forms import DATABASE_LOGIN, FORMER, PREVIOUS
 
-# Names from LangFlow's documentation or from earlier versions of this kit.
-REMOVED = {
-    "vip_interface_name": "set vip_interface as a host variable instead",
+# Names from LangFlow's documentation.
+UPSTREAM = {
     "langflow_replicas": "each host in the group langflow runs one replica. Remove it",
-    "langflow_mode": "use langflow_ha_mode",
     "langflow_auto_login": "auto-login gives everyone the superuser's rights. Remove it",
     "langflow_database_url": "the kit builds this URL for the cluster's own database. Remove it",
-    "backup_retention_full": "retention is now set in days, not as a number of backups; use backup_retention_database_days",
     "langflow_cache_type": "the kit sets the cache type, and any other breaks flow builds across nodes. Remove it",
 }
 
@@ -135,8 +132,8 @@ def _unknown(site: Site) -> Iterator[tuple[str, list[str], Any]]:
 def unknown(site: Site) -> Iterator[Problem]:
     """Reject near misses of the kit's variables, which would silently leave the default in effect."""
     for name, hosts, value in _unknown(site):
-        if name in REMOVED:
-            reason, fix = "this kit has no such variable", REMOVED[name]
+        if name in UPSTREAM:
+            reason, fix = "this kit has no such variable", UPSTREAM[name]
         elif close := misspelt(name, site.known):
             where = "" if len(hosts) == len(site.hosts) else f" (set for {listing(hosts)})"
             reason = f"no role has a variable of this name{where}"

@@ -7,11 +7,11 @@ from dataclasses import replace
 from pathlib import PurePath
 
 from langflow_ha.controller.filters.members import member_name
+from langflow_ha.controller.platforms import default_platform
 from langflow_ha.controller.preflight.checks import vip
 from langflow_ha.controller.preflight.checks.names import shown
 from langflow_ha.controller.preflight.checks.tenant_entries import resolved
 from langflow_ha.controller.preflight.model import Foreign, Problem, Side, Site, Unset, listing
-from langflow_ha.controller.preflight.platforms import default_platform
 from langflow_ha.controller.site.peer import DNS, WITNESS, PeerError
 from langflow_ha.controller.site.secret_forms import DATABASE_LOGIN
 
@@ -91,6 +91,18 @@ def _equal_settings(site: Site) -> dict[str, tuple[str | None, str]]:
             name: (site.value(name), "a session must be valid at both sites")
             for name in ("sso_issuer_url", "sso_client_id")
         },
+        **{
+            name: (_text(site, name, default), "a user must have the same rights at both sites")
+            for name, default in (
+                ("sso_subject_claim", "sub"),
+                ("sso_groups_claim", "groups"),
+                ("sso_admin_group", ""),
+            )
+        },
+        "langflow_sharing": (
+            _text(site, "langflow_sharing", "true").lower(),
+            "a user must have the same rights at both sites",
+        ),
         "pgbouncer_enabled": (
             str(site.value("pgbouncer_enabled")).lower(),
             "the writing site creates what PgBouncer needs in the database",

@@ -14,7 +14,7 @@ from langflow_ha.controller.filters.tenants import PROVIDED
 from langflow_ha.controller.filters.values import as_list
 from langflow_ha.controller.preflight.checks.settings import bad_url
 from langflow_ha.controller.preflight.model import Problem, Site, Unreadable, listing, parse_address
-from langflow_ha.runtime.support.provided import PROVIDERS
+from langflow_ha.inside.config.provided import PROVIDERS
 
 Entry = Mapping[str, Any]
 Finding = tuple[str, str, str]

@@ -1,4 +1,0 @@
----
-# Alias for playbooks that were written against release 0.1.0.
-- name: Run the removal role's entry point report
-  ansible.builtin.import_tasks: report.yml

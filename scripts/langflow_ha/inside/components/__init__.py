@@ -1,0 +1,1 @@
+"""Code that runs as a part of LangFlow's components."""

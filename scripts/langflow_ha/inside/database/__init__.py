@@ -1,0 +1,1 @@
+"""Connections to PostgreSQL: the kit's own, and the gate for LangFlow's."""

@@ -1,0 +1,1 @@
+"""What a process writes to the journal, and what it keeps out of it."""

@@ -1,0 +1,1 @@
+"""What happens to an HTTP request before LangFlow's routes get it."""

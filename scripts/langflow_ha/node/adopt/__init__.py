@@ -1,0 +1,1 @@
+"""Adopt an existing LangFlow. These programs run with LangFlow's interpreter."""

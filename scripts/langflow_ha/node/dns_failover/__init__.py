@@ -1,0 +1,1 @@
+"""Publish the healthy sites in DNS."""

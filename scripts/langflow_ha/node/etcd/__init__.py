@@ -1,0 +1,1 @@
+"""Rebuild a damaged etcd member."""

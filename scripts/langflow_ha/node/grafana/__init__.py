@@ -1,0 +1,1 @@
+"""Repair Grafana's database."""

@@ -1,0 +1,1 @@
+"""Release and hand over the VIP."""

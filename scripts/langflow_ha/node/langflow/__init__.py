@@ -1,0 +1,1 @@
+"""Install LangFlow, and check it around each start."""

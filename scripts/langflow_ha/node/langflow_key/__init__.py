@@ -1,0 +1,1 @@
+"""Change LangFlow's secret key."""

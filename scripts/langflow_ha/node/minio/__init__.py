@@ -1,0 +1,1 @@
+"""Repair and maintain the object store."""

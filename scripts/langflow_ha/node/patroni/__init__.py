@@ -1,0 +1,1 @@
+"""The code inside Patroni's process. A change to it restarts Patroni."""

@@ -1,0 +1,1 @@
+"""Repairs around Patroni, each in a process of its own."""

@@ -1,4 +1,0 @@
-"""Runtime shared by the kit's programs on the nodes: configuration, main loop, journal and HTTP endpoints.
-
-It needs only the standard library, except for psycopg2 in `database`, and contains no logic specific to one daemon.
-"""

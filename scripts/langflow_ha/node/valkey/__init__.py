@@ -1,0 +1,1 @@
+"""Repair Valkey's files."""

@@ -1,1 +1,0 @@
-"""Code that patches import when they are applied."""
