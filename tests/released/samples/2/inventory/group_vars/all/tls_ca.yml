@@ -1,0 +1,16 @@
+---
+# Public certificate of the site's own CA, made by `langflow-ha secrets init`.
+# Its key is secret_tls_ca_key in the vault; the two belong together.
+tls_ca_certificate: |
+  -----BEGIN CERTIFICATE-----
+  MIIBrzCCAVWgAwIBAgIUUUUI2rES1DWpxl+gV17eafSkozswCgYIKoZIzj0EAwIw
+  NDEUMBIGA1UECgwLTGFuZ0Zsb3cgSEExHDAaBgNVBAMME2xhbmdmbG93IGNsdXN0
+  ZXIgQ0EwHhcNMjcwMTA4MjAzNTU5WhcNMzcwMTA4MjEzNTU5WjA0MRQwEgYDVQQK
+  DAtMYW5nRmxvdyBIQTEcMBoGA1UEAwwTbGFuZ2Zsb3cgY2x1c3RlciBDQTBZMBMG
+  ByqGSM49AgEGCCqGSM49AwEHA0IABA+SaXn9xF1/WQ+lD9vufu0dXPi80DD/CdPQ
+  +Bv8aCfVcTCjJpL1VC3Hc30FS7zB0ET+AKOHNDWe9UB3WcvdmKGjRTBDMBIGA1Ud
+  EwEB/wQIMAYBAf8CAQAwDgYDVR0PAQH/BAQDAgEGMB0GA1UdDgQWBBTXvQS1E1Gx
+  pfDcRwycy1DQeaumCDAKBggqhkjOPQQDAgNIADBFAiBNaGr6J2TlOswCMtI0cBWP
+  EwZ4WPpDbC0uvtqdJziNNgIhAMADWVO5vxoQ6Yw8rnt5DeYsE8UzYsImVHA0uNIU
+  RIvK
+  -----END CERTIFICATE-----
