@@ -1,0 +1,31 @@
+---
+# Each database is read from the first of its LangFlow's nodes.
+- name: Find the shares that wait for a confirmation
+  ansible.builtin.command:
+    argv:
+      - /opt/langflow/current/venv/bin/python
+      - -I
+      - /usr/local/bin/langflow-ha-node
+      - sharing
+      - /etc/langflow-ha/runs{{ '@' ~ item if item else '' }}.secrets
+    stdin: '{"verb": "list-shares", "unconfirmed": true}'
+  loop: >-
+    {{ ([''] if inventory_hostname == ansible_play_hosts[0] else [])
+       + __tenants_here | selectattr('nodes.0', 'eq', __name) | map(attribute='name') | list }}
+  register: __unconfirmed
+  changed_when: false
+  failed_when: false
+  check_mode: false
+
+- name: Warn of the shares that wait for a confirmation
+  ansible.builtin.debug:
+    msg:
+      - >-
+        WARNING: these shares were stored while they had no effect, and still have none. Give their IDs to
+        `langflow-ha shares confirm{{ __option }}` or `langflow-ha shares remove{{ __option }}`.
+      - "{{ (item.stdout | from_json).rows }}"
+  vars:
+    __option: "{{ ' --tenant ' ~ item.item if item.item else '' }}"
+  loop: "{{ __unconfirmed.results | selectattr('stdout', 'defined') | selectattr('stdout', 'search', 'unconfirmed') | list }}"
+  loop_control:
+    label: "{{ item.item or 'LangFlow' }}"

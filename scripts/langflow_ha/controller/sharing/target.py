@@ -1,0 +1,58 @@
+"""Send a request to `node/sharing/cli.py`, and print its answer."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import typer
+
+from langflow_ha.controller import terminal
+from langflow_ha.controller.runs.gather import NoAnswer, run
+from langflow_ha.controller.site.options import check_tenant, site_or_exit
+from langflow_ha.controller.site.remote import SshRemote
+
+COMMAND = "/opt/langflow/current/venv/bin/python -I /usr/local/bin/langflow-ha-node sharing"
+
+
+@dataclass(frozen=True)
+class Target:
+    """The LangFlow that a command is for, and how to print."""
+
+    lab: str
+    inventory: Path | None
+    vault_password_file: Path | None
+    tenant: str
+    as_json: bool
+
+    def ask(self, verb: str, **arguments: object) -> list[dict[str, Any]]:
+        """Return the rows. Exits with 1 if the request was refused, and with 2 if no node answers."""
+        check_tenant(self.tenant)
+        site = site_or_exit(self.lab, self.inventory, self.vault_password_file)
+        request = json.dumps({"verb": verb, **arguments})
+        try:
+            answer = asyncio.run(run(site, SshRemote(), COMMAND, [], self.tenant, request))
+        except NoAnswer as error:
+            typer.secho(f"error: {error}", fg="red", err=True)
+            raise typer.Exit(2) from None
+        if refused := answer.get("refused"):
+            for line in refused.splitlines():
+                typer.secho(f"error: {terminal.printable(line)}", fg="red", err=True)
+            typer.echo("Nothing was changed.", err=True)
+            raise typer.Exit(1)
+        return list(answer["rows"])
+
+    def show(self, what: str, rows: Sequence[Mapping[str, Any]]) -> None:
+        """Print the rows as a table, or as a JSON list under the key `what`."""
+        if self.as_json:
+            typer.echo(json.dumps({what: rows}, indent=2))
+        elif rows:
+            columns = list(dict.fromkeys(column for row in rows for column in row))
+            cells = [[row.get(column) or "" for column in columns] for row in rows]
+            terminal.print_columns([[c.replace("_", " ") for c in columns], *cells])
+        else:
+            typer.echo(f"No {what}.")

@@ -1,0 +1,44 @@
+"""Find users, teams, projects and flows by name or ID."""
+
+from __future__ import annotations
+
+from typing import Any
+
+Row = dict[str, Any]
+_OWNED = """
+SELECT t.id::text, t.name || ' of ' || u.username AS name FROM {} t JOIN "user" u ON u.id = t.user_id
+WHERE %(name)s IN (t.id::text, t.name) AND %(owner)s IN ('', u.id::text)
+"""
+_QUERIES = {
+    "user": 'SELECT id::text, username AS name FROM "user" WHERE lower(%(name)s) IN (id::text, lower(username))',
+    "team": "SELECT id::text, adom_name AS name FROM authz_team WHERE %(name)s IN (id::text, adom_name)",
+    "project": _OWNED.format("folder"),
+    "flow": _OWNED.format("flow"),
+}
+_HINTS = {"user": "`users list` shows them", "team": "`teams create` makes one"}
+
+
+class RefusedError(Exception):
+    """The message says why, and what to do. Nothing was changed."""
+
+
+def rows(cursor: Any, statement: str, **values: object) -> list[Row]:
+    """Execute a statement, and return its rows by column."""
+    cursor.execute(statement, values)
+    columns = [column.name for column in cursor.description or ()]
+    return [dict(zip(columns, row, strict=True)) for row in cursor] if columns else []
+
+
+def find(cursor: Any, kind: str, name: str, owner: str = "") -> Row:
+    """Return the `id` and the `name`, or raise RefusedError. Several users can have a project or flow of one name."""
+    owner_id = owner and find(cursor, "user", owner)["id"]
+    found = rows(cursor, _QUERIES[kind], name=name, owner=owner_id)
+    if not found:
+        hint = _HINTS.get(kind, "give its exact name, or the ID from the editor's address")
+        raise RefusedError(f"there is no {kind} {name!r}{f' of {owner}' * bool(owner)}; {hint}")
+    if len(found) > 1:
+        some = ", ".join(f"{each['name']} ({each['id']})" for each in found[:5])
+        raise RefusedError(
+            f"{len(found)} {kind}s match {name!r}, such as {some}; give --owner or the ID"
+        )
+    return found[0]
