@@ -19,10 +19,10 @@ REPEAT ?= 0
 # A multiple of the drills' default load. auto is a third of the measured capacity, and at most 1.
 LOAD ?= auto
 
-.PHONY: help setup setup-lab setup-python setup-engine setup-browser setup-promtool setup-haproxy setup-sandbox setup-postgresql setup-databases setup-linters lint test-unit test-rig test-patches test-patroni digests test-playbooks test-browser molecule test demo demo-sites demo-down drills bench soak compare bundle docs lock
+.PHONY: help setup setup-lab setup-python setup-engine setup-browser setup-promtool setup-haproxy setup-sandbox setup-postgresql setup-databases setup-linters lint test-unit test-rig test-patches test-patroni digests test-playbooks test-browser molecule scenarios scenarios-status test demo demo-sites demo-down drills bench soak compare bundle docs lock
 
 help: ## list the targets
-	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 14
+	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 18
 
 setup: setup-python ## set up the Python environment and, with root, the lab's container engine (other targets do this as needed)
 	@scripts/bootstrap engine-if-possible
@@ -84,7 +84,13 @@ test-browser: setup-python setup-browser ## test the status page in Chromium
 molecule: setup-lab ## run one molecule scenario in containers: make molecule S=cluster [LAB_OS=debian14]
 	@scripts/run-checks molecule $(S)
 
-test: setup-lab setup-browser setup-promtool setup-haproxy setup-sandbox setup-postgresql setup-linters ## run lint, the tests and the molecule scenario "cluster"
+scenarios: setup-lab ## run the molecule scenarios in turn, and resume after an interruption: make scenarios [ONLY="sites witness"]
+	@python -m langflow_ha.dev.scenarios $(ONLY)
+
+scenarios-status: setup-python ## show when and on which commit each scenario last passed
+	@python -m langflow_ha.dev.scenarios --status
+
+test: setup-lab setup-browser setup-promtool setup-haproxy setup-sandbox setup-postgresql setup-linters ## run lint, the tests and the molecule scenario "small"
 	@scripts/run-checks all
 
 demo: setup-lab ## deploy a cluster in local containers and measure a failover

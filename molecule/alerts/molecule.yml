@@ -1,13 +1,10 @@
 ---
-# The alerts that warn before an outage fire in time and resolve. `outagealerts` and `slowalerts` test the others.
-# The results are written to .lab/molecule-alerts-noticed.md. Not part of `make test`: `make molecule S=alerts`.
+# Full monitoring with logs and traces. Every alert fires in time and resolves, and the cluster recovers.
+# One rule waits for an hour. `ALERT_GROUPS="warnings outages" make molecule S=alerts` leaves out the slow ones.
+# The results are written to .lab/molecule-alerts-GROUP.md. Not part of `make test`.
 ansible:
   env:
     LAB_OPTIONS: --topology standard --subnet 198.18.28.0/24
-    TELEMETRY: logs
-    ALERT_GROUP: warnings
-  playbooks:
-    prepare: ../shared/monitoring.yml
 scenario:
   name: alerts
   test_sequence:
@@ -16,5 +13,5 @@ scenario:
     - prepare
     - converge
     - verify
-    - side_effect ../shared/alerts.yml
+    - side_effect drills.yml
     - destroy

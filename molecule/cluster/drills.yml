@@ -9,12 +9,6 @@
   vars:
     scenario: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
   tasks:
-    # `make test` runs other checks beside the playbooks. They would take the CPU that a booting node needs.
-    - name: Wait until no other check runs
-      ansible.builtin.command:
-        argv: [flock, --timeout, "3600", "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/scripts/run-checks", "true"]
-      changed_when: false
-
     - name: Upload a document on the Knowledge page, for tests/test_document.py
       ansible.builtin.command:
         argv: ["{{ ansible_playbook_python }}", "{{ project }}/molecule/shared/lib/lab_knowledge.py"]

@@ -10,7 +10,8 @@
     - name: Run the drills of PostgreSQL, etcd, Valkey and MinIO
       ansible.builtin.import_tasks: ../shared/tasks/drills.yml
       vars:
-        drills: [primary-power, postgres-kill, patroni-kill, switchover, switchover-power, replication-cut, etcd-one, valkey-kill, store-kill]
+        drills: [primary-power, postgres-kill, patroni-kill, switchover, switchover-power, replication-cut, etcd-one, valkey-kill,
+                 valkey-switchover, store-kill]
 
     - name: Check that Patroni's corrections are on
       ansible.builtin.assert:

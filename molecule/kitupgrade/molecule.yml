@@ -1,7 +1,6 @@
 ---
-# A cluster deployed by an earlier kit moves to this one under load, with a Python package of its own, and restores its old backup.
-# Not part of `make test`. It starts from release 0.1.0. `OLD_KIT=1900bd0e make molecule S=kitupgrade` starts from 0.2.0,
-# and `OLD_KIT=b7c52819` from 0.3.0, with queued and lost runs. `OLD_KIT=95301390` has those too.
+# A cluster of the previous release moves to this kit under load, with queued and lost runs and a Python package of its own,
+# and restores its old backup. Not part of `make test`: `make molecule S=kitupgrade`.
 # Each step also runs by hand against an existing lab: LAB=demo ansible-playbook molecule/kitupgrade/steps/STEP.yml
 ansible:
   env:

@@ -16,14 +16,12 @@ import secrets
 import shutil
 import socket
 import subprocess
-import sys
 import tempfile
 import threading
 from collections.abc import Callable
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "roles/minio/files"))
-import store_heal
+from langflow_ha.node.minio import store_heal
 
 
 def cpu_seconds(server: int) -> tuple[float, float]:

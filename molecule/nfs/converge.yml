@@ -73,8 +73,6 @@
   hosts: cluster
   gather_facts: false
   become: true
-  vars:
-    __project: "{{ playbook_dir }}/../.."
   roles:
     - role: health_agent
 

@@ -1,5 +1,6 @@
 ---
-# A node is added and removed under load, which clients must not notice.
+# A node is added and removed, and a lost one is replaced, under load, which clients must not notice.
+# `OPERATIONS=replace_node make molecule S=nodes` runs only the replacement.
 # The client impact is written to .lab/molecule-nodes-noticed.md. Not part of `make test`: `make molecule S=nodes`.
 ansible:
   env:

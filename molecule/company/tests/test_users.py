@@ -17,9 +17,9 @@ import pytest
 import yaml
 from lab_code import run_code
 from lab_fixtures import until
-from langflow_ha.controller.drill.clients import flows
 from langflow_ha.controller.models.client import Client
 from langflow_ha.dev.lab.model import Lab
+from langflow_ha.drills.clients import flows
 
 pytestmark = pytest.mark.anyio
 On = Callable[..., str]

@@ -37,3 +37,9 @@ operations:
     run: [flows.yml, "--extra-vars=flows_verb=drift flows_repository={{ flows }}"]
   - name: "`flows.yml`: a rollback to the previous commit"
     run: [flows.yml, "--extra-vars=flows_verb=push flows_repository={{ flows }} flows_commit=deployed/{{ lab }}@{1}"]
+  - name: "`site.yml`: new settings of HAProxy, PostgreSQL and LangFlow"
+    first: [[cp, "{{ scenario_directory }}/files/settings.yml", "{{ inventory }}/group_vars/all/"]]
+    run: [site.yml]
+  - name: "`rotate_secrets.yml`: `database valkey store superuser`"
+    first: [[langflow-ha, secrets, rotate, database, valkey, store, superuser, "--inventory={{ inventory }}"]]
+    run: [rotate_secrets.yml]

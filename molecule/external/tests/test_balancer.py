@@ -12,12 +12,12 @@ from lab_commands import run
 from lab_fixtures import until
 from lab_runs import all_finish_once
 from lab_user import ordinary_user_of
-from langflow_ha.controller.drill.runs.client import witnessed
-from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.models import lab_servers, starters
 from langflow_ha.controller.secrets.init import paths
 from langflow_ha.controller.secrets.vault import Vault
 from langflow_ha.dev.demo.steps import tool
+from langflow_ha.drills.runs.client import witnessed
+from langflow_ha.drills.session import logged_in
 
 pytestmark = pytest.mark.anyio
 # A lab's disks are the host's. The scenario has crashed LangFlow on purpose, and its offline upgrades gave clients 503.

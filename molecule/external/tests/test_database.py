@@ -9,10 +9,10 @@ import pytest
 from lab_commands import run
 from lab_fixtures import until
 from lab_runs import WAIT_S, started
-from langflow_ha.controller.drill.runs import client, count
-from langflow_ha.controller.drill.runs.client import witnessed
-from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.dev.demo.steps import tool
+from langflow_ha.drills.runs import client, count
+from langflow_ha.drills.runs.client import witnessed
+from langflow_ha.drills.session import logged_in
 
 pytestmark = pytest.mark.anyio
 NAME = "db.company.test"

@@ -6,13 +6,13 @@ import asyncio
 from collections.abc import Callable
 from typing import Any
 
-from langflow_ha.controller.drill import capacity
-from langflow_ha.controller.drill.clients import flows
-from langflow_ha.controller.drill.clients.http import FLOW_PREFIX, tls_context
-from langflow_ha.controller.drill.clients.load import Load
-from langflow_ha.controller.drill.model import Request
-from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.drills import capacity
+from langflow_ha.drills.clients import flows
+from langflow_ha.drills.clients.http import FLOW_PREFIX, tls_context
+from langflow_ha.drills.clients.load import Load
+from langflow_ha.drills.model import Request
+from langflow_ha.drills.session import logged_in
 
 CLASSES = ("ui", "api", "write", "run")
 

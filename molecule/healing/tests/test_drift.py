@@ -8,9 +8,9 @@ from collections.abc import Callable, Iterator
 
 import commit_flow
 import pytest
-from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.lab.model import Lab
+from langflow_ha.drills.session import logged_in
 
 from ..lib import controller
 

@@ -1,4 +1,4 @@
-"""Two LangFlows leak memory. Each is restarted gracefully, never both at once, and no request fails."""
+"""Two LangFlows leak memory outside their workers. Each is restarted gracefully, never both at once, and no request fails."""
 
 from __future__ import annotations
 
@@ -8,18 +8,19 @@ from collections.abc import Callable
 from datetime import datetime
 from typing import Any
 
-from langflow_ha.controller.drill.clients import flows
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.lab.model import Lab
+from langflow_ha.drills.clients import flows
 
 from ..lib import clients
 
 NODES = ("n1", "n2")
 HEAD = "    async def message_response(self) -> Message:\n"
 KEPT = 200 << 20
-"""Bytes that each run of the flow leaks."""
-KEEPS = f"""        import lfx
-        lfx.kept = [*getattr(lfx, "kept", []), b"x" * {KEPT}]
+"""Bytes that each run of the flow leaves in a child process. A leak in a worker would only get that worker replaced."""
+CHILD = f"import signal; kept = b'x' * {KEPT}; signal.pause()"
+KEEPS = f"""        import subprocess, sys
+        subprocess.Popen([sys.executable, "-I", "-c", {CHILD!r}])
 """
 WAIT_S = 1800
 """Covers the agent's five-minute delay and the restarts of both nodes."""

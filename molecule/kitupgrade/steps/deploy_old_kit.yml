@@ -1,5 +1,5 @@
 ---
-# The default is release 0.1.0, whose langflow-base has no model providers. The clone needs its history.
+# Release 0.4.0. The clone needs its history.
 - name: Deploy the lab with an earlier kit
   hosts: localhost
   connection: local
@@ -7,8 +7,7 @@
   vars_files: [../../shared/vars/operator.yml, ../vars/steps.yml]
   environment: "{{ kit_environment }}"
   vars:
-    first_release: 76dbbfbb
-    commit: "{{ lookup('ansible.builtin.env', 'OLD_KIT') or first_release }}"
+    commit: "95301390"
     old_kit: "{{ project }}/.cache/kit-{{ commit }}"
   tasks:
     - name: Create the directory of the earlier kit
@@ -30,15 +29,6 @@
         src: "{{ project }}/.artefacts"
         dest: "{{ old_kit }}/.artefacts"
         state: link
-
-    # The lab's vault is from this kit. With this secret, the upgrade would rename MinIO's root user, which pauses file access.
-    - name: Remove the secret that the first release's vaults lack
-      ansible.builtin.command:
-        argv: [ansible-vault, edit, "{{ inventory }}/group_vars/all/vault.yml"]
-      environment:
-        EDITOR: sed -i /^secret_minio_root_user:/d
-      changed_when: true
-      when: commit == first_release
 
     - name: Build and deploy with the earlier kit
       ansible.builtin.command:

@@ -1,5 +1,5 @@
 ---
-# verify_data.yml checks these runs after the upgrade. Releases before 0.3.0 have no shared queue.
+# verify_data.yml checks these runs after the upgrade.
 - name: Leave queued and lost runs before the upgrade
   hosts: localhost
   connection: local
@@ -11,4 +11,3 @@
       ansible.builtin.command:
         argv: "{{ pytest + [playbook_dir ~ '/../tests/left_runs.py', '-k', 'before_the_upgrade'] }}"
       changed_when: true
-      when: old_kit_has_queue

@@ -16,7 +16,6 @@
       ansible.builtin.command:
         argv: "{{ pytest + [playbook_dir ~ '/../tests/left_runs.py', '-k', 'after_the_upgrade'] }}"
       changed_when: true
-      when: old_kit_has_queue
 
     - name: Check the model providers on every node
       ansible.builtin.command:

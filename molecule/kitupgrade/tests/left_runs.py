@@ -12,13 +12,18 @@ import time
 
 import pytest
 from lab_fixtures import until
-from langflow_ha.controller.drill.clients import flows
-from langflow_ha.controller.runs.gather import ask
+from langflow_ha.controller.runs import gather
 from langflow_ha.controller.site.remote import SshRemote
+from langflow_ha.drills.clients import flows
 
 RECORD = "left-runs.json"
 MARKER = "/etc/langflow/drained"
 PSQL = "cd / && runuser -u postgres -- psql -XAtq -d langflow -c"
+EARLIER_COMMAND = (
+    "PYTHONPATH=/opt/langflow-ha/lib/langflow-ha.pyz /opt/langflow/current/venv/bin/python -BP"
+    " -m langflow_ha.node.background_runs.lost"
+)
+"""What the earlier kit's `langflow-ha runs` calls on a node."""
 DELAY = """
 UPDATE job SET job_metadata = jsonb_set(job_metadata, '{{langflow_ha,not_before}}', '{until:.0f}')
 WHERE status = 'queued' AND flow_id IN ('{echo}', '{webhook}') RETURNING job_id
@@ -44,7 +49,7 @@ class Cluster:
         pytest.fail("the lab has no primary")
 
     def runs(self, *arguments):
-        return asyncio.run(ask(self.site, SshRemote(), arguments))
+        return asyncio.run(gather.ask(self.site, SshRemote(), arguments))
 
     def lost(self):
         return [run["job"] for run in self.runs("list")["lost"]]
@@ -61,7 +66,7 @@ def answers(admin, flow):
     return [message["text"] for message in stored.json() if message["sender"] == "Machine"]
 
 
-def test_runs_are_left_before_the_upgrade(admin, cluster, lab, nodes):
+def test_runs_are_left_before_the_upgrade(admin, cluster, lab, nodes, monkeypatch):
     def post(path, body, **more):
         return admin.post(path, json=body, **more).raise_for_status().json()
 
@@ -69,6 +74,7 @@ def test_runs_are_left_before_the_upgrade(admin, cluster, lab, nodes):
         body = {"flow_id": ids[flow], "mode": "background", "input_value": text}
         return post("/api/v2/workflows", body, headers=key)["job_id"]
 
+    monkeypatch.setattr(gather, "COMMAND", EARLIER_COMMAND)
     text = secrets.token_hex(8)
     key = {"x-api-key": post("/api/v1/api_key/", {"name": text})["api_key"]}
     # A fixed end, so that the retry does not wait again.

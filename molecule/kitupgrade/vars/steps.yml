@@ -4,7 +4,6 @@ project: "{{ (playbook_dir ~ '/../../..') | realpath }}"
 lab: "{{ lookup('ansible.builtin.env', 'LAB') or 'molecule-kitupgrade' }}"
 lab_directory: "{{ [project, '.lab', lab] | path_join }}"
 inventory: "{{ lab_directory }}/inventory"
-old_kit_has_queue: "{{ lookup('ansible.builtin.env', 'OLD_KIT')[:8] not in ['', '76dbbfbb', '1900bd0e'] }}"
 noticed: "{{ lab_directory }}-noticed.md"
 playbook: ["{{ project }}/scripts/behind", ansible-playbook, "--inventory={{ inventory }}"]
 pytest: ["{{ ansible_playbook_python }}", -m, pytest]

@@ -6,7 +6,7 @@ import shlex
 
 from ..lib.machines import CLIENTS, FILE_BYTES, Machines
 
-CODE = "/opt/langflow-ha/lib/langflow-ha.pyz"
+CODE = "/usr/local/bin/langflow-ha-node"
 COPY = "/var/lib/langflow-ha-backup/files"
 FILES = f"""\
 from pathlib import Path

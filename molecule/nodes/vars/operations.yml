@@ -12,3 +12,7 @@ operations:
     then:
       - [langflow-ha, lab, remove, n4, "--name={{ lab }}"]
       - [ansible-playbook, "--inventory={{ inventory }}", --tags=backup, "{{ project }}/playbooks/site.yml"]
+  - name: "`replace_node.yml`: the first node, lost with its disks"
+    first: [[langflow-ha, lab, replace, n1, "--name={{ lab }}"]]
+    options: [--allow-degraded]
+    run: [replace_node.yml, --extra-vars=replacement_node=n1]

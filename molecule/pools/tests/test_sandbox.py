@@ -12,11 +12,11 @@ import pytest
 from lab_code import run_code
 from lab_fixtures import until
 from langflow_ha.controller.containers.engine import Engine
-from langflow_ha.controller.drill.clients import flows
 from langflow_ha.controller.models import lab_servers, starters
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.lab.model import Lab
+from langflow_ha.drills.clients import flows
 
 pytestmark = pytest.mark.anyio
 On = Callable[..., str]

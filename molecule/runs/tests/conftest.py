@@ -9,9 +9,9 @@ import pytest
 from lab_commands import playbook  # noqa: F401
 from lab_fixtures import *  # noqa: F403
 from lab_fixtures import until
-from langflow_ha.controller.drill.runs import count
-from langflow_ha.controller.drill.runs.client import witnessed
-from langflow_ha.controller.drill.session import logged_in
+from langflow_ha.drills.runs import count
+from langflow_ha.drills.runs.client import witnessed
+from langflow_ha.drills.session import logged_in
 
 
 @pytest.fixture(scope="session")

@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 from lab_runs import WAIT_S, all_finish_once
-from langflow_ha.controller.drill.runs import flow, user
+from langflow_ha.drills.runs import flow, user
 
 pytestmark = pytest.mark.anyio
 

@@ -24,9 +24,9 @@ from lab_runs import (
     started,
 )
 from lab_tenants import WITNESS_PORT, api_of
-from langflow_ha.controller.drill.runs import user
-from langflow_ha.controller.drill.runs.client import witnessed
 from langflow_ha.dev.demo.steps import tool
+from langflow_ha.drills.runs import user
+from langflow_ha.drills.runs.client import witnessed
 
 pytestmark = pytest.mark.anyio
 

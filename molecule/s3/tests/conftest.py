@@ -8,6 +8,7 @@ from collections.abc import Iterator
 
 import httpx
 import pytest
+from lab_user import log_in
 from langflow_ha.dev.lab import service
 from langflow_ha.dev.lab.model import Lab
 
@@ -34,11 +35,7 @@ def backups(lab: Lab) -> Account:
 @pytest.fixture(scope="session")
 def user(lab: Lab) -> Iterator[httpx.Client]:
     """LangFlow's superuser, at the virtual IP."""
-    lines = lab.credentials_file.read_text("utf-8").splitlines()
-    credentials = dict(line.split("=", 1) for line in lines)
     trust = ssl.create_default_context(cafile=str(lab.ca_file))
     with httpx.Client(base_url=lab.url, verify=trust, timeout=60, trust_env=False) as client:
-        answer = client.post("/api/v1/login", data=credentials)
-        assert answer.status_code == 200, answer.text
-        client.headers["authorization"] = f"Bearer {answer.json()['access_token']}"
+        log_in(lab, client)
         yield client

@@ -1,4 +1,4 @@
-"""The site loses all its disks and is restored from the object store. This runs last, because other tests need the site."""
+"""The site loses all its disks and files, and is restored from the backup. This runs last, because other tests need the site."""
 
 from __future__ import annotations
 
@@ -7,9 +7,12 @@ import subprocess
 import time
 
 import httpx
+from lab_user import log_in
 from langflow_ha import ROOT
 from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.dev.lab.model import Lab
+
+from ..lib import store
 
 
 def play(lab: Lab, name: str, *options: str) -> tuple[int, str]:
@@ -55,7 +58,7 @@ def await_the_timers(node: str) -> None:
 
 
 def test_everything_comes_back_onto_an_empty_site(lab: Lab, user: httpx.Client) -> None:
-    """The old login token still works, because the user and the signing key are restored."""
+    """The old password works, but no old login: the lost database knew which ones had ended."""
 
     def upload(name: str, content: bytes) -> str:
         return str(user.post("/api/v2/files", files={"file": (name, content)}).json()["id"])
@@ -77,6 +80,9 @@ def test_everything_comes_back_onto_an_empty_site(lab: Lab, user: httpx.Client) 
 
     names = [node.name for node in lab.nodes]
     subprocess.run(["langflow-ha", "lab", "replace", "--name", lab.name, *names], check=True)
+    # Only the backup has the files now, as after the loss of the kit's own MinIO.
+    assert "new.txt" in store.run(lab, "find", "/store/files/langflow")
+    store.run(lab, "sh", "-c", "rm -rf /store/files/langflow/* /store/versions/langflow/*")
     code, said = play(lab, "site.yml")
     # The new site must neither adopt nor overwrite the lost site's backups.
     refusal = "another database cluster. To bring that one back, run playbooks/restore.yml"
@@ -89,6 +95,8 @@ def test_everything_comes_back_onto_an_empty_site(lab: Lab, user: httpx.Client) 
     code, said = play(lab, "site.yml")
     assert code == 0, said[-4000:]
 
+    assert user.get("/api/v1/users/whoami").status_code == 401
+    log_in(lab, user)
     assert user.get(f"/api/v1/flows/{flow.json()['id']}").json()["name"] == "dear"
     assert user.get(f"/api/v2/files/{file}").content == content
     assert {id_: user.get(f"/api/v2/files/{id_}").content for id_ in recent} == recent

@@ -11,14 +11,15 @@ from http.cookiejar import CookieJar, DefaultCookiePolicy
 from typing import Any
 
 import pytest
-from langflow_ha.controller.drill.clients.http import Api
-from langflow_ha.controller.drill.runs.user import temporary
-from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.models import lab_servers, starters
 from langflow_ha.controller.models.client import Client, Flow
 from langflow_ha.controller.models.server import ModelError, ModelServer
 from langflow_ha.controller.site.inventory import load_site
 from langflow_ha.dev.lab import service
+from langflow_ha.dev.rig import documents
+from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.runs.user import temporary
+from langflow_ha.drills.session import logged_in
 
 TOOLSET = {
     "name": "component_as_tool",
@@ -99,6 +100,22 @@ async def check_folder(
         await other.call("DELETE", f"/api/v1/flows/{foreign.id}")
 
 
+async def check_documents(nodes: Sequence[Client]) -> None:
+    """The parsers are native code in a child process, which the unit's sandbox also restricts."""
+    for number, node in enumerate(nodes):
+        # A new text for each node, or it would find the first one's result.
+        text = f"Valve {number}"
+        files = {
+            "a.pdf": documents.pdf(text),
+            "a.docx": documents.word(text),
+            "a.xlsx": documents.workbook({"A": [[text]]}),
+        }
+        form = [("files", file) for file in files.items()]
+        shown = await node.call("POST", "/api/v1/knowledge_bases/preview-chunks", files=form)
+        texts = [file["preview_chunks"][0]["content"] for file in shown["files"]]
+        assert texts == [text, text, f"## A\n{text}"], shown
+
+
 async def add_agent(user: Client, catalog: dict[str, Any], server: ModelServer) -> Flow:
     await starters.connect(user, server)
     return await add(
@@ -141,6 +158,7 @@ async def check_all(admin: Api, names: Sequence[str], server: ModelServer | None
         nodes = [Client(api.http, api.token, api.key).on(name) for name in names]
         other, catalog = Client(admin.http, admin.token, admin.key), await catalog_of(nodes[0])
         await check_folder(nodes, other, catalog, await check_append(nodes, catalog))
+        await check_documents(nodes)
         if server:
             await check_notes(nodes, other, catalog, server)
 

@@ -8,8 +8,8 @@ import os
 import re
 import signal
 
-from langflow_ha.controller.drill.sites import command
-from langflow_ha.controller.drill.sites.state import State
+from langflow_ha.drills.sites import command
+from langflow_ha.drills.sites.state import State
 
 MOST_RUNS = 40
 

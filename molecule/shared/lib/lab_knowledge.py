@@ -15,14 +15,14 @@ from pathlib import Path
 
 from lab_user import lab_name
 from langflow_ha.controller.browser import knowledge, visit
-from langflow_ha.controller.drill.clients.http import Api
-from langflow_ha.controller.drill.runs import user
-from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.models import lab_servers, starters
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.models.server import ModelServer
 from langflow_ha.controller.site.inventory import load_site
 from langflow_ha.dev.lab import service
+from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.runs import user
+from langflow_ha.drills.session import logged_in
 
 RECORD = "document.json"
 BASE = "handbook"

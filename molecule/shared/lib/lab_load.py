@@ -10,11 +10,11 @@ from contextlib import AsyncExitStack, asynccontextmanager
 
 from lab_runs import WAIT_S
 from lab_tenants import WITNESS_PORT, api_of
-from langflow_ha.controller.drill import capacity
-from langflow_ha.controller.drill.runs import count
-from langflow_ha.controller.drill.runs.client import Runs, witnessed
-from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.drills import capacity
+from langflow_ha.drills.runs import count
+from langflow_ha.drills.runs.client import Runs, witnessed
+from langflow_ha.drills.session import logged_in
 
 INTERVAL_S = 12
 SHORTEST_INTERVAL_S = 8

@@ -12,20 +12,20 @@ from typing import TypeVar
 import pytest
 from lab_commands import run
 from langflow_ha import ROOT
-from langflow_ha.controller.drill import capacity, measure
-from langflow_ha.controller.drill.clients import leftovers
-from langflow_ha.controller.drill.clients.load import Load
-from langflow_ha.controller.drill.engine import read_back
-from langflow_ha.controller.drill.sites import command, state
-from langflow_ha.controller.drill.sites.clients import public_api, steady_load
-from langflow_ha.controller.drill.sites.old_data import ERRORS
-from langflow_ha.controller.drill.sites.runner import watchers_of
-from langflow_ha.controller.drill.sites.state import State, database_nodes
-from langflow_ha.controller.drill.watch import Watchers
 from langflow_ha.controller.site.inventory import Node, Site, load_site
 from langflow_ha.controller.site.remote import RemoteError, SshRemote
 from langflow_ha.dev.demo.steps import tool
 from langflow_ha.dev.lab.model import Lab
+from langflow_ha.drills import capacity, measure
+from langflow_ha.drills.clients import leftovers
+from langflow_ha.drills.clients.load import Load
+from langflow_ha.drills.engine import read_back
+from langflow_ha.drills.sites import command, state
+from langflow_ha.drills.sites.clients import public_api, steady_load
+from langflow_ha.drills.sites.old_data import ERRORS
+from langflow_ha.drills.sites.runner import watchers_of
+from langflow_ha.drills.sites.state import State, database_nodes
+from langflow_ha.drills.watch import Watchers
 
 T = TypeVar("T")
 CLASSES = ("write", "upload")

@@ -10,11 +10,11 @@ from typing import Any
 
 from lab_commands import run as command
 from lab_fixtures import until
-from langflow_ha.controller.drill.model import DEFINITE, Run
-from langflow_ha.controller.drill.runs import count
-from langflow_ha.controller.drill.runs.client import Runs
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.demo.steps import tool
+from langflow_ha.drills.model import DEFINITE, Run
+from langflow_ha.drills.runs import count
+from langflow_ha.drills.runs.client import Runs
 
 WAIT_S = 180
 """Only ends a test that hangs."""

@@ -7,11 +7,11 @@ import secrets
 from pathlib import Path
 
 from lab_files import add, catalog_of
-from langflow_ha.controller.drill.clients.http import client
-from langflow_ha.controller.drill.runs import user
-from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.models.client import NODE_HEADER, Client, Flow
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.drills.clients.http import client
+from langflow_ha.drills.runs import user
+from langflow_ha.drills.session import logged_in
 
 RECORD = "saved-flow.json"
 # Split Text's code differs between 1.12 and 1.13.

@@ -13,11 +13,11 @@ import httpx
 import pytest
 import yaml
 from lab_commands import run
-from langflow_ha.controller.drill.clients.http import Api, client
-from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.demo.steps import tool
+from langflow_ha.drills.clients.http import Api, client
+from langflow_ha.drills.session import logged_in
 
 Answers = Counter[int | str]
 WITNESS_PORT = 11490

@@ -13,10 +13,10 @@ import uuid
 from typing import Any
 
 import httpx
-from langflow_ha.controller.drill.clients.http import Api, client
-from langflow_ha.controller.drill.runs.user import activated, call, delete
-from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.site.inventory import Site, load_site
+from langflow_ha.drills.clients.http import Api, client
+from langflow_ha.drills.runs.user import activated, call, delete
+from langflow_ha.drills.session import logged_in
 
 FILES = "/api/v2/files"
 State = dict[str, Any]

@@ -7,11 +7,13 @@ import os
 from collections.abc import AsyncIterator
 from http.cookiejar import CookieJar, DefaultCookiePolicy
 
-from langflow_ha.controller.drill.clients.http import Api
-from langflow_ha.controller.drill.runs.user import temporary
-from langflow_ha.controller.drill.session import logged_in
+import httpx
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.dev.lab.model import Lab
+from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.runs.user import temporary
+from langflow_ha.drills.session import logged_in
 
 
 def lab_name() -> str:
@@ -20,6 +22,14 @@ def lab_name() -> str:
     if scenario := os.environ.get("MOLECULE_SCENARIO_NAME"):
         return f"molecule-{scenario}"
     raise LookupError("LAB_NAME is not set; give it a name from `langflow-ha lab list`")
+
+
+def log_in(lab: Lab, client: httpx.Client) -> None:
+    """Give a plain client a new login of the superuser."""
+    lines = lab.credentials_file.read_text("utf-8").splitlines()
+    answer = client.post("/api/v1/login", data=dict(line.split("=", 1) for line in lines))
+    token = answer.raise_for_status().json()["access_token"]
+    client.headers["authorization"] = f"Bearer {token}"
 
 
 @contextlib.asynccontextmanager

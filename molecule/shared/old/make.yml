@@ -49,8 +49,8 @@
         mode: "0644"
       loop:
         - fill.py
-        - "{{ project }}/scripts/langflow_ha/controller/drill/data/echo_flow.json"
-        - "{{ project }}/scripts/langflow_ha/controller/drill/runs/flow.py"
+        - "{{ project }}/scripts/langflow_ha/drills/data/echo_flow.json"
+        - "{{ project }}/scripts/langflow_ha/drills/runs/flow.py"
 
     - name: Read the old instance's superuser password
       ansible.builtin.slurp:

@@ -12,11 +12,11 @@ import httpx
 import pytest
 from lab_runs import all_finish_once
 from langflow_ha.controller.containers.engine import Engine
-from langflow_ha.controller.drill.clients.http import Api, client
-from langflow_ha.controller.drill.runs.client import SECONDS, Runs
-from langflow_ha.controller.drill.runs.user import call
-from langflow_ha.controller.drill.runs.witness import Witness
 from langflow_ha.dev.lab.model import Lab, NodeSpec
+from langflow_ha.drills.clients.http import Api, client
+from langflow_ha.drills.runs.client import SECONDS, Runs
+from langflow_ha.drills.runs.user import call
+from langflow_ha.drills.runs.witness import Witness
 
 ADMIN = "/usr/local/lib/langflow-ha/langflow-admin"
 UNLOCK = """

@@ -6,12 +6,13 @@ import json
 import ssl
 import subprocess
 import uuid
+from typing import Any
 
 import httpx
 import pytest
 from langflow_ha.controller.containers.engine import Engine
-from langflow_ha.controller.drill.clients.flows import echo
 from langflow_ha.dev.lab.model import Lab, NodeSpec
+from langflow_ha.drills.clients.flows import echo
 
 EXPORTS = "/var/lib/langflow-ha-backup/flows"
 
@@ -104,19 +105,23 @@ def test_superuser_can_log_in(client: httpx.Client, user: dict[str, str]) -> Non
     assert answer.status_code == 200 and answer.json()["is_superuser"]
 
 
-def _export_flows(primary: NodeSpec) -> None:
-    # The first call may join an export that started before the flow existed.
+@pytest.fixture(scope="module")
+def exported(client: httpx.Client, user: dict[str, str], lab: Lab) -> list[dict[str, Any]]:
+    """Two new flows that are in the backup. An export takes long, so the tests share it."""
+    documents = [echo() | {"name": f"saved {uuid.uuid4()}"} for _ in range(2)]
+    made = [client.post("/api/v1/flows/", headers=user, json=each).json() for each in documents]
+    (primary,) = _primaries(lab)
+    # The first call may join an export that started before the flows existed.
     for _ in range(2):
         _on(primary, "systemctl", "start", "langflow-ha-backup-run@flows.service")
+    return made
 
 
 def test_a_saved_flow_comes_back_by_langflows_own_upload(
-    client: httpx.Client, user: dict[str, str], lab: Lab
+    client: httpx.Client, user: dict[str, str], lab: Lab, exported: list[dict[str, Any]]
 ) -> None:
-    document = echo() | {"name": f"saved {uuid.uuid4()}"}
-    made = client.post("/api/v1/flows/", headers=user, json=document).json()
+    made = exported[0]
     (primary,) = _primaries(lab)
-    _export_flows(primary)
     saved = _on(primary, "sh", "-c", f"cat {EXPORTS}/*/{made['id']}.json")
     assert client.delete(f"/api/v1/flows/{made['id']}", headers=user).status_code == 200
 
@@ -126,29 +131,24 @@ def test_a_saved_flow_comes_back_by_langflows_own_upload(
     assert answer.status_code == 201, answer.text
     (back,) = answer.json()
     try:
-        assert back["name"] == document["name"]
+        assert back["name"] == made["name"]
         assert back["data"] == made["data"]
     finally:
         client.delete(f"/api/v1/flows/{back['id']}", headers=user)
 
 
 def test_a_deleted_flow_comes_back_from_the_backup(
-    client: httpx.Client, user: dict[str, str], lab: Lab
+    client: httpx.Client, user: dict[str, str], lab: Lab, exported: list[dict[str, Any]]
 ) -> None:
-    made = client.post(
-        "/api/v1/flows/", headers=user, json=echo() | {"name": f"lost {uuid.uuid4()}"}
-    )
-    flow = f"/api/v1/flows/{made.json()['id']}"
+    made = exported[1]
+    flow = f"/api/v1/flows/{made['id']}"
     (primary,) = _primaries(lab)
-    _export_flows(primary)
     assert client.delete(flow, headers=user).status_code == 200
-    _on(primary, "langflow-ha-backup", "flow", made.json()["id"])
+    _on(primary, "langflow-ha-backup", "flow", made["id"])
     try:
         back = client.get(flow, headers=user)
         assert back.status_code == 200, back.text
-        assert {n: back.json()[n] for n in ("name", "data")} == {
-            n: made.json()[n] for n in ("name", "data")
-        }
+        assert (back.json()["name"], back.json()["data"]) == (made["name"], made["data"])
     finally:
         client.delete(flow, headers=user)
 

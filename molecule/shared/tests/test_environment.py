@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from langflow_ha.runtime.support.site_secrets import NAMES, STORAGE_PREFIX
+from langflow_ha.inside.config.site_secrets import NAMES, STORAGE_PREFIX
 
 testinfra_hosts = ["ansible://langflow"]
 

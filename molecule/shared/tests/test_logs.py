@@ -1,4 +1,4 @@
-"""With central logs enabled, a line is masked, reaches both log stores, and can be queried. The scenario `outagealerts` enables them."""
+"""With central logs enabled, a line is masked, reaches both log stores, and can be queried. The scenario `alerts` enables them."""
 
 from __future__ import annotations
 

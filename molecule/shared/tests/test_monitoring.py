@@ -15,10 +15,10 @@ import pytest
 import yaml
 from langflow_ha import ROOT
 from langflow_ha.controller.containers.engine import Engine
-from langflow_ha.controller.drill.record import Journal
-from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.site.inventory import load_site
 from langflow_ha.dev.lab.model import Lab, NodeSpec
+from langflow_ha.drills.record import Journal
+from langflow_ha.drills.session import logged_in
 from langflow_ha.node.cluster_status.words import UNITS
 from langflow_ha.node.langflow_exporter.database import PENDING
 
@@ -26,7 +26,7 @@ JOBS = {
     "cluster": ("node", "units", "agent", "probe_certificates"),
     "balancer": ("haproxy",),
     "langflow": ("backend_proxy", "langflow", "runs"),
-    "etcd": ("etcd", "failover"),
+    "etcd": ("etcd",),
     "postgresql": ("patroni", "postgresql"),
     "valkey": ("valkey",),
     "minio": ("minio",),
@@ -84,6 +84,8 @@ def test_both_scrape_everything_and_everything_answers(
         for node in lab.nodes
         if group == "cluster" or group in node.groups
     }
+    if len(voters := [node for node in lab.nodes if "etcd" in node.groups]) >= 3:
+        wanted |= {("failover", node.name) for node in voters}
     for job, group in SOME.items():
         members = [node for node in lab.nodes if group in node.groups]
         wanted |= {(job, node.name) for node in members[:2]}
@@ -151,7 +153,8 @@ def test_the_alertmanagers_are_one_cluster(
 ) -> None:
     for node in watching:
         cluster = operator.get(f"https://{node.address}:9093/api/v2/status").json()["cluster"]
-        assert len(cluster["peers"]) == len(watching), cluster
+        # A single Alertmanager runs without clustering, and lists no peers.
+        assert len(cluster["peers"]) == (len(watching) if watching[1:] else 0), cluster
 
 
 @pytest.fixture(scope="module")
@@ -200,6 +203,7 @@ def _excuses(lab: Lab) -> dict[str, bool]:
     drills = Journal(lab.directory / "drills").read()
     return {
         "no object store": "minio" not in groups,
+        "no standby": sum("postgresql" in node.groups for node in lab.nodes) < 2,
         "no backups": all(code != 0 for code, _ in looks),
         "no drill was run yet": not drills,
         "no drill with a time budget was run yet": all(

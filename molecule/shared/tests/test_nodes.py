@@ -9,9 +9,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
+from langflow_ha import ROOT
 from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.controller.containers.model import RELEASES
-from langflow_ha.controller.preflight.platforms import platforms
+from langflow_ha.controller.platforms import platforms
 from langflow_ha.dev.lab.model import Lab, NodeSpec
 
 testinfra_hosts = ["ansible://cluster"]
@@ -141,6 +143,17 @@ def test_facts_hold_no_secret(host: Any, secrets: dict[str, str]) -> None:
     """The kit caches facts in memory, but an operator's Ansible may cache them in files."""
     facts = json.dumps(host.ansible("setup")["ansible_facts"])
     assert [name for name, value in secrets.items() if value in facts] == []
+
+
+def test_the_kits_python_is_in_one_archive(host: Any) -> None:
+    """No program of release 0.4.0 is left, and no new one lies beside the archive."""
+    previous = yaml.safe_load((ROOT / "roles/node_code/vars/main.yml").read_text())
+    assert host.run(f"ls -d {shlex.join(previous['__node_code_previous'])}").stdout == ""
+    places = "/etc/backend-proxy /opt/langflow-ha/bin /usr/local/*/*langflow-ha* /usr/local/libexec"
+    scripts = host.run(
+        f"grep -rlI --exclude=migrate_secret_key.py '^#!.*python' {places}"
+    ).stdout.split()
+    assert scripts == ["/usr/local/sbin/langflow-ha-config-copy"]
 
 
 def test_langflows_own_production_preflight_passes(host: Any, node: NodeSpec) -> None:

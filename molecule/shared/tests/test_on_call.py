@@ -56,5 +56,5 @@ def test_operators_can_read_a_runbook(site, secrets):
 
 def test_the_installed_patroni_gets_the_corrections(site):
     node = next(node for node in site.nodes if "postgresql" in node.groups)
-    wrapper = "/usr/local/lib/langflow-ha/patroni --version 2>&1"
+    wrapper = "/usr/local/bin/langflow-ha-node patroni --version 2>&1"
     assert "corrections active" in Engine().execute(node.container, "sh", "-c", wrapper)[1]

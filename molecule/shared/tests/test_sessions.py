@@ -92,9 +92,7 @@ def test_a_build_is_followed_on_another_node(
     if lab.mode != "active_active":
         pytest.skip("in active/standby mode, builds never move to another node")
     nodes = langflow_nodes(lab)
-    document = json.loads(
-        files("langflow_ha.controller.drill").joinpath("data/echo_flow.json").read_text()
-    )
+    document = json.loads(files("langflow_ha.drills").joinpath("data/echo_flow.json").read_text())
     flow = browser.post("/api/v1/flows/", json={**document, "name": f"session-{trace}"})
     flow.raise_for_status()
     url = f"/api/v1/build/{flow.json()['id']}/flow"

@@ -9,7 +9,7 @@ from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.dev.lab.model import Lab
 
 SCRIPT = Path(__file__).parents[1] / "lib/node_store_features.py"
-PYTHON = ("env", "PYTHONPATH=/opt/langflow-ha/lib/langflow-ha.pyz", "python3")
+PYTHON = ("env", "PYTHONPATH=/usr/local/bin/langflow-ha-node", "python3")
 ARGUMENTS = ("/etc/minio/client", "/etc/langflow-ha/tls/ca.crt", "/var/lib/minio/drive1")
 EXPECTED = {
     "plain upload": "works",

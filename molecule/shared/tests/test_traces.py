@@ -13,9 +13,9 @@ from typing import Any
 import httpx
 import pytest
 from langflow_ha.controller.containers.engine import Engine
-from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.site.inventory import load_site
 from langflow_ha.dev.lab.model import Lab, NodeSpec
+from langflow_ha.drills.session import logged_in
 
 DELIVERED_S = 120.0
 PARENT = "00f067aa0ba902b7"

@@ -8,12 +8,12 @@ from typing import Any
 
 import pytest
 from lab_user import lab_name, ordinary_user_of, user_of
-from langflow_ha.controller.drill.clients import flows
 from langflow_ha.controller.models import lab_servers, starters
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.models.server import ModelError
 from langflow_ha.controller.site.inventory import load_site
 from langflow_ha.dev.lab import service
+from langflow_ha.drills.clients import flows
 
 # The two logins wait for the rate limit, which those of other tests do not.
 pytestmark = [pytest.mark.anyio, pytest.mark.last]

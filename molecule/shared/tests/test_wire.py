@@ -13,10 +13,10 @@ from secrets import token_hex
 import pytest
 from lab_user import lab_name
 from langflow_ha.controller.containers.engine import Engine
-from langflow_ha.controller.drill.runs.user import temporary
-from langflow_ha.controller.drill.session import logged_in
 from langflow_ha.controller.models.client import NODE_HEADER
 from langflow_ha.controller.site.inventory import load_site
+from langflow_ha.drills.runs.user import temporary
+from langflow_ha.drills.session import logged_in
 
 CAPTURE = Path(__file__).parents[1] / "lib/node_capture.py"
 FILE = "/root/packets"
@@ -92,7 +92,10 @@ def test_no_secret_and_no_text_crosses_the_network_in_clear(lab, secrets, tmp_pa
     assert {name: ports for name, ports in seen.items() if ports} == {}
     used = {port for (_, *ports), data in streams.items() if data for port in ports}
     assert 7868 in used
-    assert {6380, 26380} <= used or not any("valkey" in node.groups for node in lab.nodes)
+    valkeys = sum("valkey" in node.groups for node in lab.nodes)
+    assert 6380 in used or not valkeys
+    # Only Sentinels connect to this port, so a single one has no traffic.
+    assert 26380 in used or valkeys < 2
 
 
 def test_other_nodes_cannot_reach_the_ports_without_tls(lab):

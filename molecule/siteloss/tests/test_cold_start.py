@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 from lab_pair import Pair, until
-from langflow_ha.controller.drill.sites.state import State, database_nodes
+from langflow_ha.drills.sites.state import State, database_nodes
 
 pytestmark = pytest.mark.anyio
 WATCH_S = 15

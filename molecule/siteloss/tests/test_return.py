@@ -13,9 +13,9 @@ import httpx
 import pytest
 from lab_interrupt import run_interrupted
 from lab_pair import Pair, until
-from langflow_ha.controller.drill.clients.http import Api
-from langflow_ha.controller.drill.sites.clients import public_api
-from langflow_ha.controller.drill.sites.state import database_nodes
+from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.sites.clients import public_api
+from langflow_ha.drills.sites.state import database_nodes
 
 pytestmark = pytest.mark.anyio
 WATCH_S = 120

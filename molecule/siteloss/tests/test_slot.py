@@ -7,7 +7,7 @@ import re
 import pytest
 from lab_pair import Pair, until
 from langflow_ha.controller.site.inventory import Node
-from langflow_ha.node.runtime.drills import COLLECTED
+from langflow_ha.node.lib.drills import COLLECTED
 
 pytestmark = pytest.mark.anyio
 SMALL = {"max_slot_wal_keep_size": "64MB", "wal_keep_size": "0"}

@@ -6,8 +6,8 @@ import time
 
 import pytest
 from lab_pair import CLONED, Pair, until
-from langflow_ha.controller.drill.faults import FAULTS
-from langflow_ha.controller.drill.sites.state import State
+from langflow_ha.drills.faults import FAULTS
+from langflow_ha.drills.sites.state import State
 
 pytestmark = pytest.mark.anyio
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from lab_pair import Pair
-from langflow_ha.controller.drill.sites.command import CommandError
+from langflow_ha.drills.sites.command import CommandError
 
 pytestmark = pytest.mark.anyio
 

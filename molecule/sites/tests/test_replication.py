@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 from lab_pair import TABLE, Pair, until
-from langflow_ha.controller.drill.sites.command import CommandError
-from langflow_ha.controller.drill.sites.state import State, database_nodes
+from langflow_ha.drills.sites.command import CommandError
+from langflow_ha.drills.sites.state import State, database_nodes
 
 pytestmark = pytest.mark.anyio
 

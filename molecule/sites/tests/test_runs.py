@@ -8,11 +8,11 @@ from dataclasses import replace
 import pytest
 from lab_pair import Pair, until
 from lab_runs import HELD_S, WAIT_S, started
-from langflow_ha.controller.drill.model import Run
-from langflow_ha.controller.drill.runs import count
-from langflow_ha.controller.drill.runs.client import Runs, witnessed
-from langflow_ha.controller.drill.session import logged_in
-from langflow_ha.controller.drill.sites.state import State
+from langflow_ha.drills.model import Run
+from langflow_ha.drills.runs import count
+from langflow_ha.drills.runs.client import Runs, witnessed
+from langflow_ha.drills.session import logged_in
+from langflow_ha.drills.sites.state import State
 
 pytestmark = pytest.mark.anyio
 SLOTS = """systemctl is-active --quiet langflow &&

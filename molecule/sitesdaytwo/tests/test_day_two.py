@@ -11,10 +11,10 @@ import pytest
 from lab_commands import run
 from lab_pair import REWOUND, Pair, playbook, until
 from langflow_ha.controller.bundle.langflow import VERSION
-from langflow_ha.controller.drill.sites import command
-from langflow_ha.controller.drill.sites.clients import public_api
-from langflow_ha.controller.drill.sites.state import State, database_nodes
 from langflow_ha.dev.demo.steps import tool
+from langflow_ha.drills.sites import command
+from langflow_ha.drills.sites.clients import public_api
+from langflow_ha.drills.sites.state import State, database_nodes
 
 pytestmark = pytest.mark.anyio
 

@@ -9,10 +9,10 @@ from dataclasses import replace
 
 import httpx
 import pytest
-from langflow_ha.controller.drill.clients import flows, http
 from langflow_ha.controller.models import starters
 from langflow_ha.controller.models.client import Client, Flow
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.drills.clients import flows, http
 
 pytestmark = pytest.mark.anyio
 TIMES = 6

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import AsyncIterator, Awaitable, Callable
 
 import pytest
-from langflow_ha.controller.drill.catalogue import chosen
-from langflow_ha.controller.drill.model import Outcome
-from langflow_ha.controller.drill.session import session
 from langflow_ha.controller.models import knowledge, starters
 from langflow_ha.controller.models.client import Client, Flow
 from langflow_ha.controller.models.server import ModelServer
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.drills.catalogue import chosen
+from langflow_ha.drills.model import Outcome
+from langflow_ha.drills.session import session
 
 pytestmark = pytest.mark.anyio
 Starter = Callable[..., Awaitable[Flow]]

@@ -91,7 +91,7 @@ def test_only_the_backends_of_a_tenant_have_its_label(query: Query) -> None:
     assert set(found.values()) == {"", *NODES}
 
 
-async def test_a_run_that_was_queued_in_an_ended_langflow_is_moved(
+async def test_a_run_of_an_ended_langflow_is_declared_lost(
     acme: Client, status: Status, on: On, code: str
 ) -> None:
     (primary,) = status()["summary"]["postgresql_primaries"]
@@ -102,7 +102,7 @@ async def test_a_run_that_was_queued_in_an_ended_langflow_is_moved(
             primary, f"runuser -u postgres -- psql -XAtq tenant_acme -c {shlex.quote(text)}"
         ).strip()
 
-    text = (files("langflow_ha.controller.drill") / "data/echo_flow.json").read_text("utf-8")
+    text = (files("langflow_ha.drills") / "data/echo_flow.json").read_text("utf-8")
     flow = await acme.add({"name": code, "data": json.loads(text)["data"]})
     body = {"flow_id": flow.id, "input_value": code, "mode": "background"}
     real = (await acme.call("POST", "/api/v2/workflows", json=body))["job_id"]
@@ -111,16 +111,16 @@ async def test_a_run_that_was_queued_in_an_ended_langflow_is_moved(
     _, start, node = process.split("/")
     assert start == on(node, "systemctl show -P InvocationID langflow@acme").strip()
 
-    # The same run once more, as a process of an older kit on that node would have queued it.
+    # The same run once more, as if an ended process on that node had been executing it.
     orphan = uuid.uuid4()
     sql(
         f"""SET application_name = '{process.replace(start, "0" * 32)}';
-        INSERT INTO job SELECT (jsonb_populate_record(job, jsonb_build_object('job_id', '{orphan}', 'status', 'queued',
+        INSERT INTO job SELECT (jsonb_populate_record(job, jsonb_build_object('job_id', '{orphan}', 'status', 'in_progress',
           'job_metadata', jsonb_build_object('request', job_metadata::jsonb -> 'request')))).* FROM job WHERE job_id = '{real}'"""
     )
     until(
-        lambda: sql(f"SELECT status FROM job WHERE job_id = '{orphan}'") == "completed",
-        "the run has completed",
+        lambda: sql(f"SELECT status FROM job WHERE job_id = '{orphan}'") == "failed",
+        "the run has failed",
     )
     journal = "cat /var/lib/langflow-ha-runs@acme/events.jsonl"
     until(lambda: str(orphan) in on(node, journal), "the daemon has recorded it")

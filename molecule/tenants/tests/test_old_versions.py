@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 SCRIPT = Path(__file__).parents[2] / "shared/lib/node_versions.py"
-PYTHON = "PYTHONPATH=/opt/langflow-ha/lib/langflow-ha.pyz python3"
+PYTHON = "PYTHONPATH=/usr/local/bin/langflow-ha-node python3"
 CLIENT = "minio-client /etc/minio/client /etc/langflow-ha/tls/ca.crt"
 
 

@@ -7,9 +7,9 @@ from lab_code import run_code
 from lab_fixtures import until
 from lab_runs import all_finish_once
 from lab_tenants import WITNESS_PORT, answers_during, api_of, declared, invocations, status_of
-from langflow_ha.controller.drill.runs.client import witnessed
 from langflow_ha.controller.models import lab_servers, starters
 from langflow_ha.dev.lab import service
+from langflow_ha.drills.runs.client import witnessed
 
 pytestmark = pytest.mark.anyio
 

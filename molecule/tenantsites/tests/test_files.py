@@ -9,8 +9,8 @@ from contextlib import AsyncExitStack
 import pytest
 from lab_pair import Pair, until
 from lab_tenants import api_of
-from langflow_ha.controller.drill.clients import leftovers
-from langflow_ha.controller.drill.sites.clients import public_api
+from langflow_ha.drills.clients import leftovers
+from langflow_ha.drills.sites.clients import public_api
 
 pytestmark = pytest.mark.anyio
 

@@ -7,9 +7,9 @@ import time
 import pytest
 from lab_pair import Pair, until
 from lab_tenants import api_of
-from langflow_ha.controller.drill.clients.http import client
-from langflow_ha.controller.drill.runs import user
-from langflow_ha.controller.drill.sites.old_data import OldData
+from langflow_ha.drills.clients.http import client
+from langflow_ha.drills.runs import user
+from langflow_ha.drills.sites.old_data import OldData
 
 pytestmark = pytest.mark.anyio
 UPLOADS = 60

@@ -9,8 +9,8 @@ import time
 import pytest
 from lab_commands import inventory_of
 from lab_pair import Pair, serving, until
-from langflow_ha.controller.drill.sites.state import State, database_nodes
 from langflow_ha.dev.demo.steps import tool
+from langflow_ha.drills.sites.state import State, database_nodes
 
 pytestmark = pytest.mark.anyio
 WATCH_S = 180

@@ -92,7 +92,7 @@ def test_lab_checks_run_in_parallel_with_checks_that_need_no_lab(
     checks.stub("pytest", f"case $* in *browser) {wait_until(tmp_path / 'scenario')} ;; esac")
     code, out = checks.run()
     assert code == 0 and out.endswith("17 passed, 0 failed\n"), out
-    assert out.index("=== unit tests") < out.index("=== bundle of LangFlow") < out.index("=== molecule cluster") < out.index("=== yamllint")  # fmt: skip
+    assert out.index("=== unit tests") < out.index("=== bundle of LangFlow") < out.index("=== molecule small") < out.index("=== yamllint")  # fmt: skip
 
 
 def test_bundles_are_built_beside_the_unit_tests_and_before_the_lab(checks, tmp_path):
@@ -108,15 +108,6 @@ def test_bundles_are_built_beside_the_unit_tests_and_before_the_lab(checks, tmp_
     assert calls[: calls.index("molecule")].count("built\n") == 2
 
 
-def test_a_scenario_can_wait_for_the_other_lane_to_finish(checks: Checks) -> None:
-    checks.stub("molecule", f"flock {checks.script} echo drills >>{checks.calls}")
-    checks.stub("pytest", f"case $* in *browser) sleep 0.5; echo over >>{checks.calls} ;; esac")
-    code, out = checks.run()
-    assert code == 0, out
-    calls = checks.calls.read_text()
-    assert calls.index("over\n") < calls.index("drills\n")
-
-
 def test_what_runs_beside_the_lab_has_a_bounded_cpu_share(checks):
     for tool in ("molecule", "ansible-lint", "pytest"):
         checks.stub(tool, f"echo {tool} has $SHARE")
@@ -125,13 +116,21 @@ def test_what_runs_beside_the_lab_has_a_bounded_cpu_share(checks):
     assert "ansible-lint has idle\n" in out
 
 
-def test_lint_starts_beside_the_unit_tests_and_delays_only_the_drills(checks, tmp_path):
+def test_lint_starts_beside_the_unit_tests_and_delays_no_other_check(checks, tmp_path):
     checks.stub("pytest", f"{wait_until(tmp_path / 'lint')}; touch {tmp_path}/tests-$SHARE")
     others = "; ".join(wait_until(tmp_path / name) for name in ("scenario", "tests-512"))
-    checks.stub("mypy", f"touch {tmp_path}/lint; {others}; sleep 0.5; touch {tmp_path}/over")
-    checks.stub("molecule", f"touch {tmp_path}/scenario; flock {checks.script} ls {tmp_path}/over")
+    checks.stub("mypy", f"touch {tmp_path}/lint; {others}")
+    checks.stub("molecule", f"touch {tmp_path}/scenario")
     code, out = checks.run()
     assert code == 0, out
+
+
+def test_the_summary_has_the_time_of_each_step_of_a_scenario_and_of_the_whole(checks):
+    lines = "INFO [small > create] Executed: Successful\\nERROR [small > verify] Executed: Failed"
+    checks.stub("molecule", f"printf '{lines}'; exit 1")
+    timed = re.findall(r"^\w* +\d+ s +(.*)", after_the_lanes(checks.run()[1]), re.M)
+    at = timed.index("molecule small")
+    assert timed[at - 2 : at] == ["small > create", "small > verify"] and timed[-1] == "in all"
 
 
 def test_a_killed_check_does_not_inherit_the_last_runs_result(checks):

@@ -79,7 +79,7 @@ def traffic(site: Site, user: Client, on: Callable[..., str]) -> Callable[[], Tr
 
 @pytest.fixture
 async def flow(user: Client, code: str) -> AsyncIterator[Flow]:
-    text = (files("langflow_ha.controller.drill") / "data/echo_flow.json").read_text("utf-8")
+    text = (files("langflow_ha.drills") / "data/echo_flow.json").read_text("utf-8")
     added = await user.add({"name": f"pools {code}", "data": json.loads(text)["data"]})
     yield added
     await user.call("DELETE", f"/api/v1/flows/{added.id}")

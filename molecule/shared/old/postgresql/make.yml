@@ -32,7 +32,7 @@
         mode: "0644"
       loop:
         - {src: "{{ bundle }}", dest: /opt/langflow-old.tar}
-        - {src: "{{ project }}/roles/langflow/files/langflow_install_release.py", dest: /opt/}
+        - {src: "{{ project }}/scripts/langflow_ha/node/langflow/install_release.py", dest: /opt/}
         - {src: fingerprint.sql, dest: /opt/}
         - {src: postgresql-old.service, dest: /etc/systemd/system/}
         - {src: override.conf, dest: /etc/systemd/system/langflow-old.service.d/}
@@ -41,7 +41,7 @@
       ansible.builtin.command:
         argv:
           - /usr/bin/python3
-          - /opt/langflow_install_release.py
+          - /opt/install_release.py
           - --bundle=/opt/langflow-old.tar
           - "--bundle-sha256={{ lookup('ansible.builtin.file', bundle ~ '.sha256').split()[0] }}"
           - "--lock-sha256={{ digest }}"

@@ -16,14 +16,15 @@
       until: pending.json.data.result | default(none) == []
       retries: 60
       delay: 10
-      when: lookup('ansible.builtin.env', 'ALERT_GROUP') != 'slow'  # That group has no alert that depends on load.
 
-- name: Test the scenario's group of alerts
+- name: Test the alerts
   hosts: localhost
   gather_facts: false
-  vars_files: [vars/operator.yml]
+  vars_files: [../shared/vars/operator.yml]
   tasks:
+    # The outages come last, because their restarts and errors would make other alerts pending. A failed group stops no other.
     - name: Check that every alert fires in time and resolves
       ansible.builtin.command:
-        argv: [langflow-ha, drill, alerts, "--group={{ lookup('ansible.builtin.env', 'ALERT_GROUP') }}", "--lab={{ lab }}", "--report={{ noticed }}"]
+        argv: [langflow-ha, drill, alerts, "--group={{ item }}", "--lab={{ lab }}", "--report={{ project }}/.lab/{{ lab }}-{{ item }}.md"]
+      loop: "{{ (lookup('ansible.builtin.env', 'ALERT_GROUPS') or 'warnings slow outages') | split }}"
       changed_when: true
