@@ -52,6 +52,8 @@ nav:
       - Debian testing and Ubuntu: previews.md
   - Guides:
       - Accounts and the first login: users.md
+      - Sharing projects and flows: sharing.md
+      - Teams and the company's directory: teams.md
       - Operations: operations.md
       - Adding, replacing and removing nodes: nodes.md
       - Adding a spare node on overload: overload.md
@@ -62,7 +64,8 @@ nav:
       - Backup and restore: backup.md
       - Upgrading LangFlow: upgrade.md
       - The flow report: flow-report.md
-      - Documents and databases in flows: data.md
+      - Documents: documents.md
+      - Databases in flows: data.md
       - Python packages and model providers: packages.md
       - Updating Debian packages: updates.md
       - Migrate a single-node LangFlow: adopt.md
