@@ -57,7 +57,7 @@ def environment(recipe: Recipe, inherited: Mapping[str, str], work: Path) -> dic
         "GOARCH": "amd64",
         "CGO_ENABLED": "0",
         "GOPATH": str(work),
-        "GOCACHE": str(work / "cache"),
+        "GOCACHE": str(steps.CACHE / "go" / "compiled"),
         "GOMODCACHE": str(steps.CACHE / "go" / "modules"),
         "GOFLAGS": "-modcacherw",
         # Go keeps its telemetry counters there.

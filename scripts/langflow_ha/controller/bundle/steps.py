@@ -6,11 +6,12 @@ import subprocess
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
-from langflow_ha import DATA
+from platformdirs import user_cache_path
 
 Say = Callable[[str], None]
 
-CACHE = DATA / ".cache"
+CACHE = user_cache_path("langflow-ha")
+"""All of a user's checkouts share it, so a new one need not compile MinIO for ten minutes."""
 
 
 class BuildError(Exception):
