@@ -33,9 +33,9 @@ from langflow_ha.drills.alerts.plan import planned
 from langflow_ha.drills.alerts.traffic import TRAFFIC
 from langflow_ha.drills.engine import Engine
 from langflow_ha.drills.model import Outcome
-from langflow_ha.drills.remote_scripts import node_receiver
 from langflow_ha.drills.select import NoTarget, targets
 from langflow_ha.drills.session import SessionError
+from langflow_ha.node import archive
 from langflow_ha.node.cluster_status.decide import decide
 from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus
 from typer.testing import CliRunner
@@ -218,7 +218,7 @@ def test_node_receiver_forwards_alerts_and_rejects_on_demand(tmp_path: Path) -> 
     command = [sys.executable, "-u", "-", str(port), str(reject_flag)]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         assert process.stdin and process.stdout
-        process.stdin.write(Path(node_receiver.__file__).read_bytes())
+        process.stdin.write(archive.as_source("drill-receiver").encode())
         process.stdin.close()
         assert process.stdout.readline() == b"[]\n"
         body = {"alerts": [{"status": "firing", "labels": {"alertname": "A"}, "annotations": {}}]}

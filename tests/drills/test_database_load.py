@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Completed, RemoteError
-from langflow_ha.drills import remote_scripts
 from langflow_ha.drills.clients.database_load import ALL_ROWS, DatabaseLoad, parse
+from langflow_ha.node import archive
 
 NAMES = ("n1", "n2", "n3")
 
@@ -130,12 +130,10 @@ def connect(**_): return Connection()
 
 
 def test_writer_continues_after_a_failed_insert_and_does_not_report_it(tmp_path: Path) -> None:
-    source = remote_scripts.source("node_writer")
     (tmp_path / "psycopg2.py").write_text(DRIVER)
     # The test must not switch to the postgres user.
-    source = source.replace('    entry = pwd.getpwnam("postgres")\n', "").replace(
-        "    os.setgroups([])\n    os.setgid(entry.pw_gid)\n    os.setuid(entry.pw_uid)\n", ""
-    )
+    stay = "import os, pwd, unittest.mock as m; pwd.getpwnam = os.setgroups = os.setgid = os.setuid = m.Mock()"
+    source = f"{stay}\n{archive.as_source('drill-writer')}"
     options = json.dumps({"create": "create", "insert": "insert", "interval_s": 0.01})
     process = subprocess.Popen(
         [sys.executable, "-u", "-", options],

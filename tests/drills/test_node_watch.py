@@ -12,7 +12,7 @@ from types import ModuleType, SimpleNamespace
 
 import pytest
 from langflow_ha.drills import watch
-from langflow_ha.drills.remote_scripts import node_watch
+from langflow_ha.node.drills import watch as node_watch
 
 MASTER = "# Replication\r\nrole:master\r\nconnected_slaves:2\r\nmin_slaves_good_slaves:{}\r\n"
 

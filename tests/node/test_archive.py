@@ -20,7 +20,7 @@ from tests.support.health_agent import RAW
 from tests.support.node import SOURCE, packed
 
 CALL = re.compile(
-    r"""(?:bin/langflow-ha-node['"]?,?\s+(?:- )?|flows_code,\s+|__langflow_key_node \+ \[|node_daemon_program: )"""
+    r"""(?:bin/langflow-ha-node['"]?,?\s+(?:- )?|flows_code,\s+|__verify_code }}",?\s+(?:- )?|__langflow_key_node \+ \[|node_daemon_program: )"""
     r"""['"]?([a-z][a-z-]+)(?=[\s'",\]])(?!:)"""
 )
 OF_LANGFLOW = {"adopt-relocate", "flow-report", "langflow-key-runs"}
@@ -59,9 +59,13 @@ def test_the_callers_name_exactly_the_archives_programs() -> None:
     files = [file for pattern in patterns for file in ROOT.glob(pattern)]
     named = {name for file in files for name in CALL.findall(file.read_text("utf-8"))}
     commands = (SOURCE.with_name("controller") / n for n in ("runs/gather.py", "sharing/target.py"))
-    for file in [*SOURCE.rglob("*.py"), *commands]:
+    for file in [*SOURCE.rglob("*.py"), *SOURCE.with_name("drills").rglob("*.py"), *commands]:
         text = file.read_text("utf-8")
-        named |= set(re.findall(r'(?:launch\.command\("|bin/langflow-ha-node )([a-z-]+)"', text))
+        named |= set(
+            re.findall(
+                r'(?:(?:launch\.command|as_source)\("|bin/langflow-ha-node )([a-z-]+)"', text
+            )
+        )
     # The role node_code completes this name in saved units.
     assert named - {"langflow-"} == set(PROGRAMS)
 
@@ -112,6 +116,14 @@ def test_a_program_starts_another_from_the_same_archive(command: str, tmp_path: 
     argv = [sys.executable, "-ISc", start, command]
     assert subprocess.check_output(argv, cwd=tmp_path, input=b"x") == b"0"
     assert (tmp_path / "written").exists()
+
+
+def test_a_program_runs_from_source_text_with_arguments_that_stay_text(tmp_path: Path) -> None:
+    active = tmp_path / 'it\'s "active"\n'
+    active.touch()
+    source = archive.as_source("verify-route", str(active))
+    argv = [sys.executable, "-IS", "-", "URL", "CA"]
+    assert subprocess.check_output(argv, input=source, text=True) == "active\n"
 
 
 def test_programs_import_the_archives_modules_at_their_start() -> None:

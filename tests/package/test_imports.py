@@ -72,7 +72,7 @@ def test_node_code_imports_only_its_own_package_and_the_node_libraries() -> None
     wrong = []
     for file in (PACKAGE / "node").rglob("*.py"):
         own = file.relative_to(PACKAGE).parts[1]
-        allowed = () if own == "piped" else (*NODE_LIBRARIES, f"node.{own}.", *FURTHER.get(own, ()))
+        allowed = (*NODE_LIBRARIES, f"node.{own}.", *FURTHER.get(own, ()))
         wrong += [f"{file}: {name}" for name in imports(file) if not name.startswith(allowed)]
     assert not wrong
 

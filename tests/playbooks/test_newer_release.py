@@ -69,7 +69,7 @@ def test_only_a_newer_release_that_apt_would_install_counts(
     monkeypatch.setenv("APT_CONFIG", str(tmp_path / "apt.conf"))
     subprocess.run(["apt-get", "update"], check=True, capture_output=True)
 
-    update = runpy.run_path(str(ROOT / "scripts/langflow_ha/node/piped/packages_look.py"))
+    update = runpy.run_path(str(ROOT / "scripts/langflow_ha/node/update_packages/gather.py"))
     assert update["newer_release"]() == newer
 
     module = runpy.run_path(str(ROOT / "roles/preflight/library/preflight_node.py"))

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from langflow_ha import ROOT
 
-SCRIPT = ROOT / "scripts/langflow_ha/node/piped/packages_look.py"
+SCRIPT = ROOT / "scripts/langflow_ha/node/update_packages/gather.py"
 # Output of Debian 13's apt-get.
 UPGRADE = """\
 The following packages have been kept back:

@@ -132,7 +132,7 @@ class Cluster:
         return Completed(0, json.dumps({"lost": lost}), "")
 
     async def stream(self, node: Node, command: str, stdin: str) -> AsyncIterator[str]:
-        options: dict[str, Any] = json.loads(ast.literal_eval(stdin.rpartition("\nmain")[2]))
+        options: dict[str, Any] = json.loads(ast.literal_eval(ast.parse(stdin).body[1].value)[1])
         for body in options.get("bodies", ()):
             job = self.accept(body["idempotency_key"], body["input_value"])
             yield json.dumps({"token": job, "job": job})

@@ -1,9 +1,8 @@
 ---
 # Ansible shows a task's output only at its end, so the runs are listed before the long wait.
 - name: List LangFlow's executing runs
-  ansible.builtin.script:
+  ansible.builtin.command:
     cmd: "{{ __drain_command }} --seconds=2"
-    executable: /usr/bin/python3
   register: __drain_before
   changed_when: false
   when: not ansible_check_mode
@@ -16,9 +15,8 @@
         msg: "{{ ['Waiting at most ' ~ drain_seconds ~ ' s for:'] + __drain_before.stdout_lines | select | list }}"
 
     - name: Wait for LangFlow's executing runs
-      ansible.builtin.script:
+      ansible.builtin.command:
         cmd: "{{ __drain_command }} --seconds={{ drain_seconds | int }}"
-        executable: /usr/bin/python3
       register: __drain_after
       changed_when: false
 

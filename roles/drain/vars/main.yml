@@ -1,3 +1,3 @@
 ---
 __drain_marker: "/etc/langflow/drained{{ '@' ~ drain_tenant if drain_tenant else '' }}"
-__drain_command: "{{ 'piped/wait_for_runs.py' | node_file | quote }} --tenant={{ drain_tenant | quote }}"
+__drain_command: "/usr/local/bin/langflow-ha-node drain-wait --tenant={{ drain_tenant | quote }}"

@@ -8,13 +8,20 @@
   failed_when: false
   check_mode: false
 
-- name: Test the VIP on each balancer in turn
-  ansible.builtin.include_tasks: prove_one.yml
-  loop: "{{ ansible_play_hosts }}"
-  loop_control:
-    loop_var: __keepalived_holder
+- name: Test the VIP if no balancer uses it yet
   when:
     - not ansible_check_mode
     # A balancer outside --limit may hold the VIP.
     - ansible_play_hosts | length == keepalived_members | length > 1
     - ansible_play_hosts | map('extract', hostvars, ['__keepalived_in_use', 'rc']) | min > 0
+  block:
+    - name: Install langflow-ha-node for the test of the VIP
+      ansible.builtin.import_role:
+        name: node_code
+        rolespec_validate: false
+
+    - name: Test the VIP on each balancer in turn
+      ansible.builtin.include_tasks: prove_one.yml
+      loop: "{{ ansible_play_hosts }}"
+      loop_control:
+        loop_var: __keepalived_holder

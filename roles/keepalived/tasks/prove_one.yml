@@ -14,9 +14,8 @@
       when: inventory_hostname == __keepalived_holder
 
     - name: Connect to the VIP on {{ __keepalived_holder }}
-      ansible.builtin.script:
-        cmd: "{{ 'piped/vip_answers.py' | node_file | quote }} {{ __keepalived_vip_address | quote }}"
-        executable: python3
+      ansible.builtin.command:
+        argv: [/usr/local/bin/langflow-ha-node, vip-answers, "{{ __keepalived_vip_address }}"]
       register: __keepalived_answer
       changed_when: false
       failed_when: false

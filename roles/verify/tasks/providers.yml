@@ -24,8 +24,8 @@
       - --property=WorkingDirectory=/var/lib/langflow
       - "{{ __verify_release }}/venv/bin/python"
       - -I
-      - "-"
-    stdin: "{{ lookup('ansible.builtin.file', 'piped/verify_providers.py' | node_file) }}"
+      - "{{ __verify_code }}"
+      - verify-providers
   register: __verify_imports
   changed_when: false
   failed_when: false

@@ -2,8 +2,7 @@
 # An external load balancer sends everything to the active balancer, and many cannot connect a target to itself.
 - name: Wait until the balancer is active or reaches the site through the external load balancer
   ansible.builtin.command:
-    argv: [/usr/bin/python3, -I, "-", "{{ verify_active_file }}", "{{ verify_url }}", "{{ verify_ca_file }}"]
-    stdin: "{{ lookup('ansible.builtin.file', 'piped/verify_route.py' | node_file) }}"
+    argv: ["{{ __verify_code }}", verify-route, "{{ verify_active_file }}", "{{ verify_url }}", "{{ verify_ca_file }}"]
   register: __verify_route
   changed_when: false
   until: __verify_route.rc == 0

@@ -3,10 +3,8 @@
 # The password is passed on stdin, because the arguments and environment of a remote command show in the process list.
 - name: Log in to LangFlow, and save and run flows
   ansible.builtin.command:
-    argv: [/usr/bin/python3, -I, "-"]
-    stdin: |
-      {{ lookup('ansible.builtin.file', 'piped/verify_day.py' | node_file) }}
-      main({{ __verify_settings | to_json | to_json }})
+    argv: ["{{ __verify_code }}", verify-day]
+    stdin: "{{ __verify_settings | to_json }}"
   vars:
     __verify_settings:
       user: "{{ __verify_kit_name if __verify_as_kit else verify_superuser }}"

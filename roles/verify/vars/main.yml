@@ -16,3 +16,4 @@ __verify_runner: >-
 __verify_outcome: >-
   {{ __verify_used.stdout | from_json if __verify_used.rc | default(1) == 0
      else {'failure': 'The check ended without a result: ' ~ __verify_used.stderr_lines | default([]) | last | default('no error message')} }}
+__verify_code: /usr/local/bin/langflow-ha-node

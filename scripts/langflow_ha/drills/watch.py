@@ -9,8 +9,9 @@ import time
 
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Remote, RemoteError
-from langflow_ha.drills import remote_scripts, tasks
+from langflow_ha.drills import tasks
 from langflow_ha.drills.model import Sample
+from langflow_ha.node import archive
 
 OFFSET_S = 0.25
 """Larger clock offsets are corrected. Below this, network delay is the larger error."""
@@ -25,7 +26,7 @@ class Watchers:
         self._remote = remote
         self._tasks: list[asyncio.Task[None]] = []
         self._seen: dict[str, float] = {}
-        self._source = remote_scripts.source("node_watch")
+        self._source = archive.as_source("drill-watch")
 
     async def start(self, timeout: float = 15.0) -> list[str]:
         """Start the watchers and return the nodes that sent no sample within `timeout` seconds."""

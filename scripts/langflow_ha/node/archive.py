@@ -2,25 +2,39 @@
 
 import hashlib
 import re
+from base64 import b64encode
+from collections.abc import Iterable
 from pathlib import Path
 
 from langflow_ha.inside.archive import zipped
 from langflow_ha.node.programs import PROGRAMS
 
 SCRIPTS = Path(__file__).parents[2]
-PIPED = Path(__file__).with_name("piped")
 _NAMED = re.compile(r'(?:from |import |")(langflow_ha[\w.]+)(?: import (\([^)]*\)|.*))?')
 _COMMENT = re.compile(r'\A""".*?"""|^[ \t]*(?:#[^\n]*)?\n', re.MULTILINE | re.DOTALL)
 
 
 def pack(scripts: Path = SCRIPTS) -> bytes:
     """Return the executable zip."""
-    files = [
-        file
-        for package in ("node", "inside")
-        for file in (scripts / "langflow_ha" / package).rglob("*.py")
-        if file.parent.name != PIPED.name
-    ]
+    packages = (scripts / "langflow_ha" / name for name in ("node", "inside"))
+    return _executable((file for package in packages for file in package.rglob("*.py")), scripts)
+
+
+def as_source(program: str, *arguments: str) -> str:
+    """Return text for `python3 -` that runs a program from a copy of its part of the archive, in memory.
+
+    `arguments` precede those of the command line, and no process list shows them.
+    """
+    part = _executable({SCRIPTS / "langflow_ha/node/programs.py", *sources(program)}, SCRIPTS)
+    return f"""import base64, os, runpy, sys
+sys.argv[1:1] = {[program, *arguments]!r}
+archive = os.memfd_create("langflow-ha-node")
+os.write(archive, base64.b64decode({b64encode(part)!r}))
+runpy.run_path(f"/proc/self/fd/{{archive}}", run_name="__main__")
+"""
+
+
+def _executable(files: Iterable[Path], scripts: Path) -> bytes:
     entry = scripts / "__main__.py"
     shebang = entry.read_bytes().splitlines(keepends=True)[0]
     return zipped({str(file.relative_to(scripts)): file for file in [entry, *files]}, shebang)

@@ -20,7 +20,6 @@ from tests.support.playbooks import run_playbook, said
 from tests.support.real_haproxy import servers_command
 
 pytestmark = pytest.mark.kit
-PROGRAM = ROOT / "scripts/langflow_ha/node/piped/verify_day.py"
 
 
 @contextmanager
@@ -53,8 +52,8 @@ def start(url, directory):
     way["balancer_socket"] = str(directory / "admin.sock")
     settings = {"site": way, "user": "admin", "password": PASSWORD, "flow": echo()}
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True}
-    process = subprocess.Popen([sys.executable, "-IS", "-"], **pipes)
-    process.stdin.write(f"{PROGRAM.read_text()}\nmain({json.dumps(settings)!r})")
+    process = subprocess.Popen([sys.executable, "-IS", ROOT / "scripts", "verify-day"], **pipes)
+    process.stdin.write(json.dumps(settings))
     process.stdin.close()
     return process
 

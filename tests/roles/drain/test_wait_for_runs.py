@@ -16,7 +16,7 @@ from langflow_ha import ROOT
 
 from tests.support.playbooks import run_playbook, said
 
-SCRIPT = runpy.run_path(str(ROOT / "scripts/langflow_ha/node/piped/wait_for_runs.py"))
+SCRIPT = runpy.run_path(str(ROOT / "scripts/langflow_ha/node/drain/wait_for_runs.py"))
 wait = SCRIPT["wait"]
 RUN = {"job": "j1", "flow": "f1", "kind": "webhook", "since": time.time()}
 
@@ -93,7 +93,7 @@ def test_role_names_the_runs_and_keeps_the_marker_only_in_maintenance(tmp_path: 
     given = {
         "ansible_python_interpreter": sys.executable,
         "__drain_marker": str(marker),
-        "__drain_command": f"{ROOT}/scripts/langflow_ha/node/piped/wait_for_runs.py --runtime={tmp_path}",
+        "__drain_command": f"{sys.executable} {ROOT}/scripts drain-wait --runtime={tmp_path}",
         "drain_maintenance_marker": str(maintenance),
         "drain_seconds": 0,
     }

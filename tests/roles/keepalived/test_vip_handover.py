@@ -10,7 +10,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
-from langflow_ha.drills.remote_scripts.node_watch import has_ipv4
+from langflow_ha.node.drills.watch import has_ipv4
 from langflow_ha.node.lib.probing.probes import address_present
 
 from tests.support.vip_network import VIPS, Host, Network, rendered

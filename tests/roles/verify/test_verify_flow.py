@@ -16,6 +16,7 @@ import yaml
 from langflow_ha import ROOT
 from langflow_ha.controller.users.on_node import KIT_NAME
 
+from tests.support.node import packed
 from tests.support.playbooks import run_playbook, said
 
 pytestmark = pytest.mark.playbooks
@@ -89,7 +90,8 @@ def verify(langflow, tmp_path, **more):
     hosts = {name: {"ansible_connection": "local"} for name in ("n2", "n3")}
     hosts["down"] = {"ansible_connection": "ssh", "ansible_ssh_executable": str(tmp_path / "ssh")}
     (tmp_path / "hosts.yml").write_text(yaml.safe_dump({"all": {"hosts": hosts}}))
-    return run_playbook("-i", tmp_path / "hosts.yml", tmp_path / "flow.yml")
+    code = f"--extra-vars=__verify_code={packed(tmp_path)}"
+    return run_playbook("-i", tmp_path / "hosts.yml", code, tmp_path / "flow.yml")
 
 
 def verify_as_kit(langflow, tmp_path, admin):

@@ -6,6 +6,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from langflow_ha import ROOT
 
 from tests.support.playbooks import run_playbook, said
 
@@ -26,7 +27,8 @@ def test_every_class_that_cannot_be_imported_is_named(missing: str, tmp_path: Pa
     models.mkdir(parents=True)
     (models / "unified_models.py").write_text(REGISTRY)
     stub = tmp_path / "systemd-run"
-    stub.write_text(f"#!/bin/sh\nMISSING='{missing}' PYTHONPATH={tmp_path} {sys.executable} -\n")
+    command = f"{sys.executable} {ROOT}/scripts verify-providers"
+    stub.write_text(f"#!/bin/sh\nMISSING='{missing}' PYTHONPATH={tmp_path} {command}\n")
     stub.chmod(0o755)
     (tmp_path / "play.yml").write_text(
         "- {hosts: localhost, gather_facts: false, tasks: [include_role: {name: verify, tasks_from: providers}]}"
@@ -38,9 +40,7 @@ def test_every_class_that_cannot_be_imported_is_named(missing: str, tmp_path: Pa
 
 def test_a_release_is_checked_until_it_has_passed_once(tmp_path: Path) -> None:
     stub, current = tmp_path / "systemd-run", tmp_path / "current"
-    stub.write_text(
-        f"#!/bin/sh\ncat >/dev/null; echo >>{tmp_path}/checks; test -e {current}/good\n"
-    )
+    stub.write_text(f"#!/bin/sh\necho >>{tmp_path}/checks; test -e {current}/good\n")
     stub.chmod(0o755)
     (tmp_path / "play.yml").write_text(
         "- {hosts: localhost, gather_facts: false, tasks: [include_role: {name: verify, tasks_from: providers}]}"

@@ -16,6 +16,7 @@ from langflow_ha import ROOT
 from langflow_ha.dev.local_haproxy import certificate, free_port
 
 from tests.roles.verify.test_verify_flow import Answer, LangFlow
+from tests.support.node import packed
 from tests.support.playbooks import run_playbook, said
 
 pytestmark = pytest.mark.playbooks
@@ -70,7 +71,8 @@ def verify(directory: Path, *options: str, **urls: str) -> subprocess.CompletedP
     }
     (directory / "play.yml").write_text(yaml.safe_dump([play]))
     own = f"--extra-vars=__verify_own_url={urls['own']}"
-    return run_playbook(directory / "play.yml", "-i", directory / "hosts.yml", own, *options)
+    code = f"--extra-vars=__verify_code={packed(directory)}"
+    return run_playbook(directory / "play.yml", "-i", directory / "hosts.yml", own, code, *options)
 
 
 @pytest.mark.parametrize("limit", ["all", pytest.param("n1", marks=pytest.mark.slow)])

@@ -5,7 +5,7 @@ As in `drill/faults/`, each is a shell script with an idempotent undo that is ar
 
 from __future__ import annotations
 
-from langflow_ha.drills import faults, remote_scripts
+from langflow_ha.drills import faults
 from langflow_ha.drills.faults.common import OWN_DISK
 from langflow_ha.drills.faults.script import (
     DATABASE_DISK,
@@ -14,6 +14,7 @@ from langflow_ha.drills.faults.script import (
     TABLE,
     Fault,
 )
+from langflow_ha.node import archive
 from langflow_ha.node.lib.drills import COLLECTED
 
 REJECT_FLAG = f"{DIRECTORY}/deaf"
@@ -79,8 +80,8 @@ def _in_own_unit(
 
 
 def _pressure(id_: str, what: str, *, low_priority: bool) -> Fault:
-    program = remote_scripts.source("node_pressure")
-    return _in_own_unit(id_, f"{program}\n{what}()", "python3", low_priority=low_priority)
+    program = archive.as_source("drill-pressure", what)
+    return _in_own_unit(id_, program, "python3", low_priority=low_priority)
 
 
 def _stopped(id_: str, *units: str) -> Fault:

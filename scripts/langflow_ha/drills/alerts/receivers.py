@@ -12,11 +12,12 @@ import yaml
 
 from langflow_ha.controller.site.inventory import Node
 from langflow_ha.controller.site.remote import Remote, RemoteError
-from langflow_ha.drills import remote_scripts, tasks
+from langflow_ha.drills import tasks
 from langflow_ha.drills.alerts import alertmanager
 from langflow_ha.drills.alerts.faults import REJECT_FLAG
 from langflow_ha.drills.alerts.model import Notification
 from langflow_ha.drills.faults import Fault
+from langflow_ha.node import archive
 
 PORT = 7969
 FILE = "/etc/prometheus/alertmanager.yml"
@@ -47,7 +48,7 @@ class Receivers:
         await tasks.end(self._tasks)
 
     async def _listen(self, node: Node) -> None:
-        source = remote_scripts.source("node_receiver")
+        source = archive.as_source("drill-receiver")
         while True:
             try:
                 command = f"python3 -u - {PORT} {REJECT_FLAG}"

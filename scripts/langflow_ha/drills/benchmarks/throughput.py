@@ -9,9 +9,9 @@ from rich.table import Table
 
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote, SshRemote
-from langflow_ha.drills import remote_scripts
 from langflow_ha.drills.measure import quantile
 from langflow_ha.drills.session import logged_in
+from langflow_ha.node import archive
 
 PORT = 7860
 WAYS = {"vip": "VIP + TLS + HAProxy", "direct": "directly to one LangFlow"}
@@ -39,7 +39,6 @@ async def compare(
     """Measure both routes alternately, with one client (latency) and with `concurrency` clients (rate)."""
     api = await logged_in(site)
     node = next(node for node in site.nodes if "langflow" in node.groups)
-    source = remote_scripts.source("node_throughput")
     results = []
     try:
         for clients in dict.fromkeys((1, concurrency)):
@@ -50,8 +49,7 @@ async def compare(
                 "count": count,
                 "concurrency": clients,
             }
-            # Pass the API key on standard input, never as an argument.
-            program = f"{source}\nmain({json.dumps(options)!r})\n"
+            program = archive.as_source("drill-throughput", json.dumps(options))
             output = [
                 line async for line in (remote or SshRemote()).stream(node, "python3 -u -", program)
             ]

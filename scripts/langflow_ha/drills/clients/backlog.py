@@ -20,7 +20,7 @@ from typing import Any
 
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Remote, RemoteError
-from langflow_ha.drills import remote_scripts, tasks
+from langflow_ha.drills import tasks
 from langflow_ha.drills.clients import flows, verify
 from langflow_ha.drills.clients.heavy import follow
 from langflow_ha.drills.clients.http import FLOW_PREFIX, Api
@@ -29,6 +29,7 @@ from langflow_ha.drills.model import DEFINITE, BackgroundRun, BudgetKind, Drill,
 from langflow_ha.drills.runs import lost
 from langflow_ha.drills.runs.client import FAILURES, Runs, RunsError, Witnessed
 from langflow_ha.drills.runs.flow import MAX_SECONDS
+from langflow_ha.node import archive
 
 PORT = 7860
 AT_ONCE = 5
@@ -208,11 +209,10 @@ class LangflowBacklog(Backlog):
             raise BacklogError(f"LangFlow on {node.name} took {len(answers)} of {AT_ONCE} runs")
 
     async def _on(self, node: Node, **options: Any) -> AsyncIterator[dict[str, Any]]:
-        """Run `node_runs.py` on a node and yield its output; the API key is passed on standard input."""
+        """Run `drill-runs` on a node and yield its output; the API key is passed on standard input."""
         url = f"http://{node.cluster_address}:{PORT}"
-        source = remote_scripts.source("node_runs")
         text = json.dumps({"url": url, "key": self.api.key, **options})
-        program = f"{source}\nmain({text!r})\n"
+        program = archive.as_source("drill-runs", text)
         async for line in self.remote.stream(node, "python3 -u -", program):
             with contextlib.suppress(ValueError):
                 yield json.loads(line)

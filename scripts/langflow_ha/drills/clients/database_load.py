@@ -14,9 +14,10 @@ from collections.abc import Iterable, Sequence
 
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Remote, RemoteError
-from langflow_ha.drills import remote_scripts, tasks
+from langflow_ha.drills import tasks
 from langflow_ha.drills.clients.backlog import Backlog
 from langflow_ha.drills.model import Acknowledged, BackgroundRun, Hook, Request
+from langflow_ha.node import archive
 
 INTERVAL_S = 0.5
 TABLE = "langflow_ha_drill"
@@ -36,7 +37,7 @@ class DatabaseLoad:
         self._remote = remote
         self._nodes = [node for node in site.nodes if "postgresql" in node.groups]
         self._tasks: list[asyncio.Task[None]] = []
-        self._source = remote_scripts.source("node_writer")
+        self._source = archive.as_source("drill-writer")
 
     def start(self, classes: Iterable[str], patience: float = 1.0) -> None:
         """See `Clients.start`."""

@@ -1,1 +1,1 @@
-"""Release and hand over the VIP."""
+"""Test, release and hand over the VIP."""

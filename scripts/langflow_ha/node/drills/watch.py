@@ -1,6 +1,6 @@
 """Sample on a node whether it owns the VIP, has a writable PostgreSQL and has a writable Valkey master.
 
-This file is streamed to `python3 -u - <json>` over SSH and needs only the standard library. It uses psycopg2 if installed (as it is with
+It uses psycopg2 if installed (as it is with
 Patroni), and Patroni's REST API otherwise. It prints one JSON line per sample. Timestamps are seconds since the epoch, anchored to the
 node's clock at startup, so a later clock change does not shift them.
 """

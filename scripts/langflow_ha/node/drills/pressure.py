@@ -1,4 +1,4 @@
-"""Use most of a node's CPU or memory until stopped. Runs standalone on the node.
+"""Use most of a node's CPU or memory until stopped.
 
 It immediately releases what other processes need, and takes nothing on a machine that is already above the target.
 """
@@ -6,6 +6,7 @@ It immediately releases what other processes need, and takes nothing on a machin
 from __future__ import annotations
 
 import os
+import sys
 import time
 from pathlib import Path
 
@@ -55,3 +56,7 @@ def memory() -> None:
             held.pop()
             continue
         time.sleep(0.05)
+
+
+if __name__ == "__main__":
+    {"cpu": cpu, "memory": memory}[sys.argv[1]]()

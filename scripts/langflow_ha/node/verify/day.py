@@ -1,7 +1,4 @@
-"""Use LangFlow as a user does, check the effect of each step, and delete what was created.
-
-The role sends this file to `python3 -`, followed by a call of `main`. Standard library only, Python 3.11.
-"""
+"""Use LangFlow as a user does, check the effect of each step, and delete what was created. The settings are JSON on standard input."""
 
 from __future__ import annotations
 
@@ -15,6 +12,7 @@ import secrets
 import signal
 import socket
 import ssl
+import sys
 import time
 import uuid
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -472,11 +470,11 @@ def _check(site: Site, admin: User, echo: Json) -> str:
     return " ".join(notes)
 
 
-def main(settings: str) -> None:
+def main() -> None:
     """Print the outcome as JSON: `checked` or `failure`, and `refused` if the first login was."""
     for number in INTERRUPTS:
         signal.signal(number, signal.default_int_handler)
-    values = json.loads(settings)
+    values = json.load(sys.stdin)
     site, admin, outcome = Site(**values["site"]), None, Json()
     try:
         admin = _log_in(site, values["user"], values["password"])
@@ -485,3 +483,7 @@ def main(settings: str) -> None:
         outcome["failure"] = str(error)
         outcome["refused"] = not admin and isinstance(error, RefusedLoginError)
     print(json.dumps(outcome))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,8 +1,8 @@
 """Succeed if this balancer is the active one, or reaches the site. Print "active" or "standby".
 
-    verify_route.py ACTIVE_FILE URL CA_FILE
+    langflow-ha-node verify-route ACTIVE_FILE URL CA_FILE
 
-One attempt checks both, because the election may still be under way. Standard library only, Python 3.11.
+One attempt checks both, because the election may still be under way.
 """
 
 import ssl

@@ -1,6 +1,6 @@
 """A webhook receiver that runs next to Alertmanager and prints one JSON line per notification.
 
-This file is streamed to `python3 -u -` over SSH, with a port and a file path as arguments. It listens only on 127.0.0.1, so it needs no
+Its arguments are a port and a file's path. It listens only on 127.0.0.1, so it needs no
 firewall rule. While the file exists, requests to `/refusing` are rejected.
 """
 

@@ -1,12 +1,12 @@
 """Submit background runs directly to this node's LangFlow, or read other nodes' run events through it.
 
-The drill must place runs on a specific LangFlow, and only nodes can reach one directly. This file is therefore streamed to `python3 -u -`
-on a node and uses only the standard library.
+The drill must place runs on a specific LangFlow, and only nodes can reach one directly.
 """
 
 from __future__ import annotations
 
 import json
+import sys
 import threading
 import time
 import urllib.request
@@ -57,3 +57,7 @@ def main(text: str) -> None:
     """Run the action named by the option `do`: submit or read."""
     options = json.loads(text)
     {"submit": submit, "read": read}[options["do"]](options)
+
+
+if __name__ == "__main__":
+    main(sys.argv[1])

@@ -1,13 +1,13 @@
 """Measure flow runs from a node, alternating between the VIP and a direct connection to LangFlow.
 
-Only nodes can reach LangFlow directly, and both routes need the same client on the same machine. This file is therefore streamed to
-`python3 -u -` on a node and uses only the standard library.
+Only nodes can reach LangFlow directly, and both routes need the same client on the same machine.
 """
 
 from __future__ import annotations
 
 import json
 import ssl
+import sys
 import threading
 import time
 import urllib.request
@@ -79,3 +79,7 @@ def main(text: str) -> None:
             totals[route]["failed"] += failed
         left -= BLOCK
     print(json.dumps(totals), flush=True)
+
+
+if __name__ == "__main__":
+    main(sys.argv[1])

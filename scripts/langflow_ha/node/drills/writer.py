@@ -1,6 +1,6 @@
 """Commit rows on a database node while its PostgreSQL is the primary.
 
-This file is streamed to `python3 -u - <json>` over SSH, like `node_watch.py`. It uses psycopg2 (installed with Patroni) and the local
+It uses psycopg2 (installed with Patroni) and the local
 socket. It prints one JSON line per acknowledged commit, with the row's id and the start and end times. Times are seconds since the epoch,
 anchored to the node's clock at startup.
 """

@@ -1,6 +1,6 @@
 """Print as JSON which packages an update would change and which services need a restart.
 
-    packages_look.py [--refresh] [--scope all|full|security] [PACKAGE…]
+    langflow-ha-node updates [--refresh] [--scope all|full|security] [PACKAGE…]
 
 Changes nothing, except that ``--refresh`` updates apt's lists. Package names limit the report to those packages. Held packages are skipped.
 If apt fails, the exit code is 1 and the reason is on stderr. Standard library only, Python 3.11.
