@@ -36,12 +36,12 @@ def fast(monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(module, name, 0.01)
 
 
-def lose_n1(cluster: Cluster, id_: str = "runs-kill", *, witness: bool = True) -> Evidence:
+def lose_n1(cluster: Cluster, id_: str = "runs-kill", *, callbacks: bool = True) -> Evidence:
     async def scenario() -> Evidence:
         drill = replace(DRILLS[id_], safety_only=True)
         backlog = LangflowBacklog(SITE, cluster, cluster.api)
         try:
-            await backlog.fill(drill, ("n1",), cluster.witnessed if witness else None)
+            await backlog.fill(drill, ("n1",), cluster.counted_runs if callbacks else None)
             assert backlog.settled == (not backlog.runs)
             at, nobody = time.time(), frozenset[str]()
             cluster.lose("n1")
@@ -111,10 +111,10 @@ def test_a_database_fault_must_lose_no_run_on_its_target() -> None:
         ("postgres-freeze", "", Outcome.PASSED, 0),
     ],
 )
-def test_drills_run_without_a_witness_and_say_so(
+def test_drills_run_without_a_callback_server_and_say_so(
     id_: str, defect: str, outcome: Outcome, runs: int
 ) -> None:
-    record = judge(lose_n1(Cluster(defect), id_, witness=False))
+    record = judge(lose_n1(Cluster(defect), id_, callbacks=False))
     assert (record.outcome, record.runs) == (outcome, runs)
     assert record.uncounted and not record.tally
 

@@ -12,7 +12,7 @@ import httpx
 import pytest
 import typer
 from langflow_ha.drills import capacity, measure
-from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.api.http import Api
 from langflow_ha.drills.clients.load import Load
 from langflow_ha.drills.model import Answer, Request, Run
 from langflow_ha.drills.runs.client import RunsError
@@ -33,7 +33,7 @@ def sized(monkeypatch, wanted, cost_s, *, runs_ok=True, long_run=None):
         return run
 
     @contextlib.asynccontextmanager
-    async def witnessed():
+    async def counted_runs():
         if isinstance(long_run, RunsError):
             raise long_run
         yield SimpleNamespace(send=send)
@@ -41,7 +41,7 @@ def sized(monkeypatch, wanted, cost_s, *, runs_ok=True, long_run=None):
     transport = httpx.MockTransport(lambda _: httpx.Response(200))
     probe = Load("http://vip", None, Api(httpx.AsyncClient(transport=transport)))
     probe.classes = {"ui": (0.025, lambda: serve(True)), "run": (0.1, lambda: serve(runs_ok))}
-    size = capacity.size(wanted, probe, ["ui", "run"], print, long_run and witnessed)
+    size = capacity.size(wanted, probe, ["ui", "run"], print, long_run and counted_runs)
     return asyncio.run(size), probe
 
 
@@ -74,7 +74,7 @@ def test_runs_that_are_only_accepted_are_not_capacity(monkeypatch):
     assert failed == {"long webhook", "long background", "long stream"}
 
 
-def test_a_site_that_cannot_reach_the_witness_is_measured_without_long_runs(monkeypatch):
+def test_a_site_that_cannot_reach_the_callback_server_is_measured_without_long_runs(monkeypatch):
     size, _ = sized(monkeypatch, capacity.AUTO, 0.01, long_run=RunsError("not allowed"))
     assert size == capacity.Size(0.67, 2)
 

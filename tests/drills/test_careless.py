@@ -7,9 +7,9 @@ from types import SimpleNamespace
 
 import httpx
 import pytest
+from langflow_ha.drills.api.http import Api
 from langflow_ha.drills.careless import flow, judge, runner, users
 from langflow_ha.drills.catalogue import chosen
-from langflow_ha.drills.clients.http import Api
 from langflow_ha.drills.judge import Evidence
 from langflow_ha.drills.model import Outcome, Request
 from langflow_ha.node.cluster_status.flows import parse

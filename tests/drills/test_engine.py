@@ -20,9 +20,10 @@ from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Completed, RemoteError
 from langflow_ha.drills import during
 from langflow_ha.drills import engine as engine_module
+from langflow_ha.drills.api import http
+from langflow_ha.drills.api.http import Api, client
 from langflow_ha.drills.catalogue import CATALOGUE
-from langflow_ha.drills.clients import heavy, http, verify
-from langflow_ha.drills.clients.http import Api, client
+from langflow_ha.drills.clients import heavy, verify
 from langflow_ha.drills.clients.load import Load
 from langflow_ha.drills.engine import HEALING, INTEGRITY, INVOCATION, STARTING, Engine
 from langflow_ha.drills.faults import PREPARATIONS
@@ -695,20 +696,22 @@ def test_a_command_without_an_outage_passes(world: World) -> None:
     assert record.title == "sh -c 'sleep 1'"
 
 
-@pytest.mark.parametrize("witness", [True, False])
-def test_a_lost_run_fails_planned_work_and_a_missing_witness_is_reported(
-    world: World, monkeypatch: pytest.MonkeyPatch, witness: bool
+@pytest.mark.parametrize("callbacks", [True, False])
+def test_a_lost_run_fails_planned_work_and_a_missing_callback_server_is_reported(
+    world: World, monkeypatch: pytest.MonkeyPatch, callbacks: bool
 ) -> None:
     monkeypatch.setattr(during, "QUIET_S", 0)
 
     def engine(made: Engine) -> during.During:
-        made.witnessed = run_cluster.Cluster("drops webhooks").witnessed if witness else None
+        made.counted_runs = (
+            run_cluster.Cluster("drops webhooks").counted_runs if callbacks else None
+        )
         return during.During(made, ["true"], long_runs=during.LongRuns(0))
 
     record = asyncio.run(world.drill(during.drill(["true"], None), engine, integrity=False))
-    assert ("every accepted run finished" in record.reason) == witness
-    assert set(record.tally) == ({"webhook", "background", "stream"} if witness else set())
-    assert bool(record.uncounted) != witness
+    assert ("every accepted run finished" in record.reason) == callbacks
+    assert set(record.tally) == ({"webhook", "background", "stream"} if callbacks else set())
+    assert bool(record.uncounted) != callbacks
 
 
 def test_long_runs_are_awaited_while_the_writes_are_read_back(world, monkeypatch):
@@ -724,7 +727,7 @@ def test_long_runs_are_awaited_while_the_writes_are_read_back(world, monkeypatch
         return [], "the read-back failed"
 
     def engine(made):
-        made.witnessed = run_cluster.Cluster("drops webhooks").witnessed
+        made.counted_runs = run_cluster.Cluster("drops webhooks").counted_runs
         return during.During(made, ["true"], long_runs=during.LongRuns(0))
 
     monkeypatch.setattr(during.Runs, "settle", announced)

@@ -7,8 +7,8 @@ import math
 
 import httpx
 import pytest
+from langflow_ha.drills.api.http import Api
 from langflow_ha.drills.benchmarks import file_rates
-from langflow_ha.drills.clients.http import Api
 
 
 def test_rates_and_percentiles_cover_only_successful_transfers() -> None:

@@ -5,8 +5,8 @@ import ssl
 import subprocess
 
 import pytest
-from langflow_ha.drills.clients import fresh
-from langflow_ha.drills.clients.http import tls_context
+from langflow_ha.drills.api import fresh
+from langflow_ha.drills.api.http import tls_context
 
 
 @pytest.fixture(scope="module")

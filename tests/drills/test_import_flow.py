@@ -5,7 +5,7 @@ import json
 from typing import Any
 
 import httpx
-from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.api.http import Api
 
 
 def test_replace_overwrites_the_graph_and_keeps_the_id() -> None:

@@ -8,8 +8,9 @@ import uuid
 
 import httpx
 import pytest
-from langflow_ha.drills.clients import http, leftovers
-from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.api import http
+from langflow_ha.drills.api.http import Api
+from langflow_ha.drills.clients import leftovers
 from langflow_ha.drills.clients.leftovers import Leftovers, left
 
 # Fixed values, because they appear in test ids, which must be the same in every pytest worker.

@@ -8,8 +8,8 @@ from collections.abc import Callable
 
 import httpx
 import pytest
+from langflow_ha.drills.api.http import Api, background_state
 from langflow_ha.drills.clients.heavy import HeavyClients
-from langflow_ha.drills.clients.http import Api, background_state
 from langflow_ha.drills.clients.load import Load
 from langflow_ha.drills.model import Answer, Request
 

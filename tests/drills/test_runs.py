@@ -1,4 +1,4 @@
-"""Witnessed runs: the witness, the verdict on planned work, and the counts in records and reports."""
+"""Counted runs: the callback server, the verdict on planned work, and the counts in records and reports."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ from tests.support.run_cluster import SITE, UNUSED_TLS, Cluster, execute
 def test_one_wrong_run_fails_planned_work(defect: str, tally: Tally, failed: list[str]) -> None:
     async def scenario() -> None:
         cluster = Cluster(defect)
-        async with cluster.witnessed() as runs:
+        async with cluster.counted_runs() as runs:
             await asyncio.gather(runs.webhook(), runs.background(), runs.sync(), runs.stream())
             await asyncio.gather(*cluster.tasks)
             assert await runs.settle(0) == tally
@@ -60,7 +60,7 @@ def test_a_run_whose_job_does_not_complete_is_lost(outcome, reported):
     async def scenario():
         cluster = Cluster()
         cluster.outcome = outcome
-        async with cluster.witnessed() as runs:
+        async with cluster.counted_runs() as runs:
             run = await runs.background()
             await asyncio.gather(*cluster.tasks)
             assert await runs.settle(0) == Tally(1, 1, 0, lost=1)
@@ -76,7 +76,7 @@ def test_settling_waits_for_a_job_to_store_its_result(first):
     async def scenario():
         cluster = Cluster()
         cluster.outcome = first
-        async with cluster.witnessed() as runs:
+        async with cluster.counted_runs() as runs:
             run = await runs.background()
             await asyncio.gather(*cluster.tasks)
             asyncio.get_running_loop().call_later(
@@ -90,9 +90,9 @@ def test_settling_waits_for_a_job_to_store_its_result(first):
 
 def test_settling_waits_for_a_run_of_the_chosen_duration() -> None:
     async def scenario() -> None:
-        async with Cluster().witnessed() as runs:
+        async with Cluster().counted_runs() as runs:
             run = await runs.background(seconds=0.2)
-            await execute(f"{runs.witness.url}/start", event_id="tick")
+            await execute(f"{runs.callbacks.url}/start", event_id="tick")
             assert await runs.settle(60) == Tally(2, 2, 2)
         assert run.ends[0] - run.starts[0] >= 0.19 and run.ran_on == ["n1"]
         assert runs.tally("schedule").finished == 1
@@ -100,13 +100,13 @@ def test_settling_waits_for_a_run_of_the_chosen_duration() -> None:
     asyncio.run(scenario())
 
 
-def test_the_witness_counts_no_foreign_or_malformed_request() -> None:
+def test_the_callback_server_counts_no_foreign_or_malformed_request() -> None:
     async def scenario() -> None:
         async with (
-            Cluster().witnessed() as runs,
+            Cluster().counted_runs() as runs,
             httpx.AsyncClient(verify=UNUSED_TLS, trust_env=False) as http,
         ):
-            run, url = runs.new("webhook"), runs.witness.url
+            run, url = runs.new("webhook"), runs.callbacks.url
             for target, body in (
                 (f"{url}0/start/{run.token}", "{}"),
                 (f"{url}/start/unknown", "{}"),

@@ -15,8 +15,8 @@ import typer
 from langflow_ha.controller.secrets.authority import authority_certificate, new_authority_key
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.drills import session
-from langflow_ha.drills.clients import http
-from langflow_ha.drills.clients.http import tls_context
+from langflow_ha.drills.api import http
+from langflow_ha.drills.api.http import tls_context
 from langflow_ha.drills.clients.load import Load
 from langflow_ha.drills.session import SessionError, logged_in, only_one
 from langflow_ha.drills.terminal import carry_out

@@ -17,9 +17,9 @@ import pytest
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Completed
 from langflow_ha.drills import cli, record
+from langflow_ha.drills.api.http import Api
 from langflow_ha.drills.catalogue import chosen
 from langflow_ha.drills.catalogue.two_sites import DRILLS, FAILBACK, LOSS, SWITCHOVER
-from langflow_ha.drills.clients.http import Api
 from langflow_ha.drills.judge import Evidence
 from langflow_ha.drills.model import (
     Acknowledged,

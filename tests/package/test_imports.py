@@ -58,7 +58,7 @@ def test_no_modules_import_each_other_in_a_circle() -> None:
     TopologicalSorter(graph).prepare()
 
 
-@pytest.mark.parametrize("layer", ["dev", "controller", "node", "inside"])
+@pytest.mark.parametrize("layer", LAYERS)
 def test_no_packages_of_a_layer_import_each_other_in_a_circle(layer: str) -> None:
     graph = defaultdict(set)
     for file in (PACKAGE / layer).rglob("*.py"):

@@ -1,4 +1,4 @@
-"""A LangFlow cluster in memory, whose runs call a real witness from one loopback address per node."""
+"""A LangFlow cluster in memory, whose runs call a real callback server from one loopback address per node."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ import httpx
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Completed
 from langflow_ha.drills import tasks
-from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.api.http import Api
 from langflow_ha.drills.model import DEFINITE
+from langflow_ha.drills.runs.callbacks import CallbackServer
 from langflow_ha.drills.runs.client import Runs
-from langflow_ha.drills.runs.witness import Witness
 
 NODES = tuple(
     Node(f"n{i}", f"127.0.0.{i}", f"127.0.0.{i}", frozenset({"langflow"}), (), sudo=False)
@@ -31,7 +31,7 @@ UNUSED_TLS = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 
 
 async def execute(url: str, address: str = "127.0.0.1", **body: str) -> str:
-    """Make the two requests of a witnessed flow and return the last answer."""
+    """Make the two requests of a counted flow and return the last answer."""
     transport = httpx.AsyncHTTPTransport(verify=UNUSED_TLS, local_address=address)
     async with httpx.AsyncClient(transport=transport, timeout=60, trust_env=False) as http:
         started = await http.post(url, json=body)
@@ -52,16 +52,16 @@ class Cluster:
         self.executing: dict[str, dict[str, asyncio.Task[None]]] = {n.name: {} for n in NODES}
         self.tasks: list[asyncio.Task[None]] = []
         self.slept = asyncio.Event()
-        self.witness = Witness(0, {node.address: node.name for node in NODES})
+        self.callbacks = CallbackServer(0, {node.address: node.name for node in NODES})
         self.api = Api(
             httpx.AsyncClient(transport=httpx.MockTransport(self.answer), base_url="http://x")
         )
 
     @contextlib.asynccontextmanager
-    async def witnessed(self) -> AsyncIterator[Runs]:
-        runs = Runs(self.api, self.witness)
+    async def counted_runs(self) -> AsyncIterator[Runs]:
+        runs = Runs(self.api, self.callbacks)
         runs.flow_ids, runs.probed_from = {"chat": "c", "webhook": "w"}, "n1"
-        async with self.witness.listening("127.0.0.1"):
+        async with self.callbacks.listening("127.0.0.1"):
             yield runs
             await tasks.end(self.tasks)
             await runs.close()
@@ -117,7 +117,7 @@ class Cluster:
             )
         if path == "/api/v1/webhook/w":
             if self.defect != "drops webhooks":
-                await execute(f"{self.witness.url}/start", **body)
+                await execute(f"{self.callbacks.url}/start", **body)
             return httpx.Response(503 if self.defect == "false 503" else 202)
         if path == "/api/v1/run/c":
             event = "token" if self.defect == "cuts streams" else "end"

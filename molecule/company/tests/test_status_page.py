@@ -15,7 +15,7 @@ from lab_fixtures import until
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.demo.steps import tool
-from langflow_ha.drills.clients.flows import echo
+from langflow_ha.drills.api.flows import echo
 
 UNAVAILABLE = "Prometheus is unavailable"
 

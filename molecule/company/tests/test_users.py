@@ -19,7 +19,7 @@ from lab_code import run_code
 from lab_fixtures import until
 from langflow_ha.controller.models.client import Client
 from langflow_ha.dev.lab.model import Lab
-from langflow_ha.drills.clients import flows
+from langflow_ha.drills.api import flows
 
 pytestmark = pytest.mark.anyio
 On = Callable[..., str]

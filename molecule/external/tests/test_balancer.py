@@ -16,7 +16,7 @@ from langflow_ha.controller.models import lab_servers, starters
 from langflow_ha.controller.secrets.init import paths
 from langflow_ha.controller.secrets.vault import Vault
 from langflow_ha.dev.demo.steps import tool
-from langflow_ha.drills.runs.client import witnessed
+from langflow_ha.drills.runs.client import counted_runs
 from langflow_ha.drills.session import logged_in
 
 pytestmark = pytest.mark.anyio
@@ -115,7 +115,7 @@ async def test_maintenance_of_the_active_balancer_loses_no_run(
 
     admin = await logged_in(site)
     try:
-        async with witnessed(site, admin) as runs:
+        async with counted_runs(site, admin) as runs:
             runs.every(4, partial(runs.sync, seconds=15))
             runs.every(4, partial(runs.stream, seconds=15))
             with editor_tab(site, tmp_path):

@@ -11,7 +11,7 @@ from lab_fixtures import until
 from lab_runs import WAIT_S, started
 from langflow_ha.dev.demo.steps import tool
 from langflow_ha.drills.runs import client, count
-from langflow_ha.drills.runs.client import witnessed
+from langflow_ha.drills.runs.client import counted_runs
 from langflow_ha.drills.session import logged_in
 
 pytestmark = pytest.mark.anyio
@@ -81,7 +81,7 @@ async def test_no_accepted_run_is_lost_in_a_long_failover(site, clients, servers
     old, new = servers
     admin = await logged_in(site)
     try:
-        async with witnessed(site, admin) as runs:
+        async with counted_runs(site, admin) as runs:
             await started([await runs.send(kind, seconds=30) for kind in ("webhook", "background")])
             for send in (runs.webhook, runs.background, runs.sync):
                 runs.every(10, partial(send, seconds=5))

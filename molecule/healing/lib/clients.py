@@ -8,8 +8,8 @@ from typing import Any
 
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.drills import capacity
-from langflow_ha.drills.clients import flows
-from langflow_ha.drills.clients.http import FLOW_PREFIX, tls_context
+from langflow_ha.drills.api import flows
+from langflow_ha.drills.api.http import FLOW_PREFIX, tls_context
 from langflow_ha.drills.clients.load import Load
 from langflow_ha.drills.model import Request
 from langflow_ha.drills.session import logged_in

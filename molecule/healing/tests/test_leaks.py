@@ -10,7 +10,7 @@ from typing import Any
 
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.lab.model import Lab
-from langflow_ha.drills.clients import flows
+from langflow_ha.drills.api import flows
 
 from ..lib import clients
 

@@ -14,7 +14,7 @@ import pytest
 from lab_fixtures import until
 from langflow_ha.controller.runs import gather
 from langflow_ha.controller.site.remote import SshRemote
-from langflow_ha.drills.clients import flows
+from langflow_ha.drills.api import flows
 
 RECORD = "left-runs.json"
 MARKER = "/etc/langflow/drained"

@@ -16,7 +16,7 @@ from typing import Any
 import httpx
 import lab_saved_flow
 from langflow_ha.controller.site.inventory import Site
-from langflow_ha.drills.clients.flows import echo_that
+from langflow_ha.drills.api.flows import echo_that
 
 
 def test_data_is_stored(admin: httpx.Client, lab: Path) -> None:

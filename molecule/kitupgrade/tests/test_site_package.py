@@ -10,7 +10,7 @@ from functools import partial
 
 import httpx
 from lab_fixtures import until
-from langflow_ha.drills.clients.flows import echo_that
+from langflow_ha.drills.api.flows import echo_that
 
 
 def test_a_custom_component_imports_the_package(admin: httpx.Client, nodes: list[str]) -> None:

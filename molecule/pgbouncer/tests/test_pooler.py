@@ -8,7 +8,7 @@ import pytest
 from lab_code import run_code
 from lab_fixtures import until
 from lab_load import none_lost, steady_runs
-from lab_tenants import WITNESS_PORT, answers_during, declared
+from lab_tenants import CALLBACK_PORT, answers_during, declared
 
 pytestmark = pytest.mark.anyio
 
@@ -47,7 +47,7 @@ def switch(lab, site, playbook, user, acme):
     """Sets `pgbouncer_enabled` and deploys it; returns the responses that users got meanwhile."""
 
     with declared(site) as tenants:
-        tenants["acme"]["sandbox_allow"] = [f"{lab.gateway}:{WITNESS_PORT}"]
+        tenants["acme"]["sandbox_allow"] = [f"{lab.gateway}:{CALLBACK_PORT}"]
 
     def deploy(value):
         settings = site.inventory / "group_vars/all/pgbouncer.yml"

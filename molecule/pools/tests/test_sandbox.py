@@ -16,7 +16,7 @@ from langflow_ha.controller.models import lab_servers, starters
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.lab.model import Lab
-from langflow_ha.drills.clients import flows
+from langflow_ha.drills.api import flows
 
 pytestmark = pytest.mark.anyio
 On = Callable[..., str]

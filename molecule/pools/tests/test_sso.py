@@ -13,7 +13,7 @@ from lab_fixtures import until
 from lab_oidc import PORT
 from langflow_ha.controller.browser import visit
 from langflow_ha.controller.site.inventory import Site
-from langflow_ha.drills.clients import flows
+from langflow_ha.drills.api import flows
 from playwright.sync_api import Error, Page, expect, sync_playwright
 
 On = Callable[..., str]

@@ -10,7 +10,7 @@ from lab_commands import playbook  # noqa: F401
 from lab_fixtures import *  # noqa: F403
 from lab_fixtures import until
 from langflow_ha.drills.runs import count
-from langflow_ha.drills.runs.client import witnessed
+from langflow_ha.drills.runs.client import counted_runs
 from langflow_ha.drills.session import logged_in
 
 
@@ -41,7 +41,7 @@ async def admin(site):
 @pytest.fixture
 async def runs(request, site, admin, summary):
     """The senders of a new ordinary user. Prints their counts after the test."""
-    async with witnessed(site, admin) as senders:
+    async with counted_runs(site, admin) as senders:
         yield senders
         print(f"\n{request.node.name}")
         for kind, tally in count.by_kind(senders.all).items():

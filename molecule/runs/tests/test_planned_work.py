@@ -57,7 +57,7 @@ async def test_attached_runs_that_end_as_the_primary_stops_are_answered(
     demotion = "timeout 120 journalctl -f -n 0 -u patroni | grep -q 'Demoting self'"
     await asyncio.to_thread(on, primary, demotion)
     for run in runs.all:
-        runs.witness.release(run.token)
+        runs.callbacks.release(run.token)
         await asyncio.sleep(0.1)
     await asyncio.gather(switchover, answers)
     await all_finish_once(runs)

@@ -23,10 +23,10 @@ from lab_runs import (
     runs_command,
     started,
 )
-from lab_tenants import WITNESS_PORT, api_of
+from lab_tenants import CALLBACK_PORT, api_of
 from langflow_ha.dev.demo.steps import tool
 from langflow_ha.drills.runs import user
-from langflow_ha.drills.runs.client import witnessed
+from langflow_ha.drills.runs.client import counted_runs
 
 pytestmark = pytest.mark.anyio
 
@@ -42,7 +42,7 @@ def deployed(lab, site, playbook):
     if settings.exists():
         return
     acme = {"name": "acme", "number": 1, "host": "acme.lab.test", "nodes": ["n1", "n2"]}
-    acme |= {"sandbox_allow": [f"{lab.gateway}:{WITNESS_PORT}"]}
+    acme |= {"sandbox_allow": [f"{lab.gateway}:{CALLBACK_PORT}"]}
     settings.write_text(json.dumps({"pgbouncer_enabled": True, "tenants": [acme]}))
     shutil.copy(SCENARIOS / "pools/vars/groups.yml", site.inventory / "pools.yml")
     command(site, tool("langflow-ha"), "secrets", "init")
@@ -53,7 +53,7 @@ def deployed(lab, site, playbook):
 async def tenant(site, status):
     """The senders of an ordinary user of the tenant."""
     until(lambda: len(status()["summary"]["tenants"][0]["ready"]) == 2, "acme is ready", 900)
-    async with api_of(site, "acme") as admin, witnessed(site, admin, port=WITNESS_PORT) as runs:
+    async with api_of(site, "acme") as admin, counted_runs(site, admin, port=CALLBACK_PORT) as runs:
         yield runs
         print(f"\n  tenant: {runs.tally()}")
 

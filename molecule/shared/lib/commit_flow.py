@@ -10,7 +10,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from langflow_ha.drills.clients.flows import echo_that
+from langflow_ha.drills.api.flows import echo_that
 
 IDENTITY = "6c0f7a52-5d0e-4d6b-9a53-3c9f4e1b7d20"
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import secrets
 
 from langflow_ha.controller.models.client import Client
-from langflow_ha.drills.clients import flows
+from langflow_ha.drills.api import flows
 
 
 async def run_code(user: Client, source: str, text: str = "hello") -> str:

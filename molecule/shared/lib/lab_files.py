@@ -17,7 +17,7 @@ from langflow_ha.controller.models.server import ModelError, ModelServer
 from langflow_ha.controller.site.inventory import load_site
 from langflow_ha.dev.lab import service
 from langflow_ha.dev.rig import documents
-from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.api.http import Api
 from langflow_ha.drills.runs.user import temporary
 from langflow_ha.drills.session import logged_in
 

@@ -20,7 +20,7 @@ from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.models.server import ModelServer
 from langflow_ha.controller.site.inventory import load_site
 from langflow_ha.dev.lab import service
-from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.api.http import Api
 from langflow_ha.drills.runs import user
 from langflow_ha.drills.session import logged_in
 

@@ -9,11 +9,11 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 
 from lab_runs import WAIT_S
-from lab_tenants import WITNESS_PORT, api_of
+from lab_tenants import CALLBACK_PORT, api_of
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.drills import capacity
 from langflow_ha.drills.runs import count
-from langflow_ha.drills.runs.client import Runs, witnessed
+from langflow_ha.drills.runs.client import Runs, counted_runs
 from langflow_ha.drills.session import logged_in
 
 INTERVAL_S = 12
@@ -52,10 +52,12 @@ async def steady_runs(site: Site, tenants: Sequence[str]) -> AsyncIterator[list[
     async with AsyncExitStack() as stack:
         admin = await logged_in(site)
         stack.push_async_callback(admin.close)
-        senders = {"default": await stack.enter_async_context(witnessed(site, admin))}
+        senders = {"default": await stack.enter_async_context(counted_runs(site, admin))}
         for name in tenants[:1]:
             api = await stack.enter_async_context(api_of(site, name))
-            senders[name] = await stack.enter_async_context(witnessed(site, api, port=WITNESS_PORT))
+            senders[name] = await stack.enter_async_context(
+                counted_runs(site, api, port=CALLBACK_PORT)
+            )
         for runs in senders.values():
             runs.every(INTERVAL_S, runs.webhook)
             runs.every(INTERVAL_S, runs.background)

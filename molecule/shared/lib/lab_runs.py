@@ -1,4 +1,4 @@
-"""Waits and checks for witnessed runs. The witness shares the test's event loop, so nothing here blocks."""
+"""Waits and checks for counted runs. The callback server shares the test's event loop, so nothing here blocks."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ async def started(sent: Sequence[Run]) -> None:
 
 def release(runs: Runs) -> None:
     for run in runs.all:
-        runs.witness.release(run.token)
+        runs.callbacks.release(run.token)
 
 
 async def final_state(runs: Runs, run: Run) -> str:

@@ -9,7 +9,7 @@ from pathlib import Path
 from lab_files import add, catalog_of
 from langflow_ha.controller.models.client import NODE_HEADER, Client, Flow
 from langflow_ha.controller.site.inventory import Site
-from langflow_ha.drills.clients.http import client
+from langflow_ha.drills.api.http import client
 from langflow_ha.drills.runs import user
 from langflow_ha.drills.session import logged_in
 

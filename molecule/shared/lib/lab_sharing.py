@@ -12,7 +12,7 @@ from lab_knowledge import BASE, Document, window
 from lab_user import lab_name
 from langflow_ha.controller.browser import knowledge, projects
 from langflow_ha.controller.site.inventory import Site
-from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.api.http import Api
 from langflow_ha.drills.runs import user
 from langflow_ha.drills.session import logged_in
 

@@ -16,11 +16,11 @@ from lab_commands import run
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.demo.steps import tool
-from langflow_ha.drills.clients.http import Api, client
+from langflow_ha.drills.api.http import Api, client
 from langflow_ha.drills.session import logged_in
 
 Answers = Counter[int | str]
-WITNESS_PORT = 11490
+CALLBACK_PORT = 11490
 
 
 @contextmanager

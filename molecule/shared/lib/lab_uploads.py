@@ -14,7 +14,7 @@ from typing import Any
 
 import httpx
 from langflow_ha.controller.site.inventory import Site, load_site
-from langflow_ha.drills.clients.http import Api, client
+from langflow_ha.drills.api.http import Api, client
 from langflow_ha.drills.runs.user import activated, call, delete
 from langflow_ha.drills.session import logged_in
 

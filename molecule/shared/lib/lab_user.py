@@ -11,7 +11,7 @@ import httpx
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.lab.model import Lab
-from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.api.http import Api
 from langflow_ha.drills.runs.user import temporary
 from langflow_ha.drills.session import logged_in
 

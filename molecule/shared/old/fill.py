@@ -19,8 +19,8 @@ from typing import Any
 from flow import graph
 
 BOUNDARY = secrets.token_hex(16)
-WITNESS = "http://witness.invalid"
-"""The test replaces this, because its witness does not listen yet."""
+CALLBACKS = "http://callbacks.invalid"
+"""The test replaces this, because its callback server does not listen yet."""
 
 
 def call(
@@ -57,13 +57,13 @@ def multipart(name: str, content: bytes) -> bytes:
 
 
 def add_slow_flows(base: str, token: str) -> dict[str, str]:
-    """Store the drills' witnessed flows with this instance's components, and return their IDs."""
+    """Store the drills' counted flows with this instance's components, and return their IDs."""
     categories = call(f"{base}/api/v1/all", token=token)
     categories.pop("component_display_names", None)
     components = {name: found[name] for found in categories.values() for name in found}
     ids = {}
     for name in ("chat", "webhook"):
-        document = {"name": f"old slow {name}", "data": graph(name, components, WITNESS)}
+        document = {"name": f"old slow {name}", "data": graph(name, components, CALLBACKS)}
         ids[name] = call(f"{base}/api/v1/flows/", json.dumps(document).encode(), token=token)["id"]
     return ids
 

@@ -13,10 +13,10 @@ import pytest
 from lab_runs import all_finish_once
 from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.dev.lab.model import Lab, NodeSpec
-from langflow_ha.drills.clients.http import Api, client
+from langflow_ha.drills.api.http import Api, client
+from langflow_ha.drills.runs.callbacks import CallbackServer
 from langflow_ha.drills.runs.client import SECONDS, Runs
 from langflow_ha.drills.runs.user import call
-from langflow_ha.drills.runs.witness import Witness
 
 ADMIN = "/usr/local/lib/langflow-ha/langflow-admin"
 UNLOCK = """
@@ -81,17 +81,19 @@ def test_a_flow_runs_with_an_old_api_key(old: dict[str, Any], cluster: httpx.Cli
 
 def test_an_ordinary_users_old_slow_flows_finish_once(old, lab):
     async def run_each_kind():
-        witness = Witness(SECONDS, {})
-        async with client(lab.url, lab.ca_file) as http, witness.listening(lab.gateway):
+        callbacks = CallbackServer(SECONDS, {})
+        async with client(lab.url, lab.ca_file) as http, callbacks.listening(lab.gateway):
             bob = Api(http)
             bob.key = old["api_key"]
             assert not (await call(bob, "GET", "/api/v1/users/whoami"))["is_superuser"]
             for flow in old["slow_flows"].values():
                 data = (await call(bob, "GET", f"/api/v1/flows/{flow}"))["data"]
                 for node, step in zip(data["nodes"][1:], ("start", "end"), strict=True):
-                    node["data"]["node"]["template"]["url_input"]["value"] = f"{witness.url}/{step}"
+                    node["data"]["node"]["template"]["url_input"]["value"] = (
+                        f"{callbacks.url}/{step}"
+                    )
                 await call(bob, "PATCH", f"/api/v1/flows/{flow}", json={"data": data})
-            runs = Runs(bob, witness)
+            runs = Runs(bob, callbacks)
             runs.flow_ids = old["slow_flows"]
             await asyncio.gather(*map(runs.send, ("sync", "stream", "webhook", "background")))
             await all_finish_once(runs)

@@ -12,7 +12,7 @@ import httpx
 import pytest
 from langflow_ha.controller.containers.engine import Engine
 from langflow_ha.dev.lab.model import Lab, NodeSpec
-from langflow_ha.drills.clients.flows import echo
+from langflow_ha.drills.api.flows import echo
 
 EXPORTS = "/var/lib/langflow-ha-backup/flows"
 

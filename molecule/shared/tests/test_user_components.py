@@ -13,7 +13,7 @@ from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.models.server import ModelError
 from langflow_ha.controller.site.inventory import load_site
 from langflow_ha.dev.lab import service
-from langflow_ha.drills.clients import flows
+from langflow_ha.drills.api import flows
 
 # The two logins wait for the rate limit, which those of other tests do not.
 pytestmark = [pytest.mark.anyio, pytest.mark.last]

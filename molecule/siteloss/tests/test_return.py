@@ -13,7 +13,7 @@ import httpx
 import pytest
 from lab_interrupt import run_interrupted
 from lab_pair import Pair, until
-from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.api.http import Api
 from langflow_ha.drills.sites.clients import public_api
 from langflow_ha.drills.sites.state import database_nodes
 

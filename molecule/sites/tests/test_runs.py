@@ -10,7 +10,7 @@ from lab_pair import Pair, until
 from lab_runs import HELD_S, WAIT_S, started
 from langflow_ha.drills.model import Run
 from langflow_ha.drills.runs import count
-from langflow_ha.drills.runs.client import Runs, witnessed
+from langflow_ha.drills.runs.client import Runs, counted_runs
 from langflow_ha.drills.session import logged_in
 from langflow_ha.drills.sites.state import State
 
@@ -48,7 +48,7 @@ async def switch_under_runs(pair: Pair, runs: Runs, old: State, new: State) -> N
     held = [await submit(runs, "webhook", HELD_S)]
     held += [await submit(runs, "background", HELD_S) for _ in range(slots)]
     await started(held)
-    queued = await submit(runs, "background", runs.witness.seconds)
+    queued = await submit(runs, "background", runs.callbacks.seconds)
     runs.every(6, runs.webhook)
     runs.every(12, runs.background)
 
@@ -56,7 +56,7 @@ async def switch_under_runs(pair: Pair, runs: Runs, old: State, new: State) -> N
         await pair.reaches(old, "draining")
         await asyncio.sleep(15)
         for run in held:
-            runs.witness.release(run.token)
+            runs.callbacks.release(run.token)
 
     await asyncio.gather(pair.run("switchover", new), release())
     await ready_slots(pair, new)
@@ -74,7 +74,7 @@ async def test_a_switchover_and_the_failback_finish_every_accepted_run_once(pair
     await ready_slots(pair, writer)
     admin = await logged_in(writer.site)
     try:
-        async with witnessed(both, admin) as runs:
+        async with counted_runs(both, admin) as runs:
             for _ in range(2):
                 await switch_under_runs(pair, runs, *await pair.healthy())
     finally:

@@ -12,7 +12,7 @@ import pytest
 from langflow_ha.controller.models import starters
 from langflow_ha.controller.models.client import Client, Flow
 from langflow_ha.controller.site.inventory import Site
-from langflow_ha.drills.clients import flows, http
+from langflow_ha.drills.api import flows, http
 
 pytestmark = pytest.mark.anyio
 TIMES = 6

@@ -6,7 +6,7 @@ from hashlib import sha256
 
 import pytest
 from lab_fixtures import until
-from langflow_ha.drills.clients.flows import echo_that
+from langflow_ha.drills.api.flows import echo_that
 
 pytestmark = pytest.mark.anyio
 MB = 10**6

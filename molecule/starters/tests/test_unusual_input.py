@@ -4,7 +4,7 @@ import os
 
 import httpx
 import pytest
-from langflow_ha.drills.clients.flows import echo
+from langflow_ha.drills.api.flows import echo
 
 pytestmark = pytest.mark.anyio
 RESPOND = """

@@ -3,7 +3,7 @@
 import pytest
 from lab_code import run_code
 from lab_commands import run
-from lab_tenants import WITNESS_PORT, admin_of, answers_during, declared, invocations
+from lab_tenants import CALLBACK_PORT, admin_of, answers_during, declared, invocations
 from langflow_ha.dev.demo.steps import tool
 
 pytestmark = pytest.mark.anyio
@@ -16,7 +16,7 @@ async def test_adding_a_tenant_restarts_nothing_and_fails_no_request(
 ):
     with declared(site) as tenants:
         tenants["beta"] = BETA | {
-            "sandbox_allow": [f"{lab.gateway}:{port}" for port in (11480, WITNESS_PORT)]
+            "sandbox_allow": [f"{lab.gateway}:{port}" for port in (11480, CALLBACK_PORT)]
         }
     run(site, tool("langflow-ha"), "secrets", "init")
     before = invocations(site, on)

@@ -6,10 +6,10 @@ import pytest
 from lab_code import run_code
 from lab_fixtures import until
 from lab_runs import all_finish_once
-from lab_tenants import WITNESS_PORT, answers_during, api_of, declared, invocations, status_of
+from lab_tenants import CALLBACK_PORT, answers_during, api_of, declared, invocations, status_of
 from langflow_ha.controller.models import lab_servers, starters
 from langflow_ha.dev.lab import service
-from langflow_ha.drills.runs.client import witnessed
+from langflow_ha.drills.runs.client import counted_runs
 
 pytestmark = pytest.mark.anyio
 
@@ -42,7 +42,7 @@ async def test_a_changed_setting_restarts_only_that_tenant_and_loses_no_run(
         tenants["beta"]["environment"] = {"GREETING": code}
     before = invocations(site, on)
 
-    async with api_of(site, "beta") as admin, witnessed(site, admin, port=WITNESS_PORT) as runs:
+    async with api_of(site, "beta") as admin, counted_runs(site, admin, port=CALLBACK_PORT) as runs:
         # One process has five slots for these runs of 30 s.
         runs.every(8, runs.background)
         runs.every(8, runs.webhook)

@@ -7,7 +7,7 @@ import time
 import pytest
 from lab_pair import Pair, until
 from lab_tenants import api_of
-from langflow_ha.drills.clients.http import client
+from langflow_ha.drills.api.http import client
 from langflow_ha.drills.runs import user
 from langflow_ha.drills.sites.old_data import OldData
 

@@ -15,11 +15,11 @@ from functools import partial
 import httpx
 import typer
 
-from langflow_ha.drills.clients.http import ApiError
+from langflow_ha.drills.api.http import ApiError
 from langflow_ha.drills.clients.load import Load
 from langflow_ha.drills.model import Answer
 from langflow_ha.drills.runs import pace
-from langflow_ha.drills.runs.client import Runs, RunsError, Witnessed
+from langflow_ha.drills.runs.client import CountedRuns, Runs, RunsError
 
 AUTO = 0.0
 """The value of `--load auto`."""
@@ -69,19 +69,19 @@ async def size(
     probe: Load,
     classes: Collection[str],
     say: Callable[[str], None],
-    witnessed: Witnessed | None = None,
+    counted_runs: CountedRuns | None = None,
 ) -> Size:
     """Return the wanted load, or for `AUTO` measure with `probe`, which cannot be used afterwards.
 
-    Give `witnessed` if the load will include long runs, so that the capacity includes their cost.
+    Give `counted_runs` if the load will include long runs, so that the capacity includes their cost.
     """
     if wanted != AUTO:
         return Size(wanted)
     async with contextlib.AsyncExitStack() as stack:
-        # Without a witness the load has no long runs either, which the drill reports.
+        # Without a callback server the load has no long runs either, which the drill reports.
         with contextlib.suppress(RunsError):
-            if witnessed:
-                runs = await stack.enter_async_context(witnessed())
+            if counted_runs:
+                runs = await stack.enter_async_context(counted_runs())
                 for kind, seconds in pace.intervals(1).items():
                     probe.classes[f"long {kind}"] = seconds, partial(_run_to_end, runs, kind)
                     classes = (*classes, f"long {kind}")

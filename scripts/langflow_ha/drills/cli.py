@@ -26,10 +26,10 @@ from langflow_ha.controller.site.options import (
 from langflow_ha.controller.site.remote import SshRemote
 from langflow_ha.drills import capacity, during, plan, record, soak_cli, window
 from langflow_ha.drills.alerts.cli import alerts
+from langflow_ha.drills.api.http import ApiError
 from langflow_ha.drills.benchmarks import file_rates, throughput
 from langflow_ha.drills.catalogue import KNOWN, PROFILES, chosen, two_sites
 from langflow_ha.drills.clients import leftovers
-from langflow_ha.drills.clients.http import ApiError
 from langflow_ha.drills.engine import for_safety_only
 from langflow_ha.drills.guard import ProductionOption, confirm_production, proof
 from langflow_ha.drills.model import Drill, Record
@@ -41,11 +41,11 @@ from langflow_ha.drills.session import SessionError, logged_in, only_one, sessio
 from langflow_ha.drills.sites import cli as sites_cli
 from langflow_ha.drills.sites import state
 from langflow_ha.drills.terminal import (
+    CallbackPortOption,
     DirectoryOption,
     LoadOption,
     SeedOption,
     TextfileOption,
-    WitnessPortOption,
     add_row,
     carry_out,
     class_lines,
@@ -147,7 +147,7 @@ def run(
             "--queued-runs", help="Have background runs executing and queued at the fault."
         ),
     ] = False,
-    witness_port: WitnessPortOption = 0,
+    callback_port: CallbackPortOption = 0,
     yes_production: ProductionOption = "",
 ) -> None:
     """Run drills one after another."""
@@ -180,7 +180,7 @@ def run(
         carry_out(
             sites_cli.run(sites, drills, repeat, journal, records, vault_password_file, seed, load)
             if paired
-            else _run(site, drills, repeat, integrity, journal, records, seed, load, witness_port)
+            else _run(site, drills, repeat, integrity, journal, records, seed, load, callback_port)
         )
     finally:
         if records:
@@ -217,14 +217,14 @@ async def _run(
     records: list[Record],
     seed: int,
     load: float,
-    witness_port: int,
+    callback_port: int,
 ) -> None:
     say = progress_printer()
     if any(drill.hold_drawn for drill in drills):
         say(f"seed {seed}: --seed {seed} repeats the same durations")
     if load not in (1, capacity.AUTO):
         say(f"{load:g} of the usual client load")
-    async with session(site, say, seed=seed, load=load, witness_port=witness_port) as engine:
+    async with session(site, say, seed=seed, load=load, callback_port=callback_port) as engine:
         for drill in drills:
             count = repeat or drill.repetitions
             for repetition in range(1, count + 1):
@@ -335,7 +335,7 @@ def during_command(
     cookies: Annotated[
         bool, typer.Option("--cookies", help="The senders of long runs keep cookies.")
     ] = False,
-    witness_port: WitnessPortOption = 0,
+    callback_port: CallbackPortOption = 0,
     safety_only: SafetyOnlyOption = False,
     title: Annotated[str, typer.Option(help="Name of the run; default: the command.")] = "",
     table: Annotated[
@@ -351,7 +351,7 @@ def during_command(
         drill = for_safety_only(drill)
     long_runs = None if runs is False else during.LongRuns(run_seconds, cookies, bool(runs))
     result = carry_out(
-        _during(site, command, drill, load, long_runs, witness_port, allow_degraded=allow_degraded)
+        _during(site, command, drill, load, long_runs, callback_port, allow_degraded=allow_degraded)
     )
     if table:
         add_row(table, result)
@@ -369,12 +369,12 @@ async def _during(
     drill: Drill,
     load: float,
     long_runs: during.LongRuns | None,
-    witness_port: int,
+    callback_port: int,
     *,
     allow_degraded: bool,
 ) -> Record:
     async with session(
-        site, progress_printer(), load=load, witness_port=witness_port, long_runs=bool(long_runs)
+        site, progress_printer(), load=load, callback_port=callback_port, long_runs=bool(long_runs)
     ) as engine:
         # Skip `check-integrity`, which LangFlow versions before 1.13 lack.
         return await during.During(

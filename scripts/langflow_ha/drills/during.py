@@ -16,10 +16,10 @@ from functools import partial
 from langflow_ha.drills.catalogue.classes import ALL, FREQUENT
 from langflow_ha.drills.clients.backlog import Backlog
 from langflow_ha.drills.clients.load import Clients
-from langflow_ha.drills.clients.optional import PartialLoadEngine
 from langflow_ha.drills.engine import Engine
 from langflow_ha.drills.judge import Evidence
 from langflow_ha.drills.model import Budget, BudgetKind, Check, Drill, Record
+from langflow_ha.drills.optional_load import PartialLoadEngine
 from langflow_ha.drills.runs import count
 from langflow_ha.drills.runs.client import SECONDS, Runs, RunsError
 from langflow_ha.drills.runs.pace import intervals
@@ -34,7 +34,7 @@ QUIET_S = 60.0
 
 @dataclass(frozen=True, slots=True)
 class LongRuns:
-    """The witnessed runs that accompany the command."""
+    """The counted runs that accompany the command."""
 
     seconds: float = SECONDS
     cookies: bool = False
@@ -81,7 +81,7 @@ class During(PartialLoadEngine):
         self.command = tuple(command)
         self.allow_degraded = allow_degraded
         self.code: int | None = None
-        self.size, self.witnessed = engine.size, engine.witnessed
+        self.size, self.counted_runs = engine.size, engine.counted_runs
         self.long_runs = long_runs
         self._runs: Runs | None = None
         self._uncounted = ""
@@ -104,10 +104,10 @@ class During(PartialLoadEngine):
         return ""
 
     async def _start_runs(self, wanted: LongRuns) -> Runs:
-        if not self.witnessed:
+        if not self.counted_runs:
             raise RunsError("this cluster has no LangFlow")
-        runs = await self._stack.enter_async_context(self.witnessed())
-        runs.witness.seconds = wanted.seconds
+        runs = await self._stack.enter_async_context(self.counted_runs())
+        runs.callbacks.seconds = wanted.seconds
         try:
             if not await runs.schedule():
                 self.say("the load has no schedule: this LangFlow has no Schedule component")
@@ -125,7 +125,7 @@ class During(PartialLoadEngine):
         self.say("waiting for the accepted runs")
         checks = []
         try:
-            await runs.settle(runs.witness.seconds + QUIET_S)
+            await runs.settle(runs.callbacks.seconds + QUIET_S)
         except RunsError as error:
             checks.append(Check("runs were counted", False, str(error)))
         outage = evidence.drill.budget.kind is BudgetKind.GAP
@@ -154,7 +154,7 @@ class During(PartialLoadEngine):
             super()._verify(evidence, load, integrity=integrity), self._count_runs(evidence)
         )
         if self._runs:
-            found = replace(found, witnessed=self._runs.all)
+            found = replace(found, counted_runs=self._runs.all)
         ended = Check("the command succeeded", self.code == 0, f"exit code {self.code}")
         checks = (*found.extra_checks, *counted, ended)
         return replace(found, extra_checks=checks, uncounted=self._uncounted)

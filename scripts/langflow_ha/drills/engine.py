@@ -20,9 +20,9 @@ import httpx
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Remote, RemoteError
 from langflow_ha.drills import capacity, measure
+from langflow_ha.drills.api.http import Api, ApiError
 from langflow_ha.drills.careless import runner as careless
 from langflow_ha.drills.clients.backlog import Backlog, BacklogError
-from langflow_ha.drills.clients.http import Api, ApiError
 from langflow_ha.drills.clients.load import Clients
 from langflow_ha.drills.faults import FAULTS, PREPARATIONS, PREPARE_S
 from langflow_ha.drills.judge import Evidence, judge, skipped
@@ -36,7 +36,7 @@ from langflow_ha.drills.orders import (
     randomness,
     undo_after_s,
 )
-from langflow_ha.drills.runs.client import Witnessed
+from langflow_ha.drills.runs.client import CountedRuns
 from langflow_ha.drills.select import NoTarget, not_now, refusal, suited, targets, unfit
 from langflow_ha.drills.series import timed
 from langflow_ha.drills.traces import active_faults
@@ -117,7 +117,7 @@ class Engine:
     """Runs drills one at a time against one site."""
 
     size = capacity.Size()
-    witnessed: Witnessed | None = None
+    counted_runs: CountedRuns | None = None
     api: Api | None = None
     """The ordinary user who sends the load. Both are None on a site without LangFlow."""
     before_backlog: Callable[[tuple[str, ...]], Awaitable[None]] | None = None
@@ -348,7 +348,7 @@ class Engine:
             try:
                 if self.before_backlog:
                     await self.before_backlog(names)
-                await backlog.fill(drill, names, self.witnessed)
+                await backlog.fill(drill, names, self.counted_runs)
             except BacklogError as error:
                 return f"no background runs in {', '.join(names)}: {error}"
             if backlog.uncounted:

@@ -84,9 +84,9 @@ class Evidence:
     """What went wrong with the drill itself (injection, undo)."""
     seed: int = 0
     extra_checks: Sequence[Check] = field(default_factory=tuple)
-    witnessed: Sequence[Run] = ()
+    counted_runs: Sequence[Run] = ()
     uncounted: str = ""
-    """Why there was no witness."""
+    """Why there was no callback server."""
     listed: Collection[str] | None = None
     """The jobs in the site's list of lost runs; None if it was not read."""
 
@@ -289,13 +289,13 @@ def _backlog_checks(e: Evidence) -> list[Check]:
         ),
         _none_of("a retry found the same run", waiting, lambda r: r.retried != r.job),
         replace(listed, detail="the list could not be read") if e.listed is None else listed,
-        *(_witness_checks(e, hit) if e.witnessed else ()),
+        *(_callback_checks(e, hit) if e.counted_runs else ()),
     ]
 
 
-def _witness_checks(e: Evidence, hit: Collection[str]) -> list[Check]:
-    """Compare the states that LangFlow reported with what the witness saw. `hit` are the nodes that may lose runs."""
-    seen = {run.job: run for run in e.witnessed}
+def _callback_checks(e: Evidence, hit: Collection[str]) -> list[Check]:
+    """Compare the states that LangFlow reported with what the callback server saw. `hit` are the nodes that may lose runs."""
+    seen = {run.job: run for run in e.counted_runs}
     runs = [run for run in e.runs if run.job in seen]
     waiting = [run for run in runs if run.waiting]
     healthy = [run for run in runs if run.node and run.node not in hit]
@@ -330,10 +330,12 @@ def _witness_checks(e: Evidence, hit: Collection[str]) -> list[Check]:
 
 
 def _queued(e: Evidence) -> Queued | None:
-    """Return what the witness saw of the runs that were queued at the fault."""
+    """Return what the callback server saw of the runs that were queued at the fault."""
     jobs = {run.job for run in e.runs if run.waiting}
     runs = [
-        run for run in e.witnessed if run.job in jobs and min(run.starts, default=inf) >= e.fault_at
+        run
+        for run in e.counted_runs
+        if run.job in jobs and min(run.starts, default=inf) >= e.fault_at
     ]
     if not runs:
         return None
@@ -428,7 +430,7 @@ def recorded(e: Evidence, figure: float | None, results: tuple[Check, ...]) -> R
         runs=len(e.runs),
         runs_wrong=sum(bool(measure.run_problem(run)) for run in e.runs),
         runs_settled_s=_rounded(measure.settling(e.runs, e.fault_at)),
-        tally=count.by_kind(e.witnessed),
+        tally=count.by_kind(e.counted_runs),
         queued=_queued(e),
         uncounted=e.uncounted,
         samples=len(e.samples),

@@ -203,14 +203,14 @@ class Hook:
 
 @dataclass(slots=True)
 class Run:
-    """One run as its sender and the witness saw it."""
+    """One run as its sender and the callback server saw it."""
 
     kind: str
     """`webhook`, `background`, `schedule`, `sync` or `stream`."""
     token: str
     sent: float
     seconds: float
-    """How long the witness makes it last."""
+    """How long the callback server makes it last."""
     status: int = 0
     """HTTP status, 0 when there was no answer."""
     note: str = ""
@@ -248,7 +248,7 @@ class Run:
 
 @dataclass(frozen=True, slots=True)
 class Tally:
-    """Counts of witnessed runs; `accepted` is `finished` plus `lost`."""
+    """Numbers of runs; `accepted` is `finished` plus `lost`."""
 
     sent: int = 0
     accepted: int = 0
@@ -392,7 +392,7 @@ class Record:
     rpo: dict[str, Rpo] = field(default_factory=dict)
     """The RPO of `rows` and `files`; only the drills of a pair of sites have one."""
     tally: dict[str, Tally] = field(default_factory=dict)
-    """The witnessed runs by kind; empty if runs were not counted."""
+    """The counted runs by kind; empty if runs were not counted."""
     queued: Queued | None = None
     uncounted: str = ""
     """Why runs could not be counted."""

@@ -121,7 +121,7 @@ def rpo_text(*records: Record) -> str:
 
 
 def tally_of(*records: Record) -> Tally:
-    """Add up the witnessed runs of the records."""
+    """Add up the counted runs of the records."""
     return total(tally for record in records for tally in record.tally.values())
 
 
@@ -135,12 +135,12 @@ def queued_of(*records: Record) -> Queued | None:
 
 
 def runs_text(*records: Record) -> str:
-    """Return what became of the records' witnessed runs; "" if the drill has none."""
+    """Return what became of the records' counted runs; "" if the drill has none."""
     parts = [f"runs: {tally_of(*records)}"] if any(r.tally for r in records) else []
     if queued := queued_of(*records):
         parts.append(str(queued))
     if any(r.uncounted for r in records):
-        parts.append("runs NOT counted: no witness")
+        parts.append("runs NOT counted: no callback server")
     return "; ".join(parts)
 
 

@@ -15,16 +15,16 @@ from langflow_ha.controller.site.remote import Remote, SshRemote
 from langflow_ha.controller.status.gather import gather
 from langflow_ha.controller.users.on_node import KIT_NAME
 from langflow_ha.controller.users.remote import NoAnswer, ask
-from langflow_ha.drills import capacity, tasks
+from langflow_ha.drills import capacity, optional_load, tasks
+from langflow_ha.drills.api.http import Api, ApiError, client, tls_context
 from langflow_ha.drills.catalogue.classes import ALL
-from langflow_ha.drills.clients import leftovers, optional
+from langflow_ha.drills.clients import leftovers
 from langflow_ha.drills.clients.database_load import DatabaseLoad
-from langflow_ha.drills.clients.http import Api, ApiError, client, tls_context
 from langflow_ha.drills.clients.load import Load
 from langflow_ha.drills.engine import Engine, Say
 from langflow_ha.drills.model import Acknowledged
 from langflow_ha.drills.runs import lost, user
-from langflow_ha.drills.runs.client import witnessed
+from langflow_ha.drills.runs.client import counted_runs
 from langflow_ha.node.cluster_status.model import ClusterView
 
 ATTEMPTS = 6
@@ -162,7 +162,7 @@ async def session(
     remote: Remote | None = None,
     seed: int = 0,
     load: float = 1.0,
-    witness_port: int = 0,
+    callback_port: int = 0,
     *,
     long_runs: bool = False,
 ) -> AsyncIterator[Engine]:
@@ -192,11 +192,11 @@ async def session(
             def clients() -> Load:
                 return Load(site.url, context, api, engine.size.load)
 
-            engine = optional.PartialLoadEngine(site, connection, view, clients, say, seed)
+            engine = optional_load.PartialLoadEngine(site, connection, view, clients, say, seed)
             engine.api = api
-            engine.left_out = await optional.prepare(site, api, say)
+            engine.left_out = await optional_load.prepare(site, api, say)
             served = [cls for cls in ALL if cls not in engine.left_out]
-            engine.witnessed = lambda: witnessed(site, admin, port=witness_port)
-            probe, runs = Load(site.url, context, api), engine.witnessed if long_runs else None
+            engine.counted_runs = lambda: counted_runs(site, admin, port=callback_port)
+            probe, runs = Load(site.url, context, api), engine.counted_runs if long_runs else None
             engine.size = await capacity.size(load, probe, served, say, runs)
             yield engine

@@ -41,9 +41,10 @@ LoadOption = Annotated[
         help="Multiplier for the client load, 0.1 to 10; auto measures the capacity and uses a third.",
     ),
 ]
-WitnessPortOption = Annotated[
+CallbackPortOption = Annotated[
     int,
     typer.Option(
+        "--witness-port",
         min=0,
         max=65535,
         help="Port on this machine that the drill's flows report to; 0 picks a free one.",
@@ -120,7 +121,7 @@ def class_lines(result: Record) -> list[str]:
 
 
 def run_lines(result: Record) -> list[str]:
-    """Return one line per kind of witnessed run."""
+    """Return one line per kind of counted run."""
     return [f"  {kind} runs: {tally}" for kind, tally in result.tally.items()]
 
 

@@ -13,7 +13,7 @@ import pytest
 from langflow_ha.dev.bench import gateway, overload, pools
 from langflow_ha.dev.bench.clients import Result
 from langflow_ha.dev.local_haproxy import HaproxyError
-from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.api.http import Api
 
 OK, SHED, LIMITED = Result(0.1, 200), Result(1.0, 503), Result(0.0, 429)
 

@@ -74,7 +74,7 @@ def test_a_changed_role_or_inventory_requires_a_new_deployment(tmp_path: Path) -
     assert not is_deployed(marker, digest(inventory, tmp_path, ("roles",)))
 
 
-@pytest.mark.parametrize("uncounted", ["", "no witness"])
+@pytest.mark.parametrize("uncounted", ["", "no callback server"])
 def test_the_demo_needs_its_runs_counted_and_sends_its_drill_to_the_status_page(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, uncounted: str
 ) -> None:

@@ -10,7 +10,7 @@ import pytest
 from langflow_ha.controller.models.server import VLLM, ModelServer
 from langflow_ha.dev.demo import cli, model_runs
 from langflow_ha.dev.demo.result import failover_table
-from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.api.http import Api
 from langflow_ha.drills.model import Outcome, Record
 
 

@@ -11,7 +11,7 @@ from langflow_ha.controller.models.script import CHAT_MODEL, EMBEDDING_MODEL
 from langflow_ha.controller.models.server import OPENAI_COMPATIBLE, VLLM, ModelServer
 from langflow_ha.dev.demo import document
 from langflow_ha.dev.demo.steps import StepError
-from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.api.http import Api
 
 pytestmark = [pytest.mark.slow, pytest.mark.kit]
 

@@ -14,7 +14,7 @@ from langflow_ha import ROOT
 from langflow_ha.dev import local_haproxy
 from langflow_ha.dev.rig.backends import PASSWORD
 from langflow_ha.dev.rig.processes import LOOPBACK, free_port, listens, wait_for
-from langflow_ha.drills.clients.flows import echo
+from langflow_ha.drills.api.flows import echo
 
 from tests.support.playbooks import run_playbook, said
 from tests.support.real_haproxy import servers_command

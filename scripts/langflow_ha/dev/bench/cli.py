@@ -31,7 +31,7 @@ from langflow_ha.dev.bench.rows import ROWS, WITH_DETAILS, NotMeasuredError, Opt
 from langflow_ha.dev.bench.targets import Target
 from langflow_ha.dev.demo.steps import StepError
 from langflow_ha.dev.local_haproxy import HaproxyError
-from langflow_ha.drills.clients.http import ApiError
+from langflow_ha.drills.api.http import ApiError
 from langflow_ha.drills.runs.client import RunsError
 from langflow_ha.drills.session import SessionError
 from langflow_ha.drills.terminal import LoadOption

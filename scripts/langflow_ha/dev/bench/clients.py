@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 import httpx
 
-from langflow_ha.drills.clients import fresh
+from langflow_ha.drills.api import fresh
 
 Send = Callable[[], Awaitable[httpx.Response | fresh.Response]]
 

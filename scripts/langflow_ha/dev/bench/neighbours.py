@@ -13,8 +13,8 @@ from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote
 from langflow_ha.dev.bench.run_queue import SENDERS, WEBHOOKS
 from langflow_ha.dev.bench.targets import Target
+from langflow_ha.drills.api.http import client
 from langflow_ha.drills.careless import users
-from langflow_ha.drills.clients.http import client
 from langflow_ha.drills.model import Outcome, Record
 from langflow_ha.drills.session import logged_in, only_one
 

@@ -16,8 +16,9 @@ from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote
 from langflow_ha.dev.bench.clients import Result, Send, closed_loop, open_loop
 from langflow_ha.dev.bench.targets import Measurement, Step
-from langflow_ha.drills.clients import fresh, http, leftovers
-from langflow_ha.drills.clients.http import Api, tls_context
+from langflow_ha.drills.api import fresh, http
+from langflow_ha.drills.api.http import Api, tls_context
+from langflow_ha.drills.clients import leftovers
 from langflow_ha.drills.session import logged_in, only_one
 
 TIMEOUT_S = 10.0

@@ -12,8 +12,8 @@ from langflow_ha.controller.site.inventory import Site
 from langflow_ha.dev.bench import overload
 from langflow_ha.dev.bench.clients import Result, Send, open_loop
 from langflow_ha.dev.bench.targets import Target, failed, latency
+from langflow_ha.drills.api.http import KEY_NAME, Api
 from langflow_ha.drills.clients import leftovers
-from langflow_ha.drills.clients.http import KEY_NAME, Api
 from langflow_ha.drills.session import logged_in, only_one
 from langflow_ha.node.cluster_status.model import POOLS
 

@@ -1,4 +1,4 @@
-"""Measure the run queue with witnessed runs: a burst of webhooks, and the spread of background runs."""
+"""Measure the run queue with counted runs: a burst of webhooks, and the spread of background runs."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from langflow_ha.controller.site.remote import Remote, RemoteError
 from langflow_ha.dev.bench.targets import Target
 from langflow_ha.drills.model import Outcome, Record, Run
 from langflow_ha.drills.runs import count
-from langflow_ha.drills.runs.client import Runs, witnessed
+from langflow_ha.drills.runs.client import Runs, counted_runs
 from langflow_ha.drills.session import logged_in, only_one
 
 WEBHOOKS, SENDERS = 1000, 100
@@ -50,7 +50,7 @@ async def runs_of(site: Site) -> AsyncIterator[Runs]:
     with only_one(site):
         admin = await logged_in(site)
         try:
-            async with witnessed(site, admin) as runs:
+            async with counted_runs(site, admin) as runs:
                 yield runs
         finally:
             await admin.close()

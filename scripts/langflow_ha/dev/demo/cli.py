@@ -30,9 +30,9 @@ from langflow_ha.dev.lab import inventory
 from langflow_ha.dev.lab.model import Lab
 from langflow_ha.drills import capacity, record
 from langflow_ha.drills.catalogue import chosen
-from langflow_ha.drills.clients.optional import scripted_server
 from langflow_ha.drills.engine import Engine, for_safety_only
 from langflow_ha.drills.model import Drill, Outcome, Record
+from langflow_ha.drills.optional_load import scripted_server
 from langflow_ha.drills.report.publish import send_metrics
 from langflow_ha.drills.runs.client import FAILURES
 from langflow_ha.drills.session import SessionError, session

@@ -13,9 +13,9 @@ from langflow_ha.controller.models import starters
 from langflow_ha.controller.models.client import NODE_HEADER, Client
 from langflow_ha.controller.models.server import ModelServer
 from langflow_ha.drills import tasks
+from langflow_ha.drills.api.http import FLOW_PREFIX, Api
 from langflow_ha.drills.clients.backlog import BacklogError
 from langflow_ha.drills.clients.heavy import follow
-from langflow_ha.drills.clients.http import FLOW_PREFIX, Api
 from langflow_ha.drills.engine import SLOW_MACHINE
 from langflow_ha.drills.model import BackgroundRun, Check, Outcome, Record
 from langflow_ha.drills.runs import user

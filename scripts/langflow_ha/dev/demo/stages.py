@@ -21,9 +21,9 @@ from langflow_ha.dev.demo.result import failover_table
 from langflow_ha.dev.demo.steps import StepError, Steps, tool
 from langflow_ha.dev.lab import service
 from langflow_ha.dev.lab.model import Lab
-from langflow_ha.drills.clients.http import Api, ApiError
-from langflow_ha.drills.clients.optional import scripted_server
+from langflow_ha.drills.api.http import Api, ApiError
 from langflow_ha.drills.model import Outcome, Record
+from langflow_ha.drills.optional_load import scripted_server
 from langflow_ha.drills.session import logged_in
 
 QUESTIONS = (

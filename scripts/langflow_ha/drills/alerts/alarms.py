@@ -31,8 +31,8 @@ from langflow_ha.drills.alerts.receivers import (
     notify_drill_fault,
 )
 from langflow_ha.drills.alerts.traffic import TRAFFIC
+from langflow_ha.drills.api.http import ApiError
 from langflow_ha.drills.catalogue import chosen
-from langflow_ha.drills.clients.http import ApiError
 from langflow_ha.drills.clients.load import Load
 from langflow_ha.drills.engine import Engine
 from langflow_ha.drills.model import Outcome

@@ -18,7 +18,7 @@ from langflow_ha.node import archive
 from langflow_ha.node.lib.drills import COLLECTED
 
 REJECT_FLAG = f"{DIRECTORY}/deaf"
-"""While this file exists, the second receiver rejects notifications (`node_receiver.py`)."""
+"""While this file exists, the second receiver rejects notifications (`drill-receiver`)."""
 
 _PSQL = "runuser -u postgres -- psql -XAtq"
 _PRIMARY = f"""test "$({_PSQL} -c 'select not pg_is_in_recovery()' </dev/null)" = t"""

@@ -12,9 +12,9 @@ import httpx
 
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.drills import tasks
+from langflow_ha.drills.api.flows import echo_that
+from langflow_ha.drills.api.http import FLOW_PREFIX, Api, ApiError
 from langflow_ha.drills.clients.backlog import AT_ONCE, slow_flow
-from langflow_ha.drills.clients.flows import echo_that
-from langflow_ha.drills.clients.http import FLOW_PREFIX, Api, ApiError
 from langflow_ha.drills.model import Acknowledged
 
 PAUSE_S = 2.0

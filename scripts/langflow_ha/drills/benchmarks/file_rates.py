@@ -14,7 +14,7 @@ import httpx
 from rich.table import Table
 
 from langflow_ha.controller.site.inventory import Site
-from langflow_ha.drills.clients.http import Api
+from langflow_ha.drills.api.http import Api
 from langflow_ha.drills.measure import quantile
 from langflow_ha.drills.model import Acknowledged
 from langflow_ha.drills.session import logged_in

@@ -10,9 +10,9 @@ from collections.abc import Awaitable, Callable
 from langflow_ha.controller.runs.gather import NoAnswer, ask
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote
+from langflow_ha.drills.api.http import Api, client
 from langflow_ha.drills.careless import flow, users
 from langflow_ha.drills.careless.judge import Findings, judge
-from langflow_ha.drills.clients.http import Api, client
 from langflow_ha.drills.judge import Evidence, skipped
 from langflow_ha.drills.model import Drill, Record
 from langflow_ha.drills.runs.client import FAILURES

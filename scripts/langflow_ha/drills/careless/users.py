@@ -11,8 +11,8 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 import httpx
 
 from langflow_ha.drills import tasks
+from langflow_ha.drills.api.http import FLOW_PREFIX, Api
 from langflow_ha.drills.careless import flow
-from langflow_ha.drills.clients.http import FLOW_PREFIX, Api
 from langflow_ha.drills.model import Request
 from langflow_ha.drills.runs import user
 from langflow_ha.drills.runs.client import FAILURES

@@ -1,10 +1,10 @@
 """Occupy every background slot before the fault, and queue more runs on the target.
 
 The queue is shared, so runs wait only while all LangFlows are busy. After the fault, the client resubmits the queued
-runs with their idempotency keys. The first answer shows that the database serves, and the witness then lets half of the
+runs with their idempotency keys. The first answer shows that the database serves, and the callback server then lets half of the
 healthy nodes' runs end, which makes room. The other runs go on until after the undo.
 
-Without a witness, the runs sleep for a fixed time and stored messages count their executions.
+Without a callback server, the runs sleep for a fixed time and stored messages count their executions.
 """
 
 from __future__ import annotations
@@ -21,13 +21,14 @@ from typing import Any
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Remote, RemoteError
 from langflow_ha.drills import tasks
-from langflow_ha.drills.clients import flows, verify
+from langflow_ha.drills.api import flows
+from langflow_ha.drills.api.http import FLOW_PREFIX, Api
+from langflow_ha.drills.clients import verify
 from langflow_ha.drills.clients.heavy import follow
-from langflow_ha.drills.clients.http import FLOW_PREFIX, Api
 from langflow_ha.drills.judge import Evidence
 from langflow_ha.drills.model import DEFINITE, BackgroundRun, BudgetKind, Drill, Reader
 from langflow_ha.drills.runs import lost
-from langflow_ha.drills.runs.client import FAILURES, Runs, RunsError, Witnessed
+from langflow_ha.drills.runs.client import FAILURES, CountedRuns, Runs, RunsError
 from langflow_ha.drills.runs.flow import MAX_SECONDS
 from langflow_ha.node import archive
 
@@ -36,7 +37,7 @@ AT_ONCE = 5
 """Runs that one LangFlow executes concurrently by default (`langflow_background_concurrency`)."""
 MAX_RUNS = 300
 SLOW_S = 40
-"""Duration of a run without a witness."""
+"""Duration of a run without a callback server."""
 BEGIN_S = 120.0
 """Timeout for filling the slots."""
 FULL_S = 4.0
@@ -73,10 +74,10 @@ class Backlog:
     """The empty backlog of a cluster without LangFlow."""
 
     uncounted = ""
-    """Why there is no witness."""
+    """Why there is no callback server."""
 
     async def fill(
-        self, drill: Drill, targets: tuple[str, ...], witnessed: Witnessed | None
+        self, drill: Drill, targets: tuple[str, ...], counted_runs: CountedRuns | None
     ) -> None:
         """Submit runs until some stay queued. Raises BacklogError."""
         if drill.budget.kind is BudgetKind.SETTLED:
@@ -98,7 +99,7 @@ class Backlog:
         return evidence
 
     async def stop(self) -> None:
-        """Stop polling, and remove the witness and its user."""
+        """Stop polling, and remove the callback server and its user."""
 
 
 class LangflowBacklog(Backlog):
@@ -113,7 +114,7 @@ class LangflowBacklog(Backlog):
         self._nodes = [node for node in site.nodes if "langflow" in node.groups]
         self._targets: tuple[str, ...] = ()
         self._timed = self._frozen = False
-        self._witnessed: Runs | None = None
+        self._counted_runs: Runs | None = None
         self._flow = ""
         self._bodies: dict[str, dict[str, Any]] = {}
         self._tasks: list[asyncio.Task[None]] = []
@@ -121,9 +122,9 @@ class LangflowBacklog(Backlog):
         self._stack = contextlib.AsyncExitStack()
 
     async def fill(
-        self, drill: Drill, targets: tuple[str, ...], witnessed: Witnessed | None
+        self, drill: Drill, targets: tuple[str, ...], counted_runs: CountedRuns | None
     ) -> None:
-        """See `Backlog.fill`. Only a drill whose budget is about runs has any without a witness."""
+        """See `Backlog.fill`. Only a drill whose budget is about runs has any without a callback server."""
         self._targets = targets
         self._timed = drill.budget.kind is BudgetKind.SETTLED
         self._frozen = drill.fault.endswith("_frozen")
@@ -131,8 +132,8 @@ class LangflowBacklog(Backlog):
         if self._timed and (len(self._nodes) < 2 or self._nodes[0].name not in targets):
             raise BacklogError("the target has the only LangFlow, or none")
         try:
-            self._witnessed = await self._witness(witnessed)
-            self.api = self._witnessed.api
+            self._counted_runs = await self._callback_server(counted_runs)
+            self.api = self._counted_runs.api
         except RunsError as error:
             self.uncounted = str(error)
             if not self._timed:
@@ -144,16 +145,16 @@ class LangflowBacklog(Backlog):
             raise BacklogError(f"the slow runs did not begin within {BEGIN_S:g} s") from None
         except (*FAILURES, RemoteError) as error:
             raise BacklogError(f"{error}" or type(error).__name__) from error
-        if self._witnessed and self._timed:
+        if self._counted_runs and self._timed:
             if not self._exposed:
                 raise BacklogError("the target executes none of the runs")
             self._tasks.append(asyncio.create_task(self._read(self._nodes[-1])))
             await asyncio.sleep(POLL_S)
 
-    async def _witness(self, witnessed: Witnessed | None) -> Runs:
-        if not witnessed:
-            raise RunsError("there is no witness")
-        runs = await self._stack.enter_async_context(witnessed())
+    async def _callback_server(self, counted_runs: CountedRuns | None) -> Runs:
+        if not counted_runs:
+            raise RunsError("there is no callback server")
+        runs = await self._stack.enter_async_context(counted_runs())
         if runs.probed_from not in (node.name for node in self._nodes):
             raise RunsError(
                 f"flows reach this machine from {runs.probed_from}, which hides their node; "
@@ -171,7 +172,7 @@ class LangflowBacklog(Backlog):
         return [run for run in self.runs if run.node in self._targets]
 
     async def _saturate(self) -> None:
-        if not self._witnessed:
+        if not self._counted_runs:
             # No stock component sleeps.
             self.api = self.api.admin
             name = f"{FLOW_PREFIX}slow-{uuid.uuid4().hex}"
@@ -188,7 +189,7 @@ class LangflowBacklog(Backlog):
         self._release(self._queued)
 
     def _new_body(self) -> dict[str, Any]:
-        if runs := self._witnessed:
+        if runs := self._counted_runs:
             return runs.request(runs.new("background", seconds=MAX_SECONDS))[1]
         token = f"{FLOW_PREFIX}slow-{uuid.uuid4().hex}"
         named = dict.fromkeys(("input_value", "session_id", "idempotency_key"), token)
@@ -202,8 +203,8 @@ class LangflowBacklog(Backlog):
             self.runs.append(
                 BackgroundRun(answer["job"], answer["token"], time.time(), waiting=True)
             )
-            if self._witnessed:
-                seen = self._witnessed.witness.runs[answer["token"]]
+            if self._counted_runs:
+                seen = self._counted_runs.callbacks.runs[answer["token"]]
                 seen.status, seen.job, seen.node = 200, answer["job"], node.name
         if len(answers) < AT_ONCE:
             raise BacklogError(f"LangFlow on {node.name} took {len(answers)} of {AT_ONCE} runs")
@@ -231,11 +232,11 @@ class LangflowBacklog(Backlog):
 
     async def _stays_queued(self, run: BackgroundRun) -> bool:
         """Tell whether LangFlow reports the run as queued, and note its start."""
-        if self._witnessed and (nodes := self._witnessed.witness.runs[run.token].ran_on):
+        if self._counted_runs and (nodes := self._counted_runs.callbacks.runs[run.token].ran_on):
             run.waiting, run.node = False, nodes[0]
             return False
         state = await self._state(run)
-        if not self._witnessed and state == "in_progress":
+        if not self._counted_runs and state == "in_progress":
             run.waiting = False
         return state == "queued"
 
@@ -256,9 +257,9 @@ class LangflowBacklog(Backlog):
                 reader.error, reader.last = answer.get("error", ""), answer.get("last", "")
 
     def _release(self, runs: list[BackgroundRun]) -> None:
-        if self._witnessed:
+        if self._counted_runs:
             for run in runs:
-                self._witnessed.witness.release(run.token)
+                self._counted_runs.callbacks.release(run.token)
 
     @property
     def settled(self) -> bool:
@@ -272,7 +273,7 @@ class LangflowBacklog(Backlog):
         self._tasks.append(asyncio.create_task(self._retry()))
 
     async def _follow(self, run: BackgroundRun) -> None:
-        measured = self._timed and (run.node in self._targets or not self._witnessed)
+        measured = self._timed and (run.node in self._targets or not self._counted_runs)
         every_s = POLL_S if measured else 5 * POLL_S
         # Spread the polls, so that they do not come as a burst during the failover.
         await asyncio.sleep(every_s * (1 + self.runs.index(run) / len(self.runs)))
@@ -304,7 +305,7 @@ class LangflowBacklog(Backlog):
 
     def after_undo(self) -> None:
         """See `Backlog.after_undo`."""
-        if self._witnessed:
+        if self._counted_runs:
             self._ending.append(asyncio.create_task(self._outlast()))
 
     async def _outlast(self) -> None:
@@ -320,21 +321,21 @@ class LangflowBacklog(Backlog):
             return replace(evidence, uncounted=self.uncounted or evidence.uncounted)
         await asyncio.gather(*self._ending)
         await _until(lambda: all(run.state in DEFINITE for run in self.runs), END_S)
-        if self._witnessed:
+        if self._counted_runs:
             for run in self.runs:
                 run.later = await self._state(run)
-                run.executions = len(self._witnessed.witness.runs[run.token].starts)
+                run.executions = len(self._counted_runs.callbacks.runs[run.token].starts)
         else:
             await verify.settle(self.api, self.runs, 0)
             for run in self.runs:
                 if not run.waiting and run.state != "completed":
-                    # Only a witness can tell where a run executed.
+                    # Only a callback server can tell where a run executed.
                     run.node = self._targets[0]
         return replace(
             evidence,
             runs=[*evidence.runs, *self.runs],
             readers=self.readers,
-            witnessed=self._witnessed.all if self._witnessed else (),
+            counted_runs=self._counted_runs.all if self._counted_runs else (),
             uncounted=self.uncounted,
             listed=await lost.listed(self.site, self.remote),
         )

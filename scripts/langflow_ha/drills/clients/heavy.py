@@ -16,7 +16,7 @@ from math import inf
 
 import httpx
 
-from langflow_ha.drills.clients.http import FLOW_PREFIX, Api
+from langflow_ha.drills.api.http import FLOW_PREFIX, Api
 from langflow_ha.drills.model import (
     DEFINITE,
     Acknowledged,

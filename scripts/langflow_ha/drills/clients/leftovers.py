@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from langflow_ha.drills.clients.http import FLOW_PREFIX, KEY_NAME, Api
+from langflow_ha.drills.api.http import FLOW_PREFIX, KEY_NAME, Api
 from langflow_ha.drills.model import Acknowledged
 from langflow_ha.drills.runs import user
 

@@ -23,10 +23,10 @@ from langflow_ha.controller.models.server import ModelError
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote
 from langflow_ha.drills import tasks
+from langflow_ha.drills.api.http import FLOW_PREFIX, Api, fetch_fresh
 from langflow_ha.drills.clients import verify
 from langflow_ha.drills.clients.backlog import Backlog, LangflowBacklog
 from langflow_ha.drills.clients.heavy import STREAM_S, HeavyClients, judged
-from langflow_ha.drills.clients.http import FLOW_PREFIX, Api, fetch_fresh
 from langflow_ha.drills.model import Acknowledged, Answer, BackgroundRun, Hook, Request
 
 OUTSTANDING = 120

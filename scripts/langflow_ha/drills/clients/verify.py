@@ -10,8 +10,8 @@ from collections.abc import Sequence
 import httpx
 
 from langflow_ha.drills import measure
+from langflow_ha.drills.api.http import Api, ApiError
 from langflow_ha.drills.clients.heavy import follow
-from langflow_ha.drills.clients.http import Api, ApiError
 from langflow_ha.drills.model import DEFINITE, Acknowledged, BackgroundRun, Hook, Update
 
 HOOKS_S = 10.0

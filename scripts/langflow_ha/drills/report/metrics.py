@@ -82,7 +82,7 @@ def exposition(records: Sequence[TimedRecord], site: str) -> str:
         queued = queued_of(*last[s.drill])
         return queued.first_start_s if queued and queued.first_start_s is not None else math.inf
 
-    witnessed = [s for s in summaries if tally_of(*last[s.drill]).sent]
+    counted_runs = [s for s in summaries if tally_of(*last[s.drill]).sent]
     paired = [s for s in summaries if s.rpo]
     executed = [s for s in timed if s.runs], [s for s in counted if s.runs]
     lines = [
@@ -116,20 +116,23 @@ def exposition(records: Sequence[TimedRecord], site: str) -> str:
         ),
         *family(
             "accepted_runs",
-            "Witnessed flow runs that were accepted.",
-            witnessed,
+            "Flow runs that were accepted.",
+            counted_runs,
             flow_runs("accepted"),
         ),
         *family(
-            "finished_runs", "Accepted flow runs that finished.", witnessed, flow_runs("finished")
+            "finished_runs",
+            "Accepted flow runs that finished.",
+            counted_runs,
+            flow_runs("finished"),
         ),
         *family(
-            "lost_runs", "Accepted flow runs that never finished.", witnessed, flow_runs("lost")
+            "lost_runs", "Accepted flow runs that never finished.", counted_runs, flow_runs("lost")
         ),
         *family(
             "repeated_runs",
             "Flow runs that executed more than once.",
-            witnessed,
+            counted_runs,
             flow_runs("twice"),
         ),
         *family(

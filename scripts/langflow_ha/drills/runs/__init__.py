@@ -1,1 +1,1 @@
-"""Long runs of an ordinary user, whose starts and ends are witnessed outside the cluster."""
+"""Long runs of an ordinary user, whose starts and ends are counted outside the cluster."""

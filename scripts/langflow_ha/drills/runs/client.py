@@ -1,6 +1,6 @@
 """Send runs as an ordinary user and count what becomes of them.
 
-async with witnessed(site, admin) as runs:
+async with counted_runs(site, admin) as runs:
     runs.every(4, runs.webhook)
     ...
     tally = await runs.settle(120)
@@ -23,10 +23,10 @@ import httpx
 from langflow_ha.controller.models.client import NODE_HEADER
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.drills import tasks
-from langflow_ha.drills.clients.http import FLOW_PREFIX, Api, ApiError, tls_context
+from langflow_ha.drills.api.http import FLOW_PREFIX, Api, ApiError, tls_context
 from langflow_ha.drills.model import DEFINITE, Run, Tally
 from langflow_ha.drills.runs import count, flow, user
-from langflow_ha.drills.runs.witness import Witness, address_towards
+from langflow_ha.drills.runs.callbacks import CallbackServer, address_towards
 
 SECONDS = 30.0
 ANSWER_S = 90.0
@@ -45,12 +45,12 @@ class RunsError(Exception):
 class Runs:
     """The senders and their runs. A sender makes one request, never repeats it, and records errors in its `Run`."""
 
-    def __init__(self, api: Api, witness: Witness) -> None:
+    def __init__(self, api: Api, callbacks: CallbackServer) -> None:
         self.api = api
-        self.witness = witness
+        self.callbacks = callbacks
         self.flow_ids: dict[str, str] = {}
         self.probed_from = ""
-        """The node, or else the address, from which the first run reached the witness."""
+        """The node, or else the address, from which the first run reached the callback server."""
         self._components: dict[str, flow.Json] = {}
         self._cookies = httpx.Cookies()
         self._trigger = ""
@@ -60,14 +60,14 @@ class Runs:
     @property
     def all(self) -> list[Run]:
         """Every run so far, oldest first."""
-        return list(self.witness.runs.values())
+        return list(self.callbacks.runs.values())
 
     def tally(self, kind: str = "") -> Tally:
         """Count all runs, or one kind."""
         return count.tally([run for run in self.all if kind in ("", run.kind)])
 
     async def prepare(self) -> None:
-        """Create the flows and check with one run, which is not counted, that they reach the witness."""
+        """Create the flows and check with one run, which is not counted, that they reach the callback server."""
         wanted = {"APIRequest", *(kind for kind, _, _ in flow.INPUTS.values())}
         for category, found in (await user.call(self.api, "GET", "/api/v1/all")).items():
             if category != "component_display_names":
@@ -75,9 +75,9 @@ class Runs:
         await self._add_flow("chat")
         await self._add_flow("webhook")
         probe = await self.sync(seconds=0)
-        del self.witness.runs[probe.token]
+        del self.callbacks.runs[probe.token]
         if not probe.ends:
-            url = httpx.URL(self.witness.url)
+            url = httpx.URL(self.callbacks.url)
             raise RunsError(
                 f"a flow could not reach this machine at {url.host}:{url.port} ({probe.note}). "
                 f"Add {url.host} to langflow_ssrf_allowed_hosts, choose a port with --witness-port, "
@@ -86,15 +86,15 @@ class Runs:
         self.probed_from = probe.ran_on[0]
 
     async def _add_flow(self, name: str) -> None:
-        data = flow.graph(name, self._components, self.witness.url)
+        data = flow.graph(name, self._components, self.callbacks.url)
         body = {"name": f"{FLOW_PREFIX}{name}-{uuid.uuid4().hex}", "data": data}
         self.flow_ids[name] = (await user.call(self.api, "POST", "/api/v1/flows/", json=body))["id"]
 
     def new(self, kind: str, node: str = "", seconds: float | None = None) -> Run:
-        """Announce a run to the witness."""
-        seconds = self.witness.seconds if seconds is None else seconds
+        """Announce a run to the callback server."""
+        seconds = self.callbacks.seconds if seconds is None else seconds
         run = Run(kind, uuid.uuid4().hex, time.time(), seconds, node=node)
-        self.witness.runs[run.token] = run
+        self.callbacks.runs[run.token] = run
         return run
 
     def request(self, run: Run) -> tuple[str, flow.Json]:
@@ -102,7 +102,7 @@ class Runs:
         if run.kind == "webhook":
             return f"/api/v1/webhook/{self.flow_ids['webhook']}", {"token": run.token}
         chat = self.flow_ids["chat"]
-        body = {"input_value": f"{self.witness.url}/start/{run.token}"}
+        body = {"input_value": f"{self.callbacks.url}/start/{run.token}"}
         if run.kind == "background":
             body |= {"flow_id": chat, "mode": "background", "idempotency_key": run.token}
             return "/api/v2/workflows", body
@@ -190,7 +190,7 @@ class Runs:
         page = {"limit": EVENTS_PAGE, "offset": 0}
         while events := await user.call(self.api, "GET", f"{self._trigger}/events", params=page):
             for event in events:
-                run = self.witness.scheduled(event["id"])
+                run = self.callbacks.scheduled(event["id"])
                 run.job, run.note = event["job_id"] or "", event["error"] or ""
             page["offset"] += len(events)
         self._trigger = ""
@@ -227,14 +227,14 @@ class Runs:
         await tasks.end(self._timers)
         await tasks.end(self._requests)
         for run in self.all:
-            self.witness.release(run.token)
+            self.callbacks.release(run.token)
         for id_ in reversed(self.flow_ids.values()):
             with contextlib.suppress(*FAILURES):
                 await user.call(self.api, "DELETE", f"/api/v1/flows/{id_}")
 
 
-Witnessed = Callable[[], contextlib.AbstractAsyncContextManager[Runs]]
-"""`witnessed` with its arguments bound."""
+CountedRuns = Callable[[], contextlib.AbstractAsyncContextManager[Runs]]
+"""`counted_runs` with its arguments bound."""
 
 
 def _problem(run: Run, answer: httpx.Response) -> str:
@@ -259,12 +259,12 @@ async def _failing_as(text: str) -> AsyncIterator[None]:
 
 
 @contextlib.asynccontextmanager
-async def witnessed(
+async def counted_runs(
     site: Site, admin: Api, seconds: float = SECONDS, port: int = 0
 ) -> AsyncIterator[Runs]:
-    """Set up a user, its flows and the witness at the URL of `admin`, and remove them afterwards. Raises RunsError."""
+    """Set up a user, its flows and the callback server at the URL of `admin`, and remove them afterwards. Raises RunsError."""
     names = {at: node.name for node in site.nodes for at in (node.address, node.cluster_address)}
-    witness = Witness(seconds, names)
+    callbacks = CallbackServer(seconds, names)
     http = httpx.AsyncClient(
         base_url=admin.http.base_url,
         headers=admin.http.headers,
@@ -277,9 +277,9 @@ async def witnessed(
     )
     http.cookies.jar.set_policy(DefaultCookiePolicy(allowed_domains=[]))
     async with http, contextlib.AsyncExitStack() as stack:
-        async with _failing_as("the witness, its user or its flows could not be set up"):
-            await stack.enter_async_context(witness.listening(address_towards(site.vip4), port))
-            runs = Runs(await stack.enter_async_context(user.temporary(admin, http)), witness)
+        async with _failing_as("the callback server, its user or its flows could not be set up"):
+            await stack.enter_async_context(callbacks.listening(address_towards(site.vip4), port))
+            runs = Runs(await stack.enter_async_context(user.temporary(admin, http)), callbacks)
             stack.push_async_callback(runs.close)
             await runs.prepare()
         yield runs

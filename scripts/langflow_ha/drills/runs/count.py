@@ -1,4 +1,4 @@
-"""Count witnessed runs. Pure."""
+"""Count the runs that the callback server saw. Pure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Build the witnessed flows from a site's stock components: an input, a request at the start and one at the end.
+"""Build the counted flows from a site's stock components: an input, a request at the start and one at the end.
 
 API Request never retries, so a second start is a second execution. Its code, and that of Chat Input and Webhook, is the
 same in all supported releases, so an ordinary user's flows keep running across an upgrade.
@@ -23,13 +23,13 @@ INPUTS: dict[str, tuple[str, Json, str]] = {
 """For each flow: its input component, that component's settings, and the field of the first request that it feeds."""
 
 
-def graph(name: str, components: Mapping[str, Json], witness_url: str) -> Json:
+def graph(name: str, components: Mapping[str, Json], callback_url: str) -> Json:
     """Return the nodes and edges of a flow in `INPUTS`. Raises KeyError if the site lacks a component."""
     kind, settings, field = INPUTS[name]
     request = {"method": "POST", "timeout": MAX_SECONDS + 60}
     source = node(components, f"{kind}-input", **settings)
-    start = node(components, "APIRequest-start", url_input=f"{witness_url}/start", **request)
-    end = node(components, END, url_input=f"{witness_url}/end", **request)
+    start = node(components, "APIRequest-start", url_input=f"{callback_url}/start", **request)
+    end = node(components, END, url_input=f"{callback_url}/end", **request)
     edges = [edge(source, start, field), edge(start, end, "body")]
     return {"nodes": [source, start, end], "edges": edges}
 

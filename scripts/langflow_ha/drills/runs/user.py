@@ -12,7 +12,7 @@ from typing import Any
 
 import httpx
 
-from langflow_ha.drills.clients.http import FLOW_PREFIX, KEY_NAME, Api, ApiError
+from langflow_ha.drills.api.http import FLOW_PREFIX, KEY_NAME, Api, ApiError
 
 PREFIX = f"{FLOW_PREFIX}user-"
 CALL_S = 60.0

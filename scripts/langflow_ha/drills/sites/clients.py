@@ -12,7 +12,7 @@ import yaml
 
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.drills import tasks
-from langflow_ha.drills.clients.http import CONNECT_S, REQUEST_S, Api, tls_context
+from langflow_ha.drills.api.http import CONNECT_S, REQUEST_S, Api, tls_context
 from langflow_ha.drills.clients.load import Load
 from langflow_ha.drills.session import logged_in
 

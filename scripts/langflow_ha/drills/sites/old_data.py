@@ -15,8 +15,9 @@ from langflow_ha.controller.models import starters
 from langflow_ha.controller.models.client import Client, Flow
 from langflow_ha.controller.models.server import ModelError
 from langflow_ha.controller.site.inventory import Site
-from langflow_ha.drills.clients import flows, optional
-from langflow_ha.drills.clients.http import FLOW_PREFIX, Api, ApiError
+from langflow_ha.drills import optional_load
+from langflow_ha.drills.api import flows
+from langflow_ha.drills.api.http import FLOW_PREFIX, Api, ApiError
 from langflow_ha.drills.engine import POLL_S, Say
 from langflow_ha.drills.model import Check
 
@@ -68,7 +69,7 @@ class OldData:
         )
         self._flow = await self._admin.add(document | {"name": self._name()})
         try:
-            server = optional.scripted_server(site)
+            server = optional_load.scripted_server(site)
         except ModelError as error:
             say(f"no starter flow is run: {error}")
             return

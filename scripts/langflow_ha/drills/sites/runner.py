@@ -17,9 +17,9 @@ from pathlib import Path
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote, RemoteError, SshRemote
 from langflow_ha.drills import capacity, measure
+from langflow_ha.drills.api.http import Api
 from langflow_ha.drills.catalogue.two_sites import FAILBACK, LOSS
 from langflow_ha.drills.clients import leftovers
-from langflow_ha.drills.clients.http import Api
 from langflow_ha.drills.clients.load import Load
 from langflow_ha.drills.engine import (
     POLL_S,

@@ -30,7 +30,7 @@ def address_towards(host: str) -> str:
         return str(probe.getsockname()[0])
 
 
-class Witness:
+class CallbackServer:
     """Records starts and ends in `runs`, by token. `names` maps the nodes' addresses to their names."""
 
     def __init__(self, seconds: float, names: Mapping[str, str]) -> None:

@@ -9,10 +9,9 @@ from typing import Any
 import httpx
 import pytest
 from langflow_ha.controller.site.inventory import Site
-from langflow_ha.drills import during
+from langflow_ha.drills import during, optional_load
+from langflow_ha.drills.api.http import Api
 from langflow_ha.drills.catalogue.classes import ALL
-from langflow_ha.drills.clients import optional
-from langflow_ha.drills.clients.http import Api
 from langflow_ha.drills.clients.load import HEAVY
 from langflow_ha.drills.engine import Engine
 from langflow_ha.drills.model import Drill
@@ -35,7 +34,7 @@ def test_a_real_site_gets_no_model_flow_and_no_variable(
     api = Api(httpx.AsyncClient(base_url="http://vip", transport=httpx.MockTransport(answer)))
     site = Site("t", tmp_path, (), "", "", "", None, "", {}, production=True, mode="", lab=None)
     lines: list[str] = []
-    assert asyncio.run(optional.prepare(site, api, lines.append)) == left_out
+    assert asyncio.run(optional_load.prepare(site, api, lines.append)) == left_out
     assert "no `model` requests: only a lab" in lines[0]
 
 
@@ -48,7 +47,7 @@ def test_drill_during_omits_unavailable_request_classes(
         ran.append(drill)
 
     monkeypatch.setattr(Engine, "run", run)
-    engine = optional.PartialLoadEngine(UNUSED, UNUSED, UNUSED, UNUSED, print)
+    engine = optional_load.PartialLoadEngine(UNUSED, UNUSED, UNUSED, UNUSED, print)
     engine.left_out = ["model"]
     asyncio.run(during.During(engine, ["true"]).run(during.drill(["true"], None)))
     assert set(ran[0].classes) == set(ran[0].budget.classes) == set(ALL) - {"model"}

@@ -15,7 +15,7 @@ from typing import Any
 import httpx
 
 from langflow_ha.controller.models.client import Client, Flow, Streamed
-from langflow_ha.drills.clients import flows, fresh
+from langflow_ha.drills.api import flows, fresh
 from langflow_ha.drills.model import Acknowledged
 
 CONNECT_S = 2.5

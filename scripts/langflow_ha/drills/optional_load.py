@@ -13,7 +13,7 @@ from langflow_ha.controller.models import lab_servers, starters
 from langflow_ha.controller.models.client import Client
 from langflow_ha.controller.models.server import VLLM, ModelError, ModelServer
 from langflow_ha.controller.site.inventory import Site, lab_description
-from langflow_ha.drills.clients.http import FLOW_PREFIX, Api
+from langflow_ha.drills.api.http import FLOW_PREFIX, Api
 from langflow_ha.drills.engine import Engine, Say
 from langflow_ha.drills.model import Drill, Record
 

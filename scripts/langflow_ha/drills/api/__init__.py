@@ -1,0 +1,1 @@
+"""Requests to LangFlow, which the load and the counted runs share."""
