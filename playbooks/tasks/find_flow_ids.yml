@@ -2,8 +2,9 @@
 # The patch distinct_ids refuses new ones. Each database is read from the first of its LangFlow's nodes.
 - name: Find the flows that have the ID of a user
   ansible.builtin.command:
-    argv: "{{ ['/usr/local/lib/langflow-ha/langflow-admin'] + (['--tenant', item] if item else []) + ['script', '-'] }}"
-    stdin: "{{ lookup('ansible.builtin.file', __project ~ '/scripts/langflow_ha/controller/users/flow_ids.py') }}"
+    argv: >-
+      {{ ['/usr/local/lib/langflow-ha/langflow-admin'] + (['--tenant', item] if item else [])
+         + ['script', '/usr/local/bin/langflow-ha-node', 'flow-ids'] }}
   loop: >-
     {{ ([''] if inventory_hostname == ansible_play_hosts[0] else [])
        + __tenants_here | selectattr('nodes.0', 'eq', __name) | map(attribute='name') | list }}

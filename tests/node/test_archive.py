@@ -23,7 +23,7 @@ CALL = re.compile(
     r"""(?:bin/langflow-ha-node['"]?,?\s+(?:- )?|flows_code,\s+|__verify_code }}",?\s+(?:- )?|__langflow_key_node \+ \[|node_daemon_program: )"""
     r"""['"]?([a-z][a-z-]+)(?=[\s'",\]])(?!:)"""
 )
-OF_LANGFLOW = {"adopt-relocate", "flow-report", "langflow-key-runs"}
+OF_LANGFLOW = {"adopt-relocate", "flow-ids", "flow-report", "langflow-key-runs"}
 """These import packages of LangFlow's environment at their start."""
 LOAD = """
 import importlib, json, sys
@@ -56,10 +56,9 @@ def scripts(tmp_path: Path) -> Path:
 
 def test_the_callers_name_exactly_the_archives_programs() -> None:
     patterns = ("roles/*/*/*.yml", "roles/*/templates/**/*.j2", "roles/*/files/langflow-*")
-    files = [file for pattern in patterns for file in ROOT.glob(pattern)]
+    files = [file for pattern in (*patterns, "playbooks/**/*.yml") for file in ROOT.glob(pattern)]
     named = {name for file in files for name in CALL.findall(file.read_text("utf-8"))}
-    commands = (SOURCE.with_name("controller") / n for n in ("runs/gather.py", "sharing/target.py"))
-    for file in [*SOURCE.rglob("*.py"), *SOURCE.with_name("drills").rglob("*.py"), *commands]:
+    for file in SOURCE.parent.rglob("*.py"):
         text = file.read_text("utf-8")
         named |= set(
             re.findall(

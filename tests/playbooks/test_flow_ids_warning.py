@@ -6,12 +6,11 @@ import sys
 from pathlib import Path
 
 from langflow_ha import ROOT
-from langflow_ha.controller.users import flow_ids
+from langflow_ha.node.users import flow_ids
 
 ADMIN = """#!/bin/sh
-grep -q 'FROM flow' || exit 0
 case $2 in
-    -) echo "the flow {{ 6 * 7 }}" ;;
+    *-node) echo "the flow {{ 6 * 7 }}" ;;
     red) echo "the flow r" ;;
     down) echo "refused"; exit 1 ;;
 esac
@@ -26,7 +25,6 @@ def test_each_database_is_named_once_and_a_failure_stops_nothing(tmp_path):
     tasks = tasks.replace("/usr/local/lib/langflow-ha/langflow-admin", str(admin))
     (tmp_path / "tasks.yml").write_text(tasks)
     wiring = {
-        "__project": str(ROOT),
         "__name": "{{ inventory_hostname }}",
         "__tenants_here": [{"name": n, "nodes": ["b", "a"]} for n in ("red", "clean", "down")],
         "ansible_python_interpreter": sys.executable,

@@ -4,7 +4,7 @@ import json
 import subprocess
 
 import pytest
-from langflow_ha.controller.users import flow_ids
+from langflow_ha.node.users import flow_ids
 
 pytestmark = [pytest.mark.rig, pytest.mark.core]
 

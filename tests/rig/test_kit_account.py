@@ -14,12 +14,12 @@ from langflow_ha.cli import app
 from langflow_ha.controller.site.inventory import build_site
 from langflow_ha.controller.site.remote import execute
 from langflow_ha.controller.users import cli, remote
-from langflow_ha.controller.users.on_node import KIT_ID, KIT_NAME
 from langflow_ha.controller.users.payload import program
 from langflow_ha.dev.rig.backends import PASSWORD
 from langflow_ha.dev.rig.user import User
 from langflow_ha.drills import session
 from langflow_ha.node.flows.api import Langflow
+from langflow_ha.node.users.accounts import KIT_ID, KIT_NAME
 from typer.testing import CliRunner
 
 from tests.support.playbooks import run_playbook, said

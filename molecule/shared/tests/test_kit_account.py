@@ -6,11 +6,11 @@ import secrets
 import pytest
 from langflow_ha.controller.site.inventory import load_site
 from langflow_ha.controller.site.remote import SshRemote
-from langflow_ha.controller.users.on_node import KIT_NAME
 from langflow_ha.controller.users.remote import ask
 from langflow_ha.drills.api.http import Api, client
 from langflow_ha.drills.runs.user import call
 from langflow_ha.drills.session import logged_in
+from langflow_ha.node.users.accounts import KIT_NAME
 
 
 # Its logins would use up the rate limit of tests that do not wait for it.

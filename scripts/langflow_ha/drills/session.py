@@ -13,7 +13,6 @@ import httpx
 from langflow_ha.controller.site.inventory import Site
 from langflow_ha.controller.site.remote import Remote, SshRemote
 from langflow_ha.controller.status.gather import gather
-from langflow_ha.controller.users.on_node import KIT_NAME
 from langflow_ha.controller.users.remote import NoAnswer, ask
 from langflow_ha.drills import capacity, optional_load, tasks
 from langflow_ha.drills.api.http import Api, ApiError, client, tls_context
@@ -26,6 +25,7 @@ from langflow_ha.drills.model import Acknowledged
 from langflow_ha.drills.runs import lost, user
 from langflow_ha.drills.runs.client import counted_runs
 from langflow_ha.node.cluster_status.model import ClusterView
+from langflow_ha.node.users.accounts import KIT_NAME
 
 ATTEMPTS = 6
 TIDY_S = 60.0

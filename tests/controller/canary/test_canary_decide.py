@@ -18,7 +18,7 @@ from langflow_ha.controller.canary.decide import (
     slower_in_pairs,
     together,
 )
-from langflow_ha.controller.canary.look import step_of
+from langflow_ha.node.canary.traffic import step_of
 from langflow_ha.node.cluster_status.model import NodeStatus
 
 WANTED = 200

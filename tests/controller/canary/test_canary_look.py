@@ -13,10 +13,10 @@ import pytest
 from langflow_ha import ROOT
 from langflow_ha.controller.canary import cli
 from langflow_ha.controller.canary.decide import PROMOTE, UNDECIDED
-from langflow_ha.controller.canary.gather import LOOK, Comparison, NoCanaryError, compare
-from langflow_ha.controller.canary.look import count, step_of
+from langflow_ha.controller.canary.gather import Comparison, NoCanaryError, compare
 from langflow_ha.controller.site.inventory import Node, Site
 from langflow_ha.controller.site.remote import Completed, RemoteError
+from langflow_ha.node.canary.traffic import count, step_of
 
 TEMPLATE = (ROOT / "roles/haproxy/templates/edge/responses.cfg.j2").read_text("utf-8")
 
@@ -67,7 +67,7 @@ def test_node_script_runs_standalone_and_fails_if_journalctl_fails(tmp_path: Pat
 
     def run() -> subprocess.CompletedProcess[str]:
         return subprocess.run(
-            [sys.executable, "-IS", LOOK, "600"],
+            [sys.executable, "-IS", ROOT / "scripts", "canary-traffic", "600"],
             env={"PATH": f"{tmp_path}:/bin"},
             capture_output=True,
             text=True,
@@ -140,7 +140,7 @@ def test_comparison_sums_the_logs_of_all_balancers() -> None:
 def test_comparison_window_excludes_traffic_from_before_the_canary() -> None:
     nodes = Nodes(age=120.0)
     assert compared(nodes).seconds == 120
-    assert nodes.queries == ["python3 - 120 <<'END_OF_LOOK'"] * 3
+    assert nodes.queries == ["/usr/local/bin/langflow-ha-node canary-traffic 120"] * 3
 
 
 def test_a_quiet_site_is_undecided() -> None:

@@ -12,10 +12,11 @@ from queue import Queue
 from typing import Any
 
 import pytest
+from langflow_ha import ROOT
 from langflow_ha.controller.cost import cli
 from langflow_ha.controller.cost.decide import JOBS, Cost, Sample, costs, group_of, parsed, watching
-from langflow_ha.controller.cost.look import AGENT
 from langflow_ha.controller.site.remote import Completed, RemoteError
+from langflow_ha.node.cost.sample import AGENT
 from langflow_ha.node.lib.threads import start
 
 BEFORE = Sample(
@@ -124,7 +125,9 @@ def test_thread_names_are_visible_to_the_kernel() -> None:
 
 def test_the_sampling_scripts_output_can_be_parsed() -> None:
     before = time.monotonic()
-    done = subprocess.run([sys.executable, cli.LOOK], capture_output=True, text=True, check=True)
+    done = subprocess.run(
+        [sys.executable, ROOT / "scripts", "cost"], capture_output=True, text=True, check=True
+    )
     assert before <= parsed(done.stdout).at <= time.monotonic()
 
 
@@ -141,7 +144,7 @@ class Nodes:
         self.answers = list(answers)
 
     async def run(self, node: Any, script: str, *, timeout: float = 20.0) -> Completed:
-        assert "END_OF_LOOK" in script
+        assert script == cli.SAMPLE
         return self.answers.pop(0)
 
 

@@ -10,7 +10,7 @@ import pytest
 from langflow_ha.cli import app
 from langflow_ha.controller.site.remote import RemoteError, execute
 from langflow_ha.controller.users import cli, remote
-from langflow_ha.controller.users.on_node import KIT_NAME
+from langflow_ha.node.users.accounts import KIT_NAME
 from typer.testing import CliRunner
 
 from tests.support.real_postgresql import query

@@ -11,10 +11,10 @@ from langflow_ha.cli import app
 from langflow_ha.controller.runs import gather
 from langflow_ha.controller.sharing import target
 from langflow_ha.controller.site.remote import execute
-from langflow_ha.controller.users.on_node import KIT_ID
 from langflow_ha.dev.rig.backends import PASSWORD
 from langflow_ha.inside.state import access, shares
 from langflow_ha.node.flows.api import Langflow
+from langflow_ha.node.users.accounts import KIT_ID
 from typer.testing import CliRunner
 
 from tests.support.real_postgresql import psql

@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 from langflow_ha import ROOT
-from langflow_ha.controller.users.on_node import KIT_NAME
+from langflow_ha.node.users.accounts import KIT_NAME
 
 ROLE = ROOT / "roles" / "adopt"
 

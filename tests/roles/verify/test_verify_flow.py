@@ -14,7 +14,7 @@ from urllib.parse import parse_qs
 import pytest
 import yaml
 from langflow_ha import ROOT
-from langflow_ha.controller.users.on_node import KIT_NAME
+from langflow_ha.node.users.accounts import KIT_NAME
 
 from tests.support.node import packed
 from tests.support.playbooks import run_playbook, said

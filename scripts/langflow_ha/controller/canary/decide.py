@@ -15,7 +15,7 @@ import math
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
-from langflow_ha.controller.canary.look import STEPS
+from langflow_ha.node.canary.traffic import STEPS
 from langflow_ha.node.cluster_status.model import NodeStatus
 
 CERTAIN = 0.01

@@ -6,7 +6,6 @@ import asyncio
 import json
 from collections.abc import Iterable
 from dataclasses import dataclass
-from pathlib import Path
 
 from langflow_ha.controller.canary.decide import Traffic, Verdict, decide, health_problems, together
 from langflow_ha.controller.filters.members import member_name
@@ -15,7 +14,7 @@ from langflow_ha.controller.site.remote import Remote, RemoteError
 from langflow_ha.controller.status.gather import gather
 from langflow_ha.node.cluster_status.model import ClusterView, NodeStatus
 
-LOOK = Path(__file__).with_name("look.py")
+TRAFFIC = "/usr/local/bin/langflow-ha-node canary-traffic"
 AGE = "systemctl show langflow.service --property=ActiveEnterTimestampMonotonic --value; cut -d' ' -f1 /proc/uptime"
 TIMEOUT_S = 120.0
 """Allows for reading a journal with several hundred thousand requests."""
@@ -85,7 +84,7 @@ async def _age(remote: Remote, node: Node) -> float:
 
 async def _traffic(site: Site, remote: Remote, seconds: float) -> dict[str, Traffic]:
     """Return each node's traffic summed over all balancers, so that VIP moves do not matter."""
-    script = f"python3 - {seconds:.0f} <<'END_OF_LOOK'\n{LOOK.read_text('utf-8')}\nEND_OF_LOOK\n"
+    script = f"{TRAFFIC} {seconds:.0f}"
     balancers = [node for node in site.nodes if "balancer" in node.groups]
     results = await asyncio.gather(*(remote.run(b, script, timeout=TIMEOUT_S) for b in balancers))
     for node, done in zip(balancers, results, strict=True):

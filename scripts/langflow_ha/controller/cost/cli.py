@@ -6,7 +6,6 @@ Exit codes: 0 monitoring is within its limits on every node; 1 it is not; 2 a no
 from __future__ import annotations
 
 import asyncio
-from pathlib import Path
 from typing import Annotated
 
 import typer
@@ -33,7 +32,7 @@ from langflow_ha.controller.site.options import (
 from langflow_ha.controller.site.remote import Remote, RemoteError, SshRemote
 
 app = typer.Typer(help="Measure the CPU and memory use of the kit's daemons.")
-LOOK = Path(__file__).with_name("look.py")
+SAMPLE = "/usr/local/bin/langflow-ha-node cost"
 SECONDS = 600.0
 
 
@@ -92,10 +91,8 @@ async def measured(
 
 
 async def _samples(site: Site, remote: Remote) -> dict[str, Sample]:
-    script = f"python3 - <<'END_OF_LOOK'\n{LOOK.read_text('utf-8')}\nEND_OF_LOOK\n"
-
     async def one(node: Node) -> Sample:
-        done = await remote.run(node, script)
+        done = await remote.run(node, SAMPLE)
         if done.code:
             raise RemoteError(f"{node.name}: {done.stderr.strip()}")
         return parsed(done.stdout)

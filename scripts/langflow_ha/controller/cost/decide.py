@@ -6,7 +6,7 @@ import json
 from dataclasses import dataclass, field
 from fnmatch import fnmatch
 
-from langflow_ha.controller.cost.look import AGENT
+from langflow_ha.node.cost.sample import AGENT
 from langflow_ha.node.health_agent.server import AGENT_CHECK
 from langflow_ha.node.lib.probing.checks import HAPROXY, PEER, TIE_BREAKER, USABLE
 
@@ -48,7 +48,7 @@ JOBS = "(jobs that ended)"
 
 @dataclass(frozen=True, slots=True)
 class Sample:
-    """One sample of a node, as `look.py` prints it."""
+    """One sample of a node, as `node/cost/sample.py` prints it."""
 
     at: float
     units: dict[str, tuple[float, float]]
@@ -71,7 +71,7 @@ class Cost:
 
 
 def parsed(text: str) -> Sample:
-    """Parse the output of `look.py`, with the agent's failover threads as a separate unit. Raises ValueError for invalid output."""
+    """Parse the output of `node/cost/sample.py`, with the agent's failover threads as a separate unit. Raises ValueError for invalid output."""
     try:
         found = json.loads(text)
         units = {name: (float(cpu), float(kib)) for name, (cpu, kib) in found["units"].items()}

@@ -20,7 +20,7 @@ Next steps:
   cd {site}
   $EDITOR inventory/hosts.yml inventory/group_vars/all/main.yml   # replace every CHANGE_ME
   langflow-ha secrets init --create-vault-password-file           # keep a copy of that file
-  langflow-ha bundle build                                        # needs Docker and mmdebstrap
+  langflow-ha bundle build                                        # takes about ten minutes
   ssh root@NODE true                                              # for each node: accept the host key
   ansible-playbook playbooks/preflight.yml                        # changes nothing
   ansible-playbook playbooks/site.yml

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import unicodedata
 
-from langflow_ha.controller.users.on_node import BCRYPT_BYTES
+from langflow_ha.node.users.accounts import BCRYPT_BYTES
 
 LONGEST_NAME = 254
 SHORTEST_PASSWORD = 8

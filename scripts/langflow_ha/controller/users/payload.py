@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping, Sequence
-from pathlib import Path
+
+from langflow_ha.node import archive
 
 
 def program(users: Sequence[Mapping[str, object]], verb: str) -> str:
-    """Return the input for `langflow-admin script -`. It contains the passwords."""
-    source = Path(__file__).with_name("on_node.py").read_text("utf-8")
-    return f"{source}\nmain({verb!a}, {[dict(user) for user in users]!a})\n"
+    """Return the input for `langflow-admin script -`. It has the passwords, and the code, because drills also use earlier kits' sites."""
+    request = {"verb": verb, "users": [dict(user) for user in users]}
+    return archive.as_source("users", json.dumps(request))

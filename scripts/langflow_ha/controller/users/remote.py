@@ -1,4 +1,4 @@
-"""Run `on_node.py` on the first LangFlow node that reaches the database."""
+"""Run `node/users/accounts.py` on the first LangFlow node that reaches the database."""
 
 from __future__ import annotations
 

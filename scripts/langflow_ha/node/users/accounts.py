@@ -1,4 +1,4 @@
-"""Read and change LangFlow's table of users. A standalone program, sent to a node as source text.
+"""Read and change LangFlow's table of users. The argument is JSON: `verb` and `users`.
 
 It runs in LangFlow's virtual environment with the service's settings (langflow-admin), so it needs no login.
 LangFlow creates an account's first project and variables at its first login.
@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import os
+import sys
 import time
 from collections.abc import Mapping, Sequence
 from contextlib import closing, suppress
@@ -227,3 +228,7 @@ def main(verb: str, users: Sequence[Row]) -> None:
         # Later lines may quote a row with its password hash.
         raise SystemExit(str(error).partition("\n")[0]) from None
     print(json.dumps(results))
+
+
+if __name__ == "__main__":
+    main(**json.loads(sys.argv[1]))

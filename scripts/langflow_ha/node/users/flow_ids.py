@@ -1,4 +1,4 @@
-"""Print each flow whose ID is a user's. `site.yml` runs this file alone, with LangFlow's interpreter and settings."""
+"""Print each flow whose ID is a user's. `site.yml` runs it with LangFlow's interpreter and settings."""
 
 import os
 from contextlib import closing

@@ -1,4 +1,4 @@
-"""Summarise a balancer's recent access log per LangFlow; runs on the node with only the standard library.
+"""Summarise a balancer's recent access log per LangFlow.
 
 Argument: seconds. Prints JSON: server -> `requests`, `errors`, and `times`: step -> number of requests, by `step_of`.
 

@@ -1,4 +1,4 @@
-"""Sample a node's processes by unit. Runs on the node, uses only the standard library, and reads only /proc.
+"""Sample a node's processes by unit. It reads only /proc.
 
 Prints JSON:
 - `at`: monotonic time in seconds;

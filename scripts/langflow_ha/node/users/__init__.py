@@ -1,0 +1,1 @@
+"""The programs that read and change LangFlow's accounts."""
