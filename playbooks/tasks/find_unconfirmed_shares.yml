@@ -6,7 +6,7 @@
       - /opt/langflow/current/venv/bin/python
       - -I
       - /usr/local/bin/langflow-ha-node
-      - sharing
+      - tickets
       - /etc/langflow-ha/runs{{ '@' ~ item if item else '' }}.secrets
     stdin: '{"verb": "list-shares", "unconfirmed": true}'
   loop: >-

@@ -29,7 +29,7 @@ SUBCOMMANDS = {
     "runs": "langflow_ha.controller.runs.cli",
     "users": "langflow_ha.controller.users.cli",
     "teams": "langflow_ha.controller.users.teams",
-    "shares": "langflow_ha.controller.sharing.shares",
+    "shares": "langflow_ha.controller.tickets.shares",
     "sites": "langflow_ha.controller.sites.cli",
     "backup": "langflow_ha.controller.backup.cli",
     "drill": "langflow_ha.drills.cli",

@@ -8,7 +8,7 @@ import httpx
 import pytest
 from langflow_ha.controller.users.payload import program
 from langflow_ha.inside.state import access
-from langflow_ha.node.sharing.cli import execute
+from langflow_ha.node.tickets.cli import execute
 
 from tests.support.real_postgresql import psql
 from tests.support.rig_flows import echo

@@ -1,6 +1,6 @@
 """What the tests of sharing have in common."""
 
-from langflow_ha.node.sharing.cli import execute
+from langflow_ha.node.tickets.cli import execute
 
 from tests.support.rig_running import unique
 

@@ -11,9 +11,10 @@ from collections.abc import AsyncIterator, Iterator
 import httpx
 
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.controller.site.node_program import NoAnswer
 from langflow_ha.controller.site.remote import Remote, SshRemote
 from langflow_ha.controller.status.gather import gather
-from langflow_ha.controller.users.remote import NoAnswer, ask
+from langflow_ha.controller.users.remote import ask
 from langflow_ha.drills import capacity, optional_load, tasks
 from langflow_ha.drills.api.http import Api, ApiError, client, tls_context
 from langflow_ha.drills.catalogue.classes import ALL

@@ -6,6 +6,7 @@ import pytest
 from langflow_ha.dev.rig import default_site
 from langflow_ha.dev.rig.kit import STOCK
 
+from tests.support.rig_commands import commands
 from tests.support.rig_session import CHOICE, KIT, showing_log
 
 HERE = Path(__file__).parent
@@ -82,6 +83,11 @@ def n1(site):
 @pytest.fixture
 def n2(site):
     return site.nodes[1]
+
+
+@pytest.fixture
+def command(site, monkeypatch):
+    return commands(site.nodes[0], monkeypatch)
 
 
 @pytest.fixture(scope="session")

@@ -2,20 +2,13 @@
 
 import json
 import shlex
-import sys
-from types import SimpleNamespace
 from uuid import uuid4
 
 import pytest
-from langflow_ha.cli import app
-from langflow_ha.controller.runs import gather
-from langflow_ha.controller.sharing import target
-from langflow_ha.controller.site.remote import execute
 from langflow_ha.dev.rig.backends import PASSWORD
 from langflow_ha.inside.state import access, shares
 from langflow_ha.node.flows.api import Langflow
 from langflow_ha.node.users.accounts import KIT_ID
-from typer.testing import CliRunner
 
 from tests.support.real_postgresql import psql
 from tests.support.rig_flows import echo, said
@@ -34,28 +27,6 @@ def alice(site):
 @pytest.fixture(scope="module")
 def bob(site):
     return site.add_user()
-
-
-class LocalRemote:
-    async def run(self, _node, script, timeout):
-        return await execute(["bash", "-s"], script, timeout)
-
-
-@pytest.fixture
-def command(rig, n1, monkeypatch):
-    """`langflow-ha`, with a local shell in place of SSH."""
-    nodes = [SimpleNamespace(name="n1", groups={"langflow"})]
-    monkeypatch.setattr(target, "site_or_exit", lambda *_: SimpleNamespace(nodes=nodes))
-    monkeypatch.setattr(target, "SshRemote", LocalRemote)
-    monkeypatch.setattr(target, "COMMAND", f"{sys.executable} -m langflow_ha.node.sharing.cli")
-    monkeypatch.setattr(gather, "CONFIGS", n1.secrets.parent)
-
-    def run(line, code=0):
-        result = CliRunner().invoke(app, shlex.split(line), catch_exceptions=False)
-        assert result.exit_code == code, result.output
-        return result.output
-
-    return run
 
 
 def sees(user, flow):

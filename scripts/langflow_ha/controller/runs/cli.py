@@ -17,8 +17,9 @@ from rich.table import Column, Table
 from rich.text import Text
 
 from langflow_ha.controller import terminal
-from langflow_ha.controller.runs.gather import NoAnswer, ask
+from langflow_ha.controller.runs.gather import ask
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.controller.site.node_program import NoAnswer
 from langflow_ha.controller.site.options import (
     InventoryOption,
     JsonOption,

@@ -16,8 +16,8 @@ from uuid import uuid4
 
 import typer
 
-from langflow_ha.controller.sharing.target import Target
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.controller.site.node_program import NoAnswer
 from langflow_ha.controller.site.options import (
     InventoryOption,
     JsonOption,
@@ -28,9 +28,10 @@ from langflow_ha.controller.site.options import (
     site_or_exit,
 )
 from langflow_ha.controller.site.remote import SshRemote
+from langflow_ha.controller.site.target import Target
 from langflow_ha.controller.terminal import print_columns
 from langflow_ha.controller.users import accounts, files, identities
-from langflow_ha.controller.users.remote import NoAnswer, ask
+from langflow_ha.controller.users.remote import ask
 
 app = typer.Typer(
     help="Add, list, disable or enable LangFlow's accounts, reset passwords, and link accounts to single sign-on.",

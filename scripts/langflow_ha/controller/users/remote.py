@@ -8,16 +8,13 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.controller.site.node_program import NoAnswer
 from langflow_ha.controller.site.remote import Remote, RemoteError
 from langflow_ha.controller.users.payload import program
 
 ADMIN = "/usr/local/lib/langflow-ha/langflow-admin"
 TIMEOUT_S = 75.0
 PER_USER_S = 2.0
-
-
-class NoAnswer(Exception):  # noqa: N818 - an expected result, not an error
-    """No node gave a result; the message has each node's reason."""
 
 
 async def ask(

@@ -7,8 +7,9 @@ import contextlib
 import time
 from collections.abc import Awaitable, Callable
 
-from langflow_ha.controller.runs.gather import NoAnswer, ask
+from langflow_ha.controller.runs.gather import ask
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.controller.site.node_program import NoAnswer
 from langflow_ha.controller.site.remote import Remote
 from langflow_ha.drills.api.http import Api, client
 from langflow_ha.drills.careless import flow, users

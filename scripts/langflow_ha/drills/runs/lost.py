@@ -5,8 +5,9 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Collection
 
-from langflow_ha.controller.runs.gather import NoAnswer, ask
+from langflow_ha.controller.runs.gather import ask
 from langflow_ha.controller.site.inventory import Site
+from langflow_ha.controller.site.node_program import NoAnswer
 from langflow_ha.controller.site.remote import Remote
 
 

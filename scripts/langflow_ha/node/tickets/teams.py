@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from langflow_ha.node.sharing.names import Row, find, rows
+from langflow_ha.node.tickets.names import Row, find, rows
 
 _LIST = """
 SELECT t.adom_name AS team, u.username AS user,

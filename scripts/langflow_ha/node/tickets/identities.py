@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from langflow_ha.node.sharing.names import RefusedError, Row, find, rows
+from langflow_ha.node.tickets.names import RefusedError, Row, find, rows
 
 # `external` is LangFlow's name for the one provider.
 _LINKED = """

@@ -1,33 +1,42 @@
-"""Send a request to `node/sharing/cli.py`, and print its answer."""
+"""Send a request to `node/tickets/cli.py`, and print its answer."""
 
 from __future__ import annotations
 
 import asyncio
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from pathlib import Path
+from functools import wraps
+from inspect import Signature, signature
 from typing import Any
 
 import typer
 
 from langflow_ha.controller import terminal
-from langflow_ha.controller.runs.gather import NoAnswer, run
-from langflow_ha.controller.site.options import check_tenant, site_or_exit
+from langflow_ha.controller.site.node_program import NoAnswer, run
+from langflow_ha.controller.site.options import (
+    InventoryOption,
+    JsonOption,
+    LabOption,
+    TenantOption,
+    VaultOption,
+    check_tenant,
+    site_or_exit,
+)
 from langflow_ha.controller.site.remote import SshRemote
 
-COMMAND = "/opt/langflow/current/venv/bin/python -I /usr/local/bin/langflow-ha-node sharing"
+COMMAND = "/opt/langflow/current/venv/bin/python -I /usr/local/bin/langflow-ha-node tickets"
 
 
 @dataclass(frozen=True)
 class Target:
     """The LangFlow that a command is for, and how to print."""
 
-    lab: str
-    inventory: Path | None
-    vault_password_file: Path | None
-    tenant: str
-    as_json: bool
+    lab: LabOption = ""
+    inventory: InventoryOption = None
+    vault_password_file: VaultOption = None
+    tenant: TenantOption = ""
+    as_json: JsonOption = False
 
     def ask(self, verb: str, **arguments: object) -> list[dict[str, Any]]:
         """Return the rows. Exits with 1 if the request was refused, and with 2 if no node answers."""
@@ -56,3 +65,20 @@ class Target:
             terminal.print_columns([[c.replace("_", " ") for c in columns], *cells])
         else:
             typer.echo(f"No {what}.")
+
+
+def targeted(command: Callable[..., None]) -> Callable[..., None]:
+    """Give a command the options of `Target`, in place of its parameter `target`."""
+    own = dict(signature(command, eval_str=True).parameters)
+    shared = signature(Target, eval_str=True).parameters
+    del own["target"]
+
+    @wraps(command)
+    def with_options(**values: Any) -> None:
+        command(target=Target(**{name: values.pop(name) for name in shared}), **values)
+
+    parameters = [*own.values(), *shared.values()]
+    # Typer reads both.
+    vars(with_options)["__signature__"] = Signature(parameters)
+    with_options.__annotations__ = {each.name: each.annotation for each in parameters}
+    return with_options

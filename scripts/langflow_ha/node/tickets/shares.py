@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from langflow_ha.inside.state.shares import LEVELS, SUBJECTS, activating
-from langflow_ha.node.sharing.names import RefusedError, Row, find, rows
+from langflow_ha.node.tickets.names import RefusedError, Row, find, rows
 
 _LIST = f"""
 SELECT s.id::text, s.resource_type AS kind, s.name, o.username AS owner,

@@ -1,4 +1,4 @@
-"""usage: sharing SECRETS < REQUEST
+"""usage: tickets SECRETS < REQUEST
 
 Carry out one request in one transaction, and print the answer. Both are JSON.
 """
@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import Any
 
 from langflow_ha.node.lib.database import Connection
-from langflow_ha.node.sharing import identities, shares, teams
-from langflow_ha.node.sharing.names import RefusedError, Row, rows
+from langflow_ha.node.tickets import identities, shares, teams
+from langflow_ha.node.tickets.names import RefusedError, Row, rows
 
 _TIMEOUT = 30.0
 VERBS: dict[str, Callable[..., list[Row]]] = {

@@ -1,1 +1,0 @@
-"""The node's side of `langflow-ha shares`, `teams` and `users link`."""
